@@ -34,7 +34,7 @@ enum { INSTANCES_MAX = 16 };
 /* ---- instances ---- */
 
 /* The number after "<service>=" in the list: 1 if it is absent, 0 if it is not between 1 and 16. */
-static unsigned listed(const char *list, const char *service)
+static unsigned instances_in(const char *list, const char *service)
 {
     size_t length = strlen(service);
     for (const char *at = list; at; at = strchr(at, ',') ? strchr(at, ',') + 1 : NULL) {
@@ -50,7 +50,7 @@ static int check_instances(const struct wf_config *config, struct wf_error *erro
 {
     const char *list = wf_config_text(config, "instances");
     for (int service = 0; service < WF_SERVICE_COUNT; service++) {
-        if (!listed(list, wf_service_name((enum wf_service)service)))
+        if (!instances_in(list, wf_service_name((enum wf_service)service)))
             return wf_fail(error, WF_CONFIG, "instances: %s takes a number from 1 to %d",
                            wf_service_name((enum wf_service)service), INSTANCES_MAX);
     }
@@ -65,13 +65,13 @@ static int check_instances(const struct wf_config *config, struct wf_error *erro
 
 unsigned wf_config_instances(const struct wf_config *config, enum wf_service service)
 {
-    return listed(wf_config_text(config, "instances"), wf_service_name(service));
+    return instances_in(wf_config_text(config, "instances"), wf_service_name(service));
 }
 
 /* ---- secrets ---- */
 
-static FILE *open_bundle(const struct wf_config *config, char path[static 400],
-                         struct wf_error *error)
+static FILE *open_credential(const struct wf_config *config, char path[static 400],
+                             struct wf_error *error)
 {
     int64_t descriptor = wf_config_number(config, "secrets_fd");
     const char *file = wf_config_text(config, "secrets_file");
@@ -97,38 +97,38 @@ static int read_secrets(struct wf_config *config, struct wf_error *error)
 {
     char path[400];
     char line[WF_KEYRING_TEXT + 64];
-    FILE *in = open_bundle(config, path, error);
+    FILE *in = open_credential(config, path, error);
     if (!in)
         return -1;
-    int number = 0;
+    int line_number = 0;
     int bad = 0;
     while (!bad && fgets(line, sizeof line, in)) {
-        number++;
+        line_number++;
         line[strcspn(line, "\r\n")] = '\0';
-        size_t name = strcspn(line, " ");
+        size_t name_length = strcspn(line, " ");
         if (line[0] == '\0' || line[0] == '#')
             continue;
-        bad = line[name] != ' ' || name >= sizeof config->secrets[0].name ||
-              strlen(line + name + 1) >= sizeof config->secrets[0].value ||
+        bad = line[name_length] != ' ' || name_length >= sizeof config->secrets[0].name ||
+              strlen(line + name_length + 1) >= sizeof config->secrets[0].value ||
               config->secret_count == WF_SECRETS_MAX;
         if (bad)
             break;
-        memcpy(config->secrets[config->secret_count].name, line, name);
-        memcpy(config->secrets[config->secret_count].value, line + name + 1,
-               strlen(line + name + 1));
+        memcpy(config->secrets[config->secret_count].name, line, name_length);
+        memcpy(config->secrets[config->secret_count].value, line + name_length + 1,
+               strlen(line + name_length + 1));
         config->secret_count++;
     }
     sodium_memzero(line, sizeof line);
     (void)fclose(in);
     return bad ? wf_fail(error, WF_CONFIG,
-                         "%s, line %d: a secret is 'name value', at most %d of them", path, number,
-                         WF_SECRETS_MAX)
+                         "%s, line %d: a secret is 'name value', at most %d of them", path,
+                         line_number, WF_SECRETS_MAX)
                : 0;
 }
 
 const char *wf_config_secret(const struct wf_config *config, const char *name)
 {
-    /* For a mail password, the last line counts, because operators append new ones. For any other
+    /* For a mail password or a Stripe key, the last line counts, because operators append new ones.  For any other
      * secret, the first line counts, because stored data depends on it. */
     bool last_counts = g_str_has_prefix(name, "smtp-") || g_str_has_prefix(name, "imap-") ||
                        g_str_has_prefix(name, "stripe-");
@@ -203,6 +203,7 @@ static const struct wf_setting common_settings[] = {
     {"print_config", WF_SETTING_FLAG, "no", 0, 0,
      "Print every setting with its default, then stop."},
 };
+enum { CONFIG_ROW = 0 }; /* the row of "config"; loops that start at 1 skip it */
 enum { COMMON_COUNT = sizeof common_settings / sizeof *common_settings };
 
 static const char *const names_elsewhere[] = {
@@ -224,6 +225,7 @@ static const struct wf_setting *setting_at(const struct wf_config *config, size_
                                 : &config->domain->settings[index - COMMON_COUNT];
 }
 
+/* Returns the row of a setting, or setting_count() if there is none. */
 static size_t find(const struct wf_config *config, const char *name)
 {
     size_t index = 0;
@@ -246,7 +248,8 @@ static bool is_flag_word(const char *text, bool *value)
 }
 
 /* Checks a value and keeps a copy. */
-static int take(struct wf_config *config, size_t index, const char *text, struct wf_error *error)
+static int store_value(struct wf_config *config, size_t index, const char *text,
+                       struct wf_error *error)
 {
     const struct wf_setting *setting = setting_at(config, index);
     char *end = NULL;
@@ -272,14 +275,14 @@ static int take(struct wf_config *config, size_t index, const char *text, struct
     return 0;
 }
 
-/* `place` says where the value came from: "ENDORSE_PORT", "--port". */
-static int set(struct wf_config *config, size_t index, const char *text, const char *place,
-               struct wf_error *error)
+/* `origin` says where the value came from: "ENDORSE_PORT", "--port". */
+static int set_from(struct wf_config *config, size_t index, const char *text, const char *origin,
+                    struct wf_error *error)
 {
     struct wf_error reason = {0};
-    if (take(config, index, text, &reason) == 0)
+    if (store_value(config, index, text, &reason) == 0)
         return 0;
-    return wf_fail(error, WF_CONFIG, "%s: %s", place, reason.text);
+    return wf_fail(error, WF_CONFIG, "%s: %s", origin, reason.text);
 }
 
 /* ---- the file ---- */
@@ -292,7 +295,7 @@ static int judge_line(cfg_t *cfg, cfg_opt_t *option)
     size_t index = find(config, option->name);
     if (index == setting_count(config))
         return 0; /* another program's */
-    if (take(config, index, text ? text : "", &error) == 0)
+    if (store_value(config, index, text ? text : "", &error) == 0)
         return 0;
     cfg_error(cfg, "%s", error.text);
     return -1;
@@ -353,6 +356,8 @@ static size_t find_flag(const struct wf_config *config, const char *argument, co
     return find(config, name);
 }
 
+/* Applies the command line, in one of two passes.  With `only_config` it takes just --config, which is needed before
+ * the file is read.  Without, it takes all other flags. */
 static int read_flags(struct wf_config *config, int argc, char **argv, bool only_config,
                       struct wf_error *error)
 {
@@ -361,14 +366,15 @@ static int read_flags(struct wf_config *config, int argc, char **argv, bool only
         size_t index = find_flag(config, argv[i], &value);
         if (index == setting_count(config))
             return wf_fail(error, WF_CONFIG, "there is no flag '%.60s'; see --help", argv[i]);
-        bool flag = setting_at(config, index)->type == WF_SETTING_FLAG;
-        bool next = !value && i + 1 < argc && (!flag || strncmp(argv[i + 1], "--", 2) != 0);
-        if (next)
+        bool is_yes_no = setting_at(config, index)->type == WF_SETTING_FLAG;
+        bool takes_next_argument =
+            !value && i + 1 < argc && (!is_yes_no || strncmp(argv[i + 1], "--", 2) != 0);
+        if (takes_next_argument)
             value = argv[++i];
-        if (!value && !flag)
+        if (!value && !is_yes_no)
             return wf_fail(error, WF_CONFIG, "%s needs a value; see --help", argv[i]);
-        if (only_config == (index == 0) &&
-            set(config, index, value ? value : "yes", argv[i], error) < 0)
+        if (only_config == (index == CONFIG_ROW) &&
+            set_from(config, index, value ? value : "yes", argv[i], error) < 0)
             return -1;
     }
     return 0;
@@ -439,26 +445,26 @@ static int read_all(struct wf_config *config, int argc, char **argv, struct wf_e
 {
     for (size_t i = 0; i < setting_count(config); i++) {
         const char *fallback = setting_at(config, i)->fallback;
-        if (fallback && set(config, i, fallback, "default", error) < 0)
+        if (fallback && set_from(config, i, fallback, "default", error) < 0)
             return -1;
     }
     char variable[80];
     const char *path = from_environment("config", variable);
-    if ((path && set(config, 0, path, variable, error) < 0) ||
+    if ((path && set_from(config, CONFIG_ROW, path, variable, error) < 0) ||
         read_flags(config, argc, argv, true, error) < 0)
         return -1;
-    if (config->values[0] && config->values[0][0] &&
-        read_file(config, config->values[0], error) < 0)
+    if (config->values[CONFIG_ROW] && config->values[CONFIG_ROW][0] &&
+        read_file(config, config->values[CONFIG_ROW], error) < 0)
         return -1;
     for (size_t i = 1; i < setting_count(config); i++) {
         const char *value = from_environment(setting_at(config, i)->name, variable);
-        if (value && set(config, i, value, variable, error) < 0)
+        if (value && set_from(config, i, value, variable, error) < 0)
             return -1;
     }
     if (read_flags(config, argc, argv, false, error) < 0 || check_given(config, error) < 0)
         return -1;
     fill_paths(config);
-    /* A check needs the credential too, because no service opens without it. */
+    /* Only --print-config does without the credential.  --check-config needs it, as every start does. */
     if (wf_config_flag(config, "print_config"))
         return check_instances(config, error);
     return check_instances(config, error) < 0 ? -1 : read_secrets(config, error);

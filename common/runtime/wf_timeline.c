@@ -99,6 +99,7 @@ void wf_timeline_merge(json_t *rows, const json_t *answer)
         else
             wf_append(rows, json_copy(row));
     }
+    /* An email that the courier has not taken yet gets the courier's "holdup", if any, as its cause. */
     FOR_EACH_IN (row, rows) {
         if (wf_flag_in(row, "isInOutbox"))
             wf_put_optional(row, "cause", wf_text_in(answer, "holdup"));

@@ -13,7 +13,7 @@
 #include <openssl/param_build.h>
 #include <string.h>
 
-enum { POINT = 65 }; /* 4, x, y */
+enum { POINT = 65 }; /* an uncompressed point: the byte 4, then x and y of 32 bytes each */
 
 static void make_point(const EC_GROUP *group, const BIGNUM *secret, uint8_t point[static POINT])
 {
@@ -34,13 +34,13 @@ static EC_GROUP *p256(void)
 void wf_es256_make(const uint8_t seed[static 32], uint8_t secret[static 32], uint8_t x[static 32],
                    uint8_t y[static 32])
 {
-    uint8_t said[] = {'E', 'S', '2', '5', '6', 0}, point[POINT];
+    uint8_t label[] = {'E', 'S', '2', '5', '6', 0}, point[POINT];
     EC_GROUP *group = p256();
     BIGNUM *number = BN_secure_new();
     WF_ASSERT(number);
     do { /* about one seed in 2^32 needs a retry to get below the group order */
-        wf_hmac(seed, (struct wf_bytes){said, sizeof said}, secret);
-        said[sizeof said - 1]++;
+        wf_hmac(seed, (struct wf_bytes){label, sizeof label}, secret);
+        label[sizeof label - 1]++;
         WF_ASSERT(BN_bin2bn(secret, 32, number));
     } while (BN_is_zero(number) || BN_cmp(number, EC_GROUP_get0_order(group)) >= 0);
     make_point(group, number, point);

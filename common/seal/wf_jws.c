@@ -67,6 +67,7 @@ void wf_jws_sign(const struct wf_jws_key *key, struct wf_bytes header, struct wf
     wf_base64url(header, text);
     wf_buffer_text(text, ".");
     wf_base64url(payload, text);
+    /* The signature covers "<header>.<payload>", as just encoded. */
     struct wf_bytes said = {text->data + begin, text->length - begin};
     if (key->algorithm == WF_JWS_ES256)
         wf_es256_sign(key->secret, said, signature);
@@ -102,9 +103,10 @@ bool wf_jws_verify(const struct wf_jws_key *key, const char *text)
                           NULL, BASE64) != 0 ||
         length != sizeof signature)
         return false;
-    struct wf_bytes said = {(const uint8_t *)text, (size_t)(last - text)};
+    struct wf_bytes signed_part = {(const uint8_t *)text, (size_t)(last - text)};
     if (key->algorithm == WF_JWS_ES256)
-        return wf_es256_verify(key->secret, said, signature);
+        return wf_es256_verify(key->secret, signed_part, signature);
     return crypto_sign_ed25519_sk_to_pk(public_key, key->secret) == 0 &&
-           crypto_sign_verify_detached(signature, said.data, said.length, public_key) == 0;
+           crypto_sign_verify_detached(signature, signed_part.data, signed_part.length,
+                                       public_key) == 0;
 }

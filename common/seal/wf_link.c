@@ -1,4 +1,7 @@
-/* Synthetic IV: the tag is a keyed hash of the plain text and also the nonce of the cipher.  So the
+/* Makes and opens the tokens in links.  A token is the ID's partition in two hexadecimal digits, and then in base64url
+ * a tag and the encrypted request number, generation, and ID.
+ *
+ * The tag is a keyed hash of the plain text and also the nonce of the cipher (a synthetic IV).  So the
  * same link is always the same token, and two different links never share a nonce. */
 #include "wf_link.h"
 

@@ -137,6 +137,7 @@ void docx_layout_list(struct docx_layout *layout, const char *name, const char *
     }
 }
 
+/* Fills what a format leaves unset from its style, and from the styles that this one is based on. */
 static struct format inherited(const struct docx_layout *layout, struct format format)
 {
     const struct format *style = g_hash_table_lookup(layout->styles, format.style);
@@ -167,6 +168,7 @@ static void add_numeral(GString *out, const char *numerals, int number)
         out->str[i] = g_ascii_toupper(out->str[i]);
 }
 
+/* Advances the number at level `index` for a new item, and makes the deeper levels start again. */
 static void count_item(struct list *list, struct list *definition, int index)
 {
     struct level *own = &list->levels[index], *shared = &definition->levels[index];
@@ -251,6 +253,8 @@ void docx_layout_text(struct docx_layout *layout, const char *text, size_t lengt
         layout->has_plain_run |= g_ascii_isalnum(text[i]);
 }
 
+/* Writes a paragraph, whose text is not empty, as a title, a heading, a list item, or plain text.  An outline_level
+ * above LEVELS is Word's "body text". */
 static void add_line(struct docx_layout *layout, const struct format *format, const char *marker,
                      char *text)
 {
@@ -297,6 +301,8 @@ void docx_layout_end(struct docx_layout *layout, const char *name)
         g_string_append_c(layout->outline, '\n');
     if (!is(name, "tr") || layout->table_depth != 1)
         return;
+    /* A row becomes ordinary lines if it has one cell, or only a heading in its first.  Any other row with text
+     * becomes one line of cells. */
     if (layout->cells == 1 ||
         (!layout->has_later_text && g_str_has_prefix(layout->row_as_lines->str, "\n# ")))
         g_string_append(layout->outline, layout->row_as_lines->str);

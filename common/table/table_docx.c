@@ -19,7 +19,7 @@ enum { DEPTH_MAX = 64 };
 struct flow {
     GString *text;
     struct docx_layout *layout; /* takes each paragraph out of `text`, or is NULL */
-    unsigned skipped_at;        /* the depth of the element that is being skipped, or 0 */
+    unsigned skipped_depth;     /* the depth of the element that is being skipped, or 0 */
     unsigned skipped_as; /* what that element leaves out, unless it turns out to be a text box */
     bool may_hold_box, in_run, in_text, is_paragraph_hidden, is_hidden, is_struck, is_item;
     char list[16]; /* the ID of an item's list */
@@ -30,24 +30,25 @@ struct document {
     XML_Parser parser;
     const char *fault;
     struct docx *docx;
-    struct flow at, outer; /* `outer` is the flow to return to after a text box or note */
-    unsigned depth, aside_at;
-    GString *asides; /* the notes and text boxes of this paragraph */
-    char *id;        /* of the style or the note that is being defined */
-    bool has_box;    /* this mc:Choice had a text box, which its mc:Fallback repeats */
+    struct flow flow, outer; /* `outer` is the flow to return to after a text box or note */
+    unsigned depth;
+    unsigned aside_depth; /* of the text box or note that is being read, or 0 */
+    GString *asides;      /* the notes and text boxes of this paragraph */
+    char *id;             /* of the style or the note that is being defined */
+    bool has_box;         /* this mc:Choice had a text box, which its mc:Fallback repeats */
 };
 
-static void spoil(struct document *document, const char *fault)
+static void fail_parse(struct document *document, const char *fault)
 {
     document->fault = document->fault ? document->fault : fault;
     (void)XML_StopParser(document->parser, XML_FALSE);
 }
 
-static void refuse_type(void *document, const char *name, const char *system_id,
-                        const char *public_id, int has_subset)
+static void refuse_doctype(void *document, const char *name, const char *system_id,
+                           const char *public_id, int has_subset)
 {
     (void)name, (void)system_id, (void)public_id, (void)has_subset;
-    spoil(document, TEXT_UNPACK_DAMAGED);
+    fail_parse(document, TEXT_UNPACK_DAMAGED);
 }
 
 static bool names_hiding_style(const struct document *document, const char **attributes)
@@ -55,27 +56,27 @@ static bool names_hiding_style(const struct document *document, const char **att
     return g_hash_table_contains(document->docx->hiding, attribute(attributes, "val"));
 }
 
-static void add(struct document *document, const char *text, size_t length)
+static void add_text(struct document *document, const char *text, size_t length)
 {
-    struct flow *at = &document->at;
-    if (at->is_hidden || at->is_struck) {
-        document->docx->left_out |= at->is_hidden ? WF_LEFT_HIDDEN : WF_LEFT_STRUCK;
+    struct flow *flow = &document->flow;
+    if (flow->is_hidden || flow->is_struck) {
+        document->docx->left_out |= flow->is_hidden ? WF_LEFT_HIDDEN : WF_LEFT_STRUCK;
         return;
     }
-    if (at->layout)
-        docx_layout_text(at->layout, text, length);
-    else if (at->is_item)
-        docx_layout_marker(document->docx->layout, at->list, at->list_level, "•", at->text);
-    at->is_item = false;
-    g_string_append_len(at->text, text, (gssize)length);
-    if (at->text->len > WF_UNPACK_TEXT_MAX)
-        spoil(document, TEXT_UNPACK_LONG);
+    if (flow->layout)
+        docx_layout_text(flow->layout, text, length);
+    else if (flow->is_item)
+        docx_layout_marker(document->docx->layout, flow->list, flow->list_level, "•", flow->text);
+    flow->is_item = false;
+    g_string_append_len(flow->text, text, (gssize)length);
+    if (flow->text->len > WF_UNPACK_TEXT_MAX)
+        fail_parse(document, TEXT_UNPACK_LONG);
 }
 
 static void lay_out(struct document *document)
 {
-    if (document->at.layout && !docx_layout_paragraph(document->at.layout, document->at.text))
-        spoil(document, TEXT_UNPACK_LONG);
+    if (document->flow.layout && !docx_layout_paragraph(document->flow.layout, document->flow.text))
+        fail_parse(document, TEXT_UNPACK_LONG);
 }
 
 /* ---- notes and text boxes ---- */
@@ -85,30 +86,32 @@ static void add_aside(struct document *document, const char *text)
     if (text[strspn(text, " \n")])
         g_string_append_printf(document->asides, WF_ASIDE_OPEN "%s" WF_ASIDE_CLOSE "\n\n", text);
     if (document->asides->len > WF_UNPACK_TEXT_MAX)
-        spoil(document, TEXT_UNPACK_LONG);
+        fail_parse(document, TEXT_UNPACK_LONG);
 }
 
-static void place_asides(struct document *document)
+static void append_asides(struct document *document)
 {
-    if (document->aside_at)
+    if (document->aside_depth)
         return;
-    add(document, document->asides->str, document->asides->len);
+    add_text(document, document->asides->str, document->asides->len);
     lay_out(document);
     g_string_truncate(document->asides, 0);
 }
 
 static void begin_aside(struct document *document)
 {
-    document->aside_at = document->depth;
-    document->outer = document->at;
-    document->at = (struct flow){.text = g_string_new(NULL)};
+    document->aside_depth = document->depth;
+    document->outer = document->flow;
+    document->flow = (struct flow){.text = g_string_new(NULL)};
 }
 
+/* Returns to the outer flow.  A note, which has an ID, is kept until the body refers to it.  A text box is queued to
+ * follow its paragraph. */
 static void end_aside(struct document *document)
 {
-    g_autofree char *text = g_string_free(document->at.text, FALSE);
-    document->at = document->outer;
-    document->aside_at = 0;
+    g_autofree char *text = g_string_free(document->flow.text, FALSE);
+    document->flow = document->outer;
+    document->aside_depth = 0;
     if (document->id)
         (void)g_hash_table_insert(document->docx->notes, g_steal_pointer(&document->id),
                                   g_steal_pointer(&text));
@@ -129,7 +132,7 @@ static void refer_to_note(struct document *document, const char *name, const cha
     const char *text = g_hash_table_lookup(document->docx->notes, id);
     if (!text)
         document->docx->left_out |= WF_LEFT_NOTES;
-    else if (!document->at.is_hidden && !document->at.is_struck)
+    else if (!document->flow.is_hidden && !document->flow.is_struck)
         add_aside(document, text);
 }
 
@@ -137,19 +140,19 @@ static void refer_to_note(struct document *document, const char *name, const cha
 static void begin_in_shape(struct document *document, const char *name)
 {
     if (is(name, "drawing") || is(name, "pict"))
-        document->at.skipped_as = WF_LEFT_OBJECTS;
+        document->flow.skipped_as = WF_LEFT_OBJECTS;
     else if (is(name, "blip") || is(name, "imagedata"))
         document->docx->left_out |= WF_LEFT_OBJECTS;
-    if (!is(name, "txbxContent") || document->aside_at || document->at.is_hidden)
+    if (!is(name, "txbxContent") || document->aside_depth || document->flow.is_hidden)
         return;
-    document->at.skipped_as = 0;
+    document->flow.skipped_as = 0;
     document->has_box = true;
     begin_aside(document);
 }
 
 /* ---- elements ---- */
 
-/* False inside an element that is no part of the text. */
+/* Goes one element deeper, and starts to skip it if it is no part of the text.  Returns false while skipping. */
 static bool enter(struct document *document, const char *name)
 {
     static const struct {
@@ -168,35 +171,35 @@ static bool enter(struct document *document, const char *name)
                    {"Choice", 0, true},
                    {"rPrChange", 0, false},
                    {"pPrChange", 0, false}};
-    struct flow *at = &document->at;
+    struct flow *flow = &document->flow;
     if (++document->depth > DEPTH_MAX)
-        spoil(document, TEXT_UNPACK_DEEP);
-    if (at->skipped_at) {
-        if (at->may_hold_box)
+        fail_parse(document, TEXT_UNPACK_DEEP);
+    if (flow->skipped_depth) {
+        if (flow->may_hold_box)
             begin_in_shape(document, name);
         return false;
     }
-    if (!document->aside_at && is(name, "AlternateContent"))
+    if (!document->aside_depth && is(name, "AlternateContent"))
         document->has_box = false;
-    if (!document->aside_at && document->has_box && is(name, "Fallback")) {
-        at->skipped_at = document->depth;
-        at->skipped_as = at->may_hold_box = false;
+    if (!document->aside_depth && document->has_box && is(name, "Fallback")) {
+        flow->skipped_depth = document->depth;
+        flow->skipped_as = flow->may_hold_box = false;
     }
-    for (size_t i = 0; i < G_N_ELEMENTS(skipped) && !at->skipped_at; i++) {
+    for (size_t i = 0; i < G_N_ELEMENTS(skipped) && !flow->skipped_depth; i++) {
         if (is(name, skipped[i].name)) {
-            at->skipped_at = document->depth;
-            at->skipped_as = skipped[i].as;
-            at->may_hold_box = skipped[i].may_hold_box;
+            flow->skipped_depth = document->depth;
+            flow->skipped_as = skipped[i].as;
+            flow->may_hold_box = skipped[i].may_hold_box;
         }
     }
-    return !at->skipped_at;
+    return !flow->skipped_depth;
 }
 
 static void begin_style(void *context, const char *name, const char **attributes)
 {
     struct document *document = context;
     if (++document->depth > DEPTH_MAX)
-        spoil(document, TEXT_UNPACK_DEEP);
+        fail_parse(document, TEXT_UNPACK_DEEP);
     docx_layout_style(document->docx->layout, name, attributes);
     if (is(name, "style")) {
         g_free(document->id);
@@ -212,7 +215,7 @@ static void begin_list(void *context, const char *name, const char **attributes)
 {
     struct document *document = context;
     if (++document->depth > DEPTH_MAX)
-        spoil(document, TEXT_UNPACK_DEEP);
+        fail_parse(document, TEXT_UNPACK_DEEP);
     docx_layout_list(document->docx->layout, name, attributes);
 }
 
@@ -221,51 +224,52 @@ static void add_symbol(struct document *document, const char *code)
 {
     guint64 symbol = g_ascii_strtoull(code, NULL, 16);
     const char *text = symbol == 0xf0fc || symbol == 0xf0fe ? "✓" : " ";
-    add(document, text, strlen(text));
+    add_text(document, text, strlen(text));
 }
 
 static void begin_in_run(struct document *document, const char *name, const char **attributes)
 {
-    document->at.in_text = is(name, "t");
+    document->flow.in_text = is(name, "t");
     if (is(name, "vanish"))
-        document->at.is_hidden = is_on(attributes);
+        document->flow.is_hidden = is_on(attributes);
     else if (is(name, "rStyle"))
-        document->at.is_hidden |= names_hiding_style(document, attributes);
+        document->flow.is_hidden |= names_hiding_style(document, attributes);
     else if (is(name, "strike") || is(name, "dstrike"))
-        document->at.is_struck |= is_on(attributes);
+        document->flow.is_struck |= is_on(attributes);
     else if (is(name, "br") || is(name, "cr"))
-        add(document, "\n", 1);
-    else if (is(name, "sym") && document->at.layout)
+        add_text(document, "\n", 1);
+    else if (is(name, "sym") && document->flow.layout)
         add_symbol(document, attribute(attributes, "char"));
     else if (is(name, "tab") || is(name, "ptab") || is(name, "sym"))
-        add(document, " ", 1);
+        add_text(document, " ", 1);
     else if (is(name, "footnoteReference") || is(name, "endnoteReference"))
         refer_to_note(document, name, attributes);
     else if (is(name, "noBreakHyphen"))
-        add(document, "-", 1);
+        add_text(document, "-", 1);
 }
 
 static void begin_body(void *context, const char *name, const char **attributes)
 {
     struct document *document = context;
-    document->at.in_text = false;
+    document->flow.in_text = false;
     if (!enter(document, name))
         return;
-    if (document->at.layout)
-        docx_layout_begin(document->at.layout, name, attributes);
+    if (document->flow.layout)
+        docx_layout_begin(document->flow.layout, name, attributes);
     if (is(name, "r")) {
-        document->at.in_run = true;
-        document->at.is_hidden = document->at.is_paragraph_hidden;
-        document->at.is_struck = false;
-    } else if (document->at.in_run) {
+        document->flow.in_run = true;
+        document->flow.is_hidden = document->flow.is_paragraph_hidden;
+        document->flow.is_struck = false;
+    } else if (document->flow.in_run) {
         begin_in_run(document, name, attributes);
     } else if (is(name, "pStyle")) {
-        document->at.is_paragraph_hidden = names_hiding_style(document, attributes);
+        document->flow.is_paragraph_hidden = names_hiding_style(document, attributes);
     } else if (is(name, "numId")) {
-        document->at.is_item = is_on(attributes);
-        (void)g_strlcpy(document->at.list, attribute(attributes, "val"), sizeof document->at.list);
+        document->flow.is_item = is_on(attributes);
+        (void)g_strlcpy(document->flow.list, attribute(attributes, "val"),
+                        sizeof document->flow.list);
     } else if (is(name, "ilvl")) {
-        document->at.list_level = g_ascii_digit_value(*attribute(attributes, "val"));
+        document->flow.list_level = g_ascii_digit_value(*attribute(attributes, "val"));
     }
 }
 
@@ -273,7 +277,7 @@ static void begin_notes(void *context, const char *name, const char **attributes
 {
     struct document *document = context;
     begin_body(document, name, attributes);
-    if (!document->aside_at && (is(name, "footnote") || is(name, "endnote"))) {
+    if (!document->aside_depth && (is(name, "footnote") || is(name, "endnote"))) {
         document->id = note_id(name, attributes);
         begin_aside(document);
     }
@@ -283,32 +287,32 @@ static void begin_property(void *context, const char *name, const char **attribu
 {
     struct document *document = context;
     (void)attributes;
-    document->at.in_text =
+    document->flow.in_text =
         enter(document, name) && (is(name, "creator") || is(name, "lastModifiedBy"));
-    if (document->at.in_text)
-        add(document, "\n", 1);
+    if (document->flow.in_text)
+        add_text(document, "\n", 1);
 }
 
 static void end_element(void *context, const char *name)
 {
     struct document *document = context;
-    struct flow *at = &document->at;
-    at->in_text = false;
-    if (document->aside_at == document->depth) {
+    struct flow *flow = &document->flow;
+    flow->in_text = false;
+    if (document->aside_depth == document->depth) {
         end_aside(document);
-    } else if (at->skipped_at == document->depth) {
-        document->docx->left_out |= at->skipped_as;
-        at->skipped_at = 0;
-    } else if (!at->skipped_at && is(name, "r")) {
-        at->in_run = at->is_hidden = at->is_struck = false;
-    } else if (!at->skipped_at && is(name, "p")) {
-        at->is_paragraph_hidden = at->is_item = false;
-        at->list_level = 0;
-        add(document, "\n\n", 2);
+    } else if (flow->skipped_depth == document->depth) {
+        document->docx->left_out |= flow->skipped_as;
+        flow->skipped_depth = 0;
+    } else if (!flow->skipped_depth && is(name, "r")) {
+        flow->in_run = flow->is_hidden = flow->is_struck = false;
+    } else if (!flow->skipped_depth && is(name, "p")) {
+        flow->is_paragraph_hidden = flow->is_item = false;
+        flow->list_level = 0;
+        add_text(document, "\n\n", 2);
         lay_out(document);
-        place_asides(document);
-    } else if (!at->skipped_at && at->layout) {
-        docx_layout_end(at->layout, name);
+        append_asides(document);
+    } else if (!flow->skipped_depth && flow->layout) {
+        docx_layout_end(flow->layout, name);
     }
     document->depth--;
 }
@@ -316,8 +320,8 @@ static void end_element(void *context, const char *name)
 static void take_text(void *context, const char *text, int length)
 {
     struct document *document = context;
-    if (document->at.in_text)
-        add(document, text, (size_t)length);
+    if (document->flow.in_text)
+        add_text(document, text, (size_t)length);
 }
 
 static void parse(struct document *document, struct wf_bytes part, XML_StartElementHandler begin)
@@ -327,10 +331,10 @@ static void parse(struct document *document, struct wf_bytes part, XML_StartElem
     XML_SetUserData(document->parser, document);
     XML_SetElementHandler(document->parser, begin, end_element);
     XML_SetCharacterDataHandler(document->parser, take_text);
-    XML_SetStartDoctypeDeclHandler(document->parser, refuse_type);
+    XML_SetStartDoctypeDeclHandler(document->parser, refuse_doctype);
     if (XML_Parse(document->parser, (const char *)part.data, (int)part.length, true) !=
         XML_STATUS_OK)
-        spoil(document, TEXT_UNPACK_DAMAGED);
+        fail_parse(document, TEXT_UNPACK_DAMAGED);
 }
 
 struct docx table_docx_open(bool as_outline)
@@ -351,21 +355,22 @@ const char *table_docx_read(struct docx *docx, enum docx_part part, struct wf_by
         [DOCX_NOTES] = begin_notes,  [DOCX_BODY] = begin_body,
         [DOCX_MARGIN] = begin_body,  [DOCX_PROPERTIES] = begin_property};
     g_autoptr(GString) asides = g_string_new(NULL), scratch = g_string_new(NULL);
+    /* The parts after DOCX_BODY are headers, footers, and properties, whose text goes to `margins`. */
     GString *text = part == DOCX_BODY ? docx->text : part > DOCX_BODY ? docx->margins : scratch;
-    struct document document = {.docx = docx, .at.text = text, .asides = asides};
+    struct document document = {.docx = docx, .flow.text = text, .asides = asides};
     unsigned left_out = docx->left_out;
     if (part == DOCX_BODY && docx->as_outline)
-        document.at = (struct flow){.text = scratch, .layout = docx->layout};
+        document.flow = (struct flow){.text = scratch, .layout = docx->layout};
     /* Skips parsing the styles unless they are needed, since they are most of a short document. */
     if (part != DOCX_BODY &&
         (!xml.length || (part == DOCX_STYLES && !docx->as_outline &&
                          !memmem(xml.data, xml.length, "vanish", strlen("vanish")))))
         return NULL;
     parse(&document, xml, begin[part]);
-    if (document.aside_at)
+    if (document.aside_depth)
         end_aside(&document);
     if (asides->len)
-        place_asides(&document);
+        append_asides(&document);
     lay_out(&document);
     XML_ParserFree(document.parser);
     g_free(document.id);

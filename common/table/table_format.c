@@ -17,6 +17,7 @@ struct section {
     const char *condition; /* or NULL */
 };
 
+/* Writes no NUL, and so relies on the rest of `text` being zeroed. */
 static void append(char *text, const char *more, size_t length)
 {
     memcpy(text + strlen(text), more, length);
@@ -27,6 +28,7 @@ static void add_literal(struct section *section, const char *text, size_t length
     append(section->signs[0] ? section->after : section->before, text, length);
 }
 
+/* Adds a sign, and drops the literal text since the previous one, such as the "/" in "m/d". */
 static void add_sign(struct section *section, char sign)
 {
     append(section->signs, &(char){g_ascii_tolower(sign)}, 1);
@@ -77,7 +79,13 @@ static bool meets(double number, const char *condition)
     return memchr(condition, number < limit ? '<' : number > limit ? '>' : '=', length) != NULL;
 }
 
-/* Without a section for it, a value is shown plainly. */
+/* Finds the section for a number, or for text if `number` is NULL.  Text takes the first section that has "@" or is
+ * the fourth.  A number takes the first of the others that fits, by the first of these rules that applies:
+ *   it has a condition              the number meets it
+ *   it is the last or the third     any number
+ *   it is the second                a negative number
+ *   it is the first                 a positive number, or zero if there is no third section
+ * Without a section for it, a value is shown plainly. */
 static void choose_section(const char *code, const double *number, struct section *section)
 {
     for (int index = 0; code; index++) {
@@ -106,9 +114,10 @@ static bool has_words(const char *text)
 
 /* Writes a date or time. It is a full date only if the format shows day, month, and year, because
  * Excel invents the parts that were not typed. */
-static void write_moment(const char *signs, double days, bool has_1904, GString *out)
+static void format_moment(const char *signs, double days, bool has_1904, GString *out)
 {
     long minutes = (long)(days * 86400 + 0.5) / 60;
+    /* The sign "m" means minutes in a format that has a time and neither "d" nor "y".  "[" stands for a duration. */
     bool has_time = strpbrk(signs, "hs["), has_year = strchr(signs, 'y'), has_day = false,
          has_month = strchr(signs, 'm') && (!has_time || strpbrk(signs, "dy"));
     for (const char *at = signs; (at = strchr(at, 'd')); at += strspn(at, "d"))
@@ -131,11 +140,11 @@ static void write_moment(const char *signs, double days, bool has_1904, GString 
         g_string_append_printf(out, " %ld:%02ld", minutes % 1440 / 60, minutes % 60);
 }
 
-static void write_number(const char *signs, double number, bool has_1904, GString *out)
+static void format_number(const char *signs, double number, bool has_1904, GString *out)
 {
     int width = strcmp(signs, "00000") == 0 ? 5 : 0; /* a ZIP code keeps its leading zeros */
     if (strpbrk(signs, "ydmhs[") && number >= (strpbrk(signs, "hs[") ? 0 : 1) && number < DAYS_MAX)
-        write_moment(signs, number, has_1904, out);
+        format_moment(signs, number, has_1904, out);
     else if (strchr(signs, '%'))
         g_string_append_printf(out, "%.15g%%", 100 * number);
     else
@@ -152,7 +161,7 @@ bool table_format(const char *code, const char *text, const double *number, bool
     if (is_worded && !section.signs[0])
         return true;
     if (number)
-        write_number(section.signs, *number, has_1904, out);
+        format_number(section.signs, *number, has_1904, out);
     else
         (void)g_string_append(out, text);
     (void)g_string_append(out, is_worded ? section.after : "");

@@ -16,6 +16,7 @@ enum { DEPTH_MAX = 32, PIECE = 64 * 1024, SHEETS_MAX = 200 };
 /* Limits the size of one XML tag. Expat reparses an unfinished tag with each chunk of input, which
  * takes quadratic time. */
 enum { ELEMENT_MAX = 1 << 20 };
+enum { SHARED_STRING_COST = 32 }; /* charged to the table's budget for each one */
 
 struct style {
     const char *format;
@@ -57,7 +58,7 @@ static void stop(struct book *book)
     (void)XML_StopParser(book->parser, XML_FALSE);
 }
 
-static void spoil(struct book *book, const char *why)
+static void fail_parse(struct book *book, const char *why)
 {
     if (!book->is_bad)
         (void)wf_fail(book->error, WF_INVALID,
@@ -86,21 +87,21 @@ static bool has_part(const struct book *book, const char *name)
     return g_hash_table_contains(book->parts, name);
 }
 
-static void refuse_type(void *context, const char *name, const char *system_id,
-                        const char *public_id, int has_subset)
+static void refuse_doctype(void *context, const char *name, const char *system_id,
+                           const char *public_id, int has_subset)
 {
     (void)name;
     (void)system_id;
     (void)public_id;
     (void)has_subset;
-    spoil(context, "defines things of its own");
+    fail_parse(context, "defines things of its own");
 }
 
-static bool deeper(struct book *book)
+static bool enter_element(struct book *book)
 {
     book->since_element = 0;
     if (++book->depth > DEPTH_MAX)
-        spoil(book, "is nested too deeply");
+        fail_parse(book, "is nested too deeply");
     return !book->is_bad;
 }
 
@@ -116,9 +117,9 @@ static int parse_part(struct book *book, zip_file_t *part)
             stop(book);
         else if (length < 0 ||
                  XML_ParseBuffer(book->parser, (int)length, length == 0) != XML_STATUS_OK)
-            spoil(book, "is damaged");
+            fail_parse(book, "is damaged");
         else if (book->since_element >= ELEMENT_MAX)
-            spoil(book, "has a text without end");
+            fail_parse(book, "has a text without end");
     } while (!book->is_bad && length > 0);
     return book->is_bad ? -1 : 0;
 }
@@ -142,7 +143,7 @@ static int read_part(struct book *book, const char *name, XML_StartElementHandle
     XML_SetUserData(book->parser, book);
     XML_SetElementHandler(book->parser, begin, end);
     XML_SetCharacterDataHandler(book->parser, text);
-    XML_SetStartDoctypeDeclHandler(book->parser, refuse_type);
+    XML_SetStartDoctypeDeclHandler(book->parser, refuse_doctype);
     int result = parse_part(book, part);
     XML_ParserFree(book->parser);
     (void)zip_fclose(part);
@@ -164,7 +165,7 @@ static void begin_workbook(void *context, const char *name, const char **attribu
 {
     struct book *book = context;
     const char *relation = "";
-    if (!deeper(book))
+    if (!enter_element(book))
         return;
     if (book->depth == 2 && is(name, "workbookPr"))
         book->has_1904 = is_set(attributes, "date1904");
@@ -185,13 +186,14 @@ static void begin_workbook(void *context, const char *name, const char **attribu
     g_autofree char *title = g_utf8_substring(attribute(attributes, "name"), 0,
                                               g_utf8_strlen(attribute(attributes, "name"), 200));
     table_add_sheet(book->table, title)->is_hidden =
-        strstr(attribute(attributes, "state"), "idden") != NULL;
+        strstr(attribute(attributes, "state"), "idden") != NULL; /* "hidden" or "veryHidden" */
 }
 
 static void begin_relations(void *context, const char *name, const char **attributes)
 {
     struct book *book = context;
-    if (!deeper(book) || !is(name, "Relationship") || strlen(attribute(attributes, "Target")) > 200)
+    if (!enter_element(book) || !is(name, "Relationship") ||
+        strlen(attribute(attributes, "Target")) > 200)
         return;
     const char *type = strrchr(attribute(attributes, "Type"), '/');
     char *target = part_name(book->folder, attribute(attributes, "Target"));
@@ -243,7 +245,7 @@ static bool is_white(const char **attributes)
 static void begin_styles(void *context, const char *name, const char **attributes)
 {
     struct book *book = context;
-    if (!deeper(book))
+    if (!enter_element(book))
         return;
     unsigned long format = strtoul(attribute(attributes, "numFmtId"), NULL, 10);
     if (book->depth == 2) {
@@ -283,7 +285,7 @@ static void take_text(void *context, const char *text, int length)
     if (!book->takes_text || book->is_phonetic)
         return;
     if (book->text->len + (size_t)length > table_cell_max(book->table) + PIECE)
-        spoil(book, "has a text without end");
+        fail_parse(book, "has a text without end");
     else
         (void)g_string_append_len(book->text, text, length);
 }
@@ -292,7 +294,7 @@ static void begin_shared(void *context, const char *name, const char **attribute
 {
     struct book *book = context;
     (void)attributes;
-    if (!deeper(book))
+    if (!enter_element(book))
         return;
     if (is(name, "si"))
         (void)g_string_truncate(book->text, 0);
@@ -312,18 +314,18 @@ static void end_shared(void *context, const char *name)
     (void)g_string_replace(book->text, "_x000D_", "", 0); /* Excel's carriage return */
     g_ptr_array_add(book->texts, g_strdup(book->text->str));
     (void)g_string_truncate(book->text, 0);
-    if (table_spend(book->table, 32, book->error))
+    if (table_spend(book->table, SHARED_STRING_COST, book->error))
         stop(book);
 }
 
 /* ---- cells ---- */
 
 /* Reads the column of a cell reference: "BC12" gives 54. False if the reference is invalid. */
-static bool read_column(const char *place, size_t *column)
+static bool read_column(const char *reference, size_t *column)
 {
     size_t number = 0;
-    const char *at = place;
-    for (; *at >= 'A' && *at <= 'Z' && at - place < 4; at++)
+    const char *at = reference;
+    for (; *at >= 'A' && *at <= 'Z' && at - reference < 4; at++)
         number = number * 26 + (size_t)(*at - 'A' + 1);
     if (!number)
         return false;
@@ -337,6 +339,7 @@ static void read_merge(struct book *book, const char *range)
     const char *first = strpbrk(range, "123456789"), *end = strchr(range, ':'),
                *last = end ? strpbrk(end, "123456789") : NULL;
     size_t column = 0;
+    /* After this, begin_sheet refuses further rows, and row 0 makes end_sheet ignore further cells. */
     book->has_merges |= book->row > 0;
     book->row = 0;
     if (last && read_column(range, &column) &&
@@ -348,16 +351,16 @@ static void read_merge(struct book *book, const char *range)
 static void begin_sheet(void *context, const char *name, const char **attributes)
 {
     struct book *book = context;
-    if (!deeper(book))
+    if (!enter_element(book))
         return;
     if (is(name, "row")) {
         unsigned long number = strtoul(attribute(attributes, "r"), NULL, 10);
         if (book->has_merges || (number && (number <= book->row || number > 1 << 24))) {
-            spoil(book, "has rows out of order");
+            fail_parse(book, "has rows out of order");
             return;
         }
         book->row = number ? (unsigned)number : book->row + 1;
-        book->column = (size_t)-1;
+        book->column = (size_t)-1; /* so that a first cell without a reference gets column 0 */
         if (table_row(book->table, book->row, book->error))
             stop(book);
         else if (is_set(attributes, "hidden"))
@@ -382,7 +385,7 @@ static void begin_sheet(void *context, const char *name, const char **attributes
 }
 
 /* Fills book->shown.  False: the format hides the value. */
-static bool show(const struct book *book, const char *format)
+static bool format_cell(const struct book *book, const char *format)
 {
     const char *value = book->text->str, *type = book->has_string ? "str" : book->type;
     char *end = NULL;
@@ -390,8 +393,9 @@ static bool show(const struct book *book, const char *format)
     bool is_number =
         (!*type || strcmp(type, "n") == 0) && end != value && !*end && isfinite(number);
     if (strcmp(type, "s") == 0) {
-        unsigned long place = strtoul(value, &end, 10);
-        value = end != value && place < book->texts->len ? book->texts->pdata[place] : "";
+        unsigned long string_index = strtoul(value, &end, 10);
+        value =
+            end != value && string_index < book->texts->len ? book->texts->pdata[string_index] : "";
     } else if (strcmp(type, "b") == 0) {
         value = strcmp(value, "1") == 0 ? "yes" : "no";
     }
@@ -413,7 +417,7 @@ static void end_sheet(void *context, const char *name)
                              : (struct style){.format = "@"};
     if (style.has_color)
         table_color(book->table, book->column);
-    if (!show(book, style.format))
+    if (!format_cell(book, style.format))
         table_mark(book->table, WF_TABLE_HIDDEN);
     if (table_cell(book->table, book->column, wf_bytes_of(book->shown->str), book->error))
         stop(book);
@@ -461,7 +465,7 @@ static int read_comments(struct book *book, const char *sheet)
 
 /* ---- the whole ---- */
 
-/* A fault in one sheet leaves the others usable. */
+/* Reads either the hidden sheets or the visible ones.  A fault in one sheet leaves the others usable. */
 static void read_sheets(struct book *book, bool are_hidden)
 {
     struct wf_error *whole = book->error, fault = {0};
@@ -513,6 +517,7 @@ static int read_book(struct book *book)
         read_part(book, target_of(book, "/sharedStrings", "/xl/sharedstrings.xml"), begin_shared,
                   end_shared, take_text))
         return -1;
+    /* The visible sheets come first, so that hidden ones cannot use up their budget. */
     read_sheets(book, false);
     read_sheets(book, true);
     return 0;

@@ -18,7 +18,7 @@ enum {
     WORK_PER_BYTE = 60,
     UPLOAD_WORK_MAX = 64 << 20,
     PROSE_CELL_MAX = 256 << 10,
-    MARKS_MAX = 64 /* separate accents in a cell */
+    ACCENTS_MAX = 64 /* separate accents in a cell */
 };
 
 struct row {
@@ -140,18 +140,19 @@ void table_color(struct wf_table *table, size_t column)
 }
 
 /* Counts combining characters: separate accents, and the parts of Korean syllables. */
-static size_t count_marks(const char *text)
+static size_t count_accents(const char *text)
 {
-    size_t marks = 0;
+    size_t accents = 0;
     for (const char *at = text; *at; at = g_utf8_next_char(at)) {
+        /* Combining characters start at U+0300, whose first byte is 0xcc.  The Korean parts are U+1100 to U+11FF. */
         gunichar letter = (unsigned char)*at < 0xcc ? 0 : g_utf8_get_char(at);
-        marks += letter && (g_unichar_combining_class(letter) || letter >> 8 == 0x11);
+        accents += letter && (g_unichar_combining_class(letter) || letter >> 8 == 0x11);
     }
-    return marks;
+    return accents;
 }
 
 /* Stores a cell's text, with non-breaking spaces replaced and accents composed. Composing takes
- * quadratic time, so it counts against the file's work limit, and is skipped above MARKS_MAX
+ * quadratic time, so it counts against the file's work limit, and is skipped above ACCENTS_MAX
  * accents. */
 static int keep_text(struct wf_table *table, struct wf_bytes bytes, struct wf_error *error)
 {
@@ -164,20 +165,20 @@ static int keep_text(struct wf_table *table, struct wf_bytes bytes, struct wf_er
         *to++ = is_blank ? ' ' : *at;
     }
     *to = '\0';
-    size_t marks = count_marks(text);
-    bool composes = marks > 0 && marks <= MARKS_MAX;
-    g_autofree char *whole = composes ? g_utf8_normalize(text, -1, G_NORMALIZE_NFC) : NULL;
-    g_ptr_array_add(table->cells, whole ? g_string_chunk_insert(table->texts, whole) : text);
+    size_t accents = count_accents(text);
+    bool composes = accents > 0 && accents <= ACCENTS_MAX;
+    g_autofree char *composed = composes ? g_utf8_normalize(text, -1, G_NORMALIZE_NFC) : NULL;
+    g_ptr_array_add(table->cells, composed ? g_string_chunk_insert(table->texts, composed) : text);
     return table_spend(table, bytes.length * (composes ? 16 : 1), error);
 }
 
 int table_cell(struct wf_table *table, size_t column, struct wf_bytes text, struct wf_error *error)
 {
     struct row *row = last_row(table);
-    size_t whole = text.length;
+    size_t untrimmed_length = text.length;
     row->written = column + 1;
-    text = whole ? trim(text) : text;
-    if (table_spend(table, sizeof(char *) * (1 + whole - text.length), error))
+    text = untrimmed_length ? trim(text) : text;
+    if (table_spend(table, sizeof(char *) * (1 + untrimmed_length - text.length), error))
         return -1;
     if (!text.length)
         return 0;
@@ -248,6 +249,7 @@ int table_merge(struct wf_table *table, size_t column, size_t first, size_t last
     char *text = top && column < top->count ? table->cells->pdata[top->first + column] : NULL;
     if (!text || !*text || is_quantity(text))
         return 0;
+    /* A row cannot grow in place, so each gets a new copy of its cells at the end of `cells`. */
     for (struct row *row = top + 1; row <= last_row(table) && row->number <= last; row++) {
         size_t start = table->cells->len, width = MAX(row->count, column + 1);
         if (table_spend(table, sizeof(char *) * width + strlen(text), error))
@@ -325,7 +327,8 @@ static bool is_table(const struct wf_table *table)
     return wide == 2;
 }
 
-/* If no sheet has a table or a fault, one with any rows is chosen, so that the user can recognize the file. */
+/* Chooses the first visible sheet that looks like a table.  If there is none, it fails with the first fault of a
+ * visible sheet.  Without a fault, it chooses the last one with rows, so that the user can recognize the file. */
 static int choose_first(struct wf_table *table, struct wf_error *error)
 {
     const char *fault = NULL;

@@ -13,7 +13,8 @@
 static const wf_time offset_every = 200;
 static const wf_time pulse_every = WF_SECOND;
 static const wf_time longest_wait = 10 * WF_SECOND;
-static const wf_time door_held_ms = 5; /* how often a held door is checked again */
+static const wf_time door_paused_ms = 5; /* how often a paused door is checked again */
+enum { DRAIN_TURN_MS = 20 };             /* the longest wait in one turn while draining */
 
 /* ---- creating ---- */
 
@@ -246,7 +247,7 @@ static int read_offset(struct wf_worker *worker, struct wf_error *error)
 
 /* Settles the commits whose results have arrived and passes on what they release, before new work
  * is taken. */
-static int land(struct wf_worker *worker, struct wf_error *error)
+static int settle_commits(struct wf_worker *worker, struct wf_error *error)
 {
     if (!worker->flight_count)
         return 0;
@@ -287,26 +288,27 @@ static void pulse(struct wf_worker *worker)
 
 int wf_worker_turn(struct wf_worker *worker, wf_time timeout, struct wf_error *error)
 {
-    struct wf_error lost = {0};
+    struct wf_error store_error = {0};
     wf_clock_guard_read(worker);
     pulse(worker);
+    /* While the outbox is behind, the door takes no new events from portals. */
     bool is_behind = wf_outbox_is_behind(&worker->outbox, worker->monotonic);
     wf_bus_pause_door(worker->bus, is_behind);
-    wf_time longest = is_behind ? sooner(timeout, door_held_ms) : timeout;
+    wf_time longest = is_behind ? sooner(timeout, door_paused_ms) : timeout;
     if (wf_bus_wait(worker->bus, wait_time(worker, longest), error))
         return -1;
     wf_clock_guard_read(worker);
     if (wf_resume_try(worker, error))
         return -1;
-    if (land(worker, &lost) || read_offset(worker, &lost))
-        wf_resume_lost(worker, &lost);
+    if (settle_commits(worker, &store_error) || read_offset(worker, &store_error))
+        wf_resume_lost(worker, &store_error);
     wf_pool_clear(&worker->pool);
     wf_arena_clear(&worker->frames);
     worker->work_count = worker->ask_count = 0;
     wf_dispatch_collect(worker);
     wf_archive_resume(worker);
-    if (!worker->is_store_lost && work_with_store(worker, &lost))
-        wf_resume_lost(worker, &lost);
+    if (!worker->is_store_lost && work_with_store(worker, &store_error))
+        wf_resume_lost(worker, &store_error);
     wf_settle_acks(worker);
     wf_requests_turn(worker);
     worker->domain_wake = worker->domain->turn
@@ -323,6 +325,7 @@ static bool is_finished(const struct wf_worker *worker)
 {
     if (worker->domain->is_engaged && worker->domain->is_engaged(worker->service))
         return false;
+    /* Without the store, the outbox is not waited for.  Otherwise its totals are needed, and not its JSON. */
     bool is_sent = worker->is_store_lost;
     if (!is_sent) {
         struct wf_outbox_totals totals;
@@ -338,16 +341,16 @@ static bool is_finished(const struct wf_worker *worker)
  * waiting for their acknowledgments only saves a resend. */
 static int drain(struct wf_worker *worker, struct wf_error *error)
 {
-    static const wf_time usual = 5 * WF_SECOND;
+    static const wf_time default_drain_time = 5 * WF_SECOND;
     worker->is_draining = true;
     worker->next_beat = 0;
     wf_clock_guard_read(worker);
     wf_time until =
-        worker->monotonic +
-        (worker->config ? (wf_time)wf_config_number(worker->config, "drain_ms") : usual);
+        worker->monotonic + (worker->config ? (wf_time)wf_config_number(worker->config, "drain_ms")
+                                            : default_drain_time);
     wf_log(WF_LOG_DRAIN, "acts=%zu", worker->act_count);
     do {
-        if (wf_worker_turn(worker, 20, error))
+        if (wf_worker_turn(worker, DRAIN_TURN_MS, error))
             return -1;
     } while (!is_finished(worker) && worker->monotonic < until);
     for (unsigned p = 0; p < WF_PARTITIONS && !worker->is_store_lost; p++) {
@@ -362,9 +365,10 @@ static int drain(struct wf_worker *worker, struct wf_error *error)
 int wf_worker_run(struct wf_worker *worker, struct wf_error *error)
 {
     while (!worker->is_stopping) {
-        struct wf_error kept = {0};
+        struct wf_error reload_error = {0};
         if (worker->is_reload_wanted)
-            (void)wf_worker_reload(worker, &kept); /* the log and the heartbeat show failure */
+            (void)wf_worker_reload(worker,
+                                   &reload_error); /* the log and the heartbeat show failure */
         worker->is_reload_wanted = false;
         if (wf_worker_turn(worker, WF_NEVER, error))
             return -1;

@@ -16,7 +16,7 @@
 
 /* Other work waits during a refresh, so one call loads only about this many aggregates. */
 enum { LOADS_MAX = 20000, GRADUAL_LOADS_MAX = 2000 };
-enum { BATCH = 100, AT_ONCE = WF_PARTITIONS / 8 };
+enum { BATCH = 100, PARTITIONS_AT_ONCE = WF_PARTITIONS / 8 };
 
 struct wf_mirror {
     const struct wf_mirror_source *source;
@@ -69,6 +69,7 @@ struct search {
     GHashTable *known, *changed;
 };
 
+/* Adds an ID with its stamp to search->changed, unless the view has that stamp already. */
 static void take_stamp(void *context, struct wf_bytes member, struct wf_bytes value)
 {
     const struct search *search = context;
@@ -84,19 +85,21 @@ static void take_stamp(void *context, struct wf_bytes member, struct wf_bytes va
                                   g_strndup((const char *)value.data, value.length));
 }
 
+/* Adds to `changed` the aggregates to load from the partitions `from` to `end` - 1.  A partition is searched if its
+ * mark has changed, or if this is its first read, which also reads the indexes in source->seeds. */
 static int find_changed(const struct wf_mirror *mirror, struct wf_store *store, unsigned from,
                         unsigned end, const uint64_t marks[static WF_PARTITIONS],
                         GHashTable *changed, struct wf_error *error)
 {
     const struct wf_mirror_source *source = mirror->source;
     struct search search = {mirror->stamps, changed};
-    bool is_new[WF_PARTITIONS] = {false}, is_stale[WF_PARTITIONS] = {false};
+    bool is_first_read[WF_PARTITIONS] = {false}, is_stale[WF_PARTITIONS] = {false};
     for (unsigned p = from; p < end; p++) {
-        is_new[p] = p >= mirror->seeded;
-        is_stale[p] = is_new[p] || mirror->marks[p] != marks[p];
+        is_first_read[p] = p >= mirror->seeded;
+        is_stale[p] = is_first_read[p] || mirror->marks[p] != marks[p];
     }
     for (size_t i = 0; source->seeds[i]; i++) {
-        if (wf_store_hashes(store, is_new, source->seeds[i], take_stamp, &search, error))
+        if (wf_store_hashes(store, is_first_read, source->seeds[i], take_stamp, &search, error))
             return -1;
     }
     return wf_store_hashes(store, is_stale, source->index, take_stamp, &search, error);
@@ -148,10 +151,10 @@ int wf_mirror_require(const struct wf_mirror *mirror, wf_mirror_matters *matters
                       const void *context, struct wf_error *error)
 {
     GHashTableIter all;
-    void *id = NULL, *stamp = NULL;
+    void *id = NULL, *doubt = NULL;
     for (g_hash_table_iter_init(&all, mirror->doubted);
-         g_hash_table_iter_next(&all, &id, &stamp);) {
-        if (*(const char *)stamp && matters(context, id))
+         g_hash_table_iter_next(&all, &id, &doubt);) {
+        if (*(const char *)doubt && matters(context, id))
             return wf_fail(error, WF_BROKEN, "%s", TEXT_MIRROR_DAMAGED);
     }
     return 0;
@@ -168,6 +171,8 @@ bool wf_mirror_is_incomplete(const struct wf_mirror *mirror)
     return wf_mirror_require(mirror, always, NULL, &(struct wf_error){0}) != 0;
 }
 
+/* Reloads the doubted aggregates.  The set is emptied first, because `take` may add to it again.  After a failure,
+ * the old set is put back. */
 static int refresh_doubted(struct wf_mirror *mirror, struct wf_store *store, struct wf_error *error)
 {
     g_autoptr(GHashTable) doubted = mirror->doubted;
@@ -179,8 +184,9 @@ static int refresh_doubted(struct wf_mirror *mirror, struct wf_store *store, str
     return -1;
 }
 
-/* A bulk act changes a few aggregates in every partition, so their stamps are read together.  A partition that was never
- * read may hold any number, so those begin one at a time, and double. */
+/* Searches the partitions in ranges, until enough changes are found for one call.  Partitions that were read before
+ * go PARTITIONS_AT_ONCE at a time, because a bulk act changes a few aggregates in each.  One that was never read may
+ * hold any number, so those ranges have 1, 2, 4, ... partitions, up to the same limit. */
 int wf_mirror_refresh(struct wf_mirror *mirror, struct wf_store *store, struct wf_error *error)
 {
     g_autoptr(GHashTable) changed = stamps_create();
@@ -195,7 +201,7 @@ int wf_mirror_refresh(struct wf_mirror *mirror, struct wf_store *store, struct w
            g_hash_table_size(changed) < (title ? GRADUAL_LOADS_MAX : LOADS_MAX)) {
         unsigned from = end;
         end = from < mirror->seeded ? mirror->seeded : 2 * from - mirror->seeded + 1;
-        end = MIN(MIN(end, from + AT_ONCE), WF_PARTITIONS);
+        end = MIN(MIN(end, from + PARTITIONS_AT_ONCE), WF_PARTITIONS);
         if (find_changed(mirror, store, from, end, marks, changed, error))
             return -1;
     }

@@ -13,6 +13,7 @@
 /* The member "folded:<version>" holds many entries, one on each line, compressed. */
 static const char folded_prefix[] = "folded:";
 
+/* Sets a member of the hash index `name`.  An empty value deletes the member. */
 static void write_member(struct wf_plan *plan, const char *name, struct wf_bytes member,
                          struct wf_bytes value)
 {
@@ -28,11 +29,11 @@ void wf_steps_put(struct wf_plan *plan, const char *kind, const char *id, const 
 {
     struct wf_buffer value = {0};
     g_autofree char *name = g_strconcat(kind, ":", id, NULL);
-    g_autofree char *place = g_strdup_printf("%u", (unsigned)(wf_plan_version(plan) % max));
+    g_autofree char *ring_slot = g_strdup_printf("%u", (unsigned)(wf_plan_version(plan) % max));
     wf_put_number(entry, "at", wf_plan_now(plan));
     wf_put_number(entry, "version", (json_int_t)wf_plan_version(plan));
     wf_json_dump(entry, &value);
-    write_member(plan, name, wf_bytes_of(member ? member : place), wf_buffer_bytes(&value));
+    write_member(plan, name, wf_bytes_of(member ? member : ring_slot), wf_buffer_bytes(&value));
     wf_buffer_fini(&value);
 }
 
@@ -48,7 +49,7 @@ void wf_steps_fold(struct wf_plan *plan, struct wf_store *store, const char *kin
     struct wf_buffer lines = {0}, folded = {0};
     json_auto_t *rows = json_object();
     g_autofree char *name = g_strconcat(kind, ":", id, NULL);
-    g_autofree char *place =
+    g_autofree char *folded_member =
         g_strdup_printf("%s%" G_GUINT64_FORMAT, folded_prefix, (guint64)wf_plan_version(plan));
     if (wf_store_hash(store, wf_partition(id), name, take_row, rows, &(struct wf_error){0}))
         return;
@@ -62,7 +63,7 @@ void wf_steps_fold(struct wf_plan *plan, struct wf_store *store, const char *kin
     }
     if (lines.length > 0) {
         record_squeeze(wf_buffer_bytes(&lines), &folded);
-        write_member(plan, name, wf_bytes_of(place), wf_buffer_bytes(&folded));
+        write_member(plan, name, wf_bytes_of(folded_member), wf_buffer_bytes(&folded));
     }
     wf_buffer_fini(&lines);
     wf_buffer_fini(&folded);
@@ -73,6 +74,8 @@ static json_int_t version_of(const json_t *entry)
     return wf_number_in(entry, "version");
 }
 
+/* Inserts an entry so that the newest version comes first, and releases it.  A version that is there already is
+ * dropped.  version_of(NULL) is 0, which ends the search at the array's end and drops an entry that did not parse. */
 static void add_entry(json_t *entries, json_t *entry)
 {
     size_t index = 0;

@@ -82,7 +82,7 @@ static bool read_number(struct wf_bytes text, uint64_t *number)
     return true;
 }
 
-static bool fill_own(struct wf_entity *entity, const struct wf_field *row)
+static bool fill_runtime_field(struct wf_entity *entity, const struct wf_field *row)
 {
     const char *name = (const char *)row->name.data;
     size_t length = row->name.length;
@@ -128,7 +128,7 @@ int wf_entity_fill(struct wf_entity *entity, const struct wf_fields *stored, str
         const struct wf_field *row = &stored->rows[i];
         if (row->name.length == 0 || row->name.data[0] != '_')
             wf_fields_add(&entity->fields, row->name, row->value);
-        else if (!fill_own(entity, row))
+        else if (!fill_runtime_field(entity, row))
             return wf_fail(error, WF_BROKEN, "stored field %.*s of %s/%s cannot be read",
                            (int)row->name.length, (const char *)row->name.data, entity->kind,
                            entity->id);

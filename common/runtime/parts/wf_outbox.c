@@ -37,7 +37,7 @@ void wf_outbox_init(struct wf_outbox *outbox, size_t budget, uint64_t seed)
 
 /* ---- which aggregates have no message in transit ---- */
 
-static void count_end(struct wf_outbox *outbox, const char *address, int change)
+static void count_for_aggregate(struct wf_outbox *outbox, const char *address, int change)
 {
     gpointer key = NULL;
     gpointer count = NULL;
@@ -55,8 +55,8 @@ static void count_lane(struct wf_outbox *outbox, const struct wf_lane *lane, int
 {
     if (!outbox->is_watched || lane->remote->service != outbox->service)
         return;
-    count_end(outbox, lane->from, change);
-    count_end(outbox, lane->to, change);
+    count_for_aggregate(outbox, lane->from, change);
+    count_for_aggregate(outbox, lane->to, change);
 }
 
 bool wf_outbox_is_quiet(const struct wf_outbox *outbox, const char *address)
@@ -140,6 +140,8 @@ static void make_room(struct wf_lane *lane)
 void wf_outbox_add(struct wf_outbox *outbox, const struct wf_outgoing_message *message)
 {
     struct wf_lane *lane = find_lane(outbox, message);
+    /* Searches from the lane's end for this entry, or for the index at which it belongs.  A lane's first entry gets
+     * its bytes even over the budget, so that it can be sent. */
     size_t at = lane->count;
     for (; at > 0; at--) {
         struct wf_known_entry *row = &wf_lane_head(lane)[at - 1];
@@ -200,13 +202,13 @@ static void wait_for(struct wf_outbox *outbox, struct wf_lane *lane, wf_time unt
     outbox->waiting[outbox->waiting_count++] = lane;
 }
 
-enum { AT_WORK_MS = 20 };
+enum { RECENT_ACK_MS = 20 };
 
 bool wf_outbox_is_behind(const struct wf_outbox *outbox, wf_time now)
 {
     size_t ready = 0;
     /* A receiver that has acknowledged nothing lately is down, and that must not slow portals. */
-    if (now - outbox->taken_at > AT_WORK_MS)
+    if (now - outbox->taken_at > RECENT_ACK_MS)
         return false;
     for (unsigned service = 0; service < WF_ANY; service++) {
         for (unsigned i = 0; i < outbox->instances[service]; i++)

@@ -109,6 +109,8 @@ static void end_waiting(struct wf_outbox *outbox, wf_time now)
 
 /* ---- sending ---- */
 
+/* Returns the wait before a resend.  It doubles with each attempt up to longest_resend, and is shortened by up to a
+ * quarter at random (xorshift), so that lanes do not all resend together. */
 static wf_time next_delay(struct wf_outbox *outbox, unsigned attempts)
 {
     wf_time delay = attempts < 5 ? first_resend << attempts : longest_resend;
@@ -120,8 +122,8 @@ static wf_time next_delay(struct wf_outbox *outbox, unsigned attempts)
     return delay - (wf_time)(outbox->jitter % (uint64_t)(delay / 4));
 }
 
-/* The delivery number changes with each send.  Packed in front of the stored bytes, it becomes one more
- * field of the same envelope. */
+/* Builds the frame of a lane's first entry in outbox->frame.  The delivery number is not in the stored envelope, so
+ * it is packed in front as protobuf field 1 (the tag 0x08 and a varint), where it becomes part of that envelope. */
 static void frame_envelope(struct wf_outbox *outbox, const struct wf_lane *lane)
 {
     uint8_t tag[11] = {0x08};
@@ -137,6 +139,7 @@ static void frame_envelope(struct wf_outbox *outbox, const struct wf_lane *lane)
     wf_buffer_append(&outbox->frame, wf_lane_head(lane)->bytes, wf_lane_head(lane)->length);
 }
 
+/* Sends outbox->frame.  A failure blocks the remote for a time that doubles up to longest_block. */
 static bool send_frame(struct wf_outbox *outbox, struct wf_remote *remote, wf_time now)
 {
     if (wf_bus_send(outbox->bus, remote->service, remote->instance, wf_buffer_bytes(&outbox->frame),
@@ -255,6 +258,7 @@ void wf_outbox_heard(struct wf_outbox *outbox, enum wf_service service, unsigned
         remote->credit = credit > WF_CREDIT * 16 ? WF_CREDIT * 16 : credit;
     if (!incarnation || incarnation == remote->incarnation)
         return;
+    /* A remote that has restarted has lost what was in flight to it, so that is resent at once. */
     bool is_restarted = remote->incarnation != 0;
     remote->incarnation = incarnation;
     for (size_t i = 0; is_restarted && i < outbox->slot_count; i++) {

@@ -175,6 +175,7 @@ int wf_store_commit(struct wf_store *store, struct wf_commit *commits, size_t co
                     struct wf_error *error)
 {
     ready_commits(commits, count);
+    /* The adapter gets each run of commits between the oversized ones, which become WF_COMMIT_BROKEN. */
     int status = 0;
     for (size_t first = 0, end = 0; first < count && !status; first = end + 1) {
         end = first;
@@ -313,9 +314,11 @@ int wf_store_value(struct wf_store *store, unsigned partition, enum wf_value_kin
                              error);
 }
 
-static int secret(struct wf_store *store, unsigned partition, const char *name,
-                  struct wf_bytes fresh, bool must_fit, struct wf_buffer *value,
-                  struct wf_error *error)
+/* Reads a key, and stores `fresh` if there is none.  With `must_fit`, a full store refuses the new key.  A dry run
+ * gives `fresh` back without storing it. */
+static int get_or_create_secret(struct wf_store *store, unsigned partition, const char *name,
+                                struct wf_bytes fresh, bool must_fit, struct wf_buffer *value,
+                                struct wf_error *error)
 {
     if (!store->is_dry || !fresh.length)
         return store->ops->secret(store, partition, name, fresh, must_fit, value, error);
@@ -330,13 +333,13 @@ static int secret(struct wf_store *store, unsigned partition, const char *name,
 int wf_store_secret(struct wf_store *store, unsigned partition, const char *name,
                     struct wf_bytes fresh, struct wf_buffer *value, struct wf_error *error)
 {
-    return secret(store, partition, name, fresh, true, value, error);
+    return get_or_create_secret(store, partition, name, fresh, true, value, error);
 }
 
 int wf_store_accepted_secret(struct wf_store *store, unsigned partition, const char *name,
                              struct wf_bytes fresh, struct wf_buffer *value, struct wf_error *error)
 {
-    return secret(store, partition, name, fresh, false, value, error);
+    return get_or_create_secret(store, partition, name, fresh, false, value, error);
 }
 
 int wf_store_secrets(struct wf_store *store, struct wf_secret_read *reads, size_t count,
@@ -436,8 +439,9 @@ int wf_store_end_walk(struct wf_store *store, int result, struct wf_error *error
     if (--store->walks || !store->has_unconfirmed)
         return result;
     store->has_unconfirmed = false;
+    /* Every result but WF_AGAIN is confirmed, since even "not found" reveals data. */
     if (result < 0 && error->code == WF_AGAIN)
-        return result; /* even "not found" reveals data, so it must be confirmed too */
+        return result;
     return store->ops->confirm(store, error) ? -1 : result;
 }
 

@@ -12,6 +12,8 @@
  * its first item only), a NUL, the size of the record, and the record. */
 static const char folded_name[] = "folded";
 
+enum { SUFFIX_LENGTH = 4 }; /* of the ":000" after a list's name */
+
 static int32_t count_of(const struct record_collection *collection, const void *state)
 {
     int32_t count;
@@ -72,8 +74,8 @@ void record_fold_collections(const struct record_collection *collections, size_t
     wf_fields_sort(&items);
     for (size_t i = 0; i < items.count; i++) {
         const struct wf_field *item = &items.rows[i];
-        if (memcmp(item->name.data + item->name.length - 4, ":000", 4) == 0)
-            wf_buffer_append(&plain, item->name.data, item->name.length - 4);
+        if (memcmp(item->name.data + item->name.length - SUFFIX_LENGTH, ":000", SUFFIX_LENGTH) == 0)
+            wf_buffer_append(&plain, item->name.data, item->name.length - SUFFIX_LENGTH);
         wf_buffer_append(&plain, "", 1);
         record_put_size(&plain, item->value.length);
         wf_buffer_append(&plain, item->value.data, item->value.length);
@@ -87,7 +89,7 @@ void record_fold_collections(const struct record_collection *collections, size_t
     wf_buffer_fini(&folded);
 }
 
-/* False: the bytes are damaged. */
+/* Turns the folded field back into one field for each item.  Returns false if the bytes are damaged. */
 static bool unfold(struct wf_bytes folded, struct wf_fields *items)
 {
     struct wf_buffer plain = {0};
@@ -96,30 +98,32 @@ static bool unfold(struct wf_bytes folded, struct wf_fields *items)
     int position = 0;
     char name[40];
     for (size_t at = 0; is_whole && at < plain.length;) {
-        const char *text = (const char *)plain.data + at;
-        size_t value = at + strnlen(text, plain.length - at) + 1 + RECORD_SIZE_BYTES;
-        size_t length =
-            value <= plain.length ? record_size_at(plain.data + value - RECORD_SIZE_BYTES) : 0;
-        is_whole = value + length <= plain.length;
+        const char *list_name = (const char *)plain.data + at;
+        size_t record_offset = at + strnlen(list_name, plain.length - at) + 1 + RECORD_SIZE_BYTES;
+        size_t length = record_offset <= plain.length
+                            ? record_size_at(plain.data + record_offset - RECORD_SIZE_BYTES)
+                            : 0;
+        is_whole = record_offset + length <= plain.length;
         if (!is_whole)
             break;
-        list = text[0] ? text : list;
-        position = text[0] ? 0 : position + 1;
+        list = list_name[0] ? list_name : list;
+        position = list_name[0] ? 0 : position + 1;
         (void)snprintf(name, sizeof name, "%s:%03d", list, position);
-        wf_fields_add(items, wf_bytes_of(name), (struct wf_bytes){plain.data + value, length});
-        at = value + length;
+        wf_fields_add(items, wf_bytes_of(name),
+                      (struct wf_bytes){plain.data + record_offset, length});
+        at = record_offset + length;
     }
     wf_fields_sort(items);
     wf_buffer_fini(&plain);
     return is_whole;
 }
 
-/* "<name>:<position>", the position as it is written: three digits. */
-static bool is_of(const struct record_collection *collection, struct wf_bytes name,
-                  int32_t *position)
+/* Whether a field's name is "<this list>:<three digits>".  If so, the digits go to `position`. */
+static bool is_item_name(const struct record_collection *collection, struct wf_bytes name,
+                         int32_t *position)
 {
     size_t length = strlen(collection->name);
-    if (name.length != length + 4 || memcmp(name.data, collection->name, length) != 0 ||
+    if (name.length != length + SUFFIX_LENGTH || memcmp(name.data, collection->name, length) != 0 ||
         name.data[length] != ':')
         return false;
     *position = 0;
@@ -155,7 +159,7 @@ static int read_items(const struct record_collection *collections, size_t count,
         const struct wf_field *field = &fields->rows[i];
         int32_t position = 0;
         for (size_t c = 0; c < count; c++) {
-            if (!is_of(&collections[c], field->name, &position))
+            if (!is_item_name(&collections[c], field->name, &position))
                 continue;
             if (read_item(&collections[c], position, field->value, state, error) < 0)
                 return -1;

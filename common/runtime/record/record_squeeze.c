@@ -48,8 +48,11 @@ static void move(struct wf_buffer *columns, enum column to, size_t run, struct w
     *rest = (struct wf_bytes){rest->data + run, rest->length - run};
 }
 
-/* Moves the next bytes to the column that they seem to belong to. A wrong guess only compresses
- * less well. */
+/* Moves the next bytes to the column that they seem to belong to.  A wrong guess only compresses less well.
+ *   a high byte and then 1   LONG_TAGS, as the start of a two-byte protobuf tag
+ *   other high bytes         NUMBER_STARTS, as a varint, whose last byte goes to NUMBER_ENDS
+ *   HEX_MIN hex digits       HEX, as an ID
+ *   anything else            SHAPE */
 static void move_next(struct wf_buffer *columns, struct wf_bytes *rest)
 {
     size_t high = run_of(is_high, *rest), hex = run_of(is_hex, *rest);
@@ -91,7 +94,8 @@ void record_squeeze(struct wf_bytes plain, struct wf_buffer *squeezed)
     (void)deflateEnd(&stream);
 }
 
-/* Column c is from starts[c] to starts[c + 1].  Each must be used up exactly. */
+/* Rebuilds the plain bytes by following the shape.  Column c is from starts[c] to starts[c + 1] in `all`.  Returns
+ * false unless each column is used up exactly. */
 static bool join(const uint8_t *all, const size_t *starts, struct wf_buffer *plain)
 {
     size_t next[SHAPE];

@@ -11,7 +11,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { LINE_MAX_BYTES = 2048, NUMBER = 0xffff };
+enum { LINE_MAX_BYTES = 2048, MEMBER_NUMBER_MASK = 0xffff };
 
 /* ---- one word ---- */
 
@@ -101,7 +101,7 @@ struct line {
     char *next; /* NULL: no word is left */
 };
 
-static bool begin(struct line *line, struct wf_bytes value)
+static bool begin_line(struct line *line, struct wf_bytes value)
 {
     if (!value.length || value.length >= sizeof line->text ||
         memchr(value.data, '\0', value.length))
@@ -123,19 +123,21 @@ static const char *next_word(struct line *line)
     return word;
 }
 
-/* Unpacks one number into the flag members from `first` on, and returns the last of them. */
-static bool take_bits(const struct record_words *row, struct record_table table, size_t *place,
+/* Unpacks one number, lowest bit first, into the adjacent RECORD_BIT members that start at *word_index.  It leaves
+ * *word_index at the last of them, and fails if bits are left over. */
+static bool take_bits(const struct record_words *row, struct record_table table, size_t *word_index,
                       const char *word, uint8_t *object)
 {
     uint64_t bits = 0;
     if (!get_digits(word, 10, &bits))
         return false;
-    for (;; bits >>= 1, ++*place) {
-        const struct record_member *member = record_find(table, row->words[*place] & NUMBER);
+    for (;; bits >>= 1, ++*word_index) {
+        const struct record_member *member =
+            record_find(table, row->words[*word_index] & MEMBER_NUMBER_MASK);
         WF_ASSERT(member);
         if (!record_put_integer(member, object + member->offset, (int64_t)(bits & 1)))
             return false;
-        if (*place + 1 == row->word_count || !(row->words[*place + 1] & RECORD_BIT))
+        if (*word_index + 1 == row->word_count || !(row->words[*word_index + 1] & RECORD_BIT))
             return bits <= 1;
     }
 }
@@ -145,7 +147,7 @@ static bool read_line(const struct record_words *row, struct wf_bytes value, con
 {
     struct record_table table = {row->members, row->member_count};
     struct line line;
-    if (!begin(&line, value))
+    if (!begin_line(&line, value))
         return false;
     for (size_t i = 0; i < row->word_count; i++) {
         uint32_t how = row->words[i];
@@ -162,7 +164,7 @@ static bool read_line(const struct record_words *row, struct wf_bytes value, con
                 return false;
             continue;
         }
-        const struct record_member *member = record_find(table, how & NUMBER);
+        const struct record_member *member = record_find(table, how & MEMBER_NUMBER_MASK);
         WF_ASSERT(member);
         if (!take_word(member, object + member->offset, word, (how & RECORD_HEX) != 0))
             return false;
@@ -186,7 +188,7 @@ static bool has_key(const struct record_words *row)
     return false;
 }
 
-static bool is_of(const struct record_words *row, const char *name)
+static bool matches_field(const struct record_words *row, const char *name)
 {
     size_t length = strlen(row->name);
     if (!row->list)
@@ -197,7 +199,7 @@ static bool is_of(const struct record_words *row, const char *name)
 }
 
 /* Returns the target of the words: the state, or a new item of the list. */
-static uint8_t *place_of(const struct record_words *row, uint8_t *state)
+static uint8_t *target_of(const struct record_words *row, uint8_t *state)
 {
     const struct record_collection *list = row->list;
     int32_t count = 0;
@@ -217,9 +219,9 @@ static bool read_field(const struct record_words *rows, size_t count, const char
                        struct wf_bytes value, uint8_t *state)
 {
     for (size_t i = 0; i < count; i++) {
-        if (!is_of(&rows[i], name))
+        if (!matches_field(&rows[i], name))
             continue;
-        uint8_t *object = place_of(&rows[i], state);
+        uint8_t *object = target_of(&rows[i], state);
         return object && read_line(&rows[i], value, name + strlen(rows[i].name), object);
     }
     return false;

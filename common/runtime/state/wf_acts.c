@@ -16,6 +16,7 @@ static char *copy_text(char *at, const char *text, const char **copy)
     return at + size;
 }
 
+/* Queues a copy of the act.  One allocation holds the slot, its four texts with their NULs, and the payload. */
 static struct wf_act_slot *enqueue(struct wf_worker *worker, const struct wf_act *act)
 {
     const char *actor = act->actor ? act->actor : "";
@@ -72,11 +73,12 @@ void wf_acts_release(struct wf_work *work)
 /* ---- acts that wait for their facts ---- */
 
 /* After this long the act goes ahead.  Facts that come later cause a new judgement. */
-static const wf_time timeout = 2 * WF_SECOND;
+static const wf_time longest_wait = 2 * WF_SECOND;
 
+/* The acts that wait for one aggregate.  Tickets count from 1, so a slot with ticket 0 is in no line. */
 struct wf_await_line {
     char address[WF_ADDRESS_MAX + 1];
-    uint64_t last, served; /* tickets */
+    uint64_t last, served; /* the last ticket that was given out, and the last that went ahead */
 };
 
 void wf_await_open(struct wf_worker *worker)
@@ -99,9 +101,11 @@ static bool is_quiet(const struct wf_worker *worker, const char *address, uint64
            wf_outbox_is_quiet(&worker->outbox, address);
 }
 
-static uint64_t batch_now(const struct wf_worker *worker, size_t before)
+/* Returns the number of the last batch with work that came before an act.  That is the batch being collected if it
+ * has `earlier_works`, and otherwise the last one begun. */
+static uint64_t last_batch_before(const struct wf_worker *worker, size_t earlier_works)
 {
-    return worker->batches + (before > 0);
+    return worker->batches + (earlier_works > 0);
 }
 
 static struct wf_await_line *line_of(struct wf_worker *worker, const char *address)
@@ -116,24 +120,26 @@ static struct wf_await_line *line_of(struct wf_worker *worker, const char *addre
     return line;
 }
 
-static void enter(struct wf_worker *worker, struct wf_act_slot *slot, const char *address,
-                  size_t before)
+static void give_ticket(struct wf_worker *worker, struct wf_act_slot *slot, const char *address,
+                        size_t earlier_works)
 {
     slot->ticket = ++line_of(worker, address)->last;
-    slot->batch = batch_now(worker, before);
-    slot->wait_until = worker->monotonic + timeout;
+    slot->batch = last_batch_before(worker, earlier_works);
+    slot->wait_until = worker->monotonic + longest_wait;
 }
 
+/* An act waits if others wait for its aggregate already, or if it judges and its aggregate is not quiet. */
 static bool must_wait(const struct wf_worker *worker, enum wf_message message, const char *address,
-                      size_t before)
+                      size_t earlier_works)
 {
     if (!worker->outbox.is_watched)
         return false;
     return g_hash_table_contains(worker->awaited, address) ||
            (worker->domain->judges(message) &&
-            !is_quiet(worker, address, batch_now(worker, before)));
+            !is_quiet(worker, address, last_batch_before(worker, earlier_works)));
 }
 
+/* A waiting act goes when it is first in line, and its time is up, it does not judge, or its aggregate is quiet. */
 static bool may_go(const struct wf_worker *worker, const struct wf_act_slot *slot,
                    const char *address)
 {
@@ -150,7 +156,7 @@ bool wf_await_must_wait(struct wf_worker *worker, struct wf_act_slot *slot)
     if (!slot->ticket) {
         if (!must_wait(worker, slot->act.message, address, worker->work_count))
             return false;
-        enter(worker, slot, address, worker->work_count);
+        give_ticket(worker, slot, address, worker->work_count);
     }
     if (!may_go(worker, slot, address))
         return true;
@@ -165,9 +171,9 @@ bool wf_await_must_wait(struct wf_worker *worker, struct wf_act_slot *slot)
 bool wf_await_takes(struct wf_worker *worker, const struct wf_work *work)
 {
     char address[WF_ADDRESS_MAX + 1];
-    size_t before = worker->work_count - 1; /* this work is the batch's last */
+    size_t earlier_works = worker->work_count - 1; /* this work is the batch's last */
     wf_address_format(&work->self, address);
-    if (!work->handler || !must_wait(worker, work->handler->message, address, before))
+    if (!work->handler || !must_wait(worker, work->handler->message, address, earlier_works))
         return false;
     struct wf_act act = {.message = work->handler->message,
                          .to = work->self,
@@ -182,7 +188,7 @@ bool wf_await_takes(struct wf_worker *worker, const struct wf_work *work)
     slot->peer = work->peer;
     slot->tag = work->tag;
     memcpy(slot->traceparent, work->traceparent, strlen(work->traceparent));
-    enter(worker, slot, address, before);
+    give_ticket(worker, slot, address, earlier_works);
     return true;
 }
 

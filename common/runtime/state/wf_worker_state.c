@@ -48,7 +48,7 @@ void wf_worker_clear_after(struct wf_worker *worker, const struct wf_machine *ma
 void wf_worker_report(struct wf_worker *worker)
 {
     worker->next_beat = 0;
-    worker->latest_beat = INT64_MIN / 2;
+    worker->latest_beat = INT64_MIN / 2; /* long ago, so that even an idle worker writes its row */
     worker->durable_beat = 0;
 }
 
@@ -90,17 +90,21 @@ const struct wf_domain *wf_worker_domain(const struct wf_worker *worker)
 void wf_worker_condition(struct wf_worker *worker, enum wf_condition condition, const char *detail)
 {
     WF_ASSERT((unsigned)condition < WF_CONDITION_COUNT);
-    bool held = worker->conditions[condition].since != 0;
-    char *stands = worker->conditions[condition].detail;
-    wf_time earlier = worker->conditions[condition].earlier;
+    bool was_raised = worker->conditions[condition].since != 0;
+    char *stored_detail = worker->conditions[condition].detail;
+    wf_time since_before_restart = worker->conditions[condition].earlier;
     worker->conditions[condition].earlier = 0;
-    if (!earlier && held == (detail != NULL) && (!detail || strcmp(stands, detail) == 0))
+    /* A call that changes nothing ends here.  Otherwise `since` becomes the time from before the restart if there is
+     * one, now for a newly raised condition, or 0 for a cleared one.  A new detail alone leaves it as it is. */
+    if (!since_before_restart && was_raised == (detail != NULL) &&
+        (!detail || strcmp(stored_detail, detail) == 0))
         return;
-    if (earlier && detail)
-        worker->conditions[condition].since = earlier;
-    else if (!held || !detail)
+    if (since_before_restart && detail)
+        worker->conditions[condition].since = since_before_restart;
+    else if (!was_raised || !detail)
         worker->conditions[condition].since = detail ? worker->clock->wall(worker->clock) : 0;
-    (void)snprintf(stands, sizeof worker->conditions[condition].detail, "%s", detail ? detail : "");
-    wf_condition_trim(stands);
+    (void)snprintf(stored_detail, sizeof worker->conditions[condition].detail, "%s",
+                   detail ? detail : "");
+    wf_condition_trim(stored_detail);
     wf_worker_report(worker);
 }

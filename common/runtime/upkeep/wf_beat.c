@@ -189,6 +189,8 @@ static const char *own_field(struct wf_worker *worker)
     return wf_pool_format(&worker->pool, "%s.%u", worker->domain->program, worker->instance);
 }
 
+/* Restores the start times of the previous process's conditions.  One that is not raised again yet keeps its time in
+ * `earlier`, for wf_worker_condition. */
 static void recall_ages(struct wf_worker *worker, const json_t *list)
 {
     for (size_t i = 0; i < json_array_size(list); i++) {
@@ -217,8 +219,9 @@ static void recall_done(struct wf_worker *worker, const json_t *work)
     }
 }
 
-/* A process that stops cleanly says "draining" in its last row. The row of a release without
- * "stops" is given the benefit of the doubt. */
+/* Records the time since the previous process's last row as the newest stop, ahead of that row's own stops.  It was
+ * a crash unless the row says "draining", or is from a release without "stops".  Crashes that are less than a day
+ * apart add up. */
 static void recall_stops(struct wf_worker *worker, const json_t *row)
 {
     const json_t *stops = json_object_get(row, "stops");
@@ -284,11 +287,11 @@ static int store_row(struct wf_worker *worker, bool has_news, struct wf_error *e
 
 int wf_beat_turn(struct wf_worker *worker, struct wf_error *error)
 {
-    uint64_t now = activity(worker);
+    uint64_t activity_count = activity(worker);
     if (worker->monotonic < worker->next_beat)
         return 0;
     worker->next_beat = worker->monotonic + busy_every;
-    bool has_news = now != worker->beat_mark || worker->is_draining;
+    bool has_news = activity_count != worker->beat_mark || worker->is_draining;
     if (!has_news && worker->monotonic < worker->latest_beat + idle_every)
         return 0;
     wf_buffer_clear(&worker->kept);
@@ -297,7 +300,7 @@ int wf_beat_turn(struct wf_worker *worker, struct wf_error *error)
     wf_beat_write(worker, &worker->kept);
     if (store_row(worker, has_news, error))
         return -1;
-    worker->beat_mark = now;
+    worker->beat_mark = activity_count;
     worker->latest_beat = worker->monotonic;
     return 0;
 }

@@ -2,10 +2,11 @@
  * See proto/SPEC-operations.md, "The clock". */
 #include "wf_upkeep.h"
 
-static const wf_time note_every = WF_MINUTE;
-static const wf_time ask_every = WF_SECOND;
+static const wf_time store_every = WF_MINUTE;
+static const wf_time reread_every = WF_SECOND;
 
-static void hold(struct wf_worker *worker, const struct wf_belief *belief)
+/* Stops or restarts deadlines as the belief says, and raises or clears the condition. */
+static void apply_belief(struct wf_worker *worker, const struct wf_belief *belief)
 {
     if (belief->is_stopped != worker->is_clock_stopped) {
         worker->is_clock_stopped = belief->is_stopped;
@@ -28,7 +29,7 @@ void wf_clock_guard_read(struct wf_worker *worker)
     worker->clock->moment(worker->clock, &now);
     struct wf_belief belief = wf_anchor_judge(&worker->anchor, &now);
     if (belief.is_stopped || worker->is_clock_stopped)
-        hold(worker, &belief);
+        apply_belief(worker, &belief);
     if (!belief.is_stopped && worker->anchor.wall)
         worker->anchor = now; /* so small corrections never add up to a jump */
     worker->business = belief.wall + worker->offset;
@@ -39,7 +40,8 @@ static int read_anchor(struct wf_worker *worker, struct wf_moment *anchor, struc
     char text[WF_STORE_ANCHOR] = "";
     if (wf_store_clock_anchor(worker->store, text, error))
         return -1;
-    (void)wf_anchor_parse(text, anchor);
+    (void)wf_anchor_parse(text,
+                          anchor); /* callers take anchor->wall == 0 to mean that there is none */
     return 0;
 }
 
@@ -62,7 +64,7 @@ int wf_clock_guard_load(struct wf_worker *worker, struct wf_error *error)
 }
 
 /* Only one program writes the anchor, so an older one never overwrites a newer one. */
-static int note(struct wf_worker *worker, struct wf_error *error)
+static int store_anchor(struct wf_worker *worker, struct wf_error *error)
 {
     char text[WF_ANCHOR_TEXT];
     if (worker->domain->service != WF_INTAKE || worker->instance != 0)
@@ -77,9 +79,12 @@ int wf_clock_guard_turn(struct wf_worker *worker, struct wf_error *error)
     struct wf_moment stored;
     if (!has_deadlines(worker) || worker->monotonic < worker->next_anchor)
         return 0;
-    worker->next_anchor = worker->monotonic + (worker->is_clock_stopped ? ask_every : note_every);
+    worker->next_anchor =
+        worker->monotonic + (worker->is_clock_stopped ? reread_every : store_every);
     if (!worker->is_clock_stopped)
-        return note(worker, error);
+        return store_anchor(worker, error);
+    /* While the clock is stopped, a stored anchor that agrees with the machine's clock restarts it.  This is how
+     * other programs learn of wf_clock_guard_accept. */
     if (read_anchor(worker, &stored, error))
         return -1;
     worker->clock->moment(worker->clock, &now);
@@ -92,12 +97,12 @@ int wf_clock_guard_turn(struct wf_worker *worker, struct wf_error *error)
 
 int wf_clock_guard_accept(struct wf_worker *worker, struct wf_error *error)
 {
-    struct wf_moment held = worker->anchor;
+    struct wf_moment previous = worker->anchor;
     if (!worker->is_clock_stopped)
         return 0;
     worker->clock->moment(worker->clock, &worker->anchor);
-    if (note(worker, error)) {
-        worker->anchor = held;
+    if (store_anchor(worker, error)) {
+        worker->anchor = previous;
         return -1;
     }
     wf_clock_guard_read(worker);

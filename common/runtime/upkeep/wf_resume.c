@@ -108,17 +108,17 @@ static void take_dead(void *context, const char *dead_id, struct wf_bytes bytes)
     wf_arena_clear(&worker->payload);
     Endorse__V1__DeadLetter *letter = (Endorse__V1__DeadLetter *)wf_unpack(
         &endorse__v1__dead_letter__descriptor, bytes, &worker->payload);
-    bool is_new = letter && wf_address_parse(letter->aggregate, &aggregate);
+    bool is_unlisted = letter && wf_address_parse(letter->aggregate, &aggregate);
     /* A dead letter's time is from the machine's clock, which may have been set back since. */
     if (letter && letter->time_ms > 0) {
         wf_time since = MIN(letter->time_ms, worker->clock->wall(worker->clock));
         if (!worker->stuck_since || since < worker->stuck_since)
             worker->stuck_since = since;
     }
-    for (size_t i = 0; i < dead->count && is_new; i++)
-        is_new = strcmp(dead->rows[i].id, aggregate.id) != 0 ||
-                 strcmp(dead->rows[i].kind, aggregate.kind) != 0;
-    if (!is_new)
+    for (size_t i = 0; i < dead->count && is_unlisted; i++)
+        is_unlisted = strcmp(dead->rows[i].id, aggregate.id) != 0 ||
+                      strcmp(dead->rows[i].kind, aggregate.kind) != 0;
+    if (!is_unlisted)
         return;
     if (dead->count == dead->capacity) {
         dead->capacity = dead->capacity ? dead->capacity * 2 : 16;
@@ -157,7 +157,7 @@ static int find_repaired(struct wf_worker *worker, unsigned partition, struct wf
     int result = wf_store_zset(worker->store, partition, WF_REPAIRED_INDEX, 0, 1, note_any,
                                &worker->was_repaired[partition], error);
     if (worker->was_repaired[partition])
-        worker->next_repair = 1;
+        worker->next_repair = 1; /* at once; 0 would mean never */
     return result;
 }
 
@@ -196,6 +196,7 @@ int wf_resume_all(struct wf_worker *worker, struct wf_error *error)
     return wf_store_end_walk(worker->store, result, error);
 }
 
+/* With no commit in flight, nothing is expected from the store, so a readable socket means that it was closed. */
 static void store_is_readable(void *context, int fd, int ready)
 {
     const struct wf_worker *worker = context;
@@ -299,7 +300,7 @@ static int trim_overdue(struct wf_worker *worker, struct wf_error *error)
     }
 }
 
-static int slow_partition(struct wf_worker *worker, unsigned partition, struct wf_error *error)
+static int load_missing(struct wf_worker *worker, unsigned partition, struct wf_error *error)
 {
     if (worker->outbox.lacks_bytes[partition] && load_outbox(worker, partition, error))
         return -1;
@@ -328,7 +329,7 @@ int wf_resume_sweep(struct wf_worker *worker, struct wf_error *error)
         if (trim_overdue(worker, error))
             return -1;
         for (unsigned p = 0; p < WF_PARTITIONS; p++) {
-            if (wf_owns(worker, p) && slow_partition(worker, p, error))
+            if (wf_owns(worker, p) && load_missing(worker, p, error))
                 return -1;
         }
     }
@@ -343,9 +344,9 @@ wf_time wf_resume_wake(const struct wf_worker *worker)
     if (!owns_aggregates(worker))
         return WF_NEVER;
     wf_time wake = worker->next_sweep;
-    bool is_slow = worker->outbox.trim_total > 0;
-    for (unsigned p = 0; p < WF_PARTITIONS && !is_slow; p++)
-        is_slow = wf_owns(worker, p) &&
-                  (worker->outbox.lacks_bytes[p] || wf_timers_needs_load(&worker->timers, p));
-    return is_slow && worker->next_slow < wake ? worker->next_slow : wake;
+    bool has_slow_work = worker->outbox.trim_total > 0;
+    for (unsigned p = 0; p < WF_PARTITIONS && !has_slow_work; p++)
+        has_slow_work = wf_owns(worker, p) &&
+                        (worker->outbox.lacks_bytes[p] || wf_timers_needs_load(&worker->timers, p));
+    return has_slow_work && worker->next_slow < wake ? worker->next_slow : wake;
 }

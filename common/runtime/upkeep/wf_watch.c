@@ -10,10 +10,10 @@ static const wf_time refusing_long = 10 * WF_SECOND;
 static const wf_time crowded_for = 3 * WF_SECOND;
 static const wf_time watch_every = 10 * WF_SECOND; /* one condition at a time */
 static const wf_time full_for = WF_MINUTE;         /* after the last event that had no room */
-enum { NAME = 64, COUNTED_MAX = 1000 /* of one partition */ };
+enum { INDEX_NAME_SIZE = 64, COUNTED_MAX = 1000 /* of one partition */ };
 
-static void tell(struct wf_worker *worker, enum wf_condition condition, int64_t count,
-                 const char *detail)
+static void report_count(struct wf_worker *worker, enum wf_condition condition, int64_t count,
+                         const char *detail)
 {
     if (detail && worker->conditions[condition].count != count)
         wf_worker_report(worker);
@@ -23,7 +23,7 @@ static void tell(struct wf_worker *worker, enum wf_condition condition, int64_t 
 
 /* Raises or clears a condition about refused events. One that held before a restart is not cleared
  * in the first minute, because no event may have arrived yet to be refused. */
-static void tell_refusal(struct wf_worker *worker, enum wf_condition condition, bool holds)
+static void report_refusal(struct wf_worker *worker, enum wf_condition condition, bool holds)
 {
     if (holds || !worker->conditions[condition].earlier ||
         worker->clock->wall(worker->clock) - worker->recalled_at >= full_for)
@@ -33,8 +33,8 @@ static void tell_refusal(struct wf_worker *worker, enum wf_condition condition, 
 /* A refused commit raises the condition at once.  endorse-audit watches the memory and warns earlier. */
 static void watch_store(struct wf_worker *worker)
 {
-    tell_refusal(worker, WF_CONDITION_STORE_FULL,
-                 worker->full_until && worker->full_until + full_for > worker->monotonic);
+    report_refusal(worker, WF_CONDITION_STORE_FULL,
+                   worker->full_until && worker->full_until + full_for > worker->monotonic);
 }
 
 /* The doors answer BUSY because queues are full.  A lost or full store has a condition of its own. */
@@ -49,12 +49,13 @@ static void watch_doors(struct wf_worker *worker)
         worker->refusing_since = 0;
     else if (!worker->refusing_since)
         worker->refusing_since = worker->monotonic;
-    tell_refusal(worker, WF_CONDITION_EVENTS_REFUSED,
-                 refuses && worker->monotonic - worker->refusing_since >= refusing_long);
+    report_refusal(worker, WF_CONDITION_EVENTS_REFUSED,
+                   refuses && worker->monotonic - worker->refusing_since >= refusing_long);
 }
 
 struct waiting {
-    wf_time until, next;
+    wf_time until; /* entries that are due by then have waited too long */
+    wf_time next;  /* the earliest due time after that */
     int64_t count;
 };
 
@@ -68,15 +69,17 @@ static void count_one(void *context, struct wf_bytes member, int64_t due)
         waiting->next = due;
 }
 
-static void index_name(enum wf_condition condition, char name[static NAME])
+static void index_name(enum wf_condition condition, char name[static INDEX_NAME_SIZE])
 {
-    (void)snprintf(name, NAME, "watch:%s", wf_condition_row(condition)->id);
+    (void)snprintf(name, INDEX_NAME_SIZE, "watch:%s", wf_condition_row(condition)->id);
 }
 
+/* Counts the aggregates that have waited too long, and raises or clears their condition.  The count stays good until
+ * counted_mark changes, or until counted_until, when the next aggregate becomes overdue. */
 static int count_waiting(struct wf_worker *worker, const struct wf_watched *watched,
                          struct wf_error *error)
 {
-    char own[NAME];
+    char own[INDEX_NAME_SIZE];
     const char *name = watched->index ? watched->index : own;
     struct waiting waiting = {.until = worker->business - watched->timeout, .next = WF_NEVER};
     index_name(watched->condition, own);
@@ -88,10 +91,10 @@ static int count_waiting(struct wf_worker *worker, const struct wf_watched *watc
     worker->conditions[watched->condition].counted_mark = wf_current_mark(worker);
     worker->conditions[watched->condition].counted_until =
         waiting.next == WF_NEVER ? WF_NEVER : waiting.next + watched->timeout;
-    tell(worker, watched->condition, watched->is_number_secret ? 0 : waiting.count,
-         !waiting.count              ? NULL
-         : watched->is_number_secret ? ""
-                                     : watched->noun);
+    report_count(worker, watched->condition, watched->is_number_secret ? 0 : waiting.count,
+                 !waiting.count              ? NULL
+                 : watched->is_number_secret ? ""
+                                             : watched->noun);
     return 0;
 }
 
@@ -123,13 +126,13 @@ static int recount(struct wf_worker *worker, struct wf_error *error)
  * sandbox's clock at once. At startup, it recounts only those that held before the restart. */
 static int count_hourly(struct wf_worker *worker, struct wf_error *error)
 {
-    wf_time before = worker->watched_hour;
+    wf_time previous_hour = worker->watched_hour;
     worker->watched_hour = worker->business / WF_HOUR;
-    if (before == worker->watched_hour)
+    if (previous_hour == worker->watched_hour)
         return 0;
     for (size_t i = 0; i < worker->domain->watched_count; i++) {
         const struct wf_watched *watched = &worker->domain->watched[i];
-        if ((before || worker->conditions[watched->condition].earlier) &&
+        if ((previous_hour || worker->conditions[watched->condition].earlier) &&
             count_waiting(worker, watched, error))
             return -1;
     }
@@ -157,7 +160,7 @@ int wf_watch_turn(struct wf_worker *worker, struct wf_error *error)
 
 void wf_plan_watch(struct wf_plan *plan, enum wf_condition condition, wf_time was_due, wf_time due)
 {
-    char name[NAME];
+    char name[INDEX_NAME_SIZE];
     const char *id = plan->work->self.id;
     if (was_due == due)
         return;

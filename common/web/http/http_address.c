@@ -132,10 +132,10 @@ struct http_address http_address_behind(const struct http_networks *trusted,
         size_t begin = left;
         while (begin && forwarded[begin - 1] != ',')
             begin--;
-        struct http_address told;
-        if (!read_forwarded(forwarded + begin, left - begin, &told))
+        struct http_address hop;
+        if (!read_forwarded(forwarded + begin, left - begin, &hop))
             break;
-        client = told;
+        client = hop;
         left = begin ? begin - 1 : 0;
     }
     return client;

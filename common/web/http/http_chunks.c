@@ -8,17 +8,17 @@
 #include <string.h>
 
 enum {
-    SIZE,
-    EXTENSION,
-    SIZE_END,
-    DATA,
-    DATA_CR,
-    DATA_END,
-    LINE,
-    NAME,
-    VALUE,
-    LINE_END,
-    LAST,
+    SIZE,      /* in a chunk's size; a zeroed struct http_chunks starts here */
+    EXTENSION, /* in the rest of that line */
+    SIZE_END,  /* before that line's LF */
+    DATA,      /* in the chunk's data */
+    DATA_CR,   /* before the CR after the data */
+    DATA_END,  /* before the LF after the data */
+    LINE,      /* at the start of a trailer, or of the final empty line */
+    NAME,      /* in a trailer's name */
+    VALUE,     /* in its value */
+    LINE_END,  /* before its LF */
+    LAST,      /* before the final LF */
     DONE,
     BAD
 };
@@ -80,7 +80,7 @@ static int after_control(struct http_chunks *chunks, uint8_t c)
     }
 }
 
-static bool is_read_over(int state)
+static bool is_skipped_text(int state)
 {
     return state == EXTENSION || state == NAME || state == VALUE;
 }
@@ -99,7 +99,7 @@ enum http_chunks_step http_chunks_read(struct http_chunks *chunks, struct wf_byt
             continue;
         }
         chunks->state = after_control(chunks, bytes.data[i++]);
-        if (is_read_over(chunks->state) && ++chunks->extra > HTTP_CHUNKS_EXTRA_MAX)
+        if (is_skipped_text(chunks->state) && ++chunks->extra > HTTP_CHUNKS_EXTRA_MAX)
             chunks->state = BAD;
     }
     *used = i;

@@ -97,7 +97,8 @@ static int target_character(struct slice target, size_t *i)
     return value < ' ' || value == 0x7f ? -1 : value;
 }
 
-/* Browsers leave the other visible characters as they are, and any percent sign. */
+/* Allows visible ASCII except the four characters that browsers always escape.  Percent signs are not checked, since
+ * browsers leave a lone one as it is. */
 static bool query_is_clean(struct slice query)
 {
     for (size_t i = 0; i < query.length; i++) {
@@ -107,7 +108,8 @@ static bool query_is_clean(struct slice query)
     return true;
 }
 
-/* "." and ".." segments are recognized after decoding, so that an encoded dot does not hide one. */
+/* Refuses a forbidden character, a backslash, an encoded slash, and the segments "." and "..".  Those are recognized
+ * after decoding, so that an encoded dot does not hide one.  `dots` and `others` count within one segment. */
 static bool path_is_clean(struct slice path)
 {
     size_t dots = 0, others = 0;
@@ -149,7 +151,7 @@ static struct http_guard_verdict judge_target(const struct head *head)
     size_t origin = http_guard_origin_length(target.at, target.length);
     if (!target.at || (!origin && (!target.length || target.at[0] != '/')))
         return refuse(400, TEXT_BAD_TARGET);
-    /* A proxy may go by either name, so the two must agree. */
+    /* The host in a target such as "http://host/path" must equal the Host header, since a proxy may go by either. */
     if (origin && host.length &&
         (origin != scheme_length(target) + host.length ||
          strncasecmp((const char *)target.at + scheme_length(target), (const char *)host.at,

@@ -36,7 +36,7 @@ void http_head_open(struct http_head *head, char *block, size_t length)
     head->is_options = strcmp(block, "OPTIONS") == 0;
     size_t origin = http_guard_origin_length((const uint8_t *)target, strlen(target));
     if (origin && target[origin] != '/')
-        target[--origin] = '/'; /* an empty path means this one */
+        target[--origin] = '/'; /* an empty path becomes "/", over the host's last byte */
     head->target = (uint16_t)(target + origin - block);
     head->count = 0;
     for (line += 2; line < end;) {

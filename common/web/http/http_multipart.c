@@ -33,7 +33,9 @@ static struct wf_bytes take_word(struct wf_bytes *rest, const char *ends)
     return word;
 }
 
-/* Browsers write a quote inside a value as %22.  Other clients leave the quotes out where they can (RFC 2183, section 2). */
+/* Returns the value of `; wanted="value"` in a part's headers, or bytes whose data is NULL.  The next quote ends a
+ * value, since browsers write an inner one as %22.  Other clients leave the quotes out where they can (RFC 2183,
+ * section 2). */
 static struct wf_bytes parameter(struct wf_bytes head, const char *wanted)
 {
     struct wf_bytes skipped;

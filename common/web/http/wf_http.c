@@ -3,7 +3,7 @@
  * http_guard.c must pass, and then the BODY.  It is then HANDLED: the program gets the request with a ticket, and
  * answers through wf_http_answer, at once or in a later turn.
  *
- * Every connection has a place in a "share", a quota that the program chooses for each request, or in the "lobby" while
+ * Every connection has a slot in a "share", a quota that the program chooses for each request, or in the "lobby" while
  * it has no request.  A full share may evict a connection to make room (http_slots.h). */
 #include "wf_http.h"
 
@@ -29,7 +29,7 @@
 
 enum {
     LOBBY = WF_HTTP_SHARES_MAX, /* connections without a complete header block */
-    LOBBY_PLACES = 512,
+    LOBBY_SLOTS = 512,
     HEAD_MS =
         10 * 1000, /* from the first byte, or from connecting, to the end of the header block */
     IDLE_MS = 75 * 1000,    /* between two requests; proxies give up after 60 s */
@@ -37,7 +37,7 @@ enum {
     BODY_MS = 30 * 1000,
     SLOW_SILENCE_MS = 60 * 1000,
     SLOW_BODY_MS = 20 * 60 * 1000, /* 8 MiB at 56 kbit/s */
-    LARGE = 1024 * 1024,
+    MMAP_THRESHOLD = 1024 * 1024,
     LINGER_MS = 2 * 1000, /* linger time: how long a refused client is drained */
     READ_MIN = 4096,
     KEPT_MAX = 16 * 1024, /* memory that a connection keeps between two requests */
@@ -48,14 +48,15 @@ enum {
 struct connection {
     int fd; /* -1: free */
     enum phase { HEAD, BODY, HANDLED, LINGERING } phase;
-    uint32_t life;     /* tells this connection's events from those of the slot's last one */
-    uint32_t interest; /* what epoll tells us of */
-    bool is_called;    /* the handler is on the stack: nothing is freed */
-    bool is_queued;    /* in http->queued */
-    bool is_cut;       /* the rest of this request will not be read */
-    bool keeps;        /* stays open behind this answer */
+    uint32_t generation;   /* tells this connection's events from those of the slot's last one */
+    uint32_t interest;     /* what epoll tells us of */
+    bool is_in_handler;    /* the handler is on the stack: nothing is freed */
+    bool is_queued;        /* in http->queued */
+    bool has_unread_input; /* the rest of this request will not be read */
+    bool keeps;            /* stays open behind this answer */
     struct http_address peer;
-    wf_time until, body_until;
+    wf_time until;       /* when sweep() drops the connection */
+    wf_time body_until;  /* the deadline for the whole body */
     struct wf_buffer in; /* what has come and is not used up */
     struct http_frame frame;
     struct http_head head;
@@ -80,7 +81,7 @@ struct wf_http {
     wf_time now, sweep_at;
     uint64_t requests;
     struct wf_http_counts counts;
-    struct http_slots places;
+    struct http_slots slots;
     struct connection connections[HTTP_SLOTS_MAX];
     uint16_t free[HTTP_SLOTS_MAX], queued[HTTP_SLOTS_MAX];
     unsigned free_count, queued_count;
@@ -90,7 +91,7 @@ enum { LISTENER = HTTP_SLOTS_MAX };
 
 _Static_assert((int)LOBBY < (int)HTTP_SHARES, "each share has its places");
 
-/* ---- places ---- */
+/* ---- slots ---- */
 
 static int number_of(const struct wf_http *http, const struct connection *connection)
 {
@@ -111,18 +112,18 @@ static void drop(struct wf_http *http, struct connection *connection)
     wf_buffer_fini(&connection->body);
     wf_buffer_fini(&connection->out);
     free(connection->path);
-    http_slots_leave(&http->places, number_of(http, connection));
+    http_slots_leave(&http->slots, number_of(http, connection));
     *connection = (struct connection){
-        .fd = -1, .life = connection->life + 1, .is_queued = connection->is_queued};
+        .fd = -1, .generation = connection->generation + 1, .is_queued = connection->is_queued};
     http->free[http->free_count++] = (uint16_t)number_of(http, connection);
 }
 
 /* Returns false if the share is full and no connection can be evicted. */
-static bool take_place(struct wf_http *http, struct connection *connection, unsigned share,
-                       uint64_t client)
+static bool take_slot(struct wf_http *http, struct connection *connection, unsigned share,
+                      uint64_t client)
 {
     int number = number_of(http, connection);
-    int yielding = http_slots_take(&http->places, number, share, client);
+    int yielding = http_slots_take(&http->slots, number, share, client);
     if (yielding >= 0 && yielding != number)
         drop(http, &http->connections[yielding]);
     return yielding != number;
@@ -130,13 +131,13 @@ static bool take_place(struct wf_http *http, struct connection *connection, unsi
 
 static bool wait_in_lobby(struct wf_http *http, struct connection *connection)
 {
-    return take_place(http, connection, LOBBY, http_address_client(&connection->peer));
+    return take_slot(http, connection, LOBBY, http_address_client(&connection->peer));
 }
 
 static void listen_for(struct wf_http *http, struct connection *connection, uint32_t interest)
 {
     struct epoll_event event = {.events = interest,
-                                .data.u64 = (uint64_t)connection->life << 32 |
+                                .data.u64 = (uint64_t)connection->generation << 32 |
                                             (uint64_t)number_of(http, connection)};
     if (connection->interest == interest)
         return;
@@ -176,18 +177,18 @@ static void queue(struct wf_http *http, struct connection *connection)
 /* Moves the connection on after its response was sent. */
 static void finish(struct wf_http *http, struct connection *connection)
 {
-    bool came_more = connection->in.length > 0;
+    bool has_pipelined = connection->in.length > 0;
     forget_memory(&connection->out);
     connection->sent = 0;
-    if (!connection->keeps && (came_more || connection->is_cut)) {
+    if (!connection->keeps && (has_pipelined || connection->has_unread_input)) {
         linger(http, connection);
     } else if (!connection->keeps || !wait_in_lobby(http, connection)) {
         drop(http, connection);
     } else {
         connection->phase = HEAD;
-        wait_until(http, connection, http->now + (came_more ? HEAD_MS : IDLE_MS));
+        wait_until(http, connection, http->now + (has_pipelined ? HEAD_MS : IDLE_MS));
         listen_for(http, connection, EPOLLIN);
-        if (came_more)
+        if (has_pipelined)
             queue(http, connection);
     }
 }
@@ -204,7 +205,7 @@ static void send_out(struct wf_http *http, struct connection *connection)
             return;
         }
         if (took < 0) {
-            http->places.seats[number_of(http, connection)].yields = true;
+            http->slots.seats[number_of(http, connection)].yields = true;
             wait_until(http, connection, http->now + SILENCE_MS);
             listen_for(http, connection, EPOLLOUT);
             return;
@@ -226,12 +227,13 @@ void wf_http_answer(struct wf_http *http, uint64_t ticket, const struct wf_http_
     if (!connection)
         return;
     connection->ticket = 0;
-    connection->keeps = connection->frame.keeps && !connection->is_cut && http->listener >= 0;
+    connection->keeps =
+        connection->frame.keeps && !connection->has_unread_input && http->listener >= 0;
     http_head_write(response, connection->keeps, time(NULL), &connection->out);
     if (connection->head.method != WF_HTTP_HEAD && response->status != 304)
         wf_buffer_append(&connection->out, response->body.data, response->body.length);
     http->counts.answered[response->status / 100 % 6]++;
-    if (!connection->is_called)
+    if (!connection->is_in_handler)
         send_out(http, connection);
 }
 
@@ -263,7 +265,8 @@ static struct wf_http_request request_of(const struct wf_http *http,
         .connection = connection};
 }
 
-/* For a request that is refused before its path is decoded.  Bytes that are no request have none. */
+/* Sets connection->path without decoding it, for a request that is being refused.  It stays NULL if the bytes have
+ * no target that begins with "/". */
 static void keep_raw_path(struct connection *connection)
 {
     const char *line = wf_buffer_string(&connection->in), *target = line + strcspn(line, " \r\n");
@@ -290,7 +293,7 @@ static void refuse(struct wf_http *http, struct connection *connection, unsigned
         struct wf_http_request request = request_of(http, connection);
         http->front.refuse(http->front.context, &request, &response, &body);
     }
-    connection->is_cut = true;
+    connection->has_unread_input = true;
     wf_http_answer(http, connection->ticket, &response);
     wf_buffer_fini(&body);
 }
@@ -311,12 +314,12 @@ static void handle(struct wf_http *http, struct connection *connection, struct w
                    size_t used)
 {
     connection->phase = HANDLED;
-    connection->is_cut = false;
+    connection->has_unread_input = false;
     connection->until = WF_NEVER;
-    http->places.seats[number_of(http, connection)].yields = false;
+    http->slots.seats[number_of(http, connection)].yields = false;
     struct wf_http_request request = request_of(http, connection);
     request.body = body;
-    connection->is_called = true;
+    connection->is_in_handler = true;
     struct wf_buffer room = {0};
     struct wf_http_response refusal = {0};
     if (!body.length || !connection->decodes ||
@@ -326,9 +329,9 @@ static void handle(struct wf_http *http, struct connection *connection, struct w
     else
         wf_http_answer(http, connection->ticket, &refusal);
     wf_buffer_fini(&room);
-    connection->is_called = false;
+    connection->is_in_handler = false;
     forget_request(connection, used);
-    if (!connection->ticket)
+    if (!connection->ticket) /* it was answered during the call */
         send_out(http, connection);
 }
 
@@ -370,15 +373,15 @@ static void read_body(struct wf_http *http, struct connection *connection)
                block + length);
 }
 
-/* False: the request has been answered. */
+/* Lets the program fill in `slot` before the body is read.  Returns false if it answered the request instead. */
 static bool admit(struct wf_http *http, struct connection *connection, struct wf_http_slot *slot)
 {
     if (!http->front.admit)
         return true;
     struct wf_http_request request = request_of(http, connection);
-    connection->is_called = true;
+    connection->is_in_handler = true;
     http->front.admit(http->front.context, &request, slot);
-    connection->is_called = false;
+    connection->is_in_handler = false;
     if (connection->ticket)
         return true;
     forget_request(connection, connection->frame.block);
@@ -411,7 +414,7 @@ static void answer_preflight(struct wf_http *http, struct connection *connection
                    {"Access-Control-Allow-Methods", "GET, HEAD"},
                    {"Access-Control-Allow-Headers", "*"},
                    {"Access-Control-Max-Age", "86400"}}};
-    connection->is_cut = true;
+    connection->has_unread_input = true;
     if (http->front.allows_cors && http->front.allows_cors(connection->path))
         wf_http_answer(http, connection->ticket, &allowed);
     else
@@ -429,7 +432,7 @@ static void begin_request(struct wf_http *http, struct connection *connection)
     struct wf_http_slot slot = {.client = http_address_client(&client),
                                 .longest_body = connection->frame.max};
     connection->client = slot.client;
-    connection->is_cut = connection->frame.chunked || connection->frame.length;
+    connection->has_unread_input = connection->frame.chunked || connection->frame.length;
     connection->path = http_path_decode(target, strcspn(target, "?"));
     if (!connection->path) {
         keep_raw_path(connection);
@@ -445,7 +448,7 @@ static void begin_request(struct wf_http *http, struct connection *connection)
     connection->decodes = slot.decodes;
     set_pace(http, connection, slot.is_slow);
     connection->longest_body = slot.longest_body;
-    if (!take_place(http, connection, slot.share, slot.client))
+    if (!take_slot(http, connection, slot.share, slot.client))
         refuse(http, connection, 503, TEXT_BUSY);
     else if (connection->frame.length > slot.longest_body)
         refuse(http, connection, 413, http_guard_too_large(slot.longest_body));
@@ -461,7 +464,9 @@ static void read_head(struct wf_http *http, struct connection *connection)
     if (verdict.step == HTTP_GUARD_MORE)
         return;
     connection->frame = verdict.frame;
+    /* A ticket is never 0 and never repeats, and find_ticket gets the connection's index back from it. */
     connection->ticket = ++http->requests * HTTP_SLOTS_MAX + (uint64_t)number_of(http, connection);
+    /* An upload that is refused as too large gets the slow limits, so that receive() can drain it. */
     set_pace(http, connection, verdict.status == 413 && verdict.frame.max == HTTP_UPLOAD_MAX);
     if (verdict.step == HTTP_GUARD_PASS) {
         begin_request(http, connection);
@@ -522,7 +527,7 @@ static void take_connection(struct wf_http *http, int fd, const struct sockaddr_
     connection->fd = fd;
     connection->phase = HEAD;
     connection->peer = http_address_of(peer);
-    struct epoll_event event = {.data.u64 = (uint64_t)connection->life << 32 |
+    struct epoll_event event = {.data.u64 = (uint64_t)connection->generation << 32 |
                                             (uint64_t)number_of(http, connection)};
     WF_ASSERT(epoll_ctl(http->epoll, EPOLL_CTL_ADD, fd, &event) == 0);
     wait_until(http, connection, http->now + HEAD_MS);
@@ -544,8 +549,9 @@ static void accept_all(struct wf_http *http)
             take_connection(http, fd, &peer);
             continue;
         }
+        /* When descriptors have run out, a connection in the lobby is dropped to free one. */
         int yielding =
-            errno == EMFILE || errno == ENFILE ? http_slots_yield(&http->places, LOBBY) : -1;
+            errno == EMFILE || errno == ENFILE ? http_slots_yield(&http->slots, LOBBY) : -1;
         if (yielding >= 0)
             drop(http, &http->connections[yielding]);
         return;
@@ -585,10 +591,12 @@ wf_time wf_http_turn(struct wf_http *http, wf_time now)
     http->now = now;
     int count = epoll_wait(http->epoll, events, TURN_EVENTS, 0);
     for (int i = 0; i < count; i++) {
-        uint32_t index = (uint32_t)events[i].data.u64, life = (uint32_t)(events[i].data.u64 >> 32);
+        uint32_t index = (uint32_t)events[i].data.u64,
+                 generation = (uint32_t)(events[i].data.u64 >> 32);
         if (index == LISTENER)
             accept_all(http);
-        else if (http->connections[index].fd >= 0 && http->connections[index].life == life)
+        else if (http->connections[index].fd >= 0 &&
+                 http->connections[index].generation == generation)
             serve_event(http, &http->connections[index], events[i].events);
     }
     for (unsigned round = 0; round < TURN_ROUNDS && http->queued_count; round++)
@@ -603,7 +611,7 @@ wf_time wf_http_turn(struct wf_http *http, wf_time now)
 int wf_http_open(struct wf_http **out, const struct wf_http_front *front, struct wf_error *error)
 {
     struct http_networks trusted;
-    unsigned places = LOBBY_PLACES;
+    unsigned places = LOBBY_SLOTS;
     for (unsigned i = 0; i < WF_HTTP_SHARES_MAX; i++)
         places += front->slots[i];
     WF_ASSERT(front->slots[0] && places < HTTP_SLOTS_MAX);
@@ -614,7 +622,7 @@ int wf_http_open(struct wf_http **out, const struct wf_http_front *front, struct
         return -1;
     http_listen_room(places);
     /* Left to itself, malloc keeps the memory of large bodies, and copies them as they grow. */
-    (void)mallopt(M_MMAP_THRESHOLD, LARGE);
+    (void)mallopt(M_MMAP_THRESHOLD, MMAP_THRESHOLD);
     struct wf_http *http = calloc(1, sizeof *http);
     WF_ASSERT(http);
     http->front = *front;
@@ -623,8 +631,8 @@ int wf_http_open(struct wf_http **out, const struct wf_http_front *front, struct
     http->port = http_listen_port(listener);
     http->is_on_loopback = http_listen_is_loopback(listener);
     http->sweep_at = WF_NEVER;
-    memcpy(http->places.max, front->slots, sizeof front->slots);
-    http->places.max[LOBBY] = LOBBY_PLACES;
+    memcpy(http->slots.max, front->slots, sizeof front->slots);
+    http->slots.max[LOBBY] = LOBBY_SLOTS;
     http->epoll = epoll_create1(EPOLL_CLOEXEC);
     struct epoll_event event = {.events = EPOLLIN, .data.u64 = LISTENER};
     WF_ASSERT(http->epoll >= 0 && epoll_ctl(http->epoll, EPOLL_CTL_ADD, listener, &event) == 0);
@@ -650,7 +658,7 @@ struct wf_http_counts wf_http_counts(const struct wf_http *http)
 {
     struct wf_http_counts counts = http->counts;
     for (unsigned i = 0; i < WF_HTTP_SHARES_MAX; i++)
-        counts.connections += http->places.used[i];
+        counts.connections += http->slots.used[i];
     return counts;
 }
 

@@ -164,7 +164,7 @@ static void give_up(struct call *call)
 
 /* After an act has timed out, the unsent calls with the same message fail at once.  Otherwise each
  * act of a long list would wait for its own timeout. */
-static void give_up_the_like(const struct call *call)
+static void give_up_similar(const struct call *call)
 {
     GQueue *unsent = &page_base(call->page)->unsent;
     for (guint left = unsent->length; left; left--) {
@@ -176,7 +176,7 @@ static void give_up_the_like(const struct call *call)
     }
 }
 
-static void try_later(struct call *call)
+static void retry_or_give_up(struct call *call)
 {
     call->pause =
         CLAMP(2 * call->pause, PAUSE_MIN_MS, call->loading ? LOADING_PAUSE_MS : PAUSE_MAX_MS);
@@ -187,7 +187,7 @@ static void try_later(struct call *call)
     }
     give_up(call);
     if (!call->is_pending)
-        give_up_the_like(call);
+        give_up_similar(call);
 }
 
 static void keep_payload(struct call *call, struct wf_bytes payload)
@@ -217,22 +217,25 @@ static void await_result(struct call *call)
     }
     wipe(&call->bytes);
     wf_buffer_append(&call->bytes, call->result_question.data, call->result_question.length);
-    try_later(call);
+    retry_or_give_up(call);
 }
 
+/* Whether the site resends a call that is answered BUSY, and waits for an event's pending result. */
 static bool is_patient(const struct call *call)
 {
     return page_base(call->page)->site->style->retries;
 }
 
+/* Settles an act or a trial from its reply, or starts to ask for its result if that is still pending.  Only an
+ * event's payload is read as an EventResult. */
 static void take_result(struct call *call, const struct wf_outcome *outcome)
 {
-    struct wf_outcome told = *outcome;
+    struct wf_outcome readable = *outcome;
     struct wf_arena arena;
     if (!is_event(call))
-        told.payload.length = 0;
-    wf_arena_init(&arena, WF_KIB + 2 * told.payload.length);
-    const Endorse__V1__EventResult *result = wf_result_of(&told, &arena);
+        readable.payload.length = 0;
+    wf_arena_init(&arena, WF_KIB + 2 * readable.payload.length);
+    const Endorse__V1__EventResult *result = wf_result_of(&readable, &arena);
     Endorse__V1__ResultKind kind = result ? result->kind : RESULT(APPLIED);
     if (kind == RESULT(PENDING) && call->kind != TRIAL &&
         (is_patient(call) || strcmp(outcome->reason, "parked") == 0)) {
@@ -254,13 +257,13 @@ static void on_reply(void *context, const struct wf_outcome *outcome)
     bool is_question = call->kind == QUESTION;
     web->flying--;
     call->answer.retry_after_ms = outcome->retry_after_ms;
-    /* The last try may end before its answer, and the progress from before then still holds. */
+    /* Any real reply updates call->loading.  A timeout keeps it, since the progress reported earlier still holds. */
     if (strcmp(outcome->reason, "no-answer") != 0) {
         g_free(call->loading);
         call->loading = wf_loading_percent(outcome->text) >= 0 ? g_strdup(outcome->text) : NULL;
     }
     if (reply == WF_REPLY_BUSY && (is_patient(call) || (call->loading && is_question))) {
-        try_later(call);
+        retry_or_give_up(call);
     } else if (reply == WF_REPLY_BUSY) {
         give_up(call);
     } else if (!is_question &&
@@ -382,6 +385,7 @@ static struct call *begin_call(struct page *page, const struct page_call *wanted
         .send_at = monotonic(page) + wanted->delay};
     strcpy(call->key, key);
     g_hash_table_insert(web->calls, call->key, call);
+    /* An event may be answered as pending, so the question about its result is prepared now, for await_result. */
     if (kind != QUESTION && is_patient(call) && is_event(call))
         pack_question(
             page,
@@ -400,8 +404,11 @@ static struct call *begin_call(struct page *page, const struct page_call *wanted
     return call;
 }
 
-/* A question waits for the acts before it, so that it sees what they did. */
-static bool may_leave(struct page *page, const struct page_call *wanted, enum call_kind kind)
+/* Whether a new call may begin in this run.
+ *   ACT                  only if no answer is missing, nothing has failed or has a problem, and the site allows it
+ *   SIDE_ACT             always
+ *   QUESTION and TRIAL   after the acts before it, so that it sees what they did, unless it is eager */
+static bool may_begin(struct page *page, const struct page_call *wanted, enum call_kind kind)
 {
     const struct page_style *style = page_base(page)->site->style;
     const struct page_run *run = &page_base(page)->run;
@@ -418,7 +425,7 @@ static const struct page_answer *make_call(struct page *page, const struct page_
     char key[PAGE_HEX + 1];
     make_key(page, wanted, kind, key);
     struct call *call = g_hash_table_lookup(web->calls, key);
-    if (!call && may_leave(page, wanted, kind))
+    if (!call && may_begin(page, wanted, kind))
         call = begin_call(page, wanted, kind, key);
     json_decref(wanted->data);
     if (call && !call->answer.has_come && (kind == ACT || kind == SIDE_ACT))
@@ -428,8 +435,9 @@ static const struct page_answer *make_call(struct page *page, const struct page_
     return call ? &call->answer : &not_yet;
 }
 
-/* An owner that is loading may not get to all of a page's questions, so its word to any of them counts. */
-static const char *loading_told(struct page *page, const struct call *call)
+/* Returns what the owner said about still loading, or NULL.  For a BUSY call without such a text, that of any other
+ * call counts, because an owner that is loading may not get to all of a page's questions. */
+static const char *loading_text(struct page *page, const struct call *call)
 {
     const char *text = call->loading;
     GHashTableIter all;
@@ -451,7 +459,7 @@ const struct page_answer *page_query(struct page *page, const struct page_call *
                        ? PAGE_NOTHING
                        : PAGE_UNAVAILABLE;
     run->failure_reason = answer->reason;
-    run->loading = loading_told(page, (const struct call *)answer);
+    run->loading = loading_text(page, (const struct call *)answer); /* its first member */
     if (run->failure == PAGE_UNAVAILABLE && answer->reply != WF_REPLY_BUSY)
         wf_log(WF_LOG_PAGE_BROKEN, "type=%s why=%s", wf_message_row(call->message)->type,
                answer->text);
@@ -474,7 +482,7 @@ const struct page_answer *page_side_act(struct page *page, const struct page_cal
 const void *page_unpack(const struct page_answer *answer,
                         const ProtobufCMessageDescriptor *descriptor)
 {
-    struct call *call = (struct call *)answer;
+    struct call *call = (struct call *)answer; /* the answer is a call's first member */
     if (!answer->is_ok)
         return NULL;
     if (!call->arena.memory) {

@@ -56,6 +56,8 @@ static const char *value_of(struct page *page, const char *name)
     return strcmp(name, "here") == 0 ? page_base(page)->path : NULL;
 }
 
+/* Adds to the model each of the kit's names that the template uses.  A value that the model has already is kept,
+ * except that typed_<field> is replaced by what the visitor sent. */
 static void add_names(struct page *page, const char *template_text, json_t *model)
 {
     const struct page_base *web = page_base(page);
@@ -166,6 +168,8 @@ static const json_t *chosen_of(struct page *page, json_t *sets, const char *fiel
     return json_object_get(sets, field);
 }
 
+/* Appends a tag without its ">".  A box, radio button, or option is marked as its field was sent.  `select` names
+ * the enclosing <select>, if any, and `sets` is the cache of chosen_of. */
 static void append_choice(struct page *page, json_t *sets, const char *tag, const char *select,
                           struct wf_buffer *out)
 {

@@ -31,8 +31,9 @@ static void free_upload(gpointer pointer)
     g_free(upload);
 }
 
-/* Pasted text often has characters that no owner takes and no one can see.  They become spaces.  Browsers send a line
- * break as CR LF, and dropping the CR gives each text one fingerprint. */
+/* Returns typed text as valid UTF-8, which the caller frees.  Unreadable characters become spaces, since pasted text
+ * often has some that no owner takes and no one can see.  CR is dropped, so that a text has the same fingerprint
+ * with either line break. */
 static char *tidy(struct wf_bytes typed, bool trims)
 {
     g_autofree char *valid =
@@ -58,7 +59,7 @@ static void add_value(json_t *fields, struct wf_bytes typed_name, struct wf_byte
     wf_append(json_object_get(fields, name), json_string(value));
 }
 
-/* Browsers leave a lone "%" as it is. */
+/* Decodes "%XX" and "+" into `to`.  A lone "%" stays, since browsers send it as it is. */
 static struct wf_bytes decode(const uint8_t *text, size_t length, uint8_t *to)
 {
     size_t made = 0;
@@ -125,6 +126,8 @@ static void add_carried(struct page_base *web, const char *field, struct wf_byte
     add_upload(web, field, wf_bytes_of(space + 1), g_bytes_new_take(bytes, length));
 }
 
+/* Adds a part as an upload if it has a file name, and otherwise as a carried file or a field's value.  An empty file
+ * is dropped, unless it has a name and its field takes several. */
 static void add_part(struct page_base *web, const struct http_part *part, bool trims)
 {
     g_autofree char *name = tidy(part->name, true);

@@ -64,6 +64,8 @@ bool page_passes(struct page *page, bool is_overtaken)
 
 enum changer { ONLY_THE_FORM, ONLY_OTHERS, BOTH };
 
+/* Says who changed a field since the form was shown.  ONLY_THE_FORM includes no change at all, and the same change
+ * by both.  A stored object only describes a value in words, so others' change to it always counts as BOTH. */
 static enum changer changer_of(struct page *page, const char *name, const json_t *stored)
 {
     const char *at = strstr(page_field(page, PAGE_SEEN_FIELD), page_format(page, ";%s=", name));
@@ -75,7 +77,7 @@ static enum changer changer_of(struct page *page, const char *name, const json_t
 }
 
 /* Reports a disputed field.  The stored value is quoted only if it is words, and not a code or a raw date. */
-static void tell(struct page *page, const char *name, const json_t *stored)
+static void report_dispute(struct page *page, const char *name, const json_t *stored)
 {
     const char *words =
         json_is_object(stored) ? wf_text_in(stored, "words") : json_string_value(stored);
@@ -87,7 +89,7 @@ static void tell(struct page *page, const char *name, const json_t *stored)
                      : TEXT_CHANGED_ELSEWHERE);
 }
 
-static void take(json_t *fields, const char *name, json_t *stored)
+static void use_stored_value(json_t *fields, const char *name, json_t *stored)
 {
     if (!digest_of(stored))
         (void)json_object_del(fields, name);
@@ -113,9 +115,9 @@ const char *page_merge(struct page *page, json_t *stored)
     {
         enum changer changer = changer_of(page, name, value);
         if (changer == BOTH && !passes)
-            tell(page, name, value);
+            report_dispute(page, name, value);
         else if (changer != ONLY_THE_FORM && !json_is_object(value))
-            take(web->fields, name, value);
+            use_stored_value(web->fields, name, value);
     }
     /* If it is unknown whether the acts were stored, the form must come back unchanged, so that a
      * retry has the same idempotency keys. */

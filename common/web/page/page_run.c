@@ -204,10 +204,10 @@ const char *page_join(struct page *page, const char *first, const char *separato
 const char *page_format_values(struct page *page, const char *text, const struct wf_value *values,
                                size_t count)
 {
-    struct wf_buffer said = {0};
-    wf_format_values(&said, text, values, count);
-    GString *sentence = g_string_new(wf_buffer_string(&said));
-    wf_buffer_fini(&said);
+    struct wf_buffer formatted = {0};
+    wf_format_values(&formatted, text, values, count);
+    GString *sentence = g_string_new(wf_buffer_string(&formatted));
+    wf_buffer_fini(&formatted);
     (void)g_string_replace(sentence, ".m..", ".m.", 0); /* a time at the end of a sentence */
     return page_own(page, g_string_free(sentence, FALSE));
 }

@@ -101,6 +101,8 @@ bool page_await_work(struct page *page, page_work_f *function, void *context)
     }
     pthread_mutex_lock(&web->work->lock);
     bool is_done = web->work->is_done;
+    /* Makes the call that the thread waits for, if any, and pauses until the thread wakes the page.  If the call
+     * still lacks answers, those cause the next run instead. */
     if (!is_done && (!web->work->call || make_call(page, web->work)))
         page_pause(page, WF_NEVER);
     pthread_mutex_unlock(&web->work->lock);

@@ -30,8 +30,8 @@ struct tag {
 
 enum found { FOUND_NONE, FOUND_TAG, FOUND_BAD };
 
-/* A section is scanned again for each of its rows.  With strspn and memmem, which set up a table in each call, that
- * took a sixth of a long list's time. */
+/* This and find_pair avoid strspn and memmem, which set up a table in each call.  A section is scanned again for
+ * each of its rows, so that would take a sixth of a long list's time. */
 static bool name_is_valid(const char *name)
 {
     const char *at = name;
