@@ -105,23 +105,25 @@ static void take_card(struct cursor *cursor, struct pool_card *card)
     }
 }
 
-/* This format has one day per seat, unsorted. */
+/* Reads the days on which the reader was given seats.  The old formats have one day per seat, unsorted, and `given`
+ * has one sorted row per day.  Once it is full, a new day's seat counts toward the nearest earlier day, or else the
+ * first. */
 static void take_given(struct cursor *cursor, struct pool_reader *reader)
 {
     int32_t count = take_count(cursor, GIVEN_MAX);
     for (int32_t i = 0; i < count; i++) {
         wf_date on = take_int(cursor);
-        int32_t at = reader->given_count;
-        while (at > 0 && reader->given[at - 1].on > on)
-            at--;
-        bool is_there = at > 0 && reader->given[at - 1].on == on;
-        if (is_there || reader->given_count == POOL_DAYS_MAX) {
-            reader->given[at - (at > 0)].seats++;
+        int32_t index = reader->given_count;
+        while (index > 0 && reader->given[index - 1].on > on)
+            index--;
+        bool has_day = index > 0 && reader->given[index - 1].on == on;
+        if (has_day || reader->given_count == POOL_DAYS_MAX) {
+            reader->given[index - (index > 0)].seats++;
             continue;
         }
-        memmove(&reader->given[at + 1], &reader->given[at],
-                (size_t)(reader->given_count - at) * sizeof reader->given[0]);
-        reader->given[at] = (struct pool_given){.on = on, .seats = 1};
+        memmove(&reader->given[index + 1], &reader->given[index],
+                (size_t)(reader->given_count - index) * sizeof reader->given[0]);
+        reader->given[index] = (struct pool_given){.on = on, .seats = 1};
         reader->given_count++;
     }
 }
@@ -152,11 +154,11 @@ static void take_reader(struct cursor *cursor, struct pool *pool, struct pool_re
     reader->lent.opened = take_bool(cursor);
 }
 
-static int32_t take_held(struct cursor *cursor, struct pool_seating *held, int32_t max)
+static int32_t take_seatings(struct cursor *cursor, struct pool_seating *seatings, int32_t max)
 {
     int32_t count = take_count(cursor, max);
     for (int32_t i = 0; i < count; i++)
-        held[i].reader = take_int(cursor);
+        seatings[i].reader = take_int(cursor);
     return count;
 }
 
@@ -177,8 +179,8 @@ static void take_paper(struct cursor *cursor, struct pool_paper *paper)
         paper->slots[i].choice = (uint64_t)take_long(cursor);
         paper->slots[i].on = take_int(cursor);
     }
-    paper->seating_count = take_held(cursor, paper->seatings, POOL_SEATS_MAX);
-    paper->pinned_count = take_held(cursor, paper->pinned, POOL_PINNED_MAX);
+    paper->seating_count = take_seatings(cursor, paper->seatings, POOL_SEATS_MAX);
+    paper->pinned_count = take_seatings(cursor, paper->pinned, POOL_PINNED_MAX);
     if (cursor->format < 2)
         return;
     paper->calibrates = take_bool(cursor);
@@ -205,11 +207,12 @@ static void take_head(struct cursor *cursor, struct pool *pool)
     }
 }
 
-static struct cursor open_field(const struct wf_fields *fields, char letter, int32_t place)
+/* A cursor on the field of a reader ('r') or a paper ('p'), or on "head" if `letter` is 0. */
+static struct cursor open_field(const struct wf_fields *fields, char letter, int32_t index)
 {
     char name[8] = "head";
     if (letter)
-        (void)snprintf(name, sizeof name, "%c%03d", letter, (int)place % 1000);
+        (void)snprintf(name, sizeof name, "%c%03d", letter, (int)index % 1000);
     const struct wf_field *field = wf_fields_find(fields, name);
     if (!field || !pool_is_legacy(field->value))
         return (struct cursor){.bad = true};

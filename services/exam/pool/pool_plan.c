@@ -3,27 +3,28 @@
 
 #include "wf_seal.h"
 
-static const char *const whys[] = {[POOL_WHY_NONE] = "",
-                                   [POOL_WHY_CONFLICT] = "conflict",
-                                   [POOL_WHY_UNQUALIFIED] = "unqualified",
-                                   [POOL_WHY_MOVED] = "moved",
-                                   [POOL_WHY_LEFT] = "left",
-                                   [POOL_WHY_AVOIDS] = "avoids"};
+static const char *const why_words[] = {[POOL_WHY_NONE] = "",
+                                        [POOL_WHY_CONFLICT] = "conflict",
+                                        [POOL_WHY_UNQUALIFIED] = "unqualified",
+                                        [POOL_WHY_MOVED] = "moved",
+                                        [POOL_WHY_LEFT] = "left",
+                                        [POOL_WHY_AVOIDS] = "avoids"};
 
-static void choose(const struct pool_event *event, const struct pool *pool,
-                   const struct pool_effects *effects, int32_t at, struct wf_plan *plan)
+static void send_chosen_readers(const struct pool_event *event, const struct pool *pool,
+                                const struct pool_effects *effects, int32_t paper_index,
+                                struct wf_plan *plan)
 {
-    const struct pool_paper *paper = &pool->papers[at];
+    const struct pool_paper *paper = &pool->papers[paper_index];
     Endorse__V1__ReadersChosen message = ENDORSE__V1__READERS_CHOSEN__INIT;
     Endorse__V1__PaperSlot slots[EXAM_SLOTS], *rows[EXAM_SLOTS];
     for (int32_t place = 0; place < EXAM_SLOTS; place++) {
-        if (!effects->changed[at][place])
+        if (!effects->changed[paper_index][place])
             continue;
         Endorse__V1__PaperSlot *slot = &slots[message.n_slots];
         int32_t reader = paper->slots[place].reader;
         endorse__v1__paper_slot__init(slot);
         slot->place = (uint32_t)(place + 1);
-        slot->why = (char *)whys[effects->why[at][place]];
+        slot->why = (char *)why_words[effects->why[paper_index][place]];
         if (reader != POOL_NOBODY)
             slot->reader = (char *)pool->readers[reader].id;
         rows[message.n_slots++] = slot;
@@ -31,22 +32,24 @@ static void choose(const struct pool_event *event, const struct pool *pool,
     message.choice = paper->choice;
     message.round = paper->round;
     message.slots = rows;
-    if (effects->lack[at])
-        message.lacking = (char *)event->lacks[effects->lack[at] - 1].certificate;
+    /* `lack` is 1 + an index into the event's `lacks`, or 0 if the paper has no row there. */
+    if (effects->lack[paper_index])
+        message.lacking = (char *)event->lacks[effects->lack[paper_index] - 1].certificate;
     wf_plan_send(plan, WF_MESSAGE_READERS_CHOSEN, paper->handle, &message.base);
 }
 
-static void lend(const struct pool *pool, const struct pool_lending *lending, struct wf_plan *plan)
+static void send_calibration(const struct pool *pool, const struct pool_lending *lending,
+                             struct wf_plan *plan)
 {
     Endorse__V1__CalibrationChosen message = ENDORSE__V1__CALIBRATION_CHOSEN__INIT;
     message.reader = (char *)pool->readers[lending->reader].id;
-    message.why = (char *)whys[lending->why];
+    message.why = (char *)why_words[lending->why];
     message.choice = lending->choice;
     wf_plan_send(plan, WF_MESSAGE_CALIBRATION_CHOSEN, pool->papers[lending->paper].handle,
                  &message.base);
 }
 
-static void notify(const struct pool_event *event, struct wf_plan *plan)
+static void send_reader_notice(const struct pool_event *event, struct wf_plan *plan)
 {
     char due[WF_DATE_TEXT], scores_due[WF_DATE_TEXT];
     Endorse__V1__ReaderNotice message = ENDORSE__V1__READER_NOTICE__INIT;
@@ -78,15 +81,15 @@ int pool_plan(void *service, const void *before, const void *event, struct wf_ve
         return 0;
     for (int32_t i = 0; i < pool->paper_count; i++)
         if (done->chosen[i])
-            choose(event, pool, done, i, plan);
+            send_chosen_readers(event, pool, done, i, plan);
     for (int32_t i = 0; i < done->lending_count; i++)
-        lend(pool, &done->lendings[i], plan);
+        send_calibration(pool, &done->lendings[i], plan);
     for (int32_t i = 0; i < pool->paper_count; i++)
         if (done->delayed[i])
             exam_send_delay(plan, WF_MESSAGE_NOTICE_DELAYED_PAPER, pool->papers[i].handle,
                             &done->delay);
     if (done->notice)
-        notify(event, plan);
+        send_reader_notice(event, plan);
     if (((const struct pool_event *)event)->kind == POOL_EVENT_OVERDUE)
         answer_overdue(event, done->replaces, plan);
     if (done->plan) {

@@ -93,18 +93,20 @@ static void add_rows(struct rows *rows, const struct record_member *more, int32_
     rows->count += (size_t)count;
 }
 
-static void add_run(struct rows *rows, uint32_t number, size_t offset, int32_t tokens)
+/* Adds one row that stores a whole array of tokens as bytes, unless the array is empty. */
+static void add_tokens_row(struct rows *rows, uint32_t number, size_t offset, int32_t token_count)
 {
-    if (tokens > 0)
+    if (token_count > 0)
         rows->list[rows->count++] =
             (struct record_member){.number = number,
                                    .type = RECORD_BYTES,
                                    .label = "tokens",
                                    .offset = offset,
-                                   .size = (size_t)tokens * sizeof(struct pool_token)};
+                                   .size = (size_t)token_count * sizeof(struct pool_token)};
 }
 
-/* The record table for a reader's lists, with one row for each item. */
+/* The record table for a reader's lists, sized by the reader's counts.  Offsets count from the reader, even that of
+ * its authors, which lie outside it in pool->authors. */
 static struct record_table lists_of_reader(const struct pool *pool, int32_t at, struct rows *rows)
 {
     const struct pool_reader *reader = &pool->readers[at];
@@ -113,11 +115,14 @@ static struct record_table lists_of_reader(const struct pool *pool, int32_t at, 
     add_rows(rows, language_rows, reader->card.language_count);
     add_rows(rows, span_rows, 2 * reader->card.span_count);
     add_rows(rows, given_rows, 2 * reader->given_count);
-    add_run(rows, TOKENS, offsetof(struct pool_reader, card.tokens), reader->card.token_count);
-    add_run(rows, AUTHORS,
-            (size_t)((const uint8_t *)&pool->authors[reader->author_at] - (const uint8_t *)reader),
-            reader->author_count);
-    add_run(rows, AVOIDS, offsetof(struct pool_reader, card.avoids), reader->card.avoid_count);
+    add_tokens_row(rows, TOKENS, offsetof(struct pool_reader, card.tokens),
+                   reader->card.token_count);
+    add_tokens_row(
+        rows, AUTHORS,
+        (size_t)((const uint8_t *)&pool->authors[reader->author_at] - (const uint8_t *)reader),
+        reader->author_count);
+    add_tokens_row(rows, AVOIDS, offsetof(struct pool_reader, card.avoids),
+                   reader->card.avoid_count);
     return (struct record_table){rows->list, rows->count};
 }
 
@@ -167,25 +172,25 @@ static const struct record_member paper_rows[] = {
     SLOT(2),
 };
 enum { PAPER_TOKENS = 40 };
-#define HELD(at) RECORD(100 + (at), INT, pool_paper, seatings[at].reader)
+#define SEATING(at) RECORD(100 + (at), INT, pool_paper, seatings[at].reader)
 #define PINNED(at) RECORD(140 + (at), INT, pool_paper, pinned[at].reader)
 #define PASSED(at)                                                                                 \
     RECORD(200 + 2 * (at), INT, pool_paper, passed[at].reader),                                    \
         RECORD(201 + 2 * (at), INT, pool_paper, passed[at].again_on)
 static const struct record_member passed_rows[] = {SIXTEEN(PASSED, 0), SIXTEEN(PASSED, 16)};
-static const struct record_member held_rows[] = {SIXTEEN(HELD, 0), SIXTEEN(HELD, 16)};
+static const struct record_member seating_rows[] = {SIXTEEN(SEATING, 0), SIXTEEN(SEATING, 16)};
 static const struct record_member pinned_rows[] = {FOUR(PINNED, 0), FOUR(PINNED, 4)};
-_Static_assert(COUNT(held_rows) == POOL_SEATS_MAX && COUNT(pinned_rows) == POOL_PINNED_MAX &&
+_Static_assert(COUNT(seating_rows) == POOL_SEATS_MAX && COUNT(pinned_rows) == POOL_PINNED_MAX &&
                    COUNT(passed_rows) == 2 * POOL_PASSED_MAX,
                "every item of a list has its row");
 
 static struct record_table lists_of_paper(const struct pool_paper *paper, struct rows *rows)
 {
     rows->count = 0;
-    add_rows(rows, held_rows, paper->seating_count);
+    add_rows(rows, seating_rows, paper->seating_count);
     add_rows(rows, pinned_rows, paper->pinned_count);
     add_rows(rows, passed_rows, 2 * paper->passed_count);
-    add_run(rows, PAPER_TOKENS, offsetof(struct pool_paper, tokens), paper->token_count);
+    add_tokens_row(rows, PAPER_TOKENS, offsetof(struct pool_paper, tokens), paper->token_count);
     return (struct record_table){rows->list, rows->count};
 }
 
@@ -199,13 +204,13 @@ static bool paper_is_bounded(const struct pool_paper *paper)
 
 /* ---- fields ---- */
 
-static void name_of(char letter, int32_t place, char name[static 8])
+static void format_field_name(char letter, int32_t index, char name[static 8])
 {
-    (void)snprintf(name, 8, "%c%04d", letter, (int)place % 10000);
+    (void)snprintf(name, 8, "%c%04d", letter, (int)index % 10000);
 }
 
-static void add(struct wf_fields *fields, const char *name, struct record_table head,
-                struct record_table lists, const void *object, struct wf_buffer *bytes)
+static void write_field(struct wf_fields *fields, const char *name, struct record_table head,
+                        struct record_table lists, const void *object, struct wf_buffer *bytes)
 {
     wf_buffer_clear(bytes);
     record_write(head, object, bytes);
@@ -221,27 +226,29 @@ void pool_write(const void *state, struct wf_fields *fields)
     char name[8];
     record_write_field(RECORD_TABLE(head_rows), "head", pool, fields);
     for (int32_t i = 0; i < pool->paper_count; i++) {
-        name_of('p', i, name);
-        add(fields, name, RECORD_TABLE(paper_rows), lists_of_paper(&pool->papers[i], &rows),
-            &pool->papers[i], &bytes);
+        format_field_name('p', i, name);
+        write_field(fields, name, RECORD_TABLE(paper_rows), lists_of_paper(&pool->papers[i], &rows),
+                    &pool->papers[i], &bytes);
     }
     for (int32_t i = 0; i < pool->reader_count; i++) {
-        name_of('r', i, name);
-        add(fields, name, RECORD_TABLE(reader_rows), lists_of_reader(pool, i, &rows),
-            &pool->readers[i], &bytes);
+        format_field_name('r', i, name);
+        write_field(fields, name, RECORD_TABLE(reader_rows), lists_of_reader(pool, i, &rows),
+                    &pool->readers[i], &bytes);
     }
     record_write_collections(&seeds, 1, pool, fields);
     wf_buffer_fini(&bytes);
     wf_fields_sort(fields);
 }
 
+/* Reads the field twice: first for the fixed members, which include the counts, and then for the lists that those
+ * counts describe.  read_paper() does the same. */
 static int read_reader(const struct wf_fields *fields, struct pool *pool, int32_t at,
                        struct wf_error *error)
 {
     struct pool_reader *reader = &pool->readers[at];
     struct rows rows;
     char name[8];
-    name_of('r', at, name);
+    format_field_name('r', at, name);
     const struct wf_field *field = wf_fields_find(fields, name);
     if (!field || record_read(RECORD_TABLE(reader_rows), field->value, reader, error) ||
         !reader_is_bounded(pool, reader))
@@ -257,7 +264,7 @@ static int read_paper(const struct wf_fields *fields, struct pool *pool, int32_t
     struct pool_paper *paper = &pool->papers[at];
     struct rows rows;
     char name[8];
-    name_of('p', at, name);
+    format_field_name('p', at, name);
     const struct wf_field *field = wf_fields_find(fields, name);
     if (!field || record_read(RECORD_TABLE(paper_rows), field->value, paper, error) ||
         !paper_is_bounded(paper))

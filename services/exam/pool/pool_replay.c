@@ -1,8 +1,8 @@
 /* Lets an auditor check that readers were assigned by the rules and not by hand.  The caller feeds in journal lines.
- * Each line of the pool is checked against its hash chain, decoded, and run through pool_step.  Each recorded plan is
- * computed again from the state before it, and compared.  The places that plans gave are kept as "gifts", and every
- * seat except a calibration must match one.  Differences are collected as faults, and counts are kept for each
- * "period", which is the life of one random seed.  See SPEC.md, "The auditor's replay". */
+ * Each line of the pool is checked against its hash chain, decoded, and run through pool_step.  Each recorded plan
+ * is computed again from the state before it, and compared.  The places that plans gave are kept as "placements",
+ * and every seat except a calibration must match one.  Differences are collected as faults, and counts are kept for
+ * each "period", which is the life of one random seed.  See SPEC.md, "The auditor's replay". */
 #include "pool_replay.h"
 
 #include "exam_service.h"
@@ -12,7 +12,7 @@
 #include <glib.h>
 #include <stdio.h>
 
-enum { REPLAY_ARENA = 2 << 20, GIFT_TEXT = WF_ID_MAX + EXAM_ID_MAX + 32 };
+enum { REPLAY_ARENA = 2 << 20, PLACEMENT_TEXT = WF_ID_MAX + EXAM_ID_MAX + 32 };
 static const char pool_aggregate[] = "pool/" EXAM_POOL, seat_aggregate[] = "seat/";
 
 /* A seat, from its first line.  It is compared with the plans after all lines are read. */
@@ -25,7 +25,7 @@ struct opened_seat {
 
 struct pool_replay {
     struct pool *pool, *after;
-    struct pool_event *event, *again;
+    struct pool_event *event, *recomputed;
     struct pool_effects *effects;
     struct wf_arena arena;
     uint8_t head[WF_CHAIN_SIZE];
@@ -33,7 +33,7 @@ struct pool_replay {
     wf_time last;
     GArray *periods, *faults, *seats;
     uint64_t ahead;
-    GHashTable *gifts; /* "handle round place reader" of each place that a plan gave */
+    GHashTable *placements; /* "handle round place reader" of each place that a plan gave */
 };
 
 #define WF_X(symbol, its_name, its_sentence) {its_name, its_sentence},
@@ -58,13 +58,13 @@ struct pool_replay *pool_replay_open(void)
     replay->pool = g_new0(struct pool, 1);
     replay->after = g_new0(struct pool, 1);
     replay->event = g_new0(struct pool_event, 1);
-    replay->again = g_new0(struct pool_event, 1);
+    replay->recomputed = g_new0(struct pool_event, 1);
     replay->effects = g_new0(struct pool_effects, 1);
     wf_arena_init(&replay->arena, REPLAY_ARENA);
     replay->periods = g_array_new(FALSE, TRUE, sizeof(struct pool_replay_period));
     replay->faults = g_array_new(FALSE, TRUE, sizeof(struct pool_replay_fault));
     replay->seats = g_array_new(FALSE, TRUE, sizeof(struct opened_seat));
-    replay->gifts = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
+    replay->placements = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
     return replay;
 }
 
@@ -76,13 +76,13 @@ void pool_replay_close(struct pool_replay **replay)
     g_free(gone->pool);
     g_free(gone->after);
     g_free(gone->event);
-    g_free(gone->again);
+    g_free(gone->recomputed);
     g_free(gone->effects);
     wf_arena_fini(&gone->arena);
     (void)g_array_free(gone->periods, TRUE);
     (void)g_array_free(gone->faults, TRUE);
     (void)g_array_free(gone->seats, TRUE);
-    g_hash_table_destroy(gone->gifts);
+    g_hash_table_destroy(gone->placements);
     g_free(gone);
     *replay = NULL;
 }
@@ -102,21 +102,22 @@ struct pool_replay_report pool_replay_report(const struct pool_replay *replay)
 
 /* ---- what is noted ---- */
 
-static struct pool_replay_fault *find_fault(struct pool_replay *replay, enum pool_replay_kind kind)
+static struct pool_replay_fault *add_fault(struct pool_replay *replay, enum pool_replay_kind kind)
 {
     struct pool_replay_fault fault = {.kind = kind, .line = replay->lines, .at = replay->last};
     g_array_append_val(replay->faults, fault);
     return &g_array_index(replay->faults, struct pool_replay_fault, replay->faults->len - 1);
 }
 
-static void find_row(struct pool_replay *replay, enum pool_replay_kind kind, const char *handle,
-                     int32_t place, const char *said, const char *makes)
+static void add_paper_fault(struct pool_replay *replay, enum pool_replay_kind kind,
+                            const char *handle, int32_t place, const char *recorded,
+                            const char *computed)
 {
-    struct pool_replay_fault *fault = find_fault(replay, kind);
+    struct pool_replay_fault *fault = add_fault(replay, kind);
     fault->place = place;
     (void)g_strlcpy(fault->handle, handle, sizeof fault->handle);
-    (void)g_strlcpy(fault->recorded, said, sizeof fault->recorded);
-    (void)g_strlcpy(fault->makes, makes, sizeof fault->makes);
+    (void)g_strlcpy(fault->recorded, recorded, sizeof fault->recorded);
+    (void)g_strlcpy(fault->makes, computed, sizeof fault->makes);
 }
 
 /* The current seed's period.  Creates one without a seed if papers came before the first reader. */
@@ -151,26 +152,26 @@ static const struct pool_row *row_like(const struct pool_event *plan, const stru
     return NULL;
 }
 
-static void compare_rows(struct pool_replay *replay, const struct pool_event *said,
-                         const struct pool_event *makes)
+static void compare_rows(struct pool_replay *replay, const struct pool_event *recorded,
+                         const struct pool_event *computed)
 {
-    guint before = replay->faults->len;
-    for (int32_t i = 0; i < said->row_count; i++) {
-        const struct pool_row *row = &said->rows[i], *other = row_like(makes, row);
+    guint faults_before = replay->faults->len;
+    for (int32_t i = 0; i < recorded->row_count; i++) {
+        const struct pool_row *row = &recorded->rows[i], *other = row_like(computed, row);
         if (!other || strcmp(other->reader, row->reader) != 0)
-            find_row(replay, POOL_REPLAY_READER, row->handle, row->place, row->reader,
-                     other ? other->reader : "");
+            add_paper_fault(replay, POOL_REPLAY_READER, row->handle, row->place, row->reader,
+                            other ? other->reader : "");
     }
-    for (int32_t i = 0; i < makes->row_count; i++)
-        if (!row_like(said, &makes->rows[i]))
-            find_row(replay, POOL_REPLAY_READER, makes->rows[i].handle, makes->rows[i].place, "",
-                     makes->rows[i].reader);
-    bool is_same = said->row_count == makes->row_count;
-    for (int32_t i = 0; i < said->row_count && is_same; i++)
-        is_same = said->rows[i].place == makes->rows[i].place &&
-                  strcmp(said->rows[i].handle, makes->rows[i].handle) == 0;
-    if (!is_same && replay->faults->len == before)
-        (void)find_fault(replay, POOL_REPLAY_ORDER);
+    for (int32_t i = 0; i < computed->row_count; i++)
+        if (!row_like(recorded, &computed->rows[i]))
+            add_paper_fault(replay, POOL_REPLAY_READER, computed->rows[i].handle,
+                            computed->rows[i].place, "", computed->rows[i].reader);
+    bool is_same = recorded->row_count == computed->row_count;
+    for (int32_t i = 0; i < recorded->row_count && is_same; i++)
+        is_same = recorded->rows[i].place == computed->rows[i].place &&
+                  strcmp(recorded->rows[i].handle, computed->rows[i].handle) == 0;
+    if (!is_same && replay->faults->len == faults_before)
+        (void)add_fault(replay, POOL_REPLAY_ORDER);
 }
 
 static bool has_lack(const struct pool_event *plan, const char *handle)
@@ -181,7 +182,8 @@ static bool has_lack(const struct pool_event *plan, const char *handle)
     return false;
 }
 
-/* The words of a certificate depend on the release and its translation; its numbers do not. */
+/* Whether two certificates have the same numbers in the same order.  Their words are ignored, because those depend
+ * on the release and its translation. */
 static bool have_same_numbers(const char *one, const char *other)
 {
     static const char digits[] = "0123456789";
@@ -197,68 +199,71 @@ static bool have_same_numbers(const char *one, const char *other)
     return true;
 }
 
-/* A paper can be listed twice, each time with its own certificate. */
-static void compare_lacks(struct pool_replay *replay, const struct pool_event *said,
-                          const struct pool_event *makes)
+/* Compares the two plans' lists of papers that lack readers.  A paper in only one list is a POOL_REPLAY_LACK; any
+ * other difference is a POOL_REPLAY_CERTIFICATE.  The lists are compared by position, because a paper can be listed
+ * twice, each time with its own certificate. */
+static void compare_lacks(struct pool_replay *replay, const struct pool_event *recorded,
+                          const struct pool_event *computed)
 {
-    guint before = replay->faults->len;
+    guint faults_before = replay->faults->len;
     int32_t same = 0;
-    while (same < said->lack_count && same < makes->lack_count &&
-           strcmp(said->lacks[same].handle, makes->lacks[same].handle) == 0 &&
-           have_same_numbers(said->lacks[same].certificate, makes->lacks[same].certificate))
+    while (same < recorded->lack_count && same < computed->lack_count &&
+           strcmp(recorded->lacks[same].handle, computed->lacks[same].handle) == 0 &&
+           have_same_numbers(recorded->lacks[same].certificate, computed->lacks[same].certificate))
         same++;
-    if (same == said->lack_count && same == makes->lack_count)
+    if (same == recorded->lack_count && same == computed->lack_count)
         return;
-    for (int32_t i = 0; i < said->lack_count; i++)
-        if (!has_lack(makes, said->lacks[i].handle))
-            find_row(replay, POOL_REPLAY_LACK, said->lacks[i].handle, 0, "", "");
-    for (int32_t i = 0; i < makes->lack_count; i++)
-        if (!has_lack(said, makes->lacks[i].handle))
-            find_row(replay, POOL_REPLAY_LACK, makes->lacks[i].handle, 0, "", "");
-    const struct pool_event *longer = same < said->lack_count ? said : makes;
-    if (replay->faults->len == before)
-        find_row(replay, POOL_REPLAY_CERTIFICATE, longer->lacks[same].handle, 0, "", "");
+    for (int32_t i = 0; i < recorded->lack_count; i++)
+        if (!has_lack(computed, recorded->lacks[i].handle))
+            add_paper_fault(replay, POOL_REPLAY_LACK, recorded->lacks[i].handle, 0, "", "");
+    for (int32_t i = 0; i < computed->lack_count; i++)
+        if (!has_lack(recorded, computed->lacks[i].handle))
+            add_paper_fault(replay, POOL_REPLAY_LACK, computed->lacks[i].handle, 0, "", "");
+    const struct pool_event *longer = same < recorded->lack_count ? recorded : computed;
+    if (replay->faults->len == faults_before)
+        add_paper_fault(replay, POOL_REPLAY_CERTIFICATE, longer->lacks[same].handle, 0, "", "");
 }
 
-static void make_again(struct pool_replay *replay, const struct pool_event *planned, wf_date today)
+static void recompute_plan(struct pool_replay *replay, const struct pool_event *planned,
+                           wf_date today)
 {
     struct pool_replay_period *period = period_of(replay);
     if (pool_is_stale(replay->pool, planned, today)) {
         period->stale++;
         return;
     }
-    guint before = replay->faults->len;
-    memset(replay->again, 0, sizeof *replay->again);
+    guint faults_before = replay->faults->len;
+    memset(replay->recomputed, 0, sizeof *replay->recomputed);
     replay->pool->rules = planned->rules;
-    pool_choose(replay->pool, today, planned->repaired, replay->again);
-    compare_rows(replay, planned, replay->again);
-    compare_lacks(replay, planned, replay->again);
+    pool_choose(replay->pool, today, planned->repaired, replay->recomputed);
+    compare_rows(replay, planned, replay->recomputed);
+    compare_lacks(replay, planned, replay->recomputed);
     period->plans++;
     period->nights += planned->repaired;
     period->readings += (uint64_t)planned->row_count;
     period->lacks += (uint64_t)planned->lack_count;
-    period->unlike += replay->faults->len > before;
+    period->unlike += replay->faults->len > faults_before;
 }
 
 /* ---- who sits where ---- */
 
 static char *placement_key(const char *handle, uint32_t round, int32_t place, const char *reader,
-                           char text[static GIFT_TEXT])
+                           char text[static PLACEMENT_TEXT])
 {
-    (void)snprintf(text, GIFT_TEXT, "%s %u %d %s", handle, round, place, reader);
+    (void)snprintf(text, PLACEMENT_TEXT, "%s %u %d %s", handle, round, place, reader);
     return text;
 }
 
-static void note_gifts(struct pool_replay *replay)
+static void note_placements(struct pool_replay *replay)
 {
-    char text[GIFT_TEXT];
+    char text[PLACEMENT_TEXT];
     const struct pool *pool = replay->pool;
     for (int32_t at = 0; at < pool->paper_count; at++)
         for (int32_t place = 0; place < EXAM_SLOTS; place++) {
             int32_t reader = pool->papers[at].slots[place].reader;
             if (replay->effects->changed[at][place] && reader != POOL_NOBODY)
                 (void)g_hash_table_add(
-                    replay->gifts,
+                    replay->placements,
                     g_strdup(placement_key(pool->papers[at].handle, pool->papers[at].round,
                                            place + 1, pool->readers[reader].id, text)));
         }
@@ -267,14 +272,15 @@ static void note_gifts(struct pool_replay *replay)
 /* Every reader that a paper reports must come from a plan. */
 static void check_reported_readers(struct pool_replay *replay, const struct pool_event *needs)
 {
-    char text[GIFT_TEXT];
+    char text[PLACEMENT_TEXT];
     const char *handle = needs->meta.from.id;
     for (int32_t i = 0; i < needs->wish_count; i++) {
         const struct pool_wish *wish = &needs->wishes[i];
         if (wish->reader[0] &&
-            !g_hash_table_contains(replay->gifts, placement_key(handle, needs->round, wish->place,
-                                                                wish->reader, text)))
-            find_row(replay, POOL_REPLAY_UNPLANNED, handle, wish->place, wish->reader, "");
+            !g_hash_table_contains(
+                replay->placements,
+                placement_key(handle, needs->round, wish->place, wish->reader, text)))
+            add_paper_fault(replay, POOL_REPLAY_UNPLANNED, handle, wish->place, wish->reader, "");
     }
 }
 
@@ -300,17 +306,18 @@ static void take_seat(struct pool_replay *replay, const Endorse__V1__JournalLine
 
 void pool_replay_finish(struct pool_replay *replay)
 {
-    char text[GIFT_TEXT];
+    char text[PLACEMENT_TEXT];
     for (guint i = 0; i < replay->seats->len; i++) {
         const struct opened_seat *seat = &g_array_index(replay->seats, struct opened_seat, i);
-        if (g_hash_table_contains(replay->gifts, placement_key(seat->handle, seat->round,
-                                                               seat->place, seat->reader, text)))
+        if (g_hash_table_contains(
+                replay->placements,
+                placement_key(seat->handle, seat->round, seat->place, seat->reader, text)))
             continue;
         if (seat->at >= replay->last) { /* its plan may not be in the copy yet */
             replay->ahead++;
             continue;
         }
-        find_row(replay, POOL_REPLAY_SEAT, seat->handle, seat->place, seat->reader, "");
+        add_paper_fault(replay, POOL_REPLAY_SEAT, seat->handle, seat->place, seat->reader, "");
         struct pool_replay_fault *fault =
             &g_array_index(replay->faults, struct pool_replay_fault, replay->faults->len - 1);
         fault->line = 0;
@@ -321,25 +328,27 @@ void pool_replay_finish(struct pool_replay *replay)
 
 /* ---- one event ---- */
 
+/* Runs the event through pool_step, and adds a fault unless the verdict is the journal's.  `reason` is the journal's
+ * code of refusal, or "" if the event was applied. */
 static void step(struct pool_replay *replay, const struct pool_event *event, const char *reason)
 {
     static const struct exam_policy no_settings; /* the pool uses no settings */
     memset(replay->effects, 0, sizeof *replay->effects);
     struct wf_verdict verdict =
         pool_step(&no_settings, replay->pool, event, replay->last, replay->after, replay->effects);
-    bool is_said = verdict.step == WF_APPLIED ? reason[0] == '\0'
-                   : verdict.step == WF_REFUSED
-                       ? strcmp(pool_machine.reasons[verdict.reason].code, reason) == 0
-                       : false;
-    if (!is_said)
-        (void)find_fault(replay, POOL_REPLAY_STEP);
+    bool matches_journal = verdict.step == WF_APPLIED ? reason[0] == '\0'
+                           : verdict.step == WF_REFUSED
+                               ? strcmp(pool_machine.reasons[verdict.reason].code, reason) == 0
+                               : false;
+    if (!matches_journal)
+        (void)add_fault(replay, POOL_REPLAY_STEP);
     if (verdict.step != WF_APPLIED)
         return;
     struct pool *before = replay->pool;
     replay->pool = replay->after;
     replay->after = before;
     if (event->kind == POOL_EVENT_PLANNED)
-        note_gifts(replay);
+        note_placements(replay);
     if (replay->effects->seeded)
         begin_period(replay);
 }
@@ -348,7 +357,7 @@ static void take_event(struct pool_replay *replay, const struct pool_event *even
                        const char *reason)
 {
     if (event->kind == POOL_EVENT_PLANNED)
-        make_again(replay, event, wf_time_to_utc_date(replay->last));
+        recompute_plan(replay, event, wf_time_to_utc_date(replay->last));
     else if (event->kind == POOL_EVENT_NEEDS)
         check_reported_readers(replay, event);
     step(replay, event, reason);
@@ -364,7 +373,8 @@ void pool_replay_event(struct pool_replay *replay, const struct pool_event *even
 
 /* ---- one line ---- */
 
-/* A line starts with its aggregate, so lines of other aggregates are skipped without unpacking. */
+/* Whether the packed line's aggregate begins with this text, so that other lines are skipped without unpacking.  The
+ * aggregate is the first protobuf field: byte 0 is its tag, byte 1 its length, and the text follows. */
 static bool begins_with(struct wf_bytes line, const char *aggregate)
 {
     size_t length = strlen(aggregate);
@@ -432,7 +442,7 @@ static void check_chain(struct pool_replay *replay, struct wf_bytes bytes,
     replay->last = line->time_ms;
     if (follows && is_next)
         return;
-    (void)find_fault(replay, POOL_REPLAY_CHAIN);
+    (void)add_fault(replay, POOL_REPLAY_CHAIN);
     if (line->chain.len == WF_CHAIN_SIZE)
         memcpy(replay->head, line->chain.data, WF_CHAIN_SIZE);
 }
@@ -447,7 +457,7 @@ static void take_pool_line(struct pool_replay *replay, struct wf_bytes bytes,
     if (decode(replay, line))
         take_event(replay, replay->event, line->reason);
     else
-        (void)find_fault(replay, POOL_REPLAY_UNREADABLE);
+        (void)add_fault(replay, POOL_REPLAY_UNREADABLE);
 }
 
 void pool_replay_line(struct pool_replay *replay, struct wf_bytes bytes)
@@ -461,7 +471,7 @@ void pool_replay_line(struct pool_replay *replay, struct wf_bytes bytes)
         take_pool_line(replay, bytes, line);
     } else if (is_pool) {
         replay->lines++;
-        (void)find_fault(replay, POOL_REPLAY_UNREADABLE);
+        (void)add_fault(replay, POOL_REPLAY_UNREADABLE);
     } else if (line) {
         take_seat(replay, line);
     }

@@ -67,7 +67,7 @@ bool pool_is_qualified(const struct pool *pool, const struct pool_reader *reader
     return speaks && pool_may_score(reader, paper, today);
 }
 
-static bool is_there(const struct pool_reader *reader, wf_date today)
+static bool is_present(const struct pool_reader *reader, wf_date today)
 {
     for (int32_t i = 0; i < reader->card.span_count; i++)
         if (today >= reader->card.spans[i].from && today <= reader->card.spans[i].until)
@@ -83,12 +83,12 @@ static bool is_available(const struct pool_rules *rules, const struct pool_reade
 {
     int32_t away = 0;
     for (int32_t day = 1; reader->card.span_count > 0 && day < rules->due_days; day++)
-        away += !is_there(reader, today + day);
-    return is_there(reader, today) && is_there(reader, today + rules->respond_days) &&
-           is_there(reader, today + rules->due_days) && 2 * away <= rules->due_days;
+        away += !is_present(reader, today + day);
+    return is_present(reader, today) && is_present(reader, today + rules->respond_days) &&
+           is_present(reader, today + rules->due_days) && 2 * away <= rules->due_days;
 }
 
-static bool has(const struct pool_seating *rows, int32_t count, int32_t reader)
+static bool lists_reader(const struct pool_seating *rows, int32_t count, int32_t reader)
 {
     for (int32_t i = 0; i < count; i++)
         if (rows[i].reader == reader)
@@ -99,7 +99,7 @@ static bool has(const struct pool_seating *rows, int32_t count, int32_t reader)
 bool pool_has_conflict(const struct pool *pool, const struct pool_paper *paper, int32_t reader)
 {
     const struct pool_card *card = &pool->readers[reader].card;
-    return !has(paper->pinned, paper->pinned_count, reader) &&
+    return !lists_reader(paper->pinned, paper->pinned_count, reader) &&
            pool_tokens_common(card->tokens, card->token_count, paper->tokens, paper->token_count);
 }
 
@@ -115,7 +115,7 @@ bool pool_avoids(const struct pool *pool, const struct pool_paper *paper, int32_
 {
     const struct pool_card *card = &pool->readers[reader].card;
     int32_t at = pool_passed_at(paper, reader);
-    return !has(paper->pinned, paper->pinned_count, reader) &&
+    return !lists_reader(paper->pinned, paper->pinned_count, reader) &&
            ((at >= 0 && paper->passed[at].again_on == POOL_NEVER_AGAIN) ||
             pool_tokens_common(card->avoids, card->avoid_count, paper->tokens, paper->token_count));
 }
@@ -159,7 +159,8 @@ static bool has_read(const struct pool *pool, const struct pool_reader *who,
 bool pool_was_seated(const struct pool *pool, const struct pool_paper *paper, int32_t reader)
 {
     const struct pool_reader *who = &pool->readers[reader];
-    return has(paper->seatings, paper->seating_count, reader) || has_read(pool, who, paper);
+    return lists_reader(paper->seatings, paper->seating_count, reader) ||
+           has_read(pool, who, paper);
 }
 
 bool pool_is_silent(const struct pool *pool, const struct pool_reader *reader, wf_date today)
@@ -168,6 +169,8 @@ bool pool_is_silent(const struct pool *pool, const struct pool_reader *reader, w
            (pool->rules.version >= POOL_RULES_SILENT_UNTIL_ANSWER || today < reader->silent_until);
 }
 
+/* `spare` starts at minus the number of wanted places that are empty or were replaced today.  Each reader who may
+ * read the paper, has room, and is not silent adds one. */
 bool pool_has_spare_reader(const struct pool *pool, const struct pool_paper *paper, wf_date today)
 {
     int32_t spare = 0;

@@ -66,6 +66,8 @@ static bool take_appeal(const json_t *event, struct recheck_exam *exam)
     return begin_round(exam);
 }
 
+/* A vote with "scores" makes a new proposal and restarts the count; one without supports the last proposal.  The
+ * proposal is the round's split (the committee's result) while a quorum of different members has voted for it. */
 static bool take_vote(const json_t *event, struct recheck_exam *exam)
 {
     struct recheck_round *round = &exam->rounds[exam->round_count - 1];
@@ -99,6 +101,7 @@ static bool take_paper_event(const json_t *event, bool is_first, struct recheck_
         return true;
     }
     struct recheck_round *round = &exam->rounds[exam->round_count - 1];
+    /* A round that a reread ends counts only as it was at its last appeal, and not at all if it had none. */
     if (strcmp(type, "reread") == 0) {
         round->is_reread = true;
         round->has_split &= round->is_appealed;
@@ -159,17 +162,18 @@ static bool take_seat_event(const json_t *event, struct recheck_exam *exam,
                             struct recheck_seat *seat)
 {
     static const char *const leaving[] = {"declined", "recused", "closed", "set-aside", NULL};
-    static const char *const nothing[] = {"accepted",
-                                          "opened",
-                                          "questioned",
-                                          "correction-requested",
-                                          "correction-approved",
-                                          "paused",
-                                          "resumed",
-                                          "counted",
-                                          NULL};
+    static const char *const without_effect[] = {"accepted",
+                                                 "opened",
+                                                 "questioned",
+                                                 "correction-requested",
+                                                 "correction-approved",
+                                                 "paused",
+                                                 "resumed",
+                                                 "counted",
+                                                 NULL};
     const char *type = type_of(event);
     const struct recheck_round *round = &exam->rounds[seat->round - 1];
+    /* In a round that was reread, ignore the events after its last appeal, or all if it had none. */
     if (round->is_reread && (!round->is_appealed || time_of(event) > round->appealed_at))
         return true;
     if (strcmp(type, "submitted") == 0) {
@@ -190,7 +194,7 @@ static bool take_seat_event(const json_t *event, struct recheck_exam *exam,
         seat->is_out = true;
         return true;
     }
-    return is_one_of(type, nothing) ||
+    return is_one_of(type, without_effect) ||
            recheck_unsound(exam, "seat %s has an event of unknown type", seat->code);
 }
 
@@ -229,7 +233,7 @@ bool recheck_read(const json_t *json, struct recheck_exam *exam)
 
 /* ---- which count ---- */
 
-static bool is_alone(struct recheck_exam *exam, size_t number)
+static bool has_unique_reader_and_code(struct recheck_exam *exam, size_t number)
 {
     const struct recheck_seat *seat = &exam->seats[number];
     for (size_t i = 0; i < number; i++) {
@@ -246,7 +250,7 @@ bool recheck_settle(struct recheck_exam *exam)
 {
     for (size_t i = 0; i < exam->seat_count; i++) {
         const struct recheck_seat *seat = &exam->seats[i];
-        if (!is_alone(exam, i))
+        if (!has_unique_reader_and_code(exam, i))
             return false;
         if (seat->is_out || !seat->has_sheet)
             continue;

@@ -23,6 +23,7 @@ static int64_t total(const struct recheck_pack *pack, const struct recheck_point
 
 /* ---- step 2: triggers ---- */
 
+/* Whether one sheet passes by itself.  A floor of -1 means that the criterion has none. */
 static bool passes(const struct recheck_pack *pack, const struct recheck_points *points)
 {
     for (size_t i = 0; i < pack->criteria_count; i++) {
@@ -83,6 +84,7 @@ static int64_t max_of(const int64_t amounts[static RECHECK_SLOTS])
     return max > amounts[C] ? max : amounts[C];
 }
 
+/* Whether the three amounts span more than `committee_span` percent of `tolerance`, which is in hundredths. */
 static bool is_wide(const struct recheck_pack *pack, const int64_t amounts[static RECHECK_SLOTS],
                     int64_t tolerance)
 {
@@ -144,6 +146,7 @@ static int64_t combine_three(const struct recheck_pack *pack,
         int64_t nearer = llabs(higher - c) <= llabs(lower - c) ? higher : lower;
         return share(k * (c + nearer), 2);
     }
+    /* The remaining rule is "median". */
     return 100 * k * (a + b + c - min_of(amounts) - max_of(amounts));
 }
 
@@ -231,6 +234,8 @@ static struct recheck_result of_round(const struct recheck_pack *pack,
     return result;
 }
 
+/* Returns the last round's result.  `standing` is the latest earlier result: with `never_lower`, its score is kept
+ * if it is higher.  A round that the office dropped voids its own result and all earlier ones. */
 struct recheck_result recheck_rules(const struct recheck_exam *exam)
 {
     struct recheck_result standing = {.path = "incomplete"}, last = standing;

@@ -22,24 +22,27 @@ static int take_sheet(const struct adjudicate_pack *pack, struct scores_file *fi
                       const struct scores_row *row, int reader, struct adjudicate_sheet *sheet,
                       struct wf_error *error)
 {
-    bool criteria = true, floors = false;
+    bool has_all_criteria = true, has_floors = false;
     *sheet = (struct adjudicate_sheet){0};
     for (int32_t i = 0; i < pack->criteria_count; i++) {
         const struct adjudicate_criterion *criterion = &pack->criteria[i];
+        /* A criterion is named for its column in the file: "trait1" is index 0. */
         int32_t points = row->trait[reader][criterion->name[5] - '1'];
         if (check_points(file, row, criterion->name, reader, points, criterion->min, criterion->max,
                          error))
             return -1;
-        floors = floors || criterion->floor >= 0;
-        criteria = criteria && points != SCORES_MISSING;
+        has_floors = has_floors || criterion->floor >= 0;
+        has_all_criteria = has_all_criteria && points != SCORES_MISSING;
         sheet->criteria[i] = points == SCORES_MISSING ? 0 : points;
     }
-    bool replaces = reader == 2 && !floors && pack->combine == ADJUDICATE_COMBINE_REPLACE;
-    bool looked_at = floors || pack->unit_criterion || pack->cusp == ADJUDICATE_CUSP_CORE;
+    bool replaces_others =
+        reader == 2 && !has_floors && pack->combine == ADJUDICATE_COMBINE_REPLACE;
+    bool needs_criteria = has_floors || pack->unit_criterion || pack->cusp == ADJUDICATE_CUSP_CORE;
+    /* `total_column` is 1 or 2 for the file's domain1 or domain2, and 0 for the weighted sum of the traits. */
     int32_t written = row->domain[reader][pack->total_column == 2 ? 1 : 0], total = written;
-    if (!pack->total_column && criteria)
+    if (!pack->total_column && has_all_criteria)
         total = adjudicate_total(pack, sheet->criteria);
-    else if (!pack->total_column && looked_at && !replaces)
+    else if (!pack->total_column && needs_criteria && !replaces_others)
         return 0;
     if (written != SCORES_MISSING && written != total)
         scores_file_warn(
@@ -49,14 +52,15 @@ static int take_sheet(const struct adjudicate_pack *pack, struct scores_file *fi
     if (check_points(file, row, "the total", reader, total, pack->total_min, pack->total_max,
                      error))
         return -1;
-    sheet->whole = total != SCORES_MISSING && (criteria || replaces || !looked_at);
-    sheet->detailed = criteria;
+    sheet->whole =
+        total != SCORES_MISSING && (has_all_criteria || replaces_others || !needs_criteria);
+    sheet->detailed = has_all_criteria;
     sheet->total = sheet->whole ? total : 0;
     return 0;
 }
 
-static void count(const struct adjudicate_pack *pack, const struct scores_row *row,
-                  const struct adjudicate_result *result, struct rules_counts *counts)
+static void count_result(const struct adjudicate_pack *pack, const struct scores_row *row,
+                         const struct adjudicate_result *result, struct rules_counts *counts)
 {
     bool wanted = result->triggers != 0, whole = result->path != ADJUDICATE_PATH_INCOMPLETE;
     int32_t recorded = row->recorded[pack->total_column == 2 ? 1 : 0];
@@ -99,7 +103,7 @@ int rules_apply(const struct adjudicate_pack *pack, struct scores_file *file,
                 return -1;
         adjudicate(pack, sheets, &results[counts->rows]);
         indexes[counts->rows++] = i;
-        count(pack, row, &results[counts->rows - 1], counts);
+        count_result(pack, row, &results[counts->rows - 1], counts);
     }
     if (counts->rows == 0)
         return wf_fail(error, WF_INVALID, "%s holds no row of essay_set %d, which %s is for",

@@ -16,7 +16,7 @@ enum { TITLE_ROWS = 30, WORD = 32 };
 
 struct column {
     enum { COLUMN_OTHER, COLUMN_ID, COLUMN_SET, COLUMN_SCORE, COLUMN_READER } kind;
-    size_t place; /* SET, SCORE: offset in struct scores_row; READER: the reader, from 0 */
+    size_t position; /* SET, SCORE: offset in struct scores_row; READER: the reader, from 0 */
 };
 
 struct reading {
@@ -52,14 +52,14 @@ static uint32_t line_of(const struct reading *reading)
     return wf_table_row_number(reading->table, reading->row);
 }
 
-static int bad(const struct reading *reading, const char *what, const char *text)
+static int fail_at_row(const struct reading *reading, const char *what, const char *text)
 {
     return wf_fail(reading->error, WF_INVALID, "%s:%u: %s%s%.40s%s", reading->file->path,
                    line_of(reading), what, text ? " \"" : "", text ? text : "", text ? "\"" : "");
 }
 
 /* "Rater 1_Domain1" becomes "rater1domain1". */
-static const char *plain(const char *text, char word[static WORD])
+static const char *normalize(const char *text, char word[static WORD])
 {
     size_t length = 0;
     for (; *text && length + 1 < WORD; text++)
@@ -79,7 +79,7 @@ static struct column score_at(size_t array, int index)
 static struct column column_named(const char *heading)
 {
     int reader = 0, number = 0, used = 0;
-    const char *name = plain(heading, (char[WORD]){0});
+    const char *name = normalize(heading, (char[WORD]){0});
     if (strcmp(name, "essayid") == 0)
         return (struct column){COLUMN_ID, 0};
     if (strcmp(name, "essayset") == 0)
@@ -105,17 +105,17 @@ static size_t find_column(const struct reading *reading, const char *heading)
 {
     struct column wanted = column_named(heading);
     size_t i = 0;
-    while (i < reading->column_count &&
-           (reading->columns[i].kind != wanted.kind || reading->columns[i].place != wanted.place))
+    while (i < reading->column_count && (reading->columns[i].kind != wanted.kind ||
+                                         reading->columns[i].position != wanted.position))
         i++;
     return i;
 }
 
-static int require(const struct reading *reading, const char *heading)
+static int require_column(const struct reading *reading, const char *heading)
 {
     return find_column(reading, heading) < reading->column_count
                ? 0
-               : bad(reading, "the column is missing:", heading);
+               : fail_at_row(reading, "the column is missing:", heading);
 }
 
 /* The header is the first row with two known headings; a title may come before it. */
@@ -134,13 +134,14 @@ static size_t find_header(const struct wf_table *table)
 static int check_crossed(struct reading *reading)
 {
     if (reading->file->readers > SCORES_READERS_MAX)
-        return bad(reading, "a table has at most 100 readers", NULL);
+        return fail_at_row(reading, "a table has at most 100 readers", NULL);
     for (uint32_t i = 1; i <= reading->file->readers; i++) {
         char heading[WORD];
         (void)snprintf(heading, sizeof heading, "rater_%u", i);
-        if (require(reading, heading))
+        if (require_column(reading, heading))
             return -1;
     }
+    /* Without an essay_id, the first column with an unknown heading names the exams. */
     if (reading->label == reading->column_count)
         reading->label = find_column(reading, "");
     return 0;
@@ -157,7 +158,7 @@ static int read_header(struct reading *reading)
         reading->columns[i] = column_named(cell(reading, i));
         reading->file->readers += reading->columns[i].kind == COLUMN_READER;
         if (reading->columns[i].kind != COLUMN_OTHER && find_column(reading, cell(reading, i)) < i)
-            return bad(reading, "the column is there twice:", cell(reading, i));
+            return fail_at_row(reading, "the column is there twice:", cell(reading, i));
     }
     reading->label = find_column(reading, "essay_id");
     while (found < G_N_ELEMENTS(needed) &&
@@ -166,12 +167,13 @@ static int read_header(struct reading *reading)
     if (found == G_N_ELEMENTS(needed))
         return 0; /* columns such as "Rater 1" then hold the readers' names */
     reading->file->crossed = reading->file->readers >= 2;
-    return reading->file->crossed ? check_crossed(reading) : require(reading, needed[found]);
+    return reading->file->crossed ? check_crossed(reading) : require_column(reading, needed[found]);
 }
 
 /* ---- the rows ---- */
 
-/* "4", "4.0" or "4,0".  SCORES_MISSING for the ways of writing "no value"; -1 for anything else. */
+/* Reads "4", "4.0", or "4,0".  Returns SCORES_MISSING for the ways of writing "no value", and -1 for anything else.
+ * "4,000" is refused, because it could mean four thousand. */
 static int32_t points_in(const char *text)
 {
     static const char *const missing[] = {"", "NA", "N/A", "#N/A", "NaN", "NULL", "-", "."};
@@ -199,11 +201,11 @@ static bool is_summary(const struct reading *reading)
     const char *label = cell(reading, reading->label);
     char word[WORD];
     unsigned sums = 0;
-    if (g_strv_contains(labels, plain(label, word)))
+    if (g_strv_contains(labels, normalize(label, word)))
         return true;
     if (strpbrk(label, "0123456789"))
         return false;
-    if (!*label && g_strv_contains(labels, plain(cell(reading, 0), word)))
+    if (!*label && g_strv_contains(labels, normalize(cell(reading, 0), word)))
         return true;
     for (size_t i = 0; i < reading->column_count; i++) {
         if (!is_score(reading, i) || !*cell(reading, i))
@@ -219,9 +221,9 @@ static int read_points(struct reading *reading, size_t column, int32_t *points)
 {
     *points = points_in(cell(reading, column));
     if (*points == -1)
-        return bad(reading, "a score is a whole number, not", cell(reading, column));
+        return fail_at_row(reading, "a score is a whole number, not", cell(reading, column));
     if (*points > SCORES_POINTS_MAX)
-        return bad(reading, "a score is 1000 points at most, not", cell(reading, column));
+        return fail_at_row(reading, "a score is 1000 points at most, not", cell(reading, column));
     reading->sums[column] += *points == SCORES_MISSING ? 0 : *points;
     return 0;
 }
@@ -246,12 +248,12 @@ static int read_crossed(struct reading *reading)
         if (!is_score(reading, i))
             continue;
         int32_t *to =
-            &file->crossed_scores[file->count * file->readers + reading->columns[i].place];
+            &file->crossed_scores[file->count * file->readers + reading->columns[i].position];
         if (read_points(reading, i, to))
             return -1;
         if (*to == SCORES_MISSING)
-            return bad(reading, "a fully crossed table needs every score, also that of",
-                       wf_table_cell(reading->table, reading->header, i));
+            return fail_at_row(reading, "a fully crossed table needs every score, also that of",
+                               wf_table_cell(reading->table, reading->header, i));
     }
     note_exam(reading, 0);
     return 0;
@@ -269,7 +271,7 @@ static int read_recorded(struct reading *reading)
     row->recorded[0] = row->recorded[1] = SCORES_MISSING;
     row->line = line_of(reading);
     if (!*id || g_strlcpy(row->essay, id, sizeof row->essay) > SCORES_ID)
-        return bad(reading, "essay_id has 1 to 32 characters, not", id);
+        return fail_at_row(reading, "essay_id has 1 to 32 characters, not", id);
     for (size_t i = 0; i < reading->column_count; i++) {
         int32_t points;
         if (reading->columns[i].kind == COLUMN_SET)
@@ -278,11 +280,11 @@ static int read_recorded(struct reading *reading)
             continue;
         if (read_points(reading, i, &points))
             return -1;
-        memcpy((char *)row + reading->columns[i].place, &points, sizeof points);
+        memcpy((char *)row + reading->columns[i].position, &points, sizeof points);
     }
     if (row->set < 1 || row->set > SCORES_SETS_MAX)
-        return bad(reading, "essay_set is a whole number from 1 to 64, not",
-                   cell(reading, find_column(reading, "essay_set")));
+        return fail_at_row(reading, "essay_set is a whole number from 1 to 64, not",
+                           cell(reading, find_column(reading, "essay_set")));
     note_exam(reading, row->set);
     return 0;
 }
@@ -296,7 +298,8 @@ static int read_row(struct reading *reading)
         return 0;
     }
     if (wf_table_cells(reading->table, reading->row) > reading->column_count)
-        return bad(reading, "a cell has no heading; add one (in R, use row.names = FALSE)", NULL);
+        return fail_at_row(reading, "a cell has no heading; add one (in R, use row.names = FALSE)",
+                           NULL);
     if (wf_table_is_short(reading->table, reading->row, reading->column_count))
         scores_file_warn(file, line_of(reading),
                          "This row has fewer cells than the header. The last ones count as empty.");

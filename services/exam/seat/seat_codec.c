@@ -39,6 +39,7 @@ static void decode_ordered(struct wf_payload_reader *reader, const Endorse__V1__
         [ENDORSE__V1__SEAT_ORDER_KIND__SEAT_ORDER_STAY] = SEAT_EVENT_STAY,
     };
     const Endorse__V1__SeatTextReplaced *text = from->text;
+    /* SEAT_EVENT_COUNT is the number of event kinds, and here marks "no event".  It is not SEAT_EVENT_COUNTED. */
     if ((size_t)from->kind >= sizeof kinds / sizeof kinds[0] ||
         kinds[from->kind] == SEAT_EVENT_COUNT) {
         exam_complain(reader, "kind is missing or unknown");

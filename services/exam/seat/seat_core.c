@@ -4,7 +4,7 @@
  * calibration is a seat on a released paper: it looks the same to the reader, but its result goes to the pool.
  *
  * seat_step runs the rule_ function that seat_cells.def names for the event and the state.  A rule changes
- * `turn->after`, and notes in `turn->effects` what seat_plan.c must send.  See SPEC.md, "The seat". */
+ * `step->after`, and notes in `step->effects` what seat_plan.c must send.  See SPEC.md, "The seat". */
 #include "seat_core.h"
 
 #include "wf_grid.h"
@@ -32,7 +32,7 @@ const char *seat_state_name(int state)
 }
 
 /* The inputs and outputs of one step. */
-struct turn {
+struct step {
     const struct exam_policy *policy;
     const struct seat_event *event;
     wf_time now;
@@ -74,12 +74,14 @@ wf_time seat_late_at(const struct seat *seat)
     return seat_until(seat) + EXAM_DEADLINE_HOUR * WF_HOUR;
 }
 
-enum { POINTS = 4 };
+/* The times at which a reminder can be due.  Point 0 precedes the deadline for answering an offer, and points 1 to 3
+ * lie around the deadline for scores.  seat->points_passed has a bit for each. */
+enum { REMINDER_POINTS = 4 };
 
 /* When a reminder is due; WF_NEVER if it does not apply in this state. */
 static wf_time reminder_at(const struct seat *seat, int point)
 {
-    static const int32_t days[POINTS] = {2, 5, 1, -1}; /* before the last day */
+    static const int32_t days[REMINDER_POINTS] = {2, 5, 1, -1}; /* before the last day */
     wf_time end = point == 0 ? seat->respond_until : seat->due_until;
     if ((point == 0) != (seat->state == SEAT_OFFERED))
         return WF_NEVER;
@@ -89,7 +91,7 @@ static wf_time reminder_at(const struct seat *seat, int point)
 static wf_time next_reminder(const struct seat *seat)
 {
     wf_time first = WF_NEVER;
-    for (int i = 0; i < POINTS && seat->reminders < EXAM_REMINDERS_MAX; i++) {
+    for (int i = 0; i < REMINDER_POINTS && seat->reminders < EXAM_REMINDERS_MAX; i++) {
         wf_time at = reminder_at(seat, i);
         if (at < first && at > seat->offered_at && !(seat->points_passed & 1u << i))
             first = at;
@@ -102,7 +104,8 @@ static wf_time end_of_grace(const struct exam_policy *policy, const struct seat 
     return seat_late_at(seat) + (seat->state == SEAT_OFFERED ? 0 : policy->grace_days * WF_DAY);
 }
 
-static wf_time end_of(const struct exam_policy *policy, const struct seat *seat)
+/* When run_out() is next due: at the end of the grace period, or at `replace_at` if that is later. */
+static wf_time run_out_at(const struct exam_policy *policy, const struct seat *seat)
 {
     wf_time end = end_of_grace(policy, seat);
     return seat->replace_at > end ? seat->replace_at : end;
@@ -125,67 +128,69 @@ wf_time seat_next_deadline(const void *policy, const void *state)
         return text_retention_end(policy, seat);
     if (!seat_is_live(seat) || seat->paused_at || seat->notice.waiting)
         return WF_NEVER;
-    wf_time reminder = next_reminder(seat), end = end_of(policy, seat);
+    wf_time reminder = next_reminder(seat), end = run_out_at(policy, seat);
     return reminder < end ? reminder : end;
 }
 
 /* ---- actions ---- */
 
 /* Reports to the paper.  A calibration reports only a text that identifies someone, or one that was never seen. */
-static void tell(const struct turn *turn, enum seat_notice_kind told, const char *why)
+static void notify_paper(const struct step *step, enum seat_notice_kind kind, const char *why)
 {
-    if (turn->after->calibration && told != SEAT_NOTICE_QUESTIONED && told != SEAT_NOTICE_UNSEEN)
+    if (step->after->calibration && kind != SEAT_NOTICE_QUESTIONED && kind != SEAT_NOTICE_UNSEEN)
         return;
-    turn->effects->notice_kind = told;
-    memcpy(turn->effects->why, why, strlen(why) + 1);
+    step->effects->notice_kind = kind;
+    memcpy(step->effects->why, why, strlen(why) + 1);
 }
 
-static void tell_pool(const struct turn *turn, enum seat_calibration what)
+static void report_calibration(const struct step *step, enum seat_calibration what)
 {
-    if (turn->after->calibration)
-        turn->effects->calibration = what;
+    if (step->after->calibration)
+        step->effects->calibration = what;
 }
 
-static void notify(const struct turn *turn, int32_t notice)
+static void notify_reader(const struct step *step, int32_t notice)
 {
-    struct seat *seat = turn->after;
+    struct seat *seat = step->after;
     wf_time until = seat_until(seat);
     seat->notice =
         (struct seat_notice){.due = (wf_date)((until - 1) / WF_DAY), .due_until = seat->due_until};
-    turn->effects->notice = notice;
+    step->effects->notice = notice;
 }
 
 /* Emails the reader that their seat was closed, if they were working on it, awaited an answer, or
  * had an offer that is no longer needed. */
-static void notify_of_end(const struct turn *turn)
+static void notify_of_end(const struct step *step)
 {
-    const struct seat *seat = turn->after;
-    bool is_needless = seat->state == SEAT_OFFERED && strcmp(turn->event->why, "not-needed") == 0;
+    const struct seat *seat = step->after;
+    bool is_needless = seat->state == SEAT_OFFERED && strcmp(step->event->why, "not-needed") == 0;
     if (is_needless || seat->state == SEAT_ACCEPTED || seat->state == SEAT_OPENED ||
         seat->correction_wanted)
-        turn->effects->notice = NOTICE_CLOSED;
+        step->effects->notice = NOTICE_CLOSED;
 }
 
-/* A reader who never saw the text can be asked again, unless they refused it for more than lack of time. */
-static struct wf_verdict leave(const struct turn *turn, enum seat_state_id state, const char *why)
+/* Ends the seat in `state`, and reports to the paper that its place is free.  The report is SEAT_NOTICE_UNSEEN,
+ * which lets the reader be asked again, if they never saw the text and did not refuse it for more than lack of time. */
+static struct wf_verdict vacate(const struct step *step, enum seat_state_id state, const char *why)
 {
     bool refuses =
-        state == SEAT_RECUSED || (state == SEAT_DECLINED && strcmp(turn->event->why, "time") != 0);
-    tell(turn, is_unseen(turn->after) && !refuses ? SEAT_NOTICE_UNSEEN : SEAT_NOTICE_GONE, why);
-    if (is_unseen(turn->after) && (state == SEAT_DECLINED || state == SEAT_RECUSED))
-        turn->effects->pool = SEAT_POOL_DECLINED;
+        state == SEAT_RECUSED || (state == SEAT_DECLINED && strcmp(step->event->why, "time") != 0);
+    notify_paper(step, is_unseen(step->after) && !refuses ? SEAT_NOTICE_UNSEEN : SEAT_NOTICE_GONE,
+                 why);
+    if (is_unseen(step->after) && (state == SEAT_DECLINED || state == SEAT_RECUSED))
+        step->effects->pool = SEAT_POOL_DECLINED;
     if (state == SEAT_TAKEN_OVER)
-        notify_of_end(turn);
-    turn->after->state = state;
-    turn->effects->desk = SEAT_DESK_CLOSED;
-    tell_pool(turn, SEAT_CALIBRATION_GONE);
+        notify_of_end(step);
+    step->after->state = state;
+    step->effects->desk = SEAT_DESK_CLOSED;
+    report_calibration(step, SEAT_CALIBRATION_GONE);
     return wf_applied();
 }
 
-static struct wf_verdict rule_offer(const struct turn *turn)
+static struct wf_verdict rule_offer(const struct step *step)
 {
-    const struct seat_event *event = turn->event;
-    struct seat *seat = turn->after;
+    const struct seat_event *event = step->event;
+    struct seat *seat = step->after;
     memcpy(seat->handle, event->handle, sizeof seat->handle);
     memcpy(seat->reader, event->reader, sizeof seat->reader);
     seat->place = event->place;
@@ -194,40 +199,40 @@ static struct wf_verdict rule_offer(const struct turn *turn)
     seat->key_hundredths = event->key_hundredths;
     seat->pack = event->pack;
     seat->text_version = event->text.version;
-    seat->offered_at = turn->now;
-    seat->respond_until = exam_end_of_day(turn->now, turn->policy->respond_days);
-    seat->due_until = exam_end_of_day(turn->now, turn->policy->due_days);
+    seat->offered_at = step->now;
+    seat->respond_until = exam_end_of_day(step->now, step->policy->respond_days);
+    seat->due_until = exam_end_of_day(step->now, step->policy->due_days);
     seat->state = SEAT_OFFERED;
-    turn->effects->desk = SEAT_DESK_OFFERED;
-    notify(turn, NOTICE_OFFERED);
+    step->effects->desk = SEAT_DESK_OFFERED;
+    notify_reader(step, NOTICE_OFFERED);
     return wf_applied();
 }
 
 /* A paper that was begun stays with its reader until the pool has another for it.
  * See SPEC.md, "More time". */
-static struct wf_verdict run_out(const struct turn *turn)
+static struct wf_verdict run_out(const struct step *step)
 {
-    struct seat *seat = turn->after;
+    struct seat *seat = step->after;
     if (seat->state == SEAT_OFFERED)
-        return leave(turn, SEAT_EXPIRED, "expired");
+        return vacate(step, SEAT_EXPIRED, "expired");
     if (seat->state == SEAT_ACCEPTED || seat->calibration)
-        return leave(turn, SEAT_TAKEN_OVER, "taken-over");
-    seat->replace_at = turn->now + WF_DAY;
-    turn->effects->pool = SEAT_POOL_OVERDUE;
+        return vacate(step, SEAT_TAKEN_OVER, "taken-over");
+    seat->replace_at = step->now + WF_DAY;
+    step->effects->pool = SEAT_POOL_OVERDUE;
     return wf_applied();
 }
 
-static struct wf_verdict rule_pass_time(const struct turn *turn)
+static struct wf_verdict rule_pass_time(const struct step *step)
 {
-    struct seat *seat = turn->after;
+    struct seat *seat = step->after;
     bool due = false;
     if (seat->paused_at || seat->notice.waiting)
         return wf_ignored();
-    if (turn->now >= end_of(turn->policy, seat))
-        return run_out(turn);
-    while (next_reminder(seat) <= turn->now) {
-        for (int i = 0; i < POINTS; i++)
-            if (reminder_at(seat, i) <= turn->now)
+    if (step->now >= run_out_at(step->policy, seat))
+        return run_out(step);
+    while (next_reminder(seat) <= step->now) {
+        for (int i = 0; i < REMINDER_POINTS; i++)
+            if (reminder_at(seat, i) <= step->now)
                 seat->points_passed |= 1u << i;
         due = true;
     }
@@ -235,140 +240,140 @@ static struct wf_verdict rule_pass_time(const struct turn *turn)
         return wf_ignored();
     seat->reminders++;
     bool last = seat->reminders == EXAM_REMINDERS_MAX || next_reminder(seat) == WF_NEVER;
-    notify(turn, last && seat->state != SEAT_OFFERED ? NOTICE_LAST : NOTICE_REMINDER);
+    notify_reader(step, last && seat->state != SEAT_OFFERED ? NOTICE_LAST : NOTICE_REMINDER);
     return wf_applied();
 }
 
-static struct wf_verdict enter(const struct turn *turn, enum seat_state_id state)
+static struct wf_verdict enter(const struct step *step, enum seat_state_id state)
 {
-    turn->after->state = state;
+    step->after->state = state;
     return wf_applied();
 }
 
 /* Accepted even while paused: the desk enforces pauses, and may not have heard of this one yet. */
-static struct wf_verdict rule_open(const struct turn *turn)
+static struct wf_verdict rule_open(const struct step *step)
 {
-    tell(turn, SEAT_NOTICE_OPENED, "");
-    tell_pool(turn, SEAT_CALIBRATION_OPENED);
-    return enter(turn, SEAT_OPENED);
+    notify_paper(step, SEAT_NOTICE_OPENED, "");
+    report_calibration(step, SEAT_CALIBRATION_OPENED);
+    return enter(step, SEAT_OPENED);
 }
 
 /* Closes the seat at the desk.  The reader may have opened the text while the paper's order was on
  * its way, so only the seat knows whether the text was seen. */
-static struct wf_verdict end(const struct turn *turn, enum seat_state_id state)
+static struct wf_verdict close_at_desk(const struct step *step, enum seat_state_id state)
 {
-    if (is_unseen(turn->after))
-        tell(turn, SEAT_NOTICE_UNSEEN, "closed");
-    notify_of_end(turn);
-    turn->after->asked_at = 0;
-    turn->effects->desk = SEAT_DESK_CLOSED;
-    return enter(turn, state);
+    if (is_unseen(step->after))
+        notify_paper(step, SEAT_NOTICE_UNSEEN, "closed");
+    notify_of_end(step);
+    step->after->asked_at = 0;
+    step->effects->desk = SEAT_DESK_CLOSED;
+    return enter(step, state);
 }
 
 /* A calibration is good if its total is within the pack's tolerance of the released result.
  * See pool/SPEC.md, "Calibration". */
-static struct wf_verdict judge(const struct turn *turn)
+static struct wf_verdict judge(const struct step *step)
 {
-    const struct seat *seat = turn->after;
+    const struct seat *seat = step->after;
     int64_t total = (int64_t)100 * adjudicate_total(&seat->pack, seat->sheet.points);
     int64_t distance =
         total > seat->key_hundredths ? total - seat->key_hundredths : seat->key_hundredths - total;
-    tell_pool(turn, distance <= seat->pack.total_tolerance ? SEAT_CALIBRATION_WITHIN
-                                                           : SEAT_CALIBRATION_OUTSIDE);
-    return enter(turn, SEAT_COUNTED);
+    report_calibration(step, distance <= seat->pack.total_tolerance ? SEAT_CALIBRATION_WITHIN
+                                                                    : SEAT_CALIBRATION_OUTSIDE);
+    return enter(step, SEAT_COUNTED);
 }
 
 /* A calibration waits as long as a real result would for the reader to say if they know the writer. */
-static struct wf_verdict rule_judge(const struct turn *turn)
+static struct wf_verdict rule_judge(const struct step *step)
 {
-    if (!turn->after->calibration || turn->now < seat_next_deadline(turn->policy, turn->after))
+    if (!step->after->calibration || step->now < seat_next_deadline(step->policy, step->after))
         return wf_ignored();
-    return judge(turn);
+    return judge(step);
 }
 
-static struct wf_verdict rule_forget(const struct turn *turn)
+static struct wf_verdict rule_forget(const struct step *step)
 {
-    if (turn->now < text_retention_end(turn->policy, turn->after))
+    if (step->now < text_retention_end(step->policy, step->after))
         return wf_ignored();
-    turn->after->forgotten = true;
-    return end(turn, SEAT_COUNTED);
+    step->after->forgotten = true;
+    return close_at_desk(step, SEAT_COUNTED);
 }
 
 /* Accepts a sheet that the desk locked before a pause or a new text reached it: the reader has
  * already been told that it is locked. */
-static struct wf_verdict rule_submit(const struct turn *turn)
+static struct wf_verdict rule_submit(const struct step *step)
 {
     static const uint16_t reasons[] = {[EXAM_SCORES_OK] = SEAT_BECAUSE_NONE,
                                        [EXAM_SCORES_UNKNOWN] = SEAT_BECAUSE_CRITERION,
                                        [EXAM_SCORES_MISSING] = SEAT_BECAUSE_MISSING,
                                        [EXAM_SCORES_RANGE] = SEAT_BECAUSE_RANGE};
-    struct seat *seat = turn->after;
-    struct exam_sheet sheet = turn->event->sheet;
+    struct seat *seat = step->after;
+    struct exam_sheet sheet = step->event->sheet;
     if (sheet.text_version > seat->text_version)
         return wf_refused(SEAT_BECAUSE_NOT_THIS_TEXT);
-    uint16_t reason = reasons[exam_scores_take(&seat->pack, &turn->event->scores, sheet.points)];
+    uint16_t reason = reasons[exam_scores_take(&seat->pack, &step->event->scores, sheet.points)];
     if (reason != SEAT_BECAUSE_NONE)
         return wf_refused(reason);
     seat->sheet = sheet;
-    seat->words = turn->event->words;
+    seat->words = step->event->words;
     seat->correction_wanted = false;
-    seat->locked_at = turn->now;
-    seat->judge_at = seat->calibration ? turn->now + turn->policy->attestation_hours * WF_HOUR : 0;
-    tell(turn, SEAT_NOTICE_SUBMITTED, "");
+    seat->locked_at = step->now;
+    seat->judge_at = seat->calibration ? step->now + step->policy->attestation_hours * WF_HOUR : 0;
+    notify_paper(step, SEAT_NOTICE_SUBMITTED, "");
     if (seat->state != SEAT_OPENED)
-        tell_pool(turn, SEAT_CALIBRATION_OPENED);
-    return enter(turn, seat->is_left_out ? SEAT_COUNTED : SEAT_SUBMITTED);
+        report_calibration(step, SEAT_CALIBRATION_OPENED);
+    return enter(step, seat->is_left_out ? SEAT_COUNTED : SEAT_SUBMITTED);
 }
 
-static struct wf_verdict rule_question(const struct turn *turn)
+static struct wf_verdict rule_question(const struct step *step)
 {
-    tell(turn, SEAT_NOTICE_QUESTIONED, "");
+    notify_paper(step, SEAT_NOTICE_QUESTIONED, "");
     return wf_applied();
 }
 
 /* Records whether the reader knows the writer.  A calibration then judges itself or sets itself
  * aside; for any other seat, the paper decides. */
-static struct wf_verdict rule_know(const struct turn *turn)
+static struct wf_verdict rule_know(const struct step *step)
 {
-    struct seat *seat = turn->after;
-    if (seat->known == turn->event->known)
+    struct seat *seat = step->after;
+    if (seat->known == step->event->known)
         return wf_ignored();
-    seat->known = turn->event->known;
-    tell(turn, SEAT_NOTICE_KNOWN, "");
+    seat->known = step->event->known;
+    notify_paper(step, SEAT_NOTICE_KNOWN, "");
     if (!seat->calibration || seat->state != SEAT_SUBMITTED)
         return wf_applied();
     if (seat->known != EXAM_KNOWN_YES)
-        return seat->asked_at ? wf_applied() : judge(turn);
-    tell_pool(turn, SEAT_CALIBRATION_GONE);
-    return end(turn, SEAT_SET_ASIDE);
+        return seat->asked_at ? wf_applied() : judge(step);
+    report_calibration(step, SEAT_CALIBRATION_GONE);
+    return close_at_desk(step, SEAT_SET_ASIDE);
 }
 
-static struct wf_verdict rule_pause(const struct turn *turn)
+static struct wf_verdict rule_pause(const struct step *step)
 {
-    if (turn->after->paused_at)
+    if (step->after->paused_at)
         return wf_ignored();
-    turn->after->paused_at = turn->now;
-    turn->effects->desk = SEAT_DESK_PAUSED;
+    step->after->paused_at = step->now;
+    step->effects->desk = SEAT_DESK_PAUSED;
     return wf_applied();
 }
 
 /* Pauses a locked seat too, because its reader can still read the text. */
-static struct wf_verdict rule_hide(const struct turn *turn)
+static struct wf_verdict rule_hide(const struct step *step)
 {
-    if (turn->after->forgotten)
+    if (step->after->forgotten)
         return wf_ignored();
-    return rule_pause(turn);
+    return rule_pause(step);
 }
 
 /* Extends the deadlines by the pause, rounded up to whole days, so that they still end at midnight. */
-static struct wf_verdict rule_resume(const struct turn *turn)
+static struct wf_verdict rule_resume(const struct step *step)
 {
-    struct seat *seat = turn->after;
+    struct seat *seat = step->after;
     bool paused = seat->paused_at != 0; /* then the desk is paused too, even if locked */
-    if (turn->event->text.version <= seat->text_version)
+    if (step->event->text.version <= seat->text_version)
         return wf_ignored();
     if (paused) {
-        wf_time longer = (turn->now - seat->paused_at + WF_DAY - 1) / WF_DAY * WF_DAY;
+        wf_time longer = (step->now - seat->paused_at + WF_DAY - 1) / WF_DAY * WF_DAY;
         seat->respond_until += longer;
         seat->due_until += longer;
         seat->paused_at = 0;
@@ -376,8 +381,8 @@ static struct wf_verdict rule_resume(const struct turn *turn)
     /* A locked seat needs the new text too: a report paused it, and a correction may follow. */
     if (seat->forgotten)
         return wf_ignored();
-    seat->text_version = turn->event->text.version;
-    turn->effects->desk = SEAT_DESK_TEXT;
+    seat->text_version = step->event->text.version;
+    step->effects->desk = SEAT_DESK_TEXT;
     return wf_applied();
 }
 
@@ -385,10 +390,10 @@ static struct wf_verdict rule_resume(const struct turn *turn)
  * March 3, a deadline of March 6 becomes March 8.  Counting from the deadline at the time of the
  * notice gives those days only once if two emails were late together.
  * See SPEC.md, "A late email". */
-static struct wf_verdict rule_delay(const struct turn *turn)
+static struct wf_verdict rule_delay(const struct step *step)
 {
-    const struct exam_delay *delay = &turn->event->delay;
-    struct seat *seat = turn->after;
+    const struct exam_delay *delay = &step->event->delay;
+    struct seat *seat = step->after;
     wf_time longer = seat->notice.due_until + delay->days * WF_DAY - seat->due_until;
     if (delay->due != seat->notice.due || (delay->waiting == seat->notice.waiting && longer <= 0))
         return wf_ignored();
@@ -400,179 +405,181 @@ static struct wf_verdict rule_delay(const struct turn *turn)
     return wf_applied();
 }
 
-static struct wf_verdict rule_accept(const struct turn *turn)
+static struct wf_verdict rule_accept(const struct step *step)
 {
-    return enter(turn, SEAT_ACCEPTED);
+    return enter(step, SEAT_ACCEPTED);
 }
 
-static struct wf_verdict rule_decline(const struct turn *turn)
+static struct wf_verdict rule_decline(const struct step *step)
 {
-    return leave(turn, SEAT_DECLINED, "declined");
+    return vacate(step, SEAT_DECLINED, "declined");
 }
 
-static struct wf_verdict rule_recuse(const struct turn *turn)
+static struct wf_verdict rule_recuse(const struct step *step)
 {
-    return leave(turn, SEAT_RECUSED, "recused");
+    return vacate(step, SEAT_RECUSED, "recused");
 }
 
-static struct wf_verdict rule_close(const struct turn *turn)
+static struct wf_verdict rule_close(const struct step *step)
 {
-    return end(turn, SEAT_CLOSED);
+    return close_at_desk(step, SEAT_CLOSED);
 }
 
 /* A reader who has listed the writer as someone they know must not notice that their sheet is left
  * out, so their seat ends as a counted one does. */
-static struct wf_verdict rule_set_aside(const struct turn *turn)
+static struct wf_verdict rule_set_aside(const struct step *step)
 {
-    if (strcmp(turn->event->why, "avoids") != 0)
-        return end(turn, SEAT_SET_ASIDE);
-    turn->after->is_left_out = true;
-    return turn->after->state == SEAT_SUBMITTED ? enter(turn, SEAT_COUNTED) : wf_applied();
+    if (strcmp(step->event->why, "avoids") != 0)
+        return close_at_desk(step, SEAT_SET_ASIDE);
+    step->after->is_left_out = true;
+    return step->after->state == SEAT_SUBMITTED ? enter(step, SEAT_COUNTED) : wf_applied();
 }
 
-static struct wf_verdict rule_count(const struct turn *turn)
+static struct wf_verdict rule_count(const struct step *step)
 {
-    return enter(turn, SEAT_COUNTED);
+    return enter(step, SEAT_COUNTED);
 }
 
 /* ---- corrections.  See office/SPEC.md, "Corrections" ---- */
 
-static struct wf_verdict rule_ask(const struct turn *turn)
+static struct wf_verdict rule_ask(const struct step *step)
 {
-    struct seat *seat = turn->after;
+    struct seat *seat = step->after;
     if (seat->correction_wanted || seat->forgotten)
         return wf_ignored();
     seat->correction_wanted = true;
-    seat->asked_at = turn->now;
-    tell(turn, SEAT_NOTICE_ASKED, "");
+    seat->asked_at = step->now;
+    notify_paper(step, SEAT_NOTICE_ASKED, "");
     return wf_applied();
 }
 
-static struct wf_verdict rule_correct(const struct turn *turn)
+static struct wf_verdict rule_correct(const struct step *step)
 {
-    struct seat *seat = turn->after;
+    struct seat *seat = step->after;
     seat->state = SEAT_OPENED;
-    seat->due_until = exam_end_of_day(turn->now, turn->policy->respond_days);
+    seat->due_until = exam_end_of_day(step->now, step->policy->respond_days);
     seat->notice = (struct seat_notice){0};
     if (seat->paused_at) /* only the pause from now on extends the new deadline */
-        seat->paused_at = turn->now;
+        seat->paused_at = step->now;
     seat->reminders = 0;
     seat->points_passed = 1u << 1; /* this email stands for the first reminder */
-    notify(turn, NOTICE_UNLOCKED);
+    notify_reader(step, NOTICE_UNLOCKED);
     seat->correction_wanted = false;
     seat->asked_at = 0;
-    turn->effects->desk = SEAT_DESK_CORRECTION;
+    step->effects->desk = SEAT_DESK_CORRECTION;
     return wf_applied();
 }
 
 /* Why the signer may not act on this seat.  Intake has checked that the named paper is the chief
  * reader's, so the seat checks only that it belongs to that paper. */
-static uint16_t why_not_theirs(const struct turn *turn)
+static uint16_t why_not_theirs(const struct step *step)
 {
-    const struct seat_event *event = turn->event;
+    const struct seat_event *event = step->event;
     if (!event->by.roles)
         return SEAT_BECAUSE_NOT_AN_OPERATOR;
     bool is_chief =
-        event->by.roles & EXAM_CHIEF_READER && strcmp(event->handle, turn->after->handle) == 0;
+        event->by.roles & EXAM_CHIEF_READER && strcmp(event->handle, step->after->handle) == 0;
     return is_chief || event->by.roles & EXAM_COORDINATOR ? SEAT_BECAUSE_NONE
                                                           : SEAT_BECAUSE_WRONG_ROLE;
 }
 
-static uint16_t why_no_answer(const struct turn *turn)
+static uint16_t why_no_answer(const struct step *step)
 {
-    uint16_t reason = why_not_theirs(turn);
-    return reason || seat_is_asking(turn->after) ? reason : SEAT_BECAUSE_NO_CORRECTION;
+    uint16_t reason = why_not_theirs(step);
+    return reason || seat_is_asking(step->after) ? reason : SEAT_BECAUSE_NO_CORRECTION;
 }
 
-static struct wf_verdict rule_allow(const struct turn *turn)
+static struct wf_verdict rule_allow(const struct step *step)
 {
-    uint16_t reason = why_no_answer(turn);
-    if (reason == SEAT_BECAUSE_NO_CORRECTION && turn->after->state == SEAT_COUNTED)
+    uint16_t reason = why_no_answer(step);
+    if (reason == SEAT_BECAUSE_NO_CORRECTION && step->after->state == SEAT_COUNTED)
         reason = SEAT_BECAUSE_TOO_LATE;
-    if (reason || seat_is_final(turn->after))
+    if (reason || seat_is_final(step->after))
         return wf_refused(reason ? reason : SEAT_BECAUSE_TOO_LATE);
-    if (turn->after->calibration)
-        return rule_correct(turn);
-    tell(turn, SEAT_NOTICE_ALLOWED, "");
-    return enter(turn, SEAT_CORRECTING);
+    if (step->after->calibration)
+        return rule_correct(step);
+    notify_paper(step, SEAT_NOTICE_ALLOWED, "");
+    return enter(step, SEAT_CORRECTING);
 }
 
 /* Answers a request without unlocking the sheet.  The reader is told only if they asked for a
  * correction; one who only said that they know the writer must not learn the outcome. */
-static struct wf_verdict answer(const struct turn *turn, enum seat_notice_kind told,
-                                const char *word)
+static struct wf_verdict answer_request(const struct step *step, enum seat_notice_kind kind,
+                                        const char *word)
 {
-    tell(turn, told, word);
-    memcpy(turn->effects->why, word, strlen(word) + 1);
-    if (turn->after->correction_wanted) {
-        turn->effects->desk = SEAT_DESK_ANSWER;
-        turn->effects->notice = NOTICE_ANSWERED;
+    notify_paper(step, kind, word);
+    memcpy(step->effects->why, word, strlen(word) + 1);
+    if (step->after->correction_wanted) {
+        step->effects->desk = SEAT_DESK_ANSWER;
+        step->effects->notice = NOTICE_ANSWERED;
     }
-    turn->after->correction_wanted = false;
-    turn->after->asked_at = 0;
+    step->after->correction_wanted = false;
+    step->after->asked_at = 0;
     return wf_applied();
 }
 
-static struct wf_verdict rule_keep(const struct turn *turn)
+static struct wf_verdict rule_keep(const struct step *step)
 {
-    uint16_t reason = why_no_answer(turn);
-    return reason
-               ? wf_refused(reason)
-               : answer(turn, SEAT_NOTICE_KEPT, seat_is_final(turn->after) ? "late" : "declined");
+    uint16_t reason = why_no_answer(step);
+    return reason ? wf_refused(reason)
+                  : answer_request(step, SEAT_NOTICE_KEPT,
+                                   seat_is_final(step->after) ? "late" : "declined");
 }
 
-static struct wf_verdict rule_rescore(const struct turn *turn)
+static struct wf_verdict rule_rescore(const struct step *step)
 {
-    uint16_t reason = why_no_answer(turn);
-    if (reason || !turn->after->released)
+    uint16_t reason = why_no_answer(step);
+    if (reason || !step->after->released)
         return wf_refused(reason ? reason : SEAT_BECAUSE_NO_RESULT);
-    return answer(turn, SEAT_NOTICE_RESCORE, "rescored");
+    return answer_request(step, SEAT_NOTICE_RESCORE, "rescored");
 }
 
-static struct wf_verdict rule_late(const struct turn *turn)
+/* The paper has been released, so the seat is final.  If the reader's knowing the writer is the cause of this order,
+ * a request is opened for the chief reader to answer. */
+static struct wf_verdict rule_late(const struct step *step)
 {
-    if (strcmp(turn->event->why, "knows-the-writer") == 0 && !turn->after->asked_at) {
+    if (strcmp(step->event->why, "knows-the-writer") == 0 && !step->after->asked_at) {
         /* The seat may have been answered or closed meanwhile, so the paper gets its current
          * state. */
-        turn->after->asked_at = turn->after->forgotten ? 0 : turn->now;
-        tell(turn, turn->after->forgotten ? SEAT_NOTICE_KEPT : SEAT_NOTICE_ASKED, "");
+        step->after->asked_at = step->after->forgotten ? 0 : step->now;
+        notify_paper(step, step->after->forgotten ? SEAT_NOTICE_KEPT : SEAT_NOTICE_ASKED, "");
     }
-    turn->after->released = true;
-    return enter(turn, SEAT_COUNTED);
+    step->after->released = true;
+    return enter(step, SEAT_COUNTED);
 }
 
-static struct wf_verdict rule_rescored(const struct turn *turn)
+static struct wf_verdict rule_rescored(const struct step *step)
 {
-    if (!turn->after->correction_wanted && !turn->after->asked_at)
+    if (!step->after->correction_wanted && !step->after->asked_at)
         return wf_ignored();
-    (void)rule_late(turn);
-    return answer(turn, SEAT_NOTICE_NOTHING, "rescored");
+    (void)rule_late(step);
+    return answer_request(step, SEAT_NOTICE_NOTHING, "rescored");
 }
 
 /* ---- a late reader.  See office/SPEC.md, "The chief reader's papers" ---- */
 
-static struct wf_verdict rule_remind(const struct turn *turn)
+static struct wf_verdict rule_remind(const struct step *step)
 {
-    struct seat *seat = turn->after;
-    uint16_t reason = why_not_theirs(turn);
+    struct seat *seat = step->after;
+    uint16_t reason = why_not_theirs(step);
     if (reason)
         return wf_refused(reason);
     if (seat->paused_at || seat->notice.waiting)
         return wf_refused(SEAT_BECAUSE_RESTING);
-    if (seat->reminded_at / WF_DAY == turn->now / WF_DAY)
+    if (seat->reminded_at / WF_DAY == step->now / WF_DAY)
         return wf_refused(SEAT_BECAUSE_REMINDED);
-    seat->reminded_at = turn->now;
-    notify(turn, turn->now >= seat_late_at(seat) ? NOTICE_OVERDUE : NOTICE_REMINDER);
+    seat->reminded_at = step->now;
+    notify_reader(step, step->now >= seat_late_at(seat) ? NOTICE_OVERDUE : NOTICE_REMINDER);
     return wf_applied();
 }
 
-static struct wf_verdict rule_take_back(const struct turn *turn)
+static struct wf_verdict rule_take_back(const struct step *step)
 {
-    uint16_t reason = why_not_theirs(turn);
+    uint16_t reason = why_not_theirs(step);
     if (reason)
         return wf_refused(reason);
-    turn->effects->notice = NOTICE_CLOSED;
-    return leave(turn, SEAT_TAKEN_OVER, "taken-back");
+    step->effects->notice = NOTICE_CLOSED;
+    return vacate(step, SEAT_TAKEN_OVER, "taken-back");
 }
 
 /* ---- more time.  See SPEC.md, "More time" ---- */
@@ -586,88 +593,89 @@ static void extend(struct seat *seat, wf_time longer)
     seat->points_passed = 0;
 }
 
-/* The desk has counted the week, and already shows the new day. */
-static struct wf_verdict rule_take_time(const struct turn *turn)
+/* The reader has taken more time: moves the deadline to the end of the event's `due` day.  The desk has counted the
+ * week, and already shows the new day. */
+static struct wf_verdict rule_take_time(const struct step *step)
 {
-    wf_time longer = (turn->event->due + 1) * WF_DAY - turn->after->due_until;
+    wf_time longer = (step->event->due + 1) * WF_DAY - step->after->due_until;
     if (longer <= 0)
         return wf_ignored();
-    extend(turn->after, longer);
+    extend(step->after, longer);
     return wf_applied();
 }
 
-static struct wf_verdict rule_give_time(const struct turn *turn)
+static struct wf_verdict rule_give_time(const struct step *step)
 {
-    struct seat *seat = turn->after;
-    uint16_t reason = why_not_theirs(turn);
+    struct seat *seat = step->after;
+    uint16_t reason = why_not_theirs(step);
     if (reason)
         return wf_refused(reason);
-    wf_time lost = exam_end_of_day(turn->now, 0) - seat_until(seat);
-    extend(seat, (lost > 0 ? lost : 0) + turn->event->days * WF_DAY);
-    notify(turn, NOTICE_EXTENDED);
+    wf_time lost = exam_end_of_day(step->now, 0) - seat_until(seat);
+    extend(seat, (lost > 0 ? lost : 0) + step->event->days * WF_DAY);
+    notify_reader(step, NOTICE_EXTENDED);
     return wf_applied();
 }
 
 /* The seat may have got more time, or a pause, while the pool's answer was on its way. */
-static bool is_still_overdue(const struct turn *turn)
+static bool is_still_overdue(const struct step *step)
 {
-    const struct seat *seat = turn->after;
+    const struct seat *seat = step->after;
     return !seat->paused_at && !seat->notice.waiting &&
-           turn->now >= end_of_grace(turn->policy, seat);
+           step->now >= end_of_grace(step->policy, seat);
 }
 
-static struct wf_verdict rule_replace(const struct turn *turn)
+static struct wf_verdict rule_replace(const struct step *step)
 {
-    return is_still_overdue(turn) ? leave(turn, SEAT_TAKEN_OVER, "taken-over") : wf_ignored();
+    return is_still_overdue(step) ? vacate(step, SEAT_TAKEN_OVER, "taken-over") : wf_ignored();
 }
 
-static struct wf_verdict rule_stay(const struct turn *turn)
+static struct wf_verdict rule_stay(const struct step *step)
 {
-    if (!is_still_overdue(turn) || turn->after->overdue_at)
+    if (!is_still_overdue(step) || step->after->overdue_at)
         return wf_ignored();
-    turn->after->overdue_at = turn->now;
+    step->after->overdue_at = step->now;
     return wf_applied();
 }
 
 /* ---- the grid ---- */
 
-static struct wf_verdict rule_nothing(const struct turn *turn)
+static struct wf_verdict rule_nothing(const struct step *step)
 {
-    (void)turn;
+    (void)step;
     return wf_ignored();
 }
 
-static struct wf_verdict rule_refuse_gone(const struct turn *turn)
+static struct wf_verdict rule_refuse_gone(const struct step *step)
 {
-    (void)turn;
+    (void)step;
     return wf_refused(SEAT_BECAUSE_GONE);
 }
 
-static struct wf_verdict rule_refuse_exists(const struct turn *turn)
+static struct wf_verdict rule_refuse_exists(const struct step *step)
 {
-    (void)turn;
+    (void)step;
     return wf_refused(SEAT_BECAUSE_EXISTS);
 }
 
-static struct wf_verdict rule_refuse_locked(const struct turn *turn)
+static struct wf_verdict rule_refuse_locked(const struct step *step)
 {
-    (void)turn;
+    (void)step;
     return wf_refused(SEAT_BECAUSE_LOCKED);
 }
 
-static struct wf_verdict rule_refuse_unasked(const struct turn *turn)
+static struct wf_verdict rule_refuse_unasked(const struct step *step)
 {
-    (void)turn;
+    (void)step;
     return wf_refused(SEAT_BECAUSE_NO_CORRECTION);
 }
 
-static struct wf_verdict rule_refuse_late(const struct turn *turn)
+static struct wf_verdict rule_refuse_late(const struct step *step)
 {
-    (void)turn;
+    (void)step;
     return wf_refused(SEAT_BECAUSE_TOO_LATE);
 }
 
-typedef struct wf_verdict rule_f(const struct turn *turn);
+typedef struct wf_verdict rule_f(const struct step *step);
 static rule_f *const cells[SEAT_EVENT_COUNT][SEAT_STATE_COUNT] = {
 #define WF_CELLS(event, ...) WF_ROW(SEAT_STATE_COUNT, rule_, __VA_ARGS__),
 #include "seat_cells.def"
@@ -679,10 +687,10 @@ struct wf_verdict seat_step(const void *policy, const void *before, const void *
 {
     struct seat next = *(const struct seat *)before;
     struct seat_effects done = {0};
-    struct turn turn = {
+    struct step step = {
         .policy = policy, .event = event, .now = now, .after = &next, .effects = &done};
-    struct wf_verdict verdict = cells[turn.event->kind][next.state](&turn);
-    if (next.overdue_at && (next.state != SEAT_OPENED || !is_still_overdue(&turn)))
+    struct wf_verdict verdict = cells[step.event->kind][next.state](&step);
+    if (next.overdue_at && (next.state != SEAT_OPENED || !is_still_overdue(&step)))
         next.overdue_at = 0;
     if (verdict.step == WF_APPLIED) {
         *(struct seat *)after = next;

@@ -11,7 +11,7 @@ struct outgoing {
     struct wf_plan *plan;
 };
 
-static void last_day(wf_time until, char text[static WF_DATE_TEXT])
+static void format_last_day(wf_time until, char text[static WF_DATE_TEXT])
 {
     wf_date_format(wf_time_to_utc_date(until - 1), text);
 }
@@ -39,14 +39,14 @@ static Endorse__V1__PassRule *pass_rule_of(const struct adjudicate_pack *pack,
     return &rule->message;
 }
 
-static void offer(const struct outgoing *out)
+static void send_offer(const struct outgoing *out)
 {
     const struct exam_text *text = &out->event->text;
     char respond_by[WF_DATE_TEXT], due[WF_DATE_TEXT];
     Endorse__V1__SeatOffered message = ENDORSE__V1__SEAT_OFFERED__INIT;
     struct pass_rule rule;
-    last_day(out->after->respond_until, respond_by);
-    last_day(out->after->due_until, due);
+    format_last_day(out->after->respond_until, respond_by);
+    format_last_day(out->after->due_until, due);
     message.reader = (char *)out->after->reader;
     message.form = (char *)out->event->form;
     message.language = (char *)out->event->language;
@@ -71,18 +71,18 @@ static void replace_text(const struct outgoing *out)
     wf_plan_send(out->plan, WF_MESSAGE_SEAT_TEXT_REPLACED, out->code, &message.base);
 }
 
-static void extend(const struct outgoing *out)
+static void send_new_deadlines(const struct outgoing *out)
 {
     char respond_by[WF_DATE_TEXT], due[WF_DATE_TEXT];
     Endorse__V1__SeatExtended message = ENDORSE__V1__SEAT_EXTENDED__INIT;
-    last_day(out->after->respond_until, respond_by);
-    last_day(out->after->due_until, due);
+    format_last_day(out->after->respond_until, respond_by);
+    format_last_day(out->after->due_until, due);
     message.respond_by_on = respond_by;
     message.due_on = due;
     wf_plan_send(out->plan, WF_MESSAGE_SEAT_EXTENDED, out->code, &message.base);
 }
 
-static void tell_desk(const struct outgoing *out)
+static void send_to_desk(const struct outgoing *out)
 {
     Endorse__V1__SeatPaused paused = ENDORSE__V1__SEAT_PAUSED__INIT;
     Endorse__V1__SeatClosed closed = ENDORSE__V1__SEAT_CLOSED__INIT;
@@ -92,7 +92,7 @@ static void tell_desk(const struct outgoing *out)
     case SEAT_DESK_NOTHING:
         return;
     case SEAT_DESK_OFFERED:
-        offer(out);
+        send_offer(out);
         return;
     case SEAT_DESK_TEXT:
         replace_text(out);
@@ -137,7 +137,7 @@ static void fill_sheet(const struct seat *seat, Endorse__V1__SeatSubmitted *shee
     sheet->sheet_sha256 = exam_binary(seat->sheet.sha256, sizeof seat->sheet.sha256);
 }
 
-static void tell_paper(const struct outgoing *out)
+static void send_to_paper(const struct outgoing *out)
 {
     Endorse__V1__SeatTold message = ENDORSE__V1__SEAT_TOLD__INIT;
     Endorse__V1__SeatSubmitted sheet = ENDORSE__V1__SEAT_SUBMITTED__INIT;
@@ -161,7 +161,7 @@ static void tell_paper(const struct outgoing *out)
 
 /* ---- to the pool ---- */
 
-static void tell_pool(const struct outgoing *out)
+static void send_to_pool(const struct outgoing *out)
 {
     static const Endorse__V1__ReaderToldKind calibrations[] = {
         [SEAT_CALIBRATION_OPENED] = ENDORSE__V1__READER_TOLD_KIND__READER_TOLD_OPENED,
@@ -174,9 +174,9 @@ static void tell_pool(const struct outgoing *out)
     message.reader = (char *)out->after->reader;
     if (out->effects->notice) {
         bool offered = out->after->state == SEAT_OFFERED;
-        last_day(seat_until(out->after), due);
+        format_last_day(seat_until(out->after), due);
         if (offered)
-            last_day(out->after->due_until, scores_due);
+            format_last_day(out->after->due_until, scores_due);
         notice.kind = (Endorse__V1__ReaderNoticeKind)out->effects->notice;
         notice.due_on = due;
         notice.scores_due_on = scores_due;
@@ -209,11 +209,11 @@ int seat_plan(void *service, const void *before, const void *event, struct wf_ve
         return 0;
     struct outgoing out = {.event = event, .after = after, .effects = effects, .plan = plan};
     out.code = out.event->meta.self.id;
-    tell_desk(&out);
+    send_to_desk(&out);
     if (was->state != SEAT_UNKNOWN && was->due_until != out.after->due_until)
-        extend(&out);
-    tell_paper(&out);
-    tell_pool(&out);
+        send_new_deadlines(&out);
+    send_to_paper(&out);
+    send_to_pool(&out);
     office_plan_seat(plan, out.code, was, out.after);
     return 0;
 }

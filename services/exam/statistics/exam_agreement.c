@@ -21,7 +21,7 @@ static const struct exam_sheet *first_sheet(const struct paper *paper, int32_t p
     return NULL;
 }
 
-static json_t *member(json_t *object, const char *name)
+static json_t *ensure_object(json_t *object, const char *name)
 {
     if (!json_object_get(object, name))
         wf_put(object, name, json_object());
@@ -32,15 +32,16 @@ static void count_paper(json_t *criteria, const struct paper *paper)
 {
     const struct exam_sheet *one = first_sheet(paper, 1), *other = first_sheet(paper, 2);
     for (int32_t i = 0; one && other && i < paper->pack.criteria_count; i++) {
-        json_t *counts = member(criteria, paper->pack.criteria[i].name);
+        json_t *counts = ensure_object(criteria, paper->pack.criteria[i].name);
         wf_put_more(counts, "papers", 1);
         wf_put_more(counts, "same", one->points[i] == other->points[i]);
         wf_put_more(counts, "near", abs(one->points[i] - other->points[i]) <= 1);
     }
 }
 
-/* Adds a group's count as a range.  A count of all or none would reveal each paper, so it looks the
- * same as all but one, or one.  `unknown` papers had no two sheets, and could count either way. */
+/* Adds a group's count to the range "least" to "most".  Counts of 0 and 1 both become 0 to 1, and ALL - 1 and ALL
+ * both become ALL - 1 to ALL, because an exact count of all or none would reveal each paper.  `unknown` papers had
+ * no two sheets and could count either way, so they raise only "most". */
 static void add_range(json_t *range, int64_t count, int64_t unknown)
 {
     enum { ALL = STAFF_REPORT_GROUP };
@@ -56,10 +57,10 @@ static void add_counts(json_t *rubric, json_t *criteria)
     json_object_foreach(criteria, name, counts)
     {
         int64_t unknown = STAFF_REPORT_GROUP - wf_number_in(counts, "papers");
-        json_t *sum = member(member(rubric, "criteria"), name);
+        json_t *sum = ensure_object(ensure_object(rubric, "criteria"), name);
         wf_put_more(sum, "papers", STAFF_REPORT_GROUP);
-        add_range(member(sum, "same"), wf_number_in(counts, "same"), unknown);
-        add_range(member(sum, "near"), wf_number_in(counts, "near"), unknown);
+        add_range(ensure_object(sum, "same"), wf_number_in(counts, "same"), unknown);
+        add_range(ensure_object(sum, "near"), wf_number_in(counts, "near"), unknown);
     }
 }
 
@@ -82,7 +83,7 @@ static int add_group(const struct exam_service *service, const json_t *handles, 
         if (fails || !paper->pack.name[0])
             continue;
         count_paper(criteria, paper);
-        wf_put_flag(member(rubric, "forms"), paper->form, true);
+        wf_put_flag(ensure_object(rubric, "forms"), paper->form, true);
     }
     add_counts(rubric, criteria);
     return fails ? -1 : 0;
@@ -102,7 +103,7 @@ int exam_answer_agreement(void *service, struct wf_worker *worker, const Protobu
     (void)worker, (void)id, (void)state;
     for (size_t i = 0; !result && i < json_array_size(groups); i++) {
         const char *key = json_string_value(json_array_get(json_object_get(asked, "keys"), i));
-        json_t *rubric = member(member(answer, "rubrics"), key ? key : "");
+        json_t *rubric = ensure_object(ensure_object(answer, "rubrics"), key ? key : "");
         result = add_group(service, json_array_get(groups, i), paper, rubric, error);
     }
     wf_put_number(answer, "papers", STAFF_REPORT_GROUP * (int64_t)json_array_size(groups));

@@ -78,7 +78,8 @@ static void add_room(struct form_stats *form)
     form->seen = g_renew(struct stats_observation, form->seen, form->seen_count + PAPER_SEATS_MAX);
 }
 
-static uint32_t reader_of(struct gathering *gathering, const char *id)
+/* The reader's index in `readers`, where a new one is added.  Returns READERS_MAX if the table is full. */
+static uint32_t reader_index(struct gathering *gathering, const char *id)
 {
     for (uint32_t i = 0; i < gathering->reader_count; i++)
         if (strcmp(gathering->readers[i], id) == 0)
@@ -102,7 +103,7 @@ static uint32_t pool_of(const struct gathering *gathering, const struct form_sta
 static void observe(struct gathering *gathering, struct form_stats *form,
                     const struct paper_seat *seat)
 {
-    uint32_t reader = reader_of(gathering, seat->reader);
+    uint32_t reader = reader_index(gathering, seat->reader);
     if (seat->known >= 0 && seat->known < 4)
         form->known[seat->known]++;
     if (reader < READERS_MAX)
@@ -112,7 +113,7 @@ static void observe(struct gathering *gathering, struct form_stats *form,
                                        .score = adjudicate_total(&form->pack, seat->sheet.points)};
 }
 
-static void add(struct gathering *gathering, const struct paper *paper)
+static void add_paper(struct gathering *gathering, const struct paper *paper)
 {
     struct form_stats *form = form_of(gathering, paper);
     int32_t a = paper_seat_at(paper, 1), b = paper_seat_at(paper, 2);
@@ -157,12 +158,13 @@ static void take_paper(void *context, struct wf_bytes member, struct wf_bytes va
                         paper_read(&load.fields, gathering->paper, &gathering->error);
     wf_fields_fini(&load.fields);
     if (!gathering->failed && gathering->paper->state == PAPER_RELEASED)
-        add(gathering, gathering->paper);
+        add_paper(gathering, gathering->paper);
 }
 
 /* ---- the answer ---- */
 
-static void set(json_t *object, const char *key, double value)
+/* Puts null for NaN, the only value that differs from itself. */
+static void put_figure(json_t *object, const char *key, double value)
 {
     wf_put(object, key, value == value ? json_real(value) : json_null());
 }
@@ -178,17 +180,17 @@ static json_t *agreement_json(const struct form_stats *form, size_t score)
                   (json_int_t)seen.adjacent, "few", seen.n < STATS_FEW);
     if (seen.n < STATS_FEW)
         return line;
-    set(line, "exact", (double)seen.exact / (double)seen.n);
-    set(line, "adjacent", (double)seen.adjacent / (double)seen.n);
-    set(line, "kappa_linear", seen.kappa_linear);
-    set(line, "kappa_quadratic", seen.kappa_quadratic);
-    set(line, "icc_1_1", seen.icc_1_1);
-    set(line, "icc_1_1_least", seen.icc_1_1_within.min);
-    set(line, "icc_1_1_most", seen.icc_1_1_within.max);
-    set(line, "icc_1_2", seen.icc_1_2);
-    set(line, "icc_1_2_least", seen.icc_1_2_within.min);
-    set(line, "icc_1_2_most", seen.icc_1_2_within.max);
-    set(line, "smd", seen.smd);
+    put_figure(line, "exact", (double)seen.exact / (double)seen.n);
+    put_figure(line, "adjacent", (double)seen.adjacent / (double)seen.n);
+    put_figure(line, "kappa_linear", seen.kappa_linear);
+    put_figure(line, "kappa_quadratic", seen.kappa_quadratic);
+    put_figure(line, "icc_1_1", seen.icc_1_1);
+    put_figure(line, "icc_1_1_least", seen.icc_1_1_within.min);
+    put_figure(line, "icc_1_1_most", seen.icc_1_1_within.max);
+    put_figure(line, "icc_1_2", seen.icc_1_2);
+    put_figure(line, "icc_1_2_least", seen.icc_1_2_within.min);
+    put_figure(line, "icc_1_2_most", seen.icc_1_2_within.max);
+    put_figure(line, "smd", seen.smd);
     return line;
 }
 
@@ -205,9 +207,9 @@ static json_t *severity_json(const struct gathering *gathering, const struct for
             continue;
         json_t *row =
             json_pack("{s:s s:I}", "reader", gathering->readers[i], "n", (json_int_t)readers[i].n);
-        set(row, "severity", readers[i].shrunk);
-        set(row, "least", readers[i].min);
-        set(row, "most", readers[i].max);
+        put_figure(row, "severity", readers[i].shrunk);
+        put_figure(row, "least", readers[i].min);
+        put_figure(row, "most", readers[i].max);
         wf_append(rows, row);
     }
     g_free(readers);
@@ -219,6 +221,7 @@ static json_t *form_json(const struct gathering *gathering, const struct form_st
     const struct stats_gauge *gauge = &gathering->gauges[form - gathering->forms];
     struct stats_blindness blind;
     json_t *agreements = json_array();
+    /* The answers 1 to 3 are no, suspect, and yes. */
     stats_blindness(form->known[1], form->known[2], form->known[3], &blind);
     for (size_t score = 0; score <= (size_t)form->pack.criteria_count; score++)
         wf_append(agreements, agreement_json(form, score));
@@ -233,9 +236,9 @@ static json_t *form_json(const struct gathering *gathering, const struct form_st
                   (json_int_t)gauge->pooled, "few", gauge->pooled < STATS_ANONYMOUS);
     json_t *blindness = json_object_get(value, "blindness");
     if (blind.no + blind.suspect + blind.yes >= STATS_FEW) {
-        set(blindness, "index", blind.index);
-        set(blindness, "known_least", blind.known.min);
-        set(blindness, "known_most", blind.known.max);
+        put_figure(blindness, "index", blind.index);
+        put_figure(blindness, "known_least", blind.known.min);
+        put_figure(blindness, "known_most", blind.known.max);
     }
     return value;
 }

@@ -10,7 +10,10 @@
 
 enum { ROUNDS_MAX = 2000 };
 static const double settled = 1e-12;
+static const double z_95 = 1.959964; /* half the width of a 95% interval, in standard errors */
 
+/* The model is score = exam[e] + reader[r], where a reader's effect is their severity.  exam_n and reader_n count
+ * the observations of each exam and each reader. */
 struct fit {
     const struct stats_observation *observations;
     size_t count;
@@ -79,7 +82,7 @@ void stats_severity(const struct stats_observation *observations, size_t count, 
     double deviation = residual_deviation(&fit);
     for (uint32_t i = 0; i < readers; i++) {
         double n = fit.reader_n[i], shrink = n / (n + STATS_SHRINK);
-        double reach = n > 0 ? 1.959964 * shrink * deviation / sqrt(n) : NAN;
+        double reach = n > 0 ? z_95 * shrink * deviation / sqrt(n) : NAN;
         double shrunk = shrink * fit.reader[i];
         result[i] = (struct stats_severity){.n = (size_t)n,
                                             .raw = fit.reader[i],
