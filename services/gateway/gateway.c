@@ -65,8 +65,7 @@ const size_t gateway_route_count = sizeof gateway_routes / sizeof gateway_routes
 
 /* ---- life ---- */
 
-/* True if the URL names a loopback host. */
-static bool is_own(const char *url)
+static bool is_loopback(const char *url)
 {
     const char *host = strstr(url, "://");
     host = host ? host + 3 : url;
@@ -91,9 +90,9 @@ static int read_settings(struct gateway *gateway, struct wf_error *error)
     if (http_networks_read(wf_config_text(config, "trusted_proxies"), &trusted, error))
         return -1; /* fail before anything starts */
     gateway->is_sandbox = wf_config_flag(config, "sandbox");
-    gateway->is_open = gateway->is_sandbox && is_own(url);
+    gateway->is_open = gateway->is_sandbox && is_loopback(url);
     const char *staff_url = wf_config_text(config, "staff_url");
-    gateway->links_workspace = *staff_url && (is_own(url) || !is_own(staff_url));
+    gateway->links_workspace = *staff_url && (is_loopback(url) || !is_loopback(staff_url));
     gateway->portals.rate = wf_config_number(config, "portal_rate");
     gateway->is_https = gateway->site.is_secure = strncmp(url, "https://", 8) == 0;
     gateway->ops_links_after = gateway_wall(gateway);
@@ -215,6 +214,7 @@ static void on_request(void *context, const struct wf_http_request *request)
     struct http_params params;
     unsigned status = 0;
     const struct http_route *route = find_route(request, &params, &status);
+    /* A route without `serve` has a page function, at the same index in `pages`. */
     if (route && !route->serve && is_for_portals(route)) {
         api_serve(gateway, request, &params, pages[route - gateway_routes],
                   route->share == GATEWAY_DOCUMENTS);
@@ -232,7 +232,7 @@ static void on_request(void *context, const struct wf_http_request *request)
     } else if (route) {
         route->serve(gateway, request, &params);
     } else if (strncmp(request->path, "/rate/", 6) == 0) {
-        /* It is too long for a token, or beside one. */
+        /* The path is no rater's link: its token is too long, or has something after it. */
         gateway_serve_page(gateway, request, &(struct http_params){0}, rate_show_dead_link, true);
     } else if (status == 405 || strncmp(request->path, "/v1/", 4) == 0) {
         send_no_route(gateway, request, status);
@@ -329,7 +329,8 @@ const struct wf_edition *gateway_edition(const struct gateway *gateway,
 
 /* ---- reading ---- */
 
-/* Both connect to the same Redis.  If one hangs, trying the other would only stall all requests again. */
+/* Marks both readers as lost until the next retry.  They connect to the same Redis, so if one hangs, trying the
+ * other would only stall all requests again. */
 static void lose_readers(struct gateway *gateway)
 {
     gateway->intake.lost = gateway->renewal.lost = true;
@@ -350,7 +351,7 @@ bool gateway_read_went(struct gateway *gateway, struct gateway_reader *reader, i
     return false;
 }
 
-static void repair(struct gateway *gateway, struct gateway_reader *reader)
+static void reconnect_if_due(struct gateway *gateway, struct gateway_reader *reader)
 {
     struct wf_error error = {0};
     if (!reader->lost || gateway->monotonic < reader->retry_at)
@@ -388,8 +389,8 @@ static wf_time earlier(wf_time one, wf_time other)
 wf_time gateway_turn(struct gateway *gateway, wf_time now)
 {
     gateway->monotonic = now;
-    repair(gateway, &gateway->intake);
-    repair(gateway, &gateway->renewal);
+    reconnect_if_due(gateway, &gateway->intake);
+    reconnect_if_due(gateway, &gateway->renewal);
     wf_time next = feed_registry(gateway);
     gateway_read_beats(gateway);
     gateway_limits_turn(gateway);

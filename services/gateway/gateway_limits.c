@@ -48,24 +48,27 @@ static bool fits(struct gateway *gateway, enum gateway_limit limit, const struct
 {
     struct row row = rows[limit];
     GArray *uses = gateway->limits[limit].uses;
-    uint64_t mailbox = wanted->amount, client = mailbox, all = mailbox;
+    uint64_t mailbox_sum = wanted->amount, client_sum = mailbox_sum, total = mailbox_sum;
     guint kept = 0, per_day = gateway->mails_per_day;
+    /* A full list also drops its oldest use, by starting at 1.  An amount of 0 is a use that was given back. */
     for (guint i = uses->len >= USES_KEPT; i < uses->len; i++) {
         struct use use = g_array_index(uses, struct use, i);
         if (!use.amount || !is_recent(use.at, wanted->at, row.window))
             continue;
-        mailbox += use.mailbox && use.mailbox == wanted->mailbox ? use.amount : 0;
-        client += use.client == wanted->client ? use.amount : 0;
-        all += use.amount;
+        mailbox_sum += use.mailbox && use.mailbox == wanted->mailbox ? use.amount : 0;
+        client_sum += use.client == wanted->client ? use.amount : 0;
+        total += use.amount;
         g_array_index(uses, struct use, kept++) = use;
     }
     (void)g_array_set_size(uses, kept);
+    /* The limits from LIMIT_LETTERS on count emails.  `per_day` is what the mail relay allows, or 0 for no limit. */
     if (limit >= LIMIT_LETTERS && (!per_day || per_day >= FEW_MAILS))
         row.of_client *= 2;
     if (limit == LIMIT_LINKS && per_day)
         row.of_all = CLAMP(per_day / 100 * LINKS_PERCENT, LINKS_MIN, row.of_all);
-    return (!row.of_mailbox || mailbox <= row.of_mailbox) &&
-           (!row.of_client || client <= row.of_client) && (!row.of_all || all <= row.of_all) &&
+    return (!row.of_mailbox || mailbox_sum <= row.of_mailbox) &&
+           (!row.of_client || client_sum <= row.of_client) &&
+           (!row.of_all || total <= row.of_all) &&
            (limit != LIMIT_KILOBYTES || !is_disk_short(gateway));
 }
 

@@ -88,7 +88,9 @@ static enum meaning by_content(const char *cell)
     return import_duration(cell, false) || apply_units_in(cell) ? HOURS : cell[0] ? TITLE : UNUSED;
 }
 
-/* The headings are the row with the most known words above the first one that has a date and hours. */
+/* Sets `rows`, `width`, and `first`, which stays 0 if there are no headings.  The headings are the row with the most
+ * known words (at least two, and no date or hours) above the first row of data.  A row is data if it has a date and
+ * hours, or just a date once more than two headings are known. */
 static void find_headings(struct sheet *sheet)
 {
     sheet->rows = wf_table_rows(sheet->table);
@@ -124,7 +126,8 @@ static size_t count_of(const struct sheet *sheet, enum meaning meaning)
 }
 
 /* What most cells of a column look like: a title, a day, or hours.  `seen` gets the count of each. */
-static enum meaning mostly(const struct sheet *sheet, size_t column, size_t seen[static MEANINGS])
+static enum meaning usual_content(const struct sheet *sheet, size_t column,
+                                  size_t seen[static MEANINGS])
 {
     for (size_t row = sheet->first; row < sheet->rows; row++)
         seen[by_content(wf_table_cell(sheet->table, row, column))]++;
@@ -133,8 +136,11 @@ static enum meaning mostly(const struct sheet *sheet, size_t column, size_t seen
     return seen[DAY] > seen[HOURS] ? DAY : seen[HOURS] ? HOURS : UNUSED;
 }
 
-/* Of two columns with one meaning, the better has cells that fit, then a clear heading, then more such cells, and then
- * the last day rather than the first.  Hours come before CEUs, and those before a heading such as "Time". */
+/* Scores a column for a meaning, from 1 up.  Of two columns, the better one is decided by, in this order:
+ *   1. Most of its cells look like that meaning.
+ *   2. Its heading: a clear one beats CEUs, which beat a vague one such as "Time".
+ *   3. More of its cells look like that meaning.
+ *   4. It has the last day rather than the first. */
 static size_t merit_of(const struct sheet *sheet, size_t column, enum meaning meaning)
 {
     size_t seen[MEANINGS] = {0};
@@ -142,43 +148,45 @@ static size_t merit_of(const struct sheet *sheet, size_t column, enum meaning me
     bool is_end = import_pasted_heading(heading_of(sheet, column), &is_sure) == IMPORT_UNTIL;
     enum meaning kind = meaning > UNITS ? TITLE : cell_for(meaning);
     size_t rank = meaning == UNITS ? 1 : is_sure ? 2 : 0;
-    rank += mostly(sheet, column, seen) == kind ? 4 : 0;
+    rank += usual_content(sheet, column, seen) == kind ? 4 : 0;
     return (rank * (ROWS_MAX + 1) + seen[kind]) * 2 + is_end + 1;
 }
 
-/* A renewal counts hours by their days, so it also takes the first day that stands before a last one. */
+/* If column `last` is headed as a last day, makes the nearest unused column of days to its left BEGAN.  A renewal
+ * needs both, because it counts hours by their days. */
 static void guess_first_day(struct sheet *sheet, size_t last)
 {
     if (import_pasted_heading(heading_of(sheet, last), &(bool){0}) != IMPORT_UNTIL)
         return;
     while (last-- > 0 && !count_of(sheet, BEGAN)) {
-        if (!sheet->columns[last] && mostly(sheet, last, (size_t[MEANINGS]){0}) == DAY)
+        if (!sheet->columns[last] && usual_content(sheet, last, (size_t[MEANINGS]){0}) == DAY)
             sheet->columns[last] = BEGAN;
     }
 }
 
-/* No meaning is given twice.  Numbers could be anything, so it is unsure of hours that no heading clearly names.  Without
- * headings, it is sure only if each column can be just one thing. */
+/* The first pass gives each meaning to the best column whose heading names it.  The second gives the meanings that
+ * are left to columns without a known heading, by their cells.  The guess is marked unsure if no heading clearly
+ * names the hours, or, in a sheet without headings, if two columns look like the same thing. */
 static void guess_columns(struct sheet *sheet)
 {
-    size_t best[MEANINGS] = {0}, place[MEANINGS] = {0};
+    size_t best_merit[MEANINGS] = {0}, best_column[MEANINGS] = {0};
     for (size_t i = 0; i < sheet->width; i++) {
         enum meaning meaning = by_heading(heading_of(sheet, i), &(bool){0}),
                      cell = cell_for(meaning);
         size_t merit = meaning ? merit_of(sheet, i, meaning) : 0;
-        if (merit <= best[cell])
+        if (merit <= best_merit[cell])
             continue;
-        if (best[cell])
-            sheet->columns[place[cell]] = UNUSED;
+        if (best_merit[cell])
+            sheet->columns[best_column[cell]] = UNUSED;
         sheet->columns[i] = meaning;
-        best[cell] = merit;
-        place[cell] = i;
+        best_merit[cell] = merit;
+        best_column[cell] = i;
     }
     for (size_t i = 0; i < sheet->width; i++) {
         bool is_sure = false;
         enum meaning meaning = by_heading(heading_of(sheet, i), &is_sure)
                                    ? UNUSED
-                                   : mostly(sheet, i, (size_t[MEANINGS]){0});
+                                   : usual_content(sheet, i, (size_t[MEANINGS]){0});
         if (by_heading(heading_of(sheet, i), &(bool){0}) == UNITS && !count_of(sheet, UNITS))
             sheet->columns[i] = UNITS; /* for the rows that have no hours */
         bool is_taken = count_of(sheet, meaning) > 0;
@@ -187,8 +195,8 @@ static void guess_columns(struct sheet *sheet)
         sheet->is_unsure |=
             sheet->first ? sheet->columns[i] == HOURS && !is_sure : meaning && is_taken;
     }
-    if (sheet->visit->renewal && best[DAY])
-        guess_first_day(sheet, place[DAY]);
+    if (sheet->visit->renewal && best_merit[DAY])
+        guess_first_day(sheet, best_column[DAY]);
 }
 
 /* Takes the visitor's choice for each column, or else guesses.  False: the form has a problem, as when a needed
@@ -197,7 +205,7 @@ static bool settle_columns(struct sheet *sheet)
 {
     struct page *page = sheet->visit->page;
     const json_t *chosen = page_fields(page, "column");
-    bool is_answered = json_array_size(chosen) == sheet->width, is_whole = true;
+    bool is_answered = json_array_size(chosen) == sheet->width, is_valid = true;
     for (size_t n = 0; is_answered && n < sheet->width * MEANINGS; n++) {
         if (g_strcmp0(json_string_value(json_array_get(chosen, n / MEANINGS)),
                       meanings[n % MEANINGS].name) == 0)
@@ -209,12 +217,13 @@ static bool settle_columns(struct sheet *sheet)
     for (enum meaning meaning = TITLE; meaning < MEANINGS; meaning++) {
         size_t count = count_of(sheet, meaning);
         bool is_needed = meaning <= HOURS && !(meaning == TITLE && sheet->visit->renewal);
-        is_whole &=
+        /* A needed meaning must have a column, and none may have two, except that CEUs may stand beside hours. */
+        is_valid &=
             count >= is_needed && count <= 1 + (meaning == HOURS ? count_of(sheet, UNITS) : 0);
     }
-    if (!is_whole || sheet->is_unsure)
+    if (!is_valid || sheet->is_unsure)
         page_problem(page, "columns",
-                     is_whole      ? TEXT_CHECK_COLUMNS
+                     is_valid      ? TEXT_CHECK_COLUMNS
                      : is_answered ? TEXT_CHOOSE_COLUMNS
                                    : TEXT_COLUMN_MISSING);
     return !page_has_problems(page);
@@ -270,8 +279,9 @@ static size_t usual_cells(const struct sheet *sheet)
     return min;
 }
 
-/* Of a column of hours and one of CEUs, each row takes the CEUs only if they alone have a number. */
-static bool gives_way(const struct sheet *sheet, size_t row, size_t column)
+/* Whether this cell is skipped because the sheet has both hours and CEUs, and the row takes the other one.  A row
+ * takes its CEUs only if they have a number and its hours have none. */
+static bool is_unused_hours_cell(const struct sheet *sheet, size_t row, size_t column)
 {
     bool has[2] = {false, false}; /* hours, and CEUs */
     for (size_t i = 0; i < sheet->width; i++) {
@@ -283,6 +293,8 @@ static bool gives_way(const struct sheet *sheet, size_t row, size_t column)
            (sheet->columns[column] == UNITS) != (has[1] && !has[0]);
 }
 
+/* Makes a form field of each used cell.  A row that apply_paste.c must ask about also gets a field "split": "marked"
+ * if it is hidden or struck out, and "yes" if a comma may have split one of its cells. */
 static void fill_rows(const struct sheet *sheet)
 {
     struct page *page = sheet->visit->page;
@@ -297,7 +309,7 @@ static void fill_rows(const struct sheet *sheet)
             const char *cell = wf_table_cell(sheet->table, row, i);
             if (meaning != cell_for(meaning) && cell[0] && !cell[strspn(cell, "0123456789.,/ ")])
                 cell = page_format(page, "%s %s", cell, meaning == UNITS ? "CEU" : "min");
-            if (meaning && !gives_way(sheet, row, i))
+            if (meaning && !is_unused_hours_cell(sheet, row, i))
                 apply_fill(page,
                            page_format(page, "%s%u", meanings[cell_for(meaning)].name, number),
                            cell);
@@ -409,6 +421,8 @@ bool apply_read_sheet(struct visit *visit)
         return false;
     if (!source) {
         source = g_new0(struct source, 1);
+        /* The line "sep=" names the separator.  It shifts the row numbers by one, so `has_tabs` is subtracted from
+         * them. */
         wf_buffer_text(&source->bytes, sheet.has_tabs ? "sep=\t\n" : "");
         wf_buffer_append(&source->bytes, sent.data, sent.length);
         page_stash(page, source, free_source);

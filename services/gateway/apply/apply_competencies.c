@@ -56,7 +56,7 @@ static bool send_codes(struct visit *visit, const json_t *entry, json_t *codes)
     json_t *data = apply_entry_data(entry);
     wf_put_flag(data, "replaces", json_array_size(codes) == 0 && !wf_text_in(entry, "title")[0]);
     wf_put(data, "competencies", json_incref(codes));
-    /* The number comes from the ID, since the entry may have another place in the list when the form is sent again. */
+    /* The number comes from the ID, since the entry may have another index in the list when the form is sent again. */
     return apply_act(visit, (struct page_call){.message = apply_message_of(entry),
                                                .data = data,
                                                .number = g_str_hash(wf_text_in(entry, "entryId"))});
@@ -70,8 +70,9 @@ static const json_t *boxes_of(struct page *page, const char *name, const json_t 
                                  : name);
 }
 
-/* The form lists in "was" the boxes that were checked when it was drawn.  Only a box that the applicant has changed since is
- * saved, so an older tab undoes nothing. */
+/* The entry's new list of competency codes, or NULL if it needs no change.  The form lists in "entry" the boxes that
+ * are checked now, and in "was" those that were checked when it was drawn.  A box is saved only if it differs from
+ * both "was" and the stored entry, so an older tab undoes nothing. */
 static json_t *codes_wanted(struct page *page, const json_t *entry, const json_t *items)
 {
     const char *id = wf_text_in(entry, "entryId");
@@ -164,7 +165,8 @@ static json_t *groups_of(struct visit *visit, const json_t *entries)
     return groups;
 }
 
-/* Each of those entries gives its member `name`, or else its figures in words. */
+/* Lists the member `name` of each entry that covers the competency, or its "text" (its figures in words) if that
+ * member is empty. */
 static json_t *covering(const json_t *entries, const char *code, const char *name)
 {
     json_t *list = json_array();

@@ -37,7 +37,8 @@ static const char *field_of(struct page *page, const json_t *entry)
     return page_format(page, "within-%s", wf_text_in(entry, "entryId"));
 }
 
-/* A part with a `side` is a new entry.  Without one, it is what remains of the entry itself. */
+/* Saves one part of an entry, unless it has no hours.  `side` is "a" for the new entry before the period and "b" for
+ * the one after it, and ends their IDs.  With NULL, the part replaces the entry itself. */
 static bool save_part(struct visit *visit, const json_t *entry, struct span days,
                       int64_t hundredths, const char *side)
 {
@@ -104,7 +105,8 @@ static void add_field(struct visit *visit, json_t *entry, struct span period)
     wf_put_text(entry, "marks", page_invalid_of(page, field));
 }
 
-/* A form that is sent goes by the period and the entries that it showed, since dividing one entry can move the best period. */
+/* A GET takes the best period from intake.  A POST takes the period and the entries from the form, because dividing
+ * one entry can move the best period. */
 void apply_divide(struct page *page)
 {
     struct visit visit;

@@ -11,7 +11,10 @@
 #include "apply_documents_texts.def"
 #include "apply_texts.def"
 
-enum { KILOBYTE = 1000, KILOBYTES_MIN = 100 /* so that tiny files have an end too */ };
+enum {
+    KILOBYTE = 1000,
+    KILOBYTES_MIN = 100 /* charged for each file, so that tiny ones reach the limit too */
+};
 
 static struct wf_document_visit shelf_of(const struct visit *visit)
 {
@@ -63,7 +66,8 @@ static bool is_transcript(const json_t *document)
     return strcmp(wf_text_in(document, "kind"), "DOCUMENT_TRANSCRIPT") == 0;
 }
 
-/* A degree goes on counting as having its transcript, so reviewers must still find one. */
+/* Whether this is the only transcript of a degree that counts as having an unofficial one.  It may not be removed,
+ * because the degree would go on counting, and reviewers would find no transcript. */
 static bool is_last_transcript(const struct visit *visit, const json_t *document)
 {
     const json_t *all = json_object_get(visit->model, "documents");
@@ -75,7 +79,7 @@ static bool is_last_transcript(const struct visit *visit, const json_t *document
                        strcmp(wf_text_in(other, "entryId"), wf_text_in(document, "entryId")) == 0);
 }
 
-static bool change(struct visit *visit, struct wf_document_visit *shelf)
+static bool remove_or_restore(struct visit *visit, struct wf_document_visit *shelf)
 {
     struct page *page = visit->page;
     const char *removed = page_field(page, "remove");
@@ -138,7 +142,7 @@ static const char *words_of_upload(struct page *page)
                             : TEXT_DOCUMENTS_SAVED;
 }
 
-static void say_failure(struct visit *visit, const struct wf_document_visit *shelf)
+static void report_failure(struct visit *visit, const struct wf_document_visit *shelf)
 {
     struct page *page = visit->page;
     const char *sentence =
@@ -181,13 +185,14 @@ void apply_documents(struct page *page)
     bool changes = page_field(page, "remove")[0] || page_field(page, "restore")[0];
     if (page_field(page, APPLY_TOO_LARGE)[0])
         page_problem(page, "file", TEXT_FILES_TOO_LARGE);
-    else if (page->web.is_post && (changes ? change(&visit, &shelf) : upload(&visit, &shelf)))
+    else if (page->web.is_post &&
+             (changes ? remove_or_restore(&visit, &shelf) : upload(&visit, &shelf)))
         apply_done(&visit, "/documents",
                    page_field(page, "remove")[0] ? TEXT_DOCUMENT_REMOVED
                    : changes                     ? TEXT_DOCUMENT_SAVED
                                                  : words_of_upload(page));
     if (shelf.failure.status)
-        say_failure(&visit, &shelf);
+        report_failure(&visit, &shelf);
     page->frame.script = "photos.js";
     wf_put_text(visit.model, "too_large", apply_in(&visit, TEXT_FILES_TOO_LARGE));
     wf_put_number(visit.model, "bytes_most", WF_DOCUMENT_MAX);

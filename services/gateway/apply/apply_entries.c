@@ -71,6 +71,7 @@ const struct apply_kind *apply_kind_named(const char *name)
         if (strcmp(kinds[i].name, name) == 0)
             return &kinds[i];
     }
+    /* An unknown name means "training". */
     return &kinds[2];
 }
 
@@ -109,34 +110,39 @@ static struct supervisor supervisor_in(const json_t *entry, bool is_rsc)
                                wf_text_in(entry, "providerEmail")};
 }
 
-/* As with a rater, a supervisor is matched to an existing record only by name and email address
- * together.  Anyone else gets a new record, which the coordinator can link.  An edited entry keeps
- * its supervisor while the name and the address are unchanged. */
+/* Puts the supervisor's ID into `data`.  False: the page waits, or the form has a problem.
+ *   - The stored ID stays if the name and the address are unchanged, or if a hidden name was left empty.
+ *   - Otherwise, supervision and internships take the record that matches both the name and the address.
+ *   - If none matches, they get a new ID, which the coordinator can link, and *needs_record is set. */
 static bool name_supervisor(struct visit *visit, const json_t *old, json_t *data, bool is_rsc,
-                            bool *is_new)
+                            bool *needs_record)
 {
     struct page *page = visit->page;
-    const struct supervisor was = supervisor_in(old, is_rsc), is = supervisor_in(data, is_rsc);
-    const char *id = "", *email = page_own(page, g_ascii_strdown(is.email, -1));
-    if (is.name[0] ? was.id[0] && strcmp(was.name, is.name) == 0 &&
-                         g_ascii_strcasecmp(was.email, email) == 0
-                   : hides_supervisor(old)) {
-        id = was.id;
-    } else if (is.name[0] && (is_rsc || strcmp(wf_text_in(data, "kind"), "WORK_INTERNSHIP") == 0)) {
-        const json_t *known = apply_recognize(visit, is.name, email, 0);
+    const struct supervisor stored = supervisor_in(old, is_rsc),
+                            typed = supervisor_in(data, is_rsc);
+    const char *id = "", *email = page_own(page, g_ascii_strdown(typed.email, -1));
+    if (typed.name[0] ? stored.id[0] && strcmp(stored.name, typed.name) == 0 &&
+                            g_ascii_strcasecmp(stored.email, email) == 0
+                      : hides_supervisor(old)) {
+        id = stored.id;
+    } else if (typed.name[0] &&
+               (is_rsc || strcmp(wf_text_in(data, "kind"), "WORK_INTERNSHIP") == 0)) {
+        const json_t *known = apply_recognize(visit, typed.name, email, 0);
         if (!known)
             return false;
         if (wf_flag_in(known, "is_applicants"))
             page_problem(page, "providerEmail", TEXT_OWN_PROVIDER);
-        *is_new = !wf_text_in(known, "person")[0];
-        id = *is_new ? apply_id_for(visit, page_own(page, g_utf8_casefold(is.name, -1)), email)
-                     : wf_text_in(known, "person");
+        *needs_record = !wf_text_in(known, "person")[0];
+        id = *needs_record
+                 ? apply_id_for(visit, page_own(page, g_utf8_casefold(typed.name, -1)), email)
+                 : wf_text_in(known, "person");
     }
     wf_put_optional(data, is_rsc ? "providerId" : "supervisorId", id);
     return !page_has_problems(page);
 }
 
-/* A busy owner has decided nothing, so the form must be sent again. */
+/* Sends the act, and returns whether it was applied or refused.  A busy owner has decided nothing, so the applicant
+ * is asked to send the form again. */
 static bool is_decided(struct page *page, const struct page_call *call)
 {
     const struct page_answer *answer = page_act(page, call);
@@ -192,9 +198,9 @@ static void divide(struct visit *visit, const json_t *latest, json_t *data, json
 static const json_t *compare_hours(struct visit *visit, const json_t *old, const json_t *data)
 {
     const json_t *all = apply_some_entries(visit, "rsc", ""), *latest = NULL;
-    const struct supervisor is = supervisor_in(data, true);
+    const struct supervisor typed = supervisor_in(data, true);
     FOR_EACH_IN (other, all) {
-        const struct supervisor was = supervisor_in(other, true);
+        const struct supervisor its_supervisor = supervisor_in(other, true);
         const char *id = wf_text_in(other, "entryId"), *until = wf_text_in(other, "untilOn");
         if (wf_flag_in(other, "dropped") || strcmp(id, wf_text_in(old, "entryId")) == 0 ||
             strncmp(id, visit->page->web.form_id, ENTRY_DIGITS) == 0)
@@ -202,7 +208,9 @@ static const json_t *compare_hours(struct visit *visit, const json_t *old, const
         if ((wf_flag_in(other, "counts") || wf_flag_in(other, "is_in_question")) &&
             strcmp(until, wf_text_in(latest, "untilOn")) > 0)
             latest = other;
-        if (!old && (strcmp(was.id, is.id) == 0 || g_ascii_strcasecmp(was.name, is.name) == 0) &&
+        if (!old &&
+            (strcmp(its_supervisor.id, typed.id) == 0 ||
+             g_ascii_strcasecmp(its_supervisor.name, typed.name) == 0) &&
             strcmp(wf_text_in(other, "fromOn"), wf_text_in(data, "untilOn")) <= 0 &&
             strcmp(wf_text_in(data, "fromOn"), until) <= 0)
             wf_put_text(visit->model, "overlap", wf_text_in(other, "text"));
@@ -212,30 +220,32 @@ static const json_t *compare_hours(struct visit *visit, const json_t *old, const
     return latest;
 }
 
-/* A new entry's ID comes from the form, so one that is sent twice is saved once.  Returns the sentence for the next page, or
- * NULL. */
+/* A new entry's ID comes from the form, so one that is sent twice is saved once.  Returns the sentence for the next
+ * page, or NULL. */
 static const char *save(struct visit *visit, const struct apply_kind *kind, const json_t *old)
 {
     struct page *page = visit->page;
     const char *id = old ? wf_text_in(old, "entryId")
                          : page_format(page, "%.*s", ENTRY_DIGITS, page->web.form_id);
     json_auto_t *data = json_pack("{s:s s:b}", "entryId", id, "replaces", old != NULL);
-    bool is_new_provider = false, is_rsc = kind->message == WF_MESSAGE_RSC_ADDED;
+    bool supervisor_needs_record = false, is_rsc = kind->message == WF_MESSAGE_RSC_ADDED;
     apply_read_fields(visit, kind->name, data);
     wf_put(data, "competencies", json_copy(page_fields(page, "competencies")));
     wf_put_optional(data, "field", wf_text_in(old, "field"));
     wf_put_optional(data, "role", wf_text_in(old, "role"));
-    if (page_has_problems(page) || ((is_rsc || kind->message == WF_MESSAGE_WORK_ADDED) &&
-                                    !name_supervisor(visit, old, data, is_rsc, &is_new_provider)))
+    if (page_has_problems(page) ||
+        ((is_rsc || kind->message == WF_MESSAGE_WORK_ADDED) &&
+         !name_supervisor(visit, old, data, is_rsc, &supervisor_needs_record)))
         return NULL;
     json_t *earlier = page_keep(page, json_object());
     divide(visit, is_rsc ? compare_hours(visit, old, data) : NULL, data, earlier);
     if (page_is_waiting(page) || page_has_problems(page))
         return NULL;
-    if (is_new_provider && (!apply_act(visit, (struct page_call){.message = kind->message,
-                                                                 .data = json_copy(data),
-                                                                 .is_dry = true}) ||
-                            !add_supervisor(page, supervisor_in(data, is_rsc))))
+    /* A dry run comes first, so that no supervisor's record is created for an entry that intake would refuse. */
+    if (supervisor_needs_record && (!apply_act(visit, (struct page_call){.message = kind->message,
+                                                                         .data = json_copy(data),
+                                                                         .is_dry = true}) ||
+                                    !add_supervisor(page, supervisor_in(data, is_rsc))))
         return NULL;
     if (!apply_act(visit, (struct page_call){.message = kind->message, .data = json_copy(data)}))
         return NULL;
@@ -245,9 +255,9 @@ static const char *save(struct visit *visit, const struct apply_kind *kind, cons
                                                    .number = 1})
                    ? TEXT_ENTRY_DIVIDED
                    : NULL;
-    bool has_followed =
+    bool copies_changed =
         old && kind->message == WF_MESSAGE_TRAINING_ADDED && apply_correct_copies(visit, old, data);
-    return page_is_waiting(page) ? NULL : has_followed ? TEXT_COPIES_SAVED : TEXT_ENTRY_SAVED;
+    return page_is_waiting(page) ? NULL : copies_changed ? TEXT_COPIES_SAVED : TEXT_ENTRY_SAVED;
 }
 
 /* ---- the pages ---- */
@@ -320,12 +330,13 @@ void apply_entries(struct page *page)
         return;
     if (kind->message == WF_MESSAGE_TRAINING_ADDED)
         apply_compare_copies(&visit, all);
-    bool stays =
+    bool copy_stays =
         wf_flag_in(wf_list_find(all, "entryId", page_field(page, "remove")), "counts_for_renewal");
     if (page->web.is_post && !page_is_waiting(page) &&
         apply_send(&visit, ENTRY_WITHDRAWN,
                    json_pack("{s:s}", "entryId", page_field(page, "remove"))))
-        apply_done(&visit, list_of(&visit, kind), stays ? TEXT_COPY_STAYS : TEXT_ENTRY_REMOVED);
+        apply_done(&visit, list_of(&visit, kind),
+                   copy_stays ? TEXT_COPY_STAYS : TEXT_ENTRY_REMOVED);
     (void)apply_add_known(&visit, all);
     wf_put(visit.model, "list", apply_list(&visit, all));
     wf_put_text(visit.model, "period_hours",

@@ -66,6 +66,7 @@ static const struct field *next_of(const struct visit *visit, const char *kind,
 static json_t *all_endorsements(const struct visit *visit)
 {
     json_t *choices = json_array();
+    /* Visits each pair of category and age line, where 0 is neither.  A name that both lines share gets its ages. */
     for (int n = WF_AGE_LINES; n < WF_CATEGORIES * WF_AGE_LINES; n++) {
         int category = n / WF_AGE_LINES, line = n % WF_AGE_LINES;
         const char *name = wf_category_name(category, line), *ages = wf_age_line_code(line);
@@ -93,9 +94,9 @@ static json_t *choices_of(const struct visit *visit, const struct field *field)
     return field->type == CHOICE ? apply_choices(visit, field->group) : NULL;
 }
 
-/* No one can be asked to type the name of a supervisor whom the form does not show.  No reviewer reads a
- * renewal's hours, so they need no title. */
-static bool is_needed(const struct visit *visit, const struct field *field)
+/* Whether the field must be filled in.  The table decides, with two exceptions: a renewal's hours need no title,
+ * because no reviewer reads them, and a supervisor whom the form hides needs no name. */
+static bool is_required(const struct visit *visit, const struct field *field)
 {
     if (visit->renewal && strcmp(field->name, "title") == 0)
         return false;
@@ -173,7 +174,7 @@ void apply_read_fields(struct visit *visit, const char *kind, json_t *data)
         bool is_choice = field->type >= CHOICE;
         if (field->type == FLAG)
             wf_put_flag(data, field->name, typed[0]);
-        else if (!typed[0] && is_needed(visit, field))
+        else if (!typed[0] && is_required(visit, field))
             complain(visit, field, is_choice ? TEXT_CHOOSE_ONE : TEXT_FILL_THIS);
         else if (!typed[0])
             continue;
@@ -234,12 +235,12 @@ static json_t *field_model(struct visit *visit, const struct field *field, const
     if (field->type == SUPERVISOR && json_array_size(choices) == 0)
         return NULL;
     bool has_hint = field[1].name && field[1].type == HINT_ROW;
-    return json_pack("{s:s s:s s:s s:s s:s s:s s:b s:b s:b s:O*}", "key", key, "label",
-                     apply_in(visit, field->words), "hint",
-                     has_hint ? apply_in(visit, field[1].words) : "", "value",
-                     page_field(page, key), "problem", page_error_of(page, key), "marks",
-                     page_invalid_of(page, key), "is_optional", !is_needed(visit, field), "is_pick",
-                     field->type == SUPERVISOR, shapes[field->type], true, "choices", choices);
+    return json_pack(
+        "{s:s s:s s:s s:s s:s s:s s:b s:b s:b s:O*}", "key", key, "label",
+        apply_in(visit, field->words), "hint", has_hint ? apply_in(visit, field[1].words) : "",
+        "value", page_field(page, key), "problem", page_error_of(page, key), "marks",
+        page_invalid_of(page, key), "is_optional", !is_required(visit, field), "is_pick",
+        field->type == SUPERVISOR, shapes[field->type], true, "choices", choices);
 }
 
 json_t *apply_fields(struct visit *visit, const char *kind)

@@ -94,16 +94,21 @@ static const struct section *section_of(struct page *page, const json_t *require
     return NULL;
 }
 
-/* While too few raters are named, their roles are left to the raters' page. */
-static bool goes_without_saying(const struct visit *visit, const json_t *one)
+/* Whether a requirement about raters, such as their roles, is left off the task list because the number of ratings
+ * ("ratings") is unmet too.  It is still listed if it is with the coordinator, or if enough ratings are coming but
+ * will not meet it. */
+static bool is_implied_by_rating_count(const struct visit *visit, const json_t *requirement)
 {
     const json_t *count = apply_requirement(visit, "ratings");
-    return count && one != count && strcmp(wf_text_in(one, "unit"), "ratings") == 0 &&
-           !wf_flag_in(count, "met") && !wf_flag_in(one, "is_with_coordinator") &&
-           (!wf_flag_in(count, "is_coming") || wf_flag_in(one, "is_coming"));
+    return count && requirement != count &&
+           strcmp(wf_text_in(requirement, "unit"), "ratings") == 0 && !wf_flag_in(count, "met") &&
+           !wf_flag_in(requirement, "is_with_coordinator") &&
+           (!wf_flag_in(count, "is_coming") || wf_flag_in(requirement, "is_coming"));
 }
 
-/* Returns how many requirements ask something of the section, which may be NULL. */
+/* Sorts the section's open requirements into the row's lists "checking" (with the coordinator), "coming", and
+ * "missing".  Returns how many of its requirements ask for anything.  A NULL section takes those that no section
+ * names. */
 static size_t add_missing(struct visit *visit, const struct section *section, json_t *row)
 {
     const json_t *all = json_object_get(visit->model, "requirements");
@@ -113,7 +118,7 @@ static size_t add_missing(struct visit *visit, const struct section *section, js
         if (section_of(visit->page, one) != section)
             continue;
         asking += wf_number_in(one, "needed") > 0;
-        if (goes_without_saying(visit, one))
+        if (is_implied_by_rating_count(visit, one))
             continue;
         if (wf_flag_in(one, "is_with_coordinator"))
             (void)json_array_append(checking, json_object_get(one, "missing"));
@@ -131,8 +136,8 @@ static size_t add_missing(struct visit *visit, const struct section *section, js
     return asking;
 }
 
-/* A payment, a membership, or a transcript that the applicant has reported is missing until the coordinator confirms it, but
- * is no longer theirs to do. */
+/* A payment, a membership, or a transcript that the applicant has reported is missing until the coordinator confirms
+ * it, but is no longer theirs to do. */
 static void add_notice(struct visit *visit, const struct section *section, json_t *row)
 {
     const json_t *advice = json_object_get(visit->model, "advice");
@@ -153,18 +158,19 @@ static const char *url_of(const struct visit *visit, const struct section *secti
                          : page_format(visit->page, "%s/details", visit->home);
 }
 
-/* The next task is the next section that waits for the applicant.  Competencies are never required, so they are offered
- * only on the way down the list. */
-static void add_next(struct visit *visit, size_t here)
+/* Puts the link to the next task: the nearest section after `current`, wrapping around, that waits for the applicant,
+ * or else the page for submitting.  The loop runs from the farthest section to the nearest, so the last match wins.
+ * Competencies are never required, so they are offered only on the way down the list. */
+static void add_next(struct visit *visit, size_t current)
 {
     const char *url = page_format(visit->page, "%s/check", visit->url), *title = TEXT_TASK_SUBMIT;
     for (size_t steps = G_N_ELEMENTS(sections) - 1; steps > 0; steps--) {
-        const struct section *one = &sections[(here + steps) % G_N_ELEMENTS(sections)];
+        const struct section *one = &sections[(current + steps) % G_N_ELEMENTS(sections)];
         json_auto_t *row = json_object();
         (void)add_missing(visit, one, row);
         add_notice(visit, one, row);
         if ((wf_flag_in(row, "lacks") && !wf_flag_in(row, "is_reported")) ||
-            (strcmp(one->name, "competencies") == 0 && one > &sections[here]))
+            (strcmp(one->name, "competencies") == 0 && one > &sections[current]))
             url = url_of(visit, one), title = one->title;
     }
     wf_put_text(visit->model, "next_url", url);

@@ -1,7 +1,7 @@
 /* "Find my category": someone gives their education, work, training, and supervision in a few figures, and learns
  * which categories of endorsement they fit and what the others lack.  serve_find() is the public form, and
  * serve_fit() is the same question in the portals' API.  Both check the figures, collect them in the JSON object
- * `said`, and ask intake, which judges them and stores nothing.  Other public pages get their fees from the same
+ * `profile`, and ask intake, which judges them and stores nothing.  Other public pages get their fees from the same
  * question, through find_ask_fees().  See SPEC-registry.md, "Find my category". */
 #include "apply_find.h"
 
@@ -18,7 +18,11 @@
 #include "apply_find_texts.def"
 
 enum { FEES_TIMEOUT_MS = 500, NEAR_MISSING = 2 /* a category that lacks more is folded up */ };
-enum unit { WHOLE = 1, YEARS = 12, HOURS = 100 }; /* a portal's units in one that is typed */
+enum unit {
+    WHOLE = 1,
+    YEARS = 12,
+    HOURS = 100
+}; /* API units per typed unit: months per year, hundredths per hour */
 
 enum figure_id {
 #define FIGURE(name, ...) FIGURE_##name,
@@ -67,14 +71,14 @@ static unsigned figures_that_matter(const struct wf_edition *edition)
     return bits;
 }
 
-static int64_t said_of(const json_t *said, enum figure_id id)
+static int64_t figure_of(const json_t *profile, enum figure_id id)
 {
-    return wf_number_in(said, figures[id].name);
+    return wf_number_in(profile, figures[id].name);
 }
 
 /* The first figure that is missing or contradicts the others, such as total training hours below
  * the sum of their parts.  Sets the sentence for the visitor.  NULL: all is consistent. */
-static const struct figure *find_fault(const struct wf_edition *edition, const json_t *said,
+static const struct figure *find_fault(const struct wf_edition *edition, const json_t *profile,
                                        const char **sentence)
 {
     const struct {
@@ -83,16 +87,18 @@ static const struct figure *find_fault(const struct wf_edition *edition, const j
         const char *sentence;
     } faults[] = {
         {figures_that_matter(edition) >> FIGURE_sinceEducationMonths & 1 &&
-             json_object_get(said, "education") &&
-             !json_object_get(said, figures[FIGURE_sinceEducationMonths].name),
+             json_object_get(profile, "education") &&
+             !json_object_get(profile, figures[FIGURE_sinceEducationMonths].name),
          FIGURE_sinceEducationMonths, TEXT_FIND_ENTER_SINCE},
-        {said_of(said, FIGURE_diversityHundredths) + said_of(said, FIGURE_givingRscHundredths) >
-             said_of(said, FIGURE_trainingHundredths),
+        {figure_of(profile, FIGURE_diversityHundredths) +
+                 figure_of(profile, FIGURE_givingRscHundredths) >
+             figure_of(profile, FIGURE_trainingHundredths),
          FIGURE_trainingHundredths, TEXT_FIND_TRAINING_PARTS},
-        {said_of(said, FIGURE_rscAboutGivenHundredths) > said_of(said, FIGURE_rscHundredths),
+        {figure_of(profile, FIGURE_rscAboutGivenHundredths) >
+             figure_of(profile, FIGURE_rscHundredths),
          FIGURE_rscHundredths, TEXT_FIND_RSC_PARTS},
-        {said_of(said, FIGURE_rscHundredths) && !said_of(said, FIGURE_rscMonths), FIGURE_rscMonths,
-         TEXT_FIND_ENTER_MONTHS}};
+        {figure_of(profile, FIGURE_rscHundredths) && !figure_of(profile, FIGURE_rscMonths),
+         FIGURE_rscMonths, TEXT_FIND_ENTER_MONTHS}};
     for (size_t i = 0; i < G_N_ELEMENTS(faults); i++) {
         *sentence = faults[i].sentence;
         if (faults[i].is_so)
@@ -101,42 +107,42 @@ static const struct figure *find_fault(const struct wf_edition *edition, const j
     return NULL;
 }
 
-static bool take_age_line(json_t *said, const struct wf_edition *edition, const char *code)
+static bool take_age_line(json_t *profile, const struct wf_edition *edition, const char *code)
 {
     int line = wf_age_line_find(code);
-    wf_put_text(said, "ageLine", wf_age_line_code(line));
+    wf_put_text(profile, "ageLine", wf_age_line_code(line));
     return line && edition->age_lines >> line & 1;
 }
 
-static bool take_education(json_t *said, const char *code)
+static bool take_education(json_t *profile, const char *code)
 {
     const ProtobufCEnumValue *level = protobuf_c_enum_descriptor_get_value_by_name(
         &endorse__v1__education_level__descriptor, code);
     if (level && level->value)
-        wf_put_text(said, "education", code);
+        wf_put_text(profile, "education", code);
     return !code[0] || (level && level->value);
 }
 
 static const struct page_answer *ask(struct page *page, const struct wf_association *association,
-                                     json_t *said, wf_time timeout)
+                                     json_t *profile, wf_time timeout)
 {
-    wf_put_text(said, "association", association->id);
-    wf_put_optional(said, "locale", page->web.locale);
+    wf_put_text(profile, "association", association->id);
+    wf_put_optional(profile, "locale", page->web.locale);
     return page_query(page, &(struct page_call){.message = WF_MESSAGE_FIT_ASKED,
                                                 .to = "intake",
-                                                .data = json_incref(said),
+                                                .data = json_incref(profile),
                                                 .timeout = timeout,
                                                 .is_optional = true});
 }
 
 /* ---- for portals ---- */
 
-static bool read_parameters(struct page *page, const struct wf_edition *edition, json_t *said)
+static bool read_parameters(struct page *page, const struct wf_edition *edition, json_t *profile)
 {
     const char *sentence = NULL;
-    if (!take_age_line(said, edition, page_field(page, "ageLine")))
+    if (!take_age_line(profile, edition, page_field(page, "ageLine")))
         return api_refuse(page, 400, TEXT_FIT_BAD_AGE_LINE, "ageLine", "invalid");
-    if (!take_education(said, page_field(page, "education")))
+    if (!take_education(profile, page_field(page, "education")))
         return api_refuse(page, 400, TEXT_FIT_BAD_EDUCATION, "education", "invalid");
     for (const struct figure *one = figures; one < figures + FIGURES; one++) {
         int64_t number = -1;
@@ -145,9 +151,9 @@ static bool read_parameters(struct page *page, const struct wf_edition *edition,
         if (!api_number(page, one->name, 0, one->max, rule, &number))
             return false;
         if (number >= 0)
-            wf_put_number(said, one->name, number);
+            wf_put_number(profile, one->name, number);
     }
-    const struct figure *wrong = find_fault(edition, said, &sentence);
+    const struct figure *wrong = find_fault(edition, profile, &sentence);
     return !wrong || api_refuse(page, 400, TEXT_FIT_DISAGREES, wrong->name, "invalid");
 }
 
@@ -160,16 +166,16 @@ void serve_fit(struct page *page)
         ;
     const struct wf_association *association =
         wf_policy_association(page->gateway->policies, page->web.params.values[0]);
-    json_t *said = page_keep(page, json_object());
+    json_t *profile = page_keep(page, json_object());
     if (!api_query_only(page, names) || !api_admit(page, 1, PORTAL_CREDIT, NULL))
         return;
     if (!association || !portal_may_speak_for(page->portal_slot, association->id)) {
         (void)api_refuse(page, 404, TEXT_FIT_NO_ASSOCIATION, NULL, "not-found");
         return;
     }
-    if (!read_parameters(page, gateway_edition(page->gateway, association), said))
+    if (!read_parameters(page, gateway_edition(page->gateway, association), profile))
         return;
-    const struct page_answer *answer = ask(page, association, said, 0);
+    const struct page_answer *answer = ask(page, association, profile, 0);
     if (answer->is_ok && answer->json)
         api_send(page, 200, json_incref(answer->json));
     else if (answer->has_come)
@@ -180,8 +186,8 @@ void serve_fit(struct page *page)
 
 const json_t *find_ask_fees(struct page *page, int age_line)
 {
-    json_t *said = page_keep(page, json_pack("{s:s}", "ageLine", wf_age_line_code(age_line)));
-    return registry_may_ask(page) ? ask(page, page->frame.policy, said, FEES_TIMEOUT_MS)->json
+    json_t *profile = page_keep(page, json_pack("{s:s}", "ageLine", wf_age_line_code(age_line)));
+    return registry_may_ask(page) ? ask(page, page->frame.policy, profile, FEES_TIMEOUT_MS)->json
                                   : NULL;
 }
 
@@ -190,11 +196,12 @@ json_t *find_fees_model(struct page *page, const json_t *answer, int category)
     static const struct wf_value kinds[] = {{"FEE_REGISTRATION", TEXT_FIND_REGISTRATION_FEE},
                                             {"FEE_PROCESSING", TEXT_FIND_PROCESSING_FEE},
                                             {"FEE_RENEWAL", TEXT_FIND_RENEWAL_FEE}};
-    const json_t *told =
+    const json_t *category_fit =
         wf_list_find(json_object_get(answer, "categories"), "category", wf_category_code(category));
     json_t *rows = json_array();
     for (size_t i = 0; i < G_N_ELEMENTS(kinds); i++) {
-        const json_t *fee = wf_list_find(json_object_get(told, "fees"), "kind", kinds[i].name);
+        const json_t *fee =
+            wf_list_find(json_object_get(category_fit, "fees"), "kind", kinds[i].name);
         if (fee)
             wf_append(rows,
                       json_pack("{s:s s:s}", "what", wf_in(page->web.locale, kinds[i].value),
@@ -207,7 +214,7 @@ json_t *find_fees_model(struct page *page, const json_t *answer, int category)
 
 /* ---- for people ---- */
 
-static void read_figure(struct page *page, const struct figure *one, json_t *said)
+static void read_figure(struct page *page, const struct figure *one, json_t *profile)
 {
     const char *typed = page_field(page, one->field);
     int64_t hundredths = import_hundredths(typed), number = hundredths * one->unit / 100;
@@ -216,7 +223,7 @@ static void read_figure(struct page *page, const struct figure *one, json_t *sai
         return;
     if ((hundredths || is_zero) && number <= one->max &&
         (one->unit != WHOLE || hundredths % 100 == 0))
-        wf_put_number(said, one->name, number);
+        wf_put_number(profile, one->name, number);
     else
         page_problem(
             page, one->field,
@@ -228,26 +235,27 @@ static void read_figure(struct page *page, const struct figure *one, json_t *sai
 
 static json_t *read_form(struct page *page, const struct wf_edition *edition)
 {
-    json_t *said = page_keep(page, json_object());
+    json_t *profile = page_keep(page, json_object());
     unsigned asked = figures_that_matter(edition);
     const char *sentence = NULL;
-    if (!take_age_line(said, edition, page_field(page, "ages")))
+    if (!take_age_line(profile, edition, page_field(page, "ages")))
         page_problem(page, "ages", TEXT_FIND_CHOOSE_AGES);
-    if (!take_education(said, page_field(page, "education")))
+    if (!take_education(profile, page_field(page, "education")))
         page_problem(page, "education", TEXT_FIND_CHOOSE_EDUCATION);
     for (int i = 0; i < FIGURES; i++) {
         if (asked >> i & 1)
-            read_figure(page, &figures[i], said);
+            read_figure(page, &figures[i], profile);
     }
     const struct figure *wrong =
-        page_has_problems(page) ? NULL : find_fault(edition, said, &sentence);
+        page_has_problems(page) ? NULL : find_fault(edition, profile, &sentence);
     if (wrong)
         page_problem(page, wrong->field, sentence);
-    return said;
+    return profile;
 }
 
-/* Adds the "works" for which the association has a category, and returns the bits of the categories for what was checked.
- * One whose rules ask for giving reflective supervision, or for training in that, is only for those who give it. */
+/* Adds a checkbox to "works" for each kind of work for which the association has a category.  Returns a bit for each
+ * offered category that suits the checked kinds.  A category that asks for giving reflective supervision, or for
+ * training in that, suits only someone who checked "supervising". */
 static unsigned put_works(struct page *page, const struct wf_edition *edition, json_t *model)
 {
     unsigned offered = 0, supervising = 0, chosen = 0;
@@ -272,7 +280,7 @@ static unsigned put_works(struct page *page, const struct wf_edition *edition, j
     return offered & (chosen ? chosen : supervising);
 }
 
-static void put_form(struct page *page, const struct wf_edition *edition, const json_t *said,
+static void put_form(struct page *page, const struct wf_edition *edition, const json_t *profile,
                      json_t *model)
 {
     unsigned asked = figures_that_matter(edition);
@@ -298,7 +306,7 @@ static void put_form(struct page *page, const struct wf_edition *edition, const 
     wf_put_flag(model, "has_older", has_older);
     wf_put_flag(model, "chose_infants", line == 1 || !has_older);
     wf_put_flag(model, "chose_older", line == 2 || !has_infants);
-    wf_put_flag(model, page_format(page, "chose_%s", wf_text_in(said, "education")), true);
+    wf_put_flag(model, page_format(page, "chose_%s", wf_text_in(profile, "education")), true);
 }
 
 static json_t *titles_of(const struct wf_edition *edition, const json_t *codes, int line)
@@ -312,25 +320,25 @@ static json_t *titles_of(const struct wf_edition *edition, const json_t *codes, 
 }
 
 static json_t *category_model(struct page *page, const struct wf_edition *edition,
-                              const json_t *answer, json_t *told, const json_t *said)
+                              const json_t *answer, json_t *category_fit, const json_t *profile)
 {
-    int category = wf_category_find(wf_text_in(told, "category")),
-        line = wf_age_line_find(wf_text_in(said, "ageLine"));
+    int category = wf_category_find(wf_text_in(category_fit, "category")),
+        line = wf_age_line_find(wf_text_in(profile, "ageLine"));
     const struct wf_category_policy *own = &edition->categories[category];
-    const json_t *others = json_object_get(told, "alsoNeeded");
+    const json_t *others = json_object_get(category_fit, "alsoNeeded");
     json_t *model = registry_category_model(edition, category, line, page->web.locale);
-    bool has_supervision = own->rsc_hundredths && said_of(said, FIGURE_rscHundredths);
-    (void)json_object_update(model, told);
+    bool has_supervision = own->rsc_hundredths && figure_of(profile, FIGURE_rscHundredths);
+    (void)json_object_update(model, category_fit);
     wf_put_text(model, "code",
                 page_format(page, "%s-%s", wf_category_code(category), wf_age_line_code(line)));
-    wf_put(model, "base", titles_of(edition, json_object_get(told, "holdsOneOf"), line));
+    wf_put(model, "base", titles_of(edition, json_object_get(category_fit, "holdsOneOf"), line));
     wf_put_flag(model, "has_supervision", has_supervision);
     wf_put(model, "providers",
-           titles_of(edition, json_object_get(told, "rscProviderCategories"), line));
+           titles_of(edition, json_object_get(category_fit, "rscProviderCategories"), line));
     wf_put_flag(model, "is_after_degree", own->work_after_degree);
     wf_put_flag(model, "is_supervised_after_degree", has_supervision && own->rsc_after_degree);
     if (own->rsc_months_max && has_supervision &&
-        said_of(said, FIGURE_rscMonths) > own->rsc_months_max)
+        figure_of(profile, FIGURE_rscMonths) > own->rsc_months_max)
         wf_put_number(model, "within", own->rsc_months_max);
     if (wf_list_find(others, "requirement", "ratings"))
         wf_put_number(model, "ratings",
@@ -340,22 +348,27 @@ static json_t *category_model(struct page *page, const struct wf_edition *editio
 }
 
 static json_t *answer_model(struct page *page, const struct wf_edition *edition,
-                            const json_t *answer, const json_t *said, unsigned theirs)
+                            const json_t *answer, const json_t *profile, unsigned work_categories)
 {
     const json_t *categories = json_object_get(answer, "categories"),
                  *others = json_object_get(json_array_get(categories, 0), "alsoNeeded");
     json_t *fitting = json_array(), *lacking = json_array(), *rest = json_array();
-    FOR_EACH_IN (told, categories) {
-        json_t *card = category_model(page, edition, answer, told, said);
-        bool is_theirs = theirs >> wf_category_find(wf_text_in(told, "category")) & 1;
+    FOR_EACH_IN (category_fit, categories) {
+        json_t *card = category_model(page, edition, answer, category_fit, profile);
+        bool suits_work =
+            work_categories >> wf_category_find(wf_text_in(category_fit, "category")) & 1;
         wf_put_flag(card, "is_far",
-                    !is_theirs && json_array_size(json_object_get(told, "missing")) > NEAR_MISSING);
-        wf_append(theirs && !is_theirs ? rest : wf_flag_in(told, "fits") ? fitting : lacking, card);
+                    !suits_work &&
+                        json_array_size(json_object_get(category_fit, "missing")) > NEAR_MISSING);
+        wf_append(work_categories && !suits_work     ? rest
+                  : wf_flag_in(category_fit, "fits") ? fitting
+                                                     : lacking,
+                  card);
     }
     json_t *model =
         json_pack("{s:o s:o s:o}", "fitting", fitting, "lacking", lacking, "rest", rest);
     wf_put_flag(model, "needs_cohort", edition->cohorts);
-    wf_put_flag(model, "knows_work", theirs);
+    wf_put_flag(model, "knows_work", work_categories);
     FOR_EACH_IN (other, others) {
         const char *flag = page_format(page, "needs_%s", wf_text_in(other, "requirement"));
         wf_put_flag(model, g_strdelimit((char *)flag, "-", '_'), true);
@@ -371,19 +384,21 @@ void serve_find(struct page *page)
     const struct wf_edition *edition = gateway_edition(page->gateway, association);
     const struct page_answer *answer = NULL;
     json_t *model = json_pack("{s:s}", "id", association->id);
-    json_t *said = json_object_get(page->web.fields, "education") ? read_form(page, edition) : NULL;
-    unsigned theirs = put_works(page, edition, model);
-    bool asks = said && !page_has_problems(page);
+    json_t *profile =
+        json_object_get(page->web.fields, "education") ? read_form(page, edition) : NULL;
+    unsigned work_categories = put_works(page, edition, model);
+    bool asks = profile && !page_has_problems(page);
     if (asks && registry_may_ask(page))
-        answer = ask(page, association, said, 0);
+        answer = ask(page, association, profile, 0);
     if (answer && answer->is_ok && answer->json)
-        wf_put(model, "answer", answer_model(page, edition, answer->json, said, theirs));
+        wf_put(model, "answer",
+               answer_model(page, edition, answer->json, profile, work_categories));
     else if (asks)
         page_problem(page, "send", TEXT_FIND_AWAY);
     wf_put_flag(model, "has_own_pages", page->frame.branding->has_own_pages);
-    put_form(page, edition, said, model);
+    put_form(page, edition, profile, model);
     page->frame.style = "apply_find.css";
-    page->frame.is_unlisted = said != NULL;
+    page->frame.is_unlisted = profile != NULL;
     page_show_status(page,
                      !page_has_problems(page) ? 200
                      : asks                   ? 503

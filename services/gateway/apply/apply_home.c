@@ -69,7 +69,7 @@ static const char *country_of(const struct visit *visit)
     return page_format(visit->page, "%s-", visit->association->locale + strlen("en-"));
 }
 
-/* "MI" or "US-MI"; "" if it is left empty. */
+/* Reads "MI" or "US-MI", and returns "US-MI".  Returns "" if the field is empty and the association allows that. */
 static const char *read_region(struct visit *visit)
 {
     struct page *page = visit->page;
@@ -109,7 +109,7 @@ static bool save_details(struct visit *visit, const char *id)
                           json_pack("{s:s}", "language", wf_language_known(page->web.locale)));
 }
 
-/* Call it before the form is read. */
+/* Puts the stored name and region into the model.  Call it before the form is read. */
 static void add_details(struct visit *visit)
 {
     const char *region = wf_text_in(visit->person, "region"), *country = country_of(visit);
@@ -164,25 +164,26 @@ static const json_t *open_application(struct visit *visit, const char *code)
 
 void apply_check_standing(struct visit *visit)
 {
-    json_t *held =
+    json_t *standing =
         wf_list_find(with_titles(visit, "standings"), "code", page_field(visit->page, "category"));
-    if (visit->page->web.is_post && wf_flag_in(held, "is_active"))
+    if (visit->page->web.is_post && wf_flag_in(standing, "is_active"))
         page_problem(visit->page, "category", TEXT_HOLDS_IT);
 }
 
-/* Someone who once held the category may also apply anew, and only they can say which they want. */
+/* If the person's endorsement in the chosen category has lapsed, sets "returning" in `data` from the field "way".
+ * They may return or apply anew, so a POST must say which. */
 static void read_return(struct visit *visit, json_t *data)
 {
     struct page *page = visit->page;
     json_t *standings = with_titles(visit, "standings");
-    json_t *held = wf_list_find(standings, "code", page_field(page, "category"));
+    json_t *standing = wf_list_find(standings, "code", page_field(page, "category"));
     const char *way = page_field(page, "way");
     apply_check_standing(visit);
-    if (wf_number_in(held, "status") != STATUS(LAPSED))
+    if (wf_number_in(standing, "status") != STATUS(LAPSED))
         return;
     apply_add_standings(visit, standings);
-    wf_put(visit->model, "has_lapsed", json_incref(held));
-    bool returns = strcmp(way, "return") == 0 && wf_flag_in(held, "by_application");
+    wf_put(visit->model, "has_lapsed", json_incref(standing));
+    bool returns = strcmp(way, "return") == 0 && wf_flag_in(standing, "by_application");
     wf_put_flag(data, "returning", returns);
     if (page->web.is_post && !returns && strcmp(way, "new") != 0)
         page_problem(page, "way", TEXT_CHOOSE_WAY);

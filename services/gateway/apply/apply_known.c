@@ -98,7 +98,8 @@ static bool ends_before(const json_t *one, const json_t *other)
     return until[0] && strcmp(until, wf_text_in(other, "fromOn")) < 0;
 }
 
-/* Trainings of one day, degrees of one level, and work of one kind or supervision that share days can be one thing. */
+/* Whether two entries could be the same thing.  Trainings, which alone have a "topic", must have the same day.
+ * Other entries must have the same level and kind, and neither may end before the other begins. */
 static bool are_alike(const json_t *one, const json_t *other)
 {
     if (json_object_get(one, "topic"))
@@ -107,14 +108,14 @@ static bool are_alike(const json_t *one, const json_t *other)
            !ends_before(one, other) && !ends_before(other, one);
 }
 
-/* Whether the target (`there`) already has this entry of `source`.  An entry of the target matches at most one entry
- * of each source, since two real sessions of one day can look the same; "met_in" notes the source that it last
- * matched. */
-static bool is_there(json_t *entry, const json_t *there, const char *source)
+/* Whether the target (`target_entries`) already has this entry of `source`.  An entry of the target matches at most
+ * one entry of each source, since two real sessions of one day can look the same; "met_in" notes the source that it
+ * last matched. */
+static bool target_has(json_t *entry, const json_t *target_entries, const char *source)
 {
-    json_t *twin = wf_list_find(there, "id", wf_text_in(entry, "id"));
-    for (size_t i = 0; !twin && i < json_array_size(there); i++) {
-        json_t *one = json_array_get(there, i);
+    json_t *twin = wf_list_find(target_entries, "id", wf_text_in(entry, "id"));
+    for (size_t i = 0; !twin && i < json_array_size(target_entries); i++) {
+        json_t *one = json_array_get(target_entries, i);
         if (!are_alike(one, entry) ||
             g_strcmp0(json_string_value(json_object_get(one, "met_in")), source) == 0)
             continue;
@@ -138,21 +139,22 @@ static bool names_the_erased(const json_t *entry)
 }
 
 /* Adds the model's "offers": what other sources have since that day, and the target lacks.  NULL: not yet. */
-static json_t *add_offers(struct visit *visit, json_t *there, const char *target, const char *since,
-                          const struct apply_kind *kind)
+static json_t *add_offers(struct visit *visit, json_t *target_entries, const char *target,
+                          const char *since, const struct apply_kind *kind)
 {
     const json_t *applications = json_object_get(visit->person, "applications");
     json_t *offers = json_array();
-    size_t plain = 0;
+    size_t addable_at_once = 0;
     wf_put(visit->model, "offers", offers);
     for (size_t n = 0; n <= json_array_size(applications); n++) { /* the last is RECORD */
         const char *source = wf_text_in(json_array_get(applications, n), "id");
-        bool has_any = strcmp(source, target) != 0 && (source[0] || kind == TRAININGS);
-        const json_t *rows = has_any ? entries_of(visit, source, kind) : NULL;
+        bool may_offer = strcmp(source, target) != 0 && (source[0] || kind == TRAININGS);
+        const json_t *rows = may_offer ? entries_of(visit, source, kind) : NULL;
         FOR_EACH_IN (row, rows) {
             int64_t hundredths = wf_number_in(row, "hoursHundredths");
             if (wf_flag_in(row, "dropped") || strcmp(wf_text_in(row, "completedOn"), since) < 0 ||
-                hundredths > HOURS_MAX || names_the_erased(row) || is_there(row, there, source))
+                hundredths > HOURS_MAX || names_the_erased(row) ||
+                target_has(row, target_entries, source))
                 continue;
             wf_put_text(row, "source", source);
             wf_put_text(row, "amount", apply_hours_words(visit, hundredths));
@@ -160,13 +162,13 @@ static json_t *add_offers(struct visit *visit, json_t *there, const char *target
             wf_put_flag(row, "goes_on",
                         json_object_get(row, "fromOn") && !json_object_get(row, "untilOn"));
             wf_put_flag(row, "needs_days", !target[0] && hundredths > DAY_HUNDREDTHS);
-            plain += !wf_flag_in(row, "is_alike") && !wf_flag_in(row, "needs_days");
-            (void)json_array_append(there, row);
+            addable_at_once += !wf_flag_in(row, "is_alike") && !wf_flag_in(row, "needs_days");
+            (void)json_array_append(target_entries, row);
             (void)json_array_append(offers, row);
         }
     }
     wf_put_number(visit->model, "offered", (int64_t)json_array_size(offers));
-    wf_put_flag(visit->model, "offers_all", plain > 1);
+    wf_put_flag(visit->model, "offers_all", addable_at_once > 1);
     return page_is_waiting(visit->page) ? NULL : offers;
 }
 
@@ -245,7 +247,8 @@ static json_t *chosen_of(struct page *page, const json_t *offers)
     return page_keep(page, chosen);
 }
 
-/* A copy has only what the person said.  What staff confirmed of a supervisor is on that supervisor's record. */
+/* The act that adds a copy of the entry to the renewal or to this application.  It takes only the members that the
+ * person entered.  What staff confirmed of a supervisor is on that supervisor's record. */
 static struct page_call copy_of(struct visit *visit, const json_t *entry, bool is_for_renewal)
 {
     static const char for_both[] = "topic title presenter format description competencies";
@@ -277,8 +280,8 @@ static struct page_call copy_of(struct visit *visit, const json_t *entry, bool i
 /* Whether an edit of `training` may also be applied to its copy `other`.  Not to hours that a
  * renewal has used, or that a portal or staff entered.  Nor may the edit move hours into an earlier
  * renewal period, where the person could no longer change them back. */
-static bool can_follow(const struct visit *visit, const json_t *renewal, const json_t *other,
-                       const json_t *training)
+static bool may_edit_copy(const struct visit *visit, const json_t *renewal, const json_t *other,
+                          const json_t *training)
 {
     wf_date from = (wf_date)wf_number_in(renewal, "hoursFrom");
     if (wf_flag_in(other,
@@ -312,23 +315,23 @@ bool apply_correct_copies(struct visit *visit, const json_t *was, const json_t *
     struct page *page = visit->page;
     const json_t *copies = open_copies(visit), *renewal = apply_renewal(visit);
     const char *actor = page->actor;
-    bool has_followed = false;
+    bool has_changed_any = false;
     for (size_t i = 0; i < json_array_size(copies) && !page_is_waiting(page); i++) {
         const json_t *other = json_array_get(copies, i);
         const char *source = wf_text_in(other, "source");
         if (strcmp(wf_text_in(other, "id"), wf_text_in(is, "entryId")) != 0)
             continue;
         const json_t *training = corrected(page, other, was, is);
-        if (has_same_figures(other, training) || !can_follow(visit, renewal, other, training))
+        if (has_same_figures(other, training) || !may_edit_copy(visit, renewal, other, training))
             continue;
         struct page_call call = copy_of(visit, training, !source[0]);
         wf_put_flag(call.data, "replaces", true);
         call.to = source[0] ? page_format(page, "intake/application/%s", source) : call.to;
         page->actor = source[0] ? actor : "self";
-        has_followed |= page_act(page, &call)->is_ok;
+        has_changed_any |= page_act(page, &call)->is_ok;
     }
     page->actor = actor;
-    return has_followed;
+    return has_changed_any;
 }
 
 static const json_t *list_of(struct page *page, const char *application)
@@ -339,7 +342,9 @@ static const json_t *list_of(struct page *page, const char *application)
                            "items");
 }
 
-/* Another list may give "1.1" to another competency, so a copy goes by the words.  NULL: the code would mislead. */
+/* Translates a competency's code from the list `from` to the list `to` by its text, because two lists may give "1.1"
+ * to different competencies.  If `to` lacks the text, the code is kept, unless it has a digit and `to` uses it for
+ * something else: then the result is NULL. */
 static const char *code_in(const json_t *to, const json_t *from, const char *code)
 {
     const json_t *was = wf_list_find(from, "code", code), *is = wf_list_find(to, "code", code);

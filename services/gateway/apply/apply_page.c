@@ -34,8 +34,9 @@ void apply_done(const struct visit *visit, const char *rest, const char *sentenc
 
 /* ---- acting ---- */
 
-/* Owners write for portals, and name fields and IDs that an applicant has never seen. */
-static void say_refusal(struct visit *visit, const struct page_answer *answer)
+/* Shows intake's refusal as a sentence from apply_refusals.def, or as a general one.  Intake's own text is never
+ * shown, because it is written for portals and names fields and IDs that an applicant has never seen. */
+static void report_refusal(struct visit *visit, const struct page_answer *answer)
 {
     static const struct {
         const char *code, *field, *sentence;
@@ -86,7 +87,7 @@ bool apply_act(struct visit *visit, struct page_call call)
     if (letters && answer->reply == WF_REPLY_REFUSED)
         gateway_give_back(visit->page);
     if (answer->has_come && !answer->is_ok)
-        say_refusal(visit, answer);
+        report_refusal(visit, answer);
     return answer->is_ok;
 }
 
@@ -165,6 +166,7 @@ const char *apply_category_title(const struct visit *visit, const json_t *object
 json_t *apply_categories(const struct visit *visit)
 {
     json_t *choices = json_array();
+    /* Visits every category of age line 1, and then of line 2.  `last` is the age line of the previous row. */
     for (int n = WF_CATEGORIES, last = 0; n < WF_CATEGORIES * WF_AGE_LINES; n++) {
         int category = n % WF_CATEGORIES, line = n / WF_CATEGORIES;
         if (!category || !wf_policy_offers(visit->edition, category, line))

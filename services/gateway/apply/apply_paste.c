@@ -27,10 +27,10 @@ enum { ROOM_LITTLE = 20 /* entries: from here on, the page says how many are lef
 
 struct paste {
     struct visit *visit;
-    struct renewal *renewal; /* the visit's, or NULL */
-    json_t *known;           /* the entries on record, and then the rows that will be added */
-    json_t *topics;          /* the choices */
-    json_t *named;           /* a question for each supervisor of the rows */
+    struct renewal *renewal;      /* the visit's, or NULL */
+    json_t *known;                /* the entries on record, and then the rows that will be added */
+    json_t *topics;               /* the choices */
+    json_t *supervisor_questions; /* a question for each supervisor of the rows */
     int dates;
     int64_t room;
     struct wf_hours hours;
@@ -40,7 +40,7 @@ struct paste {
     json_t *row, *data;       /* as it is shown, and as it is sent */
 };
 
-static const char *name_of(const struct paste *paste, const char *cell)
+static const char *field_name(const struct paste *paste, const char *cell)
 {
     return page_format(paste->visit->page, "%s%s", cell, paste->number);
 }
@@ -48,7 +48,7 @@ static const char *name_of(const struct paste *paste, const char *cell)
 static const char *cell_of(const struct paste *paste, const char *cell)
 {
     struct page *page = paste->visit->page;
-    char *text = g_strstrip(g_strdup(page_field(page, name_of(paste, cell))));
+    char *text = g_strstrip(g_strdup(page_field(page, field_name(paste, cell))));
     return page_own(page,
                     strcmp(cell, "description") == 0 ? text : g_strdelimit(text, "\t\n", ' '));
 }
@@ -56,7 +56,7 @@ static const char *cell_of(const struct paste *paste, const char *cell)
 static void complain(struct paste *paste, const char *cell, const char *sentence)
 {
     struct visit *visit = paste->visit;
-    page_problem(visit->page, name_of(paste, cell),
+    page_problem(visit->page, field_name(paste, cell),
                  page_format_text(visit->page, apply_in(visit, TEXT_ROW_SAYS),
                                   {"row", paste->number}, {"sentence", apply_in(visit, sentence)}));
     wf_put_flag(paste->row, "is_open", true);
@@ -89,6 +89,8 @@ static void survey_dates(struct paste *paste, const json_t *numbers)
         paste->dates = seen[IMPORT_DAY_FIRST] ? IMPORT_DAY_FIRST : IMPORT_MONTH_FIRST;
 }
 
+/* If the cell's day and month could be swapped, puts both readings into the model as the example for the question
+ * about their order.  It does not if other dates have settled the order. */
 static void ask_order(struct paste *paste, const char *cell)
 {
     struct visit *visit = paste->visit;
@@ -104,7 +106,8 @@ static void ask_order(struct paste *paste, const char *cell)
     }
 }
 
-/* A renewal keeps all the days of a row.  As on its form, a month lasts to its end, or through today. */
+/* Sets "fromOn" and "untilOn" for a renewal, which keeps all the days of a row.  The cell "began" can give the first
+ * day.  As on the renewal's form, a month lasts to its end, or through today. */
 static void keep_days(struct paste *paste, struct import_range days)
 {
     struct visit *visit = paste->visit;
@@ -204,30 +207,33 @@ static void read_words(struct paste *paste, const char *cell, size_t max)
 }
 
 /* The choice that the row's own words name, or NULL.  *read is IMPORT_NO_TOPIC if they leave a doubt. */
-static const json_t *topic_said(struct paste *paste, enum import_topic *read)
+static const json_t *topic_from_words(struct paste *paste, enum import_topic *read)
 {
     static const char *const codes[IMPORT_TOPIC_COUNT] = {
         [IMPORT_DIVERSITY] = "TRAINING_DEI", [IMPORT_PROVIDING] = "TRAINING_GIVING_RSC"};
     const char *said = cell_of(paste, "said"), *title = cell_of(paste, "title");
-    const json_t *named = wf_list_find(paste->topics, "label", said);
+    const json_t *by_label = wf_list_find(paste->topics, "label", said);
     *read = import_pasted_topic(said, title);
     if (!paste->renewal)
-        return codes[*read] ? wf_list_find(paste->topics, "value", codes[*read]) : named;
+        return codes[*read] ? wf_list_find(paste->topics, "value", codes[*read]) : by_label;
     enum import_topic kind = import_pasted_kind(said, title);
-    if (!kind && *read == IMPORT_NO_TOPIC && named == json_array_get(paste->topics, 0))
+    if (!kind && *read == IMPORT_NO_TOPIC && by_label == json_array_get(paste->topics, 0))
         return NULL; /* It is called a training, but its title suggests a special topic. */
-    return named ? named : wf_list_find(paste->topics, "value", import_topic_name(kind));
+    return by_label ? by_label : wf_list_find(paste->topics, "value", import_topic_name(kind));
 }
 
-/* The rules count some topics apart, so a title that suggests one is never filed under the topic for all rows.  A row
- * without a title may as well be supervision, so such rows have a question of their own. */
+/* Takes the row's topic from the first of these that applies:
+ *   1. The applicant's choice for this row, or else the row's own words.
+ *   2. A question about this row, if its words leave a doubt, because the rules count some topics apart.
+ *   3. In a renewal, the one answer for all rows without a title, which may as well be supervision.
+ *   4. The one answer for all other rows, by default the first topic. */
 static void read_topic(struct paste *paste)
 {
     struct visit *visit = paste->visit;
     enum import_topic read = IMPORT_NO_TOPIC;
-    const json_t *said = topic_said(paste, &read),
+    const json_t *from_words = topic_from_words(paste, &read),
                  *topic = wf_list_find(paste->topics, "value", cell_of(paste, "topic"));
-    topic = topic ? topic : said;
+    topic = topic ? topic : from_words;
     wf_put_flag(paste->row, "own_topic", topic != NULL);
     if (!topic && read == IMPORT_NO_TOPIC) {
         complain(paste, "topic", paste->renewal ? TEXT_ROW_WHICH_KIND : TEXT_ROW_OWN_TOPIC);
@@ -248,22 +254,23 @@ static void read_topic(struct paste *paste)
     }
 }
 
-/* One question covers all rows with the same name, whatever titles it has.  It proposes the one supervisor whom the person has named so before. */
+/* Finds or adds the question of who the supervisor `name` is; NULL if there are too many.  One question covers all
+ * rows with that name, whatever titles it has.  It proposes the one supervisor whom the person has named so before. */
 static json_t *question_about(struct paste *paste, const char *name)
 {
     struct visit *visit = paste->visit;
     struct page *page = visit->page;
     const char *suffix =
         apply_id_for(visit, page_own(page, g_utf8_casefold(name, -1)), "") + strlen("P");
-    json_t *question = wf_list_find(paste->named, "suffix", suffix);
-    FOR_EACH_IN (other, paste->named) {
+    json_t *question = wf_list_find(paste->supervisor_questions, "suffix", suffix);
+    FOR_EACH_IN (other, paste->supervisor_questions) {
         if (!question && wf_names_differ_only_in_titles(name, wf_text_in(other, "as_written")))
             question = other;
     }
-    if (question || json_array_size(paste->named) > SUPERVISORS_MAX)
+    if (question || json_array_size(paste->supervisor_questions) > SUPERVISORS_MAX)
         return question;
     question = json_pack("{s:s s:s}", "suffix", suffix, "as_written", name);
-    wf_append(paste->named, question);
+    wf_append(paste->supervisor_questions, question);
     renew_propose_supervisor(paste->renewal, name, suffix);
     wf_put(question, "who", json_incref(renew_read_supervisor(paste->renewal, suffix)));
     wf_put(question, "fields", apply_supervisor_fields(visit, suffix));
@@ -310,7 +317,9 @@ static const char *id_of(struct paste *paste)
                        apply_id_for(paste->visit, plain, figures) + strlen("P-"));
 }
 
-/* The ID comes from the title, the day, and the hours, so a row is found again even after its entry was changed. */
+/* Gives the row its "entryId", and returns the known entry that it repeats, or NULL.  A twin has the same ID, or the
+ * same day, hours, and title; one that is not removed is preferred.  The ID is a hash of the row, so the twin is
+ * found even after it was edited. */
 static const json_t *find_twin(struct paste *paste)
 {
     json_t *data = paste->data;
@@ -337,6 +346,7 @@ static bool has_alike(const struct paste *paste)
                       (is_supervision || apply_titles_fit(one, data)));
 }
 
+/* The sentence for a row that has a twin.  A twin without "kind_of_entry" is an earlier row of this sheet. */
 static const char *why_not_again(const struct paste *paste, const json_t *twin)
 {
     if (!json_object_get(twin, "kind_of_entry"))
@@ -344,8 +354,8 @@ static const char *why_not_again(const struct paste *paste, const json_t *twin)
     return paste->renewal ? TEXT_ROW_AMONG_HOURS : TEXT_ROW_ENTERED;
 }
 
-/* Asks now about what the person's record would refuse, since by then other rows would be saved.  Returns why the row is
- * not added, or NULL. */
+/* Asks now about what the person's record would refuse, since by then other rows would be saved.  Returns why the
+ * row is not added, or NULL. */
 static const char *judge_for_renewal(struct paste *paste)
 {
     const json_t *data = paste->data;
@@ -365,7 +375,7 @@ static const char *judge_for_renewal(struct paste *paste)
     return NULL;
 }
 
-static bool asks_for(const struct paste *paste, const char *code)
+static bool is_required(const struct paste *paste, const char *code)
 {
     return wf_number_in(apply_requirement(paste->visit, code), "needed") > 0;
 }
@@ -378,15 +388,16 @@ static const char *why_uncounted(const struct paste *paste)
     wf_date year_ago = wf_date_add_months(visit->today, -12);
     if (paste->renewal)
         return NULL;
-    if (asks_for(paste, "recent-training"))
+    if (is_required(paste, "recent-training"))
         return strcmp(wf_text_in(paste->data, "completedOn"), apply_iso(visit, year_ago)) >= 0
                    ? NULL
                    : page_format_text(visit->page, apply_in(visit, TEXT_ROW_TOO_OLD),
                                       {"date", wf_day(visit->page->web.locale, year_ago)});
-    return asks_for(paste, "training") ||
-                   (strcmp(topic, "TRAINING_DEI") == 0 && asks_for(paste, "training-diversity")) ||
+    return is_required(paste, "training") ||
+                   (strcmp(topic, "TRAINING_DEI") == 0 &&
+                    is_required(paste, "training-diversity")) ||
                    (strcmp(topic, "TRAINING_GIVING_RSC") == 0 &&
-                    asks_for(paste, "training-giving-rsc"))
+                    is_required(paste, "training-giving-rsc"))
                ? NULL
                : TEXT_ROW_NOT_ASKED;
 }
@@ -407,7 +418,7 @@ static bool is_total(const struct paste *paste)
                            "grand|hours|hrs|ceus|training|trainings|of|for|de|horas");
 }
 
-static bool is_whole(const struct paste *paste)
+static bool has_day_and_hours(const struct paste *paste)
 {
     return !wf_flag_in(paste->row, "is_open") && json_object_get(paste->data, "completedOn") &&
            json_object_get(paste->data, "hoursHundredths");
@@ -415,7 +426,7 @@ static bool is_whole(const struct paste *paste)
 
 static bool is_ready(const struct paste *paste)
 {
-    return is_whole(paste) && json_object_get(paste->data, "topic") &&
+    return has_day_and_hours(paste) && json_object_get(paste->data, "topic") &&
            !wf_flag_in(paste->row, "lacks_supervisor");
 }
 
@@ -448,7 +459,7 @@ static const char *judge(struct paste *paste)
         paste->days.last < renew_hours_from(paste->renewal))
         return renew_format_since(paste->renewal, TEXT_ROW_BEFORE);
     read_hours(paste);
-    const json_t *twin = is_whole(paste) ? find_twin(paste) : NULL;
+    const json_t *twin = has_day_and_hours(paste) ? find_twin(paste) : NULL;
     if (twin && !wf_flag_in(twin, "dropped"))
         return why_not_again(paste, twin);
     read_topic(paste);
@@ -457,7 +468,8 @@ static const char *judge(struct paste *paste)
     else
         read_words(paste, "presenter", WF_MAX_training_added_presenter);
     read_words(paste, "description", WF_MAX_training_added_description);
-    const char *left_out = paste->renewal && is_whole(paste) ? judge_for_renewal(paste) : NULL;
+    const char *left_out =
+        paste->renewal && has_day_and_hours(paste) ? judge_for_renewal(paste) : NULL;
     if (left_out)
         return left_out;
     ask_about_doubts(paste, twin != NULL);
@@ -485,7 +497,7 @@ static json_t *read_row(struct paste *paste)
     wf_put_text(paste->row, "uncounted", uncounted ? apply_in(visit, uncounted) : "");
     wf_put_flag(paste->row, "is_ready", !left_out && is_ready(paste));
     for (size_t i = 0; i < G_N_ELEMENTS(cells); i++) {
-        const char *name = name_of(paste, cells[i]);
+        const char *name = field_name(paste, cells[i]);
         wf_put(paste->row, page_format(visit->page, "its_%s", cells[i]),
                json_pack("{s:s s:s s:s s:s}", "key", name, "value", cell_of(paste, cells[i]),
                          "problem", page_error_of(visit->page, name), "marks",
@@ -506,7 +518,7 @@ static void ask_about_all(const struct paste *paste)
         page_problem(page, "unit", TEXT_WHICH_UNIT);
     if (paste->lacks_topic)
         page_problem(page, "untitled", TEXT_WHICH_KIND);
-    if (json_array_size(paste->named) > SUPERVISORS_MAX)
+    if (json_array_size(paste->supervisor_questions) > SUPERVISORS_MAX)
         page_problem(page, "send", TEXT_MANY_SUPERVISORS);
     if (paste->room < 0)
         page_problem(page, "send",
@@ -528,7 +540,7 @@ static void save(const struct paste *paste, const json_t *rows)
 {
     struct visit *visit = paste->visit;
     bool is_saved = true, has_any = false;
-    FOR_EACH_IN (question, paste->named) {
+    FOR_EACH_IN (question, paste->supervisor_questions) {
         if (!renew_add_supervisor(paste->renewal, json_object_get(question, "who")))
             return;
     }
@@ -575,12 +587,12 @@ static void preview(struct visit *visit, json_t *entries)
                           .known = entries,
                           .topics = visit->renewal ? renew_topics(visit->renewal, "")
                                                    : apply_choices(visit, "topic"),
-                          .named = json_array(),
+                          .supervisor_questions = json_array(),
                           .room = APPLY_ENTRIES_MAX - (int64_t)json_array_size(entries)};
-    if (paste
-            .renewal) /* The person's record makes room by dropping old hours, so only it can tell. */
+    /* A renewal has no limit here, because the person's record makes room by dropping old hours. */
+    if (paste.renewal)
         paste.room = INT32_MAX;
-    wf_put(visit->model, "named", paste.named);
+    wf_put(visit->model, "named", paste.supervisor_questions);
     json_t *rows = json_array();
     wf_put(visit->model, "topics", paste.topics);
     wf_put(visit->model, "rows", rows);
@@ -603,7 +615,8 @@ void apply_take_sheet(struct visit *visit, json_t *entries)
         page_problem(page, "file", TEXT_SHEET_LARGE);
     else if (page->web.is_post && apply_read_sheet(visit))
         preview(visit, entries);
-    /* Our own first questions are no mistakes of the applicant's, so they get no list of problems on top. */
+    /* The flag "calm" hides the list of problems at the top of the page.  Questions about columns and rows are no
+     * mistakes of the applicant's. */
     if (wf_flag_in(visit->model, "has_columns") && !page_error_of(page, "send")[0] &&
         (page_field(page, "reads")[0] || json_object_get(visit->model, "sum")))
         wf_put(visit->model, "calm", json_pack("{s:b}", "has_problems", false));

@@ -7,7 +7,8 @@
 
 #include "apply_texts.def"
 
-/* The advisor's sections are those on which they comment.  A paused application may be asked about for its sanction. */
+/* Whether the form offers to send the question to the advisor.  It does so only for the sections on which advisors
+ * comment, and not while the application is paused, because the question may then be about a sanction. */
 static bool can_ask_advisor(const struct visit *visit, const char *section)
 {
     return wf_required_flag(visit->model, "advisor_reads") &&
@@ -41,12 +42,12 @@ static void add_thread(struct visit *visit, const json_t *messages, const char *
     if (json_array_size(own) == 0)
         return;
     bool is_shared = strcmp(topic, "NOTICE_FOR_ADVISOR") == 0;
-    bool is_asked = !json_object_get(json_array_get(own, json_array_size(own) - 1), "by");
+    bool ends_with_question = !json_object_get(json_array_get(own, json_array_size(own) - 1), "by");
     bool is_with_advisor = is_shared && wf_flag_in(visit->model, "waits_for_advisor");
     wf_append(json_object_get(visit->model, "threads"),
               json_pack("{s:O s:b s:b s:b}", "messages", own, "is_shared", is_shared,
                         "is_with_advisor", is_with_advisor, "is_with_coordinator",
-                        is_asked && !is_with_advisor &&
+                        ends_with_question && !is_with_advisor &&
                             wf_flag_in(visit->model, "waits_for_coordinator")));
 }
 

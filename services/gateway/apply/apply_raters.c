@@ -27,7 +27,8 @@ static const struct rating_state {
               {"RATING_EXPIRED", TEXT_RATING_OLD, "todo"},
               {NULL, TEXT_RATING_UNCOUNTED, "todo"}};
 
-/* Adds "rules", a row for each requirement about raters.  A role has the words of the form on which a rater is named. */
+/* Adds "rules", a row for each requirement about raters.  A role has the words of the form on which a rater is
+ * named. */
 static void add_rules(struct visit *visit)
 {
     const json_t *all = json_object_get(visit->model, "requirements");
@@ -63,6 +64,7 @@ void apply_add_raters(struct visit *visit)
     add_rules(visit);
     FOR_EACH_IN (rater, raters) {
         const struct rating_state *state = states;
+        /* A rating that is set aside, or whose state is not listed, gets the last row of `states`. */
         while (state->code && (wf_flag_in(rater, "set_aside") ||
                                strcmp(state->code, wf_text_in(rater, "state")) != 0))
             state++;
@@ -143,7 +145,9 @@ static bool is_asked(struct visit *visit, const char *name, const char *email,
                              : wf_names_differ_only_in_titles(name, wf_text_in(rater, "rater"))));
 }
 
-/* Someone with that name and address keeps their record, since their endorsements count.  "" is no one; NULL: not yet. */
+/* Returns the ID of the person who has this name and address, "" if there is none, or NULL while the page waits.  A
+ * known rater keeps their record, because their endorsements count.  Adds a problem if the rater is the applicant,
+ * or has been asked already. */
 static const char *recognize(struct visit *visit, const char *name, const char *email,
                              const json_t *replaced)
 {
@@ -199,7 +203,7 @@ static bool name_rater(struct visit *visit, const json_t *replaced)
            apply_act(visit, (struct page_call){.message = call.message, .data = json_copy(data)});
 }
 
-/* After a cut connection, the form comes again although its rater is named. */
+/* Whether the form names a rater who is already awaited, as when it is sent again after a cut connection. */
 static bool is_repeat(struct visit *visit)
 {
     struct page *page = visit->page;

@@ -85,21 +85,22 @@ static void read_cookie(const struct gateway *gateway, const struct wf_http_requ
     char value[1024];
     struct wf_buffer text = {0};
     gsize length = 0;
-    g_autofree char *place = g_strconcat("session ", association, NULL);
+    g_autofree char *label = g_strconcat("session ", association, NULL);
     if (!page_site_cookie(&gateway->own_site, wf_http_header(request, "Cookie"), association, value,
                           sizeof value))
         return;
     g_autofree guchar *sealed = g_base64_decode(value, &length);
-    (void)wf_unseal(gateway->own_site.key, place, (struct wf_bytes){sealed, length}, &text);
-    json_auto_t *said = json_loads(wf_buffer_string(&text), 0, NULL);
-    (void)g_strlcpy(session->sign_in.email, wf_text_in(said, "email"),
+    /* A failure needs no check: no JSON is then parsed, and the session stays empty. */
+    (void)wf_unseal(gateway->own_site.key, label, (struct wf_bytes){sealed, length}, &text);
+    json_auto_t *cookie = json_loads(wf_buffer_string(&text), 0, NULL);
+    (void)g_strlcpy(session->sign_in.email, wf_text_in(cookie, "email"),
                     sizeof session->sign_in.email);
-    (void)g_strlcpy(session->chosen, wf_text_in(said, "chosen"), sizeof session->chosen);
-    session->sign_in.number = (uint32_t)wf_number_in(said, "number");
-    if (wf_number_in(said, "restored") == restored_ms(gateway))
-        session->until = wf_required_number(said, "until");
+    (void)g_strlcpy(session->chosen, wf_text_in(cookie, "chosen"), sizeof session->chosen);
+    session->sign_in.number = (uint32_t)wf_number_in(cookie, "number");
+    if (wf_number_in(cookie, "restored") == restored_ms(gateway))
+        session->until = wf_required_number(cookie, "until");
     else
-        session->was_restored = wf_required_number(said, "until") > restored_ms(gateway);
+        session->was_restored = wf_required_number(cookie, "until") > restored_ms(gateway);
     wf_buffer_fini(&text);
 }
 
@@ -221,7 +222,9 @@ static bool is_ours(struct page *page)
     return !page->web.is_from_elsewhere && page_has_token(page, &(wf_time){0});
 }
 
-/* A form comes back whole, to be sent again once its owner has signed in. */
+/* Answers a request that has no session.  One of our forms comes back whole, to be sent again after signing in, and
+ * one without a valid token is refused.  Anything else leads to the sign-in page; a GET leaves its address in the
+ * cookie "next". */
 static void ask_to_sign_in(struct visit *visit)
 {
     struct page *page = visit->page;
@@ -281,8 +284,8 @@ static const char *watcher_of(const struct visit *visit, const char *email)
 
 /* The watcher aggregate of an address survives a person's erasure, so the act is sent without an
  * actor, to keep their ID out of its journal. */
-static bool tell_watcher(struct visit *visit, enum wf_message message, const char *email,
-                         const ProtobufCMessage *payload)
+static bool send_to_watcher(struct visit *visit, enum wf_message message, const char *email,
+                            const ProtobufCMessage *payload)
 {
     const char *actor = visit->page->actor;
     visit->page->actor = "";
@@ -310,10 +313,11 @@ bool apply_mail_link(struct visit *visit, const char *email, const char *move)
     return !page_has_problems(page) &&
            (gateway_take_link(page, email) ||
             gateway_allows(page, LIMIT_RESERVE, page->session->sign_in.email, 1)) &&
-           tell_watcher(visit, WF_MESSAGE_SIGN_IN_WANTED, email, &asked.base);
+           send_to_watcher(visit, WF_MESSAGE_SIGN_IN_WANTED, email, &asked.base);
 }
 
-/* Anyone can have a record made for an address by naming it as a rater's, so a record alone is not enough. */
+/* Whether the first person with this address has an application or an endorsement, or is kept by a portal.  A record
+ * alone is not enough, because anyone can have one made by naming the address as a rater's. */
 static bool is_known(struct page *page, const char *email)
 {
     const json_t *people = json_object_get(
@@ -326,8 +330,8 @@ static bool is_known(struct page *page, const char *email)
            wf_flag_in(first, "is_portals");
 }
 
-/* Once a limit is reached, the page looks the same whether or not a link was sent.  Otherwise it
- * would reveal which addresses we know. */
+/* Mails a sign-in link.  Once a limit is reached, only a known address still gets one, from LIMIT_RESERVE.  The page
+ * then looks the same whether or not a link was sent, so that it does not reveal which addresses we know. */
 static void send_link(struct visit *visit, const char *email)
 {
     struct page *page = visit->page;
@@ -425,7 +429,7 @@ void apply_enter(struct page *page)
         apply_act_as(&visit, mover);
     named.number = sign_in.number;
     if (page->web.is_post && is_ours(page) &&
-        tell_watcher(&visit, WF_MESSAGE_SIGNED_IN, sign_in.email, &named.base) &&
+        send_to_watcher(&visit, WF_MESSAGE_SIGNED_IN, sign_in.email, &named.base) &&
         (!mover[0] ||
          apply_act(&visit, (struct page_call){.message = WF_MESSAGE_PERSON_ADDRESS_CHANGED,
                                               .to = page_format(page, "intake/person/%s", mover),
@@ -447,8 +451,8 @@ void apply_sign_out(struct page *page)
         return;
     if (visit.people && !is_ours(page)) {
         gateway_show_message(page, 403, TEXT_NOT_SAVED, TEXT_FORM_OLD, NULL);
-    } else if (!visit.people || tell_watcher(&visit, WF_MESSAGE_SIGNED_OUT,
-                                             page->session->sign_in.email, &named.base)) {
+    } else if (!visit.people || send_to_watcher(&visit, WF_MESSAGE_SIGNED_OUT,
+                                                page->session->sign_in.email, &named.base)) {
         page_done(page, page_format(page, "%s/sign-in?out=yes", visit.home), NULL);
         page_set_cookie(page, visit.association->id, "", 0);
     }

@@ -37,7 +37,7 @@ static const char *status_words(int64_t status)
     return status < (int64_t)G_N_ELEMENTS(words) && words[status] ? words[status] : TEXT_HELD_ENDED;
 }
 
-static void add_entry(struct visit *visit, json_t *row)
+static void add_registry_link(struct visit *visit, json_t *row)
 {
     struct page *page = visit->page;
     char handle[WF_HANDLE_TEXT];
@@ -63,8 +63,15 @@ static bool is_of_renewal(const json_t *renewal, const json_t *row)
                       wf_number_in(one, "ageLine") == wf_number_in(row, "age_line"));
 }
 
-/* A late renewal leaves no break, and costs the least.  A request and an application each ask for their own fee, so only one of them is offered. */
-static void add_way(struct visit *visit, const json_t *renewal, json_t *row)
+/* Marks how an endorsement that is not active can become active again.  Only the first way that applies is shown,
+ * because each has its own fee:
+ *   lateOn          It can still be renewed late, which leaves no break and costs the least.
+ *   is_requested    A return has been requested.
+ *   has_applied     An application for it is open.
+ *   by_request      A return can be requested on the renewal page.
+ *   by_application  It has lapsed, and takes an application.
+ *   by_asking       Any other status: the person has to ask. */
+static void add_way_back(struct visit *visit, const json_t *renewal, json_t *row)
 {
     const json_t *applications = json_object_get(visit->person, "applications");
     int64_t status = wf_number_in(row, "status");
@@ -107,8 +114,8 @@ void apply_add_standings(struct visit *visit, json_t *standings)
         wf_put_text(row, "status_words",
                     apply_in(visit, status_words(wf_number_in(row, "status"))));
         wf_put_flag(row, "is_late", due[0] && strcmp(due, apply_iso(visit, visit->today)) < 0);
-        add_entry(visit, row);
-        add_way(visit, renewal, row);
+        add_registry_link(visit, row);
+        add_way_back(visit, renewal, row);
     }
     wf_renew_link_make(page->gateway->person_key, standing_id(visit),
                        wf_text_in(visit->person, "email"), page->web.now, token);

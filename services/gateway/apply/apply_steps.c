@@ -12,7 +12,7 @@
 
 #include "apply_texts.def"
 
-enum { NOTE_MAX = 2000, UNFOLDED_MAX = 5 };
+enum { NOTE_MAX = 2000, UNFOLDED_MAX = 5, HEADING_LEVEL = 3 };
 
 static bool lacks(const struct visit *visit, const char *code)
 {
@@ -27,6 +27,7 @@ static const char *read_note(struct page *page, bool is_needed)
                : "";
 }
 
+/* Sends the coordinator a message about `topic`.  With `ends`, it takes the earlier message back instead. */
 static bool give_notice(struct visit *visit, const char *topic, const char *note, bool ends)
 {
     json_t *data = json_pack("{s:s s:b}", "topic", topic, "ends", ends);
@@ -38,9 +39,9 @@ static bool give_notice(struct visit *visit, const char *topic, const char *note
 static void offer_waiting_note(struct visit *visit)
 {
     const json_t *notice = json_object_get(visit->model, "notice");
-    const char *waits = wf_flag_in(notice, "answered") ? "" : wf_text_in(notice, "note");
-    apply_merge(visit, json_pack("{s:s*}", "note", waits[0] ? waits : NULL));
-    wf_put_text(visit->model, "typed_note", waits);
+    const char *waiting_note = wf_flag_in(notice, "answered") ? "" : wf_text_in(notice, "note");
+    apply_merge(visit, json_pack("{s:s*}", "note", waiting_note[0] ? waiting_note : NULL));
+    wf_put_text(visit->model, "typed_note", waiting_note);
 }
 
 /* ---- signing ---- */
@@ -115,8 +116,9 @@ void apply_sign(struct page *page)
         agreement =
             signed_text(&visit, WF_MATERIAL_AGREEMENT, wf_text_in(model, "signed_agreement"),
                         wf_text_in(model, "agreementOn"));
-    wf_put(model, "ethics_text", code ? gateway_ethics(page, code, 3) : NULL);
-    wf_put(model, "agreement_text", agreement ? gateway_ethics(page, agreement, 3) : NULL);
+    wf_put(model, "ethics_text", code ? gateway_ethics(page, code, HEADING_LEVEL) : NULL);
+    wf_put(model, "agreement_text",
+           agreement ? gateway_ethics(page, agreement, HEADING_LEVEL) : NULL);
     apply_show(&visit, "apply_sign.html", TEXT_TASK_SIGN);
 }
 
@@ -215,7 +217,8 @@ void apply_message(struct page *page)
 
 /* ---- submitting ---- */
 
-/* The answer goes first, so that the reviewers never see the application without it. */
+/* Sends the applicant's answer to the reviewers, if there is one, and then submits.  In that order, the reviewers
+ * never see the application without it. */
 static bool submit(struct visit *visit)
 {
     const char *note = read_note(visit->page, false), *today = apply_iso(visit, visit->today);
@@ -309,7 +312,8 @@ void apply_withdraw(struct page *page)
     apply_show(&visit, "apply_withdraw.html", TEXT_WITHDRAW);
 }
 
-/* No portal books the sitting, so the coordinator gets a message. */
+/* Requests a retake of each part of the exam that is owed.  It then sends the coordinator a message with the day,
+ * because no portal books the sitting. */
 static bool ask_for_retake(struct visit *visit, const json_t *exam)
 {
     static const char *const owed[] = {[1] = "owes_one", [2] = "owes_two"};
@@ -328,13 +332,13 @@ static bool ask_for_retake(struct visit *visit, const json_t *exam)
     }
     const json_t *last =
         wf_list_find(json_object_get(visit->model, "notices"), "topic", "NOTICE_EXAM");
-    const char *waits = wf_flag_in(last, "answered") ? "" : wf_text_in(last, "note");
+    const char *waiting_note = wf_flag_in(last, "answered") ? "" : wf_text_in(last, "note");
     const char *wish = page_format_text(page, apply_in(visit, TEXT_RETAKE_NOTE),
                                         {"date", wf_day(page->web.locale, sitting)});
-    /* What waits may be an accommodation, which the new message must not push out of sight. */
-    bool keeps = waits[0] && strlen(waits) + strlen(wish) < NOTE_MAX;
+    /* An unanswered message is kept above the new text if both fit, because it may ask for an accommodation. */
+    bool keeps = waiting_note[0] && strlen(waiting_note) + strlen(wish) < NOTE_MAX;
     return give_notice(visit, "NOTICE_EXAM",
-                       keeps ? page_format(page, "%s\n%s", waits, wish) : wish, false);
+                       keeps ? page_format(page, "%s\n%s", waiting_note, wish) : wish, false);
 }
 
 void apply_exam(struct page *page)

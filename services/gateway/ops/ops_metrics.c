@@ -8,20 +8,21 @@
 
 #include <stdio.h>
 
-static void head(struct wf_buffer *text, const char *name, const char *type, const char *help)
+static void write_help(struct wf_buffer *text, const char *name, const char *type, const char *help)
 {
     wf_buffer_format(text, "# HELP endorse_%s %s\n# TYPE endorse_%s %s\n", name, help, name, type);
 }
 
-static void of_worker(struct wf_buffer *text, const char *name, const json_t *row, int64_t value)
+static void write_worker_value(struct wf_buffer *text, const char *name, const json_t *row,
+                               int64_t value)
 {
     wf_buffer_format(text, "endorse_%s{worker=\"%s\"} %lld\n", name, wf_text_in(row, "name"),
                      (long long)value);
 }
 
 /* Milliseconds as seconds, exactly. */
-static void instant(struct wf_buffer *text, const char *name, const char *label, const char *value,
-                    wf_time ms)
+static void write_timestamp(struct wf_buffer *text, const char *name, const char *label,
+                            const char *value, wf_time ms)
 {
     wf_buffer_format(text, "endorse_%s{%s=\"%s\"} %lld.%03lld\n", name, label, value,
                      (long long)(ms / 1000), (long long)(ms % 1000));
@@ -38,7 +39,7 @@ static void work(const struct wf_health *health, struct wf_buffer *text)
         {"work_recently_done", "gauge", "Work that a queue has done in the last 24 hours."},
         {"work_done_total", "counter", "Work that a queue has done, also before a restart."}};
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
-        head(text, rows[i].name, rows[i].type, rows[i].help);
+        write_help(text, rows[i].name, rows[i].type, rows[i].help);
         FOR_EACH_QUEUE (queue) {
             const struct wf_queue_row *its = wf_queue_row(queue);
             const struct wf_queue_health *sum = &health->queues[queue];
@@ -54,7 +55,7 @@ static void work(const struct wf_health *health, struct wf_buffer *text)
 static void queue_messages(const struct wf_health *health, struct wf_buffer *text)
 {
     static const char *const states[] = {"ready", "inflight", "parked", "dead"};
-    head(text, "queue_messages", "gauge", "Messages of a program, by what they wait for.");
+    write_help(text, "queue_messages", "gauge", "Messages of a program, by what they wait for.");
     for (enum wf_service service = WF_INTAKE; service < WF_ANY; service++) {
         const struct wf_sums *own = &health->programs[service].own;
         const int64_t counts[] = {own->ready, own->in_flight, own->parked, own->dead};
@@ -68,44 +69,47 @@ static void queue_times(const struct wf_health *health, struct wf_buffer *text)
 {
     static const char oldest[] = "queue_oldest_timestamp_seconds",
                       due[] = "timer_next_due_timestamp_seconds";
-    head(text, oldest, "gauge", "Since when the oldest waiting message waits; now, if none does.");
+    write_help(text, oldest, "gauge",
+               "Since when the oldest waiting message waits; now, if none does.");
     for (enum wf_service service = WF_INTAKE; service < WF_ANY; service++) {
         const struct wf_sums *own = &health->programs[service].own;
         if (own->reported)
-            instant(text, oldest, "program", wf_service_name(service), health->now - own->oldest);
+            write_timestamp(text, oldest, "program", wf_service_name(service),
+                            health->now - own->oldest);
     }
-    head(text, "timers", "gauge", "Deadlines that a program waits for.");
+    write_help(text, "timers", "gauge", "Deadlines that a program waits for.");
     for (enum wf_service service = WF_INTAKE; service < WF_ANY; service++) {
         const struct wf_sums *own = &health->programs[service].own;
         if (own->reported && own->timers >= 0)
             wf_buffer_format(text, "endorse_timers{program=\"%s\"} %lld\n",
                              wf_service_name(service), (long long)own->timers);
     }
-    head(text, due, "gauge",
-         "When the next deadline of a program comes, if the clock is not advanced.");
+    write_help(text, due, "gauge",
+               "When the next deadline of a program comes, if the clock is not advanced.");
     for (enum wf_service service = WF_INTAKE; service < WF_ANY; service++) {
         const struct wf_sums *own = &health->programs[service].own;
         if (own->next_due != WF_NEVER)
-            instant(text, due, "program", wf_service_name(service), own->next_due);
+            write_timestamp(text, due, "program", wf_service_name(service), own->next_due);
     }
 }
 
 static void worker_instants(const struct wf_health *health, const char *member, const char *name,
                             const char *help, struct wf_buffer *text)
 {
-    head(text, name, "gauge", help);
+    write_help(text, name, "gauge", help);
     FOR_EACH_IN (row, health->rows) {
         if (wf_health_has_reported(row))
-            instant(text, name, "worker", wf_text_in(row, "name"), wf_number_in(row, member));
+            write_timestamp(text, name, "worker", wf_text_in(row, "name"),
+                            wf_number_in(row, member));
     }
 }
 
 static void workers(const struct wf_health *health, struct wf_buffer *text)
 {
-    head(text, "worker_up", "gauge", "1 if a worker was heard within the last 15 seconds.");
+    write_help(text, "worker_up", "gauge", "1 if a worker was heard within the last 15 seconds.");
     FOR_EACH_IN (row, health->rows) {
         if (wf_health_has_reported(row))
-            of_worker(text, "worker_up", row, wf_health_is_live(health, row));
+            write_worker_value(text, "worker_up", row, wf_health_is_live(health, row));
     }
     worker_instants(health, "progress_ms", "worker_last_progress_timestamp_seconds",
                     "When a worker last committed something, or found that nothing waits.", text);
@@ -116,7 +120,8 @@ static void workers(const struct wf_health *health, struct wf_buffer *text)
 /* Inactive conditions are exported too, so that an alert can clear. */
 static void conditions(const struct wf_health *health, struct wf_buffer *text)
 {
-    head(text, "condition", "gauge", "1 while a condition holds that a person should know of.");
+    write_help(text, "condition", "gauge",
+               "1 while a condition holds that a person should know of.");
     for (unsigned i = 0; i < WF_CONDITION_COUNT; i++) {
         const struct wf_condition_row *row = wf_condition_row((enum wf_condition)i);
         wf_buffer_format(text, "endorse_condition{id=\"%s\",kind=\"%s\"} %d\n", row->id,
@@ -126,12 +131,12 @@ static void conditions(const struct wf_health *health, struct wf_buffer *text)
 
 static void audit(const struct wf_health *health, struct wf_buffer *text)
 {
-    head(text, "audit_alarms", "gauge",
-         "Alarms about journals or their copy that nobody has acknowledged.");
+    write_help(text, "audit_alarms", "gauge",
+               "Alarms about journals or their copy that nobody has acknowledged.");
     FOR_EACH_IN (row, health->rows) {
         const json_t *copy = json_object_get(row, "audit");
         if (json_is_object(copy))
-            of_worker(text, "audit_alarms", row, wf_number_in(copy, "alarms"));
+            write_worker_value(text, "audit_alarms", row, wf_number_in(copy, "alarms"));
     }
 }
 
@@ -143,7 +148,8 @@ static void store(const struct wf_health *health, struct wf_buffer *text)
         double max = json_number_value(json_object_get(memory, "most"));
         if (max <= 0)
             continue;
-        head(text, "store_used_ratio", "gauge", "How much of its memory Redis uses, from 0 to 1.");
+        write_help(text, "store_used_ratio", "gauge",
+                   "How much of its memory Redis uses, from 0 to 1.");
         wf_buffer_format(text, "endorse_store_used_ratio %.2f\n",
                          json_number_value(json_object_get(memory, "used")) / max);
         return;
@@ -155,15 +161,15 @@ static void worker_counters(const struct wf_health *health, struct wf_buffer *te
 {
     for (unsigned i = 0; i < WF_METRIC_COUNT; i++) {
         const char *name = wf_metric_name((enum wf_metric)i);
-        bool said = false;
+        bool has_help = false;
         FOR_EACH_IN (row, health->rows) {
             const json_t *value = json_object_get(json_object_get(row, "metrics"), name);
             if (!json_is_integer(value) || json_integer_value(value) < 0)
                 continue;
-            if (!said)
-                head(text, name, "counter", wf_metric_help((enum wf_metric)i));
-            said = true;
-            of_worker(text, name, row, json_integer_value(value));
+            if (!has_help)
+                write_help(text, name, "counter", wf_metric_help((enum wf_metric)i));
+            has_help = true;
+            write_worker_value(text, name, row, json_integer_value(value));
         }
     }
 }
@@ -180,20 +186,20 @@ static void own_counters(const struct ops_own *own, struct wf_buffer *text)
     for (unsigned i = 0; i < GATEWAY_COUNTER_COUNT; i++) {
         char name[64];
         (void)snprintf(name, sizeof name, "gateway_%s", rows[i].name);
-        head(text, name, "counter", rows[i].help);
+        write_help(text, name, "counter", rows[i].help);
         wf_buffer_format(text, "endorse_%s %llu\n", name, (unsigned long long)own->counters[i]);
     }
-    head(text, "http_responses_total", "counter", "HTTP answers by class of status.");
+    write_help(text, "http_responses_total", "counter", "HTTP answers by class of status.");
     for (unsigned i = 2; i < 6; i++)
         wf_buffer_format(text, "endorse_http_responses_total{class=\"%uxx\"} %llu\n", i,
                          (unsigned long long)own->http.answered[i]);
-    head(text, "http_refused_total", "counter", "HTTP requests refused as malformed.");
+    write_help(text, "http_refused_total", "counter", "HTTP requests refused as malformed.");
     wf_buffer_format(text, "endorse_http_refused_total %llu\n",
                      (unsigned long long)own->http.refused);
-    head(text, "http_connections", "gauge", "HTTP requests now in service.");
+    write_help(text, "http_connections", "gauge", "HTTP requests now in service.");
     wf_buffer_format(text, "endorse_http_connections %llu\n",
                      (unsigned long long)own->http.connections);
-    head(text, "registry_entries", "gauge", "Endorsements that the public registries show.");
+    write_help(text, "registry_entries", "gauge", "Endorsements that the public registries show.");
     wf_buffer_format(text, "endorse_registry_entries %llu\n",
                      (unsigned long long)own->registry_entries);
 }
@@ -201,7 +207,7 @@ static void own_counters(const struct ops_own *own, struct wf_buffer *text)
 void ops_metrics(const struct wf_health *health, const struct ops_own *own, const char *version,
                  struct wf_buffer *text)
 {
-    head(text, "build_info", "gauge", "The version of this program; the value is always 1.");
+    write_help(text, "build_info", "gauge", "The version of this program; the value is always 1.");
     wf_buffer_format(text, "endorse_build_info{version=\"%s\"} 1\n", version);
     conditions(health, text);
     work(health, text);

@@ -19,7 +19,8 @@ static void derive(const uint8_t *person_key, const char *name, uint8_t key[stat
 {
     WF_ASSERT(crypto_kdf_derive_from_key(key, 32, 1, name, person_key) == 0);
 }
-/* A link's ID is "<person>~<application>", which leaves no room for the association, so its generation is a hash of that. */
+/* An invoice's link has "<person>~<application>" as its `id`, its last day as `request`, and a hash of the
+ * association as `generation`, because the ID has no room for that. */
 static const struct wf_link_kind invoices = {derive, "wf-billd"};
 
 json_t *invoice_offer(struct page *page, const char *person, const char *name,
@@ -88,7 +89,8 @@ static bool open_invoice(struct page *page, struct invoice *invoice)
     return has_come;
 }
 
-/* The coordinator finds an application by its number.  A renewal's invoice gets one that reveals nothing, and that is new each year. */
+/* The coordinator finds an application by its number.  A renewal's invoice gets one that reveals nothing, and that
+ * is new each year. */
 static const char *number_of(struct page *page, const struct invoice *invoice)
 {
     char digits[PAGE_HEX + 1];
@@ -100,8 +102,8 @@ static const char *number_of(struct page *page, const struct invoice *invoice)
                                    : page_format(page, "R-%.*s", NUMBER_DIGITS, digits);
 }
 
-/* What the person typed.  The invoice is printed from this address, since a browser puts the address on the paper, and
- * that of a renewal is the person's private link. */
+/* Adds what the printed invoice shows, including the payee, payer, and order that the visitor typed.  It is printed
+ * from the invoice's own address, because a browser puts the address on the paper, and that of a renewal is private. */
 static void add_print(struct page *page, const struct invoice *invoice, json_t *model,
                       const char *currency)
 {

@@ -10,7 +10,7 @@
 
 #include "pay_texts.def"
 
-enum { LOOKS = 60, LOOK_MS = 200 }; /* the payer waits up to 12 seconds for Stripe */
+enum { POLLS = 60, POLL_MS = 200 }; /* the payer waits up to 12 seconds for Stripe */
 #define WAY_BACK "paying"
 
 json_t *pay_fee(const char *kind, const char *name, int64_t minor)
@@ -38,16 +38,18 @@ static const char *payer_of(struct page *page, const char *order)
     return page_format(page, "courier/payer/%.*s", CARD_PAYER_LENGTH, order);
 }
 
-/* Anyone can work out a payer's ID, so only an order that we have just placed may lead to the current one. */
-static const struct page_answer *ask_order(struct page *page, const char *order, unsigned look,
-                                           bool is_placed)
+/* Asks the courier about an order.  `poll` numbers the repeated questions of one request, and those from 2 on are
+ * delayed.  With `wants_current`, the answer is the payer's current order, which may be another.  Only pay_begin()
+ * may ask for that, because anyone can work out a payer's ID. */
+static const struct page_answer *ask_order(struct page *page, const char *order, unsigned poll,
+                                           bool wants_current)
 {
     return page_query(page, &(struct page_call){.message = WF_MESSAGE_CARD_ORDER_ASKED,
                                                 .to = payer_of(page, order),
                                                 .data = json_pack("{s:s s:b}", "order", order,
-                                                                  "current", is_placed),
-                                                .number = look,
-                                                .delay = look > 1 ? LOOK_MS : 0,
+                                                                  "current", wants_current),
+                                                .number = poll,
+                                                .delay = poll > 1 ? POLL_MS : 0,
                                                 .is_optional = true});
 }
 
@@ -155,7 +157,9 @@ static void send_check(struct page *page, const json_t *order, bool pretends)
                                                   .is_optional = true});
 }
 
-/* Stripe leads here both after a payment and after "Back", so a visit proves nothing and only makes the courier ask. */
+/* With "go" in the query, waits for the checkout and sends the browser there.  Without it, has the courier check the
+ * order with Stripe, and shows the result.  The visit itself proves nothing, because Stripe leads here both after a
+ * payment and after "Back". */
 void serve_pay(struct page *page)
 {
     const json_t *order = open_order(page), *next = order;
@@ -164,8 +168,8 @@ void serve_pay(struct page *page)
         return;
     if (!goes_on && (is_in(order, "open") || is_in(order, "unsure")))
         send_check(page, order, false);
-    for (unsigned look = 1; next && look <= LOOKS && !page_is_waiting(page); look++) {
-        next = ask_order(page, page->web.params.values[0], look, false)->json;
+    for (unsigned poll = 1; next && poll <= POLLS && !page_is_waiting(page); poll++) {
+        next = ask_order(page, page->web.params.values[0], poll, false)->json;
         order = next ? next : order;
         if (!is_in(order, "starting") && !is_in(order, "checking") && !is_in(order, "recording"))
             break;

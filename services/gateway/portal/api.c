@@ -29,6 +29,7 @@ void api_serve(struct gateway *gateway, const struct wf_http_request *request,
     page->body = request->body.length && !takes_file
                      ? wf_json_load(request->body, &(struct wf_error){0})
                      : json_object();
+    /* The page kit gets the body only if it is a multipart upload.  Otherwise it reads just the query. */
     if (!takes_file || !type || g_ascii_strncasecmp(type, "multipart/", strlen("multipart/")) != 0)
         head.body.length = 0;
     (void)page_read(page, &head, false);

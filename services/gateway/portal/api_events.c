@@ -38,12 +38,12 @@ static bool check_subject(struct page *page)
            api_refuse(page, 400, TEXT_BAD_SUBJECT, "subject", "invalid");
 }
 
-/* ---- what is held ---- */
+/* ---- accepted events ---- */
 
 /* False: the request has been answered. */
-static bool held_query(struct page *page, struct accepted_page *held)
+static bool read_accepted_query(struct page *page, struct accepted_page *accepted)
 {
-    const char *place = api_parameter(page, "after") ? "after" : "cursor",
+    const char *cursor_name = api_parameter(page, "after") ? "after" : "cursor",
                *time = api_parameter(page, "since");
     wf_time since = 0;
     int64_t limit = 0;
@@ -54,29 +54,30 @@ static bool held_query(struct page *page, struct accepted_page *held)
         return false;
     if (strlen(page_field(page, "source")) > 256)
         return api_refuse(page, 400, TEXT_BAD_QUERY, "source", "invalid");
-    accepted_page_begin(held, since, (size_t)limit);
-    held->subject = api_parameter(page, "subject");
-    return check_subject(page) && (!page_field(page, place)[0] ||
-                                   accepted_cursor_read(page_field(page, place), &held->after) ||
-                                   api_refuse(page, 400, TEXT_BAD_CURSOR, place, "invalid"));
+    accepted_page_begin(accepted, since, (size_t)limit);
+    accepted->subject = api_parameter(page, "subject");
+    return check_subject(page) &&
+           (!page_field(page, cursor_name)[0] ||
+            accepted_cursor_read(page_field(page, cursor_name), &accepted->after) ||
+            api_refuse(page, 400, TEXT_BAD_CURSOR, cursor_name, "invalid"));
 }
 
 void serve_held(struct page *page)
 {
     struct gateway *gateway = page->gateway;
-    struct accepted_page held = {0};
+    struct accepted_page accepted = {0};
     struct wf_error error = {0};
     if (api_query_only(page, "after limit since subject source cursor") &&
-        held_query(page, &held)) {
+        read_accepted_query(page, &accepted)) {
         if (gateway_read_went(
                 gateway, &gateway->intake,
-                accepted_page_read(&held, gateway->intake.store, page->portal_slot->id, &error),
+                accepted_page_read(&accepted, gateway->intake.store, page->portal_slot->id, &error),
                 &error))
-            api_send(page, 200, accepted_page_json(&held, api_parameter(page, "source")));
+            api_send(page, 200, accepted_page_json(&accepted, api_parameter(page, "source")));
         else
             (void)api_busy(page, 503, RETRY_MS, TEXT_UNREADABLE);
     }
-    accepted_page_fini(&held);
+    accepted_page_fini(&accepted);
 }
 
 /* ---- outcomes ---- */
@@ -103,7 +104,7 @@ static void release(void *stashed)
     g_free(outcomes);
 }
 
-static bool is_wanted(const struct outcomes *outcomes, const Endorse__V1__Outcome *outcome)
+static bool passes_filters(const struct outcomes *outcomes, const Endorse__V1__Outcome *outcome)
 {
     return (!outcomes->subject || strcmp(outcome->subject, outcomes->subject) == 0) &&
            (!outcomes->cause || strcmp(outcome->cause, outcomes->cause) == 0) &&
@@ -123,7 +124,7 @@ static void collect(struct outcomes *outcomes, const struct wf_outcome_rows *row
         wf_arena_clear(&arena);
         const Endorse__V1__Outcome *outcome = (const Endorse__V1__Outcome *)wf_unpack(
             &endorse__v1__outcome__descriptor, rows->rows[i].value, &arena);
-        if (outcome && is_wanted(outcomes, outcome))
+        if (outcome && passes_filters(outcomes, outcome))
             wf_append(outcomes->found, wf_outcome_json(outcome, rows->rows[i].sequence));
         outcomes->after = (int64_t)rows->rows[i].sequence;
     }

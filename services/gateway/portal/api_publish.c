@@ -1,8 +1,8 @@
 /* POST /v1/events, by which a portal publishes one CloudEvent or a batch.  serve_publish() authenticates the portal,
- * validates each event, takes its quota, and binds an Idempotency-Key to the events.  go_on() then sends the events
- * to intake, a window at a time, and on_done() takes each receipt and calls go_on() again.  An event names the
- * unanswered one before it about the same subject, so that intake keeps their order.  A struct batch holds the
- * request until every event has ended, so an event is reported as accepted only after intake's commit.
+ * validates each event, takes its quota, and binds an Idempotency-Key to the events.  send_next_events() then sends
+ * the events to intake, a window at a time, and on_done() takes each receipt and calls send_next_events() again.  An
+ * event names the unanswered one before it about the same subject, so that intake keeps their order.  A struct batch
+ * holds the request until every event has ended, so an event is reported as accepted only after intake's commit.
  * See SPEC.md, "Authentication" and "`POST /v1/events`". */
 
 #include "api.h"
@@ -60,9 +60,9 @@ static void gateway_event_count(struct gateway *gateway, enum event_receipt rece
     gateway->counters[receipts[receipt].counter]++;
 }
 
-static bool allows_association(const void *place, const char *association)
+static bool allows_association(const void *slot, const char *association)
 {
-    return portal_may_speak_for(place, association);
+    return portal_may_speak_for(slot, association);
 }
 
 /* Says why the portal may not send a valid event, and what it may send.  False: it may. */
@@ -254,7 +254,7 @@ struct batch_event {
     struct batch *batch;
     struct wf_cloudevent event;
     struct wf_door_event door;
-    bool is_flying, has_ended;
+    bool is_in_flight, has_ended;
     bool is_busy;
     bool was_early; /* intake could not tell that the one before it was taken */
 };
@@ -262,12 +262,12 @@ struct batch_event {
 struct batch {
     struct gateway *gateway;
     uint64_t ticket;
-    struct portal_slot *place;
+    struct portal_slot *slot;
     json_t *results; /* one for each event, in order; NULL: a single event, answered as it ends */
     bool is_dry;
     bool has_credit;
     bool is_busy; /* intake is, so no more events are sent */
-    unsigned count, next, flying;
+    unsigned count, next, in_flight;
     unsigned ended[EVENT_BUSY + 1];
     struct batch_event events[];
 };
@@ -277,7 +277,7 @@ static void batch_free(struct batch *batch)
     for (unsigned i = 0; i < batch->count; i++)
         wf_door_event_fini(&batch->events[i].door);
     if (batch->has_credit)
-        portal_done(batch->place);
+        portal_done(batch->slot);
     json_decref(batch->results);
     free(batch);
 }
@@ -288,7 +288,7 @@ static void batch_free(struct batch *batch)
 static void send_answer(const struct batch *batch, struct wf_http_response response)
 {
     char policy[64], left[64];
-    struct portal_quota quota = portal_quota(batch->place, batch->gateway->monotonic);
+    struct portal_quota quota = portal_quota(batch->slot, batch->gateway->monotonic);
     (void)snprintf(policy, sizeof policy, "\"events\";q=%" PRId64 ";w=%d", quota.max,
                    PORTAL_BURST_S);
     (void)snprintf(left, sizeof left, "\"events\";r=%" PRId64 ";t=%" PRId64, quota.left,
@@ -336,7 +336,7 @@ static void count_end(const struct batch *batch, const struct event_end *end)
 {
     gateway_event_count(batch->gateway, end->receipt);
     if (!end->taken)
-        wf_log(WF_LOG_TURNED_AWAY, "door=http portal=%s cause=%s", batch->place->id,
+        wf_log(WF_LOG_TURNED_AWAY, "door=http portal=%s cause=%s", batch->slot->id,
                end->reason && *end->reason ? end->reason : receipts[end->receipt].word);
 }
 
@@ -398,11 +398,11 @@ static void answer_batch(const struct batch *batch)
 {
     const struct event_end busy = {
         .receipt = EVENT_BUSY, .text = TEXT_BATCH_BUSY, .retry_after_ms = WF_SECOND};
-    unsigned held = batch->ended[EVENT_ACCEPTED] + batch->ended[EVENT_DUPLICATE];
+    unsigned stored = batch->ended[EVENT_ACCEPTED] + batch->ended[EVENT_DUPLICATE];
     if (batch->count && batch->ended[EVENT_BUSY] == batch->count)
         send_refusal(batch, 503, &busy);
     else
-        send_object(batch, held == batch->count ? 200 : 207,
+        send_object(batch, stored == batch->count ? 200 : 207,
                     json_pack("{sO}", "results", batch->results), NULL);
 }
 
@@ -413,7 +413,7 @@ static void ask_intake(const struct batch *batch, const char *kind, const char *
 {
     char actor[WF_ID_MAX + 8], to[WF_ADDRESS_MAX + 1];
     struct wf_address address = wf_address_make(WF_INTAKE, kind, id);
-    (void)snprintf(actor, sizeof actor, "portal/%s", batch->place->id);
+    (void)snprintf(actor, sizeof actor, "portal/%s", batch->slot->id);
     wf_address_format(&address, to);
     ask.to = to;
     ask.actor = actor;
@@ -436,23 +436,26 @@ static const struct batch_event *open_before(const struct batch_event *event)
     return NULL;
 }
 
-static void go_on(struct batch *batch)
+/* Sends events to intake until BATCH_WINDOW of them are in flight.  When none is left in flight, it answers the
+ * request and frees the batch. */
+static void send_next_events(struct batch *batch)
 {
     static const struct event_end busy = {
         .receipt = EVENT_BUSY, .text = TEXT_AFTER_BUSY, .reason = "busy"};
-    for (; batch->next < batch->count && batch->flying < BATCH_WINDOW; batch->next++) {
+    for (; batch->next < batch->count && batch->in_flight < BATCH_WINDOW; batch->next++) {
         struct batch_event *event = &batch->events[batch->next];
-        if (event->has_ended || event->is_flying)
+        if (event->has_ended || event->is_in_flight)
             continue;
         const struct batch_event *before = open_before(event);
         if (batch->is_busy || (before && before->is_busy)) {
             end_event(event, &busy);
             continue;
         }
+        /* Intake turned this event back as early, so it now waits until the one before it has ended. */
         if (before && event->was_early)
             break;
-        event->is_flying = true;
-        batch->flying++;
+        event->is_in_flight = true;
+        batch->in_flight++;
         ask_intake(batch, event->door.kind, event->door.id,
                    (struct wf_ask){.message = (enum wf_message)event->door.message,
                                    .key = event->event.id,
@@ -463,7 +466,7 @@ static void go_on(struct batch *batch)
                                    .done = on_done,
                                    .context = event});
     }
-    if (batch->flying)
+    if (batch->in_flight)
         return;
     if (batch->results)
         answer_batch(batch);
@@ -475,8 +478,9 @@ static void on_done(void *context, const struct wf_outcome *outcome)
     struct batch_event *event = context;
     struct batch *batch = event->batch;
     struct event_end end = event_end_of(outcome);
-    event->is_flying = false;
-    batch->flying--;
+    event->is_in_flight = false;
+    batch->in_flight--;
+    /* An early event is sent again.  A busy one stops the rest of the batch, unless only its subject is damaged. */
     if (has_reason(outcome, WF_REASON_EARLY)) {
         event->was_early = true;
         batch->next = MIN(batch->next, (unsigned)(event - batch->events));
@@ -484,7 +488,7 @@ static void on_done(void *context, const struct wf_outcome *outcome)
         batch->is_busy |= end.receipt == EVENT_BUSY && !has_reason(outcome, WF_REASON_DAMAGED);
         end_event(event, &end);
     }
-    go_on(batch);
+    send_next_events(batch);
 }
 
 /* ---- Idempotency-Key: bound to the request's events before any of them is sent. ---- */
@@ -498,7 +502,7 @@ static void on_key_bound(void *context, const struct wf_outcome *outcome)
                                  .field = "Idempotency-Key",
                                  .reason = "idempotency-conflict"};
     if (end.taken)
-        go_on(context);
+        send_next_events(context);
     else
         turn_away(context, receipts[end.receipt].status, end);
 }
@@ -556,7 +560,7 @@ static void read_event(struct batch *batch, struct wf_bytes body,
     else if (wf_door_event_from_json(&event->event, binary ? body : wf_buffer_bytes(&data),
                                      &event->door, path, &error))
         end.reason = wf_door_event_explain(event->event.type, path, &error, &text);
-    if (text.length || is_denied(batch->place, event->event.type, &event->door, &end, &text)) {
+    if (text.length || is_denied(batch->slot, event->event.type, &event->door, &end, &text)) {
         end.text = wf_buffer_string(&text);
         end_event(event, &end);
     }
@@ -569,14 +573,14 @@ static void read_event(struct batch *batch, struct wf_bytes body,
 static bool take_quota(struct batch *batch, unsigned count)
 {
     wf_time now = batch->gateway->monotonic;
-    batch->has_credit = portal_take_batch(batch->place, now, count);
+    batch->has_credit = portal_take_batch(batch->slot, now, count);
     if (batch->has_credit)
         return true;
     turn_away(
         batch, 429,
         (struct event_end){.receipt = EVENT_BUSY,
                            .text = TEXT_TOO_MANY,
-                           .retry_after_ms = (uint32_t)portal_quota(batch->place, now).until_next});
+                           .retry_after_ms = (uint32_t)portal_quota(batch->slot, now).until_next});
     return false;
 }
 
@@ -645,12 +649,12 @@ void serve_publish(void *context, const struct wf_http_request *request,
     struct batch *batch = calloc(1, sizeof *batch + (size_t)count * sizeof batch->events[0]);
     WF_ASSERT(batch);
     *batch = (struct batch){
-        .gateway = gateway, .ticket = request->ticket, .place = slot, .is_dry = is_dry};
+        .gateway = gateway, .ticket = request->ticket, .slot = slot, .is_dry = is_dry};
     if (!(mode_of(request) == MODE_BATCH ? read_batch(batch, request->body, (unsigned)count)
                                          : read_single(batch, request)))
         return;
     if (key && *key && count && !is_dry)
         bind_key(batch, key);
     else
-        go_on(batch);
+        send_next_events(batch);
 }
