@@ -70,16 +70,17 @@ void wf_format_values(struct wf_buffer *out, const char *text, const struct wf_v
     size_t begin = out->length;
     while (*text) {
         const char *line_end = text + strcspn(text, "\n");
-        bool said = text == line_end;
+        bool keeps_line = text == line_end;
         for (const char *until; text < line_end; text = until) {
             until = sentence_end(text, line_end);
-            said |= fill_sentence(text, until, values, count, out);
+            keeps_line |= fill_sentence(text, until, values, count, out);
         }
-        while (said && out->length > begin && out->data[out->length - 1] == ' ')
+        while (keeps_line && out->length > begin && out->data[out->length - 1] == ' ')
             out->length--;
-        if (!said && line_end[0] && line_end[1] == '\n')
+        /* A line that is left out also takes along an empty line that follows it. */
+        if (!keeps_line && line_end[0] && line_end[1] == '\n')
             line_end++;
-        else if (said && *line_end)
+        else if (keeps_line && *line_end)
             wf_buffer_text(out, "\n");
         text = line_end + (*line_end == '\n');
     }
@@ -87,16 +88,16 @@ void wf_format_values(struct wf_buffer *out, const char *text, const struct wf_v
 
 void wf_format_list(struct wf_buffer *out, const char *const *parts, size_t count)
 {
-    size_t said = 0, wanted = 0;
+    size_t written = 0, total = 0;
     for (size_t i = 0; i < count; i++)
-        wanted += parts[i] && parts[i][0];
+        total += parts[i] && parts[i][0];
     for (size_t i = 0; i < count; i++) {
         if (!parts[i] || !parts[i][0])
             continue;
-        if (said)
-            wf_buffer_text(out, said + 1 < wanted ? ", " : wanted == 2 ? " and " : ", and ");
+        if (written)
+            wf_buffer_text(out, written + 1 < total ? ", " : total == 2 ? " and " : ", and ");
         wf_buffer_text(out, parts[i]);
-        said++;
+        written++;
     }
 }
 
@@ -106,6 +107,7 @@ const char *wf_figure(int64_t hundredths, const char *one, const char *many,
     uint64_t size = hundredths < 0 ? 0 - (uint64_t)hundredths : (uint64_t)hundredths;
     const char *noun = size == 100 ? one : many;
     char fraction[] = {'.', (char)('0' + size / 10 % 10), (char)('0' + size % 10), '\0'};
+    /* Cuts off trailing zeros: ".00" becomes "", and ".50" becomes ".5". */
     fraction[size % 100 == 0 ? 0 : size % 10 == 0 ? 2 : 3] = '\0';
     (void)snprintf(text, WF_FIGURE, "%s%" PRIu64 "%s%s%s", hundredths < 0 ? "-" : "", size / 100,
                    fraction, noun[0] ? " " : "", noun);

@@ -26,16 +26,18 @@ static struct {
     const char *program;
     unsigned instance;
     enum wf_log_level min;
-    time_t turned_away; /* when that was last logged */
-} speaker = {.program = "endorse", .min = WF_LOG_INFO};
+    time_t turned_away_at; /* when WF_LOG_TURNED_AWAY was last logged */
+} logger = {.program = "endorse", .min = WF_LOG_INFO};
 
 void wf_log_open(const char *program, unsigned instance, enum wf_log_level min)
 {
-    speaker.program = program;
-    speaker.instance = instance;
-    speaker.min = min;
+    logger.program = program;
+    logger.instance = instance;
+    logger.min = min;
 }
 
+/* Whether a value is written as a JSON number: an integer without leading zeros, and of at most 15 characters, which
+ * a double holds exactly. */
 static bool is_number(const char *text, size_t length)
 {
     size_t i = text[0] == '-';
@@ -98,7 +100,7 @@ static void append_pairs(struct wf_buffer *line, const char *pairs)
 void wf_log(enum wf_log_id id, const char *format, ...)
 {
     static const char *const names[] = {"debug", "info", "warn", "error"};
-    if (lines[id].level < speaker.min)
+    if (lines[id].level < logger.min)
         return;
     struct timespec now;
     char time[WF_TIME_TEXT];
@@ -109,14 +111,14 @@ void wf_log(enum wf_log_id id, const char *format, ...)
     va_end(arguments);
     (void)clock_gettime(CLOCK_REALTIME, &now);
     if (id == WF_LOG_TURNED_AWAY) { /* rate-limited, or a portal could flood the log */
-        if (speaker.turned_away == now.tv_sec)
+        if (logger.turned_away_at == now.tv_sec)
             return;
-        speaker.turned_away = now.tv_sec;
+        logger.turned_away_at = now.tv_sec;
     }
     wf_time_format((wf_time)now.tv_sec * 1000 + now.tv_nsec / 1000000, time);
     struct wf_buffer line = {0};
     wf_buffer_format(&line, "{\"time\":\"%s\",\"level\":\"%s\",\"id\":\"%s\",\"program\":\"%s.%u\"",
-                     time, names[lines[id].level], lines[id].id, speaker.program, speaker.instance);
+                     time, names[lines[id].level], lines[id].id, logger.program, logger.instance);
     append_pairs(&line, pairs);
     if (lines[id].level >= WF_LOG_WARN) { /* a person is going to read it */
         wf_buffer_text(&line, ",\"meaning\":\"");

@@ -30,7 +30,7 @@ static bool is_public4(uint32_t address)
     return true;
 }
 
-static bool begins(const uint8_t *address, const uint8_t *prefix, unsigned bits)
+static bool has_prefix(const uint8_t *address, const uint8_t *prefix, unsigned bits)
 {
     unsigned whole = bits / 8, rest = bits % 8;
     if (memcmp(address, prefix, whole) != 0)
@@ -55,7 +55,7 @@ static bool is_public6(const uint8_t address[static 16])
     if ((address[0] & 0xe0) != 0x20)
         return false;
     for (size_t i = 0; i < sizeof closed / sizeof closed[0]; i++) {
-        if (begins(address, closed[i].prefix, closed[i].bits))
+        if (has_prefix(address, closed[i].prefix, closed[i].bits))
             return false;
     }
     return true;
@@ -67,18 +67,18 @@ static bool is_mapped4(const uint8_t address[static 16])
     return memcmp(address, mapped, sizeof mapped) == 0;
 }
 
-static enum wf_reach of4(uint32_t address, bool is_https)
+static enum wf_reach reach_of_ipv4(uint32_t address, bool is_https)
 {
     if (address >> 24 == 127)
         return WF_REACH_LOOPBACK;
     return is_https && is_public4(address) ? WF_REACH_PUBLIC : WF_REACH_PRIVATE;
 }
 
-static enum wf_reach of6(const uint8_t address[static 16], bool is_https)
+static enum wf_reach reach_of_ipv6(const uint8_t address[static 16], bool is_https)
 {
     static const uint8_t loopback[16] = {[15] = 1};
     if (is_mapped4(address))
-        return of4(IP4(address[12], address[13], address[14], address[15]), is_https);
+        return reach_of_ipv4(IP4(address[12], address[13], address[14], address[15]), is_https);
     if (memcmp(address, loopback, sizeof loopback) == 0)
         return WF_REACH_LOOPBACK;
     return is_https && is_public6(address) ? WF_REACH_PUBLIC : WF_REACH_PRIVATE;
@@ -89,12 +89,12 @@ enum wf_reach wf_reach_of(const struct sockaddr *address, bool is_https)
     if (address->sa_family == AF_INET) {
         struct sockaddr_in in;
         memcpy(&in, address, sizeof in);
-        return of4(ntohl(in.sin_addr.s_addr), is_https);
+        return reach_of_ipv4(ntohl(in.sin_addr.s_addr), is_https);
     }
     if (address->sa_family == AF_INET6) {
         struct sockaddr_in6 in;
         memcpy(&in, address, sizeof in);
-        return of6(in.sin6_addr.s6_addr, is_https);
+        return reach_of_ipv6(in.sin6_addr.s6_addr, is_https);
     }
     return WF_REACH_PRIVATE;
 }
@@ -133,8 +133,9 @@ enum wf_reach wf_reach_of_url(const char *url)
     if (is_this_machine(host))
         return WF_REACH_LOOPBACK;
     if (inet_aton(host, &four)) /* takes 0x7f.1 and 2130706433 too, as resolvers do */
-        return of4(ntohl(four.s_addr), is_https);
+        return reach_of_ipv4(ntohl(four.s_addr), is_https);
     if (strchr(host, ':'))
-        return inet_pton(AF_INET6, host, &six) == 1 ? of6(six.s6_addr, is_https) : WF_REACH_PRIVATE;
+        return inet_pton(AF_INET6, host, &six) == 1 ? reach_of_ipv6(six.s6_addr, is_https)
+                                                    : WF_REACH_PRIVATE;
     return is_https ? WF_REACH_PUBLIC : WF_REACH_PRIVATE;
 }

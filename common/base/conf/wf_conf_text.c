@@ -62,7 +62,7 @@ static int check_utf8(const char *name, const char *text, size_t length, struct 
 }
 
 /* Removes the byte order mark and the CR of each CR LF; returns the new length. */
-static size_t plain(char *text, size_t length)
+static size_t strip_bom_and_cr(char *text, size_t length)
 {
     static const char mark[] = "\xef\xbb\xbf";
     size_t from = length >= 3 && memcmp(text, mark, 3) == 0 ? 3 : 0;
@@ -91,7 +91,7 @@ int wf_conf_text_load(const char *path, const char *name, struct wf_buffer *text
     char *begin = (char *)text->data + start;
     if (check_utf8(name, begin, length, error) != 0)
         return -1;
-    length = plain(begin, length);
+    length = strip_bom_and_cr(begin, length);
     begin[length] = '\0';
     text->length = start + length;
     return 0;

@@ -9,7 +9,7 @@
 
 #include "wf_payment_texts.def"
 
-static int64_t within(int64_t number, int64_t max)
+static int64_t clamp_to(int64_t number, int64_t max)
 {
     return number < 0 ? 0 : number > max ? max : number;
 }
@@ -62,8 +62,9 @@ static int32_t count_of(const struct wf_refunds *refunds)
     return count;
 }
 
-/* What the stored list lacks of the sum. */
-static struct wf_refund unlisted(const struct wf_payment *payment)
+/* The part of `refunded_minor` that the listed refunds do not account for, as one refund.  Its amount is 0 if the
+ * list is complete. */
+static struct wf_refund unlisted_refund(const struct wf_payment *payment)
 {
     int64_t rest = payment->refunded_minor;
     for (int32_t i = 0; i < WF_REFUNDS_MAX; i++)
@@ -72,8 +73,9 @@ static struct wf_refund unlisted(const struct wf_payment *payment)
                               (int32_t)rest, 0};
 }
 
-/* Refunds can only come back all together, and those that stand are then entered again for that day.  The two are
- * netted, since the bank saw only the difference. */
+/* Adds a refund to the list, unless its amount is 0 or the list is full.  If the last entry is a reversal (a
+ * negative refund) of the same day, the new refund is added into that entry instead.  Refunds can only be reversed
+ * all together, and those that stand are then entered again, while the bank saw only the difference. */
 static void append(struct wf_refunds *refunds, struct wf_refund refund)
 {
     int32_t count = count_of(refunds);
@@ -103,9 +105,9 @@ static struct left left_after(const struct wf_payment *payment, int64_t refunded
                               int64_t of_set_aside)
 {
     int64_t fee = payment->amount_minor - payment->set_aside_minor;
-    fee -= within(refunded - of_set_aside, fee);
-    return (struct left){fee,
-                         within(payment->amount_minor - refunded - fee, payment->set_aside_minor)};
+    fee -= clamp_to(refunded - of_set_aside, fee);
+    return (struct left){
+        fee, clamp_to(payment->amount_minor - refunded - fee, payment->set_aside_minor)};
 }
 
 static struct left left_now(const struct wf_payment *payment)
@@ -113,10 +115,10 @@ static struct left left_now(const struct wf_payment *payment)
     return left_after(payment, payment->refunded_minor, wf_refunds_set_aside(&payment->refunds));
 }
 
-static struct wf_refunds with(const struct wf_payment *payment, struct wf_refund refund)
+static struct wf_refunds refunds_with(const struct wf_payment *payment, struct wf_refund refund)
 {
     struct wf_refunds refunds = payment->refunds;
-    append(&refunds, unlisted(payment));
+    append(&refunds, unlisted_refund(payment));
     append(&refunds, refund);
     return refunds;
 }
@@ -124,14 +126,15 @@ static struct wf_refunds with(const struct wf_payment *payment, struct wf_refund
 struct wf_refunds wf_refunds_with(const struct wf_payment *payment, wf_date on, int64_t minor,
                                   bool is_of_set_aside)
 {
-    int64_t part = is_of_set_aside ? within(minor, left_now(payment).set_aside) : 0;
-    return with(payment, (struct wf_refund){on, (int32_t)minor, (int32_t)part});
+    int64_t part = is_of_set_aside ? clamp_to(minor, left_now(payment).set_aside) : 0;
+    return refunds_with(payment, (struct wf_refund){on, (int32_t)minor, (int32_t)part});
 }
 
 struct wf_refunds wf_refunds_reversed(const struct wf_payment *payment, wf_date on)
 {
-    return with(payment, (struct wf_refund){on, (int32_t)-payment->refunded_minor,
-                                            (int32_t)-wf_refunds_set_aside(&payment->refunds)});
+    return refunds_with(payment,
+                        (struct wf_refund){on, (int32_t)-payment->refunded_minor,
+                                           (int32_t)-wf_refunds_set_aside(&payment->refunds)});
 }
 
 int64_t wf_payment_net(const struct wf_payment *payment)
@@ -156,8 +159,10 @@ struct wf_cash_lines wf_cash_lines_of(const struct wf_payment *payment)
     int64_t amount = payment->amount_minor, aside = payment->set_aside_minor, refunded = 0,
             of_set_aside = 0;
     add_line(&lines, (struct wf_cash_line){WF_CASH_PAYMENT, payment->paid_on, amount, aside});
+    /* One more pass after the listed refunds takes the unlisted rest. */
     for (int32_t i = 0; i <= WF_REFUNDS_MAX; i++) {
-        struct wf_refund one = i < WF_REFUNDS_MAX ? payment->refunds.each[i] : unlisted(payment);
+        struct wf_refund one =
+            i < WF_REFUNDS_MAX ? payment->refunds.each[i] : unlisted_refund(payment);
         int64_t aside_before = aside;
         refunded += one.minor;
         of_set_aside += one.set_aside_minor;

@@ -14,7 +14,7 @@ static bool begins_with(struct wf_bytes bytes, const char *text)
     return bytes.length >= strlen(text) && memcmp(bytes.data, text, strlen(text)) == 0;
 }
 
-static bool is(struct wf_bytes bytes, const char *text)
+static bool equals(struct wf_bytes bytes, const char *text)
 {
     return bytes.length == strlen(text) && begins_with(bytes, text);
 }
@@ -39,6 +39,7 @@ void wf_branding_default(const struct wf_association *association, struct wf_bra
                     sizeof branding->language);
 }
 
+/* Copies one member of the stored hash into the branding.  An empty value leaves the default in place. */
 static void take_detail(void *context, struct wf_bytes member, struct wf_bytes value)
 {
     struct wf_branding *branding = context;
@@ -49,7 +50,7 @@ static void take_detail(void *context, struct wf_bytes member, struct wf_bytes v
         const char *name;
         char *to;
         size_t size;
-    } places[] = {
+    } fields[] = {
 #define BRANDING_FIELD(number, field, place) {#field, branding->place, sizeof branding->place},
 #include "wf_branding_fields.def"
 #undef BRANDING_FIELD
@@ -57,28 +58,28 @@ static void take_detail(void *context, struct wf_bytes member, struct wf_bytes v
         {"pay-link", branding->paying.link, sizeof branding->paying.link},
         {"join-link", branding->paying.join_link, sizeof branding->paying.join_link},
         {"logo", branding->logo, sizeof branding->logo}};
-    for (size_t i = 0; i < G_N_ELEMENTS(places); i++) {
-        if (is(member, places[i].name))
-            (void)g_strlcpy(places[i].to, text, places[i].size);
+    for (size_t i = 0; i < G_N_ELEMENTS(fields); i++) {
+        if (equals(member, fields[i].name))
+            (void)g_strlcpy(fields[i].to, text, fields[i].size);
     }
-    if (is(member, "version"))
+    if (equals(member, "version"))
         branding->version = (uint32_t)strtoul(text, NULL, 10);
-    branding->has_own_pages |= is(member, "own-pages");
-    if (is(member, "inactive-list"))
+    branding->has_own_pages |= equals(member, "own-pages");
+    if (equals(member, "inactive-list"))
         branding->inactive_list =
-            is(value, "shown") ? WF_INACTIVE_LIST_SHOWN : WF_INACTIVE_LIST_HIDDEN;
+            equals(value, "shown") ? WF_INACTIVE_LIST_SHOWN : WF_INACTIVE_LIST_HIDDEN;
 }
 
-struct from_start {
+struct association_search {
     const char *association;
     bool is_found;
 };
 
 static void take_from_start(void *context, struct wf_bytes member, struct wf_bytes value)
 {
-    struct from_start *wanted = context;
+    struct association_search *search = context;
     (void)value;
-    wanted->is_found |= is(member, wanted->association);
+    search->is_found |= equals(member, search->association);
 }
 
 /* The inactive registry is shown only if the policy allows it and a coordinator has confirmed it.
@@ -86,14 +87,14 @@ static void take_from_start(void *context, struct wf_bytes member, struct wf_byt
 static int settle_inactive_list(struct wf_store *intake, const struct wf_association *association,
                                 struct wf_branding *branding, struct wf_error *error)
 {
-    struct from_start wanted = {.association = association->id};
+    struct association_search search = {.association = association->id};
     if (!association->shows_inactive && branding->inactive_list == WF_INACTIVE_LIST_SHOWN)
         branding->inactive_list = WF_INACTIVE_LIST_HIDDEN;
     if (!association->shows_inactive || branding->inactive_list != WF_INACTIVE_LIST_UNDECIDED)
         return 0;
     int result =
-        wf_store_hash(intake, 0, WF_BRANDING_INACTIVE_FROM_START, take_from_start, &wanted, error);
-    if (wanted.is_found)
+        wf_store_hash(intake, 0, WF_BRANDING_INACTIVE_FROM_START, take_from_start, &search, error);
+    if (search.is_found)
         branding->inactive_list = WF_INACTIVE_LIST_SHOWN;
     return result;
 }
@@ -102,6 +103,7 @@ int wf_branding_read(struct wf_store *intake, const struct wf_association *assoc
                      struct wf_branding *branding, struct wf_error *error)
 {
     wf_branding_default(association, branding);
+    /* Unless one is stored, `reply_to` follows the contact's address, which the stored details may change. */
     branding->reply_to[0] = '\0';
     if (read_index(intake, WF_BRANDING_DETAILS, association->id, take_detail, branding, error) ||
         settle_inactive_list(intake, association, branding, error)) {
@@ -157,8 +159,8 @@ struct reading {
 static void take_value(void *context, struct wf_bytes member, struct wf_bytes value)
 {
     struct reading *reading = context;
-    reading->has_draft |= is(member, "draft");
-    if (!is(member, "value"))
+    reading->has_draft |= equals(member, "draft");
+    if (!equals(member, "value"))
         return;
     reading->value->length = reading->begin; /* a member may come twice */
     wf_buffer_append(reading->value, value.data, value.length);

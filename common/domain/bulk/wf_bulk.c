@@ -156,7 +156,7 @@ static const json_t *ask_progress(const struct wf_bulk_port *port, const char *i
 }
 
 /* How many of the messages from `from` on go into a part that has *bytes already. */
-static size_t fill(const GPtrArray *messages, size_t from, size_t max, size_t *bytes)
+static size_t count_fitting(const GPtrArray *messages, size_t from, size_t max, size_t *bytes)
 {
     size_t count = 0;
     for (; count < MIN(max, messages->len - from); count++) {
@@ -174,17 +174,18 @@ bool wf_bulk_begin(const struct wf_bulk *bulk, const struct wf_bulk_port *port,
     Endorse__V1__BulkPart part = ENDORSE__V1__BULK_PART__INIT;
     Endorse__V1__BulkBegun begun = ENDORSE__V1__BULK_BEGUN__INIT;
     g_autofree char *to = g_strconcat("intake/bulk/", head->id, NULL);
-    const json_t *known = ask_progress(port, head->id);
-    if (!known || json_object_size(known) > 0)
-        return known != NULL;
+    const json_t *progress = ask_progress(port, head->id);
+    /* No answer is a failure.  An answer that is not empty means that intake has this bulk act already. */
+    if (!progress || json_object_size(progress) > 0)
+        return progress != NULL;
     part.association = begun.association = (char *)head->association;
     for (size_t items = 0, shared = 0;
          part.number == 0 || items < bulk->items->len || shared < bulk->shared->len;
          items += part.n_items, shared += part.n_shared, part.number++) {
         size_t bytes = 0;
         /* Shared rows come first, so that listing them reads few parts. */
-        part.n_shared = fill(bulk->shared, shared, PART_SHARED, &bytes);
-        part.n_items = fill(bulk->items, items, PART_ITEMS, &bytes);
+        part.n_shared = count_fitting(bulk->shared, shared, PART_SHARED, &bytes);
+        part.n_items = count_fitting(bulk->items, items, PART_ITEMS, &bytes);
         part.items = part.n_items ? (Endorse__V1__BulkItem **)bulk->items->pdata + items : NULL;
         part.shared =
             part.n_shared ? (Endorse__V1__BulkShared **)bulk->shared->pdata + shared : NULL;
@@ -203,7 +204,7 @@ bool wf_bulk_begin(const struct wf_bulk *bulk, const struct wf_bulk_port *port,
 
 bool wf_bulk_wait(const struct wf_bulk_port *port, const char *id, int64_t timeout_ms)
 {
-    int64_t done = -1, moved_at = 0;
+    int64_t done = -1, progressed_at = 0;
     for (gulong pause = PAUSE_MIN_MS;; pause = MIN(pause + pause / 2, (gulong)PAUSE_MAX_MS)) {
         g_usleep(pause * G_TIME_SPAN_MILLISECOND);
         const json_t *bulk = ask_progress(port, id);
@@ -211,8 +212,8 @@ bool wf_bulk_wait(const struct wf_bulk_port *port, const char *id, int64_t timeo
         if (!bulk || wf_flag_in(bulk, "isDone"))
             return bulk != NULL;
         if (wf_number_in(bulk, "done") != done)
-            moved_at = now;
-        if (now - moved_at > timeout_ms)
+            progressed_at = now;
+        if (now - progressed_at > timeout_ms)
             return false;
         done = wf_number_in(bulk, "done");
         if (port->show_progress)

@@ -60,6 +60,7 @@ static GRegex *pattern_of(const char *line)
     return g_regex_new(pattern, G_REGEX_CASELESS, 0, NULL);
 }
 
+/* Adds a span for each occurrence of a line that the redactor typed.  It is a mistake if there is none. */
 static void add_line(struct check_choice *choice, const char *line)
 {
     static char removed[] = "[REMOVED]";
@@ -96,12 +97,12 @@ static void add_words(struct check_choice *choice)
 
 static enum check_step step_of(const struct check_choice *choice, const json_t *post)
 {
-    const char *wanted = json_string_value(json_array_get(json_object_get(post, "do"), 0));
+    const char *action = json_string_value(json_array_get(json_object_get(post, "do"), 0));
     if (choice->stale || choice->mistake.length)
         return CHECK_WRONG;
-    if (g_strcmp0(wanted, "release") == 0)
+    if (g_strcmp0(action, "release") == 0)
         return CHECK_RELEASE;
-    return g_strcmp0(wanted, "preview") == 0 ? CHECK_PREVIEW : CHECK_EDIT;
+    return g_strcmp0(action, "preview") == 0 ? CHECK_PREVIEW : CHECK_EDIT;
 }
 
 void check_choose(const Endorse__V1__RedactionShown *paper, const json_t *post,
@@ -137,10 +138,11 @@ Endorse__V1__CheckDone check_act(struct check_choice *choice)
 
 struct cut {
     uint32_t begin, end;
-    size_t place; /* the index of its hit, or in a preview of its span */
+    size_t index; /* the index of its hit, or in a preview of its span */
 };
 
-static int by_place(const void *one, const void *other)
+/* Orders cuts by their beginning, and the longer one first. */
+static int by_position(const void *one, const void *other)
 {
     const struct cut *a = one, *b = other;
     return a->begin != b->begin ? (int)a->begin - (int)b->begin : (int)b->end - (int)a->end;
@@ -159,7 +161,7 @@ static size_t cuts_of(const struct check_choice *choice, const char *prompt, boo
         if (strcmp(hit->prompt, prompt) == 0)
             cuts[count++] = (struct cut){hit->begin, hit->end, i};
     }
-    qsort(cuts, count, sizeof *cuts, by_place);
+    qsort(cuts, count, sizeof *cuts, by_position);
     return count;
 }
 
@@ -181,6 +183,9 @@ static void add_hit(json_t *pieces, const struct check_choice *choice, size_t in
     wf_put_flag(piece, "checked", choice->chosen[index]);
 }
 
+/* Splits an answer into plain text and cuts.  The form shows each hit's text, and the preview each span's
+ * placeholder.  A cut that overlaps an earlier one loses the overlap, and in the preview gets no placeholder of its
+ * own. */
 static json_t *pieces_of(const struct check_choice *choice, const Endorse__V1__PaperAnswer *answer,
                          bool preview)
 {
@@ -194,9 +199,9 @@ static json_t *pieces_of(const struct check_choice *choice, const Endorse__V1__P
             continue;
         (void)add_piece(pieces, "plain", answer->text + at, begin - at);
         if (!preview) {
-            add_hit(pieces, choice, cut->place, answer->text + begin, cut->end - begin);
+            add_hit(pieces, choice, cut->index, answer->text + begin, cut->end - begin);
         } else if (cut->begin >= at) {
-            const char *placeholder = choice->spans[cut->place].placeholder;
+            const char *placeholder = choice->spans[cut->index].placeholder;
             (void)add_piece(pieces, "replaced", placeholder, strlen(placeholder));
         }
         at = cut->end;

@@ -53,6 +53,8 @@ static bool fail(struct wf_document_visit *visit, unsigned status, const char *f
     return false;
 }
 
+/* True if intake has answered and agreed.  A refusal also sets `visit->failure`; an answer that has not come yet
+ * does not. */
 static bool is_granted(struct wf_document_visit *visit, const struct page_answer *answer)
 {
     if (!answer->has_come || answer->is_ok)
@@ -94,8 +96,9 @@ static json_t *ask(struct wf_document_visit *visit, const char *view, const char
 static const struct page_answer *act(struct wf_document_visit *visit,
                                      Endorse__V1__DocumentAct message, const char *key)
 {
-    bool counts = message.act == DOCUMENT_ACT(KEEP) || message.act == DOCUMENT_ACT(REMOVE) ||
-                  message.act == DOCUMENT_ACT(RESTORE);
+    bool is_visitors_act = message.act == DOCUMENT_ACT(KEEP) ||
+                           message.act == DOCUMENT_ACT(REMOVE) ||
+                           message.act == DOCUMENT_ACT(RESTORE);
     message.application_id = (char *)visit->of.application;
     message.person_id = (char *)visit->of.person;
     message.association = (char *)visit->of.association;
@@ -106,7 +109,7 @@ static const struct page_answer *act(struct wf_document_visit *visit,
                              .number = message.act,
                              .key = key ? page_format(visit->page, "%s%d", key, message.act) : NULL,
                              .is_optional = true};
-    return counts ? page_act(visit->page, &call) : page_side_act(visit->page, &call);
+    return is_visitors_act ? page_act(visit->page, &call) : page_side_act(visit->page, &call);
 }
 
 static Endorse__V1__DocumentAct act_on(const char *id, Endorse__V1__DocumentActKind kind)
@@ -135,13 +138,14 @@ struct sealed_file {
     uint8_t key[32];
 };
 
-/* Borrows from the answer, which lives as long as the request. */
-static struct sealed_file file_of(struct page *page, const json_t *told)
+/* The location and key of a file, from `grant`: intake's answer to the view "coming" or "open".  The result borrows
+ * from that answer, which lives as long as the request. */
+static struct sealed_file file_of(struct page *page, const json_t *grant)
 {
     struct sealed_file file = {{wf_config_text(config_of(page), "state_dir"),
-                                wf_text_in(told, "shelf"), wf_text_in(told, "file")},
+                                wf_text_in(grant, "shelf"), wf_text_in(grant, "file")},
                                {0}};
-    const char *key = wf_text_in(told, "key");
+    const char *key = wf_text_in(grant, "key");
     size_t length = 0;
     int result = sodium_base642bin(file.key, sizeof file.key, key, strlen(key), NULL, &length, NULL,
                                    sodium_base64_VARIANT_ORIGINAL);
@@ -152,13 +156,13 @@ static struct sealed_file file_of(struct page *page, const json_t *told)
 /* ---- uploads ---- */
 
 struct upload {
-    unsigned turn, repeats; /* the file's index in the form; repeats among earlier files */
+    unsigned file_index, repeats; /* the file's index in the form; repeats among earlier files */
     char digest[WF_DOCUMENT_HEX + 1];
     char attempt[PAGE_HEX + 1]; /* a form that failed may be sent again, and is then tried anew */
     struct wf_bytes content;
     struct sealed_file file;
     struct wf_error error;
-    bool is_repeat, is_there; /* intake lists it already; its stored file opens */
+    bool is_repeat, is_stored; /* intake lists it already; its stored file opens */
     bool was_removed;
     int64_t written_at; /* monotonic microseconds; 0: it was not written */
     enum { COPY_AWAITED, COPY_MADE, COPY_MISSED } copy;
@@ -191,6 +195,7 @@ static bool can_be_copied(struct page *page)
            g_file_test(agent, G_FILE_TEST_EXISTS);
 }
 
+/* The stashed progress of the current file.  The first call for each file sets its digest and its attempt. */
 static struct upload *upload_of(struct page *page, struct wf_bytes content)
 {
     struct upload *upload = page_stashed(page);
@@ -218,16 +223,18 @@ static const char *name_of(struct page *page, struct page_file file)
                                : page_format(page, "document.%s", type_of(file.bytes)->ending);
 }
 
+/* Writes the encrypted file, unless the upload is a repeat whose stored file still opens.  After a failure,
+ * `written_at` stays 0 and `error` has the cause. */
 static void write_file(struct page_work *work, void *context)
 {
     struct upload *upload = context;
     struct wf_buffer stored = {0};
     struct wf_error unread = {0};
     (void)work;
-    upload->is_there = upload->is_repeat &&
-                       !wf_document_read(upload->file.place, upload->file.key, &stored, &unread);
+    upload->is_stored = upload->is_repeat &&
+                        !wf_document_read(upload->file.place, upload->file.key, &stored, &unread);
     wf_buffer_fini(&stored);
-    if (!upload->is_there &&
+    if (!upload->is_stored &&
         !wf_document_write(upload->file.place, upload->file.key, upload->content, &upload->error))
         upload->written_at = g_get_monotonic_time();
 }
@@ -238,10 +245,10 @@ static void await_copy(struct page *page, struct upload *upload)
 {
     g_autofree char *path =
         g_build_filename(wf_config_text(config_of(page), "run_dir"), "documents-held", NULL);
-    g_autofree char *held = NULL;
+    g_autofree char *copied_until = NULL;
     if (!wf_config_number(config_of(page), "replicas_confirm") ||
-        (g_file_get_contents(path, &held, NULL, NULL) &&
-         g_ascii_strtoll(held, NULL, 10) > upload->written_at))
+        (g_file_get_contents(path, &copied_until, NULL, NULL) &&
+         g_ascii_strtoll(copied_until, NULL, 10) > upload->written_at))
         upload->copy = COPY_MADE;
     else if ((g_get_monotonic_time() - upload->written_at) / G_USEC_PER_SEC >= COPY_TIMEOUT_S)
         upload->copy = COPY_MISSED;
@@ -261,19 +268,22 @@ static void give_up(struct wf_document_visit *visit, const struct upload *upload
                upload->written_at ? TEXT_NOT_COPIED : TEXT_NOT_STORED);
 }
 
-static bool keep(struct wf_document_visit *visit, struct upload *upload, const char *id,
-                 const json_t *told)
+/* Writes the file, waits for its copy, and sends KEEP.  It sends GIVE_UP instead if the file was not written or not
+ * copied in time.  True once the document is kept, or if it was stored already. */
+static bool store_and_keep(struct wf_document_visit *visit, struct upload *upload, const char *id,
+                           const json_t *grant)
 {
     Endorse__V1__DocumentAct message = act_on(id, DOCUMENT_ACT(KEEP));
     if (!upload->file.place.file) {
-        upload->file = file_of(visit->page, told);
-        upload->is_repeat = wf_flag_in(told, "is_repeat");
+        upload->file = file_of(visit->page, grant);
+        upload->is_repeat = wf_flag_in(grant, "is_repeat");
     }
     message.file = (char *)upload->file.place.file;
     if (!page_await_work(visit->page, write_file, upload))
         return false;
-    if (upload->is_there)
+    if (upload->is_stored)
         return true;
+    /* A repeat gets here only if its stored file was missing or damaged. */
     if (upload->is_repeat)
         wf_document_ask_for_check(upload->file.place,
                                   wf_config_text(config_of(visit->page), "run_dir"));
@@ -293,30 +303,32 @@ static bool keep(struct wf_document_visit *visit, struct upload *upload, const c
 unsigned wf_document_turn(struct page *page)
 {
     const struct upload *upload = page_stashed(page);
-    return upload ? upload->turn : 0;
+    return upload ? upload->file_index : 0;
 }
 
 unsigned wf_document_repeats(struct page *page)
 {
     const struct upload *upload = page_stashed(page);
-    return upload->repeats + (upload->is_there && !upload->was_removed);
+    return upload->repeats + (upload->is_stored && !upload->was_removed);
 }
 
 bool wf_document_next_file(struct page *page)
 {
     g_autoptr(GArray) files = page_uploads(page, WF_DOCUMENT_FILES);
     struct upload *upload = page_stashed(page);
-    if (upload->turn + 1 >= files->len)
+    if (upload->file_index + 1 >= files->len)
         return true;
     page_end_work(page);
-    *upload = (struct upload){.turn = upload->turn + 1, .repeats = wf_document_repeats(page)};
+    *upload =
+        (struct upload){.file_index = upload->file_index + 1, .repeats = wf_document_repeats(page)};
     page_forget(page);
     page_pause(page, 0);
     return false;
 }
 
-/* The first file that we cannot take, or else the one whose turn it is. */
-static struct page_file file_in_turn(struct wf_document_visit *visit)
+/* The file of the form to work on: the one at wf_document_turn().  If any file has a type that we cannot take, it is
+ * the first such file instead, so that the form fails before anything is stored. */
+static struct page_file current_file(struct wf_document_visit *visit)
 {
     g_autoptr(GArray) files = page_uploads(visit->page, WF_DOCUMENT_FILES);
     if (!files->len)
@@ -355,7 +367,7 @@ static bool identify(struct wf_document_visit *visit, struct upload *upload,
 json_t *wf_document_add(struct wf_document_visit *visit, struct wf_document_upload wanted)
 {
     struct page *page = visit->page;
-    struct page_file file = file_in_turn(visit);
+    struct page_file file = current_file(visit);
     const ProtobufCEnumValue *kind = protobuf_c_enum_descriptor_get_value_by_name(
         &endorse__v1__document_kind__descriptor, wanted.kind);
     if (!kind || !kind->value)
@@ -374,12 +386,12 @@ json_t *wf_document_add(struct wf_document_visit *visit, struct wf_document_uplo
     begin.digest = upload->digest;
     if (!wanted.id && !identify(visit, upload, &begin))
         return NULL;
-    const json_t *told = is_granted(visit, act(visit, begin, upload->attempt))
-                             ? ask(visit, "coming", begin.document_id)
-                             : NULL;
-    if (!told || !keep(visit, upload, begin.document_id, told))
+    const json_t *grant = is_granted(visit, act(visit, begin, upload->attempt))
+                              ? ask(visit, "coming", begin.document_id)
+                              : NULL;
+    if (!grant || !store_and_keep(visit, upload, begin.document_id, grant))
         return NULL;
-    return json_object_get(told, "document");
+    return json_object_get(grant, "document");
 }
 
 /* ---- downloads ---- */
@@ -400,10 +412,10 @@ bool wf_document_send(struct wf_document_visit *visit, const char *id)
 {
     struct page *page = visit->page;
     struct wf_http_response *response = &page_base(page)->run.response;
-    const json_t *told = ask(visit, "open", id);
-    if (!told || !page_may_answer(page))
+    const json_t *grant = ask(visit, "open", id);
+    if (!grant || !page_may_answer(page))
         return false;
-    struct sealed_file file = file_of(page, told);
+    struct sealed_file file = file_of(page, grant);
     struct wf_buffer content = {0};
     struct wf_error error = {0};
     const struct type *type = wf_document_read(file.place, file.key, &content, &error)
@@ -419,7 +431,7 @@ bool wf_document_send(struct wf_document_visit *visit, const char *id)
     if (is_recorded && page_send(page, 200, type->media, wf_buffer_bytes(&content))) {
         http_field(
             response, "Content-Disposition",
-            disposition_of(page, wf_text_in(json_object_get(told, "document"), "name"), type));
+            disposition_of(page, wf_text_in(json_object_get(grant, "document"), "name"), type));
         http_field(response, "Content-Security-Policy", "sandbox");
     }
     wf_buffer_fini(&content);

@@ -111,7 +111,7 @@ int wf_ethics_parse(struct wf_material *material, const struct wf_materials *oth
     return material->spanish_source.text ? read_spanish(material, error) : 0;
 }
 
-static void say_versions_of(const struct wf_ethics *code, struct wf_buffer *out)
+static void format_versions_of(const struct wf_ethics *code, struct wf_buffer *out)
 {
     wf_buffer_format(out, "%s%s%s", code->version, code->earlier[0] ? " " : "", code->earlier);
 }
@@ -122,11 +122,11 @@ void wf_ethics_format_versions(const struct wf_materials *book, const char *asso
     const struct wf_ethics *newest = wf_ethics_of(book, association, WF_NEVER);
     if (!newest)
         return;
-    say_versions_of(newest, out);
+    format_versions_of(newest, out);
     FOR_EACH_MATERIAL (material, book, WF_MATERIAL_ETHICS) {
         if (material->body == newest || !wf_material_serves(material, association))
             continue;
         wf_buffer_text(out, " ");
-        say_versions_of(material->body, out);
+        format_versions_of(material->body, out);
     }
 }

@@ -50,7 +50,8 @@ static void close_to(struct writer *writer, size_t depth)
                                                                                 : "</li></ul>\n");
 }
 
-/* Clauses refer to each other by the author's numbers, so the browser must not count. */
+/* Writes a list item, and opens or closes lists as its indentation requires.  `number` is "" for a bullet.  A number
+ * is written as text, and the browser does not count, because clauses refer to each other by the author's numbers. */
 static void write_item(struct writer *writer, size_t indent, const char *number, const char *text)
 {
     struct list list = {indent, number[0] != '\0'};
@@ -71,7 +72,8 @@ static void write_item(struct writer *writer, size_t indent, const char *number,
     write_text(writer, "", text);
 }
 
-/* A wrapped sentence can put "18." at the start of a line, so only a list's first number ends a paragraph. */
+/* Whether an item can be the first of a list: it has a bullet, or a number such as "1.", "a)", or "(i)".  Only such
+ * an item interrupts a paragraph, because a wrapped sentence can put "18." at the start of a line. */
 static bool begins_list(const char *number)
 {
     return !number[0] || g_regex_match_simple("^\\(?[1aAiI][.)]$", number, 0, 0);

@@ -17,6 +17,8 @@ const json_t *exam_form_named(const struct exam_reading *reading, const char *na
     return NULL;
 }
 
+/* Whether the form is for the examinee's category, and is either the network's or their association's.  `categories`
+ * has one bit for each category's number. */
 static bool fits(const json_t *form, const json_t *row)
 {
     const char *owner = wf_text_in(form, "association");
@@ -24,6 +26,8 @@ static bool fits(const json_t *form, const json_t *row)
            (!owner[0] || strcmp(owner, wf_text_in(row, "association")) == 0);
 }
 
+/* The form that is offered to the examinee's category at their association.  If there are several, the registrar is
+ * asked.  NULL: there is none, or no form was chosen. */
 static const json_t *ask_form(struct exam_reading *reading, struct examinee *examinee,
                               const char *where)
 {
@@ -75,6 +79,7 @@ int exam_prompt_count(const json_t *form)
 
 int exam_answer_count(const json_t *form)
 {
+    /* `spare` is the number of prompts that an examinee leaves unanswered. */
     return exam_prompt_count(form) - (int)wf_number_in(form, "spare");
 }
 
@@ -85,7 +90,8 @@ bool exam_is_required(const json_t *form, int number)
 
 /* ---- the prompts ---- */
 
-/* An empty form says where to write, as Word's "Click or tap here to enter text." does. */
+/* A text is no answer if it has very few words, or only says where to write, as Word's "Click or tap here to enter
+ * text." does. */
 bool exam_is_placeholder(const char *text)
 {
     g_autofree char *bare = exam_without_letters(text, EXAM_LONE_LETTERS);

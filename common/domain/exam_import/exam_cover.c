@@ -43,7 +43,8 @@ struct exam_line exam_line_of(struct exam_reading *reading, const char *line, en
                             : import_rank(words, other_labels) ? EXAM_OTHER_LABEL
                                                                : EXAM_NO_LABEL;
     const char *value = label ? line + length + strspn(line + length, ":# ") : line;
-    /* A label that was left empty may be followed by the answer's first line. */
+    /* A line without a label inherits that of an empty name or ID label above it, as in "Name:" and then "Ada
+     * Sample".  A line that ends in punctuation does not, since it may be the answer's first line. */
     if (!label && above != EXAM_OTHER_LABEL &&
         (!line[0] || g_unichar_isalnum(g_utf8_get_char(g_utf8_prev_char(line + strlen(line))))))
         label = above;
@@ -70,6 +71,7 @@ void exam_read_cover(struct exam_reading *reading, struct exam_clues *clues, con
             exam_clue(reading, clues, line.value, line.label == EXAM_NAME_LABEL);
         else if (!line.label && !strchr(*at, '\n'))
             exam_clue_within(reading, clues, *at);
+        /* A label without a value is carried to the next line, also across empty lines. */
         above = line.value[0] ? EXAM_NO_LABEL : (*at)[0] ? line.label : above;
     }
 }
@@ -92,7 +94,7 @@ static bool is_title(struct exam_reading *reading, const struct examinee *examin
         g_strconcat(name, form, exam_words(reading, wf_text_in(examinee->row, "categoryName")),
                     examinee->id_words[0], NULL);
     g_auto(GStrv) list = g_strsplit(words, " ", 0);
-    size_t numbers = 0, of_name = 0;
+    size_t numbers = 0, name_words = 0;
     bool names_exam = strcmp(words, form) == 0 && form[1], takes_number = false;
     for (char **word = list; *word; word++) {
         g_autofree char *spaced = g_strconcat(" ", *word, " ", NULL);
@@ -103,11 +105,12 @@ static bool is_title(struct exam_reading *reading, const struct examinee *examin
             !import_rank(*word, filling_words) && !strstr(known, spaced))
             return false;
         numbers += is_number;
-        of_name += strlen(*word) > 1 && strstr(name, spaced);
+        name_words += strlen(*word) > 1 && strstr(name, spaced);
         names_exam |= is_exam;
         takes_number |= is_counted;
     }
-    return !words[1] || names_exam || of_name > 1 || numbers >= (takes_number ? 1U : 3U);
+    /* A date or a number needs a word such as "November" or "Part", or else three numbers as in "11/2/2026". */
+    return !words[1] || names_exam || name_words > 1 || numbers >= (takes_number ? 1U : 3U);
 }
 
 bool exam_is_cover_line(struct exam_reading *reading, const struct examinee *examinee,
@@ -169,7 +172,9 @@ static const char *next_letter(const char *at)
     return at;
 }
 
-/* Only letters and digits are compared, since programs wrap lines and change quotation marks.  NULL: it differs. */
+/* If `text` begins with the passage, returns where the text goes on; otherwise NULL.  Only letters and digits are
+ * compared, since programs wrap lines and change quotation marks.  Sets *is_altered if the two differ only after
+ * ALTERED_LETTERS letters or more. */
 static const char *after_passage(const char *passage, const char *text, bool *is_altered)
 {
     size_t letters = 0;
@@ -196,18 +201,18 @@ const char *exam_after_passages(const json_t *passages, const char *text, GStrin
     FOR_EACH_IN (passage, passages) {
         const char *words = wf_text_in(passage, "text"), *letter = wf_text_in(passage, "letter");
         const char *after = after_passage(words, at, is_altered);
-        size_t typed = after ? 0 : exam_letter_length(at);
-        if (typed)
-            after = after_passage(words, at + typed, is_altered);
+        size_t typed_length = after ? 0 : exam_letter_length(at);
+        if (typed_length)
+            after = after_passage(words, at + typed_length, is_altered);
         /* Anyone may write a short question such as "Why?", so it counts only with its letter, or right after another passage. */
-        if (!after ||
-            (at == text && !(typed && letter[0]) && exam_word_count(words) < PASSAGE_WORDS_MIN))
+        if (!after || (at == text && !(typed_length && letter[0]) &&
+                       exam_word_count(words) < PASSAGE_WORDS_MIN))
             continue;
         /* Readers see the form's letters, so those win over the sheet's. */
         if (letter[0])
             g_string_append_printf(letters, "\n\n%s", letter);
-        else if (typed && wf_flag_in(passage, "is_question"))
-            g_string_append_printf(letters, "\n\n%.*s", (int)typed, at);
+        else if (typed_length && wf_flag_in(passage, "is_question"))
+            g_string_append_printf(letters, "\n\n%.*s", (int)typed_length, at);
         at = after;
     }
     return at;

@@ -1,5 +1,5 @@
 /* Takes an imported essay, from a document or a spreadsheet's cell, apart into the answer to each prompt of the exam.
- * exam_read_essay() walks through the text with a `struct parting`.  A heading such as "Vignette 2", or a prompt's own
+ * exam_read_essay() walks through the text with a `struct splitter`.  A heading such as "Vignette 2", or a prompt's own
  * text, begins the next "piece"; cover lines and the exam's own text are left out (exam_cover.c).  Each piece goes to
  * the examinee's `texts` under its prompt's number, and the registrar is asked if that number is unclear.
  *
@@ -22,8 +22,9 @@ struct heading {
     const char *rest;   /* the answer, if it begins on the same line; else "" */
 };
 
-/* Such as "Vignette 2", "Answer to question two", "Q2", or "2". */
-static struct heading numbered(const char *words)
+/* Reads a heading such as "Vignette 2", "Answer to question two", "Q2", or "2".  A second number or an unknown word
+ * makes it no heading. */
+static struct heading numbered_heading(const char *words)
 {
     g_auto(GStrv) list = g_strsplit(words, " ", 0);
     struct heading heading = {.rest = ""};
@@ -33,6 +34,7 @@ static struct heading numbered(const char *words)
                            import_rank(*word, "one|two|three|four|five|six") +
                            import_rank(*word, "uno|dos|tres"));
         if (number)
+            /* Cuts the number off the word: "q2" becomes "q", and "2" or "two" becomes "". */
             (*word)[(*word)[letters] ? letters : 0] = '\0';
         unsigned rank = import_rank(*word, prompt_words);
         if ((number && heading.number) ||
@@ -44,8 +46,10 @@ static struct heading numbered(const char *words)
     return heading;
 }
 
-/* Forms may share a title, so the examinee's `own` goes first. */
-static struct heading titled(struct exam_reading *reading, const json_t *own, const char *words)
+/* Reads a heading that is a prompt's title, alone or after a number such as "Vignette 2".  Forms may share a title,
+ * so the examinee's `own` form is tried first. */
+static struct heading titled_heading(struct exam_reading *reading, const json_t *own,
+                                     const char *words)
 {
     for (size_t i = 0; i <= json_array_size(reading->terms->forms); i++) {
         const json_t *form = i ? json_array_get(reading->terms->forms, i - 1) : own;
@@ -53,12 +57,12 @@ static struct heading titled(struct exam_reading *reading, const json_t *own, co
         for (size_t k = 0; k < json_array_size(titles); k++) {
             /* A title such as "Vignette 1" says nothing about the form. */
             if (!g_str_has_suffix(words, exam_text_at(titles, k)) ||
-                numbered(exam_text_at(titles, k)).number)
+                numbered_heading(exam_text_at(titles, k)).number)
                 continue;
             g_autofree char *before =
                 g_strndup(words, strlen(words) - strlen(exam_text_at(titles, k)));
-            if (!before[0] || numbered(before).number)
-                return (struct heading){(int)k + 1, numbered(before).word, form, ""};
+            if (!before[0] || numbered_heading(before).number)
+                return (struct heading){(int)k + 1, numbered_heading(before).word, form, ""};
         }
     }
     return (struct heading){.rest = ""};
@@ -83,14 +87,17 @@ static struct heading whole_heading(struct exam_reading *reading, const json_t *
     const char *words = exam_words(reading, line);
     const char *plain = without_remark(
         reading, exam_letter_length(line) ? exam_words(reading, exam_after_letter(line)) : words);
-    struct heading heading = titled(reading, form, words);
+    struct heading heading = titled_heading(reading, form, words);
     if (!heading.number && plain != words)
-        heading = titled(reading, form, plain);
+        heading = titled_heading(reading, form, plain);
     if (!heading.number)
-        heading = numbered(words);
-    return !heading.number && plain != words && numbered(plain).word ? numbered(plain) : heading;
+        heading = numbered_heading(words);
+    return !heading.number && plain != words && numbered_heading(plain).word
+               ? numbered_heading(plain)
+               : heading;
 }
 
+/* Reads a line as a heading: the whole line, or its start before a mark, as in "Essay 2: I would ...". */
 static struct heading heading_of(struct exam_reading *reading, const json_t *form, const char *line)
 {
     static const char *const marks[] = {":", ".", ")", " - ", "–", "—"};
@@ -98,7 +105,7 @@ static struct heading heading_of(struct exam_reading *reading, const json_t *for
     for (size_t i = 0; !heading.number && i < G_N_ELEMENTS(marks); i++) {
         const char *mark = g_strstr_len(line, 40, marks[i]);
         g_autofree char *start = mark ? g_strndup(line, (gsize)(mark - line)) : NULL;
-        struct heading found = numbered(start ? exam_words(reading, start) : "");
+        struct heading found = numbered_heading(start ? exam_words(reading, start) : "");
         if (mark && found.number && found.word) {
             heading = found;
             heading.rest = mark + strlen(marks[i]);
@@ -120,7 +127,7 @@ static int prompt_of_path(const char *path, const char *words)
     int number = 0;
     for (size_t i = 1; list[i] && list[i + 1] && !g_regex_match_simple("\\(\\d\\)", path, 0, 0);
          i++) {
-        struct heading heading = numbered(list[i]);
+        struct heading heading = numbered_heading(list[i]);
         bool is_last = import_rank(list[i + 1], "docx|txt") && !g_ascii_isdigit(list[i - 1][0]) &&
                        !import_rank(list[i - 1], "part|parte|version|copy|draft|attempt|and");
         if (heading.number && (heading.word || import_rank(list[i - 1], prompt_words) || is_last))
@@ -131,7 +138,7 @@ static int prompt_of_path(const char *path, const char *words)
 
 /* ---- the answers ---- */
 
-struct parting {
+struct splitter {
     struct exam_reading *reading;
     struct examinee *examinee;
     const struct exam_essay *essay;
@@ -140,208 +147,217 @@ struct parting {
     int number;
     unsigned word; /* of the first heading; UINT_MAX if that is only a title */
     bool has_heading;
-    int prompted;          /* the number of the last prompt whose own text was left out, or 0 */
+    int last_prompt;       /* the number of the last prompt whose own text was left out, or 0 */
     enum exam_label above; /* of the line before, if it had no value */
-    const char *doubt;
-    GString *letters; /* of the questions that were left out since the last line of the answer */
-    size_t
-        lead; /* bytes of the text's first letters, if they are several and no others have followed */
+    const char *doubt; /* a question that the registrar must confirm before any piece is taken */
+    GString *letters;  /* of the questions that were left out since the last line of the answer */
+    /* If `text` begins with several letters in a row and has no others, their length in bytes; else 0. */
+    size_t lead_length;
     bool is_unsure; /* `number` may count the examinee's answers, and not the form's prompts */
 };
 
 /* Whether a heading's number may count the examinee's answers, and not the form's prompts.  If they answer two of three
  * vignettes, "Essay 2" may answer the third, unless there is a column "Essay 3" too. */
-static bool may_count_answers(const struct parting *parting, const char *heading, int columns)
+static bool may_count_answers(const struct splitter *splitter, const char *heading, int columns)
 {
-    const json_t *form = parting->examinee->form;
-    const char *words = exam_words(parting->reading, heading);
+    const json_t *form = splitter->examinee->form;
+    const char *words = exam_words(splitter->reading, heading);
     bool follows_choice = false;
-    for (int number = 1; number <= parting->number; number++)
+    for (int number = 1; number <= splitter->number; number++)
         follows_choice |= !exam_is_required(form, number);
-    return follows_choice && MAX(parting->number, columns) <= exam_answer_count(form) &&
+    return follows_choice && MAX(splitter->number, columns) <= exam_answer_count(form) &&
            import_has_any(words, "essay|answer|response|ensayo|respuesta") &&
            !import_has_any(words, "vignette|prompt|case|scenario|vineta|caso");
 }
 
-static void write_letters(struct parting *parting)
+/* Moves the pending letters into the text. */
+static void write_letters(struct splitter *splitter)
 {
-    GString *letters = parting->letters;
+    GString *letters = splitter->letters;
     if (!letters->len)
         return;
     bool are_several = g_strrstr(letters->str, "\n\n") != letters->str;
-    parting->lead = !parting->text->len && are_several ? letters->len : 0;
-    g_string_append_printf(parting->text, "%s\n", letters->str);
+    splitter->lead_length = !splitter->text->len && are_several ? letters->len : 0;
+    g_string_append_printf(splitter->text, "%s\n", letters->str);
     g_string_truncate(letters, 0);
 }
 
-static void write_line(struct parting *parting, const char *line)
+static void write_line(struct splitter *splitter, const char *line)
 {
-    write_letters(parting);
-    g_string_append_printf(parting->text, "%s\n", line);
+    write_letters(splitter);
+    g_string_append_printf(splitter->text, "%s\n", line);
 }
 
-static void end_piece(struct parting *parting)
+/* Adds the text so far to `pieces`, unless it is empty.  A piece whose prompt is unsure gets the number 0. */
+static void end_piece(struct splitter *splitter)
 {
-    if (parting->text->len)
-        write_letters(parting);
-    /* One essay below all the questions answers them all.  With their letters, it would seem to answer only the last. */
-    g_autofree char *text = exam_tidy(parting->text->str + parting->lead);
-    g_string_truncate(parting->letters, 0);
-    parting->lead = 0;
+    if (splitter->text->len)
+        write_letters(splitter);
+    /* Drops a leading run of letters, such as "a) b) c)".  One essay below all the questions answers them all, but
+     * with their letters it would seem to answer only the last. */
+    g_autofree char *text = exam_tidy(splitter->text->str + splitter->lead_length);
+    g_string_truncate(splitter->letters, 0);
+    splitter->lead_length = 0;
     if (!text[0])
         return;
-    wf_append(
-        parting->pieces,
-        json_pack("{s:s s:i s:s s:s s:o*}", "where", parting->essay->where, "number",
-                  parting->is_unsure ? 0 : parting->number, "text", text, "dropped",
-                  parting->dropped->str, "has_prompt",
-                  parting->prompted && parting->prompted == parting->number ? json_true() : NULL));
-    g_string_truncate(parting->text, 0);
-    g_string_truncate(parting->dropped, 0);
+    wf_append(splitter->pieces,
+              json_pack("{s:s s:i s:s s:s s:o*}", "where", splitter->essay->where, "number",
+                        splitter->is_unsure ? 0 : splitter->number, "text", text, "dropped",
+                        splitter->dropped->str, "has_prompt",
+                        splitter->last_prompt && splitter->last_prompt == splitter->number
+                            ? json_true()
+                            : NULL));
+    g_string_truncate(splitter->text, 0);
+    g_string_truncate(splitter->dropped, 0);
 }
 
 /* Whether a heading starts the next answer. "Question 2" under "Vignette 1" does not. Nor does a
  * number within a cell whose prompt is known, or a bare number unless the text began with one. */
-static bool begins_answer(const struct parting *parting, const struct heading *heading)
+static bool begins_answer(const struct splitter *splitter, const struct heading *heading)
 {
     if (!heading->number || heading->form)
         return heading->form != NULL;
-    if (parting->has_heading)
-        return heading->word == parting->word;
-    if (parting->essay->number)
-        return heading->word && !parting->text->len &&
-               (parting->essay->has_cover || parting->is_unsure ||
-                heading->number == parting->number);
-    return heading->word || (!parting->text->len && heading->number == 1);
+    if (splitter->has_heading)
+        return heading->word == splitter->word;
+    if (splitter->essay->number)
+        return heading->word && !splitter->text->len &&
+               (splitter->essay->has_cover || splitter->is_unsure ||
+                heading->number == splitter->number);
+    return heading->word || (!splitter->text->len && heading->number == 1);
 }
 
-static void take_heading(struct parting *parting, const struct heading *heading, const char *line)
+static void take_heading(struct splitter *splitter, const struct heading *heading, const char *line)
 {
-    if (heading->form && heading->form != parting->examinee->form)
-        parting->doubt = exam_format_text(parting->reading, TEXT_EXAM_OTHER_FORM, {"text", line},
-                                          {"name", parting->examinee->name});
-    /* Other lines above the first heading may be instructions or a pledge, so they are a question. */
-    if (!parting->has_heading) {
-        parting->word = heading->form && !heading->word ? UINT_MAX : heading->word;
-        parting->number = parting->prompted;
+    if (heading->form && heading->form != splitter->examinee->form)
+        splitter->doubt = exam_format_text(splitter->reading, TEXT_EXAM_OTHER_FORM, {"text", line},
+                                           {"name", splitter->examinee->name});
+    /* Text above the first heading gets the number 0, unless it follows a prompt's own text.  It may be instructions
+     * or a pledge, so the registrar is asked about it. */
+    if (!splitter->has_heading) {
+        splitter->word = heading->form && !heading->word ? UINT_MAX : heading->word;
+        splitter->number = splitter->last_prompt;
     }
-    end_piece(parting);
-    parting->has_heading = true;
-    parting->above = EXAM_NO_LABEL;
-    parting->number = heading->number;
+    end_piece(splitter);
+    splitter->has_heading = true;
+    splitter->above = EXAM_NO_LABEL;
+    splitter->number = heading->number;
     g_autofree char *label = g_strndup(line, strlen(line) - strlen(heading->rest));
-    parting->is_unsure =
-        !heading->form && may_count_answers(parting, label, parting->essay->columns);
+    splitter->is_unsure =
+        !heading->form && may_count_answers(splitter, label, splitter->essay->columns);
 }
 
-/* A prompt's own text also says which answer follows, as a heading does. */
-static const char *after_own_prompt(struct parting *parting, const char *text)
+/* Skips a prompt's own vignette or questions at the start of `text`, and returns where the text goes on, or `text`
+ * if there are none.  Like a heading, they say which answer follows, so they may begin a new piece. */
+static const char *after_own_prompt(struct splitter *splitter, const char *text)
 {
     const json_t *prompts =
-        json_object_get(parting->reading->passages, wf_text_in(parting->examinee->form, "name"));
+        json_object_get(splitter->reading->passages, wf_text_in(splitter->examinee->form, "name"));
     size_t count = json_array_size(prompts);
     bool is_altered = false;
     g_autoptr(GString) letters = g_string_new(NULL);
     for (size_t i = 0; i < count; i++) {
         /* Prompts may share a question, so the current one goes first. */
-        int number = (int)((i + (size_t)MAX(parting->number - 1, 0)) % count) + 1;
+        int number = (int)((i + (size_t)MAX(splitter->number - 1, 0)) % count) + 1;
         const char *after = exam_after_passages(json_array_get(prompts, (size_t)number - 1), text,
                                                 letters, &is_altered);
         if (after == text)
             continue;
-        if (!parting->has_heading && !parting->prompted)
-            parting->number = 0;
-        if (number != parting->number)
-            end_piece(parting);
-        parting->number = parting->prompted = number;
-        parting->is_unsure = false;
-        g_string_append(parting->letters, letters->str);
+        if (!splitter->has_heading && !splitter->last_prompt)
+            splitter->number = 0;
+        if (number != splitter->number)
+            end_piece(splitter);
+        splitter->number = splitter->last_prompt = number;
+        splitter->is_unsure = false;
+        g_string_append(splitter->letters, letters->str);
         return after;
     }
-    if (is_altered && !parting->doubt)
-        parting->doubt = exam_format_text(parting->reading, TEXT_EXAM_PROMPT_ALTERED,
-                                          {"text", exam_excerpt(parting->reading, text)});
+    if (is_altered && !splitter->doubt)
+        splitter->doubt = exam_format_text(splitter->reading, TEXT_EXAM_PROMPT_ALTERED,
+                                           {"text", exam_excerpt(splitter->reading, text)});
     return text;
 }
 
 /* Like after_own_prompt(), but the prompt may follow a label such as "Question:" or "2.". */
-static const char *after_prompt(struct parting *parting, const char *text)
+static const char *after_prompt(struct splitter *splitter, const char *text)
 {
-    const char *after = after_own_prompt(parting, text);
+    const char *after = after_own_prompt(splitter, text);
     size_t length = strcspn(text, ":.)\n");
     if (after > text || length > LABEL_BYTES || !text[length])
         return after;
     g_autofree char *label = g_strndup(text, length);
-    struct heading heading = numbered(exam_words(parting->reading, label));
+    struct heading heading = numbered_heading(exam_words(splitter->reading, label));
     const char *rest = text + length + strspn(text + length, ":.) \n");
-    after = heading.word || heading.number ? after_own_prompt(parting, rest) : rest;
+    after = heading.word || heading.number ? after_own_prompt(splitter, rest) : rest;
     return after > rest ? after : text;
 }
 
-static void take_line(struct parting *parting, const char *text)
+static void take_line(struct splitter *splitter, const char *text)
 {
-    struct exam_line line = exam_line_of(parting->reading, text, parting->above);
+    struct exam_line line = exam_line_of(splitter->reading, text, splitter->above);
     enum exam_location location =
-        parting->text->len ? EXAM_IN_ANSWER
-        : parting->essay->has_cover && !parting->has_heading && !parting->prompted
+        splitter->text->len ? EXAM_IN_ANSWER
+        : splitter->essay->has_cover && !splitter->has_heading && !splitter->last_prompt
             ? EXAM_ON_COVER
             : EXAM_ABOVE_ANSWER;
     /* Names on the cover were already weighed when the file was matched to its examinee. */
     if (line.named && location != EXAM_ON_COVER &&
-        !json_object_get(line.named, wf_text_in(parting->examinee->row, "id")))
-        parting->doubt = exam_format_text(parting->reading, TEXT_EXAM_NAMES_OTHER, {"text", text},
-                                          {"name", parting->examinee->name});
-    if (exam_is_cover_line(parting->reading, parting->examinee, &line, location))
-        g_string_append_printf(parting->dropped, "%s%s", parting->dropped->len ? " / " : "", text);
+        !json_object_get(line.named, wf_text_in(splitter->examinee->row, "id")))
+        splitter->doubt = exam_format_text(splitter->reading, TEXT_EXAM_NAMES_OTHER, {"text", text},
+                                           {"name", splitter->examinee->name});
+    if (exam_is_cover_line(splitter->reading, splitter->examinee, &line, location))
+        g_string_append_printf(splitter->dropped, "%s%s", splitter->dropped->len ? " / " : "",
+                               text);
     else
-        write_line(parting, text);
-    parting->above = location == EXAM_ON_COVER && !line.value[0] ? line.label : EXAM_NO_LABEL;
+        write_line(splitter, text);
+    splitter->above = location == EXAM_ON_COVER && !line.value[0] ? line.label : EXAM_NO_LABEL;
 }
 
 /* Takes a heading, the exam's own text, or a line, and returns where the text goes on. */
-static const char *take_next(struct parting *parting, const char *text)
+static const char *take_next(struct splitter *splitter, const char *text)
 {
     g_autofree char *line = g_strndup(text, strcspn(text, "\n"));
     const char *next = text + strlen(line) + (text[strlen(line)] == '\n');
     if (!line[0]) {
-        g_string_append(parting->text, parting->text->len ? "\n" : "");
+        g_string_append(splitter->text, splitter->text->len ? "\n" : "");
         return next;
     }
     /* The introduction goes first, since "Answer two." looks like a heading. */
-    const char *after = parting->has_heading || parting->prompted
+    const char *after = splitter->has_heading || splitter->last_prompt
                             ? text
-                            : exam_after_introduction(parting->examinee->form, text);
+                            : exam_after_introduction(splitter->examinee->form, text);
     if (after > text)
         return after;
-    struct heading heading = heading_of(parting->reading, parting->examinee->form, line);
-    bool is_heading = begins_answer(parting, &heading);
+    struct heading heading = heading_of(splitter->reading, splitter->examinee->form, line);
+    bool is_heading = begins_answer(splitter, &heading);
     if (is_heading) {
-        take_heading(parting, &heading, line);
+        take_heading(splitter, &heading, line);
         if (!heading.rest[0])
             return next;
         text += heading.rest - line;
     }
-    after = after_prompt(parting, text);
+    after = after_prompt(splitter, text);
     if (after > text)
         return after;
     if (is_heading)
-        write_line(parting, heading.rest);
+        write_line(splitter, heading.rest);
     else
-        take_line(parting, line);
+        take_line(splitter, line);
     return next;
 }
 
-static void give(struct exam_reading *reading, const struct examinee *examinee, json_t *piece,
-                 long number, const char *text)
+/* Gives the examinee a copy of the piece, with this prompt number and text.  Also notes the examinee and the prompt
+ * in `reading->writers`, by which exam_trial.c finds a text that was handed in twice. */
+static void add_text(struct exam_reading *reading, const struct examinee *examinee, json_t *piece,
+                     long number, const char *text)
 {
     json_t *own = json_copy(piece);
-    g_autofree char *place = g_strdup_printf("%s %ld", examinee->label, number);
+    g_autofree char *writer = g_strdup_printf("%s %ld", examinee->label, number);
     wf_put_number(own, "number", number);
     wf_put_text(own, "text", text);
     wf_append(examinee->texts, own);
     if (!json_object_get(reading->writers, text))
         wf_put(reading->writers, text, json_object());
-    wf_put_flag(json_object_get(reading->writers, text), place, true);
+    wf_put_flag(json_object_get(reading->writers, text), writer, true);
 }
 
 /* Offers each line, or each paragraph if the lines are too many, as the place where `second` follows `first`. */
@@ -362,8 +378,8 @@ static void offer_starts(struct exam_reading *reading, json_t *options, const ch
 
 /* If the answer marks a split in this piece, files the text after it as the other prompt's answer
  * and keeps the text before it. False if the answer is not about this piece. */
-static bool cut(struct exam_reading *reading, const struct examinee *examinee, json_t *piece,
-                const char *answer)
+static bool split_piece(struct exam_reading *reading, const struct examinee *examinee,
+                        json_t *piece, const char *answer)
 {
     g_autofree char *text = g_strdup(wf_text_in(piece, "text"));
     unsigned at = 0, first = 0, second = 0, hash = 0;
@@ -371,7 +387,7 @@ static bool cut(struct exam_reading *reading, const struct examinee *examinee, j
         at >= strlen(text))
         return false;
     json_auto_t *rest = json_pack("{s:s s:s}", "where", wf_text_in(piece, "where"), "dropped", "");
-    give(reading, examinee, rest, second, text + at);
+    add_text(reading, examinee, rest, second, text + at);
     text[at] = '\0';
     wf_put_text(piece, "text", g_strchomp(text));
     wf_put_number(piece, "number", first);
@@ -394,7 +410,7 @@ bool exam_settle_lacking(struct exam_reading *reading, const struct examinee *ex
     const char *answer =
         exam_ask(reading, &(struct exam_question){examinee->label, text, .options = options});
     for (size_t i = 0; answer && i < json_array_size(examinee->texts); i++)
-        (void)cut(reading, examinee, json_array_get(examinee->texts, i), answer);
+        (void)split_piece(reading, examinee, json_array_get(examinee->texts, i), answer);
     return answer != NULL;
 }
 
@@ -417,34 +433,35 @@ static const char *ask_prompt(struct exam_reading *reading, struct examinee *exa
                                                      .about = examinee, .left_out = left_out});
 }
 
-static void place_piece(struct exam_reading *reading, struct examinee *examinee, json_t *piece)
+static void assign_piece(struct exam_reading *reading, struct examinee *examinee, json_t *piece)
 {
     long prompts = exam_prompt_count(examinee->form);
     long number = prompts == 1 ? 1 : wf_number_in(piece, "number");
     const char *text = wf_text_in(piece, "text");
     if (number >= 1 && number <= prompts) {
-        give(reading, examinee, piece, number, text);
+        add_text(reading, examinee, piece, number, text);
         return;
     }
     const char *answer = ask_prompt(reading, examinee, piece);
     if (answer) {
-        number = cut(reading, examinee, piece, answer) ? 1 : strtol(answer, NULL, 10);
-        give(reading, examinee, piece, number, wf_text_in(piece, "text"));
+        number = split_piece(reading, examinee, piece, answer) ? 1 : strtol(answer, NULL, 10);
+        add_text(reading, examinee, piece, number, wf_text_in(piece, "text"));
     }
 }
 
 /* Reads the heading of a column or row again once the form is known, since another form may have the same title for a
  * different prompt. */
-static void take_outer_heading(struct parting *parting)
+static void take_outer_heading(struct splitter *splitter)
 {
-    const struct exam_essay *essay = parting->essay;
-    struct heading heading = heading_of(parting->reading, parting->examinee->form, essay->heading);
-    if (heading.form == parting->examinee->form)
-        parting->number = heading.number;
+    const struct exam_essay *essay = splitter->essay;
+    struct heading heading =
+        heading_of(splitter->reading, splitter->examinee->form, essay->heading);
+    if (heading.form == splitter->examinee->form)
+        splitter->number = heading.number;
     else
-        parting->is_unsure = may_count_answers(parting, essay->heading, essay->columns);
+        splitter->is_unsure = may_count_answers(splitter, essay->heading, essay->columns);
     if (exam_letter_in(essay->heading))
-        g_string_printf(parting->letters, "\n\n%c)", exam_letter_in(essay->heading));
+        g_string_printf(splitter->letters, "\n\n%c)", exam_letter_in(essay->heading));
 }
 
 void exam_read_essay(struct exam_reading *reading, struct examinee *examinee,
@@ -455,24 +472,24 @@ void exam_read_essay(struct exam_reading *reading, struct examinee *examinee,
     g_autoptr(GString) text = g_string_new(NULL), dropped = g_string_new(NULL),
                        letters = g_string_new(NULL);
     json_auto_t *pieces = json_array();
-    struct parting parting = {
+    struct splitter splitter = {
         reading,           examinee, essay, pieces, text, dropped, .number = essay->number,
         .letters = letters};
-    take_outer_heading(&parting);
+    take_outer_heading(&splitter);
     if (exam_form_named(reading, essay->form) &&
         exam_form_named(reading, essay->form) != examinee->form)
-        parting.doubt = exam_format_text(reading, TEXT_EXAM_OTHER_FORM, {"text", essay->form},
-                                         {"name", examinee->name});
+        splitter.doubt = exam_format_text(reading, TEXT_EXAM_OTHER_FORM, {"text", essay->form},
+                                          {"name", examinee->name});
     for (const char *at = essay->text; *at;)
-        at = take_next(&parting, at);
-    end_piece(&parting);
+        at = take_next(&splitter, at);
+    end_piece(&splitter);
     if (!json_array_size(pieces))
         (void)exam_note(reading, "refused", essay->where,
-                        parting.prompted ? TEXT_EXAM_ONLY_PROMPTS : TEXT_EXAM_NO_TEXT);
-    if (parting.doubt && !exam_confirm(reading, examinee, essay->where, parting.doubt))
+                        splitter.last_prompt ? TEXT_EXAM_ONLY_PROMPTS : TEXT_EXAM_NO_TEXT);
+    if (splitter.doubt && !exam_confirm(reading, examinee, essay->where, splitter.doubt))
         return;
     for (size_t i = 0; i < json_array_size(pieces); i++)
-        place_piece(reading, examinee, json_array_get(pieces, i));
+        assign_piece(reading, examinee, json_array_get(pieces, i));
 }
 
 /* ---- a whole file ---- */
@@ -483,7 +500,7 @@ static const char *with_asides(struct exam_reading *reading, struct examinee *ex
 {
     g_auto(GStrv) parts = g_strsplit(essay->text, WF_ASIDE_OPEN, 0);
     g_autoptr(GString) text = g_string_new(parts[0]);
-    bool is_open = false;
+    bool is_unanswered = false;
     for (char **part = parts + 1; *part; part++) {
         g_auto(GStrv) halves = g_strsplit(*part, WF_ASIDE_CLOSE, 2);
         if (!halves[0])
@@ -493,7 +510,7 @@ static const char *with_asides(struct exam_reading *reading, struct examinee *ex
             reading, &(struct exam_question){
                          essay->where, exam_format_text(reading, TEXT_EXAM_ASIDE, {"text", aside}),
                          json_pack("{s:s}", "keep", TEXT_EXAM_KEEP_ASIDE), .about = examinee});
-        is_open |= !answer;
+        is_unanswered |= !answer;
         if (g_strcmp0(answer, EXAM_OUT) == 0)
             (void)exam_note(reading, "remarks", essay->where,
                             exam_format_text(reading, TEXT_EXAM_ASIDE_OUT,
@@ -502,16 +519,16 @@ static const char *with_asides(struct exam_reading *reading, struct examinee *ex
             g_string_append(text, aside);
         g_string_append(text, halves[1] ? halves[1] : "");
     }
-    return is_open ? NULL : exam_keep(reading, exam_tidy(text->str));
+    return is_unanswered ? NULL : exam_keep(reading, exam_tidy(text->str));
 }
 
-static void remark_on_parts(struct exam_reading *reading, const char *where, int64_t left)
+static void remark_on_parts(struct exam_reading *reading, const char *where, int64_t left_out)
 {
-    const char *const parts[] = {left & WF_LEFT_MARGINS ? TEXT_EXAM_MARGINS : "",
-                                 left & WF_LEFT_COMMENTS ? TEXT_EXAM_COMMENTS : "",
-                                 left & WF_LEFT_DELETED ? TEXT_EXAM_DELETED : "",
-                                 left & WF_LEFT_HIDDEN ? TEXT_EXAM_HIDDEN : "",
-                                 left & WF_LEFT_STRUCK ? TEXT_EXAM_STRUCK : ""};
+    const char *const parts[] = {left_out & WF_LEFT_MARGINS ? TEXT_EXAM_MARGINS : "",
+                                 left_out & WF_LEFT_COMMENTS ? TEXT_EXAM_COMMENTS : "",
+                                 left_out & WF_LEFT_DELETED ? TEXT_EXAM_DELETED : "",
+                                 left_out & WF_LEFT_HIDDEN ? TEXT_EXAM_HIDDEN : "",
+                                 left_out & WF_LEFT_STRUCK ? TEXT_EXAM_STRUCK : ""};
     struct wf_buffer list = {0};
     wf_format_list(&list, parts, G_N_ELEMENTS(parts));
     if (list.length)
@@ -526,7 +543,7 @@ void exam_read_document(struct exam_reading *reading, const json_t *file)
     struct exam_essay essay = {wf_text_in(file, "where"), wf_text_in(file, "text"), .form = "",
                                .has_cover = true};
     struct exam_clues clues = {0};
-    int64_t left = wf_number_in(file, "leftOut");
+    int64_t left_out = wf_number_in(file, "leftOut");
     if (!essay.text[0]) {
         (void)exam_note(reading, "refused", essay.where, TEXT_EXAM_NO_TEXT);
         return;
@@ -545,11 +562,11 @@ void exam_read_document(struct exam_reading *reading, const json_t *file)
     if (!examinee)
         return;
     essay.text = with_asides(reading, examinee, &essay);
-    if ((left & (WF_LEFT_NOTES | WF_LEFT_OBJECTS) &&
+    if ((left_out & (WF_LEFT_NOTES | WF_LEFT_OBJECTS) &&
          !exam_confirm(reading, examinee, essay.where, TEXT_EXAM_MAY_BE_ANSWER)) ||
         !essay.text)
         return;
-    remark_on_parts(reading, essay.where, left);
+    remark_on_parts(reading, essay.where, left_out);
     essay.number = prompt_of_path(wf_text_in(file, "name"), clues.path);
     essay.heading = essay.number ? clues.path : "";
     exam_read_essay(reading, examinee, &essay);

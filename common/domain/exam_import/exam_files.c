@@ -34,8 +34,8 @@ static json_t *add_file(struct exam_files *files, const char *name, const char *
     return file;
 }
 
-static void keep(struct exam_files *files, json_t *file, const char *member, json_t *content,
-                 size_t size)
+static void put_if_room(struct exam_files *files, json_t *file, const char *member, json_t *content,
+                        size_t size)
 {
     if (files->size + size <= KEPT_MAX) {
         files->size += size;
@@ -62,7 +62,7 @@ static void keep_rows(struct exam_files *files, json_t *file, const struct wf_ta
                             tidy_json(is_marked ? TEXT_EXAM_ROW_HIDDEN : wf_table_comment(table, i),
                                       &size)));
     }
-    keep(files, file, "rows", rows, size);
+    put_if_room(files, file, "rows", rows, size);
 }
 
 static void take_sheets(struct exam_files *files, const char *name, struct wf_table *table)
@@ -87,7 +87,7 @@ static void take_sheets(struct exam_files *files, const char *name, struct wf_ta
     }
 }
 
-static void take(void *files, const struct wf_unpacked *found)
+static void take_unpacked(void *files, const struct wf_unpacked *found)
 {
     if (found->table) {
         take_sheets(files, found->name, found->table);
@@ -102,13 +102,13 @@ static void take(void *files, const struct wf_unpacked *found)
                 g_utf8_make_valid(found->margins, (gssize)strnlen(found->margins, MARGINS_MAX));
             wf_put(file, "margins", tidy_json(margins, &size));
         }
-        keep(files, file, "text", text, size);
+        put_if_room(files, file, "text", text, size);
     }
 }
 
 void exam_files_add(struct exam_files *files, const char *name, struct wf_bytes file)
 {
-    files->unpacking.take = take;
+    files->unpacking.take = take_unpacked;
     files->unpacking.context = files;
     wf_unpack_file(&files->unpacking, name, file);
 }

@@ -5,7 +5,9 @@
 
 #include "wf_text.h"
 
-enum { WORDS_TO_TELL = 3, LEAD_TO_TELL = 4 };
+enum { COMMON_WORDS_MIN = 3, LEAD_FACTOR_MIN = 4, WORDS_PER_COMMON_MAX = 14 };
+enum { NEXT_LINE = 0x85, LINE_SEPARATOR = 0x2028, PARAGRAPH_SEPARATOR = 0x2029 };
+enum { SOFT_HYPHEN = 0xad, ZERO_WIDTH_SPACE = 0x200b, FIRST_COMBINING_MARK = 0x300 };
 
 /* Excel writes a control character as "_x000B_". */
 static gunichar take_letter(const char **at)
@@ -20,36 +22,36 @@ static gunichar take_letter(const char **at)
     return g_utf8_get_char(text);
 }
 
-static bool is_seen(gunichar letter)
+static bool is_visible(gunichar letter)
 {
     char bytes[8] = "";
     if (letter < 0x80)
         return g_ascii_isgraph((char)letter);
     size_t length = (size_t)g_unichar_to_utf8(letter, bytes);
-    return letter != 0xad && letter != 0x200b && wf_text_is_readable(bytes, length, false) &&
-           !wf_text_unseen(bytes);
+    return letter != SOFT_HYPHEN && letter != ZERO_WIDTH_SPACE &&
+           wf_text_is_readable(bytes, length, false) && !wf_text_unseen(bytes);
 }
 
 char *exam_tidy(const char *text)
 {
     GString *tidy = g_string_sized_new(strlen(text));
-    gunichar last = 0, both = 0;
+    gunichar last = 0, composed = 0;
     int breaks = 0;
     bool has_space = false;
     while (*text) {
         gunichar letter = take_letter(&text);
-        if (letter == '\f' || letter == 0x2029) {
+        if (letter == '\f' || letter == PARAGRAPH_SEPARATOR) {
             breaks = 2;
-        } else if (letter == '\n' || letter == '\r' || letter == '\v' || letter == 0x85 ||
-                   letter == 0x2028) {
+        } else if (letter == '\n' || letter == '\r' || letter == '\v' || letter == NEXT_LINE ||
+                   letter == LINE_SEPARATOR) {
             breaks += letter != '\r' || *text != '\n';
         } else if (g_unichar_isspace(letter)) {
             has_space = true;
-        } else if (letter >= 0x300 && !breaks && !has_space &&
-                   g_unichar_compose(last, letter, &both)) {
+        } else if (letter >= FIRST_COMBINING_MARK && !breaks && !has_space &&
+                   g_unichar_compose(last, letter, &composed)) {
             g_string_truncate(tidy, tidy->len - (gsize)g_unichar_to_utf8(last, NULL));
-            g_string_append_unichar(tidy, last = both);
-        } else if (is_seen(letter)) {
+            g_string_append_unichar(tidy, last = composed);
+        } else if (is_visible(letter)) {
             if (tidy->len && (breaks || has_space))
                 g_string_append(tidy, breaks > 1 ? "\n\n" : breaks ? "\n" : " ");
             g_string_append_unichar(tidy, last = letter);
@@ -81,7 +83,8 @@ const char *exam_language_of(const char *text)
     }
     /* A few of these words occur in other languages too. */
     size_t max = MAX(english, spanish);
-    if (max < WORDS_TO_TELL || max < LEAD_TO_TELL * MIN(english, spanish) || 14 * max < all)
+    if (max < COMMON_WORDS_MIN || max < LEAD_FACTOR_MIN * MIN(english, spanish) ||
+        WORDS_PER_COMMON_MAX * max < all)
         return NULL;
     return english > spanish ? "en" : "es";
 }

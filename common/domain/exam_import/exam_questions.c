@@ -17,10 +17,10 @@ const char *exam_keep(struct exam_reading *reading, char *text)
 const char *exam_format_values(struct exam_reading *reading, const char *text,
                                const struct wf_value *values, size_t count)
 {
-    struct wf_buffer said = {0};
-    wf_format_values(&said, text, values, count);
-    const char *kept = exam_keep(reading, g_strdup(wf_buffer_string(&said)));
-    wf_buffer_fini(&said);
+    struct wf_buffer formatted = {0};
+    wf_format_values(&formatted, text, values, count);
+    const char *kept = exam_keep(reading, g_strdup(wf_buffer_string(&formatted)));
+    wf_buffer_fini(&formatted);
     return kept;
 }
 

@@ -50,7 +50,9 @@ static bool is_percent_of(double percent, int decimals, int correct, int items)
     return above > -step / 2 - 1e-9 && above < step - 1e-9;
 }
 
-/* Whether all that the cell says is true of this score.  An empty cell says nothing. */
+/* Whether all that the cell says is true of `correct` answers out of `items`.  An empty cell says nothing.  With
+ * `is_percent`, the cell is from a column of percentages: there a bare number above 1 is a percentage, and one up to
+ * 1 is a fraction, such as 0.867. */
 static bool fits(const char *at, bool is_percent, int correct, int items)
 {
     while (*at) {
@@ -91,10 +93,10 @@ static int correct_of(struct exam_reading *reading, struct examinee *examinee, c
         wf_put_formatted(options, exam_keep(reading, g_strdup_printf("%d", correct)),
                          TEXT_EXAM_SCORE, {"correct", wf_number(correct)},
                          {"items", wf_number(items)});
-    g_autofree char *said = g_strconcat(cells->correct, cells->items[0] ? "/" : "", cells->items,
-                                        " ", cells->percent, NULL);
+    g_autofree char *written = g_strconcat(cells->correct, cells->items[0] ? "/" : "", cells->items,
+                                           " ", cells->percent, NULL);
     const char *text = exam_format_text(reading, TEXT_EXAM_SCORE_UNCLEAR, {"name", examinee->name},
-                                        {"text", exam_excerpt(reading, g_strstrip(said))},
+                                        {"text", exam_excerpt(reading, g_strstrip(written))},
                                         {"items", wf_number(items)});
     const char *answer =
         exam_ask(reading, &(struct exam_question){where, text, options, .about = examinee});

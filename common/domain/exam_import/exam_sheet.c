@@ -54,7 +54,8 @@ static const char *cell(const struct sheet *sheet, size_t row, size_t column)
     return exam_text_at(cells_of(sheet, row), column);
 }
 
-static size_t count_of(const struct sheet *sheet, enum meaning from, enum meaning through)
+/* How many columns have a meaning from `from` to `through`, in the order of exam_columns.def. */
+static size_t count_columns(const struct sheet *sheet, enum meaning from, enum meaning through)
 {
     size_t count = 0;
     for (size_t i = 0; i < sheet->width; i++)
@@ -68,8 +69,9 @@ static bool is_filled(const struct sheet *sheet, const char *text)
     return exam_words(sheet->reading, text)[1] && g_ascii_strcasecmp(text, "n/a") != 0;
 }
 
-/* The columns of one essay are joined, each with its question's letter if its heading has one. */
-static const char *cell_of(const struct sheet *sheet, size_t row, enum meaning meaning)
+/* The row's text in the columns with this meaning, or "".  Several columns are joined.  Each column of an essay gets
+ * its question's letter if its heading has one. */
+static const char *text_for(const struct sheet *sheet, size_t row, enum meaning meaning)
 {
     GString *all = g_string_new(NULL);
     for (size_t i = 0; i < sheet->width; i++) {
@@ -109,11 +111,12 @@ static const char *row_start(const struct sheet *sheet, size_t row)
 
 /* ---- columns ---- */
 
+/* Guesses a column's meaning from its heading alone. */
 static enum meaning heading_means(struct exam_reading *reading, const char *heading)
 {
-    static const char *const idle[] = {"candidate",   "examinee", "student",        "applicant",
-                                       "participant", "taker",    "exam",           "test",
-                                       "partone",     "part1",    "multiplechoice", "mcq"};
+    static const char *const ignored_words[] = {
+        "candidate", "examinee", "student", "applicant", "participant",    "taker",
+        "exam",      "test",     "partone", "part1",     "multiplechoice", "mcq"};
     g_autoptr(GString) plain = g_string_new(exam_excerpt(reading, heading));
     (void)g_string_replace(plain, "%", " percent ", 0);
     const char *words = exam_words(reading, plain->str);
@@ -122,8 +125,8 @@ static enum meaning heading_means(struct exam_reading *reading, const char *head
     g_string_assign(plain, words);
     (void)g_string_replace(plain, " part i ", " ", 0);
     (void)g_string_replace(plain, " ", "", 0);
-    for (size_t i = 0; i < G_N_ELEMENTS(idle); i++)
-        (void)g_string_replace(plain, idle[i], "", 0);
+    for (size_t i = 0; i < G_N_ELEMENTS(ignored_words); i++)
+        (void)g_string_replace(plain, ignored_words[i], "", 0);
     for (enum meaning meaning = 0; meaning < FIRST_ESSAY; meaning++) {
         if (import_rank(plain->str, meanings[meaning].headings))
             return meaning;
@@ -143,6 +146,7 @@ static enum meaning heading_means(struct exam_reading *reading, const char *head
                : UNUSED;
 }
 
+/* Takes as the header the row, among the first ones, that has the most known headings. */
 static void find_header(struct sheet *sheet)
 {
     size_t best = 0;
@@ -185,14 +189,16 @@ static struct survey survey_of(const struct sheet *sheet, size_t column)
     return survey;
 }
 
-/* Decides whether "Score" is a count or a percentage. 55 passes as a count and fails as a
- * percentage, so it takes another column or at least five rows to tell. */
+/* Decides whether a column "Score" has counts (CORRECT) or percentages (PERCENT).  Beside a column of counts, it is
+ * PERCENT only if it has no bare numbers and there is no other such column.  Otherwise bare numbers are counts only
+ * if the highest fits the number of questions, and another column or at least five rows back that up: 55 passes as a
+ * count and fails as a percentage. */
 static enum meaning score_means(const struct sheet *sheet, const struct survey *survey)
 {
     int64_t items = wf_number_in(json_array_get(sheet->reading->terms->examinees, 0), "questions");
-    bool is_backed = count_of(sheet, PERCENT, ITEMS) || survey->bare >= SCORES_TO_TELL;
-    if (count_of(sheet, CORRECT, CORRECT))
-        return survey->bare || count_of(sheet, PERCENT, PERCENT) ? UNSURE : PERCENT;
+    bool is_backed = count_columns(sheet, PERCENT, ITEMS) || survey->bare >= SCORES_TO_TELL;
+    if (count_columns(sheet, CORRECT, CORRECT))
+        return survey->bare || count_columns(sheet, PERCENT, PERCENT) ? UNSURE : PERCENT;
     return !survey->bare || (is_backed && survey->highest > 1 && survey->highest <= (double)items)
                ? CORRECT
                : UNSURE;
@@ -209,6 +215,7 @@ static bool may_continue(const struct sheet *sheet, size_t column, const struct 
     return sheet->has_prose && (survey->has_sentence || (is_named_so && survey->has_word));
 }
 
+/* Corrects the guess from a column's heading by what its cells hold. */
 static enum meaning column_means(const struct sheet *sheet, size_t column,
                                  const struct survey *survey)
 {
@@ -220,7 +227,7 @@ static enum meaning column_means(const struct sheet *sheet, size_t column,
     /* "Q1" may also head the letters or the points of a multiple-choice question. */
     if (meaning >= ESSAY && meaning < UNUSED && survey->words < 2)
         meaning = UNUSED;
-    if (meaning == NAME && count_of(sheet, LAST, LAST) && !count_of(sheet, FIRST, FIRST))
+    if (meaning == NAME && count_columns(sheet, LAST, LAST) && !count_columns(sheet, FIRST, FIRST))
         return FIRST;
     return meaning == UNUSED &&
                    (survey->words >= PROSE_WORDS || may_continue(sheet, column, survey))
@@ -246,10 +253,12 @@ static const char *label_of(struct exam_reading *reading, enum meaning meaning)
 static bool is_doubled(const struct sheet *sheet, enum meaning meaning)
 {
     return meaning < UNUSED && (meaning >= FIRST_ESSAY || !meanings[meaning].repeats) &&
-           count_of(sheet, meaning, meaning) > 1;
+           count_columns(sheet, meaning, meaning) > 1;
 }
 
-static enum meaning ask_column(const struct sheet *sheet, size_t column, const char *first)
+/* Asks what a column means.  The guess is the assumed answer, unless it is UNSURE or is_doubled().  Returns UNSURE
+ * while there is no answer. */
+static enum meaning ask_column(const struct sheet *sheet, size_t column, const char *first_cell)
 {
     struct exam_reading *reading = sheet->reading;
     const char *heading = cell(sheet, sheet->header, column)[0]
@@ -258,7 +267,7 @@ static enum meaning ask_column(const struct sheet *sheet, size_t column, const c
     struct exam_question question = {column_where(sheet, sheet->where, column),
                                      exam_format_text(reading, TEXT_EXAM_WHAT_COLUMN,
                                                       {"heading", heading},
-                                                      {"cell", exam_excerpt(reading, first)}),
+                                                      {"cell", exam_excerpt(reading, first_cell)}),
                                      json_object(),
                                      .assumed = is_doubled(sheet, sheet->columns[column])
                                                     ? NULL
@@ -280,7 +289,8 @@ static enum meaning ask_column(const struct sheet *sheet, size_t column, const c
     return meaning;
 }
 
-/* False: the rows cannot be read yet. */
+/* Guesses each column's meaning from its heading, then from its cells, and then asks.  False: the rows cannot be
+ * read yet. */
 static bool settle_columns(struct sheet *sheet)
 {
     const char *firsts[WF_TABLE_COLUMNS_MAX] = {0}, *fault = NULL;
@@ -299,15 +309,16 @@ static bool settle_columns(struct sheet *sheet)
     }
     for (size_t i = 0; i < sheet->width; i++)
         sheet->columns[i] = firsts[i] ? ask_column(&guessed, i, firsts[i]) : UNUSED;
-    if (count_of(sheet, UNSURE, UNSURE))
+    if (count_columns(sheet, UNSURE, UNSURE))
         return false;
     for (enum meaning meaning = 0; meaning < ESSAY; meaning++) {
         if (is_doubled(sheet, meaning))
             fault = exam_format_text(sheet->reading, TEXT_EXAM_COLUMN_TWICE,
                                      {"meaning", label_of(sheet->reading, meaning)});
     }
-    if (!count_of(sheet, ID, LAST) ||
-        count_of(sheet, CORRECT, PERCENT) + count_of(sheet, ESSAY, UNUSED - 1) == 0)
+    /* A sheet needs a column that names the examinee, and one with scores or essays. */
+    if (!count_columns(sheet, ID, LAST) ||
+        count_columns(sheet, CORRECT, PERCENT) + count_columns(sheet, ESSAY, UNUSED - 1) == 0)
         fault = TEXT_EXAM_COLUMNS_LACKING;
     if (fault)
         (void)exam_note(sheet->reading, "refused", sheet->where, fault);
@@ -316,7 +327,7 @@ static bool settle_columns(struct sheet *sheet)
 
 /* ---- rows ---- */
 
-/* The day is known, so this only asks whether the cell is one way to write it. */
+/* Whether the cell is empty, or is one of the ways to write the day of the sitting. */
 static bool is_sitting_day(struct exam_reading *reading, const char *text)
 {
     static const char *const formats[] = {
@@ -327,12 +338,12 @@ static bool is_sitting_day(struct exam_reading *reading, const char *text)
     g_autoptr(GDateTime) day =
         g_date_time_new_from_unix_utc(reading->terms->on * (WF_DAY / WF_SECOND));
     const char *words = exam_words(reading, text);
-    bool is = !text[0];
-    for (size_t i = 0; day && !is && i < G_N_ELEMENTS(formats); i++) {
+    bool matches = !text[0];
+    for (size_t i = 0; day && !matches && i < G_N_ELEMENTS(formats); i++) {
         g_autofree char *written = g_date_time_format(day, formats[i]);
-        is = strcasestr(words, written) != NULL;
+        matches = strcasestr(words, written) != NULL;
     }
-    return is;
+    return matches;
 }
 
 static bool confirm_note(const struct sheet *sheet, size_t row, struct examinee *examinee,
@@ -344,7 +355,9 @@ static bool confirm_note(const struct sheet *sheet, size_t row, struct examinee 
                                          {"text", exam_excerpt(sheet->reading, note)}));
 }
 
-static bool cell_lets_count(const struct sheet *sheet, size_t row, size_t column,
+/* Whether the row may be imported as far as this cell goes.  The registrar must first confirm a note, an unknown
+ * status, or a cell of an unused column that has no heading or has one of the `alarms` in it or above it. */
+static bool cell_allows_row(const struct sheet *sheet, size_t row, size_t column,
                             struct examinee *examinee)
 {
     struct exam_reading *reading = sheet->reading;
@@ -374,7 +387,7 @@ static bool has_essays(const struct sheet *sheet, size_t row)
 {
     bool has = false;
     for (enum meaning meaning = ESSAY; meaning < UNUSED; meaning++)
-        has |= cell_of(sheet, row, meaning)[0] != '\0';
+        has |= text_for(sheet, row, meaning)[0] != '\0';
     return has;
 }
 
@@ -397,8 +410,8 @@ static const char *absence_in(const struct sheet *sheet, size_t row,
 static void read_essays(const struct sheet *sheet, size_t row, struct examinee *examinee)
 {
     bool is_read[UNUSED] = {0};
-    if (cell_of(sheet, row, LANGUAGE)[0])
-        examinee->language = cell_of(sheet, row, LANGUAGE);
+    if (text_for(sheet, row, LANGUAGE)[0])
+        examinee->language = text_for(sheet, row, LANGUAGE);
     for (size_t i = 0; i < sheet->width; i++) {
         enum meaning meaning = sheet->columns[i];
         if (meaning < ESSAY || meaning >= UNUSED || is_read[meaning] ||
@@ -406,13 +419,13 @@ static void read_essays(const struct sheet *sheet, size_t row, struct examinee *
             continue;
         is_read[meaning] = true;
         const char *heading =
-            meaning == ESSAY ? cell_of(sheet, row, PROMPT) : cell(sheet, sheet->header, i);
+            meaning == ESSAY ? text_for(sheet, row, PROMPT) : cell(sheet, sheet->header, i);
         int named = exam_prompt_of(sheet->reading, heading),
             number = meaning == ESSAY ? named : (int)(meaning - ESSAY);
         struct exam_essay essay = {column_where(sheet, row_where(sheet, row), i),
-                                   cell_of(sheet, row, meaning),
+                                   text_for(sheet, row, meaning),
                                    number,
-                                   .form = cell_of(sheet, row, FORM),
+                                   .form = text_for(sheet, row, FORM),
                                    .heading = number == named ? heading : "",
                                    .columns = sheet->essay_columns};
         exam_read_essay(sheet->reading, examinee, &essay);
@@ -422,8 +435,8 @@ static void read_essays(const struct sheet *sheet, size_t row, struct examinee *
 static void read_content(const struct sheet *sheet, size_t row, struct examinee *examinee)
 {
     struct exam_reading *reading = sheet->reading;
-    struct exam_score_cells score = {cell_of(sheet, row, CORRECT), cell_of(sheet, row, PERCENT),
-                                     cell_of(sheet, row, ITEMS), ""};
+    struct exam_score_cells score = {text_for(sheet, row, CORRECT), text_for(sheet, row, PERCENT),
+                                     text_for(sheet, row, ITEMS), ""};
     const char *absence = absence_in(sheet, row, &score),
                *note = wf_text_in(json_array_get(sheet->rows, row), "note");
     bool has_score = score.correct[0] || score.percent[0];
@@ -435,16 +448,16 @@ static void read_content(const struct sheet *sheet, size_t row, struct examinee 
                     wf_text_in(examinee->row, "id"));
         return;
     }
-    bool counts = !note[0] || confirm_note(sheet, row, examinee, note);
+    bool is_allowed = !note[0] || confirm_note(sheet, row, examinee, note);
     for (size_t i = 0; i < sheet->width; i++) {
-        counts = counts && cell_lets_count(sheet, row, i, examinee);
+        is_allowed = is_allowed && cell_allows_row(sheet, row, i, examinee);
         if (sheet->columns[i] == STATUS && import_rank(exam_words(reading, cell(sheet, row, i)),
                                                        EXAM_PASS_WORDS "|" EXAM_FAIL_WORDS))
             score.status = cell(sheet, row, i);
     }
-    if (counts && has_score)
+    if (is_allowed && has_score)
         exam_read_score(reading, examinee, row_where(sheet, row), &score);
-    if (counts && has_essays(sheet, row))
+    if (is_allowed && has_essays(sheet, row))
         read_essays(sheet, row, examinee);
 }
 
@@ -452,15 +465,16 @@ static void read_row(const struct sheet *sheet, size_t row)
 {
     struct exam_reading *reading = sheet->reading;
     struct exam_clues clues = {0};
-    const char *day = cell_of(sheet, row, DAY), *start = row_start(sheet, row);
+    const char *day = text_for(sheet, row, DAY), *start = row_start(sheet, row);
     g_autofree char *name =
-        g_strjoin(" ", cell_of(sheet, row, FIRST), cell_of(sheet, row, LAST), NULL);
-    exam_clue(reading, &clues, cell_of(sheet, row, NAME), true);
+        g_strjoin(" ", text_for(sheet, row, FIRST), text_for(sheet, row, LAST), NULL);
+    exam_clue(reading, &clues, text_for(sheet, row, NAME), true);
     exam_clue(reading, &clues, g_strstrip(name), true);
     for (size_t i = 0; i < sheet->width; i++) {
         if (sheet->columns[i] == ID)
             exam_clue(reading, &clues, cell(sheet, row, i), false);
     }
+    /* A row that fits no examinee is left out unasked if it is a lone caption, the header again, or a total. */
     if (!clues.count &&
         ((json_array_size(cells_of(sheet, row)) == 1 && sheet->columns[0] <= LAST) ||
          json_equal(cells_of(sheet, row), cells_of(sheet, sheet->header)) ||

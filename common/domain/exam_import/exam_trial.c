@@ -10,6 +10,7 @@
 #include "wf_exam_answer_mark.h"
 
 enum { ANSWER_MAX = 30000 /* as in fields.def */, QUESTIONS_MAX = 5000 };
+enum { FOR_ESSAYS = false, FOR_SCORE = true }; /* the values of `is_score` */
 
 /* Whether the examinee is on record as absent from Part One (`is_score`) or the essays. Call it for
  * a part that has no result. A part that failed only by a deadline is no absence. */
@@ -49,8 +50,8 @@ static void leave_out(struct exam_reading *reading, const struct examinee *exami
 
 /* Whether this part may be imported for the examinee; it asks if they are on record as absent.
  * `from` is the first row or text that brought the part. */
-static bool is_wanted(struct exam_reading *reading, const struct examinee *examinee,
-                      const json_t *from, bool is_score)
+static bool may_import_part(struct exam_reading *reading, const struct examinee *examinee,
+                            const json_t *from, bool is_score)
 {
     const json_t *row = examinee->row;
     const char *where = wf_text_in(from, "where");
@@ -69,7 +70,9 @@ static bool is_wanted(struct exam_reading *reading, const struct examinee *exami
     return exam_confirm(reading, NULL, where, with_stakes(reading, examinee, question));
 }
 
-/* Lends the new row.  `replacing` is the question if something else is on record.  NULL: it is not ready. */
+/* Adds a row for the examinee to the trial's `list`, and returns it as a borrowed reference.  If something else is
+ * on record, `replacing` is the question whether to replace it; otherwise it is NULL.  Returns NULL if the record is
+ * final, or the registrar has not agreed. */
 static json_t *add_ready(struct exam_reading *reading, const struct examinee *examinee,
                          const char *list, const char *replacing)
 {
@@ -91,7 +94,8 @@ static json_t *add_ready(struct exam_reading *reading, const struct examinee *ex
 }
 
 /* Enters a score or a text under its key. For a duplicate, it adds a remark and returns false. */
-static bool is_new(struct exam_reading *reading, json_t *distinct, const char *key, json_t *found)
+static bool add_distinct(struct exam_reading *reading, json_t *distinct, const char *key,
+                         json_t *found)
 {
     const json_t *first = json_object_get(distinct, key);
     if (first)
@@ -115,30 +119,31 @@ static json_t *choose(struct exam_reading *reading, const struct examinee *exami
                                                             .options = json_incref(options)}));
 }
 
+/* Reduces the examinee's scores to one.  True if it is ready to import, or is on record already. */
 static bool settle_score(struct exam_reading *reading, const struct examinee *examinee)
 {
     json_auto_t *distinct = json_object(), *options = json_object();
     FOR_EACH_IN (each, examinee->scores) {
         const char *key = wf_number(wf_number_in(each, "correct"));
-        if (is_new(reading, distinct, key, each))
+        if (add_distinct(reading, distinct, key, each))
             wf_put_formatted(options, key, TEXT_EXAM_FROM, {"what", key},
                              {"where", wf_text_in(each, "where")});
     }
     json_t *score = choose(reading, examinee, distinct, options, TEXT_EXAM_SCORES_DIFFER);
     int64_t correct = wf_number_in(score, "correct"),
             before = wf_number_in(examinee->row, "correct");
-    bool is_there = wf_flag_in(examinee->row, "hasOne");
+    bool is_on_record = wf_flag_in(examinee->row, "hasOne");
     if (!score)
         return false;
-    if (is_there && correct == before) {
+    if (is_on_record && correct == before) {
         (void)exam_note(reading, "known", examinee->name, TEXT_EXAM_PART_ONE);
         return true;
     }
     json_t *ready = add_ready(reading, examinee, "scores",
-                              is_there ? exam_format_text(reading, TEXT_EXAM_SCORE_REPLACE,
-                                                          {"before", wf_number(before)},
-                                                          {"correct", wf_number(correct)})
-                                       : NULL);
+                              is_on_record ? exam_format_text(reading, TEXT_EXAM_SCORE_REPLACE,
+                                                              {"before", wf_number(before)},
+                                                              {"correct", wf_number(correct)})
+                                           : NULL);
     if (!ready)
         return false;
     (void)json_object_update(ready, score);
@@ -175,6 +180,7 @@ static bool has_text(const struct examinee *examinee, const char *list, const js
     return false;
 }
 
+/* Has the registrar confirm each doubt about an answer's text.  True if none is left. */
 static bool is_plausible(struct exam_reading *reading, const struct examinee *examinee,
                          const json_t *answer)
 {
@@ -182,14 +188,14 @@ static bool is_plausible(struct exam_reading *reading, const struct examinee *ex
     json_auto_t *marks = exam_marks_of(text);
     const char *owner = other_owner(reading, examinee, marks);
     bool is_shared = json_object_size(json_object_get(reading->writers, text)) > 1;
-    bool is_old =
+    bool is_from_earlier_attempt =
         has_text(examinee, "earlierMarks", marks) && !has_text(examinee, "answerMarks", marks);
     bool is_empty = exam_is_placeholder(text);
-    const char *const doubts[] = {is_empty    ? TEXT_EXAM_TEXT_SHORT
-                                  : owner     ? TEXT_EXAM_TEXT_OWNED
-                                  : is_old    ? TEXT_EXAM_TEXT_OLD
-                                  : is_shared ? TEXT_EXAM_TEXT_SHARED
-                                              : NULL,
+    const char *const doubts[] = {is_empty                  ? TEXT_EXAM_TEXT_SHORT
+                                  : owner                   ? TEXT_EXAM_TEXT_OWNED
+                                  : is_from_earlier_attempt ? TEXT_EXAM_TEXT_OLD
+                                  : is_shared               ? TEXT_EXAM_TEXT_SHARED
+                                                            : NULL,
                                   exam_is_garbled(text) ? TEXT_EXAM_TEXT_GARBLED : NULL,
                                   exam_has_markup(text) ? TEXT_EXAM_TEXT_MARKUP : NULL};
     for (size_t i = 0; i < G_N_ELEMENTS(doubts); i++) {
@@ -203,28 +209,29 @@ static bool is_plausible(struct exam_reading *reading, const struct examinee *ex
     return true;
 }
 
-/* A new object, or NULL. */
+/* The examinee's one answer to a prompt, as a new object.  Among several texts, the registrar picks one or joins
+ * them.  NULL: a question is open, or the answer was left out. */
 static json_t *answer_to(struct exam_reading *reading, const struct examinee *examinee,
                          size_t number, const char *title)
 {
     json_auto_t *distinct = json_object(), *options = json_object();
-    g_autoptr(GString) all = g_string_new(NULL), places = g_string_new(NULL);
+    g_autoptr(GString) all = g_string_new(NULL), locations = g_string_new(NULL);
     FOR_EACH_IN (each, examinee->texts) {
         const char *text = wf_text_in(each, "text"), *where = wf_text_in(each, "where");
         if ((size_t)wf_number_in(each, "number") != number)
             continue;
         g_autofree char *key = g_compute_checksum_for_string(G_CHECKSUM_SHA256, text, -1);
-        if (!is_new(reading, distinct, key, each))
+        if (!add_distinct(reading, distinct, key, each))
             continue;
         wf_put_formatted(options, key, TEXT_EXAM_FROM, {"what", where},
                          {"where", exam_excerpt(reading, text)});
         g_string_append_printf(all, "%s%s", all->len ? "\n\n" : "", text);
-        g_string_append_printf(places, "%s%s", places->len ? "; " : "", where);
+        g_string_append_printf(locations, "%s%s", locations->len ? "; " : "", where);
     }
     if (!json_object_size(distinct))
         return json_pack("{s:s s:s}", "where", TEXT_EXAM_LEFT_BLANK, "text", TEXT_EXAM_BLANK);
     if (json_object_size(distinct) > 1) {
-        wf_put(distinct, "all", json_pack("{s:s s:s}", "where", places->str, "text", all->str));
+        wf_put(distinct, "all", json_pack("{s:s s:s}", "where", locations->str, "text", all->str));
         wf_put_text(options, "all", TEXT_EXAM_JOIN);
     }
     json_t *chosen = choose(reading, examinee, distinct, options,
@@ -232,27 +239,29 @@ static json_t *answer_to(struct exam_reading *reading, const struct examinee *ex
     return chosen && is_plausible(reading, examinee, chosen) ? json_copy(chosen) : NULL;
 }
 
+/* The language of the essays, from the sheet's language cell and from the text itself.  The registrar is asked if
+ * they disagree, or if neither tells.  NULL: no language was chosen. */
 static const char *language_of(struct exam_reading *reading, const struct examinee *examinee,
                                const char *text)
 {
-    const char *said = examinee->language ? exam_excerpt(reading, examinee->language) : "",
-               *words = exam_words(reading, said);
+    const char *cell = examinee->language ? exam_excerpt(reading, examinee->language) : "",
+               *words = exam_words(reading, cell);
     const char *found = exam_language_of(text);
     const char *given = import_has_any(words, "es|spa|spanish|espanol")      ? "es"
                         : import_has_any(words, "en|eng|enu|english|ingles") ? "en"
                                                                              : NULL;
-    if (found && (!said[0] || g_strcmp0(found, given) == 0))
+    if (found && (!cell[0] || g_strcmp0(found, given) == 0))
         return found;
     if (given && !found)
         return given;
     json_t *options = json_pack("{s:s s:s}", "en", TEXT_EXAM_ENGLISH, "es", TEXT_EXAM_SPANISH);
-    if (!given && g_regex_match_simple("^[a-z]{2,3}(-[A-Za-z0-9]{2,8})?$", said, 0, 0))
-        wf_put_text(options, said, said);
+    if (!given && g_regex_match_simple("^[a-z]{2,3}(-[A-Za-z0-9]{2,8})?$", cell, 0, 0))
+        wf_put_text(options, cell, cell);
     return exam_ask(reading,
                     &(struct exam_question){examinee->label,
                                             exam_format_text(reading, TEXT_EXAM_WHICH_LANGUAGE,
                                                              {"text", exam_excerpt(reading, text)},
-                                                             {"said", said}),
+                                                             {"said", cell}),
                                             .options = options});
 }
 
@@ -278,15 +287,15 @@ static bool add_essays(struct exam_reading *reading, const struct examinee *exam
 {
     char mark[WF_EXAM_MARK + 1];
     const char *form = wf_text_in(examinee->form, "name");
-    bool is_there = wf_flag_in(examinee->row, "hasEssays");
+    bool is_on_record = wf_flag_in(examinee->row, "hasEssays");
     wf_exam_essays_mark(form, language, texts, (size_t)exam_prompt_count(examinee->form), mark);
-    if (is_there && (strcmp(mark, wf_text_in(examinee->row, "essaysMark")) == 0 ||
-                     lack_only_letters(examinee, texts, language))) {
+    if (is_on_record && (strcmp(mark, wf_text_in(examinee->row, "essaysMark")) == 0 ||
+                         lack_only_letters(examinee, texts, language))) {
         (void)exam_note(reading, "known", examinee->name, TEXT_EXAM_ESSAYS);
         return true;
     }
     json_t *ready =
-        add_ready(reading, examinee, "essays", is_there ? TEXT_EXAM_ESSAYS_REPLACE : NULL);
+        add_ready(reading, examinee, "essays", is_on_record ? TEXT_EXAM_ESSAYS_REPLACE : NULL);
     const char *named = strcmp(language, "es") == 0   ? TEXT_EXAM_SPANISH
                         : strcmp(language, "en") == 0 ? TEXT_EXAM_ENGLISH
                                                       : language;
@@ -338,21 +347,24 @@ static bool settle_essays(struct exam_reading *reading, const struct examinee *e
 
 /* ---- the whole ---- */
 
+/* Settles both parts of the exam for one examinee, and lists as missing each part that is expected but was not
+ * settled. */
 static void settle(struct exam_reading *reading, const struct examinee *examinee)
 {
     const json_t *score = json_array_get(examinee->scores, 0),
                  *text = json_array_get(examinee->texts, 0);
-    bool gets_score = score && !examinee->is_asked_about &&
-                      is_wanted(reading, examinee, score, true) && settle_score(reading, examinee);
-    bool gets_essays = text && !examinee->is_asked_about &&
-                       is_wanted(reading, examinee, text, false) &&
-                       settle_essays(reading, examinee);
-    const char *const parts[] = {wf_flag_in(examinee->row, "wantsOne") && !gets_score &&
-                                         !was_absent(examinee->row, true)
+    bool has_settled_score = score && !examinee->is_asked_about &&
+                             may_import_part(reading, examinee, score, FOR_SCORE) &&
+                             settle_score(reading, examinee);
+    bool has_settled_essays = text && !examinee->is_asked_about &&
+                              may_import_part(reading, examinee, text, FOR_ESSAYS) &&
+                              settle_essays(reading, examinee);
+    const char *const parts[] = {wf_flag_in(examinee->row, "wantsOne") && !has_settled_score &&
+                                         !was_absent(examinee->row, FOR_SCORE)
                                      ? TEXT_EXAM_PART_ONE
                                      : "",
-                                 wf_flag_in(examinee->row, "wantsEssays") && !gets_essays &&
-                                         !was_absent(examinee->row, false)
+                                 wf_flag_in(examinee->row, "wantsEssays") && !has_settled_essays &&
+                                         !was_absent(examinee->row, FOR_ESSAYS)
                                      ? TEXT_EXAM_ESSAYS
                                      : ""};
     struct wf_buffer list = {0};

@@ -22,8 +22,8 @@ static const char file_words[] =
     "ensayo|ensayos|examen|parte|respuesta|respuestas|vineta|pregunta|docx|txt|text|md|zip";
 
 struct name {
-    const char *sorted;          /* its words, without titles and initials */
-    const char *joined, *turned; /* "adasample", "sampleada" */
+    const char *sorted;              /* its words, without titles and initials */
+    const char *joined, *last_first; /* "adasample", "sampleada" */
     const char *initials;
 };
 
@@ -57,7 +57,7 @@ static struct name name_of(struct exam_reading *reading, const char *text)
     char **list = (char **)kept->pdata;
     g_autofree char *last = g_strjoinv("", list + (count > 0));
     struct name name = {.joined = exam_keep(reading, g_strjoinv("", list)),
-                        .turned = exam_keep(reading, g_strconcat(last, list[0], NULL)),
+                        .last_first = exam_keep(reading, g_strconcat(last, list[0], NULL)),
                         .initials = exam_keep(reading, g_string_free(initials, FALSE))};
     qsort(list, count, sizeof *list, by_text);
     name.sorted = exam_keep(reading, g_strjoinv(" ", list));
@@ -66,7 +66,8 @@ static struct name name_of(struct exam_reading *reading, const char *text)
 
 /* ---- the index.  The words of an ID have spaces around them, and those of a name do not. ---- */
 
-static void enter(struct exam_reading *reading, const char *key, const struct examinee *examinee)
+static void add_to_index(struct exam_reading *reading, const char *key,
+                         const struct examinee *examinee)
 {
     if (strlen(key) < 2)
         return;
@@ -84,18 +85,20 @@ void exam_index(struct exam_reading *reading)
         struct name name = name_of(reading, examinee->name);
         examinee->name_words = name.sorted;
         examinee->initials = name.initials;
-        enter(reading, name.sorted, examinee);
-        enter(reading, name.joined, examinee);
-        enter(reading, name.turned, examinee);
+        add_to_index(reading, name.sorted, examinee);
+        add_to_index(reading, name.joined, examinee);
+        add_to_index(reading, name.last_first, examinee);
         g_auto(GStrv) words = g_strsplit(name.sorted, " ", 0);
-        for (char **word = words; *word; word++) { /* "+" is any word, and "=" a family name */
-            enter(reading, exam_keep(reading, g_strconcat("+", *word, NULL)), examinee);
+        /* Each word of the name is entered as "+word".  A word that may be a family name, because it does not begin
+         * the name or also ends it, is entered as "=word" too. */
+        for (char **word = words; *word; word++) {
+            add_to_index(reading, exam_keep(reading, g_strconcat("+", *word, NULL)), examinee);
             if (!g_str_has_prefix(name.joined, *word) || g_str_has_suffix(name.joined, *word))
-                enter(reading, exam_keep(reading, g_strconcat("=", *word, NULL)), examinee);
+                add_to_index(reading, exam_keep(reading, g_strconcat("=", *word, NULL)), examinee);
         }
         for (size_t k = 0; k < G_N_ELEMENTS(ids); k++) {
             examinee->id_words[k] = exam_words(reading, wf_text_in(examinee->row, ids[k]));
-            enter(reading, examinee->id_words[k], examinee);
+            add_to_index(reading, examinee->id_words[k], examinee);
         }
     }
 }
@@ -124,6 +127,7 @@ const json_t *exam_named(struct exam_reading *reading, const char *text)
     const char *initials =
         reading->examinees[json_integer_value(json_object_iter_value(json_object_iter(hits)))]
             .initials;
+    /* "Ada B. Sample" is not "Ada C. Sample". */
     return initials[0] && name.initials[0] && initials[0] != name.initials[0] ? NULL : hits;
 }
 
@@ -166,6 +170,7 @@ void exam_clues_of_path(struct exam_reading *reading, struct exam_clues *clues, 
     for (char **folder = folders; *folder; folder++) {
         const char *whole = exam_words(reading, *folder);
         g_autoptr(GString) rest = g_string_new(whole), name = g_string_new(NULL);
+        /* Goes through the three `id_words` of each examinee. */
         for (size_t i = 0; i < 3 * reading->count; i++) {
             const char *id = reading->examinees[i / 3].id_words[i % 3];
             if (strlen(id) >= ID_IN_PATH_MIN && strstr(whole, id)) {
@@ -205,6 +210,7 @@ static size_t clues_for(const struct exam_clues *clues, const struct examinee *e
     return count;
 }
 
+/* How many words of the examinee's name are among `words`, which may be NULL. */
 static size_t names_among(const char *words, const struct examinee *examinee)
 {
     size_t count = 0;
@@ -229,7 +235,8 @@ static size_t weight_within(const char *words, const struct examinee *examinee, 
     return shared > 1 && (is_whole || may_be_part) ? 2 * shared + is_whole : 0;
 }
 
-/* Two words of a longer name may be a stranger's, so they count only beside another clue. */
+/* Adds a clue for the examinees whom the line names most strongly.  Two words of a longer name may be a stranger's,
+ * so they count only beside another clue. */
 void exam_clue_within(struct exam_reading *reading, struct exam_clues *clues, const char *line)
 {
     json_auto_t *hits = json_object();
@@ -272,6 +279,8 @@ void exam_doubt_by_family(struct exam_reading *reading, struct exam_clues *clues
         add_clue(reading, clues, NULL, line);
 }
 
+/* The only examinee whom all clues fit, or NULL.  It is NULL too if the file's path has more words of another
+ * examinee's name, or if an unknown name (`stranger`) is unlike theirs. */
 static struct examinee *sure_one(struct exam_reading *reading, const struct exam_clues *clues)
 {
     struct examinee *found = NULL;
@@ -289,7 +298,10 @@ static struct examinee *sure_one(struct exam_reading *reading, const struct exam
     return !clues->stranger || wf_names_are_alike(clues->stranger, found->name) ? found : NULL;
 }
 
-/* Those whom a clue names come first, and those who only share a word of their name last. */
+/* The options for the question whose row or file it is.  They are collected in three rounds:
+ *  0: those whom a clue fits;
+ *  1: those with two words of their name in the clues, or with one word and a name like the stranger's;
+ *  2: those with one word of their name in the clues. */
 static json_t *likely_ones(struct exam_reading *reading, const struct exam_clues *clues)
 {
     json_t *options = json_object();

@@ -33,6 +33,7 @@ const struct wf_form *wf_form_named(const struct wf_materials *book, const char 
     return material ? material->body : NULL;
 }
 
+/* Whether the set `bits` has this value.  An empty set stands for all values, and the value 0 fits any set. */
 static bool includes(unsigned bits, int value)
 {
     return bits == 0 || value == 0 || (value > 0 && value < 32 && (bits >> value & 1) != 0);

@@ -12,6 +12,8 @@
 #include <glib.h>
 #include <string.h>
 
+#define CANARY_LANGUAGE "qaa" /* a private-use code, which only the canary's readers have */
+
 /* ---- values ---- */
 
 static bool is_clean(const char *text)
@@ -250,8 +252,7 @@ int wf_exam_form_parse(struct wf_material *material, const struct wf_materials *
         return -1;
     if (material->origin == WF_MATERIAL_PUBLISHED)
         (void)g_strlcpy(form->name, material->name, sizeof form->name);
-    else if (strcmp(form->language, "qaa") ==
-             0) /* Only the canary's readers have this private-use language. */
+    else if (strcmp(form->language, CANARY_LANGUAGE) == 0)
         material->origin = WF_MATERIAL_CANARY;
     if (wf_exam_form_named(others, form->name))
         return wf_fail(error, WF_CONFIG, "%s: exam form %s is already in another file",

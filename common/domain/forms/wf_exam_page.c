@@ -97,7 +97,8 @@ static void describe_pass(const struct wf_exam_form *form, const struct adjudica
                           struct wf_buffer *rules)
 {
     int64_t sheets = pack->within == ADJUDICATE_WITHIN_SUM ? 2 : 1, max = sheets * pack->total_max;
-    /* A mark of 8 of 12 is stored as 66%, or 7.92 points, so this names the lowest passing result that a paper can have. */
+    /* `points` is the lowest passing result that a paper can have, in hundredths: the pass mark, rounded up to half
+     * a point unless three readings are averaged.  A mark of 8 of 12 is stored as 66%, which is 7.92 points. */
     int64_t step = pack->combine == ADJUDICATE_COMBINE_MEAN3 ? 1 : 50;
     int64_t points = (pack->pass_percent * max + step - 1) / step * step;
     wf_format_text(rules, TEXT_EXAM_PASSES, {"points", wf_hundredths(points, "", "")},
@@ -118,6 +119,8 @@ static void describe_pass(const struct wf_exam_form *form, const struct adjudica
 static void describe_differences(const struct adjudicate_pack *pack, int64_t percent,
                                  struct wf_buffer *cases)
 {
+    /* Both results are whole points.  `total_tolerance` is in hundredths of a point, and `criterion_tolerance` in
+     * points. */
     int64_t total = percent * pack->total_tolerance / 10000 + 1;
     int64_t criterion = percent * pack->criterion_tolerance / 100 + 1, widest = 0;
     for (int32_t i = 0; i < pack->criteria_count; i++)

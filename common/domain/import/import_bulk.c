@@ -46,7 +46,7 @@ static void add_replaced(struct wf_bulk *bulk, const struct import_row *row,
                          const struct import_terms *terms)
 {
     struct import_row earlier = *row;
-    struct import_terms its = *terms;
+    struct import_terms earlier_terms = *terms;
     struct import_act act;
     earlier.endorsed = row->whose.replaces.endorsed;
     earlier.is_start_assumed = row->whose.replaces.is_start_assumed;
@@ -56,10 +56,10 @@ static void add_replaced(struct wf_bulk *bulk, const struct import_row *row,
     earlier.is_unlisted = false;
     earlier.standing = row->whose.replaces.standing;
     earlier.is_renewing = true; /* it was active then, whatever the date */
-    its.import_id = row->whose.replaces.import;
-    if (!its.import_id || strcmp(its.import_id, terms->import_id) == 0)
+    earlier_terms.import_id = row->whose.replaces.import;
+    if (!earlier_terms.import_id || strcmp(earlier_terms.import_id, terms->import_id) == 0)
         return;
-    import_act_fill(&act, &earlier, IMPORT_PART_FACT, &its);
+    import_act_fill(&act, &earlier, IMPORT_PART_FACT, &earlier_terms);
     wf_bulk_add_undo(bulk, &(struct wf_bulk_step){act.message, .payload = &act.payload.base});
 }
 
@@ -137,10 +137,10 @@ static void add_row(struct wf_bulk *bulk, const struct import_row *row,
             wf_bulk_add_step(
                 bulk, &(struct wf_bulk_step){WF_MESSAGE_IMPORT_CLAIMED, .payload = &claim.base});
         /* If a portal is the person's keeper, no operator changes their name or their address. */
-        bool may_be_kept = terms->is_by_operator && part <= IMPORT_PART_ADDRESS;
-        wf_bulk_add_step(bulk,
-                         &(struct wf_bulk_step){act.message, &act.payload.base,
-                                                .tolerates = may_be_kept ? "other-portal" : ""});
+        bool may_have_other_keeper = terms->is_by_operator && part <= IMPORT_PART_ADDRESS;
+        wf_bulk_add_step(
+            bulk, &(struct wf_bulk_step){act.message, &act.payload.base,
+                                         .tolerates = may_have_other_keeper ? "other-portal" : ""});
         add_undo(bulk, row, part, &act, terms);
         is_first = false;
     }
@@ -192,6 +192,7 @@ static size_t take_result(struct import_list *list, struct import_row *row,
         if (!import_sends_part(row, part))
             continue;
         if (begins_item(row, part, item == NULL)) {
+            /* `step` is the part's position in its item, and its bit in "changed".  A claim takes position 0. */
             step = !item && needs_claim(row, terms);
             item = json_array_get(items, index++);
         }

@@ -39,10 +39,10 @@ const char *import_row_answer(const GPtrArray *answers, unsigned row)
 const char *import_format_values(struct import_list *list, const char *text,
                                  const struct wf_value *values, size_t count)
 {
-    struct wf_buffer said = {0};
-    wf_format_values(&said, text, values, count);
-    const char *kept = g_string_chunk_insert_const(list->texts, wf_buffer_string(&said));
-    wf_buffer_fini(&said);
+    struct wf_buffer formatted = {0};
+    wf_format_values(&formatted, text, values, count);
+    const char *kept = g_string_chunk_insert_const(list->texts, wf_buffer_string(&formatted));
+    wf_buffer_fini(&formatted);
     return kept;
 }
 
@@ -127,6 +127,7 @@ const char *import_answer_for(const struct import_reading *reading, const char *
     g_autofree char *written = g_strconcat(scope, "/", about, NULL),
                     *key = g_ascii_strdown(written, -1);
     const char *answer = g_hash_table_lookup(reading->meanings, key);
+    /* An answer may also be given under `about` alone, without its scope. */
     return answer ? answer : g_hash_table_lookup(reading->meanings, key + strlen(scope) + 1);
 }
 
@@ -147,8 +148,9 @@ const char *import_shape(const struct import_reading *reading, const char *headi
                               {"shape", shape});
 }
 
-/* A cell of one or two characters is a code, so its digits stay. A cell that says "empty" or "date"
- * is quoted, so that its key differs from that of the shape. */
+/* Each run of digits in the cell becomes "#", so that "Owes $15" and "Owes $20" share one key.  A cell of one or two
+ * characters is a code, so its digits stay.  A cell that says "empty" or "date" is quoted, so that its key differs
+ * from that of the shape. */
 const char *import_form(const struct import_reading *reading, const char *heading, const char *cell)
 {
     static const char *const shapes[] = {"empty", "words", "date", "email", "year", "month"};
@@ -255,6 +257,7 @@ const char *import_correct_or_skip(const struct import_reading *reading,
 
 /* ---- the rows ---- */
 
+/* The row's first cell that is not empty, or "".  Adds the number of such cells to *filled. */
 static const char *first_text(const struct wf_table *table, size_t row, size_t *filled)
 {
     const char *first = "";
@@ -288,7 +291,8 @@ static bool repeats_title(const struct import_reading *reading, size_t row, cons
     return false;
 }
 
-/* Whether the cell has an address or a date. A bare number is neither: it may be a total. */
+/* Whether the cell may have an address or a date.  An empty cell has neither, nor has an amount under the addresses
+ * or a number of up to three digits under the dates, which may be a total. */
 static bool has_fact(const struct import_reading *reading, size_t row, enum import_column column)
 {
     const char *text = import_cell(reading, row, column);
@@ -304,14 +308,15 @@ static bool take_other_row(struct import_reading *reading, const struct import_r
     g_autofree char *words = g_strdelimit(import_words(text), "0123456789", ' ');
     bool is_person = has_fact(reading, row->index, IMPORT_EMAIL) ||
                      has_fact(reading, row->index, IMPORT_ENDORSED);
-    bool is_bare = !is_person && !has_fact(reading, row->index, IMPORT_DATE);
+    bool lacks_facts = !is_person && !has_fact(reading, row->index, IMPORT_DATE);
     bool is_total =
         (!is_person && import_rank(words, "total|totals|sum|count|grandtotal|subtotal")) ||
-        (is_bare && g_str_has_prefix(words, " total "));
-    bool has_number = *import_cell(reading, row->index, IMPORT_ID) && strpbrk(text, "0123456789") &&
-                      !strchr(text, ' ');
-    bool is_heading = filled < 2 || (is_bare && ((!*row->name && !has_number) ||
-                                                 import_is_status(text, reading->answers->kind)));
+        (lacks_facts && g_str_has_prefix(words, " total "));
+    bool begins_with_id = *import_cell(reading, row->index, IMPORT_ID) &&
+                          strpbrk(text, "0123456789") && !strchr(text, ' ');
+    bool is_heading =
+        filled < 2 || (lacks_facts && ((!*row->name && !begins_with_id) ||
+                                       import_is_status(text, reading->answers->kind)));
     if (!is_heading && !is_total && !repeats_header(reading, row->index))
         return false;
     const char *quoted = import_short(reading->list, text, 80);
@@ -340,11 +345,11 @@ static bool is_card_payment(const struct import_reading *reading, size_t row)
     return false;
 }
 
-static void read_row(struct import_reading *reading, size_t at)
+static void read_row(struct import_reading *reading, size_t index)
 {
     bool is_endorsed = reading->answers->kind == IMPORT_ENDORSEMENTS;
-    struct import_row row = {.number = wf_table_row_number(reading->table, at),
-                             .index = at,
+    struct import_row row = {.number = wf_table_row_number(reading->table, index),
+                             .index = index,
                              .title = "",
                              .provider = "",
                              .why = ""};
@@ -356,7 +361,7 @@ static void read_row(struct import_reading *reading, size_t at)
         reading->answers->kind == IMPORT_PAYMENTS && import_mentions_refund(reading, &row);
     if (import_is_left_out(reading, row.number))
         import_leave_out(&row, TEXT_OUT_ASKED);
-    else if (reading->answers->kind == IMPORT_PAYMENTS && is_card_payment(reading, at))
+    else if (reading->answers->kind == IMPORT_PAYMENTS && is_card_payment(reading, index))
         import_leave_out(&row, TEXT_OUT_BY_CARD);
     else if (!*row.name && (is_endorsed || !*row.email))
         import_leave_out(&row, TEXT_OUT_NAMELESS);
@@ -487,8 +492,9 @@ int import_list_read(struct wf_table *table, const struct import_answers *answer
     if (answers->kind == IMPORT_PAYMENTS)
         import_paybacks_judge(&reading);
     for (size_t i = 0, filled = 0; i < lines->len; i++) {
-        size_t at = g_array_index(lines, size_t, i);
-        import_line_judge(&reading, wf_table_row_number(table, at), first_text(table, at, &filled));
+        size_t index = g_array_index(lines, size_t, i);
+        import_line_judge(&reading, wf_table_row_number(table, index),
+                          first_text(table, index, &filled));
     }
     if (answers->kind == IMPORT_PAYMENTS)
         import_payments_split(&reading);

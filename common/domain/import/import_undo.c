@@ -2,7 +2,7 @@
  * brought, and a release lets renewal begin to email the people of an imported list.
  *
  * import_plan_undo() first gathers what the import brought: renewal knows its endorsements, and the import's own bulk
- * acts, its "runs", store the undo steps for everything else.  Then add_undo() decides for each person or application.
+ * acts, its "runs", store the undo steps for everything else.  plan_record() then takes each person or application.
  * A step is sent; or it is left out, because something has been built on it since; or it is handed on to a later import
  * that has the same thing.  That import is its "heir", whose own Undo removes it. */
 #include "import_bulk.h"
@@ -15,8 +15,13 @@
 
 #include "import_bulk_texts.def"
 
-/* Adds one bulk act to the history of its import.  The acts come oldest first, and an Undo clears the runs before
- * it. */
+/* Adds one bulk act to the history of its import.  The acts come oldest first.  A history has these members:
+ *   last, isRunning, done, items   of the first act that is not done, or else of the newest
+ *   isReleased, isUndone           whether a release, or an Undo, came after the last run
+ *   runs                           the IDs of the runs since the last Undo, without those before `since`
+ *   kind, at, lastAt, rows         their kind, when the first and the last began, and the items not refused
+ *   undos                          {id, at} of each Undo
+ *   rest                           the ID of the last Undo, if it left something to try again */
 static void add_bulk(json_t *history, const json_t *bulk, wf_time since)
 {
     const char *kind = wf_text_in(bulk, "kind");
@@ -75,7 +80,7 @@ json_t *import_histories(const json_t *bulks, wf_time since)
 
 /* A step is [type, payload, tolerates].  A record is {id, since, steps, isEndorsed}: what an import that began at `since`
  * has brought to one person or application. */
-struct planning {
+struct undo_plan {
     const struct wf_bulk_port *port;
     const char *association, *import;
     wf_time since;
@@ -186,6 +191,8 @@ static void add_once(json_t *steps, json_t *step)
 
 /* ---- what the import has brought ---- */
 
+/* Finds or creates the record for this ID and `since`, and adds the steps that it lacks.  Steps for an application
+ * get a record of their own.  Returns a borrowed reference. */
 static json_t *record_in(json_t *records, const char *id, wf_time since, const json_t *steps)
 {
     g_autofree char *key = g_strdup_printf("%s %lld %d", id, (long long)since,
@@ -206,7 +213,7 @@ static void add_letters(struct import_undo *undo, const char *id, const json_t *
                     import_whom(undo, id), true);
 }
 
-static void note_applicant(const struct planning *plan, const json_t *row)
+static void note_applicant(const struct undo_plan *plan, const json_t *row)
 {
     wf_put_optional(plan->undo->applicants, wf_text_in(row, "id"), wf_text_in(row, "applicant"));
 }
@@ -219,7 +226,7 @@ static json_t *ask_endorsed(const struct wf_bulk_port *port, const char *import,
         json_pack("{s:s s:b}", "import", import, "onlyUnreleased", only_unreleased));
 }
 
-static bool add_endorsed(const struct planning *plan)
+static bool add_endorsed(const struct undo_plan *plan)
 {
     json_auto_t *ids = ask_endorsed(plan->port, plan->import, false);
     for (size_t i = 0; i < json_array_size(ids); i++)
@@ -229,7 +236,7 @@ static bool add_endorsed(const struct planning *plan)
     return ids != NULL;
 }
 
-static bool add_run(const struct planning *plan, const char *run)
+static bool add_run(const struct undo_plan *plan, const char *run)
 {
     json_auto_t *items = wf_bulk_rows(plan->port, WF_MESSAGE_BULKS_READ, "items",
                                       json_pack("{s:s s:b}", "bulk", run, "withUndo", true));
@@ -244,7 +251,9 @@ static bool add_run(const struct planning *plan, const char *run)
     return items != NULL;
 }
 
-static void take_up(const struct planning *plan, const json_t *row, wf_time since)
+/* Adds the steps that an earlier Undo stored in `row`.  They go to `handed` if they withdraw another import's
+ * endorsement, and otherwise to `records`. */
+static void add_stored_row(const struct undo_plan *plan, const json_t *row, wf_time since)
 {
     const json_t *steps = json_object_get(row, "undo"),
                  *withdrawal = find_step(steps, WF_MESSAGE_IMPORT_WITHDRAWN);
@@ -256,21 +265,21 @@ static void take_up(const struct planning *plan, const json_t *row, wf_time sinc
 
 /* Takes up the steps that the last Undo had refused. Only those are retried, since another list may
  * have imported the other entries again by now. */
-static bool add_rest(const struct planning *plan, const char *undo)
+static bool add_rest(const struct undo_plan *plan, const char *undo)
 {
     json_auto_t *items =
         wf_bulk_rows(plan->port, WF_MESSAGE_BULKS_READ, "items",
                      json_pack("{s:s s:b s:b}", "bulk", undo, "onlyNoted", true, "withRest", true));
     for (size_t i = 0; i < json_array_size(items); i++) {
         if (json_array_size(json_object_get(json_array_get(items, i), "undo")) > 0)
-            take_up(plan, json_array_get(items, i), plan->since);
+            add_stored_row(plan, json_array_get(items, i), plan->since);
     }
     return items != NULL;
 }
 
 /* A new array with the letters that renewal has sent to each of the people since the import, or with
  * their "returns" or "moves".  NULL: it did not answer. */
-static json_t *ask_log(const struct planning *plan, json_t *people, const char *what)
+static json_t *ask_log(const struct undo_plan *plan, json_t *people, const char *what)
 {
     const struct import_source source = {.ask = plan->port->ask, .context = plan->port->context};
     return import_ask_rows(
@@ -279,7 +288,7 @@ static json_t *ask_log(const struct planning *plan, json_t *people, const char *
 }
 
 /* Renewal also writes about what an application has granted. */
-static bool add_renewals_letters(const struct planning *plan)
+static bool add_renewals_letters(const struct undo_plan *plan)
 {
     json_auto_t *people = json_array();
     FOR_EACH_IN (item, plan->undo->items) {
@@ -303,7 +312,7 @@ static bool add_renewals_letters(const struct planning *plan)
     return all != NULL;
 }
 
-static json_t *ids_of_records(const struct planning *plan)
+static json_t *ids_of_records(const struct undo_plan *plan)
 {
     json_t *ids = json_array();
     json_auto_t *records = json_copy(plan->records);
@@ -313,7 +322,7 @@ static json_t *ids_of_records(const struct planning *plan)
     return ids;
 }
 
-static bool find_moves(const struct planning *plan)
+static bool find_moves(const struct undo_plan *plan)
 {
     json_auto_t *people = ids_of_records(plan), *all = ask_log(plan, people, "moves");
     for (size_t i = 0; i < json_array_size(all); i++)
@@ -324,7 +333,7 @@ static bool find_moves(const struct planning *plan)
 
 /* Spares the hours and memberships of people who were reinstated since, because a reinstatement
  * cannot be reopened. Payments need no such check here: their owner refuses to remove them. */
-static bool spare_reinstated(const struct planning *plan, const char *kind)
+static bool spare_reinstated(const struct undo_plan *plan, const char *kind)
 {
     if (strcmp(kind, import_kind_name(IMPORT_HOURS)) != 0 &&
         strcmp(kind, import_kind_name(IMPORT_MEMBERSHIPS)) != 0)
@@ -341,27 +350,28 @@ static bool spare_reinstated(const struct planning *plan, const char *kind)
 
 /* Builds the query about the payment or hours that a step would remove; NULL for other steps. The
  * entry's date comes from its ID, "list-2026-03-04-...". */
-static json_t *entry_of(const struct planning *plan, const json_t *record, const json_t *step)
+static json_t *entry_of(const struct undo_plan *plan, const json_t *record, const json_t *step)
 {
     const char *id = import_whom(plan->undo, wf_text_in(record, "id"));
     bool is_hours = message_of(step) == WF_MESSAGE_ACTIVITY_WITHDRAWN,
-         is_filed = import_is_for_application(step);
+         is_for_application = import_is_for_application(step);
     char entry[WF_ID_MAX + 1], day[WF_DATE_TEXT];
     wf_date on = 0;
     name_step(step, entry);
-    if ((!is_hours && !is_filed && message_of(step) != WF_MESSAGE_STANDING_FEE_WITHDRAWN) ||
+    if ((!is_hours && !is_for_application &&
+         message_of(step) != WF_MESSAGE_STANDING_FEE_WITHDRAWN) ||
         !g_str_has_prefix(entry, "list-"))
         return NULL;
     (void)g_strlcpy(day, entry + strlen("list-"), sizeof "2000-01-01");
     if (!wf_date_parse(day, &on))
         return NULL;
-    return json_pack("{s:s s:s s:s s:i s:i s:b}", "id", id, "entry", entry, "person",
-                     is_filed ? import_whom(plan->undo, wf_text_in(plan->undo->applicants, id))
-                              : id,
-                     "on", on, "until", on, "isHours", is_hours);
+    return json_pack(
+        "{s:s s:s s:s s:i s:i s:b}", "id", id, "entry", entry, "person",
+        is_for_application ? import_whom(plan->undo, wf_text_in(plan->undo->applicants, id)) : id,
+        "on", on, "until", on, "isHours", is_hours);
 }
 
-static void add_entries(const struct planning *plan, json_t *records, json_t *asked)
+static void add_entries(const struct undo_plan *plan, json_t *records, json_t *asked)
 {
     for (void *at = json_object_iter(records); at; at = json_object_iter_next(records, at)) {
         const json_t *record = json_object_iter_value(at),
@@ -375,20 +385,21 @@ static void add_entries(const struct planning *plan, json_t *records, json_t *as
  * stays once the person is active again. */
 static const char *why_kept(const json_t *payment, const json_t *standing)
 {
-    const json_t *held = json_object_get(standing, "endorsements");
-    bool is_back = false;
-    for (size_t i = 0; i < json_array_size(held); i++)
-        is_back |= wf_number_in(json_array_get(held, i), "status") ==
-                   ENDORSE__V1__STANDING_STATUS__STANDING_ACTIVE;
+    const json_t *endorsements = json_object_get(standing, "endorsements");
+    bool is_active = false;
+    for (size_t i = 0; i < json_array_size(endorsements); i++)
+        is_active |= wf_number_in(json_array_get(endorsements, i), "status") ==
+                     ENDORSE__V1__STANDING_STATUS__STANDING_ACTIVE;
     if (wf_flag_in(payment, "isApprovedWith"))
         return "isApprovedWith";
-    if (is_back && !json_object_get(payment, "application") &&
+    if (is_active && !json_object_get(payment, "application") &&
         wf_number_in(payment, "kind") == ENDORSE__V1__FEE_KIND__FEE_REINSTATEMENT)
         return "isReturnedWith";
     return wf_number_in(payment, "refunded") ? "isRefunded" : NULL;
 }
 
-/* A portal corrects a payment by withdrawing it and reporting it again, perhaps under the same ID. */
+/* Whether the payment's amount or day is no longer the imported one.  A portal corrects a payment by withdrawing it
+ * and reporting it again, perhaps under the same ID. */
 static bool is_reported_anew(const json_t *row, const json_t *payment, const json_t *owner)
 {
     return json_object_get(owner, "firstAmount") &&
@@ -396,31 +407,38 @@ static bool is_reported_anew(const json_t *row, const json_t *payment, const jso
             wf_number_in(payment, "on") != wf_number_in(row, "on"));
 }
 
-static bool find_entries_in_use(const struct planning *plan)
+/* Asks the owners about each payment and entry of hours that a step would remove.  Fills `built_on` with those that
+ * will stay, each with a flag that says why, and `lapses` with the payments that ended a lapse.  False: an owner did
+ * not answer. */
+static bool find_entries_in_use(const struct undo_plan *plan)
 {
     const struct import_source source = {.ask = plan->port->ask, .context = plan->port->context};
-    json_auto_t *asked = json_array(), *payers = json_array(), *files = NULL, *standings = NULL;
+    json_auto_t *asked = json_array(), *payers = json_array(), *applications = NULL,
+                *standings = NULL;
     add_entries(plan, plan->records, asked);
     add_entries(plan, plan->handed, asked);
     for (size_t i = 0; i < json_array_size(asked); i++) {
         if (!wf_flag_in(json_array_get(asked, i), "isHours"))
             (void)json_array_append(payers, json_object_get(json_array_get(asked, i), "person"));
     }
-    json_auto_t *held = import_ask_by_id(&source, WF_MESSAGE_RENEWALS_READ, payers);
-    if (!held || !import_ask_entries(&source, IMPORT_PAYMENTS, asked, &files, &standings))
+    json_auto_t *payer_standings = import_ask_by_id(&source, WF_MESSAGE_RENEWALS_READ, payers);
+    if (!payer_standings ||
+        !import_ask_entries(&source, IMPORT_PAYMENTS, asked, &applications, &standings))
         return false;
     for (size_t i = 0; i < json_array_size(asked); i++) {
         json_t *row = json_array_get(asked, i), *standing = json_array_get(standings, i);
         const char *entry = wf_text_in(row, "entry");
-        const json_t *file = json_array_get(files, i);
-        json_auto_t *all = import_both_alike(file, standing);
+        const json_t *application = json_array_get(applications, i);
+        json_auto_t *all = import_both_alike(application, standing);
         bool is_built_on = wf_flag_in(json_object_get(standing, "inFull"), entry);
         g_autofree char *key = g_strconcat(wf_text_in(row, "id"), " ", entry, NULL);
         FOR_EACH_IN (one, all) {
-            const char *why = why_kept(one, json_object_get(held, wf_text_in(row, "person")));
+            const char *why =
+                why_kept(one, json_object_get(payer_standings, wf_text_in(row, "person")));
             if (strcmp(wf_text_in(one, "id"), entry) != 0)
                 continue;
-            if (is_reported_anew(row, one, json_object_get(one, "application") ? file : standing)) {
+            if (is_reported_anew(row, one,
+                                 json_object_get(one, "application") ? application : standing)) {
                 why = "isEdited";
                 wf_put_number(row, "on", wf_number_in(one, "on"));
             }
@@ -431,10 +449,10 @@ static bool find_entries_in_use(const struct planning *plan)
             wf_put_flag(row, why, true);
             wf_put_number(row, "amount", wf_number_in(one, "amount"));
         }
-        if (json_object_get(file, "editedFrom")) {
+        if (json_object_get(application, "editedFrom")) {
             is_built_on = true;
             wf_put_flag(row, "isEdited", true);
-            wf_put_number(row, "on", wf_number_in(file, "editedFrom"));
+            wf_put_number(row, "on", wf_number_in(application, "editedFrom"));
         }
         if (is_built_on)
             (void)json_object_set(plan->built_on, key, row);
@@ -442,7 +460,7 @@ static bool find_entries_in_use(const struct planning *plan)
     return true;
 }
 
-static bool add_joined(const struct planning *plan)
+static bool add_joined(const struct undo_plan *plan)
 {
     json_auto_t *rows = wf_bulk_rows(plan->port, WF_MESSAGE_PEOPLE_READ, "ended", json_object());
     FOR_EACH_IN (row, rows) {
@@ -454,7 +472,7 @@ static bool add_joined(const struct planning *plan)
 
 /* ---- what it shares with other imports ---- */
 
-static json_t *ask_shared(const struct planning *plan, const char *bulk)
+static json_t *ask_shared(const struct undo_plan *plan, const char *bulk)
 {
     return wf_bulk_rows(plan->port, WF_MESSAGE_BULKS_READ, "shared",
                         json_pack("{s:s}", "bulk", bulk));
@@ -468,21 +486,22 @@ static const char *why_left(const json_t *row)
 
 /* Takes up what the last Undo left in place, to judge it again. A reinstatement since the first
  * import still protects the person, even if the file was imported again afterward. */
-static bool add_left_out(const struct planning *plan, const char *undo)
+static bool add_left_out(const struct undo_plan *plan, const char *undo)
 {
     json_auto_t *rows = ask_shared(plan, undo);
     FOR_EACH_IN (row, rows) {
         if (!why_left(row) || !wf_number_in(row, "since"))
             continue;
-        take_up(plan, row, wf_number_in(row, "since"));
+        add_stored_row(plan, row, wf_number_in(row, "since"));
         if (strcmp(why_left(row), IMPORT_RETURNED_SINCE) == 0)
             wf_put_flag(plan->undo->returned, wf_text_in(row, "id"), true);
     }
     return rows != NULL;
 }
 
-/* What a later run of the same file says of a row replaces what an earlier one said. */
-static bool add_shared(const struct planning *plan, const char *import, const json_t *runs)
+/* Loads into `plan->shared` what the rows of an import's runs found on record.  What a later run of the same file
+ * says of a row replaces what an earlier one said, so the runs are read newest first. */
+static bool add_shared(const struct undo_plan *plan, const char *import, const json_t *runs)
 {
     json_auto_t *seen = json_object();
     for (size_t run = json_array_size(runs); run-- > 0;) {
@@ -506,7 +525,8 @@ static bool add_shared(const struct planning *plan, const char *import, const js
     return true;
 }
 
-static const json_t *words_of(const struct planning *plan, const char *import, const json_t *record)
+static const json_t *words_of(const struct undo_plan *plan, const char *import,
+                              const json_t *record)
 {
     return json_object_get(json_object_get(plan->shared, import),
                            import_whom(plan->undo, wf_text_in(record, "id")));
@@ -514,7 +534,7 @@ static const json_t *words_of(const struct planning *plan, const char *import, c
 
 /* Whether `import` ran after the import that brought the record, and `words` (what its rows found
  * on record) include the thing that the step would remove. */
-static bool names_step(const struct planning *plan, const char *import, const json_t *words,
+static bool names_step(const struct undo_plan *plan, const char *import, const json_t *words,
                        const json_t *record, const json_t *step)
 {
     char what[WF_ID_MAX + 1];
@@ -527,7 +547,7 @@ static bool names_step(const struct planning *plan, const char *import, const js
                                             json_object_get(words, IMPORT_SHARES_ENDORSEMENT));
 }
 
-static bool shares(const struct planning *plan, const char *import, const json_t *record,
+static bool shares(const struct undo_plan *plan, const char *import, const json_t *record,
                    const json_t *step)
 {
     return names_step(plan, import, words_of(plan, import, record), record, step);
@@ -535,7 +555,7 @@ static bool shares(const struct planning *plan, const char *import, const json_t
 
 /* For the Undo's preview: notes that the person loses something by this step, whether they lapse
  * without it, and whether a later list has an open question about it. */
-static void note_loss(const struct planning *plan, const json_t *record, const json_t *step)
+static void note_loss(const struct undo_plan *plan, const json_t *record, const json_t *step)
 {
     const char *id = import_whom(plan->undo, wf_text_in(record, "id"));
     char entry[WF_ID_MAX + 1];
@@ -556,7 +576,7 @@ static void note_loss(const struct planning *plan, const json_t *record, const j
 }
 
 /* A later import whose list also has what the step would remove, or NULL. */
-static const char *heir_of(const struct planning *plan, const json_t *record, const json_t *step)
+static const char *heir_of(const struct undo_plan *plan, const json_t *record, const json_t *step)
 {
     for (void *at = json_object_iter(plan->shared); at;
          at = json_object_iter_next(plan->shared, at)) {
@@ -569,7 +589,7 @@ static const char *heir_of(const struct planning *plan, const json_t *record, co
 
 /* Collects what these Undos handed on to this import. A stored row's first step says what was
  * handed on. An endorsement is collected with the earlier endorsements that it corrected. */
-static bool add_handed(const struct planning *plan, const json_t *undos)
+static bool add_handed(const struct undo_plan *plan, const json_t *undos)
 {
     for (size_t i = 0; i < json_array_size(undos); i++) {
         if (wf_number_in(json_array_get(undos, i), "at") < plan->since)
@@ -596,28 +616,28 @@ static bool add_handed(const struct planning *plan, const json_t *undos)
 
 /* Loads what other imports share with this one. Earlier imports matter only if something was handed
  * on to this one. */
-static bool add_other_imports(const struct planning *plan)
+static bool add_other_imports(const struct undo_plan *plan)
 {
     const char *import = NULL;
     const json_t *history = json_object_get(plan->histories, plan->import);
-    bool have_come = add_shared(plan, plan->import, json_object_get(history, "runs"));
+    bool is_answered = add_shared(plan, plan->import, json_object_get(history, "runs"));
     json_object_foreach(plan->histories, import, history)
     {
-        if (have_come && json_object_get(plan->shared, plan->import))
-            have_come = add_handed(plan, json_object_get(history, "undos"));
+        if (is_answered && json_object_get(plan->shared, plan->import))
+            is_answered = add_handed(plan, json_object_get(history, "undos"));
     }
     json_object_foreach(plan->histories, import, history)
     {
-        if (have_come && strcmp(import, plan->import) != 0 &&
+        if (is_answered && strcmp(import, plan->import) != 0 &&
             (wf_number_in(history, "lastAt") > plan->since || json_object_size(plan->handed) > 0))
-            have_come = add_shared(plan, import, json_object_get(history, "runs"));
+            is_answered = add_shared(plan, import, json_object_get(history, "runs"));
     }
-    return have_come;
+    return is_answered;
 }
 
 /* ---- the bulk act ---- */
 
-static void add_item(const struct planning *plan, const json_t *record, const json_t *step)
+static void add_item(const struct undo_plan *plan, const json_t *record, const json_t *step)
 {
     const char *id = import_whom(plan->undo, wf_text_in(record, "id"));
     wf_bulk_add_item(plan->undo->bulk, wf_text_in(record, "id"), 0);
@@ -631,7 +651,7 @@ static void add_item(const struct planning *plan, const json_t *record, const js
 
 /* True if a later import has overwritten the value that the step would restore. The owner then
  * silently keeps the newer value, so this lists the person under `kept`. */
-static bool note_replaced(const struct planning *plan, const json_t *record, const json_t *step)
+static bool note_replaced(const struct undo_plan *plan, const json_t *record, const json_t *step)
 {
     const char *id = import_whom(plan->undo, wf_text_in(record, "id")), *import = NULL;
     const json_t *people = NULL;
@@ -656,7 +676,7 @@ static bool note_replaced(const struct planning *plan, const json_t *record, con
 }
 
 /* Adds a step, and stores it as its own undo, where a repeated Undo finds it if it is refused. */
-static void add_step(const struct planning *plan, const json_t *step, Endorse__V1__BulkWhen when)
+static void add_step(const struct undo_plan *plan, const json_t *step, Endorse__V1__BulkWhen when)
 {
     g_autofree guchar *payload = NULL;
     struct wf_bulk_step read = read_step(step, &payload);
@@ -665,14 +685,14 @@ static void add_step(const struct planning *plan, const json_t *step, Endorse__V
     wf_bulk_add_undo(plan->undo->bulk, &read);
 }
 
-static void store_step(const struct planning *plan, const json_t *step)
+static void store_step(const struct undo_plan *plan, const json_t *step)
 {
     g_autofree guchar *payload = NULL;
     struct wf_bulk_step read = read_step(step, &payload);
     wf_bulk_add_shared_undo(plan->undo->bulk, &read);
 }
 
-static void hand_on(const struct planning *plan, const json_t *record, const char *heir,
+static void hand_on(const struct undo_plan *plan, const json_t *record, const char *heir,
                     const json_t *steps)
 {
     const char *id = wf_text_in(record, "id");
@@ -686,7 +706,7 @@ static void hand_on(const struct planning *plan, const json_t *record, const cha
 
 /* Leaves the steps out of this Undo, but stores them: by a repeated Undo, `why` may no longer
  * hold. */
-static void leave_out(const struct planning *plan, const json_t *record, const char *why,
+static void leave_out(const struct undo_plan *plan, const json_t *record, const char *why,
                       const json_t *steps)
 {
     enum { STEPS_IN_A_ROW = 32 };
@@ -708,14 +728,14 @@ static bool removes_person(const json_t *step)
         read.message == WF_MESSAGE_IMPORT_UNDONE
             ? endorse__v1__import_undone__unpack(NULL, read.packed.length, payload)
             : NULL;
-    bool does = undone && undone->part == ENDORSE__V1__IMPORTED_PART__IMPORTED_RECORD;
+    bool is_removal = undone && undone->part == ENDORSE__V1__IMPORTED_PART__IMPORTED_RECORD;
     endorse__v1__import_undone__free_unpacked(undone, NULL);
-    return does;
+    return is_removal;
 }
 
 /* Undoing a correction restores the earlier list's endorsement as unreleased. It is released again
  * only if both lists had been released, so that an Undo never starts anyone's emails. */
-static void add_release_again(const struct planning *plan, const json_t *step)
+static void add_release_again(const struct undo_plan *plan, const json_t *step)
 {
     char import[WF_ID_MAX + 1];
     name_step(step, import);
@@ -729,7 +749,7 @@ static void add_release_again(const struct planning *plan, const json_t *step)
 
 /* Withdraws the endorsement first. If that is refused, the other steps are skipped, so everything
  * that came with it stays. A person whom the import added is removed last. */
-static void add_endorsements_undo(const struct planning *plan, const json_t *record,
+static void add_endorsements_undo(const struct undo_plan *plan, const json_t *record,
                                   const json_t *steps, const json_t *withdrawal,
                                   const json_t *removal)
 {
@@ -755,7 +775,7 @@ static void add_endorsements_undo(const struct planning *plan, const json_t *rec
 
 /* Spares a person whose record was joined with another after the import. A join merges duplicate
  * entries, so an imported entry may now stand for one of the other record too. */
-static bool spare_joined(const struct planning *plan, const json_t *record)
+static bool spare_joined(const struct undo_plan *plan, const json_t *record)
 {
     const char *id = import_whom(plan->undo, wf_text_in(record, "id"));
     if (wf_number_in(plan->joins, id) <= wf_number_in(record, "since") ||
@@ -767,7 +787,7 @@ static bool spare_joined(const struct planning *plan, const json_t *record)
 
 /* Spares a person who transferred with a completed renewal after the import. The renewal would go
  * on counting at the new association without the hours or payment behind it. */
-static bool spare_transferred(const struct planning *plan, const json_t *record)
+static bool spare_transferred(const struct undo_plan *plan, const json_t *record)
 {
     const char *id = wf_text_in(record, "id");
     if (wf_number_in(plan->moves, id) <= wf_number_in(record, "since") ||
@@ -780,7 +800,7 @@ static bool spare_transferred(const struct planning *plan, const json_t *record)
 /* True if the step must not be sent: its entry was edited, or an exception rests on its hours,
  * which the person's record does not know. A payment that stays for another reason is still sent,
  * and its owner's refusal lets the Undo be repeated. */
-static bool spare_entry_in_use(const struct planning *plan, const json_t *record,
+static bool spare_entry_in_use(const struct undo_plan *plan, const json_t *record,
                                const json_t *step)
 {
     const char *id = import_whom(plan->undo, wf_text_in(record, "id"));
@@ -798,9 +818,13 @@ static bool spare_entry_in_use(const struct planning *plan, const json_t *record
     return true;
 }
 
-/* `withdrawal` and `removal` may be NULL, and replace any among the record's steps. */
-static void add_undo(const struct planning *plan, const json_t *record, json_t *withdrawal,
-                     json_t *removal)
+/* Plans the Undo of one record.  `withdrawal` removes its endorsement, and `removal` its person.  Either may be
+ * NULL, and replaces any such step among the record's own.  The first case that fits decides:
+ *   1. The person was reinstated, joined, or transferred since: the whole record is left out.
+ *   2. A later import has the endorsement too: the whole record is handed on to it.
+ *   3. Each step that a later import shares is handed on.  The others are sent, unless their entry is in use. */
+static void plan_record(const struct undo_plan *plan, const json_t *record, json_t *withdrawal,
+                        json_t *removal)
 {
     const json_t *all = json_object_get(record, "steps");
     const char *id = wf_text_in(record, "id"), *heir = heir_of(plan, record, withdrawal);
@@ -839,11 +863,13 @@ static void add_undo(const struct planning *plan, const json_t *record, json_t *
         }
         size_t built_on = json_array_size(plan->undo->built_on);
         bool is_replaced = note_replaced(plan, record, json_array_get(steps, i));
+        /* With a withdrawal or a removal, the steps are sent below as one item.  Otherwise each is its own item. */
         if (!withdrawal && !removal &&
             !spare_entry_in_use(plan, record, json_array_get(steps, i))) {
             add_item(plan, record, json_array_get(steps, i));
             add_step(plan, json_array_get(steps, i), WF_BULK_WHEN(ALWAYS));
         }
+        /* spare_entry_in_use() appends to `built_on` if the entry will stay, and then nothing is lost. */
         if (!is_replaced && json_array_size(plan->undo->built_on) == built_on)
             note_loss(plan, record, json_array_get(steps, i));
     }
@@ -855,7 +881,7 @@ static void add_undo(const struct planning *plan, const json_t *record, json_t *
 
 /* Whether a later list has corrected this import's endorsement. That list's Undo would restore the
  * endorsement, so its withdrawal must be handed on to that list. */
-static bool is_corrected(const struct planning *plan, const json_t *record)
+static bool is_corrected(const struct undo_plan *plan, const json_t *record)
 {
     const char *id = import_whom(plan->undo, wf_text_in(record, "id"));
     for (void *at = json_object_iter(plan->shared); at;
@@ -873,23 +899,23 @@ static int latest_first(const void *left, const void *right)
     return (ahead > 0) - (ahead < 0);
 }
 
-static void add_undos(const struct planning *plan, bool adds_people)
+static void plan_records(const struct undo_plan *plan, bool adds_people)
 {
     const char *key = NULL;
     const json_t *record = NULL;
     json_object_foreach(plan->records, key, record)
     {
         bool is_endorsed = wf_flag_in(record, "isEndorsed") || is_corrected(plan, record);
-        add_undo(plan, record, is_endorsed ? plan->withdrawal : NULL,
-                 is_endorsed || adds_people ? plan->removal : NULL);
+        plan_record(plan, record, is_endorsed ? plan->withdrawal : NULL,
+                    is_endorsed || adds_people ? plan->removal : NULL);
     }
     g_autoptr(GPtrArray) handed = g_ptr_array_new();
     json_object_foreach(plan->handed, key, record) g_ptr_array_add(handed, (void *)record);
     g_ptr_array_sort(handed, latest_first);
     for (guint i = 0; i < handed->len; i++) {
         record = handed->pdata[i];
-        add_undo(plan, record,
-                 find_step(json_object_get(record, "steps"), WF_MESSAGE_IMPORT_WITHDRAWN), NULL);
+        plan_record(plan, record,
+                    find_step(json_object_get(record, "steps"), WF_MESSAGE_IMPORT_WITHDRAWN), NULL);
     }
 }
 
@@ -929,11 +955,11 @@ bool import_plan_undo(const struct wf_bulk_port *port, const char *association, 
                  *runs = json_object_get(history, "runs");
     *undo = new_undo();
     undo->ends_import = json_array_size(runs) > 0;
-    const json_t *known = port->ask(port->context, WF_MESSAGE_RENEWALS_READ, "imports",
-                                    json_pack("{s:s}", "import", import));
-    const struct planning plan = {
+    const json_t *renewal_summary = port->ask(port->context, WF_MESSAGE_RENEWALS_READ, "imports",
+                                              json_pack("{s:s}", "import", import));
+    const struct undo_plan plan = {
         port,       association,
-        import,     wf_number_in(wf_number_in(history, "at") ? history : known, "at"),
+        import,     wf_number_in(wf_number_in(history, "at") ? history : renewal_summary, "at"),
         histories,  records,
         handed,     shared,
         named,      heirs,
@@ -942,16 +968,16 @@ bool import_plan_undo(const struct wf_bulk_port *port, const char *association, 
         withdrawal, removal,
         undo};
     const char *rest = wf_text_in(history, "rest");
-    bool have_come = known && add_joined(&plan) &&
-                     (!rest[0] || (add_rest(&plan, rest) && add_left_out(&plan, rest)));
-    for (size_t i = 0; have_come && i < json_array_size(runs); i++)
-        have_come = add_run(&plan, json_string_value(json_array_get(runs, i)));
-    if (!have_come || !add_endorsed(&plan) || !add_other_imports(&plan) ||
+    bool is_answered = renewal_summary && add_joined(&plan) &&
+                       (!rest[0] || (add_rest(&plan, rest) && add_left_out(&plan, rest)));
+    for (size_t i = 0; is_answered && i < json_array_size(runs); i++)
+        is_answered = add_run(&plan, json_string_value(json_array_get(runs, i)));
+    if (!is_answered || !add_endorsed(&plan) || !add_other_imports(&plan) ||
         !spare_reinstated(&plan, wf_text_in(history, "kind")) || !find_moves(&plan) ||
         !find_entries_in_use(&plan))
         return false;
-    add_undos(&plan,
-              strcmp(wf_text_in(history, "kind"), import_kind_name(IMPORT_ENDORSEMENTS)) == 0);
+    plan_records(&plan,
+                 strcmp(wf_text_in(history, "kind"), import_kind_name(IMPORT_ENDORSEMENTS)) == 0);
     /* Send even an Undo without items, since a later import inherits only what is stored. */
     undo->ends_import |= rest[0] && json_object_size(undo->kept) > 0;
     return add_renewals_letters(&plan);
@@ -960,14 +986,14 @@ bool import_plan_undo(const struct wf_bulk_port *port, const char *association, 
 /* ---- the release ---- */
 
 /* A new object with the IDs of those who wait for a release, by import; or NULL. */
-static json_t *ask_waiting(const struct planning *plan, bool only_undone)
+static json_t *ask_waiting(const struct undo_plan *plan, bool only_undone)
 {
     const json_t *summary =
         plan->port->ask(plan->port->context, WF_MESSAGE_RENEWALS_READ, "summary", json_object());
-    json_auto_t *held = json_incref(json_object_get(summary, "imports")), *all = json_object();
+    json_auto_t *imports = json_incref(json_object_get(summary, "imports")), *all = json_object();
     const char *import = NULL;
     const json_t *counts = NULL;
-    json_object_foreach(held, import, counts)
+    json_object_foreach(imports, import, counts)
     {
         if (!wf_number_in(counts, "unreleased") ||
             (only_undone && !wf_flag_in(json_object_get(plan->histories, import), "isUndone")))
@@ -977,18 +1003,20 @@ static json_t *ask_waiting(const struct planning *plan, bool only_undone)
             return NULL;
         wf_put(all, import, ids);
     }
-    return held ? json_incref(all) : NULL;
+    return imports ? json_incref(all) : NULL;
 }
 
 /* Whether a row of `import` found the person's endorsement on record, or corrected one that `other` had brought. */
-static bool has_found(const struct planning *plan, const char *import, const char *id,
+static bool has_found(const struct undo_plan *plan, const char *import, const char *id,
                       const char *other)
 {
     const json_t *words = json_object_get(json_object_get(plan->shared, import), id);
     return json_object_get(words, IMPORT_SHARES_ENDORSEMENT) || json_object_get(words, other);
 }
 
-static bool pass_on(const struct planning *plan, const char *undone, const json_t *ids)
+/* Counts, as "inherited" in the history of each later list of endorsed people, those of `ids` whom that list has
+ * too.  `ids` wait for a release under the import `undone`, which gets "isPassedOn" if all of them were found. */
+static bool pass_on(const struct undo_plan *plan, const char *undone, const json_t *ids)
 {
     json_t *own = json_object_get(plan->histories, undone), *history = NULL;
     json_auto_t *passed = json_object();
@@ -1016,8 +1044,8 @@ bool import_pass_on_waiting(const struct wf_bulk_port *port, json_t *histories)
 {
     struct import_undo unjoined = {0};
     json_auto_t *shared = json_object();
-    const struct planning plan = {port, .histories = histories, .shared = shared,
-                                  .undo = &unjoined};
+    const struct undo_plan plan = {port, .histories = histories, .shared = shared,
+                                   .undo = &unjoined};
     const char *import = NULL;
     const json_t *value = NULL;
     bool is_any_undone = false;
@@ -1034,18 +1062,18 @@ bool import_pass_on_waiting(const struct wf_bulk_port *port, json_t *histories)
 /* Adds the steps that release `import` for those of `ids` who are in the list being released. If
  * `import` is another list that was not undone, no one has approved it yet, so they are only listed
  * under `kept`. */
-static void add_releases(const struct planning *plan, const char *import, const json_t *ids)
+static void add_releases(const struct undo_plan *plan, const char *import, const json_t *ids)
 {
     json_auto_t *step = release_of(plan->association, import);
     g_autofree guchar *payload = NULL;
     const struct wf_bulk_step read = read_step(step, &payload);
-    bool is_its_own = strcmp(import, plan->import) == 0 ||
-                      wf_flag_in(json_object_get(plan->histories, import), "isUndone");
+    bool may_release = strcmp(import, plan->import) == 0 ||
+                       wf_flag_in(json_object_get(plan->histories, import), "isUndone");
     for (size_t i = 0; i < json_array_size(ids); i++) {
         const char *id = json_string_value(json_array_get(ids, i));
         if (!json_object_get(plan->records, id) && !has_found(plan, plan->import, id, import))
             continue;
-        if (!is_its_own) {
+        if (!may_release) {
             wf_put_flag(object_in(plan->undo->kept, import), id, true);
             continue;
         }
@@ -1059,7 +1087,7 @@ bool import_plan_release(const struct wf_bulk_port *port, const char *associatio
 {
     json_auto_t *own = json_object(), *handed = json_object(), *shared = json_object(),
                 *named = json_object(), *joins = json_object();
-    const struct planning plan = {
+    const struct undo_plan plan = {
         port,           association,      import,           .histories = histories,
         .records = own, .handed = handed, .shared = shared, .named = named,
         .joins = joins, .undo = release};

@@ -60,7 +60,7 @@ static const struct phrase {
 };
 
 /* How many bytes of `at` one of the phrases takes, with its space.  A long word may be plural. */
-static size_t take(const char *at, const char *list)
+static size_t match_length(const char *at, const char *list)
 {
     for (size_t length = 0; *list; list += length + (list[length] == '|')) {
         length = strcspn(list, "|");
@@ -78,7 +78,7 @@ struct scan {
     int32_t ages; /* ages that were read before the name they belong to */
 };
 
-static void add(struct scan *scan, int32_t category, int32_t ages)
+static void add_endorsement(struct scan *scan, int32_t category, int32_t ages)
 {
     struct import_named *named = scan->named;
     named->conflicts |=
@@ -91,7 +91,9 @@ static void add(struct scan *scan, int32_t category, int32_t ages)
     scan->ages = 0;
 }
 
-static bool apply(struct scan *scan, const struct phrase *phrase, int32_t prefix)
+/* Applies a matched phrase to what has been read so far.  `prefix_ages` is the age line of an "I" or "EC" before an
+ * abbreviation, or 0.  False if the phrase does not fit here: a specialty that follows no Mentor. */
+static bool apply(struct scan *scan, const struct phrase *phrase, int32_t prefix_ages)
 {
     struct import_named *named = scan->named;
     __auto_type last = named->count ? &named->all[named->count - 1] : NULL;
@@ -99,7 +101,7 @@ static bool apply(struct scan *scan, const struct phrase *phrase, int32_t prefix
     case NAME:
     case SHORT:
     case LEVEL:
-        add(scan, phrase->value, prefix);
+        add_endorsement(scan, phrase->value, prefix_ages);
         break;
     case SPECIALTY:
         if (!last || (last->category != MENTOR && last->category < CATEGORY(MHM_C)))
@@ -107,11 +109,13 @@ static bool apply(struct scan *scan, const struct phrase *phrase, int32_t prefix
         if (last->category == MENTOR)
             last->category = phrase->value;
         else
-            add(scan, phrase->value, last->age_line);
+            add_endorsement(scan, phrase->value, last->age_line);
         break;
     case MARK:
     case AGES:
         named->ages |= phrase->value;
+        /* A mark belongs to the name before it, unless that has another age line.  Other ages wait for the next
+         * name. */
         if (phrase->role == MARK && last && (!last->age_line || (last->age_line & phrase->value)))
             last->age_line = last->age_line ? last->age_line : phrase->value;
         else
@@ -128,17 +132,18 @@ static bool apply(struct scan *scan, const struct phrase *phrase, int32_t prefix
 
 /* Reads the next phrase and returns its length. "2" or "II" is a level only at the start of the
  * cell or after a word such as "Level". */
-static size_t step(struct scan *scan, const char *words, const char *at)
+static size_t read_phrase(struct scan *scan, const char *words, const char *at)
 {
+    /* The four endings are those of "level", "lvl", "category", and "cat". */
     bool may_be_level =
         at == words + 1 ||
         (at - words >= 5 && (!strncmp(at - 4, "vel ", 4) || !strncmp(at - 4, "lvl ", 4) ||
                              !strncmp(at - 4, "ory ", 4) || !strncmp(at - 4, "cat ", 4)));
-    size_t prefix = g_str_has_prefix(at, "ec") ? 2 : *at == 'i';
+    size_t prefix_length = g_str_has_prefix(at, "ec") ? 2 : *at == 'i';
     for (const struct phrase *phrase = phrases; phrase < phrases + G_N_ELEMENTS(phrases);
          phrase++) {
-        size_t skipped = phrase->role == SHORT ? prefix : 0,
-               length = take(at + skipped, phrase->words);
+        size_t skipped = phrase->role == SHORT ? prefix_length : 0,
+               length = match_length(at + skipped, phrase->words);
         if (length && (phrase->role != LEVEL || may_be_level) &&
             apply(scan, phrase,
                   skipped == 2   ? EARLY
@@ -147,9 +152,10 @@ static size_t step(struct scan *scan, const char *words, const char *at)
             return skipped + length;
     }
     char *rest = scan->named->rest;
-    size_t length = strcspn(at, " "), had = strlen(rest);
-    if (had + length + 2 <= sizeof scan->named->rest)
-        (void)g_snprintf(rest + had, length + 2, "%s%.*s", had ? " " : "", (int)length, at);
+    size_t length = strcspn(at, " "), rest_length = strlen(rest);
+    if (rest_length + length + 2 <= sizeof scan->named->rest)
+        (void)g_snprintf(rest + rest_length, length + 2, "%s%.*s", rest_length ? " " : "",
+                         (int)length, at);
     else
         scan->named->conflicts = true;
     return length + 1;
@@ -184,7 +190,7 @@ void import_endorsements_read(const char *text, struct import_named *named)
     struct scan scan = {named, 0};
     *named = (struct import_named){.conflicts = strlen(text) > 2 * sizeof named->rest};
     for (const char *at = words + 1; *at && !named->has_past && !named->conflicts;)
-        at += step(&scan, words, at);
+        at += read_phrase(&scan, words, at);
     if (scan.ages && named->count) {
         int32_t *last = &named->all[named->count - 1].age_line;
         named->conflicts |= *last && *last != scan.ages;

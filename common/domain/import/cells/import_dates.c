@@ -18,6 +18,11 @@
 #include "import_row_texts.def"
 
 enum { DAY_TEXT_MAX = 100, FIRST_DAY = 3652 /* January 1, 1980 */ };
+enum {
+    SERIAL_MIN = 20000,
+    SERIAL_END = 80000,
+    SERIAL_OF_1970 = 25569
+};                            /* a spreadsheet's day numbers */
 enum { DUE_DATES_AHEAD = 3 }; /* as many as renewal allows when a due date is corrected */
 
 /* ---- times ---- */
@@ -63,6 +68,7 @@ int32_t import_clock_read(const char *text, bool *is_sure)
     if (!clock.start || clock.minutes > 24 * 60 || (is_hour && *clock.zone))
         return -1;
     const char *mark = strpbrk(clock.start, "aApP");
+    /* The half of the day is sure with AM or PM, with a leading zero, or from 13:00 on. */
     *is_sure = (mark && mark < clock.zone) || *clock.start == '0' || clock.minutes >= 13 * 60;
     return (int32_t)clock.minutes;
 }
@@ -133,7 +139,7 @@ static int find_month(const char *word)
 }
 
 /* A two-digit year means 1970 to 2069. */
-static bool make_day(long year, long month, long day, wf_date *date)
+static bool make_date(long year, long month, long day, wf_date *date)
 {
     char text[72];
     if (year < 100)
@@ -164,7 +170,7 @@ static bool take_word(const char *start, size_t length, struct parts *parts)
 }
 
 /* False if the text is more than a date and a time: "12/31/2026 (lapsed)" is not just a day. */
-static bool split(const char *text, struct parts *parts)
+static bool split_date(const char *text, struct parts *parts)
 {
     struct clock clock = find_clock(text);
     long offset = 0;
@@ -196,12 +202,12 @@ static bool split(const char *text, struct parts *parts)
 static int read_months(const char *text, wf_date *first)
 {
     struct parts parts;
-    if (!split(text, &parts) || parts.count == 0 || parts.count + (parts.month > 0) > 2)
+    if (!split_date(text, &parts) || parts.count == 0 || parts.count + (parts.month > 0) > 2)
         return 0;
     bool is_year_last = parts.count == 2 && parts.digits[1] == 4;
     long month = parts.count == 2 ? parts.numbers[!is_year_last] : parts.month;
     if (parts.digits[is_year_last] != 4 || (parts.count == 2 && !month) ||
-        !make_day(parts.numbers[is_year_last], month ? month : 1, 1, first))
+        !make_date(parts.numbers[is_year_last], month ? month : 1, 1, first))
         return 0;
     return month ? 1 : 12;
 }
@@ -211,14 +217,16 @@ bool import_month_read(const char *text, wf_date *first)
     return read_months(text, first) == 1;
 }
 
+/* Reads a date of three numbers.  A first number of four digits is the year, and dots as in "8.3.2021" put the day
+ * first.  For IMPORT_DAY_EITHER, *day is the month-first reading and *other the day-first one. */
 static enum import_day read_numbers(const struct parts *parts, int dates, wf_date *day,
                                     wf_date *other)
 {
     const long *n = parts->numbers;
     if (parts->digits[0] == 4)
-        return make_day(n[0], n[1], n[2], day) ? IMPORT_DAY_GOOD : IMPORT_DAY_WRONG;
-    bool month_first = make_day(n[2], n[0], n[1], day);
-    bool day_first = make_day(n[2], n[1], n[0], other);
+        return make_date(n[0], n[1], n[2], day) ? IMPORT_DAY_GOOD : IMPORT_DAY_WRONG;
+    bool month_first = make_date(n[2], n[0], n[1], day);
+    bool day_first = make_date(n[2], n[1], n[0], other);
     if (parts->between == '.' || dates == IMPORT_DAY_FIRST) {
         *day = *other;
         return day_first ? IMPORT_DAY_GOOD : IMPORT_DAY_WRONG;
@@ -250,18 +258,19 @@ enum import_day import_day_read(const char *text, int dates, wf_date *day, wf_da
     *day = *other = 0;
     if (!*text || strcmp(text, "-") == 0)
         return IMPORT_DAY_NONE;
-    if (!split(text, &parts) || is_range_without_year(text))
+    if (!split_date(text, &parts) || is_range_without_year(text))
         return IMPORT_DAY_WRONG;
     if (parts.month && parts.count == 2) { /* "May 3, 2014", "3 May 2014", "2014 May 3" */
-        bool is_first = parts.digits[0] == 4;
-        return make_day(parts.numbers[!is_first], parts.month, parts.numbers[is_first], day)
+        bool is_year_first = parts.digits[0] == 4;
+        return make_date(parts.numbers[!is_year_first], parts.month, parts.numbers[is_year_first],
+                         day)
                    ? IMPORT_DAY_GOOD
                    : IMPORT_DAY_WRONG;
     }
     /* A spreadsheet date without its format: days since the end of 1899.  Accepted for 1954 to 2119. */
-    if (parts.count == 1 && !parts.month && parts.digits[0] == 5 && parts.numbers[0] >= 20000 &&
-        parts.numbers[0] < 80000 && strlen(text) == 5) {
-        *day = (wf_date)parts.numbers[0] - 25569;
+    if (parts.count == 1 && !parts.month && parts.digits[0] == 5 &&
+        parts.numbers[0] >= SERIAL_MIN && parts.numbers[0] < SERIAL_END && strlen(text) == 5) {
+        *day = (wf_date)parts.numbers[0] - SERIAL_OF_1970;
         return IMPORT_DAY_GOOD;
     }
     return parts.count == 3 && !parts.month ? read_numbers(&parts, dates, day, other)
@@ -291,7 +300,7 @@ static bool read_ends(const char *from, const char *until, int dates, struct imp
 {
     struct parts start, end;
     long month = 0, day = 0;
-    if (!split(from, &start) || !split(until, &end))
+    if (!split_date(from, &start) || !split_date(until, &end))
         return false;
     bool is_whole = pieces_of(&end) == 3 &&
                     import_day_read(until, dates, &range->last, &(wf_date){0}) == IMPORT_DAY_GOOD;
@@ -303,18 +312,19 @@ static bool read_ends(const char *from, const char *until, int dates, struct imp
     if (!is_whole) /* "March 8-11, 2021", "3/8-11/2021" */
         return (start.month || (start.between == '/' && dates == IMPORT_MONTH_FIRST)) &&
                !end.month && end.count == 2 && end.digits[1] == 4 &&
-               make_day(end.numbers[1], month, day, &range->first) &&
-               make_day(end.numbers[1], month, end.numbers[0], &range->last);
+               make_date(end.numbers[1], month, day, &range->first) &&
+               make_date(end.numbers[1], month, end.numbers[0], &range->last);
     struct wf_civil last = wf_date_to_civil(range->last);
     if (!month) /* "8-11 March 2021", "8-11/3/2021" */
         return (end.month || end.between == '.' ||
                 (end.between == '/' && end.digits[0] <= 2 && dates == IMPORT_DAY_FIRST)) &&
-               make_day(last.year, last.month, day, &range->first);
+               make_date(last.year, last.month, day, &range->first);
     /* "12/30-1/2/2022" begins in the year before. */
-    return make_day(last.year - (month > last.month), month, day, &range->first);
+    return make_date(last.year - (month > last.month), month, day, &range->first);
 }
 
-/* A hyphen can also be part of either day, so each place is tried. */
+/* Reads two days with a dash or a word such as "to" between them.  A hyphen can also be part of either day, so each
+ * position is tried. */
 static bool read_range(const char *text, int dates, struct import_range *range)
 {
     static const char *const signs[] = {"-",         "–",      "—",    " to ",
@@ -368,13 +378,14 @@ int import_day_order(const char *text)
 static bool is_american(const struct import_reading *reading)
 {
     const struct wf_association *policy = reading->answers->policy;
-    bool is = policy && g_str_has_suffix(policy->locale, "-US"), has_zone = false;
-    for (size_t row = reading->list->header + 1; is && row < wf_table_rows(reading->table); row++) {
+    bool is_us = policy && g_str_has_suffix(policy->locale, "-US"), has_zone = false;
+    for (size_t row = reading->list->header + 1; is_us && row < wf_table_rows(reading->table);
+         row++) {
         g_autofree char *zone = import_words(import_cell(reading, row, IMPORT_ZONE));
         has_zone |= zone[1] != '\0';
-        is = !zone[1] || import_rank(zone, "est|edt|cst|cdt|mst|mdt|pst|pdt|akst|akdt|hst");
+        is_us = !zone[1] || import_rank(zone, "est|edt|cst|cdt|mst|mdt|pst|pdt|akst|akdt|hst");
     }
-    return is && has_zone;
+    return is_us && has_zone;
 }
 
 /* The question about the order of month and day, under whose key the order is remembered for the next list. */
@@ -435,8 +446,8 @@ static const char *date_name(const struct import_reading *reading, enum import_c
 }
 
 /* The zone can be in the cell, in a column of its own, or in the heading. */
-static void take_zone(const struct import_reading *reading, struct import_row *row,
-                      enum import_column column, wf_date *day)
+static void apply_zone(const struct import_reading *reading, struct import_row *row,
+                       enum import_column column, wf_date *day)
 {
     const char *text = import_cell(reading, row->index, column),
                *zone = import_cell(reading, row->index, IMPORT_ZONE);
@@ -456,8 +467,8 @@ static void take_zone(const struct import_reading *reading, struct import_row *r
 
 /* Asks which day a bare serial number means in a workbook that counts from 1904. It may have been
  * pasted from a workbook that counts from 1900, which is 1,462 days earlier. */
-static void take_epoch(const struct import_reading *reading, struct import_row *row,
-                       const char *what, const char *text, wf_date *day)
+static void apply_epoch(const struct import_reading *reading, struct import_row *row,
+                        const char *what, const char *text, wf_date *day)
 {
     enum { DAYS_TO_1904 = 1462 };
     if (text[strspn(text, "0123456789")] ||
@@ -529,31 +540,32 @@ static const char *read_cell(const struct import_reading *reading, struct import
     if ((is_end || column == IMPORT_MEMBER_UNTIL) && *text && strcmp(text, "-") != 0 &&
         !strpbrk(text, "0123456789"))
         about = import_form(reading, import_heading(reading, column), text);
-    bool is_for_all = column == IMPORT_DATE && reading->list->columns[column] < 0 && !*text;
-    if (is_for_all)
+    bool is_meeting_day = column == IMPORT_DATE && reading->list->columns[column] < 0 && !*text;
+    if (is_meeting_day)
         about = "day of the meeting";
-    const char *meant = about ? import_answer_for(reading, "no-such-day", about) : NULL;
-    if (g_strcmp0(meant, IMPORT_LEAVE_OUT) == 0)
+    const char *answer = about ? import_answer_for(reading, "no-such-day", about) : NULL;
+    if (g_strcmp0(answer, IMPORT_LEAVE_OUT) == 0)
         import_leave_out(row, TEXT_OUT_ASKED);
-    enum import_day read = import_day_read(meant ? meant : text, reading->dates, day, &other);
+    enum import_day read = import_day_read(answer ? answer : text, reading->dates, day, &other);
     if (read == IMPORT_DAY_WRONG && may_be_range(reading, row, column)) {
         struct import_range days, others;
-        read = import_range_read(meant ? meant : text, reading->dates, &days, &others);
+        read = import_range_read(answer ? answer : text, reading->dates, &days, &others);
+        /* If both readings begin on the same day, the question must show their last days to tell them apart. */
         bool shows_last = read == IMPORT_DAY_EITHER && days.first == others.first;
         *day = shows_last ? days.last : days.first;
         other = shows_last ? others.last : others.first;
         row->until = days.last;
     }
-    switch (is_for_all && read == IMPORT_DAY_NONE ? IMPORT_DAY_WRONG : read) {
+    switch (is_meeting_day && read == IMPORT_DAY_NONE ? IMPORT_DAY_WRONG : read) {
     case IMPORT_DAY_GOOD:
-        take_epoch(reading, row, what, meant ? meant : text, day);
-        take_zone(reading, row, column, day);
+        apply_epoch(reading, row, what, answer ? answer : text, day);
+        apply_zone(reading, row, column, day);
         break;
     case IMPORT_DAY_EITHER:
         import_list_ask(reading->list, row, "month-or-day-first",
                         "--dates month-first (or day-first)",
                         import_format_text(reading->list, TEXT_WHICH_DATE, {"column", what},
-                                           {"text", meant ? meant : text},
+                                           {"text", answer ? answer : text},
                                            {"first", wf_day(import_locale_of(reading), *day)},
                                            {"second", wf_day(import_locale_of(reading), other)}));
         break;
@@ -570,7 +582,7 @@ static const char *read_cell(const struct import_reading *reading, struct import
         if (read_part_of_day(reading, row, column, day))
             break;
         import_ask_cell(reading, row, column, "no-such-day", import_correct_or_skip(reading, row),
-                        is_for_all
+                        is_meeting_day
                             ? TEXT_WHICH_MEETING_DAY
                             : import_format_text(reading->list,
                                                  is_start(column) ? TEXT_BAD_START : TEXT_BAD_DATE,
@@ -591,8 +603,8 @@ static wf_date latest_due(const struct import_answers *answers)
     return due;
 }
 
-/* A distant end of a membership can be confirmed, since it may be for life. Callers check the other
- * dates in the future. */
+/* Reads a date, and asks about one before 1980 or a due date too far ahead.  A distant end of a membership needs
+ * only a confirmation, since it may be for life.  Callers check the other dates in the future. */
 void import_day_cell(const struct import_reading *reading, struct import_row *row,
                      enum import_column column, wf_date *day)
 {

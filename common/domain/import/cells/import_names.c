@@ -68,9 +68,9 @@ static bool is_known(const struct word *word)
             strstr(known_letters, last_word(word->start, first).key));
 }
 
-/* Whether the word is a credential after the name. "Ma" is a name and "MA" a degree, unless the
- * whole name is in capitals. Unknown capitals count only after a comma that follows a whole name,
- * since "Sample, MJ" is a name too. */
+/* Whether the word is a credential after the name.  "Ma" is a name and "MA" a degree, unless the whole name is in
+ * capitals.  Unknown capitals count only after a comma that follows a whole name, since "Sample, MJ" is a name too.
+ * `words`, `smalls` (lower-case letters), and `commas` count what comes before the word. */
 static bool is_letters(const char *name, const struct word *word)
 {
     unsigned words = 0, smalls = 0, commas = 0;
@@ -86,6 +86,7 @@ static bool is_letters(const char *name, const struct word *word)
     if (words == 0 || is_generation(word))
         return false;
     bool has_comma = before > name && strchr(",;", before[-1]);
+    /* A known word of three or more letters needs any two of these: two capitals, two words before it, a comma. */
     if (is_known(word) && count > 2)
         return (words > 1 || has_comma) && (word->capitals > 1 || (has_comma && words > 1));
     if (words < 2 || word->capitals < 2 ||
@@ -125,7 +126,8 @@ char *import_name_key(const char *name)
 
 /* ---- a row's name ---- */
 
-/* "Ola RIP" and "Ola deceased" have no last name, but "Ola Rip" and "OLA RIP" may. */
+/* Whether the second of two words is an addition, and not a last name.  "Ola RIP" and "Ola deceased" have no last
+ * name, but "Ola Rip" and "OLA RIP" may. */
 static bool is_no_last_name(const char *name, const char *word)
 {
     g_autofree char *words = import_words(word);
@@ -187,10 +189,13 @@ bool import_has_aside(const char *text)
 static const char *find_addition(const char *name, enum import_kind kind)
 {
     const char *found = NULL, *sign = find_break(name), *space = strchr(name, ' ');
+    /* A separator ends the name if two words precede it, if only asterisks remain, or if it is a dash before a word
+     * in lower case. */
     if (sign && sign > name &&
         ((space && space + 1 < sign) || !sign[strspn(sign, "*")] ||
          (g_str_has_prefix(sign, " - ") && g_ascii_islower(sign[3]))))
         return sign;
+    /* Otherwise only a warning word, such as "deceased", makes an addition. */
     if (strlen(name) > NAME_MAX_READ || !import_has_warning_word(name, kind))
         return NULL;
     for (const char *at = name + 1; *at; at++) {
@@ -255,28 +260,29 @@ static bool has_one_word_before(const char *name, const char *comma)
     return true;
 }
 
-/* "Mock Sample, Ana" could be a name and a title.  If most others have the last name first, so has this one. */
+/* Sets `is_last_first` if the heading says so, or if most names are plainly "Last, First", with one word before the
+ * comma.  That decides a name such as "Mock Sample, Ana", which could also be a name and a title. */
 void import_names_survey(struct import_reading *reading)
 {
-    size_t names = 0, sure = 0;
+    size_t names = 0, last_first_names = 0;
     const char *example = NULL;
     g_autofree char *heading = import_words(import_heading(reading, IMPORT_NAME));
     for (size_t row = reading->list->header + 1; row < wf_table_rows(reading->table); row++) {
         const char *name = import_cell(reading, row, IMPORT_NAME), *comma = find_comma(name);
         names += *name != '\0';
-        sure += comma && has_one_word_before(name, comma);
-        example = !example && sure ? import_short(reading->list, name, 80) : example;
+        last_first_names += comma && has_one_word_before(name, comma);
+        example = !example && last_first_names ? import_short(reading->list, name, 80) : example;
     }
     if (example)
         (void)import_assume(
             reading, 0, "name-order", "all names",
             import_format_text(reading->list, TEXT_IS_LAST_FIRST, {"name", example}));
     reading->is_last_first =
-        sure * 2 > names || import_has_any(heading, "last first|last name first");
+        last_first_names * 2 > names || import_has_any(heading, "last first|last name first");
 }
 
 /* "Sample, Blake, Jr., MSW" becomes "Blake Sample, Jr., MSW". */
-static char *turn(const char *name, const char *comma)
+static char *reorder_name(const char *name, const char *comma)
 {
     const char *first = comma + 1 + strspn(comma + 1, " ");
     size_t end = bare_length(name);
@@ -349,12 +355,15 @@ const char *import_name_read(const struct import_reading *reading, struct import
         (void)g_strchomp(name);
     }
     const char *comma = find_comma(name);
-    bool turns = comma && !*separate_first(reading, row->index) &&
-                 (((reading->is_last_first || has_one_word_before(name, comma)) &&
-                   !import_answer_for(reading, "name-order", "all names")) ||
-                  g_strcmp0(import_answer_for(reading, "name-order", name), "last-first") == 0);
-    g_autofree char *turned = turns ? turn(name, comma) : NULL;
-    row->name = g_string_chunk_insert_const(reading->list->texts, turns ? turned : name);
+    /* "Last, First" is reordered if the coordinator said so of this name.  It is also reordered if the list or the
+     * name suggests it, unless the coordinator took back that assumption ("all names"). */
+    bool is_reordered =
+        comma && !*separate_first(reading, row->index) &&
+        (((reading->is_last_first || has_one_word_before(name, comma)) &&
+          !import_answer_for(reading, "name-order", "all names")) ||
+         g_strcmp0(import_answer_for(reading, "name-order", name), "last-first") == 0);
+    g_autofree char *reordered = is_reordered ? reorder_name(name, comma) : NULL;
+    row->name = g_string_chunk_insert_const(reading->list->texts, is_reordered ? reordered : name);
     return addition->len ? import_short(reading->list, addition->str + 1, 200) : NULL;
 }
 
@@ -391,6 +400,7 @@ static bool may_have_note(const char *name)
             continue;
         count++;
         long_ones += !import_rank(word.key, PARTICLES);
+        /* A word stands out if it is all capitals without a period, or is the last word and in lower case. */
         bool stands_out = word.capitals
                               ? !word.smalls && !strchr(*one, '.')
                               : !one[1] && g_ascii_islower(word.start[strspn(word.start, "\"'")]);
@@ -442,14 +452,14 @@ void import_name_judge(const struct import_reading *reading, struct import_row *
             import_format_text(reading->list, TEXT_MORE_THAN_NAME, {"name", row->name}));
         return;
     }
-    g_autofree char *turned = turn(row->name, comma);
+    g_autofree char *reordered = reorder_name(row->name, comma);
     (void)import_choose(
         reading, row,
         &(struct import_question){
             .code = "name-order",
             .about = row->name,
             .text = import_format_text(reading->list, TEXT_WHICH_ORDER, {"text", row->name},
-                                       {"name", turned}),
+                                       {"name", reordered}),
             .choices = {{"last-first", TEXT_LAST_FIRST}, {"as-written", TEXT_AS_WRITTEN}}});
 }
 
@@ -519,15 +529,15 @@ void import_contact_read(const struct import_reading *reading, struct import_row
 /* Notes, for each ID, the first two rows that have it under different names. */
 void import_ids_survey(struct import_reading *reading)
 {
-    int lead = 0; /* IDs with a digit, minus IDs without */
+    int numbered_surplus = 0; /* IDs with a digit, minus IDs without */
     for (size_t index = reading->list->header + 1; index < wf_table_rows(reading->table); index++) {
         struct import_row row = {.index = index,
                                  .number = wf_table_row_number(reading->table, index)};
         const char *id = import_cell(reading, index, IMPORT_ID);
         if (!*id || import_is_left_out(reading, row.number))
             continue;
-        lead += strpbrk(id, "0123456789") ? 1 : -1;
-        reading->are_ids_numbered = lead > 0;
+        numbered_surplus += strpbrk(id, "0123456789") ? 1 : -1;
+        reading->are_ids_numbered = numbered_surplus > 0;
         (void)import_name_read(reading, &row);
         struct import_holders *holders = g_hash_table_lookup(reading->ids, id);
         if (!holders) {

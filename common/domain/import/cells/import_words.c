@@ -133,8 +133,8 @@ static int32_t take_number(const char **at)
     return hundredths;
 }
 
-/* 60 for hours, 1 for minutes, or `unsaid`. */
-static int32_t take_unit(const char **at, int32_t unsaid)
+/* 60 for hours, 1 for minutes, or `fallback` if no unit follows. */
+static int32_t take_unit(const char **at, int32_t fallback)
 {
     *at += strspn(*at, " ");
     g_autofree char *unit = g_ascii_strdown(*at, (gssize)strspn(*at, "hoursminteaHOURSMINTEA"));
@@ -143,7 +143,7 @@ static int32_t take_unit(const char **at, int32_t unsaid)
                           : import_rank(unit, "m|min|mins|minute|minutes|minutos") > 0;
     if (minutes)
         *at += strlen(unit) + strspn(*at + strlen(unit), ". ");
-    return minutes ? minutes : unsaid;
+    return minutes ? minutes : fallback;
 }
 
 int32_t import_duration(const char *text, bool is_minutes)
@@ -160,6 +160,7 @@ int32_t import_duration(const char *text, bool is_minutes)
     } else {
         int32_t number = take_number(&at), unit = take_unit(&at, 0);
         minutes = number * (unit ? unit : is_minutes ? 1 : 60);
+        /* Fewer than 60 minutes may follow the hours, as in "1 hr 30 min". */
         if (unit == 60 && *at) {
             number = take_number(&at);
             minutes = number && number < 6000 && take_unit(&at, 1) == 1 ? minutes + number : 0;

@@ -14,10 +14,12 @@
 enum {
     LOOKED_AT = 30, /* the header is within this many rows, and the list within this many sheets */
     HEADING_MAX = 80,
+    /* The scores of a heading.  EXACT and LAST_RESORT are lowered by the heading's rank in its rule. */
     EXACT = 300,
     CLOSE = 200,
     LAST_RESORT = 100,
-    ANSWERED = 1000
+    ANSWERED = 1000,
+    ALL_NEEDED = 1000 /* the score of a header row that has all needed columns */
 };
 
 const char *import_column_meaning(enum import_column column)
@@ -53,17 +55,18 @@ bool import_column_is_of(enum import_column column, enum import_kind kind)
     return column <= IMPORT_ID || ((kinds[kind].needed | kinds[kind].optional) >> column & 1);
 }
 
-/* Other lists are about people on record, whom an email address is enough to find. */
+/* A list of endorsed people needs their names.  Other lists are about people on record, so an email address is
+ * enough. */
 enum import_column import_column_missing(const struct import_list *list, enum import_kind kind)
 {
-    const int32_t *at = list->columns;
+    const int32_t *columns = list->columns;
     uint64_t needed =
         (kinds[kind].needed & ~(list->is_of_meeting ? BIT(DATE) : 0)) | list->undecided;
     int column = 0;
-    if (at[IMPORT_NAME] < 0 && (at[IMPORT_FIRST] < 0 || at[IMPORT_LAST] < 0) &&
-        (kind == IMPORT_ENDORSEMENTS || at[IMPORT_EMAIL] < 0))
+    if (columns[IMPORT_NAME] < 0 && (columns[IMPORT_FIRST] < 0 || columns[IMPORT_LAST] < 0) &&
+        (kind == IMPORT_ENDORSEMENTS || columns[IMPORT_EMAIL] < 0))
         return IMPORT_NAME;
-    while (column < IMPORT_COLUMN_COUNT && (at[column] >= 0 || !(needed >> column & 1)))
+    while (column < IMPORT_COLUMN_COUNT && (columns[column] >= 0 || !(needed >> column & 1)))
         column++;
     return (enum import_column)column;
 }
@@ -170,6 +173,7 @@ static struct match by_pair(const char *words)
     return (struct match){-1, 0};
 }
 
+/* The meaning that an answer gives to the heading.  The answer "unused" has the score ANSWERED, but no column. */
 static struct match by_answer(const char *heading, const struct import_answers *answers)
 {
     const char *meaning = import_answer(answers->columns, heading);
@@ -192,7 +196,8 @@ static bool has_heading(const struct wf_table *table, size_t row, const char *ph
     return false;
 }
 
-/* In a membership program's export, the dates of renewal are the membership's.  In Stripe's, "id" is the payment's. */
+/* The meaning of a heading by its words.  `is_export` says that the list comes from a known program.  In a
+ * membership program's export, the dates of renewal are the membership's.  In Stripe's, "id" is the payment's. */
 static struct match by_words(const char *heading, enum import_kind kind, bool is_export)
 {
     if (!*heading || strlen(heading) > HEADING_MAX)
@@ -212,7 +217,8 @@ static struct match by_words(const char *heading, enum import_kind kind, bool is
     return match.score || kind != IMPORT_ENDORSEMENTS ? match : by_pair(words);
 }
 
-static bool is_open(const struct wf_table *table, size_t header, int32_t index)
+/* Whether the list has no date column (`index` is negative), or only the invoice's date. */
+static bool is_date_replaceable(const struct wf_table *table, size_t header, int32_t index)
 {
     g_autofree char *words =
         import_words(index < 0 ? "" : wf_table_cell(table, header, (size_t)index));
@@ -229,7 +235,7 @@ static void share_paid(const struct wf_table *table, size_t header, int32_t *col
          row++)
         cell = wf_table_cell(table, row, (size_t)columns[IMPORT_PAID]);
     enum import_day read = import_day_read(cell, IMPORT_DATES_UNKNOWN, &day, &other);
-    if (is_open(table, header, columns[IMPORT_DATE]) &&
+    if (is_date_replaceable(table, header, columns[IMPORT_DATE]) &&
         (read == IMPORT_DAY_GOOD || read == IMPORT_DAY_EITHER))
         columns[IMPORT_DATE] = columns[IMPORT_PAID];
     else if (columns[IMPORT_AMOUNT] < 0 && import_hundredths(cell) > 100)
@@ -237,7 +243,7 @@ static void share_paid(const struct wf_table *table, size_t header, int32_t *col
 }
 
 /* Drops columns that say nothing without another. */
-static void settle(int32_t *columns)
+static void drop_lone_columns(int32_t *columns)
 {
     bool has_two = columns[IMPORT_CATEGORY] >= 0 && columns[IMPORT_CATEGORY_2] >= 0;
     for (size_t i = 0; !has_two && i < G_N_ELEMENTS(pairs); i++) {
@@ -251,8 +257,9 @@ static void settle(int32_t *columns)
         columns[IMPORT_FIRST] = columns[IMPORT_LAST] = -1;
 }
 
-/* Gives each meaning its best heading, and returns how good a header the row is.  If two headings fit a date, an
- * amount, or the endorsement equally well, someone has to choose. */
+/* Gives each meaning its best heading, and returns how good a header the row is: ALL_NEEDED, or else the number of
+ * meanings found.  If two headings fit a date, an amount, or the endorsement equally well, that meaning gets no
+ * column and is set in `undecided`, so that someone has to choose. */
 static unsigned name_columns(const struct wf_table *table, const struct import_answers *answers,
                              struct import_list *list)
 {
@@ -282,13 +289,13 @@ static unsigned name_columns(const struct wf_table *table, const struct import_a
     }
     if (answers->kind == IMPORT_PAYMENTS)
         share_paid(table, list->header, list->columns);
-    settle(list->columns);
+    drop_lone_columns(list->columns);
     list->undecided = 0;
     bool is_whole = import_column_missing(list, answers->kind) == IMPORT_COLUMN_COUNT;
     list->undecided = tied & facts;
     for (int column = 0; column < IMPORT_COLUMN_COUNT; column++)
         list->columns[column] = list->undecided >> column & 1 ? -1 : list->columns[column];
-    return is_whole ? ANSWERED : found;
+    return is_whole ? ALL_NEEDED : found;
 }
 
 /* ---- a column whose heading is unknown ---- */
@@ -314,8 +321,8 @@ static bool looks_like(enum import_column column, const char *cell)
 
 /* Whether over two thirds of the column's first cells look like `column`. If the heading looks so
  * too, it is really a row of data, and taking it as a heading would lose that row. */
-static bool holds(const struct wf_table *table, const struct import_list *list, size_t index,
-                  enum import_column column)
+static bool cells_look_like(const struct wf_table *table, const struct import_list *list,
+                            size_t index, enum import_column column)
 {
     size_t filled = 0, fitting = 0, end = MIN(wf_table_rows(table), list->header + LOOKED_AT);
     for (size_t row = list->header + 1; row < end; row++) {
@@ -336,7 +343,7 @@ static bool find_by_cells(const struct wf_table *table, const struct import_answ
         const char *heading = wf_table_cell(table, list->header, index);
         if (by_answer(heading, answers).score || by_words(heading, answers->kind, false).score ||
             import_heading_rules_out_guess(heading, answers->kind) ||
-            !holds(table, list, index, column))
+            !cells_look_like(table, list, index, column))
             continue;
         found = index;
         count++;
@@ -378,7 +385,8 @@ static unsigned find_header(const struct wf_table *table, const struct import_an
     unsigned best = 0;
     list->header = list->undecided = 0;
     memset(list->columns, -1, sizeof list->columns);
-    for (; tried.header < MIN(wf_table_rows(table), LOOKED_AT) && best < ANSWERED; tried.header++) {
+    for (; tried.header < MIN(wf_table_rows(table), LOOKED_AT) && best < ALL_NEEDED;
+         tried.header++) {
         unsigned score = name_columns(table, answers, &tried);
         if (score <= best)
             continue;
@@ -405,9 +413,10 @@ static int choose_sheet(struct wf_table *table, const struct import_answers *ans
             wf_table_choose(table, i);
             return 0;
         }
-        if (sheet->is_hidden || sheet->rows < 2 || i >= LOOKED_AT || best > 2 * ANSWERED)
+        if (sheet->is_hidden || sheet->rows < 2 || i >= LOOKED_AT || best > 2 * ALL_NEEDED)
             continue;
         wf_table_choose(table, i);
+        /* The score is doubled, so that a name that is not outdated only breaks a tie. */
         unsigned score = 2 * find_header(table, answers, list);
         score += score > 0 && !import_is_outdated(sheet->name);
         chosen = score > best ? i : chosen;
@@ -432,6 +441,8 @@ static int check_answers(const struct import_answers *answers, struct wf_error *
     return 0;
 }
 
+/* Takes the header row that an answer names, or else a row whose headings an earlier import had, or else the guess
+ * of find_header(). */
 static int choose_header(const struct wf_table *table, const struct import_answers *answers,
                          struct import_list *list, struct wf_error *error)
 {

@@ -149,6 +149,7 @@ static void remark_colors(const struct wf_table *table, struct import_list *list
         odd += row->number % 2;
     }
     guint count = rows->len;
+    /* The colors alternate if half of the rows have one, and their numbers are all odd or all even. */
     if (!count || 2 * count >= all || (count > 1 && count == all / 2 && odd % count == 0))
         return;
     g_autofree char *named = import_rows_named(g_array_set_size(rows, MIN(count, ROWS_NAMED)));

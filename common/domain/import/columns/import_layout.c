@@ -60,8 +60,8 @@ static json_t *columns_json(const struct import_list *list)
 static void take_columns(struct import_list *list, const json_t *columns)
 {
     for (enum import_column column = 0; column < IMPORT_COLUMN_COUNT; column++) {
-        const json_t *place = json_object_get(columns, import_column_meaning(column));
-        list->columns[column] = place ? (int32_t)json_integer_value(place) : -1;
+        const json_t *index = json_object_get(columns, import_column_meaning(column));
+        list->columns[column] = index ? (int32_t)json_integer_value(index) : -1;
     }
 }
 
@@ -90,7 +90,8 @@ void import_layout_begin(const struct wf_table *table, const struct import_answe
 
 /* ---- answers ---- */
 
-/* Two dates that disagree share the code of a question about a column, but are about those rows. */
+/* Whether the answer to this question is kept in the layout.  A question about two dates that disagree ("renewed
+ * until ...") has the code of a question about a column, but is about those rows, so it is not kept. */
 static bool is_of_layout(const struct import_question *question)
 {
     if (strcmp(question->code, "column-unclear") == 0)

@@ -16,6 +16,8 @@
 #define WHOLE_COLUMN "import-all"
 #define NOTE "note-unclear"
 
+enum { FROM_OTHER_CELL = false, FROM_NOTE = true }; /* the values of `is_note` */
+
 /* The length of the heading in "Notes: call first", or in "Notes" alone.  A heading can have a colon too. */
 static size_t heading_length(const struct import_reading *reading, const char *about)
 {
@@ -31,6 +33,7 @@ static size_t heading_length(const struct import_reading *reading, const char *a
     return max;
 }
 
+/* Collects in `reading->harmless` the headings of the columns that were answered with WHOLE_COLUMN. */
 static void survey_answers(struct import_reading *reading)
 {
     GHashTableIter each;
@@ -70,7 +73,8 @@ static bool has_heading(const struct import_reading *reading, const char *phrase
     return false;
 }
 
-/* Every word has to be known, since "Plan name" is no one's name.  A "State" without a city may be a status. */
+/* Whether a heading is about who or where, such as "Billing address".  Every word has to be known, since "Plan name"
+ * is no one's name.  "State" counts only beside a city or a ZIP code, since it may otherwise be a status. */
 static bool is_about_person(const struct import_reading *reading, const char *words)
 {
     return import_has_only(
@@ -176,24 +180,28 @@ static bool is_answered(const struct import_reading *reading, const char *headin
            g_hash_table_contains(reading->harmless, column);
 }
 
-/* Someone's safety may depend on such a text, so no answer about a whole column covers it. */
+/* Whether a text in a list of endorsed people speaks of being listed.  Someone's safety may depend on such a text,
+ * so no answer about a whole column covers it. */
 static bool is_of_listing(const struct import_reading *reading, const char *text)
 {
     return reading->answers->kind == IMPORT_ENDORSEMENTS && import_speaks_of_listing(text);
 }
 
-static void ask(const struct import_reading *reading, struct import_row *row, const char *heading,
-                const char *about, const char *seen, bool is_alone)
+/* Asks whether a text holds the row back, or applies the answer.  `about` is the question's key, and `seen` quotes
+ * the cell.  An answer about the whole column spares the question, unless the text `concerns_listing`. */
+static void ask_about_note(const struct import_reading *reading, struct import_row *row,
+                           const char *heading, const char *about, const char *seen,
+                           bool concerns_listing)
 {
     const char *answer = import_answer_for(reading, NOTE, about);
-    if (row->is_left_out || (!answer && !is_alone && is_answered(reading, heading, about)))
+    if (row->is_left_out || (!answer && !concerns_listing && is_answered(reading, heading, about)))
         return;
     struct import_question question = {
         .code = NOTE,
         .about = about,
         .text = import_format_text(reading->list, TEXT_NOTE_UNCLEAR, {"seen", seen}),
         .choices = {{"import", TEXT_NOTE_HARMLESS}, {WHOLE_COLUMN, TEXT_NOTES_HARMLESS}}};
-    if (is_alone && !answer) {
+    if (concerns_listing && !answer) {
         question.text = import_format_text(reading->list, TEXT_MAY_WE_LIST, {"seen", seen});
         question.choices[0].value = TEXT_AS_LISTABLE;
         question.choices[1] = (struct wf_value){0};
@@ -216,18 +224,20 @@ static bool is_purpose(const struct import_reading *reading, struct import_row *
            (is_note || repeats || row->meant_for != meant_for);
 }
 
-static bool says_nothing(const char *text)
+static bool is_blank_note(const char *text)
 {
     g_autofree char *words = import_words(text);
     return strcmp(text, "-") == 0 || import_rank(words, "na|none|nonotes");
 }
 
-/* False if the text says nothing new, or has a question of another kind. */
+/* Adds the text to the row's note, unless it is blank, and returns whether it needs a question here.  It does not if
+ * it has a warning word (import_row_status.c asks then), is a note that agrees with the row's status, or explains a
+ * payment's purpose. */
 static bool is_unclear(const struct import_reading *reading, struct import_row *row,
                        const char *heading, const char *text, bool is_note)
 {
     enum import_kind kind = reading->answers->kind;
-    if (says_nothing(text))
+    if (is_blank_note(text))
         return false;
     import_add_note(reading->list, row, import_format_column_quote(reading, heading, text));
     return !import_has_warning_word(text, kind) &&
@@ -238,25 +248,28 @@ static bool is_unclear(const struct import_reading *reading, struct import_row *
 static void ask_about(const struct import_reading *reading, struct import_row *row,
                       const char *heading, const char *text)
 {
-    ask(reading, row, heading, import_form(reading, heading, text),
-        import_format_column_quote(reading, heading, text), is_of_listing(reading, text));
+    ask_about_note(reading, row, heading, import_form(reading, heading, text),
+                   import_format_column_quote(reading, heading, text),
+                   is_of_listing(reading, text));
 }
 
-static void judge(const struct import_reading *reading, struct import_row *row, const char *heading,
-                  const char *text)
+static void judge_cell(const struct import_reading *reading, struct import_row *row,
+                       const char *heading, const char *text)
 {
-    if (is_unclear(reading, row, heading, text, false))
+    if (is_unclear(reading, row, heading, text, FROM_OTHER_CELL))
         ask_about(reading, row, heading, text);
 }
 
 void import_note_judge(const struct import_reading *reading, struct import_row *row,
                        const char *heading, const char *text)
 {
-    if (is_unclear(reading, row, heading, text, true))
+    if (is_unclear(reading, row, heading, text, FROM_NOTE))
         ask_about(reading, row, heading, text);
 }
 
-/* A script may import before anyone reads the trial, so the terminal asks once about all notes. */
+/* Asks about a note that is weighty or has an answer, or about every note after the answer "each".  Any other note
+ * is skipped as an assumption.  In the terminal, skipped notes still share one question, since a script may import
+ * before anyone reads the trial. */
 void import_note_read(const struct import_reading *reading, struct import_row *row,
                       const char *heading, const char *text)
 {
@@ -266,7 +279,7 @@ void import_note_read(const struct import_reading *reading, struct import_row *r
         .about = "all notes",
         .text = TEXT_ALL_NOTES,
         .choices = {{"import", TEXT_NOTE_HARMLESS}, {"each", TEXT_ASK_EACH}}};
-    if (!is_unclear(reading, row, heading, text, true) || row->is_left_out)
+    if (!is_unclear(reading, row, heading, text, FROM_NOTE) || row->is_left_out)
         return;
     struct import_remark *skipped =
         import_needs_question(text, reading->answers->kind) ||
@@ -291,6 +304,12 @@ static bool is_number(const char *text)
     return strpbrk(text, "0123456789") && !text[strspn(text, "0123456789.,-−+()$€£ USAD")];
 }
 
+/* Whether a number in an unused column needs a question.  The first case that fits decides:
+ *   a code, or a figure such as a processor's fee   never
+ *   zero                                            under RECEIVED; in hours also under UNKNOWN, but not as money
+ *   BILLED, or money under RECEIVED                 in payments, if it differs from the row's amount
+ *   not in a list of payments                       in memberships, for a BALANCE or for money that is OWED
+ *   in a list of payments                           for a BALANCE, OWED, any money, or the row's amount again */
 static bool number_matters(const struct import_row *row, enum import_kind kind,
                            enum content content, const char *text)
 {
@@ -333,6 +352,8 @@ static bool is_method(const char *words)
                "transfer|american|checkout|mobile|general|by|no|ending|in");
 }
 
+/* Whether a cell of an unused column may change what the row means.  Email addresses and dates do not, since
+ * import_unused_columns.c judges them.  `kind < IMPORT_PAYMENTS` is a list of endorsed people or of members. */
 static bool cell_matters(const struct import_reading *reading, const struct import_row *row,
                          size_t index, const char *text)
 {
@@ -391,8 +412,9 @@ void import_mark_read(const struct import_reading *reading, struct import_row *r
     enum import_kind kind = reading->answers->kind;
     if (kind >= IMPORT_PAYMENTS || import_needs_question(heading, kind) ||
         is_answered(reading, heading, about) || asks_each(reading, row, heading, text))
-        ask(reading, row, heading, about, import_format_column_quote(reading, heading, text),
-            is_of_listing(reading, about));
+        ask_about_note(reading, row, heading, about,
+                       import_format_column_quote(reading, heading, text),
+                       is_of_listing(reading, about));
 }
 
 /* Whether this cell gets its own question instead of sharing its column's. A status or a number
@@ -404,7 +426,7 @@ static bool is_asked_singly(const struct import_reading *reading, struct import_
     bool is_weighty = import_needs_question(text, kind) ||
                       (kind >= IMPORT_PAYMENTS && (reading->contents[index] != UNKNOWN ||
                                                    import_needs_question(heading, kind)));
-    return row->is_left_out || is_number(text) || says_nothing(text) ||
+    return row->is_left_out || is_number(text) || is_blank_note(text) ||
            is_of_listing(reading, text) || import_is_status(text, kind) ||
            is_answered(reading, heading, import_form(reading, heading, text)) ||
            (is_weighty && !import_answer_for(reading, "column-unclear",
@@ -449,7 +471,7 @@ static bool judge_second(const struct import_reading *reading, struct import_row
                                "attended|completed|earned") &&
         !import_has_any(column, "late|exam|penalty") &&
         !import_status_covers(reading, row, index)) {
-        judge(reading, row, heading, text); /* zero here means not paid or not attended */
+        judge_cell(reading, row, heading, text); /* zero here means not paid or not attended */
         return true;
     }
     if (!is_hours && import_hundredths(text) == row->hundredths && !import_names_fee(column) &&
@@ -509,7 +531,7 @@ static bool names_topic(const char *note)
 }
 
 /* One known word is enough to read the kind, so "Training - signed up" needs a look at the others. */
-static bool says_more_than_kind(const struct import_reading *reading, const char *text)
+static bool has_more_than_kind(const struct import_reading *reading, const char *text)
 {
     g_autofree char *words = import_words(text);
     return *text && !import_answer_for(reading, "kind", import_short(reading->list, text, 200)) &&
@@ -523,7 +545,7 @@ static bool says_more_than_kind(const struct import_reading *reading, const char
                "in|with|and|or|on|of");
 }
 
-static bool says_more_than_number(const char *phone)
+static bool has_more_than_number(const char *phone)
 {
     g_autofree char *words = import_words(phone);
     g_autofree char *rest = g_strconcat(" x", g_strdelimit(words, "0123456789", ' '), NULL);
@@ -539,7 +561,7 @@ static bool may_not_be_attended(const char *title)
                                  "t|not completed|not finished|in progress|tbd|tba");
 }
 
-static bool says_more_than_ages(const char *text)
+static bool has_more_than_ages(const char *text)
 {
     struct import_named named;
     import_endorsements_read(text, &named);
@@ -547,8 +569,8 @@ static bool says_more_than_ages(const char *text)
 }
 
 /* Whether a cell that is taken as it is, or read by one word, has more than belongs in its column. */
-static bool says_more(const struct import_reading *reading, const struct import_row *row,
-                      enum import_column column, const char *text)
+static bool has_extra_text(const struct import_reading *reading, const struct import_row *row,
+                           enum import_column column, const char *text)
 {
     bool has_digit = strpbrk(text, "0123456789") != NULL;
     if (column == IMPORT_TITLE)
@@ -559,9 +581,9 @@ static bool says_more(const struct import_reading *reading, const struct import_
                (strchr(text, ' ') ? !import_is_reference(text)
                                   : !has_digit && reading->are_ids_numbered);
     if (column == IMPORT_AGE_LINE)
-        return says_more_than_ages(text);
+        return has_more_than_ages(text);
     if (column == IMPORT_PHONE)
-        return says_more_than_number(row->phone);
+        return has_more_than_number(row->phone);
     if (column == IMPORT_PROVIDER)
         return *row->provider && import_has_aside(text);
     return column >= IMPORT_STREET && column <= IMPORT_ZIP && *row->postal &&
@@ -589,11 +611,11 @@ static void judge_reference(const struct import_reading *reading, struct import_
     ask_about(reading, row, heading, text);
 }
 
-static void read_stored(const struct import_reading *reading, struct import_row *row)
+static void judge_used_cells(const struct import_reading *reading, struct import_row *row)
 {
     for (enum import_column column = 0; column < IMPORT_COLUMN_COUNT; column++) {
         const char *text = import_cell(reading, row->index, column);
-        if (!*text || !says_more(reading, row, column, text))
+        if (!*text || !has_extra_text(reading, row, column, text))
             continue;
         if (column == IMPORT_TITLE && reading->answers->kind == IMPORT_PAYMENTS)
             judge_reference(reading, row, text);
@@ -611,9 +633,9 @@ void import_notes_read(const struct import_reading *reading, struct import_row *
     if (topic && row->topic && !names_topic(topic))
         import_note_judge(reading, row, import_heading(reading, IMPORT_TOPIC), topic);
     const char *kind = import_cell(reading, row->index, IMPORT_TOPIC);
-    if (!topic && row->topic && says_more_than_kind(reading, kind))
+    if (!topic && row->topic && has_more_than_kind(reading, kind))
         import_note_judge(reading, row, import_heading(reading, IMPORT_TOPIC), kind);
-    read_stored(reading, row);
+    judge_used_cells(reading, row);
     size_t width = MAX(wf_table_cells(reading->table, row->index),
                        wf_table_cells(reading->table, reading->list->header));
     for (size_t index = 0; index < width; index++) {
@@ -632,6 +654,6 @@ void import_notes_read(const struct import_reading *reading, struct import_row *
             import_note_read(reading, row, heading, text);
         else if (cell_matters(reading, row, index, text) &&
                  is_asked_singly(reading, row, index, heading, text))
-            judge(reading, row, heading, text);
+            judge_cell(reading, row, heading, text);
     }
 }

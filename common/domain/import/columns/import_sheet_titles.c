@@ -11,7 +11,7 @@
 #define ENDORSEMENT                                                                                \
     "endorsement|endorsements|imh|ecmh|iecmh|e|infant|early|childhood|mental|health|"
 
-static const char anywhere[] =
+static const char harmless_anywhere[] =
     "sheet|hoja|tab|table|page|data|values|list|report|export|exported|import|download|leftovers|"
     "csv|master|main|all|current|updated|printed|generated|created|form|responses|"
     "a|the|our|of|as|on|at|in|for|from|to|through|and|s|st|nd|rd|th|am|pm|"
@@ -20,7 +20,7 @@ static const char anywhere[] =
     "jan|feb|mar|apr|jun|jul|aug|sep|sept|oct|nov|dec";
 /* Harmless title words by kind of list. Of the fees, only "renewal" is harmless: a title "Late
  * fees" changes what its rows pay for. */
-static const char *const by_kind[IMPORT_KIND_COUNT] = {
+static const char *const harmless_by_kind[IMPORT_KIND_COUNT] = {
     [IMPORT_ENDORSEMENTS] = ENDORSEMENT "endorsed|endorsees|people|professionals|registry|roster|"
                                         "directory|active|family|associate|associates|specialist|"
                                         "specialists|mentor|mentors|ifa|ifs|imhs|imhm|ecfa|ecfs|"
@@ -58,13 +58,14 @@ static const char *const weighty_in[IMPORT_KIND_COUNT] = {
 bool import_needs_question(const char *text, enum import_kind kind)
 {
     g_autofree char *words = import_words_without_idioms(text);
-    bool is = strpbrk(text, "$@") || import_has_any(words, weighty) ||
-              (kind == IMPORT_ENDORSEMENTS && import_speaks_of_listing(text)) ||
-              (*weighty_in[kind] && import_has_any(words, weighty_in[kind])) ||
-              (kind == IMPORT_PAYMENTS && (import_names_fee(words) || import_names_other(words)));
+    bool is_weighty =
+        strpbrk(text, "$@") || import_has_any(words, weighty) ||
+        (kind == IMPORT_ENDORSEMENTS && import_speaks_of_listing(text)) ||
+        (*weighty_in[kind] && import_has_any(words, weighty_in[kind])) ||
+        (kind == IMPORT_PAYMENTS && (import_names_fee(words) || import_names_other(words)));
     for (enum import_kind any = 0; any < IMPORT_KIND_COUNT; any++)
-        is |= import_has_warning_word(text, any);
-    return is;
+        is_weighty |= import_has_warning_word(text, any);
+    return is_weighty;
 }
 
 /* A new text of the words that an ordinary title of this kind of list does not have. */
@@ -77,8 +78,8 @@ static char *unusual_words(const struct import_reading *reading, const char *tex
     g_auto(GStrv) each = g_strsplit_set(words, " 0123456789", 0);
     for (char **word = each; *word; word++) {
         g_autofree char *spaced = import_words(*word);
-        if (**word && !import_rank(*word, anywhere) &&
-            !import_rank(*word, by_kind[reading->answers->kind]) && !strstr(own, spaced))
+        if (**word && !import_rank(*word, harmless_anywhere) &&
+            !import_rank(*word, harmless_by_kind[reading->answers->kind]) && !strstr(own, spaced))
             (void)g_string_append(rest, spaced);
     }
     return g_string_free(rest, FALSE);
@@ -97,8 +98,10 @@ bool import_line_needs_question(const struct import_reading *reading, const char
     return *rest && (import_has_warning_word(text, kind) || import_needs_question(rest, kind));
 }
 
-static struct import_remark *assume(const struct import_reading *reading, const char *title,
-                                    const char *text)
+/* Records the assumption that a title changes nothing, with `text` as its remark.  NULL: the title needs a question,
+ * or the coordinator has answered about it. */
+static struct import_remark *assume_harmless(const struct import_reading *reading,
+                                             const char *title, const char *text)
 {
     const char *about = import_format_text(reading->list, "under {{heading}}",
                                            {"heading", import_short(reading->list, title, 200)});
@@ -113,7 +116,7 @@ const char *import_sheet_name_read(const struct import_reading *reading, const c
     if (import_title_is_harmless(reading, name))
         return NULL;
     const char *text = import_format_text(reading->list, TEXT_IS_SHEET, {"sheet", name});
-    return import_is_outdated(name) || !assume(reading, name, text) ? name : NULL;
+    return import_is_outdated(name) || !assume_harmless(reading, name, text) ? name : NULL;
 }
 
 /* Programs and people name files as they like, so here only known words are a warning. */
@@ -128,7 +131,8 @@ bool import_file_name_warns(const struct import_answers *answers)
                                   "registrants|signups|invoices"));
 }
 
-/* What stands above the people in Zoom's report is the meeting, whose topic is read as each row's title. */
+/* Reads the cells above the header as the list's title.  In Zoom's report they describe the meeting, whose topic is
+ * read as each row's title, so only a warning word counts there. */
 const char *import_title_read(const struct import_reading *reading)
 {
     struct import_list *list = reading->list;
@@ -148,5 +152,5 @@ const char *import_title_read(const struct import_reading *reading)
     const char *title = odd->len || list->is_of_meeting ? odd->str : all->str,
                *text = import_format_text(list, TEXT_IS_TITLE,
                                           {"text", import_short(list, all->str, 400)});
-    return *title && !assume(reading, title, text) ? import_short(list, title, 200) : NULL;
+    return *title && !assume_harmless(reading, title, text) ? import_short(list, title, 200) : NULL;
 }

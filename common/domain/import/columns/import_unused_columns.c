@@ -153,11 +153,11 @@ static const char *about_of(const struct import_reading *reading, const char *he
 
 static bool is_used(const struct import_reading *reading, size_t index)
 {
-    bool is = false;
+    bool is_in_use = false;
     for (int column = 0; column < IMPORT_COLUMN_COUNT; column++) /* "Paid" may hold another day */
-        is |= reading->list->columns[column] == (int32_t)index &&
-              (column != IMPORT_PAID || reading->answers->kind != IMPORT_PAYMENTS);
-    return is;
+        is_in_use |= reading->list->columns[column] == (int32_t)index &&
+                     (column != IMPORT_PAID || reading->answers->kind != IMPORT_PAYMENTS);
+    return is_in_use;
 }
 
 /* Under "Still endorsed?" a yes is good news, and under "Opt out" a no.  Under other headings either may be. */
@@ -192,6 +192,8 @@ static void survey_joining(enum import_kind kind, const char *words, struct impo
                          import_has_only(words, "since|join|joined", WHEN "|member|membership");
 }
 
+/* If the coordinator chose to use this column in place of its rival, notes that in `reading->preferred`, which holds
+ * the column's index plus 1. */
 static void take_answer(struct import_reading *reading, size_t index, const char *heading,
                         enum form form, enum import_column rival)
 {
@@ -222,14 +224,14 @@ static bool is_download(const struct import_reading *reading)
 void import_unused_survey(struct import_reading *reading)
 {
     enum import_kind kind = reading->answers->kind;
-    bool is_ours = is_download(reading);
+    bool is_own_download = is_download(reading);
     for (size_t index = 0; index < wf_table_cells(reading->table, reading->list->header); index++) {
         const char *heading = wf_table_cell(reading->table, reading->list->header, index),
                    *title = import_column_title(reading->table, reading->list, index);
         g_autofree char *words = import_words(heading);
         struct import_unused *column = &reading->unused[index];
         if (is_used(reading, index) || import_answer(reading->answers->columns, heading) ||
-            (is_ours && import_rank(words, DOWNLOADED)))
+            (is_own_download && import_rank(words, DOWNLOADED)))
             continue;
         column->is_watched = !is_harmless(reading, words);
         column->may_have_news = !has_harmless_words(heading, words);
@@ -275,6 +277,9 @@ static void ask_which(const struct import_reading *reading, struct import_row *r
                  import_format_text(reading->list, TEXT_USE_COLUMN, {"column", heading})}}});
 }
 
+/* Whether a cell that is neither a date nor an address is worth a look.  In hours, a percentage below 100 is.  In
+ * lists of endorsed people and members, a yes or a no is unless it is the good news for its column, and an unclear
+ * mark always is.  Any other cell, even an empty one, is if other rows have a good yes there. */
 static bool stands_out(const struct import_unused *column, enum import_kind kind, enum form form,
                        const char *text)
 {

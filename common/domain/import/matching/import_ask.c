@@ -45,6 +45,8 @@ json_t *import_ask_rows(const struct import_source *source, enum wf_message owne
 
 /* ---- whose row it is ---- */
 
+enum { WITH_MARK = true }; /* for match_query() */
+
 static const char *if_clean(const char *text, size_t max)
 {
     return wf_text_is_clean(text, strlen(text), max) ? text : "";
@@ -63,7 +65,7 @@ json_t *import_row_json(const struct import_row *row, const char *id)
 /* Builds the query that matches a row. `with_mark` gives a namesake an ID of their own: the query
  * then has a made-up ID and name, from which intake derives a new ID, while it still searches for
  * the real name in `bare`. */
-static json_t *match_asked(const struct import_row *row, bool with_mark)
+static json_t *match_query(const struct import_row *row, bool with_mark)
 {
     json_t *asked = import_row_json(row, row->given_id);
     if (row->category)
@@ -71,13 +73,13 @@ static json_t *match_asked(const struct import_row *row, bool with_mark)
     if (!with_mark)
         return asked;
     g_autofree char *name = import_name_key(wf_text_in(asked, "name")),
-                    *number = row->given_id[0]
-                                  ? g_strjoin(" ", "namesake", wf_text_in(asked, "id"), name, NULL)
-                                  : g_strconcat("namesake ", row->mark, NULL);
+                    *made_up = row->given_id[0]
+                                   ? g_strjoin(" ", "namesake", wf_text_in(asked, "id"), name, NULL)
+                                   : g_strconcat("namesake ", row->mark, NULL);
     if (!json_object_get(asked, "bare"))
         (void)json_object_set(asked, "bare", json_object_get(asked, "name"));
-    wf_put_text(asked, "id", number);
-    wf_put_text(asked, "name", number);
+    wf_put_text(asked, "id", made_up);
+    wf_put_text(asked, "name", made_up);
     return asked;
 }
 
@@ -132,6 +134,8 @@ static bool is_number_taken(const struct import_row *row, const json_t *found)
     return is_taken;
 }
 
+/* Whether a row that was answered as "new" may need an ID of its own: the ID that it gives is someone else's, or it
+ * has only a name and is not set apart yet. */
 static bool may_need_mark(const struct import_row *row, const json_t *found)
 {
     if (row->is_answered_new && row->given_id[0])
@@ -147,7 +151,7 @@ static bool separate_from_namesakes(const struct import_source *source,
     json_t *rows = json_array();
     for (guint i = 0; i < list->rows->len; i++) {
         if (may_need_mark(import_row_at(list, i), json_array_get(found, i)))
-            wf_append(rows, match_asked(import_row_at(list, i), true));
+            wf_append(rows, match_query(import_row_at(list, i), WITH_MARK));
     }
     json_auto_t *marked = ask_match(source, rows);
     for (guint i = 0, next = 0; marked && i < list->rows->len; i++) {
@@ -164,7 +168,7 @@ json_t *import_ask_matches(const struct import_source *source, const struct impo
 {
     json_t *rows = json_array();
     for (guint i = 0; i < list->rows->len; i++)
-        wf_append(rows, match_asked(import_row_at(list, i), import_row_at(list, i)->is_apart));
+        wf_append(rows, match_query(import_row_at(list, i), import_row_at(list, i)->is_apart));
     json_auto_t *found = ask_match(source, rows);
     if (!found || !import_compare_namesakes(source, list, found) ||
         !separate_from_namesakes(source, list, found) || !import_find_renamed(source, list, found))
@@ -201,11 +205,11 @@ static bool differ_by_titles(const char *one, const char *other)
  * cannot tell a credential such as "MSW" from a "Jr.". */
 static bool has_name(const struct import_row *row, const json_t *person)
 {
-    char listed[WF_NAME_MAX + 1], kept[WF_NAME_MAX + 1];
+    char listed[WF_NAME_MAX + 1], on_record[WF_NAME_MAX + 1];
     import_name_bare(if_clean(row->name, WF_NAME_MAX), listed, sizeof listed);
-    import_name_bare(wf_text_in(person, "name"), kept, sizeof kept);
-    return wf_names_are_same(listed, kept) || wf_flag_in(person, "hadName") ||
-           (wf_flag_in(person, "hasEmail") && differ_by_titles(listed, kept));
+    import_name_bare(wf_text_in(person, "name"), on_record, sizeof on_record);
+    return wf_names_are_same(listed, on_record) || wf_flag_in(person, "hadName") ||
+           (wf_flag_in(person, "hasEmail") && differ_by_titles(listed, on_record));
 }
 
 /* Whether the best match can be taken unasked. An endorsement needs both name and address to agree,
@@ -290,18 +294,18 @@ const char *import_ask_supervisor(const struct import_source *source, const char
 static json_t *ask_supervisors(const struct import_source *source, const struct import_list *list)
 {
     json_auto_t *all = json_object();
-    bool have_come = true;
+    bool is_answered = true;
     for (guint i = 0; i < list->rows->len; i++) {
         const char *typed = import_row_at(list, i)->provider, *problem = NULL, *similar = NULL;
         if (!typed[0] || json_object_get(all, typed))
             continue;
         const char *id = import_ask_supervisor(source, typed, &problem, &similar);
-        have_come &= id != NULL;
+        is_answered &= id != NULL;
         (void)json_object_set_new_nocheck(
             all, typed,
             json_pack("{s:s* s:s s:s}", "id", id, "problem", problem, "similar", similar));
     }
-    return have_come ? json_incref(all) : NULL;
+    return is_answered ? json_incref(all) : NULL;
 }
 
 static void take_supervisor(struct import_list *list, struct import_row *row, const json_t *found)
@@ -358,7 +362,7 @@ static void take_person(const struct import_source *source, const struct import_
 {
     struct import_match match = import_match_of(answers, row, found);
     unsigned questions = row->questions;
-    bool is_no_one = g_strcmp0(import_person_answer(answers, row), "new") == 0;
+    bool is_answered_new = g_strcmp0(import_person_answer(answers, row), "new") == 0;
     match.asks_address = answers->kind == IMPORT_ENDORSEMENTS;
     import_person_decide(list, row, answers, &match);
     const json_t *person = json_object_get(json_object_get(found, "matches"), row->id);
@@ -370,14 +374,14 @@ static void take_person(const struct import_source *source, const struct import_
     /* What is on record stays.  A missing address is added, also after an import that was cut short. */
     row->is_known |= row->is_there &&
                      (answers->kind != IMPORT_ENDORSEMENTS || !wf_flag_in(found, "isIncomplete"));
-    bool is_stranger = !is_no_one && !row->is_there && row->questions == questions;
+    bool is_stranger = !is_answered_new && !row->is_there && row->questions == questions;
     if (is_stranger && answers->kind == IMPORT_PAYMENTS && answers->is_on_page && row->hundredths)
         import_ask_whom_for(
             list, row,
             import_format_text(
                 list, TEXT_PAYER_UNKNOWN,
                 {"amount", wf_money(import_locale(source), source->currency, row->hundredths)}));
-    else if (answers->kind != IMPORT_ENDORSEMENTS && (is_no_one || is_stranger))
+    else if (answers->kind != IMPORT_ENDORSEMENTS && (is_answered_new || is_stranger))
         import_leave_out(row, TEXT_OUT_STRANGER);
 }
 
@@ -455,15 +459,25 @@ static void note_replaced(struct import_list *list, struct import_row *row, cons
         row->whose.replaces.reinstated = (wf_date)wf_number_in(one, "since");
 }
 
+/* Compares the row with the person's endorsement of the same category and age line.  The first case that fits
+ * decides:
+ *   the same dates and status                  the row is on record
+ *   the one on record "isReplaceable"          the row corrects it
+ *   the same, but on record for longer         the row is on record, and outdated
+ *   anything else                              the row is left out
+ * A row that is not on record is also left out if the policy has no emeritus status for it, or if its renewal date
+ * is too long ago. */
 static void judge_endorsement(const struct import_source *source, struct import_list *list,
-                              struct import_row *row, const json_t *held, wf_date today)
+                              struct import_row *row, const json_t *endorsements, wf_date today)
 {
     const struct wf_association *policy = source->policy;
-    for (size_t i = 0; i < json_array_size(held); i++) {
-        const json_t *one = json_array_get(held, i), *was = json_object_get(one, "granted");
-        if (wf_number_in(was, "category") == row->category &&
-            wf_number_in(was, "ageLine") == row->age_line &&
-            wf_number_in(was, "endorsedOn") == row->endorsed)
+    for (size_t i = 0; i < json_array_size(endorsements); i++) {
+        const json_t *one = json_array_get(endorsements, i),
+                     *granted = json_object_get(one, "granted");
+        /* A row that has the endorsement as it was first granted would take back a correction made since. */
+        if (wf_number_in(granted, "category") == row->category &&
+            wf_number_in(granted, "ageLine") == row->age_line &&
+            wf_number_in(granted, "endorsedOn") == row->endorsed)
             import_leave_out(row, TEXT_OUT_CORRECTED);
         if (wf_number_in(one, "category") != row->category ||
             wf_number_in(one, "ageLine") != row->age_line)
@@ -474,16 +488,16 @@ static void judge_endorsement(const struct import_source *source, struct import_
             row->endorsed = (wf_date)wf_number_in(one, "endorsedOn");
             row->is_start_assumed = wf_flag_in(one, "isStartAssumed");
         }
-        bool is_same = wf_number_in(one, "endorsedOn") == row->endorsed &&
-                       wf_flag_in(one, "isStartAssumed") == row->is_start_assumed;
+        bool has_same_start = wf_number_in(one, "endorsedOn") == row->endorsed &&
+                              wf_flag_in(one, "isStartAssumed") == row->is_start_assumed;
         row->has_ended =
             row->standing == IMPORT_ACTIVE && wf_number_in(one, "status") != STATUS(ACTIVE);
-        row->is_on_record = is_same && until == row->until && has_status(row, one);
+        row->is_on_record = has_same_start && until == row->until && has_status(row, one);
         if (row->is_on_record)
             return;
         if (wf_flag_in(one, "isReplaceable"))
             note_replaced(list, row, one);
-        else if (has_status(row, one) && is_same && until > row->until)
+        else if (has_status(row, one) && has_same_start && until > row->until)
             row->is_on_record = row->is_outdated = true;
         else if (!has_status(row, one) || row->has_ended)
             import_leave_out(row, TEXT_OUT_OTHER_STATUS);
@@ -534,11 +548,11 @@ void import_ask_corrections(struct import_list *list)
  * the old one has the same date, or came from a list that is not released yet. `listed` has the
  * kind_key() of every row. */
 static void judge_addition(const struct import_source *source, const struct import_answers *answers,
-                           struct import_list *list, struct import_row *row, const json_t *held,
-                           GHashTable *listed)
+                           struct import_list *list, struct import_row *row,
+                           const json_t *endorsements, GHashTable *listed)
 {
     const json_t *dropped = NULL;
-    FOR_EACH_IN (one, held) {
+    FOR_EACH_IN (one, endorsements) {
         int64_t category = wf_number_in(one, "category"), age_line = wf_number_in(one, "ageLine");
         g_autofree char *key = kind_key(row, category, age_line);
         if (category == row->category && age_line == row->age_line)
@@ -555,7 +569,7 @@ static void judge_addition(const struct import_source *source, const struct impo
             list, TEXT_MAY_BE_CORRECTION, {"person", import_row_person(list, row)},
             {"endorsement", import_title(source, answers, dropped)},
             {"date", wf_day(import_locale(source), (wf_date)wf_number_in(dropped, "endorsedOn"))});
-    else if (json_array_size(held) > 0)
+    else if (json_array_size(endorsements) > 0)
         import_add_note(list, row, TEXT_COMES_BESIDE);
 }
 
@@ -587,10 +601,11 @@ static const char *ending_of(const struct import_row *row, const json_t *one)
 
 /* The question names the latest ending. */
 static void note_ending(const struct import_source *source, const struct import_answers *answers,
-                        struct import_list *list, struct import_row *row, const json_t *held)
+                        struct import_list *list, struct import_row *row,
+                        const json_t *endorsements)
 {
     const json_t *last = NULL;
-    FOR_EACH_IN (one, held) {
+    FOR_EACH_IN (one, endorsements) {
         if (ending_of(row, one) && wf_number_in(one, "since") >= wf_number_in(last, "since"))
             last = one;
     }
@@ -609,11 +624,11 @@ static void note_ending(const struct import_source *source, const struct import_
 static void note_standing(const struct import_source *source, const struct import_answers *answers,
                           struct import_list *list, struct import_row *row, const json_t *standing)
 {
-    const json_t *held = json_object_get(standing, "endorsements");
+    const json_t *endorsements = json_object_get(standing, "endorsements");
     g_autoptr(GString) titles = g_string_new(NULL);
     row->whose.missed = import_missed_of(standing);
-    for (size_t i = 0; i < json_array_size(held); i++) {
-        const json_t *one = json_array_get(held, i);
+    for (size_t i = 0; i < json_array_size(endorsements); i++) {
+        const json_t *one = json_array_get(endorsements, i);
         const char *title = import_title(source, answers, one);
         wf_date from = (wf_date)wf_number_in(one, "hoursFrom");
         row->whose.hours_from = i ? MIN(row->whose.hours_from, from) : from;
@@ -638,17 +653,18 @@ json_t *import_ask_by_id(const struct import_source *source, enum wf_message own
 {
     json_auto_t *all = json_object();
     g_autoptr(GString) some = g_string_new(NULL);
-    bool have_come = true;
+    bool is_answered = true;
     for (size_t i = 1; i <= json_array_size(ids); i++) {
         g_string_append_printf(some, "%s ", json_string_value(json_array_get(ids, i - 1)));
+        /* Sends the IDs when ROWS_AT_ONCE are collected, and after the last one. */
         if (i % ROWS_AT_ONCE && i < json_array_size(ids))
             continue;
-        have_come &= json_object_update(all, source->ask(source->context, owner, "rows",
-                                                         json_pack("{s:s s:b}", "ids", some->str,
-                                                                   "mustBeWhole", true))) == 0;
+        is_answered &= json_object_update(all, source->ask(source->context, owner, "rows",
+                                                           json_pack("{s:s s:b}", "ids", some->str,
+                                                                     "mustBeWhole", true))) == 0;
         (void)g_string_truncate(some, 0);
     }
-    return have_come ? json_incref(all) : NULL;
+    return is_answered ? json_incref(all) : NULL;
 }
 
 /* A new person has no standing. */
@@ -687,20 +703,21 @@ bool import_judge_standings(const struct import_source *source,
     }
     for (guint i = 0; all && i < list->rows->len; i++) {
         struct import_row *row = import_row_at(list, i);
-        const json_t *held = json_object_get(json_object_get(all, row->id), "endorsements");
+        const json_t *endorsements = json_object_get(json_object_get(all, row->id), "endorsements");
         note_standing(source, answers, list, row, json_object_get(all, row->id));
         if (answers->kind == IMPORT_ENDORSEMENTS && import_has_part(row, IMPORT_PART_FACT))
-            judge_endorsement(source, list, row, held, answers->today);
+            judge_endorsement(source, list, row, endorsements, answers->today);
         if (answers->kind == IMPORT_ENDORSEMENTS && import_has_part(row, IMPORT_PART_FACT))
-            judge_addition(source, answers, list, row, held, listed);
+            judge_addition(source, answers, list, row, endorsements, listed);
         if (answers->kind == IMPORT_ENDORSEMENTS && !row->is_on_record)
-            note_ending(source, answers, list, row, held);
+            note_ending(source, answers, list, row, endorsements);
         note_shared(answers, list, row);
     }
     return all != NULL;
 }
 
-/* A row that disagrees with the record about a day or a status still takes its person off the registry. */
+/* Takes back in a row that was left out for disagreeing with the record about a day or a status, if it also takes
+ * its person off the registry.  The row then changes only the listing. */
 static void bring_only_listing(struct import_list *list, struct import_row *row)
 {
     if (!row->is_left_out || row->questions || !row->is_known || !row->whose.takes_listing ||
@@ -746,9 +763,9 @@ void import_add_notes(struct import_list *list)
 
 bool import_is_named(const char *name, const json_t *person)
 {
-    char listed[WF_NAME_MAX + 1], kept[WF_NAME_MAX + 1];
+    char listed[WF_NAME_MAX + 1], on_record[WF_NAME_MAX + 1];
     import_name_bare(name, listed, sizeof listed);
-    import_name_bare(wf_text_in(person, "name"), kept, sizeof kept);
+    import_name_bare(wf_text_in(person, "name"), on_record, sizeof on_record);
     return wf_flag_in(person, "hasEmail") || wf_flag_in(person, "hadName") ||
-           (listed[0] && wf_names_are_same(listed, kept));
+           (listed[0] && wf_names_are_same(listed, on_record));
 }
