@@ -57,13 +57,13 @@ struct curl_dialogue {
 struct transfer {
     struct curl_dialogue *dialogue;
     struct wf_bytes message;
-    size_t given;
+    size_t given;    /* bytes of `message` that libcurl has taken */
     wf_time ends_at; /* monotonic */
     enum phase furthest;
     enum wf_mail_step step;
-    unsigned steps;                 /* a bit for each that took place */
+    unsigned steps;                 /* a bit for each step that was reached */
     struct wf_mail_answer no_token; /* the failure, if no OAuth token could be had */
-    bool needs_utf8, lacks_utf8;
+    bool needs_utf8, lacks_utf8; /* the address needs SMTPUTF8; and the relay does not offer it */
     bool all_given, timed_out;
     struct wf_mail_reply reply; /* the last one before quitting */
 };
@@ -75,6 +75,7 @@ static wf_time monotonic(void)
 
 /* ---- phases ---- */
 
+/* Returns the timeout of a phase. A setting can only shorten it, and a setting of 0 means none. */
 static wf_time longest(const struct curl_dialogue *dialogue, enum phase phase)
 {
     const struct curl_mailer_settings *settings = dialogue->settings;
@@ -82,7 +83,7 @@ static wf_time longest(const struct curl_dialogue *dialogue, enum phase phase)
     return max && max < waits[phase].longest ? max : waits[phase].longest;
 }
 
-static void enter(struct curl_dialogue *dialogue, enum phase phase)
+static void enter_phase(struct curl_dialogue *dialogue, enum phase phase)
 {
     pthread_mutex_lock(&dialogue->lock);
     dialogue->phase = phase;
@@ -90,14 +91,14 @@ static void enter(struct curl_dialogue *dialogue, enum phase phase)
     pthread_mutex_unlock(&dialogue->lock);
 }
 
-static void go_on(struct transfer *transfer, enum phase phase)
+static void advance_phase(struct transfer *transfer, enum phase phase)
 {
     if (phase != QUITTING && phase > transfer->furthest)
         transfer->furthest = phase;
-    enter(transfer->dialogue, phase);
+    enter_phase(transfer->dialogue, phase);
 }
 
-static void reach(struct transfer *transfer, enum wf_mail_step step)
+static void reach_step(struct transfer *transfer, enum wf_mail_step step)
 {
     transfer->step = step;
     /* A relay may refuse STARTTLS and go on without it, so only note_tls counts that step. */
@@ -131,15 +132,16 @@ bool curl_dialogue_is_open(const struct curl_dialogue *dialogue)
 
 /* Enforces the timeout of the current phase. libcurl calls this at least once a second, even while
  * it waits after the final dot. */
-static int keep_time(void *context, curl_off_t a, curl_off_t b, curl_off_t c, curl_off_t d)
+static int enforce_timeout(void *context, curl_off_t a, curl_off_t b, curl_off_t c, curl_off_t d)
 {
     (void)a, (void)b, (void)c, (void)d;
     struct transfer *transfer = context;
     struct curl_dialogue *dialogue = transfer->dialogue;
     if (dialogue->phase == CONNECTING && curl_dialogue_is_open(dialogue)) {
-        go_on(transfer, GREETING);
+        advance_phase(transfer, GREETING);
         if (transfer->step <= WF_MAIL_STEP_CONNECT)
-            reach(transfer, begins_with_tls(dialogue) ? WF_MAIL_STEP_TLS : WF_MAIL_STEP_GREETING);
+            reach_step(transfer,
+                       begins_with_tls(dialogue) ? WF_MAIL_STEP_TLS : WF_MAIL_STEP_GREETING);
     }
     pthread_mutex_lock(&dialogue->lock);
     bool is_over = monotonic() - dialogue->since >= longest(dialogue, dialogue->phase) ||
@@ -175,7 +177,7 @@ static curl_socket_t open_socket(void *context, curlsocktype purpose, struct cur
     }
     pthread_mutex_unlock(&dialogue->lock);
     dialogue->connection = (struct connection){0};
-    reach(transfer, WF_MAIL_STEP_CONNECT);
+    reach_step(transfer, WF_MAIL_STEP_CONNECT);
     return made;
 }
 
@@ -192,6 +194,7 @@ static int close_socket(void *context, curl_socket_t socket)
     return result;
 }
 
+/* Shuts down the open sockets. SHUT_RD only ends a wait for a reply; SHUT_RDWR also cuts the dialogue for good. */
 static void shut(struct curl_dialogue *dialogue, int how)
 {
     pthread_mutex_lock(&dialogue->lock);
@@ -219,7 +222,7 @@ static size_t give_message(char *buffer, size_t size, size_t count, void *contex
     transfer->given += length;
     /* Set with the last byte: libcurl knows the length and may not call again. */
     transfer->all_given = transfer->given == transfer->message.length;
-    go_on(transfer, transfer->all_given ? END : MESSAGE);
+    advance_phase(transfer, transfer->all_given ? END : MESSAGE);
     return length;
 }
 
@@ -228,11 +231,13 @@ static bool begins(const char *data, size_t size, const char *word)
     return size >= strlen(word) && memcmp(data, word, strlen(word)) == 0;
 }
 
+/* Notes what the relay offers, from a line of its greeting such as "250-SMTPUTF8". The words follow four characters
+ * of code. */
 static void note_greeting(struct transfer *transfer, const char *line, size_t length)
 {
     struct connection *connection = &transfer->dialogue->connection;
     if (!(transfer->steps & 1u << WF_MAIL_STEP_GREETING))
-        reach(transfer, WF_MAIL_STEP_GREETING);
+        reach_step(transfer, WF_MAIL_STEP_GREETING);
     if (begins_with_tls(transfer->dialogue))
         note_tls(transfer);
     if (length > 4 && begins(line + 4, length - 4, "SMTPUTF8"))
@@ -252,7 +257,8 @@ static size_t take_reply(char *line, size_t size, size_t count, void *context)
     wf_mail_reply_line(&transfer->reply, line, length);
     if (dialogue->phase <= GREETING)
         note_greeting(transfer, line, length);
-    /* Without SMTPUTF8, libcurl would still send a non-ASCII address, against RFC 6531 3.2. */
+    /* Aborts the transfer, by returning 0, before a non-ASCII address goes to a relay without SMTPUTF8. libcurl would
+     * still send it, against RFC 6531 3.2. */
     transfer->lacks_utf8 =
         transfer->needs_utf8 && !dialogue->connection.offers_utf8 && dialogue->phase == SENDER;
     return transfer->lacks_utf8 ? 0 : length;
@@ -270,7 +276,7 @@ static void note_step(struct transfer *transfer, const char *command, size_t siz
         note_tls(transfer);
     for (size_t i = 0; i < sizeof steps / sizeof steps[0]; i++) {
         if (begins(command, size, steps[i].command))
-            reach(transfer, steps[i].step);
+            reach_step(transfer, steps[i].step);
     }
     if (transfer->step == WF_MAIL_STEP_LOGIN)
         transfer->dialogue->connection.has_tried_login = true;
@@ -286,20 +292,21 @@ static int follow_commands(CURL *easy, curl_infotype type, char *data, size_t si
         return 0;
     note_step(transfer, data, size);
     if (begins(data, size, "MAIL FROM:"))
-        go_on(transfer, SENDER);
+        advance_phase(transfer, SENDER);
     else if (begins(data, size, "RCPT TO:"))
-        go_on(transfer, RECIPIENT);
+        advance_phase(transfer, RECIPIENT);
     else if (begins(data, size, "DATA\r\n") && transfer->furthest == RECIPIENT)
-        go_on(transfer, DATA);
+        advance_phase(transfer, DATA);
     else if (begins(data, size, "QUIT\r\n")) {
-        go_on(transfer, QUITTING);
+        advance_phase(transfer, QUITTING);
         shut(transfer->dialogue, SHUT_RD); /* do not wait for the reply to QUIT */
     } else {
-        go_on(transfer, GREETING);
+        advance_phase(transfer, GREETING);
     }
     return 0;
 }
 
+/* Sets libcurl's options for one letter. Without a recipient (`to` is NULL), it only connects and signs in. */
 static void set_up(struct transfer *transfer, const struct wf_mail *mail, struct curl_slist *to)
 {
     static const long tls[] = {[CURL_MAILER_TLS_NEVER] = CURLUSESSL_NONE,
@@ -321,11 +328,11 @@ static void set_up(struct transfer *transfer, const struct wf_mail *mail, struct
         curl_easy_setopt(easy, CURLOPT_SSL_VERIFYPEER, 0L);
         curl_easy_setopt(easy, CURLOPT_SSL_VERIFYHOST, 0L);
     }
-    /* keep_time enforces the real timeouts, but cannot extend libcurl's own. */
+    /* enforce_timeout enforces the real timeouts, but cannot extend libcurl's own. */
     curl_easy_setopt(easy, CURLOPT_CONNECTTIMEOUT_MS, (long)(30 * WF_MINUTE));
     curl_easy_setopt(easy, CURLOPT_SERVER_RESPONSE_TIMEOUT, (long)(30 * WF_MINUTE / WF_SECOND));
     curl_easy_setopt(easy, CURLOPT_NOPROGRESS, 0L);
-    curl_easy_setopt(easy, CURLOPT_XFERINFOFUNCTION, keep_time);
+    curl_easy_setopt(easy, CURLOPT_XFERINFOFUNCTION, enforce_timeout);
     curl_easy_setopt(easy, CURLOPT_XFERINFODATA, transfer);
     curl_easy_setopt(easy, CURLOPT_OPENSOCKETFUNCTION, open_socket);
     curl_easy_setopt(easy, CURLOPT_OPENSOCKETDATA, transfer);
@@ -386,13 +393,15 @@ static enum wf_mail_step failed_step(const struct transfer *transfer, CURLcode c
     return transfer->lacks_utf8 ? WF_MAIL_STEP_RECIPIENT : transfer->step;
 }
 
-/* Google rejects a token with a second challenge, 334, at which libcurl gives up.  A 4xx is not about the token. */
+/* Whether the relay refused the login because of our OAuth token. That is a 5xx, or Google's second challenge, 334,
+ * at which libcurl gives up. A 4xx is not about the token. */
 static bool is_token_rejected(const struct transfer *transfer, CURLcode code)
 {
     return code == CURLE_LOGIN_DENIED && transfer->dialogue->token &&
            (transfer->reply.code == 334 || transfer->reply.code >= 500);
 }
 
+/* Tells an operator what is wrong with the login, if anything, after the relay has refused us. */
 static enum wf_login_fault fault_of(const struct transfer *transfer, CURLcode code)
 {
     const struct curl_dialogue *dialogue = transfer->dialogue;
@@ -410,7 +419,7 @@ static enum wf_login_fault fault_of(const struct transfer *transfer, CURLcode co
     if (code == CURLE_LOGIN_DENIED)
         return dialogue->connection.offers_oauth ? WF_FAULT_OAUTH_NEEDED
                                                  : WF_FAULT_LOGIN_NOT_OFFERED;
-    /* Where no login is offered at all, libcurl goes on without one. */
+    /* Where no login is offered at all, libcurl goes on without one, and the relay then answers 530 or x.7.1. */
     bool wants_login =
         transfer->reply.code == 530 || strcmp(transfer->reply.enhanced + 1, ".7.1") == 0;
     return user && user[0] && wants_login ? WF_FAULT_LOGIN_NOT_OFFERED : WF_FAULT_NONE;
@@ -450,9 +459,9 @@ void curl_dialogue_hang_up(struct curl_dialogue *dialogue)
 /* Whether to retry on a new connection: a relay may have dropped a reused one. */
 static bool is_stale_connection(const struct transfer *transfer, CURLcode code)
 {
-    long made = 0;
-    curl_easy_getinfo(transfer->dialogue->easy, CURLINFO_NUM_CONNECTS, &made);
-    return code != CURLE_OK && made == 0 && transfer->furthest < RECIPIENT &&
+    long new_connections = 0;
+    curl_easy_getinfo(transfer->dialogue->easy, CURLINFO_NUM_CONNECTS, &new_connections);
+    return code != CURLE_OK && new_connections == 0 && transfer->furthest < RECIPIENT &&
            !transfer->timed_out && !transfer->no_token.result;
 }
 
@@ -477,7 +486,8 @@ static CURLcode try_once(struct transfer *transfer, const struct wf_mail *mail,
                                   .ends_at = transfer->ends_at,
                                   .needs_utf8 = to && !g_str_is_ascii(mail->to)};
     bool is_ready = prepare(transfer, mail, to);
-    /* libcurl would keep the old token's connection beside the new one, and relays count connections. */
+    /* Starts over if the token has changed. libcurl would keep the old token's connection beside the new one, and
+     * relays count connections. */
     if (old_token && dialogue->token != old_token) {
         curl_dialogue_hang_up(dialogue);
         is_ready = prepare(transfer, mail, to);
@@ -486,11 +496,11 @@ static CURLcode try_once(struct transfer *transfer, const struct wf_mail *mail,
         return CURLE_AUTH_ERROR;
     transfer->no_token.result = 0;
     if (dialogue->token)
-        reach(transfer, WF_MAIL_STEP_TOKEN);
-    reach(transfer, WF_MAIL_STEP_LOOKUP);
-    enter(dialogue, CONNECTING);
+        reach_step(transfer, WF_MAIL_STEP_TOKEN);
+    reach_step(transfer, WF_MAIL_STEP_LOOKUP);
+    enter_phase(dialogue, CONNECTING);
     CURLcode code = curl_easy_perform(dialogue->easy);
-    enter(dialogue, RESTING);
+    enter_phase(dialogue, RESTING);
     return code;
 }
 

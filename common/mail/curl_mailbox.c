@@ -23,16 +23,21 @@ enum {
 
 struct message {
     uint32_t uid;
-    enum { NEW, REPORT, OVER, UNREAD } state;
+    enum {
+        NEW,    /* its headers have not been read; must be 0 */
+        REPORT, /* it looks like a bounce report, and is still to be offered */
+        DONE,   /* it is no report, or has been handled */
+        UNREAD  /* it was offered, and not understood */
+    } state;
     char arrived[sizeof "21-Dec-2026 09:00:00 +0000"];
 };
 
 struct curl_mailbox {
     struct wf_mailbox port;
     struct curl_imap *imap;
-    char *examine;
-    uint32_t validity;
-    GArray *messages; /* by UID */
+    char *examine;     /* the EXAMINE command for our folder */
+    uint32_t validity; /* the folder's UIDVALIDITY */
+    GArray *messages;  /* by UID */
 };
 
 /* ---- responses ---- */
@@ -95,7 +100,7 @@ static void take_headers(void *context, const char *line, const struct wf_bytes 
     /* The server also sends unrequested FETCH responses when someone else changes flags. */
     if (!message || message->state != NEW || !literal)
         return;
-    message->state = wf_mail_return_is_likely(*literal) ? REPORT : OVER;
+    message->state = wf_mail_return_is_likely(*literal) ? REPORT : DONE;
     if (date)
         (void)sscanf(date, "%*s \"%26[0-9A-Za-z :+-]", message->arrived);
 }
@@ -111,6 +116,7 @@ static void take_text(void *context, const char *line, const struct wf_bytes *li
 
 /* ---- a scan ---- */
 
+/* Whether a command succeeded. If not, this writes `refusal`, or that the connection was lost, to found->trouble. */
 static bool is_ok(enum curl_imap_end end, const char *refusal, struct wf_mailbox_scan *found)
 {
     if (end != CURL_IMAP_OK)
@@ -128,6 +134,7 @@ static bool open_folder(struct curl_mailbox *box, struct wf_mailbox_scan *found)
         end, found->is_refused ? "signed in, but not let in" : "folder not found or closed", found);
 }
 
+/* Replaces box->messages with the server's list of recent messages. Those that were known keep their state. */
 static bool list_recent(struct curl_mailbox *box, struct wf_mailbox_scan *found)
 {
     g_autoptr(GArray) listed = g_array_new(FALSE, FALSE, sizeof(struct message));
@@ -187,7 +194,7 @@ static void offer_reports(struct curl_mailbox *box, wf_mailbox_offer_f *offer, v
         enum wf_mailbox_fate fate =
             is_given && text.length ? offer(context, wf_buffer_bytes(&text)) : WF_MAILBOX_LATER;
         if (fate != WF_MAILBOX_LATER)
-            message->state = fate == WF_MAILBOX_UNREAD ? UNREAD : OVER;
+            message->state = fate == WF_MAILBOX_UNREAD ? UNREAD : DONE;
         wf_buffer_fini(&text);
     }
 }

@@ -42,7 +42,7 @@ struct curl_mailer {
     struct curl_mailer_settings settings; /* with a copy of the URL */
     struct curl_login *login;
     int wake;
-    unsigned on_the_way, sender_count; /* the loop's thread alone */
+    unsigned in_flight, sender_count; /* the loop's thread alone */
     struct sender *senders;
 
     pthread_mutex_t lock; /* for what is below */
@@ -68,8 +68,9 @@ static void letter_free(struct letter *letter)
 
 /* ---- a sender's thread ---- */
 
-/* Whether this sender should take a letter. Relays count idle connections too, so it opens a
- * connection only for a letter that no already open one can take. */
+/* Whether this sender should wake up: to take a letter, or because the mailer is ending. A sender without an open
+ * connection skips one waiting letter for each idle sender that has one. So it connects only for a letter that no
+ * open connection can take, because relays count idle connections too. */
 static bool has_work(const struct sender *sender)
 {
     const struct curl_mailer *mailer = sender->mailer;
@@ -81,7 +82,8 @@ static bool has_work(const struct sender *sender)
     return letter || mailer->is_ending;
 }
 
-static void rest(struct sender *sender)
+/* Waits until has_work() is true, and hangs up after REST_SECONDS without a letter. The caller holds the lock. */
+static void wait_for_work(struct sender *sender)
 {
     struct curl_mailer *mailer = sender->mailer;
     struct timespec until;
@@ -105,7 +107,7 @@ static struct letter *next_letter(struct sender *sender)
 {
     struct curl_mailer *mailer = sender->mailer;
     pthread_mutex_lock(&mailer->lock);
-    rest(sender);
+    wait_for_work(sender);
     sender->is_ready = false;
     struct letter *letter = mailer->is_ending ? NULL : take_first(&mailer->waiting);
     pthread_mutex_unlock(&mailer->lock);
@@ -166,11 +168,12 @@ static int send_mail(struct wf_mailer *port, const struct wf_mail *mail, wf_mail
     struct curl_mailer *mailer = (struct curl_mailer *)port;
     if (!wf_mail_address_is_safe(mail->to) || !wf_mail_address_is_safe(mail->return_path))
         return wf_fail(error, WF_INVALID, "mail %s: an address is not valid for SMTP", mail->id);
-    if (mailer->on_the_way >= mailer->settings.max)
+    if (mailer->in_flight >= mailer->settings.max)
         return wf_fail(error, WF_LIMIT, "the limit of %u emails in flight is reached",
-                       mailer->on_the_way);
-    /* Senders are started on demand, up to the peak number of letters in flight. */
-    if (mailer->on_the_way >= mailer->sender_count && start_sender(mailer, error) &&
+                       mailer->in_flight);
+    /* Starts another sender if all are busy. A failure counts only if there is no sender at all; otherwise the letter
+     * waits for one. */
+    if (mailer->in_flight >= mailer->sender_count && start_sender(mailer, error) &&
         mailer->sender_count == 0)
         return -1;
     struct letter *letter = calloc(1, sizeof *letter);
@@ -185,7 +188,7 @@ static int send_mail(struct wf_mailer *port, const struct wf_mail *mail, wf_mail
     letter->context = context;
     letter->link.data = letter;
     wf_buffer_append(&letter->message, mail->message.data, mail->message.length);
-    mailer->on_the_way++;
+    mailer->in_flight++;
     pthread_mutex_lock(&mailer->lock);
     g_queue_push_tail_link(&mailer->waiting, &letter->link);
     pthread_cond_broadcast(&mailer->work);
@@ -193,12 +196,13 @@ static int send_mail(struct wf_mailer *port, const struct wf_mail *mail, wf_mail
     return 0;
 }
 
+/* Returns how long it is until some sender's wait for the relay counts as stuck: 0 if one does, or WF_NEVER. */
 static wf_time time_left(struct curl_mailer *mailer)
 {
     wf_time min = WF_NEVER;
     for (unsigned i = 0; i < mailer->sender_count; i++) {
-        wf_time its = curl_dialogue_timeout(mailer->senders[i].dialogue);
-        min = its < min ? its : min;
+        wf_time left = curl_dialogue_timeout(mailer->senders[i].dialogue);
+        min = left < min ? left : min;
     }
     return min;
 }
@@ -216,11 +220,12 @@ static wf_time turn(struct wf_mailer *port, wf_time now)
     g_queue_init(&mailer->answered);
     pthread_mutex_unlock(&mailer->lock);
     for (struct letter *letter; (letter = take_first(&answered));) {
-        mailer->on_the_way--;
+        mailer->in_flight--;
         letter->done(letter->context, letter->id, letter->attempt, &letter->answer);
         letter_free(letter);
     }
-    wf_time min = mailer->on_the_way ? time_left(mailer) : WF_NEVER;
+    wf_time min = mailer->in_flight ? time_left(mailer) : WF_NEVER;
+    /* Asks for a turn when a sender would become stuck, and once a second while one is. */
     return min == WF_NEVER ? WF_NEVER : now + (min ? min : WF_SECOND);
 }
 

@@ -1,4 +1,6 @@
-/* GMime only parses here.  It starts gpg only for a crypto context, and nothing here makes one: signed and
+/* Reads the parts and headers of a MIME message (wf_mime.h) with GMime.
+ *
+ * GMime only parses here.  It starts gpg only for a crypto context, and nothing here makes one: signed and
  * encrypted parts are parts like any other. */
 #include "wf_mime.h"
 
@@ -31,7 +33,8 @@ static void start_once(void)
         g_mime_object_register_type("message", enclosed[i], GMIME_TYPE_PART);
 }
 
-/* A relay's pipe puts "From sender date" first, which GMime accepts in a message but not in a part. */
+/* Skips a first line of the form "From sender date". A relay's pipe adds it, and GMime accepts it in a message but
+ * not in a part. */
 static struct wf_bytes without_mbox_line(struct wf_bytes message)
 {
     bool has_one = message.length > 5 && memcmp(message.data, "From ", 5) == 0;
@@ -40,7 +43,8 @@ static struct wf_bytes without_mbox_line(struct wf_bytes message)
                : message;
 }
 
-/* Each part costs an object and each level a stack frame, so their number is limited before GMime sees them. */
+/* Returns the length of the message up to the first boundary line ("--...") beyond WF_MIME_BOUNDARIES_MAX. The rest
+ * is hidden from GMime, for which each part costs an object and each level a stack frame. */
 static size_t length_to_read(struct wf_bytes message)
 {
     const uint8_t *at = message.data, *end = at + message.length;

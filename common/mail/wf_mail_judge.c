@@ -40,7 +40,7 @@ static const struct word_row doubts[] = {
 #undef WF_MAIL_DOUBT
 };
 
-/* '*' stands for any digits. */
+/* Whether a code matches a pattern, in which '*' stands for any digits, and a final '*' for all the rest. */
 static bool fits(const char *pattern, const char *code)
 {
     for (; *pattern; pattern++) {
@@ -70,7 +70,8 @@ const char *wf_mail_why(const struct wf_mail_reply *reply)
     return row_of(reply)->why;
 }
 
-/* Servers give these codes for an unknown user too: "other mailbox status", "not authorized", and Yahoo's bare 552. */
+/* Whether the code leaves room for an unknown user, and no words speak against that. Servers give these codes for
+ * one too: 5.2.0 ("other mailbox status"), 5.7.1 ("not authorized"), and Yahoo's bare 552. */
 static bool is_vague(const struct wf_mail_reply *reply)
 {
     return !reply->is_wide && !reply->doubt &&
@@ -85,14 +86,17 @@ static bool is_our_mailbox_full(const struct wf_mail_reply *reply)
            reply->hint == WF_MAIL_BLAME_US;
 }
 
+/* Takes the blame from the codes. The hint from the words replaces it in four cases: the words say to try later, the
+ * codes do not tell, our own mailbox is full, or a vague code comes with words about the address. Last, a doubt
+ * overrules ADDRESS and EITHER. reply->doubt is its index in `doubts` plus 1, or 0 for none. */
 enum wf_mail_blame wf_mail_blame(const struct wf_mail_reply *reply)
 {
     enum wf_mail_blame blame = row_of(reply)->blame;
     if (reply->hint == WF_MAIL_BLAME_LATER || blame == WF_MAIL_BLAME_EITHER ||
         is_our_mailbox_full(reply) || (reply->hint == WF_MAIL_BLAME_ADDRESS && is_vague(reply)))
         blame = reply->hint;
-    bool is_open = blame == WF_MAIL_BLAME_ADDRESS || blame == WF_MAIL_BLAME_EITHER;
-    return is_open && reply->doubt ? doubts[reply->doubt - 1].blame : blame;
+    bool yields_to_doubt = blame == WF_MAIL_BLAME_ADDRESS || blame == WF_MAIL_BLAME_EITHER;
+    return yields_to_doubt && reply->doubt ? doubts[reply->doubt - 1].blame : blame;
 }
 
 bool wf_mail_may_be_narrow(const struct wf_mail_reply *reply)
@@ -137,7 +141,8 @@ static bool has_wide_words(const char *text)
     return false;
 }
 
-/* Servers echo addresses, so the "relay" in "relay@mail.example" must not match. */
+/* Overwrites each word that contains an '@' with spaces. Servers echo addresses, and the "relay" in
+ * "relay@mail.example" must not match. */
 static void blank_addresses(char *text)
 {
     for (char *at = strchr(text, '@'); at; at = strchr(at, '@')) {
@@ -174,7 +179,8 @@ static enum wf_mail_blame hint_of(const char *text)
     return WF_MAIL_BLAME_EITHER;
 }
 
-/* Servers echo domains, so the "temporar" in "contemporary.example" must not match. */
+/* Whether `words` occurs in the text with no letter just before it. Servers echo domains, and the "temporar" in
+ * "contemporary.example" must not match. */
 static bool begins_a_word(const char *text, const char *words)
 {
     for (const char *at = strcasestr(text, words); at; at = strcasestr(at + 1, words)) {
@@ -197,7 +203,8 @@ static void take_doubt(const char *text, struct wf_mail_reply *reply)
     }
 }
 
-/* "5.1.1 no such person" */
+/* Copies the enhanced code "class.subject.detail" from the start of a text such as "5.1.1 no such person". The class
+ * must be the first digit of reply->code, and the other two parts have one to three digits. */
 static void take_enhanced(const char *text, struct wf_mail_reply *reply)
 {
     static const char digits[] = "0123456789";

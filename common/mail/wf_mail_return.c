@@ -16,22 +16,24 @@ enum { ID_LENGTH = 32, BLOCKS_MAX = 64, CONTENT_MAX = 32 * 1024, PROSE_MAX = 102
 
 struct reading {
     struct wf_mail_return *result;
-    unsigned blocks;          /* of headers, read from the contents of parts */
-    struct wf_buffer rest;    /* what follows the last of them */
-    bool is_likely;           /* a mail server seems to have written it */
-    bool names_limit;         /* its prose begins by naming our sending limit */
-    bool has_letter;          /* it encloses a message that has a Message-ID */
-    char hint[WF_ID_MAX + 1]; /* the ID of a letter that it answers or quotes */
-    char *prose;              /* the opening of its first text, which is for people */
-    char *to;                 /* of the enclosed message; NULL: there is none */
-    char *failed; /* the recipients that the report names; NULL: it has no block for one */
+    unsigned blocks;               /* of headers, read from the contents of parts */
+    struct wf_buffer rest;         /* what follows the last of them */
+    bool is_from_server;           /* a mail server seems to have written it */
+    bool names_limit;              /* its prose begins by naming our sending limit */
+    bool has_letter;               /* it encloses a message that has a Message-ID */
+    char quoted_id[WF_ID_MAX + 1]; /* the ID of a letter that it answers or quotes */
+    char *prose;                   /* the opening of its first text, which is for people */
+    char *to;                      /* of the enclosed message; NULL: there is none */
+    char *failed_recipients;       /* as the report names them; NULL: it has no block for one */
 };
 
 /* ---- which letter bounced ---- */
 
 static const char hex[] = "0123456789abcdefABCDEF";
 
-/* Mail servers may change the case of the local part. */
+/* Copies to `id` the first run of exactly ID_LENGTH hexadecimal digits that ends at an '@', unless `id` is already
+ * set. It is copied in lowercase, because mail servers may change the case of a local part. `id` must begin zeroed,
+ * since no terminator is written. */
 static void find_id(const char *text, char id[static WF_ID_MAX + 1])
 {
     for (const char *at = strchr(text, '@'); at && !id[0]; at = strchr(at + 1, '@')) {
@@ -74,7 +76,8 @@ static bool names_our_limit(const char *prose, size_t length)
     return reply.limit == WF_MAIL_LIMIT_DAY && wf_mail_blame(&reply) == WF_MAIL_BLAME_US;
 }
 
-/* Some servers write only prose, with the letter's headers below it. */
+/* Reads a plain text part: its prose, and the letter's ID if our header is quoted there. Some servers write only
+ * prose, with the letter's headers below it. */
 static void take_quoted_letter(struct reading *reading, const struct wf_mime_part *part)
 {
     struct wf_buffer text = {0};
@@ -86,7 +89,7 @@ static void take_quoted_letter(struct reading *reading, const struct wf_mime_par
     if (!reading->prose)
         reading->prose = g_strndup(prose, MIN(length, PROSE_MAX));
     if (header)
-        find_id(header, reading->hint);
+        find_id(header, reading->quoted_id);
     wf_buffer_fini(&text);
 }
 
@@ -111,18 +114,21 @@ static void take_returned_letter(void *context, const struct wf_mime_part *lette
 static void judge(const char *diagnosis, const char *status, const char *prose,
                   struct wf_mail_return *result)
 {
-    const char *type_end = strchr(diagnosis, ';'), *said = type_end ? type_end + 1 : diagnosis;
+    const char *type_end = strchr(diagnosis, ';'),
+               *explanation = type_end ? type_end + 1 : diagnosis;
     char codes[32];
+    /* Makes the start of an SMTP reply from the Status: "5.1.1" becomes "500 5.1.1 ". */
     (void)snprintf(codes, sizeof codes, "%.1s00 %.15s ", status, status);
-    struct wf_mail_reply stated = reply_of(codes, "", 0), reply = reply_of("", said, strlen(said));
+    struct wf_mail_reply stated = reply_of(codes, "", 0),
+                         reply = reply_of("", explanation, strlen(explanation));
     bool has_answer =
         strncasecmp(diagnosis, "smtp", 4) == 0 && reply.code >= 400 && reply.code <= 599;
     if (!has_answer) {
         /* Google gives 4.0.0 for a domain that does not exist, although it has given up. */
         bool is_blank = !stated.enhanced[0] || strcmp(stated.enhanced, "4.0.0") == 0;
-        said = diagnosis[0] ? said : prose;
-        reply = reply_of(is_blank ? "500 " : codes, said, strlen(said));
-        /* Words like "relay" and "sender" are in any report. */
+        explanation = diagnosis[0] ? explanation : prose;
+        reply = reply_of(is_blank ? "500 " : codes, explanation, strlen(explanation));
+        /* Drops a hint that blames us, because words like "relay" and "sender" are in any report. */
         reply.hint = reply.hint == WF_MAIL_BLAME_US ? WF_MAIL_BLAME_EITHER : reply.hint;
         (void)g_strlcpy(result->detail, stated.enhanced, sizeof result->detail);
     } else {
@@ -142,8 +148,9 @@ static void judge(const char *diagnosis, const char *status, const char *prose,
     result->blame = wf_mail_may_be_narrow(&reply) ? WF_MAIL_BLAME_EITHER : wf_mail_blame(&reply);
 }
 
-/* One block is about the report, then one about each recipient.  Our letters have one recipient unless they were
- * forwarded. */
+/* Reads one block of headers of the delivery status part, and leaves the later blocks in reading->rest. The first
+ * block is about the report, and each other is about one recipient; the first failure decides. Our letters have one
+ * recipient unless they were forwarded. */
 static void take_block(void *context, const struct wf_mime_part *block, unsigned depth)
 {
     struct reading *reading = context;
@@ -153,7 +160,7 @@ static void take_block(void *context, const struct wf_mime_part *block, unsigned
     if (depth > 0 || result->kind == WF_MAIL_RETURN_FAILED)
         return;
     wf_mime_content(block, &reading->rest);
-    take_id(block, "X-Original-Message-ID", reading->hint);
+    take_id(block, "X-Original-Message-ID", reading->quoted_id);
     if (!action[0])
         return;
     result->kind =
@@ -162,8 +169,8 @@ static void take_block(void *context, const struct wf_mime_part *block, unsigned
     judge(diagnosis, status, reading->prose ? reading->prose : "", result);
     g_autofree char *first = wf_mime_header(block, "Original-Recipient");
     g_autofree char *last = wf_mime_header(block, "Final-Recipient");
-    g_free(reading->failed);
-    reading->failed = g_strconcat(first, " ", last, NULL);
+    g_free(reading->failed_recipients);
+    reading->failed_recipients = g_strconcat(first, " ", last, NULL);
 }
 
 /* Whether the report is about another recipient than the letter's, as when a forwarded copy failed
@@ -172,14 +179,14 @@ static void take_block(void *context, const struct wf_mime_part *block, unsigned
 static bool blames_another(const struct reading *reading)
 {
     const char *at = reading->to ? strchr(reading->to, '@') : NULL;
-    if (!at || !reading->failed || !strchr(reading->failed, '@'))
+    if (!at || !reading->failed_recipients || !strchr(reading->failed_recipients, '@'))
         return false;
     for (; at; at = strchr(at + 1, '@')) {
         const char *begin = at;
         while (begin > reading->to && !strchr("<@, \t", begin[-1]))
             begin--;
         g_autofree char *local = g_strndup(begin, strcspn(begin, "+@"));
-        if (!g_str_is_ascii(local) || strcasestr(reading->failed, local))
+        if (!g_str_is_ascii(local) || strcasestr(reading->failed_recipients, local))
             return false;
     }
     return true;
@@ -236,15 +243,15 @@ static void take_envelope(const struct wf_mime_part *message, struct reading *re
     static const char *const names[] = {"Delivered-To", "X-Original-To", "Envelope-To", "To"};
     g_autofree char *automatic = wf_mime_header(message, "Auto-Submitted");
     g_autofree char *from = wf_mime_header(message, "From");
-    g_autofree char *failed = wf_mime_header(message, "X-Failed-Recipients");
-    reading->is_likely =
-        names_a_server(from) || failed[0] || wf_mime_is(message, "multipart", "report");
+    g_autofree char *failed_recipients = wf_mime_header(message, "X-Failed-Recipients");
+    reading->is_from_server =
+        names_a_server(from) || failed_recipients[0] || wf_mime_is(message, "multipart", "report");
     take_key(message, result);
-    take_id(message, "In-Reply-To", reading->hint);
+    take_id(message, "In-Reply-To", reading->quoted_id);
     for (size_t i = 0; i < G_N_ELEMENTS(names); i++)
         take_id(message, names[i], result->id);
     /* "I am away": RFC 3834. */
-    if (strcasestr(automatic, "auto-replied") && !reading->is_likely)
+    if (strcasestr(automatic, "auto-replied") && !reading->is_from_server)
         result->kind = WF_MAIL_RETURN_NO_NEWS;
 }
 
@@ -274,10 +281,11 @@ void wf_mail_return_read(struct wf_bytes message, struct wf_mail_return *result)
     wf_buffer_fini(&reading.rest);
     if (!result->key[0])
         make_key(message, result);
-    /* An enclosed message that is not ours is a person's own, even if it answers or forwards a letter. */
-    if (!result->id[0] && reading.is_likely && !reading.has_letter)
-        memcpy(result->id, reading.hint, sizeof result->id);
-    if (result->kind == WF_MAIL_RETURN_NONE && reading.is_likely && reading.names_limit) {
+    /* Falls back on the quoted ID only for a server's message that encloses no other. An enclosed message that is not
+     * ours is a person's own, even if it answers or forwards a letter. */
+    if (!result->id[0] && reading.is_from_server && !reading.has_letter)
+        memcpy(result->id, reading.quoted_id, sizeof result->id);
+    if (result->kind == WF_MAIL_RETURN_NONE && reading.is_from_server && reading.names_limit) {
         result->kind = WF_MAIL_RETURN_FAILED;
         result->blame = WF_MAIL_BLAME_US;
         (void)g_strlcpy(result->detail, "over limit", sizeof result->detail);
@@ -287,30 +295,30 @@ void wf_mail_return_read(struct wf_bytes message, struct wf_mail_return *result)
         result->kind = WF_MAIL_RETURN_NONE;
     g_free(reading.prose);
     g_free(reading.to);
-    g_free(reading.failed);
+    g_free(reading.failed_recipients);
 }
 
 /* ---- the judgment, as journals hold it ---- */
 
-static const char for_us[] = "sender refused", for_letter[] = "letter refused",
-                  for_now[] = "came back";
+static const char prefix_us[] = "sender refused", prefix_letter[] = "letter refused",
+                  prefix_later[] = "came back";
 
 void wf_mail_return_encode(const struct wf_mail_return *found, char detail[static WF_MAIL_DETAIL])
 {
-    const char *words = found->blame == WF_MAIL_BLAME_LETTER ? for_letter : for_now;
+    const char *words = found->blame == WF_MAIL_BLAME_LETTER ? prefix_letter : prefix_later;
     if (found->blame == WF_MAIL_BLAME_ADDRESS)
         memcpy(detail, found->detail, WF_MAIL_DETAIL);
     else
         (void)snprintf(detail, WF_MAIL_DETAIL, "%s%s%.20s",
-                       found->blame == WF_MAIL_BLAME_US ? for_us : words,
+                       found->blame == WF_MAIL_BLAME_US ? prefix_us : words,
                        found->detail[0] ? " " : "", found->detail);
 }
 
 enum wf_mail_blame wf_mail_return_decode(const char *detail)
 {
-    if (g_str_has_prefix(detail, for_us))
+    if (g_str_has_prefix(detail, prefix_us))
         return WF_MAIL_BLAME_US;
-    if (g_str_has_prefix(detail, for_letter))
+    if (g_str_has_prefix(detail, prefix_letter))
         return WF_MAIL_BLAME_LETTER;
-    return g_str_has_prefix(detail, for_now) ? WF_MAIL_BLAME_LATER : WF_MAIL_BLAME_ADDRESS;
+    return g_str_has_prefix(detail, prefix_later) ? WF_MAIL_BLAME_LATER : WF_MAIL_BLAME_ADDRESS;
 }

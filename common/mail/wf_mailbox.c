@@ -1,4 +1,7 @@
-/* The watching thread hands over one message at a time and waits until it is settled, so a bounce
+/* Scans a mailbox for returned mail on a thread of its own (wf_mailbox.h), and wakes the worker's loop through an
+ * eventfd.  Each message is OFFERED by that thread, and then TAKEN and SETTLED by the loop.
+ *
+ * The watching thread hands over one message at a time and waits until it is settled, so a bounce
  * is never deleted before it is stored. */
 #include "wf_mailbox.h"
 
@@ -10,7 +13,8 @@
 #include <sys/eventfd.h>
 #include <unistd.h>
 
-/* Providers lock an account after many failed logins, which would stop the letters too. */
+/* After a refused login, the pause is this many times as long. Providers lock an account after many failed logins,
+ * which would stop the letters too. */
 enum { PAUSES_AFTER_REFUSAL = 5 };
 
 struct wf_mailbox_watch {

@@ -8,7 +8,7 @@
 
 #include <string.h>
 
-enum { PLACES = 100 };
+enum { PLACES = 100 }; /* hundredths in one point: results have two decimal places */
 
 static int32_t distance(int32_t a, int32_t b)
 {
@@ -140,6 +140,9 @@ static int32_t span(int32_t a, int32_t b, int32_t c)
     return greater(greater(a, b), c) - lesser(lesser(a, b), c);
 }
 
+/* Whether the three totals, or the three scores of one criterion, span more than `committee_span` times their
+ * tolerance. committee_span and total_tolerance are in hundredths, but criterion_tolerance is in whole points. So
+ * the totals are scaled by PLACES twice, and a criterion once. */
 static bool too_far_apart(const struct adjudicate_pack *pack,
                           const struct adjudicate_sheet sheets[3])
 {
@@ -158,7 +161,8 @@ static bool too_far_apart(const struct adjudicate_pack *pack,
     return false;
 }
 
-/* Pass or fail is decided on the combined result, not on single sheets. */
+/* Whether the combined result reaches the pass mark and every floor; single sheets do not decide that. A percentage
+ * times whole points is already in hundredths. Without a pass mark (pass_percent is -1), no result passes. */
 static bool result_passes(const struct adjudicate_pack *pack,
                           const struct adjudicate_result *result)
 {
@@ -170,18 +174,18 @@ static bool result_passes(const struct adjudicate_pack *pack,
 }
 
 static void decide(const struct adjudicate_pack *pack, const struct adjudicate_sheet sheets[3],
-                   bool three, struct adjudicate_result *result)
+                   bool uses_third, struct adjudicate_result *result)
 {
     const struct adjudicate_sheet *a = &sheets[0], *b = &sheets[1], *c = &sheets[2];
     result->decided = true;
     result->detailed =
-        pack->criteria_count > 0 && a->detailed && b->detailed && (!three || c->detailed);
-    result->score = three ? combine_three(pack, a->total, b->total, c->total)
-                          : combine_two(pack, a->total, b->total);
+        pack->criteria_count > 0 && a->detailed && b->detailed && (!uses_third || c->detailed);
+    result->score = uses_third ? combine_three(pack, a->total, b->total, c->total)
+                               : combine_two(pack, a->total, b->total);
     for (int32_t i = 0; i < pack->criteria_count; i++)
         result->criteria[i] =
-            three ? combine_three(pack, a->criteria[i], b->criteria[i], c->criteria[i])
-                  : combine_two(pack, a->criteria[i], b->criteria[i]);
+            uses_third ? combine_three(pack, a->criteria[i], b->criteria[i], c->criteria[i])
+                       : combine_two(pack, a->criteria[i], b->criteria[i]);
     result->passed = result_passes(pack, result);
 }
 
@@ -194,21 +198,23 @@ void adjudicate(const struct adjudicate_pack *pack, const struct adjudicate_shee
         return;
     if (pack->combine != ADJUDICATE_COMBINE_NONE)
         result->triggers = triggers_of(pack, &sheets[0], &sheets[1]);
+    /* A third sheet is `wanted` if the first two disagree. It is used if it is complete, and either was wanted or
+     * the pack counts one that no rule asked for. */
     bool wanted = result->triggers != 0;
-    bool three = sheets[2].whole && pack->combine != ADJUDICATE_COMBINE_NONE &&
-                 (wanted || pack->unasked == ADJUDICATE_UNASKED_COUNTS);
-    if (wanted && !three && pack->absent == ADJUDICATE_ABSENT_WAIT) {
+    bool uses_third = sheets[2].whole && pack->combine != ADJUDICATE_COMBINE_NONE &&
+                      (wanted || pack->unasked == ADJUDICATE_UNASKED_COUNTS);
+    if (wanted && !uses_third && pack->absent == ADJUDICATE_ABSENT_WAIT) {
         result->path = ADJUDICATE_PATH_THIRD_WANTED;
         return;
     }
-    if (three && too_far_apart(pack, sheets)) {
+    if (uses_third && too_far_apart(pack, sheets)) {
         result->path = ADJUDICATE_PATH_COMMITTEE_WANTED;
         return;
     }
-    result->path = three    ? ADJUDICATE_PATH_THIRD
-                   : wanted ? ADJUDICATE_PATH_PAIR_STANDS
-                            : ADJUDICATE_PATH_PAIR;
-    decide(pack, sheets, three, result);
+    result->path = uses_third ? ADJUDICATE_PATH_THIRD
+                   : wanted   ? ADJUDICATE_PATH_PAIR_STANDS
+                              : ADJUDICATE_PATH_PAIR;
+    decide(pack, sheets, uses_third, result);
 }
 
 int64_t adjudicate_appeal(const struct adjudicate_pack *pack, int64_t before, int64_t after)

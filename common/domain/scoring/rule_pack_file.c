@@ -13,7 +13,7 @@
 #include <stdio.h>
 #include <string.h>
 
-enum { UNSET = -1, YES_NO_UNSET = 2 };
+enum { UNSET = -1 }; /* the value of a number that the file does not give */
 
 /* The integer keys of a pack and their ranges. */
 #define NUMBERS(X)                                                                                 \
@@ -44,7 +44,7 @@ static const struct {
                  {"third_unasked", unasked_words}};
 enum { WORD_KEYS = sizeof word_keys / sizeof *word_keys };
 
-static int word_place(const char *const *words, const char *word)
+static int word_index(const char *const *words, const char *word)
 {
     for (int i = 0; words[i]; i++)
         if (strcmp(words[i], word) == 0)
@@ -89,54 +89,57 @@ static int check_word(cfg_t *cfg, cfg_opt_t *option)
     const char *word = cfg_opt_getnstr(option, cfg_opt_size(option) - 1);
     for (size_t i = 0; i < WORD_KEYS; i++)
         if (strcmp(word_keys[i].key, option->name) == 0 &&
-            word_place(word_keys[i].words, word) == UNSET) {
+            word_index(word_keys[i].words, word) == UNSET) {
             cfg_error(cfg, "%s: there is no \"%.40s\"", option->name, word);
             return -1;
         }
     return 0;
 }
 
-static int gap(const cfg_t *cfg, struct wf_error *error, const char *what)
+static int fail_gap(const cfg_t *cfg, struct wf_error *error, const char *what)
 {
     return wf_conf_wrong(cfg, error, "the rule pack has a gap: %s", what);
 }
 
-static int missing(const cfg_t *cfg, struct wf_error *error, const char *key)
+static int fail_missing(const cfg_t *cfg, struct wf_error *error, const char *key)
 {
     return wf_conf_wrong(cfg, error, "the rule pack has a gap: %s is missing", key);
 }
 
-static int needless(const cfg_t *cfg, struct wf_error *error, const char *what)
+static int fail_needless(const cfg_t *cfg, struct wf_error *error, const char *what)
 {
     return wf_conf_wrong(cfg, error, "%s has no effect in this rule pack", what);
 }
 
-/* A key that must be there when it has an effect, and must not be when it has none. */
-static int needed(cfg_t *cfg, const char *key, bool wanted, struct wf_error *error)
+/* Fails if the integer `key` is missing although it is needed, or is given although it is not. */
+static int check_presence(cfg_t *cfg, const char *key, bool is_needed, struct wf_error *error)
 {
-    bool there = cfg_opt_getnint(cfg_getopt(cfg, key), 0) != UNSET;
-    if (there && !wanted)
-        return needless(cfg, error, key);
-    return there || !wanted ? 0 : missing(cfg, error, key);
+    bool is_given = cfg_opt_getnint(cfg_getopt(cfg, key), 0) != UNSET;
+    if (is_given && !is_needed)
+        return fail_needless(cfg, error, key);
+    return is_given || !is_needed ? 0 : fail_missing(cfg, error, key);
 }
 
-/* A boolean; a missing key is not the same as false. */
-static int needed_flag(cfg_t *cfg, const char *key, struct wf_error *error)
+/* Fails if the boolean `key` is missing, which is not the same as false. */
+static int require_flag(cfg_t *cfg, const char *key, struct wf_error *error)
 {
-    return cfg_size(cfg, key) ? 0 : missing(cfg, error, key);
+    return cfg_size(cfg, key) ? 0 : fail_missing(cfg, error, key);
 }
 
-static int read_word(cfg_t *cfg, const char *key, bool wanted, int *place, struct wf_error *error)
+/* Reads an enumerated key as the index of its word. The key must be given if and only if it is needed. One that is
+ * not needed reads as index 0. */
+static int read_word(cfg_t *cfg, const char *key, bool is_needed, int *index,
+                     struct wf_error *error)
 {
     const char *word = cfg_getstr(cfg, key);
-    if (word && !wanted)
-        return needless(cfg, error, key);
-    if (!word && wanted)
-        return missing(cfg, error, key);
-    *place = 0;
+    if (word && !is_needed)
+        return fail_needless(cfg, error, key);
+    if (!word && is_needed)
+        return fail_missing(cfg, error, key);
+    *index = 0;
     for (size_t i = 0; word && i < WORD_KEYS; i++)
         if (strcmp(word_keys[i].key, key) == 0)
-            *place = word_place(word_keys[i].words, word);
+            *index = word_index(word_keys[i].words, word);
     return 0;
 }
 
@@ -156,7 +159,7 @@ static int read_unit(cfg_t *cfg, struct adjudicate_pack *pack, struct wf_error *
         pack->unit_total |= !criterion;
     }
     if (pack->unit_criterion && pack->criteria_count == 0)
-        return gap(cfg, error, "the unit is a criterion, and no criterion is there");
+        return fail_gap(cfg, error, "the unit is a criterion, and no criterion is there");
     return 0;
 }
 
@@ -174,7 +177,7 @@ static int read_criterion(cfg_t *section, struct adjudicate_criterion *to, struc
     to->floor = number(section, "floor");
     to->core = cfg_getbool(section, "core") == cfg_true;
     if (to->min == UNSET || to->max == UNSET || to->min >= to->max)
-        return gap(section, error, "a criterion needs least and most, ascending");
+        return fail_gap(section, error, "a criterion needs least and most, ascending");
     if (to->floor != UNSET && (to->floor < to->min || to->floor > to->max))
         return wf_conf_wrong(section, error, "floor must be %d to %d", to->min, to->max);
     return 0;
@@ -182,31 +185,31 @@ static int read_criterion(cfg_t *section, struct adjudicate_criterion *to, struc
 
 static int read_total(cfg_t *cfg, struct adjudicate_pack *pack, struct wf_error *error)
 {
-    int32_t weighed = 0, min = 0, max = 0;
+    int32_t weighted_count = 0, min = 0, max = 0;
     if (cfg_size(cfg, "total") == 0)
-        return gap(cfg, error, "the section total is missing");
+        return fail_gap(cfg, error, "the section total is missing");
     if (cfg_size(cfg, "total") > 1)
         return wf_conf_wrong(cfg, error, "the section total is there twice");
     cfg_t *section = cfg_getsec(cfg, "total");
     const char *column = cfg_getstr(section, "column");
     for (int32_t i = 0; i < pack->criteria_count; i++) {
         const struct adjudicate_criterion *criterion = &pack->criteria[i];
-        weighed += criterion->weight != UNSET;
+        weighted_count += criterion->weight != UNSET;
         min += criterion->weight * criterion->min;
         max += criterion->weight * criterion->max;
     }
     pack->total_min = number(section, "least");
     pack->total_max = number(section, "most");
     if (!column || pack->total_min == UNSET || pack->total_min >= pack->total_max)
-        return gap(section, error, "a total needs column, least and most, ascending");
+        return fail_gap(section, error, "a total needs column, least and most, ascending");
     if (strcmp(column, "domain1") == 0 || strcmp(column, "domain2") == 0) {
         pack->total_column = column[6] - '0';
-        return weighed ? needless(section, error, "the weight of a criterion") : 0;
+        return weighted_count ? fail_needless(section, error, "the weight of a criterion") : 0;
     }
     if (strcmp(column, "weighted") != 0)
         return wf_conf_wrong(section, error, "column: there is no \"%.40s\"", column);
-    if (!weighed || weighed != pack->criteria_count)
-        return gap(section, error, "a weighted total needs a weight for every criterion");
+    if (!weighted_count || weighted_count != pack->criteria_count)
+        return fail_gap(section, error, "a weighted total needs a weight for every criterion");
     if (min != pack->total_min || max != pack->total_max)
         return wf_conf_wrong(section, error, "the criteria give totals from %d to %d", min, max);
     return 0;
@@ -228,36 +231,38 @@ static int read_tolerance(cfg_t *cfg, struct adjudicate_pack *pack, struct wf_er
 {
     int32_t points = number(cfg, "total_tolerance");
     int32_t percent = number(cfg, "total_tolerance_percent");
-    if (needed(cfg, "criterion_tolerance", pack->unit_criterion, error))
+    if (check_presence(cfg, "criterion_tolerance", pack->unit_criterion, error))
         return -1;
     if (points != UNSET && percent != UNSET)
         return wf_conf_wrong(cfg, error, "total_tolerance is points or percent, not both");
-    if (needed(cfg, percent == UNSET ? "total_tolerance" : "total_tolerance_percent",
-               pack->unit_total, error))
+    if (check_presence(cfg, percent == UNSET ? "total_tolerance" : "total_tolerance_percent",
+                       pack->unit_total, error))
         return -1;
     pack->criterion_tolerance = number(cfg, "criterion_tolerance");
+    /* Both forms give hundredths of a point. The percentage is of the total's range. */
     pack->total_tolerance =
         percent == UNSET ? 100 * points : percent * (pack->total_max - pack->total_min);
     return 0;
 }
 
-static int read_cusp(cfg_t *cfg, struct adjudicate_pack *pack, bool third, struct wf_error *error)
+static int read_cusp(cfg_t *cfg, struct adjudicate_pack *pack, bool allows_third,
+                     struct wf_error *error)
 {
     int cusp = 0, cores = 0;
-    if (read_word(cfg, "cusp", third, &cusp, error))
+    if (read_word(cfg, "cusp", allows_third, &cusp, error))
         return -1;
     pack->cusp = (enum adjudicate_cusp)cusp;
-    if (needed(cfg, "cusp_level", pack->cusp == ADJUDICATE_CUSP_CORE, error))
+    if (check_presence(cfg, "cusp_level", pack->cusp == ADJUDICATE_CUSP_CORE, error))
         return -1;
     for (int32_t i = 0; i < pack->criteria_count; i++)
         cores += pack->criteria[i].core;
     pack->cusp_level = number(cfg, "cusp_level");
     if (pack->cusp != ADJUDICATE_CUSP_CORE && cores > 0)
-        return needless(cfg, error, "core");
+        return fail_needless(cfg, error, "core");
     if (pack->cusp == ADJUDICATE_CUSP_CORE && cores == 0)
-        return gap(cfg, error, "cusp is core, and no criterion is core");
+        return fail_gap(cfg, error, "cusp is core, and no criterion is core");
     if (pack->cusp == ADJUDICATE_CUSP_SIDES && pack->pass_percent == UNSET)
-        return gap(cfg, error, "cusp is sides, and there is no pass_percent");
+        return fail_gap(cfg, error, "cusp is sides, and there is no pass_percent");
     return 0;
 }
 
@@ -267,26 +272,26 @@ static int read_third(cfg_t *cfg, struct adjudicate_pack *pack, struct wf_error 
     if (read_word(cfg, "combine", true, &combine, error))
         return -1;
     pack->combine = (enum adjudicate_combine)combine;
-    bool third = pack->combine != ADJUDICATE_COMBINE_NONE;
-    bool units = pack->unit_criterion || pack->unit_total;
-    if (units && !third)
-        return gap(cfg, error, "a tolerance has no effect when combine is none");
-    if (read_cusp(cfg, pack, third, error))
+    bool allows_third = pack->combine != ADJUDICATE_COMBINE_NONE;
+    bool has_tolerance = pack->unit_criterion || pack->unit_total;
+    if (has_tolerance && !allows_third)
+        return fail_gap(cfg, error, "a tolerance has no effect when combine is none");
+    if (read_cusp(cfg, pack, allows_third, error))
         return -1;
-    if (third && !units && pack->cusp == ADJUDICATE_CUSP_OFF)
-        return gap(cfg, error, "combine is set, but no rule asks for a third sheet");
-    if (read_word(cfg, "third_absent", third, &absent, error) ||
-        read_word(cfg, "third_unasked", third, &unasked, error))
+    if (allows_third && !has_tolerance && pack->cusp == ADJUDICATE_CUSP_OFF)
+        return fail_gap(cfg, error, "combine is set, but no rule asks for a third sheet");
+    if (read_word(cfg, "third_absent", allows_third, &absent, error) ||
+        read_word(cfg, "third_unasked", allows_third, &unasked, error))
         return -1;
     pack->absent = (enum adjudicate_absent)absent;
     pack->unasked = (enum adjudicate_unasked)unasked;
     double span = cfg_getfloat(cfg, "committee_span");
-    if (span < 0 && third)
-        return gap(cfg, error, "committee_span is missing");
-    if (span >= 0 && !third)
-        return needless(cfg, error, "committee_span");
-    if (span > 0 && !units)
-        return gap(cfg, error, "committee_span needs a tolerance");
+    if (span < 0 && allows_third)
+        return fail_gap(cfg, error, "committee_span is missing");
+    if (span >= 0 && !allows_third)
+        return fail_needless(cfg, error, "committee_span");
+    if (span > 0 && !has_tolerance)
+        return fail_gap(cfg, error, "committee_span needs a tolerance");
     pack->committee_span = span > 0 ? (int32_t)(100 * span + 0.5) : 0;
     return 0;
 }
@@ -298,19 +303,20 @@ static int read_pass(cfg_t *cfg, struct adjudicate_pack *pack, struct wf_error *
     pack->carry_forward = cfg_getbool(cfg, "carry_forward") == cfg_true;
     pack->never_lower = cfg_getbool(cfg, "never_lower_on_appeal") == cfg_true;
     if (pack->pass_percent != UNSET) {
-        if (needed(cfg, "part_one_percent", true, error) ||
-            needed_flag(cfg, "carry_forward", error))
+        if (check_presence(cfg, "part_one_percent", true, error) ||
+            require_flag(cfg, "carry_forward", error))
             return -1;
-        return needed_flag(cfg, "never_lower_on_appeal", error);
+        return require_flag(cfg, "never_lower_on_appeal", error);
     }
     for (int32_t i = 0; i < pack->criteria_count; i++)
         if (pack->criteria[i].floor != UNSET)
-            return gap(cfg, error, "a criterion has a floor, and there is no pass_percent");
+            return fail_gap(cfg, error, "a criterion has a floor, and there is no pass_percent");
     if (pack->part_one_percent != UNSET || cfg_size(cfg, "carry_forward") ||
         cfg_size(cfg, "never_lower_on_appeal"))
-        return gap(cfg, error,
-                   "Part One, carry_forward or never_lower_on_appeal is there, and there is no "
-                   "pass_percent");
+        return fail_gap(
+            cfg, error,
+            "Part One, carry_forward or never_lower_on_appeal is there, and there is no "
+            "pass_percent");
     return 0;
 }
 
@@ -320,9 +326,9 @@ static int read_pack(cfg_t *cfg, struct adjudicate_pack *pack, struct wf_error *
     const char *name = cfg_getstr(cfg, "name");
     if (!name || !*name || strlen(name) >= sizeof pack->name ||
         name[strspn(name, "abcdefghijklmnopqrstuvwxyz0123456789-")])
-        return gap(cfg, error, "name is 1 to 47 of a-z, 0-9 and -");
+        return fail_gap(cfg, error, "name is 1 to 47 of a-z, 0-9 and -");
     (void)snprintf(pack->name, sizeof pack->name, "%s", name);
-    if (needed(cfg, "version", true, error) || needed(cfg, "set", true, error))
+    if (check_presence(cfg, "version", true, error) || check_presence(cfg, "set", true, error))
         return -1;
     pack->version = number(cfg, "version");
     pack->set = number(cfg, "set");

@@ -1,4 +1,6 @@
-/* libcurl tells which sockets to watch; the loop tells when they are ready.  Readiness is only noted
+/* Runs libcurl's transfers from the worker's loop, without blocking it (curl_engine.h).
+ *
+ * libcurl tells which sockets to watch; the loop tells when they are ready.  Readiness is only noted
  * in the loop's callback and handed over in the next turn, so that libcurl never changes the list
  * of watched sockets while the loop walks it. */
 #include "curl_engine.h"

@@ -21,9 +21,9 @@ enum { MSGPACK_FIXSTR = 0xa0, MSGPACK_STR32 = 0xdb, MSGPACK_ARRAY32 = 0xdd };
 /* Which parts a commit has, and how many rows of each. The commit's header encodes this. */
 struct layout {
     bool lane, act, end, timer, dead, park;
-    size_t lines;
+    size_t lines;       /* of the journal, with those of a checkpoint */
     size_t puts, drops; /* 0 if the commit ends the aggregate */
-    size_t keys, args;
+    size_t keys, args;  /* must equal the number of words that put_keys and put_args write */
 };
 
 static struct layout layout_of(const struct wf_commit *commit)
@@ -73,6 +73,7 @@ static uint8_t *store_u32(uint8_t *at, size_t number)
     return store_u16(store_u16(at, number >> 16), number);
 }
 
+/* Writes one word that is `first` followed by `second`. A word of under 32 bytes has MessagePack's short head. */
 static void put_pair(struct wf_buffer *call, struct wf_bytes first, struct wf_bytes second)
 {
     size_t length = first.length + second.length;
@@ -99,6 +100,13 @@ static void put_bare_key(struct wf_buffer *call, const struct redis_prefix *pref
     put_pair(call, redis_prefix_bytes(prefix), wf_bytes_of(letter));
 }
 
+/* Writes the keys that the commit touches. Each begins with "{service:partition}:", and `member` is "<kind>:<id>":
+ *   a:<member>   the aggregate            j   the journal
+ *   l:<member>   its incoming lanes       o   the outbox
+ *   y:<act key>  the answer to an act     t   the timers
+ *   x:<type>:... an index                 d   the dead letters
+ *   k:<member>   its parked messages
+ * The prefixes in `aggregate` differ only in their letter, which is overwritten in place. */
 static void put_keys(struct redis_store *redis, const struct wf_commit *commit,
                      const struct layout *layout, struct wf_bytes member)
 {
@@ -195,6 +203,7 @@ static uint8_t *store_lane(uint8_t *at, const struct wf_commit *commit)
     return at;
 }
 
+/* Writes the commit's first word, which HEADER in deploy/redis/endorse.lua unpacks. */
 static void put_header(struct wf_buffer *call, const struct wf_commit *commit,
                        const struct layout *layout)
 {
@@ -242,10 +251,10 @@ static void put_index(struct wf_buffer *call, const struct wf_index *index)
         [WF_INDEX_HASH_NUMBER] = 'c', [WF_INDEX_VALUE_PUT] = 'v',
     };
     bool is_log = index->op == WF_INDEX_LOG_APPEND, is_scored = index->op == WF_INDEX_ZSET_PUT;
-    const char *cutting = is_log && index->member.length     ? "k"
-                          : is_scored && index->value.length ? "y"
-                                                             : &letters[index->op];
-    put_bytes(call, cutting, 1);
+    const char *letter = is_log && index->member.length     ? "k"
+                         : is_scored && index->value.length ? "y"
+                                                            : &letters[index->op];
+    put_bytes(call, letter, 1);
     if (is_log || index->op == WF_INDEX_VALUE_PUT)
         put_score(call, index->score, index->member);
     else
@@ -352,6 +361,11 @@ static int take_id(const redisReply *reply, struct wf_commit *commit, struct wf_
     return 0;
 }
 
+/* Sets a commit's result from its reply:
+ *   string        it was written; the string is its journal entry's ID, or is empty
+ *   integer       it was rejected, with that enum wf_commit_result
+ *   array of two  it repeats an act, whose earlier answer is the second element
+ *   OOM error     Redis is full, which is a result only for a `must_fit` commit */
 static int take_verdict(const redisReply *reply, struct wf_commit *commit, struct wf_error *error)
 {
     if (reply->type == REDIS_REPLY_STRING)
@@ -481,7 +495,7 @@ static int take_arrived(struct redis_store *redis, size_t *taken, struct wf_erro
     return status;
 }
 
-static bool holds(struct redis_call call, const struct wf_commit *commit)
+static bool call_contains(struct redis_call call, const struct wf_commit *commit)
 {
     return (uintptr_t)commit - (uintptr_t)call.commits < call.count * sizeof *commit;
 }
@@ -491,11 +505,13 @@ int redis_collect(struct wf_store *store, const struct wf_commit *until, struct 
     struct redis_store *redis = redis_bare(store);
     size_t taken = 0;
     redis_spread(redis, 1);
+    /* take_sent with a count of 0 only reports the failure that read_pending_results saved. */
     int status = redis->sent_status ? take_sent(redis, 0, error) : 0;
     if (!status)
         status = take_arrived(redis, &taken, error);
     drop_sent(redis, taken);
-    for (taken = 0; until && taken < redis->sent_count && !holds(redis->sent[taken], until);
+    /* If `until` is still in flight, this finds its call and waits for all results up to that one. */
+    for (taken = 0; until && taken < redis->sent_count && !call_contains(redis->sent[taken], until);
          taken++) {
     }
     if (!status && until && taken < redis->sent_count)

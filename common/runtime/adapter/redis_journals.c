@@ -15,7 +15,7 @@ struct redis_journals {
     struct redis_link link;
     struct wf_journals_entry *entries; /* of one reply */
     size_t capacity;
-    struct wf_buffer strange; /* text of foreign entries: those that are not journal lines */
+    struct wf_buffer foreign_text; /* text of foreign entries: those that are not journal lines */
 };
 
 static struct redis_journals *journals_of(struct wf_journals *journals)
@@ -31,7 +31,8 @@ static void put_stream(struct redis_link *link, enum wf_service service, unsigne
     redis_put(link, redis_prefix_bytes(&key));
 }
 
-/* The length is read after the entries, so a concurrent append can only make it too long. */
+/* Queues an XRANGE for the one entry with that ID if `is_exact`. Otherwise it asks for the entries after that ID,
+ * and then for the stream's length. In that order, a concurrent append can only make the length too long. */
 static void put_ask(struct redis_link *link, const struct wf_journals_ask *ask)
 {
     char id[48];
@@ -70,13 +71,14 @@ static bool parse_id(const redisReply *reply, struct wf_journals_entry *entry)
  * line feed. The entry is found by its offset, because the buffer may move. */
 static size_t keep_foreign_entry(struct redis_journals *journals, const redisReply *fields)
 {
-    size_t begin = journals->strange.length;
+    size_t begin = journals->foreign_text.length;
     for (size_t i = 0; i < fields->elements; i++) {
         if (fields->element[i]->type == REDIS_REPLY_STRING)
-            wf_buffer_append(&journals->strange, fields->element[i]->str, fields->element[i]->len);
-        wf_buffer_append(&journals->strange, "\n", 1);
+            wf_buffer_append(&journals->foreign_text, fields->element[i]->str,
+                             fields->element[i]->len);
+        wf_buffer_append(&journals->foreign_text, "\n", 1);
     }
-    return journals->strange.length - begin;
+    return journals->foreign_text.length - begin;
 }
 
 /* Parses [ "<ms>-<n>", [ "m", line ] ].  A line with NULL data refers to the buffer of foreign entries. */
@@ -96,9 +98,10 @@ static bool take_entry(struct redis_journals *journals, const redisReply *reply,
     return true;
 }
 
-static void place_strange(const struct redis_journals *journals, size_t count)
+/* Points the line of each foreign entry at its text, now that the buffer no longer moves. */
+static void point_at_foreign_text(const struct redis_journals *journals, size_t count)
 {
-    const uint8_t *at = journals->strange.data;
+    const uint8_t *at = journals->foreign_text.data;
     for (size_t i = 0; i < count; i++) {
         struct wf_journals_entry *entry = &journals->entries[i];
         if (entry->line.data)
@@ -128,12 +131,12 @@ static int take_entries(struct redis_journals *journals, const redisReply *reply
             realloc(journals->entries, journals->capacity * sizeof *journals->entries);
         WF_ASSERT(journals->entries);
     }
-    wf_buffer_clear(&journals->strange);
+    wf_buffer_clear(&journals->foreign_text);
     for (size_t i = 0; i < reply->elements; i++)
         if (!take_entry(journals, reply->element[i], &journals->entries[i]))
             return wf_fail(error, WF_BROKEN, "Redis answered with something that is not an entry");
     *count = reply->elements;
-    place_strange(journals, *count);
+    point_at_foreign_text(journals, *count);
     return 0;
 }
 
@@ -227,7 +230,7 @@ static int cut_journals(struct wf_journals *base, const struct wf_journals_cut *
 
 /* ---- the whole store ---- */
 
-static uint64_t figure(const char *text, const char *name)
+static uint64_t info_number(const char *text, const char *name)
 {
     const char *at = strstr(text, name);
     return at ? strtoull(at + strlen(name), NULL, 10) : 0;
@@ -249,8 +252,8 @@ static redisReply *read_info(struct wf_journals *base, const char *section, stru
 static uint64_t read_mark(struct wf_journals *base)
 {
     redisReply *reply = read_info(base, "persistence", &(struct wf_error){0});
-    uint64_t size = reply ? figure(reply->str, "\naof_current_size:") : 0;
-    uint64_t mark = size ? size + (figure(reply->str, "\naof_rewrites:") << 48) : 0;
+    uint64_t size = reply ? info_number(reply->str, "\naof_current_size:") : 0;
+    uint64_t mark = size ? size + (info_number(reply->str, "\naof_rewrites:") << 48) : 0;
     freeReplyObject(reply);
     return mark;
 }
@@ -261,8 +264,8 @@ static int read_memory(struct wf_journals *base, struct wf_journals_memory *memo
     redisReply *reply = read_info(base, "memory", error);
     if (!reply)
         return -1;
-    memory->used = figure(reply->str, "\nused_memory:");
-    memory->max = figure(reply->str, "\nmaxmemory:");
+    memory->used = info_number(reply->str, "\nused_memory:");
+    memory->max = info_number(reply->str, "\nmaxmemory:");
     freeReplyObject(reply);
     return 0;
 }
@@ -271,7 +274,7 @@ static void destroy_journals(struct wf_journals **base)
 {
     struct redis_journals *journals = journals_of(*base);
     redis_link_fini(&journals->link);
-    wf_buffer_fini(&journals->strange);
+    wf_buffer_fini(&journals->foreign_text);
     free(journals->entries);
     free(journals);
     *base = NULL;

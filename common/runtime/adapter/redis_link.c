@@ -182,7 +182,7 @@ void redis_put_pair(struct redis_link *link, struct wf_bytes first, struct wf_by
 
 /* ---- answers ---- */
 
-static int lost(struct redis_link *link, struct wf_error *error)
+static int fail_lost(struct redis_link *link, struct wf_error *error)
 {
     int status =
         wf_fail(error, WF_AGAIN, "lost the connection to Redis at %s: %s", link->socket,
@@ -191,6 +191,8 @@ static int lost(struct redis_link *link, struct wf_error *error)
     return status;
 }
 
+/* Ends the queued commands as a batch. With replicas, this adds the PUBLISH (the "mark") and the WAIT. They bypass
+ * redis_put_head, because no caller takes their replies. */
 static void end_batch(struct redis_link *link)
 {
     if (link->replicas) {
@@ -236,8 +238,9 @@ void redis_link_send(struct redis_link *link)
 
 /* Takes ownership of a reply, and holds it back until the replicas confirm its batch. The reply to
  * a WAIT releases the replies before it. */
-static int hold(struct redis_link *link, redisReply *reply, struct wf_error *error)
+static int withhold_reply(struct redis_link *link, redisReply *reply, struct wf_error *error)
 {
+    /* A batch of n commands gets n replies, then that of its mark, and then that of its WAIT. */
     if (link->unread.length <= GPOINTER_TO_SIZE(g_queue_peek_head(&link->batches))) {
         g_queue_push_tail(&link->unread, reply);
         return 0;
@@ -269,7 +272,7 @@ static int next_reply(struct redis_link *link, int (*get)(redisContext *, void *
     while (!link->confirmed) {
         void *reply = NULL;
         if (!link->context || get(link->context, &reply) != REDIS_OK)
-            return lost(link, error);
+            return fail_lost(link, error);
         if (!reply)
             return 0;
         if (!link->replicas) {
@@ -277,7 +280,7 @@ static int next_reply(struct redis_link *link, int (*get)(redisContext *, void *
             *next = reply;
             return 0;
         }
-        if (hold(link, reply, error))
+        if (withhold_reply(link, reply, error))
             return -1;
     }
     link->confirmed--;
@@ -298,7 +301,7 @@ int redis_link_read(struct redis_link *link, struct wf_error *error)
 {
     if (link->context && redisBufferRead(link->context) == REDIS_OK)
         return 0;
-    (void)lost(link, error);
+    (void)fail_lost(link, error);
     return -1;
 }
 

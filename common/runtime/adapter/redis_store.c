@@ -113,7 +113,7 @@ static void close_links(struct redis_store *redis)
         redis_link_close(&redis->links[i]);
 }
 
-static bool is_whole(const struct redis_store *redis)
+static bool are_all_connected(const struct redis_store *redis)
 {
     for (size_t i = 0; i < REDIS_LINKS; i++)
         if (!redis->links[i].context)
@@ -121,14 +121,15 @@ static bool is_whole(const struct redis_store *redis)
     return true;
 }
 
-/* After an overtaking read has failed, the commits' link still owes their results, which must not be discarded unread. */
+/* Cleans up after a failure: discards the pending replies, and closes all links if one is lost. If the failed read
+ * had overtaken the commits (first_link > 0), redis_of first takes their results, which must not be discarded. */
 void redis_settle(struct redis_store *redis)
 {
     if (redis->first_link > 0)
         (void)redis_of(&redis->base);
     for (size_t i = 0; i < REDIS_LINKS; i++)
         redis_link_skip(&redis->links[i]);
-    if (!is_whole(redis))
+    if (!are_all_connected(redis))
         close_links(redis);
 }
 
@@ -184,7 +185,7 @@ static int redis_reconnect(struct wf_store *store, struct wf_error *error)
 static int redis_fd(const struct wf_store *store)
 {
     const struct redis_store *redis = (const struct redis_store *)(const void *)store;
-    return is_whole(redis) ? redis->ready : -1;
+    return are_all_connected(redis) ? redis->ready : -1;
 }
 
 static void redis_destroy(struct wf_store **store)

@@ -25,6 +25,11 @@ int redis_value(struct wf_store *store, unsigned partition, const char *prefix, 
 
 /* ---- keys of persons and papers ---- */
 
+/* Reads a key, or stores `fresh` if there is none yet. The command depends on the arguments:
+ *   no `fresh`              GET
+ *   `fresh` and `must_fit`  SET NX GET, which a full Redis refuses
+ *   `fresh` alone           the function endorse_secret, which a full Redis still runs
+ * Each answers with the key that was there before, or with nil. */
 int redis_secret(struct wf_store *store, unsigned partition, const char *name,
                  struct wf_bytes fresh, bool must_fit, struct wf_buffer *value,
                  struct wf_error *error)
@@ -134,8 +139,8 @@ int redis_add_secrets(struct wf_store *store, const struct wf_secret_read *keys,
 }
 
 /* Reads and discards a command's reply. */
-static int done(struct redis_store *redis, unsigned partition, int type, const char *doing,
-                struct wf_error *error)
+static int expect_reply(struct redis_store *redis, unsigned partition, int type, const char *doing,
+                        struct wf_error *error)
 {
     redisReply *reply = redis_expect(redis, partition, type, false, doing, error);
     if (!reply)
@@ -152,7 +157,7 @@ int redis_forget(struct wf_store *store, const struct wf_secret_read *keys, size
     redis_put_text(&redis->links[0], "DEL");
     for (size_t i = 0; i < count; i++)
         redis_put_key(redis, keys[i].partition, "s:", keys[i].name);
-    return done(redis, 0, REDIS_REPLY_INTEGER, "destroy a key", error);
+    return expect_reply(redis, 0, REDIS_REPLY_INTEGER, "destroy a key", error);
 }
 
 int redis_rewrite(struct wf_store *store, unsigned partition, struct wf_error *error)
@@ -160,7 +165,8 @@ int redis_rewrite(struct wf_store *store, unsigned partition, struct wf_error *e
     struct redis_store *redis = redis_of(store);
     redis_put_head(redis_link_of(redis, partition), 1);
     redis_put_text(redis_link_of(redis, partition), "BGREWRITEAOF");
-    return done(redis, partition, REDIS_REPLY_STATUS, "rewrite the append-only file", error);
+    return expect_reply(redis, partition, REDIS_REPLY_STATUS, "rewrite the append-only file",
+                        error);
 }
 
 /* ---- the whole installation ---- */
@@ -180,7 +186,7 @@ int redis_put_row(struct wf_store *store, const char *key, const char *field, st
     redis_put_text(link, field);
     redis_put(link, json);
     redis_put_text(link, is_durable || link->replicas ? "disk" : "memory");
-    return done(redis, 0, REDIS_REPLY_INTEGER, "write a heartbeat", error);
+    return expect_reply(redis, 0, REDIS_REPLY_INTEGER, "write a heartbeat", error);
 }
 
 int redis_clock_offset(struct wf_store *store, wf_time *offset, struct wf_error *error)
@@ -207,7 +213,7 @@ int redis_set_clock_offset(struct wf_store *store, wf_time offset, struct wf_err
     redis_put_text(link, "SET");
     redis_put_text(link, "wf:clock");
     redis_put_number(link, offset);
-    return done(redis, 0, REDIS_REPLY_STATUS, "set the business clock", error);
+    return expect_reply(redis, 0, REDIS_REPLY_STATUS, "set the business clock", error);
 }
 
 int redis_clock_anchor(struct wf_store *store, char *text, struct wf_error *error)
@@ -240,5 +246,5 @@ int redis_set_clock_anchor(struct wf_store *store, const char *text, struct wf_e
     redis_put_text(link, "wf:clock-anchor");
     redis_put_text(link, "at");
     redis_put_text(link, text);
-    return done(redis, 0, REDIS_REPLY_INTEGER, "note that the clock is right", error);
+    return expect_reply(redis, 0, REDIS_REPLY_INTEGER, "note that the clock is right", error);
 }

@@ -72,7 +72,7 @@ static int connect_peer(struct zmq_bus *bus, enum wf_service service, unsigned i
     return 0;
 }
 
-static int sent(int result, const char *to, struct wf_error *error)
+static int check_send(int result, const char *to, struct wf_error *error)
 {
     if (result >= 0)
         return 0;
@@ -90,8 +90,8 @@ static int bus_send(struct wf_bus *base, enum wf_service service, unsigned insta
     if (!bus->peers[service][instance].socket && connect_peer(bus, service, instance, error) < 0)
         return -1;
     void *socket = bus->peers[service][instance].socket;
-    return sent(zmq_send(socket, bytes.data, bytes.length, ZMQ_DONTWAIT), wf_service_name(service),
-                error);
+    return check_send(zmq_send(socket, bytes.data, bytes.length, ZMQ_DONTWAIT),
+                      wf_service_name(service), error);
 }
 
 static int bus_answer(struct wf_bus *base, enum wf_frame_source source, const struct wf_peer *peer,
@@ -101,11 +101,11 @@ static int bus_answer(struct wf_bus *base, enum wf_frame_source source, const st
     void *socket = source == WF_FRAME_DOOR ? bus->door.socket : bus->local.socket;
     WF_ASSERT(source != WF_FRAME_ANSWER && socket);
     /* With ROUTER_MANDATORY, an unknown or full peer fails the first part, so the second never fails. */
-    if (sent(zmq_send(socket, peer->bytes, peer->length, ZMQ_SNDMORE | ZMQ_DONTWAIT),
-             "the asking program", error) < 0)
+    if (check_send(zmq_send(socket, peer->bytes, peer->length, ZMQ_SNDMORE | ZMQ_DONTWAIT),
+                   "the asking program", error) < 0)
         return -1;
-    return sent(zmq_send(socket, bytes.data, bytes.length, ZMQ_DONTWAIT), "the asking program",
-                error);
+    return check_send(zmq_send(socket, bytes.data, bytes.length, ZMQ_DONTWAIT),
+                      "the asking program", error);
 }
 
 /* ---- receiving ---- */

@@ -13,7 +13,7 @@
  * above what the door accepts.  The queue is short, so that one connection holds at most 256 MiB here; the rest
  * of a portal's credit waits in TCP and in its own queue. */
 enum { DOOR_FRAME_MAX = 4 * 1024 * 1024, DOOR_QUEUE_FRAMES = 64 };
-enum { HANDSHAKE_MS = 5000, KEY_BYTES = 32, ZAP_PARTS = 7 };
+enum { HANDSHAKE_MS = 5000, KEY_BYTES = 32, ZAP_PARTS = 7, ZAP_REQUEST_ID_PART = 2 };
 
 static const char zap_endpoint[] = "inproc://zeromq.zap.01"; /* fixed by ZeroMQ RFC 27 */
 static const char zap_domain[] = "portals";
@@ -88,13 +88,13 @@ static int read_request(struct zmq_bus *bus, zmq_msg_t *request_id, uint8_t key[
             return 0;
         }
         parts++;
-        if (parts == 2)
+        if (parts == ZAP_REQUEST_ID_PART)
             (void)zmq_msg_move(request_id, &part);
         if (parts == ZAP_PARTS && zmq_msg_size(&part) == KEY_BYTES) {
             memcpy(key, zmq_msg_data(&part), KEY_BYTES);
             *key_length = KEY_BYTES;
         }
-        more = parts == 2 ? zmq_msg_more(request_id) : zmq_msg_more(&part);
+        more = parts == ZAP_REQUEST_ID_PART ? zmq_msg_more(request_id) : zmq_msg_more(&part);
         (void)zmq_msg_close(&part);
     }
     return parts;
@@ -118,13 +118,15 @@ void zmq_door_admit(struct zmq_bus *bus)
             (void)zmq_msg_close(&request_id);
             return;
         }
-        bool in = parts == ZAP_PARTS && key_length == KEY_BYTES &&
-                  zmq_z85_encode(name, key, KEY_BYTES) && bus->allowed(bus->allowed_context, name);
+        bool is_admitted = parts == ZAP_PARTS && key_length == KEY_BYTES &&
+                           zmq_z85_encode(name, key, KEY_BYTES) &&
+                           bus->allowed(bus->allowed_context, name);
+        /* A ZAP reply: version, request id, status code, status text, user id, metadata. */
         reply_text(bus, "1.0", ZMQ_SNDMORE);
         (void)zmq_msg_send(&request_id, bus->zap, ZMQ_SNDMORE | ZMQ_DONTWAIT);
-        reply_text(bus, in ? "200" : "400", ZMQ_SNDMORE);
-        reply_text(bus, in ? "OK" : "this key is not a portal's", ZMQ_SNDMORE);
-        reply_text(bus, in ? name : "", ZMQ_SNDMORE);
+        reply_text(bus, is_admitted ? "200" : "400", ZMQ_SNDMORE);
+        reply_text(bus, is_admitted ? "OK" : "this key is not a portal's", ZMQ_SNDMORE);
+        reply_text(bus, is_admitted ? name : "", ZMQ_SNDMORE);
         reply_text(bus, "", 0);
         (void)zmq_msg_close(&request_id);
     }

@@ -18,7 +18,7 @@ struct wf_archive_kept {
     struct wf_archive_kept *next;
     struct wf_worker *worker;
     struct wf_ask_in ask;
-    size_t lines;
+    size_t lines; /* how many are wanted; 0: one page */
     bool is_newest_first;
     uint32_t partition;
     char aggregate[WF_ADDRESS_MAX + 1];
@@ -69,7 +69,7 @@ static Endorse__V1__JournalLine *unpack_candidate(struct wf_bytes bytes,
     return NULL;
 }
 
-static bool keeps(const struct wf_archive_kept *kept, const ProtobufCBinaryData *bytes)
+static bool wants_line(const struct wf_archive_kept *kept, const ProtobufCBinaryData *bytes)
 {
     if (!kept->is_candidate)
         return true;
@@ -151,7 +151,7 @@ static void take_page(struct wf_archive_kept *kept, const Endorse__V1__LinesGive
     for (size_t i = 0, next = 0; i < page->n_lines; i++) {
         bool is_unproved = next < page->n_unproved && page->unproved[next] == i;
         next += is_unproved;
-        if (keeps(kept, &page->lines[i]))
+        if (wants_line(kept, &page->lines[i]))
             add_line(archived, &page->lines[i], is_unproved);
     }
     archived->has_gaps = page->has_gaps;
@@ -202,8 +202,8 @@ static const char *copy(uint8_t **at, const void *data, size_t length)
     return (const char *)begin;
 }
 
-static struct wf_archive_kept *keep(struct wf_worker *worker, const struct wf_ask_in *ask,
-                                    const Endorse__V1__LinesWanted *wanted, size_t lines)
+static struct wf_archive_kept *copy_question(struct wf_worker *worker, const struct wf_ask_in *ask,
+                                             const Endorse__V1__LinesWanted *wanted, size_t lines)
 {
     size_t actor = strlen(ask->actor), key = strlen(ask->key);
     struct wf_archive_kept *kept = calloc(1, sizeof *kept + actor + key + ask->payload.length + 3);
@@ -231,12 +231,12 @@ static struct wf_archive_kept *keep(struct wf_worker *worker, const struct wf_as
 void wf_archive_suspend(struct wf_worker *worker, const struct wf_ask_in *ask,
                         const Endorse__V1__LinesWanted *wanted, size_t lines)
 {
-    ask_page(keep(worker, ask, wanted, lines));
+    ask_page(copy_question(worker, ask, wanted, lines));
 }
 
 /* ---- one payload ---- */
 
-struct searching {
+struct search_state {
     const struct wf_payload_search *search;
     char aggregate[WF_KIND_MAX + WF_ID_MAX + 2];
     bool is_found;
@@ -244,27 +244,26 @@ struct searching {
 
 static bool search_line(void *context, uint64_t ms, uint64_t n, struct wf_bytes bytes)
 {
-    struct searching *searching = context;
-    const struct wf_payload_search *search = searching->search;
+    struct search_state *state = context;
+    const struct wf_payload_search *search = state->search;
     Endorse__V1__JournalLine *line = unpack_candidate(bytes, search->is_candidate);
     (void)ms;
     (void)n;
-    if (line && strcmp(line->aggregate, searching->aggregate) == 0)
-        searching->is_found =
-            search->take(search->context, wf_message_find(line->type),
-                         (struct wf_bytes){line->payload.data, line->payload.len});
+    if (line && strcmp(line->aggregate, state->aggregate) == 0)
+        state->is_found = search->take(search->context, wf_message_find(line->type),
+                                       (struct wf_bytes){line->payload.data, line->payload.len});
     endorse__v1__journal_line__free_unpacked(line, NULL);
-    return !searching->is_found;
+    return !state->is_found;
 }
 
-static void wait_for_candidates(struct wf_worker *worker, struct searching *searching)
+static void wait_for_candidates(struct wf_worker *worker, struct search_state *state)
 {
     Endorse__V1__LinesWanted wanted = ENDORSE__V1__LINES_WANTED__INIT;
     wanted.partition = wf_partition(worker->asking->to.id);
-    wanted.aggregate = searching->aggregate;
-    struct wf_archive_kept *kept = keep(worker, worker->asking, &wanted, CANDIDATES_MAX);
-    kept->is_candidate = searching->search->is_candidate;
-    worker->asking = NULL;
+    wanted.aggregate = state->aggregate;
+    struct wf_archive_kept *kept = copy_question(worker, worker->asking, &wanted, CANDIDATES_MAX);
+    kept->is_candidate = state->search->is_candidate;
+    worker->asking = NULL; /* tells wf_questions_run to send no reply yet */
     ask_page(kept);
 }
 
@@ -277,21 +276,22 @@ int wf_worker_find_payload(struct wf_worker *worker, const struct wf_payload_sea
     const struct wf_ask_in *ask = worker->asking;
     WF_ASSERT(ask);
     const struct wf_archived *old = ask->archived;
-    struct searching searching = {.search = search};
-    (void)snprintf(searching.aggregate, sizeof searching.aggregate, "%s/%s", ask->to.kind,
-                   ask->to.id);
-    for (size_t i = 0; old && i < old->count && !searching.is_found; i++)
-        (void)search_line(&searching, 0, 0, wf_archived_line(old, i));
-    if (!searching.is_found && wf_store_journal(worker->store, wf_partition(ask->to.id), 0,
-                                                search_line, &searching, error))
+    struct search_state state = {.search = search};
+    (void)snprintf(state.aggregate, sizeof state.aggregate, "%s/%s", ask->to.kind, ask->to.id);
+    for (size_t i = 0; old && i < old->count && !state.is_found; i++)
+        (void)search_line(&state, 0, 0, wf_archived_line(old, i));
+    if (!state.is_found &&
+        wf_store_journal(worker->store, wf_partition(ask->to.id), 0, search_line, &state, error))
         return -1;
-    if (searching.is_found)
+    if (state.is_found)
         return 0;
+    /* The line is lost if audit has already replied, or if there is no audit to ask. Otherwise a first run suspends
+     * the question, and its error is never sent. Only a second run, with audit away, shows that error. */
     if (old ? !old->is_away : !wf_archive_is_there(worker))
         return wf_fail(error, WF_BROKEN, "a line is missing from the journal of %s",
-                       searching.aggregate);
+                       state.aggregate);
     if (!old)
-        wait_for_candidates(worker, &searching);
+        wait_for_candidates(worker, &state);
     return wf_fail(
         error, WF_AGAIN,
         "Older records come from endorse-audit, which is not answering. Please try again.");

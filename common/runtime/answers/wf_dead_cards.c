@@ -11,9 +11,9 @@ enum { LETTERS_MAX = 120, DISCARDED_MAX = 40, FEW = 3 };
 
 struct cards {
     struct wf_worker *worker;
-    const char *find;
+    const char *find; /* the search text; "" matches all */
     json_t *letters, *discarded, *weeks;
-    json_int_t more;
+    json_int_t more; /* matching letters that did not fit the lists */
     wf_time last_repaired;
 };
 
@@ -81,6 +81,7 @@ static void count_by_week(json_t *weeks, wf_time since)
     wf_put_number(weeks, monday, count + 1);
 }
 
+/* Replaces each count below FEW with 0, which then stands for "a few": a week without letters has no member. */
 static void blur_small_counts(json_t *weeks)
 {
     const char *monday = NULL;

@@ -12,7 +12,7 @@
 #define STEP(name) ENDORSE__V1__MEND_STEP__MEND_##name
 
 enum { STEPS_MAX = 10000 /* parked messages in one turn */, INDEXES_MAX = 3 };
-static const wf_time go_on_after = WF_SECOND;
+static const wf_time resume_after = WF_SECOND;
 
 /* One operator's act on one dead letter, and its progress. */
 struct repair {
@@ -65,6 +65,7 @@ static int peek(struct repair *repair, char id[static WF_DEAD_ID], struct wf_err
     return 0;
 }
 
+/* Runs the batch of one parked message, and either counts it as taken or notes its obstacle. */
 static int step_one(struct repair *repair, struct wf_work *work, struct wf_error *error)
 {
     work->dead_since = repair->taken ? 0 : repair->letter.since;
@@ -85,7 +86,7 @@ static int step_list(struct repair *repair, struct wf_error *error)
 {
     struct wf_worker *worker = repair->worker;
     wf_time planned = worker->next_repair;
-    worker->next_repair = worker->monotonic + go_on_after;
+    worker->next_repair = worker->monotonic + resume_after;
     while (repair->taken < STEPS_MAX && !repair->obstacle.code) {
         struct wf_work *work = NULL;
         wf_arena_clear(&worker->frames);
@@ -112,8 +113,9 @@ static int step_unlisted_letter(struct repair *repair, struct wf_error *error)
 
 /* ---- recording the operator's act in the aggregate's journal ---- */
 
-static void list_for_a_while(struct wf_worker *worker, struct wf_work *work, const char *index,
-                             const char *member)
+/* Adds `member` to a sorted set under the present time, and cuts off members older than WF_DISCARDED_KEPT. */
+static void add_to_recent_index(struct wf_worker *worker, struct wf_work *work, const char *index,
+                                const char *member)
 {
     wf_time now = worker->clock->wall(worker->clock);
     wf_time min = now > WF_DISCARDED_KEPT ? now - WF_DISCARDED_KEPT : 0;
@@ -125,6 +127,7 @@ static void list_for_a_while(struct wf_worker *worker, struct wf_work *work, con
         .score = now};
 }
 
+/* Stores the copy of a discarded letter, which expires after `life`. An empty copy counts as none. */
 static void put_copy(struct repair *repair, struct wf_work *work, struct wf_bytes copy,
                      wf_time life)
 {
@@ -150,7 +153,7 @@ static void prepare_discard(struct repair *repair, struct wf_work *work)
     if (repair->letter.is_confidential || parked.aside.length)
         return;
     put_copy(repair, work, wf_letter_pack(worker, &repair->letter), WF_DISCARDED_KEPT);
-    list_for_a_while(worker, work, WF_DISCARDED_INDEX, repair->letter.id);
+    add_to_recent_index(worker, work, WF_DISCARDED_INDEX, repair->letter.id);
 }
 
 /* Prepares the commit that restores a discarded dead letter. It does not rejoin the parked list, so
@@ -188,7 +191,7 @@ static int note_act(struct repair *repair, struct wf_error *error)
     work->fields = repair->is_repaired ? &repair->rebuilt.fields : NULL;
     work->indexes = wf_pool_take(&worker->pool, INDEXES_MAX * sizeof *work->indexes);
     wf_address_format(&work->self, aggregate);
-    list_for_a_while(worker, work, WF_REPAIRED_INDEX, aggregate);
+    add_to_recent_index(worker, work, WF_REPAIRED_INDEX, aggregate);
     worker->was_repaired[wf_partition(work->self.id)] = true;
     if (repair->step == STEP(DISCARD))
         prepare_discard(repair, work);
@@ -197,18 +200,22 @@ static int note_act(struct repair *repair, struct wf_error *error)
     return wf_operator_commit(worker, work, error);
 }
 
+/* Records the operator's act, and then applies the messages that it frees:
+ *   retry, repair  the parked list if the letter heads it, and otherwise the letter alone
+ *   discard        the rest of the list, if the letter headed it and the act is no repeat
+ *   restore        none */
 static int act(struct repair *repair, struct wf_error *error)
 {
     char first[WF_DEAD_ID];
     if (peek(repair, first, error))
         return -1;
     repair->is_first = strcmp(first, repair->letter.id) == 0;
-    int noted = note_act(repair, error);
-    if (noted < 0)
+    int repeated = note_act(repair, error);
+    if (repeated < 0)
         return -1;
     if (repair->step == STEP(DISCARD) || repair->step == STEP(RESTORE)) {
         repair->taken = 1;
-        return repair->is_first && !noted && repair->step == STEP(DISCARD)
+        return repair->is_first && !repeated && repair->step == STEP(DISCARD)
                    ? step_list(repair, error)
                    : 0;
     }
@@ -232,6 +239,8 @@ static int rebuild_if_damaged(struct repair *repair, bool may_wait, struct wf_er
            wf_repair_awaits_lines(repair->worker, repair->ask, aggregate);
 }
 
+/* Carries out repair->step. Returns 0 even if an obstacle stops it, and -1 on an error. With `may_wait`, it returns
+ * 1 if the question was suspended until old journal lines arrive. */
 static int run(struct repair *repair, bool may_wait, struct wf_error *error)
 {
     bool is_trial = repair->step == STEP(TRIAL);
@@ -256,8 +265,9 @@ int wf_repair_plainly(struct wf_worker *worker, const struct wf_ask_in *ask, str
     struct repair repair = {.worker = worker, .ask = ask};
     repair.step = ask->message == WF_MESSAGE_DEAD_DISCARD ? STEP(DISCARD) : STEP(RETRY);
     const Endorse__V1__DeadAct *wanted = wf_operator_payload(worker, ask, error);
-    if (!wanted || wf_letter_find(worker, wanted->id, false, &repair.letter, error) ||
-        run(&repair, false, error))
+    if (!wanted ||
+        wf_letter_find(worker, wanted->id, /* is_discarded */ false, &repair.letter, error) ||
+        run(&repair, /* may_wait */ false, error))
         return -1;
     if (!repair.obstacle.code)
         return 0;
@@ -279,11 +289,11 @@ static int repair_confidential(const struct repair *model, struct wf_buffer *rep
         return -1;
     for (guint i = 0; i < letters->len; i++) {
         struct repair repair = *model;
-        struct wf_error untold = {0};
+        struct wf_error unreported = {0};
         repair.letter = g_array_index(letters, struct wf_letter, i);
         if (!repair.letter.is_confidential)
             continue;
-        is_any_left |= run(&repair, false, &untold) || repair.obstacle.code;
+        is_any_left |= run(&repair, /* may_wait */ false, &unreported) || repair.obstacle.code;
         is_any_done |= repair.taken > 0;
     }
     wf_letter_reply(json_pack("{s:b,s:b}", "done", is_any_done, "stuck", is_any_left), reply);
@@ -323,7 +333,7 @@ int wf_repair_answer(struct wf_worker *worker, const struct wf_ask_in *ask, stru
         return -1;
     if (repair.letter.is_confidential && ask->from != WF_ENDORSECTL)
         return wf_fail(error, WF_NOT_FOUND, "there is no such dead letter");
-    int result = run(&repair, true, error);
+    int result = run(&repair, /* may_wait */ true, error);
     if (!result)
         wf_letter_reply(result_of(&repair), reply);
     return result;
@@ -340,15 +350,16 @@ static void take_address(void *addresses, struct wf_bytes member, int64_t score)
         g_array_append_val(addresses, address);
 }
 
-static int go_on(struct wf_worker *worker, const struct wf_address *aggregate,
-                 struct wf_error *error)
+/* Goes on with an aggregate's parked list if its first message has no dead letter, and so waits for no operator. */
+static int resume_if_interrupted(struct wf_worker *worker, const struct wf_address *aggregate,
+                                 struct wf_error *error)
 {
     struct repair repair = {.worker = worker, .letter.aggregate = *aggregate};
     struct wf_letter letter;
     char first[WF_DEAD_ID];
     if (peek(&repair, first, error))
         return -1;
-    if (!first[0] || wf_letter_find(worker, first, false, &letter, error) == 0)
+    if (!first[0] || wf_letter_find(worker, first, /* is_discarded */ false, &letter, error) == 0)
         return 0;
     return error->code == WF_NOT_FOUND ? step_list(&repair, error) : -1;
 }
@@ -367,7 +378,7 @@ int wf_repair_turn(struct wf_worker *worker, struct wf_error *error)
             return -1;
     }
     for (guint i = 0; i < repaired->len; i++) {
-        if (go_on(worker, &g_array_index(repaired, struct wf_address, i), error) &&
+        if (resume_if_interrupted(worker, &g_array_index(repaired, struct wf_address, i), error) &&
             error->code != WF_BROKEN)
             return -1;
     }

@@ -18,6 +18,8 @@
 
 #include "outcomes_texts.def"
 
+/* An "anchor" is an outcome's sequence number with the hash of its ID. Up to ANCHORS are taken from the start of the
+ * log in Redis, ANCHOR_STEP outcomes apart. */
 enum { ANCHORS = 6, ANCHOR_STEP = 199 };
 static const wf_time copied_within = WF_HOUR; /* the longest cycle of endorse-audit */
 
@@ -26,7 +28,7 @@ struct reading {
     struct wf_store *store;
     char portal[WF_ID_MAX + 1];
     uint64_t after;
-    size_t limit, bytes;
+    size_t limit, bytes; /* the most rows, and the most bytes of their values */
     wf_outcomes_f *done;
     void *context;
     struct wf_buffer memory; /* holds the values; rows point into it once complete */
@@ -37,17 +39,18 @@ struct reading {
     Endorse__V1__OutcomeAnchor anchors[ANCHORS];
     uint8_t hashes[ANCHORS][32];
     size_t anchor_count;
-    wf_time log_since;
+    wf_time log_since; /* the time of the first anchor, the oldest outcome in Redis */
 };
 
 /* ---- rows ---- */
 
-static uint64_t reached(const struct reading *reading)
+static uint64_t last_sequence(const struct reading *reading)
 {
     size_t count = reading->rows.count;
     return count ? reading->rows.rows[count - 1].sequence : reading->after;
 }
 
+/* Whether another row of `more` bytes fits. The first row may exceed the limit on bytes. */
 static bool has_room(const struct reading *reading, size_t more)
 {
     return reading->rows.count < reading->limit &&
@@ -58,7 +61,7 @@ static bool has_room(const struct reading *reading, size_t more)
 static bool add(struct reading *reading, uint64_t sequence, struct wf_bytes value)
 {
     struct wf_outcome_rows *rows = &reading->rows;
-    if (sequence != reached(reading) + 1 || !has_room(reading, value.length))
+    if (sequence != last_sequence(reading) + 1 || !has_room(reading, value.length))
         return false;
     if (rows->count == reading->capacity) {
         reading->capacity = reading->capacity ? reading->capacity * 2 : 64;
@@ -112,58 +115,62 @@ static void finish(struct reading *reading, const struct wf_error *error)
 
 /* ---- the log ---- */
 
-struct look {
+struct log_scan {
     struct reading *reading;
     uint64_t first; /* 0: the log has no later outcome */
 };
 
 static void take_entry(void *context, uint64_t sequence, struct wf_bytes value)
 {
-    struct look *look = context;
-    look->first = look->first ? look->first : sequence;
-    (void)add(look->reading, sequence, value);
+    struct log_scan *scan = context;
+    scan->first = scan->first ? scan->first : sequence;
+    (void)add(scan->reading, sequence, value);
 }
 
 /* Sets `*is_gap` if the next outcome has been trimmed from the log. */
 static int read_log(struct reading *reading, bool *is_gap, struct wf_error *error)
 {
-    struct look look = {.reading = reading};
+    struct log_scan scan = {.reading = reading};
     char name[WF_ID_MAX + 8];
-    uint64_t from = reached(reading);
+    uint64_t from = last_sequence(reading);
     (void)snprintf(name, sizeof name, "log:%s", reading->portal);
     if (wf_store_log(reading->store, wf_partition(reading->portal), name, from,
-                     reading->limit - reading->rows.count, take_entry, &look, &reading->rows.last,
+                     reading->limit - reading->rows.count, take_entry, &scan, &reading->rows.last,
                      error))
         return -1;
-    *is_gap = look.first > from + 1;
+    *is_gap = scan.first > from + 1;
     return 0;
 }
 
 /* ---- older outcomes, from the audit copy ---- */
 
-static void go_on(struct reading *reading, bool is_answered);
+static void read_on(struct reading *reading, bool after_audit_answer);
 static void ask_copy(struct reading *reading);
 
 static void take_anchor(void *context, uint64_t sequence, struct wf_bytes value)
 {
     struct reading *reading = context;
-    size_t at = reading->anchor_count;
-    if (at == ANCHORS || (at && sequence != reading->anchors[at - 1].sequence + ANCHOR_STEP))
+    size_t index = reading->anchor_count;
+    if (index == ANCHORS ||
+        (index && sequence != reading->anchors[index - 1].sequence + ANCHOR_STEP))
         return;
     Endorse__V1__Outcome *outcome = endorse__v1__outcome__unpack(NULL, value.length, value.data);
     if (!outcome)
         return;
-    wf_sha256(wf_bytes_of(outcome->id), reading->hashes[at]);
-    endorse__v1__outcome_anchor__init(&reading->anchors[at]);
-    reading->anchors[at].sequence = sequence;
-    reading->anchors[at].id_hash = (ProtobufCBinaryData){.data = reading->hashes[at], .len = 32};
-    reading->log_since = at ? reading->log_since : outcome->time_ms;
+    wf_sha256(wf_bytes_of(outcome->id), reading->hashes[index]);
+    endorse__v1__outcome_anchor__init(&reading->anchors[index]);
+    reading->anchors[index].sequence = sequence;
+    reading->anchors[index].id_hash =
+        (ProtobufCBinaryData){.data = reading->hashes[index], .len = 32};
+    reading->log_since = index ? reading->log_since : outcome->time_ms;
     reading->anchor_count++;
     endorse__v1__outcome__free_unpacked(outcome, NULL);
 }
 
-/* Handles an outcome that the audit copy lacks. `next` is the next one that it has, or 0 if it has
- * no more. Returns false if the outcome may not be lost, because the copy may merely be lagging. */
+/* Handles an outcome that the audit copy lacks. `next` is the next one that it has, or 0 if it has no more. The
+ * first time, this takes anchors from the log and asks audit again. The second time, it finishes the reading and
+ * reports the outcomes as lost. Returns false, and leaves the reading to the caller, if no anchor could be read or
+ * the copy may merely be lagging. */
 static bool handle_copy_gap(struct reading *reading, uint64_t next)
 {
     struct wf_error error = {0};
@@ -180,9 +187,9 @@ static bool handle_copy_gap(struct reading *reading, uint64_t next)
     }
     if (!next && wf_worker_now(reading->worker) - reading->log_since < copied_within)
         return false;
-    uint64_t kept = reading->anchors[0].sequence;
-    reading->rows.after_lost = next ? MIN(next, kept) : kept;
-    g_autofree char *after = g_strdup_printf("%" G_GUINT64_FORMAT, reached(reading));
+    uint64_t first_in_log = reading->anchors[0].sequence;
+    reading->rows.after_lost = next ? MIN(next, first_in_log) : first_in_log;
+    g_autofree char *after = g_strdup_printf("%" G_GUINT64_FORMAT, last_sequence(reading));
     g_autofree char *last = g_strdup_printf("%" G_GUINT64_FORMAT, reading->rows.after_lost - 1);
     wf_format_text(&text, TEXT_OUTCOMES_LOST, {"after", after}, {"last", last});
     (void)wf_fail(&error, WF_AGAIN, "%s", wf_buffer_string(&text));
@@ -196,7 +203,7 @@ static void take_answer(void *context, const struct wf_outcome *outcome)
 {
     struct reading *reading = context;
     struct wf_error error = {0};
-    uint64_t from = reached(reading);
+    uint64_t from = last_sequence(reading);
     Endorse__V1__OutcomesPage *page =
         outcome->reply == WF_REPLY_OK ? endorse__v1__outcomes_page__unpack(
                                             NULL, outcome->payload.length, outcome->payload.data)
@@ -211,8 +218,8 @@ static void take_answer(void *context, const struct wf_outcome *outcome)
     uint64_t next = has_any ? page->outcomes[0]->sequence : 0;
     if (page)
         endorse__v1__outcomes_page__free_unpacked(page, NULL);
-    if (reached(reading) > from) {
-        go_on(reading, true);
+    if (last_sequence(reading) > from) {
+        read_on(reading, true);
         return;
     }
     if (has_any && reading->rows.count) { /* return these rows; the next request reports the gap */
@@ -235,17 +242,19 @@ static void ask_copy(struct reading *reading)
     wanted.anchors = anchors;
     wanted.asker = (char *)wf_service_name(wf_worker_domain(reading->worker)->service);
     wanted.portal = reading->portal;
-    wanted.after = reached(reading);
+    wanted.after = last_sequence(reading);
     wanted.limit = (uint32_t)(reading->limit - reading->rows.count);
     wf_archive_ask(reading->worker, WF_MESSAGE_OUTCOMES_WANTED, &wanted.base, &wanted.proof,
                    take_answer, reading);
 }
 
-static void go_on(struct reading *reading, bool is_answered)
+/* Reads on in the log unless the rows are full. Then it asks audit if the next outcome was trimmed, or else
+ * finishes. */
+static void read_on(struct reading *reading, bool after_audit_answer)
 {
     struct wf_error error = {0};
     bool is_gap = false;
-    bool is_full = is_answered && !has_room(reading, 0);
+    bool is_full = after_audit_answer && !has_room(reading, 0);
     if (!is_full && read_log(reading, &is_gap, &error))
         finish(reading, &error);
     else if (is_gap)
@@ -268,5 +277,5 @@ void wf_outcomes_read(struct wf_worker *worker, struct wf_store *store, const ch
     reading->bytes = bytes;
     reading->done = done;
     reading->context = context;
-    go_on(reading, false);
+    read_on(reading, false);
 }

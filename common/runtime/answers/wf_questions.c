@@ -109,7 +109,7 @@ static int set_clock(struct wf_worker *worker, const struct wf_ask_in *ask, stru
     return 0;
 }
 
-static int tell_status(struct wf_worker *worker, struct wf_buffer *reply)
+static int answer_status(struct wf_worker *worker, struct wf_buffer *reply)
 {
     Endorse__V1__WorkerStatus status = ENDORSE__V1__WORKER_STATUS__INIT;
     struct wf_buffer row = {0};
@@ -128,7 +128,7 @@ static int reload(struct wf_worker *worker, const struct wf_ask_in *ask, struct 
     wf_log(WF_LOG_OPERATOR, "actor=%s type=%s", ask->actor, wf_message_row(ask->message)->type);
     if (wf_worker_reload(worker, error))
         return wf_fail(error, WF_BROKEN, "%s", worker->rules_error);
-    return tell_status(worker, reply);
+    return answer_status(worker, reply);
 }
 
 static int show(struct wf_worker *worker, const struct wf_ask_in *ask, struct wf_buffer *reply,
@@ -150,7 +150,7 @@ void wf_operator_run(struct wf_worker *worker, const struct wf_ask_in *ask)
     if (ask->message == WF_MESSAGE_SHOW)
         result = show(worker, ask, &reply, &error);
     else if (ask->message == WF_MESSAGE_STATUS)
-        result = tell_status(worker, &reply);
+        result = answer_status(worker, &reply);
     else if (ask->message == WF_MESSAGE_REPLAY)
         result = wf_replay_answer(worker, ask, &reply, &error);
     else if (ask->message == WF_MESSAGE_RELOAD)
@@ -167,7 +167,7 @@ void wf_operator_run(struct wf_worker *worker, const struct wf_ask_in *ask)
         result = wf_repair_answer(worker, ask, &reply, &error);
     else if (ask->message == WF_MESSAGE_FLOW_SET)
         result = wf_operator_set_flow(worker, ask, &error);
-    else
+    else /* WF_MESSAGE_DEAD_RETRY or WF_MESSAGE_DEAD_DISCARD */
         result = wf_repair_plainly(worker, ask, &error);
     /* A suspended question (result 1) has no answer yet, so a failed walk does not fail it. */
     if (wf_store_end_walk(worker->store, result, &error) < 0 && result <= 0)
@@ -207,7 +207,7 @@ void wf_questions_run(struct wf_worker *worker)
         worker->asking = ask;
         if (answer(worker, ask, &reply, &error) == 0)
             error = (struct wf_error){0};
-        if (worker->asking)
+        if (worker->asking) /* NULL if the question was suspended; it runs again later */
             send_reply(worker, ask, wf_buffer_bytes(&reply), &error);
         worker->asking = NULL;
         wf_archive_release(ask);

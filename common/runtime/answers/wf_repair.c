@@ -101,6 +101,7 @@ static void take_line(struct rebuilding *rebuilding, struct wf_bytes bytes)
         return;
     rebuilding->obstacle = follow(rebuilding, line);
     state->version = line->version;
+    /* If the aggregate ended here, any later line begins a new one with the same ID. */
     if (!line->ended)
         return;
     memset(rebuilding->head, 0, sizeof rebuilding->head);
@@ -148,7 +149,7 @@ int wf_repair_rebuild(struct wf_worker *worker, const struct wf_address *aggrega
     if (wf_store_journal(worker->store, wf_partition(aggregate->id), 0, keep_line, &rebuilding,
                          error))
         return -1;
-    for (size_t i = old ? old->count : 0; i-- > 0;)
+    for (size_t i = old ? old->count : 0; i-- > 0;) /* audit sent the newest first */
         take_line(&rebuilding, wf_archived_line(old, i));
     for (guint i = 0; i < recent->len; i++) {
         GBytes *line = g_ptr_array_index(recent, i);

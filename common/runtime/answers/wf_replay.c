@@ -23,7 +23,7 @@ struct old_lines {
     bool is_done; /* the remaining lines are in Redis */
 };
 
-static bool old_lines_wants(const struct old_lines *old)
+static bool old_lines_need_page(const struct old_lines *old)
 {
     return !old->is_done && old->at == old->page.count;
 }
@@ -31,14 +31,14 @@ static bool old_lines_wants(const struct old_lines *old)
 /* Suspends the question until endorse-audit sends the next page of old lines: those of one
  * aggregate, or of the whole partition if its kind is "". */
 static void old_lines_ask(struct wf_worker *worker, const struct wf_ask_in *ask,
-                          const struct old_lines *old, const struct wf_address *one,
+                          const struct old_lines *old, const struct wf_address *scope,
                           unsigned partition)
 {
     Endorse__V1__LinesWanted wanted = ENDORSE__V1__LINES_WANTED__INIT;
     Endorse__V1__LinesPlace after = ENDORSE__V1__LINES_PLACE__INIT;
     char aggregate[WF_ADDRESS_MAX + 1] = "";
-    if (one->kind[0])
-        (void)snprintf(aggregate, sizeof aggregate, "%s/%s", one->kind, one->id);
+    if (scope->kind[0])
+        (void)snprintf(aggregate, sizeof aggregate, "%s/%s", scope->kind, scope->id);
     wanted.partition = partition;
     wanted.aggregate = aggregate;
     wanted.until_ms = old->page.through_ms;
@@ -66,6 +66,8 @@ static int old_lines_take(struct old_lines *old, struct wf_archived *page, struc
 
 /* ---- a replay ---- */
 
+enum { IN_FORCE, PROPOSED }; /* the indexes of replay_case.ways */
+
 enum {
     SLICE_STEPS = 64,       /* decisions of a slice: some milliseconds */
     SLICE_LINES = 1000,     /* lines scanned, most of them of other aggregates */
@@ -78,14 +80,15 @@ enum {
 static const wf_time idle_until = 30 * WF_SECOND; /* then another replay may begin */
 static const wf_time tick_lag = WF_HOUR; /* an unfired deadline this late shows an outage */
 
-/* One aggregate in a replay. It has two states, called ways: ways[0] under the rules in force, and
- * ways[1] under the proposed rules. */
+/* One aggregate in a replay. It has two states, called ways: one under the rules in force, and one under the
+ * proposed rules. A replay of a single aggregate uses only the first, even if it has proposed rules. */
 struct replay_case {
     struct wf_address self;
     const struct wf_machine *machine;
     struct wf_replayed ways[2];
     uint8_t head[WF_CHAIN_SIZE];
     struct wf_trail trail;
+    /* the two ways have decided a line differently; only the first is reported */
     bool has_differed;
     bool has_diverged; /* under the rules in force, a line came out differently than recorded */
     bool lacks_lines;
@@ -95,10 +98,11 @@ struct replay_case {
 
 struct wf_replay {
     char session[SESSION_TEXT];
-    wf_time used;
-    void *rules; /* the proposed rules; NULL: none */
+    wf_time used; /* when its last slice ran; monotonic */
+    void *rules;  /* the proposed rules; NULL: none */
     char association[WF_ID_MAX + 1];
-    struct wf_address one; /* kind "": all aggregates */
+    /* the one aggregate to replay; kind "": all of them, under two sets of rules */
+    struct wf_address scope;
     unsigned partition;
     bool has_archive;
     bool has_gaps;        /* the audit copy is damaged somewhere */
@@ -109,7 +113,7 @@ struct wf_replay {
     GPtrArray *order; /* owns the cases */
     guint ended;      /* how many cases end_case has finished */
     uint64_t lines, aggregates;
-    size_t bytes;
+    size_t bytes; /* memory of this partition's states */
 };
 
 /* The part of a replay that answers one question. */
@@ -127,8 +131,8 @@ struct slice {
 static void free_case(gpointer pointer)
 {
     struct replay_case *replayed = pointer;
-    wf_fields_fini(&replayed->ways[0].fields);
-    wf_fields_fini(&replayed->ways[1].fields);
+    wf_fields_fini(&replayed->ways[IN_FORCE].fields);
+    wf_fields_fini(&replayed->ways[PROPOSED].fields);
     wf_buffer_fini(&replayed->pieces);
     free(replayed);
 }
@@ -170,13 +174,13 @@ static bool read_scope(struct wf_worker *worker, const Endorse__V1__Replay *want
         return !wanted->id[0];
     if (!wf_id_is_valid(wanted->id) || !wf_work_machine(worker, wanted->kind))
         return false;
-    replay->one = wf_address_make(worker->domain->service, wanted->kind, wanted->id);
+    replay->scope = wf_address_make(worker->domain->service, wanted->kind, wanted->id);
     return true;
 }
 
 static unsigned first_partition(const struct wf_worker *worker, const struct wf_replay *replay)
 {
-    return replay->one.kind[0] ? wf_partition(replay->one.id) : worker->instance;
+    return replay->scope.kind[0] ? wf_partition(replay->scope.id) : worker->instance;
 }
 
 static int begin(struct wf_worker *worker, const Endorse__V1__Replay *wanted,
@@ -208,7 +212,7 @@ static int begin(struct wf_worker *worker, const Endorse__V1__Replay *wanted,
     else if (wanted->folder[0] &&
              rules->open(worker->config, wanted->folder, &replay->rules, error))
         result = wf_fail(error, WF_INVALID, "%s", wf_pool_text(&worker->pool, error->text));
-    else if (!wanted->folder[0] && !replay->one.kind[0])
+    else if (!wanted->folder[0] && !replay->scope.kind[0])
         result = wf_fail(error, WF_INVALID, "folder: which other rules to compare with");
     else
         result = wf_rules_amend(worker, replay->rules, error);
@@ -229,7 +233,7 @@ static Endorse__V1__Judgement *unpack_judgement(struct wf_bytes packed)
 
 /* Describes a result, such as "accepted", "refused: incomplete", or "nothing". A judgement's own
  * words are used if there is one. */
-static const char *say(struct wf_worker *worker, const struct wf_replay_result *result)
+static const char *describe_result(struct wf_worker *worker, const struct wf_replay_result *result)
 {
     Endorse__V1__Judgement *judgement = unpack_judgement(result->judgement);
     const char *text = "";
@@ -247,7 +251,7 @@ static const char *say(struct wf_worker *worker, const struct wf_replay_result *
     return text;
 }
 
-static ProtobufCBinaryData kept(struct wf_worker *worker, struct wf_bytes bytes)
+static ProtobufCBinaryData copy_to_pool(struct wf_worker *worker, struct wf_bytes bytes)
 {
     struct wf_bytes copy = wf_pool_copy(&worker->pool, bytes);
     return (ProtobufCBinaryData){.data = (uint8_t *)(uintptr_t)copy.data, .len = copy.length};
@@ -280,7 +284,7 @@ static void count_bytes(struct slice *slice, const Endorse__V1__ReplayedLine *ro
 
 /* Reports missing journal lines. The asker then drops the aggregate's rows from that version on,
  * and does not trust later replayed decisions. */
-static void tell_gap(struct slice *slice, struct replay_case *replayed, struct wf_gap gap)
+static void report_gap(struct slice *slice, struct replay_case *replayed, struct wf_gap gap)
 {
     if (!gap.count && !gap.untrusted)
         return;
@@ -292,7 +296,7 @@ static void tell_gap(struct slice *slice, struct replay_case *replayed, struct w
 }
 
 /* Loads the case's aggregate as it is stored now; NULL on failure. */
-static const struct wf_entity *stored(struct slice *slice, const struct replay_case *replayed)
+static const struct wf_entity *load_stored(struct slice *slice, const struct replay_case *replayed)
 {
     struct wf_entity *entity = NULL;
     bool is_unread = wf_batch_state(slice->worker, replayed->machine, replayed->self.id, &entity,
@@ -308,7 +312,7 @@ static bool is_same_judgement(struct wf_bytes one, struct wf_bytes other)
            (!one.length || memcmp(one.data, other.data, one.length) == 0);
 }
 
-static struct wf_replay_result recorded(const Endorse__V1__JournalLine *line)
+static struct wf_replay_result recorded_result(const Endorse__V1__JournalLine *line)
 {
     bool is_refused = line->step == ENDORSE__V1__JOURNAL_STEP__JOURNAL_STEP_REFUSED;
     return (struct wf_replay_result){
@@ -319,26 +323,26 @@ static struct wf_replay_result recorded(const Endorse__V1__JournalLine *line)
 }
 
 /* Decides a line again and compares the result.  `is_whole`: its chain hash is right. */
-static void tell_again(struct slice *slice, struct replay_case *replayed,
-                       const Endorse__V1__JournalLine *line, bool is_whole)
+static void recheck_line(struct slice *slice, struct replay_case *replayed,
+                         const Endorse__V1__JournalLine *line, bool is_whole)
 {
     struct wf_worker *worker = slice->worker;
     struct wf_replay *replay = slice->replay;
-    struct wf_replay_result was = recorded(line);
+    struct wf_replay_result was = recorded_result(line);
     struct wf_replay_result now;
     if (replay->rules)
         wf_rules_swap(worker, &replay->rules);
-    wf_replay_line(worker, &replayed->self, line, &replayed->ways[0], &now);
+    wf_replay_line(worker, &replayed->self, line, &replayed->ways[IN_FORCE], &now);
     if (replay->rules)
         wf_rules_swap(worker, &replay->rules);
     Endorse__V1__ReplayedLine *row = add_row(slice, &replayed->self);
     row->version = line->version;
     row->time_ms = line->time_ms;
     row->type = (char *)wf_pool_text(&worker->pool, line->type);
-    row->was = (char *)say(worker, &was);
-    row->now = (char *)say(worker, &now);
-    row->judgement_was = kept(worker, was.judgement);
-    row->judgement_now = kept(worker, now.judgement);
+    row->was = (char *)describe_result(worker, &was);
+    row->now = (char *)describe_result(worker, &now);
+    row->judgement_was = copy_to_pool(worker, was.judgement);
+    row->judgement_now = copy_to_pool(worker, now.judgement);
     row->edition_was = (char *)wf_pool_text(&worker->pool, was.edition);
     row->edition_now = (char *)now.edition;
     row->rules_was = (char *)wf_pool_text(&worker->pool, line->rules);
@@ -349,7 +353,7 @@ static void tell_again(struct slice *slice, struct replay_case *replayed,
     row->agrees = is_whole && !now.problem && strcmp(row->was, row->now) == 0 &&
                   strcmp(row->edition_was, row->edition_now) == 0 &&
                   is_same_judgement(was.judgement, now.judgement);
-    if (!row->agrees && replayed->ways[0].has_gap)
+    if (!row->agrees && replayed->ways[IN_FORCE].has_gap)
         row->now = (char *)"erased";
     if (!is_whole)
         row->problem = (char *)"chain";
@@ -361,17 +365,18 @@ static void tell_again(struct slice *slice, struct replay_case *replayed,
 static void take_checkpoint(struct slice *slice, struct replay_case *replayed,
                             const Endorse__V1__JournalLine *line)
 {
-    const struct wf_entity *entity = stored(slice, replayed);
-    if (entity && wf_checkpoint_read(entity, line, &replayed->pieces, &replayed->ways[0].fields))
-        replayed->builds_on_earlier = replayed->ways[0].has_gap = false;
+    const struct wf_entity *entity = load_stored(slice, replayed);
+    if (entity &&
+        wf_checkpoint_read(entity, line, &replayed->pieces, &replayed->ways[IN_FORCE].fields))
+        replayed->builds_on_earlier = replayed->ways[IN_FORCE].has_gap = false;
 }
 
 /* ---- all aggregates: two sets of rules ---- */
 
-/* Swaps in the rules of a way (0: in force, 1: proposed). A second call swaps them back. */
+/* Swaps in the rules of a way. A second call swaps them back. */
 static void swap_rules_of_way(struct slice *slice, unsigned way)
 {
-    if (way == 1)
+    if (way == PROPOSED)
         wf_rules_swap(slice->worker, &slice->replay->rules);
 }
 
@@ -402,17 +407,19 @@ static bool is_tick(const Endorse__V1__JournalLine *line)
 static wf_time deadlines_ran_until(struct slice *slice, const struct replay_case *replayed,
                                    wf_time now)
 {
-    wf_time due = wf_replay_deadline(slice->worker, replayed->machine, &replayed->ways[0]);
+    wf_time due = wf_replay_deadline(slice->worker, replayed->machine, &replayed->ways[IN_FORCE]);
     return !replayed->has_diverged && due <= now - tick_lag ? due - 1 : now;
 }
 
+/* Decides a line under the rules of one way. Deadlines that are tick_lag or more older than the line fire first, but
+ * none after `ticks_until`. A line that records a deadline is ignored if none is due in this way. */
 static void step_way(struct slice *slice, struct replay_case *replayed, unsigned way,
-                     const Endorse__V1__JournalLine *line, wf_time ran,
+                     const Endorse__V1__JournalLine *line, wf_time ticks_until,
                      struct wf_replay_result *result)
 {
     struct wf_worker *worker = slice->worker;
     swap_rules_of_way(slice, way);
-    tick_until(slice, replayed, way, MIN(ran, line->time_ms - tick_lag));
+    tick_until(slice, replayed, way, MIN(ticks_until, line->time_ms - tick_lag));
     if (is_tick(line) &&
         wf_replay_deadline(worker, replayed->machine, &replayed->ways[way]) > line->time_ms)
         *result = (struct wf_replay_result){.step = WF_IGNORED, .reason = "", .edition = ""};
@@ -423,7 +430,8 @@ static void step_way(struct slice *slice, struct replay_case *replayed, unsigned
 }
 
 /* Whether the case belongs to the requested association; true if none was requested. */
-static bool is_wanted(const struct slice *slice, struct replay_case *replayed, const char *shown)
+static bool is_in_association(const struct slice *slice, struct replay_case *replayed,
+                              const char *shown)
 {
     const char *association = slice->replay->association;
     json_t *state = association[0] ? json_loads(shown, 0, NULL) : NULL;
@@ -441,18 +449,20 @@ static void compare_line(struct slice *slice, struct replay_case *replayed,
 {
     struct wf_worker *worker = slice->worker;
     struct wf_replay_result results[2];
-    wf_time ran =
+    wf_time ticks_until =
         is_tick(line) ? line->happened_ms - 1 : deadlines_ran_until(slice, replayed, line->time_ms);
     for (unsigned way = 0; way < 2; way++)
-        step_way(slice, replayed, way, line, ran, &results[way]);
-    replayed->has_diverged |= results[0].problem || results[0].step != recorded(line).step;
-    const char *was = say(worker, &results[0]);
-    const char *now = say(worker, &results[1]);
-    bool is_not_due = !results[0].is_due || !results[1].is_due;
+        step_way(slice, replayed, way, line, ticks_until, &results[way]);
+    replayed->has_diverged |=
+        results[IN_FORCE].problem || results[IN_FORCE].step != recorded_result(line).step;
+    const char *was = describe_result(worker, &results[IN_FORCE]);
+    const char *now = describe_result(worker, &results[PROPOSED]);
+    bool is_not_due = !results[IN_FORCE].is_due || !results[PROPOSED].is_due;
     if (replayed->has_differed || is_not_due || strcmp(was, now) == 0)
         return; /* a deadline that only moved is no different decision; the final state shows it */
     replayed->has_differed = true;
-    if (!is_wanted(slice, replayed, wf_replay_show(worker, replayed->machine, &replayed->ways[0])))
+    if (!is_in_association(slice, replayed,
+                           wf_replay_show(worker, replayed->machine, &replayed->ways[IN_FORCE])))
         return;
     Endorse__V1__ReplayedLine *row = add_row(slice, &replayed->self);
     row->version = line->version;
@@ -460,10 +470,10 @@ static void compare_line(struct slice *slice, struct replay_case *replayed,
     row->type = (char *)wf_pool_text(&worker->pool, line->type);
     row->was = (char *)was;
     row->now = (char *)now;
-    row->edition_was = (char *)results[0].edition;
-    row->edition_now = (char *)results[1].edition;
-    row->judgement_was = kept(worker, results[0].judgement);
-    row->judgement_now = kept(worker, results[1].judgement);
+    row->edition_was = (char *)results[IN_FORCE].edition;
+    row->edition_now = (char *)results[PROPOSED].edition;
+    row->judgement_was = copy_to_pool(worker, results[IN_FORCE].judgement);
+    row->judgement_now = copy_to_pool(worker, results[PROPOSED].judgement);
     count_bytes(slice, row);
 }
 
@@ -471,13 +481,14 @@ static void compare_line(struct slice *slice, struct replay_case *replayed,
  * its last line was read, or whose lines are missing or erased, cannot be judged. */
 static void report_if_diverged(struct slice *slice, struct replay_case *replayed)
 {
-    const struct wf_entity *entity = stored(slice, replayed);
-    if (!entity || replayed->ways[0].has_gap || replayed->lacks_lines ||
+    const struct wf_entity *entity = load_stored(slice, replayed);
+    if (!entity || replayed->ways[IN_FORCE].has_gap || replayed->lacks_lines ||
         memcmp(entity->head, replayed->head, WF_CHAIN_SIZE) != 0)
         return;
     const struct wf_replayed real = {.fields = entity->fields};
-    if (wf_replay_is_alike(slice->worker, replayed->machine, &real, &replayed->ways[0]) ||
-        !is_wanted(slice, replayed, wf_replay_show(slice->worker, replayed->machine, &real)))
+    if (wf_replay_is_alike(slice->worker, replayed->machine, &real, &replayed->ways[IN_FORCE]) ||
+        !is_in_association(slice, replayed,
+                           wf_replay_show(slice->worker, replayed->machine, &real)))
         return;
     Endorse__V1__ReplayedLine *row = add_row(slice, &replayed->self);
     row->problem = (char *)"strayed";
@@ -490,19 +501,20 @@ static void end_case(struct slice *slice, struct replay_case *replayed)
     struct wf_worker *worker = slice->worker;
     const char *shown[2];
     report_if_diverged(slice, replayed);
-    wf_time ran = deadlines_ran_until(slice, replayed, worker->business);
+    wf_time ticks_until = deadlines_ran_until(slice, replayed, worker->business);
     for (unsigned way = 0; way < 2; way++) {
         swap_rules_of_way(slice, way);
-        tick_until(slice, replayed, way, ran);
+        tick_until(slice, replayed, way, ticks_until);
         shown[way] = wf_replay_show(worker, replayed->machine, &replayed->ways[way]);
         swap_rules_of_way(slice, way);
     }
     slice->steps++;
-    if (strcmp(shown[0], shown[1]) == 0 || !is_wanted(slice, replayed, shown[0]))
+    if (strcmp(shown[IN_FORCE], shown[PROPOSED]) == 0 ||
+        !is_in_association(slice, replayed, shown[IN_FORCE]))
         return;
     Endorse__V1__ReplayedLine *row = add_row(slice, &replayed->self);
-    row->was = (char *)shown[0];
-    row->now = (char *)shown[1];
+    row->was = (char *)shown[IN_FORCE];
+    row->now = (char *)shown[PROPOSED];
     row->time_ms = worker->business;
     count_bytes(slice, row);
 }
@@ -532,7 +544,7 @@ static struct replay_case *find_case(struct slice *slice, const char *aggregate)
     found->machine = wf_work_machine(slice->worker, self.kind);
     g_ptr_array_add(replay->order, found);
     (void)g_hash_table_insert(replay->cases, key, found);
-    replay->aggregates += found->machine && (replay->one.kind[0] || found->machine->is_ruled);
+    replay->aggregates += found->machine && (replay->scope.kind[0] || found->machine->is_ruled);
     return found;
 }
 
@@ -545,29 +557,31 @@ static size_t memory_of(const struct replay_case *replayed)
     return bytes;
 }
 
-static bool is_other(const struct slice *slice, struct wf_bytes line)
+static bool is_of_other_aggregate(const struct slice *slice, struct wf_bytes line)
 {
-    const struct wf_address *one = &slice->replay->one;
+    const struct wf_address *scope = &slice->replay->scope;
     char text[WF_ADDRESS_MAX + 1];
-    if (!one->kind[0])
+    if (!scope->kind[0])
         return false;
-    (void)snprintf(text, sizeof text, "%s/%s", one->kind, one->id);
+    (void)snprintf(text, sizeof text, "%s/%s", scope->kind, scope->id);
     return !wf_replay_is_line_of(line, text);
 }
 
-static void take(struct slice *slice, struct wf_bytes bytes, bool is_unproved)
+/* Checks a journal line against its aggregate's hash chain, reports any gap before it, and decides it again.
+ * `is_unproved`: it comes from the audit copy, and no signed checkpoint covers it. */
+static void replay_line(struct slice *slice, struct wf_bytes bytes, bool is_unproved)
 {
     struct wf_worker *worker = slice->worker;
     struct wf_replay *replay = slice->replay;
     wf_arena_clear(&worker->frames);
     const Endorse__V1__JournalLine *line = wf_journal_decode(bytes, &worker->frames);
     struct replay_case *replayed = line ? find_case(slice, line->aggregate) : NULL;
-    if (!replayed || !replayed->machine || (!replay->one.kind[0] && !replayed->machine->is_ruled))
+    if (!replayed || !replayed->machine || (!replay->scope.kind[0] && !replayed->machine->is_ruled))
         return;
     if (is_unproved && line->version <= replayed->trail.sure)
         return;
     struct wf_gap gap = wf_trail_take(&replayed->trail, bytes, line, is_unproved);
-    tell_gap(slice, replayed, gap);
+    report_gap(slice, replayed, gap);
     if ((gap.count || gap.untrusted) && line->previous.len == WF_CHAIN_SIZE)
         /* So the gap does not fail this line too. */
         memcpy(replayed->head, line->previous.data, WF_CHAIN_SIZE);
@@ -579,15 +593,16 @@ static void take(struct slice *slice, struct wf_bytes bytes, bool is_unproved)
     if (!is_whole && line->chain.len == WF_CHAIN_SIZE)
         memcpy(replayed->head, line->chain.data,
                WF_CHAIN_SIZE); /* so later lines do not fail too */
-    /* A comparison of rules needs every line, since the other rules would have led to another checkpoint. */
+    /* Only a replay of one aggregate starts over from a checkpoint. A comparison of rules needs every line,
+     * since the other rules would have led to another checkpoint. */
     bool is_checkpoint = line->step == ENDORSE__V1__JOURNAL_STEP__JOURNAL_STEP_CHECKPOINT;
-    if (is_checkpoint && replay->one.kind[0])
+    if (is_checkpoint && replay->scope.kind[0])
         take_checkpoint(slice, replayed, line);
     if (is_checkpoint || line->step == ENDORSE__V1__JOURNAL_STEP__JOURNAL_STEP_OPERATOR)
         return;
     size_t before = memory_of(replayed);
-    if (replay->one.kind[0])
-        tell_again(slice, replayed, line, is_whole);
+    if (replay->scope.kind[0])
+        recheck_line(slice, replayed, line, is_whole);
     else
         compare_line(slice, replayed, line);
     slice->steps++;
@@ -596,7 +611,7 @@ static void take(struct slice *slice, struct wf_bytes bytes, bool is_unproved)
 
 /* Replays one line if it is wanted. False if the slice is full; the next slice starts with this
  * line. */
-static bool look_at(struct slice *slice, struct wf_bytes bytes, bool is_unproved)
+static bool scan_line(struct slice *slice, struct wf_bytes bytes, bool is_unproved)
 {
     struct wf_replay *replay = slice->replay;
     slice->is_full = slice->steps >= SLICE_STEPS || slice->seen >= SLICE_LINES ||
@@ -606,8 +621,8 @@ static bool look_at(struct slice *slice, struct wf_bytes bytes, bool is_unproved
         return false;
     slice->seen++;
     replay->lines++;
-    if (!is_other(slice, bytes))
-        take(slice, bytes, is_unproved);
+    if (!is_of_other_aggregate(slice, bytes))
+        replay_line(slice, bytes, is_unproved);
     return true;
 }
 
@@ -617,7 +632,7 @@ static bool take_line(void *context, uint64_t ms, uint64_t n, struct wf_bytes by
     struct wf_replay *replay = slice->replay;
     if (ms < replay->ms || (ms == replay->ms && n <= replay->n))
         return true; /* already taken, in the previous slice or from the audit copy */
-    if (!look_at(slice, bytes, false))
+    if (!scan_line(slice, bytes, false))
         return false;
     replay->ms = ms;
     replay->n = n;
@@ -629,7 +644,7 @@ static void read_old(struct slice *slice)
     struct wf_replay *replay = slice->replay;
     struct old_lines *old = &replay->old;
     while (old->at < old->page.count &&
-           look_at(slice, wf_archived_line(&old->page, old->at), old->page.is_unproved[old->at]))
+           scan_line(slice, wf_archived_line(&old->page, old->at), old->page.is_unproved[old->at]))
         old->at++;
     replay->has_gaps = replay->has_gaps || old->page.has_gaps;
     old->is_done = old->at == old->page.count && !old->page.has_next;
@@ -642,20 +657,21 @@ static void read_old(struct slice *slice)
 static int check_ends(struct slice *slice, struct wf_error *error)
 {
     struct wf_replay *replay = slice->replay;
-    if (replay->one.kind[0])
-        (void)find_case(
-            slice, wf_pool_format(&slice->worker->pool, "%s/%s", replay->one.kind, replay->one.id));
+    if (replay->scope.kind[0])
+        (void)find_case(slice, wf_pool_format(&slice->worker->pool, "%s/%s", replay->scope.kind,
+                                              replay->scope.id));
     for (guint i = 0; i < replay->order->len; i++) {
         struct replay_case *replayed = g_ptr_array_index(replay->order, i);
         struct wf_entity *entity = NULL;
         struct wf_error cause = {0};
+        /* A replay of all aggregates loads one only if the audit copy has gaps, or its trail has lines waiting. */
         if (!replayed->machine || !replayed->machine->is_ruled ||
-            (!replay->one.kind[0] && !replay->has_gaps && !replayed->trail.waiting))
+            (!replay->scope.kind[0] && !replay->has_gaps && !replayed->trail.waiting))
             continue;
         if (wf_batch_state(slice->worker, replayed->machine, replayed->self.id, &entity, &cause) &&
             !entity->is_loaded)
             return wf_fail(error, cause.code, "%s", cause.text);
-        tell_gap(slice, replayed, wf_trail_end(&replayed->trail, entity));
+        report_gap(slice, replayed, wf_trail_end(&replayed->trail, entity));
     }
     return 0;
 }
@@ -675,12 +691,14 @@ static void end_cases(struct slice *slice)
 static bool next_partition(const struct wf_worker *worker, struct wf_replay *replay)
 {
     unsigned next = replay->partition + worker->instances;
-    if (replay->one.kind[0] || next >= WF_PARTITIONS)
+    if (replay->scope.kind[0] || next >= WF_PARTITIONS)
         return true;
     begin_partition(replay, next);
     return false;
 }
 
+/* Works until the slice is full, a page of old lines is needed, or the replay is done. A partition has four stages,
+ * one for each branch: the old lines, the lines in Redis, the cases' final states, and moving on. */
 static int run_slice(struct slice *slice, bool *is_done, struct wf_error *error)
 {
     struct wf_worker *worker = slice->worker;
@@ -691,7 +709,7 @@ static int run_slice(struct slice *slice, bool *is_done, struct wf_error *error)
         slice->seen++; /* an empty partition still costs a round trip */
         if (!replay->old.is_done) {
             read_old(slice);
-            if (old_lines_wants(&replay->old))
+            if (old_lines_need_page(&replay->old))
                 return 0; /* the next question fetches the old lines */
         } else if (!replay->is_read) {
             slice->is_full = false;
@@ -701,11 +719,11 @@ static int run_slice(struct slice *slice, bool *is_done, struct wf_error *error)
             replay->is_read = !slice->is_full && !slice->is_too_large;
             if (replay->is_read && check_ends(slice, error))
                 return -1;
-        } else if (!replay->one.kind[0] && replay->ended < replay->order->len) {
+        } else if (!replay->scope.kind[0] && replay->ended < replay->order->len) {
             end_cases(slice);
         } else {
             *is_done = next_partition(worker, replay);
-            if (!*is_done && old_lines_wants(&replay->old))
+            if (!*is_done && old_lines_need_page(&replay->old))
                 return 0;
         }
         if (slice->is_too_large)
@@ -734,6 +752,8 @@ static int show_rows(struct slice *slice, struct wf_error *error)
     return 0;
 }
 
+/* A question is one of three: it resumes with a page from audit (ask->archived), begins a replay (it has no
+ * session), or continues one. Returns 1 if it is suspended for the next page. */
 int wf_replay_answer(struct wf_worker *worker, const struct wf_ask_in *ask, struct wf_buffer *reply,
                      struct wf_error *error)
 {
@@ -756,8 +776,8 @@ int wf_replay_answer(struct wf_worker *worker, const struct wf_ask_in *ask, stru
         return wf_fail(error, WF_NOT_FOUND, "that replay is over, or was given up: begin again");
     }
     WF_ASSERT(worker->replay);
-    if (!ask->archived && old_lines_wants(&worker->replay->old)) {
-        old_lines_ask(worker, ask, &worker->replay->old, &worker->replay->one,
+    if (!ask->archived && old_lines_need_page(&worker->replay->old)) {
+        old_lines_ask(worker, ask, &worker->replay->old, &worker->replay->scope,
                       worker->replay->partition);
         return 1;
     }
@@ -772,13 +792,13 @@ int wf_replay_answer(struct wf_worker *worker, const struct wf_ask_in *ask, stru
     const struct wf_replay *replay = worker->replay;
     /* Warns of gaps in general, because an aggregate that has lost all its lines has no row of its
      * own. */
-    if (is_done && replay->has_gaps && !replay->one.kind[0])
-        add_row(&slice, &replay->one)->problem = (char *)"gaps";
+    if (is_done && replay->has_gaps && !replay->scope.kind[0])
+        add_row(&slice, &replay->scope)->problem = (char *)"gaps";
     slice.page.session = is_done ? (char *)"" : (char *)replay->session;
-    slice.page.partitions = replay->one.kind[0] ? 1 : WF_PARTITIONS / worker->instances;
+    slice.page.partitions = replay->scope.kind[0] ? 1 : WF_PARTITIONS / worker->instances;
     slice.page.partitions_done =
         is_done ? slice.page.partitions
-                : (replay->one.kind[0] ? 0 : replay->partition / worker->instances);
+                : (replay->scope.kind[0] ? 0 : replay->partition / worker->instances);
     slice.page.rules = (char *)worker->domain->rules->digest(worker->rules);
     slice.page.release = (char *)WF_VERSION;
     slice.page.lines = replay->lines;

@@ -59,6 +59,7 @@ static int make_plan(struct wf_worker *worker, struct wf_work *work, struct wf_v
                      wf_time now, const struct wf_replayed *state, struct wf_replay_result *result,
                      struct wf_error *error)
 {
+    /* A stand-in for the cached aggregate. A stamp has the version above its low 20 bits. */
     struct wf_entity entity = {.incarnation = 1, .stamp = state->version << 20, .is_loaded = true};
     bool is_applied = verdict.step == WF_APPLIED;
     struct wf_plan *plan = wf_plan_begin(&worker->pool, work, &entity, now);
@@ -99,8 +100,8 @@ static int decide(struct wf_worker *worker, struct wf_work *work, wf_time now,
     return 0;
 }
 
-static void settle(struct wf_worker *worker, int status, const struct wf_error *error,
-                   struct wf_replay_result *result)
+static void note_problem(struct wf_worker *worker, int status, const struct wf_error *error,
+                         struct wf_replay_result *result)
 {
     if (status)
         result->problem = wf_pool_text(&worker->pool, error->text);
@@ -123,10 +124,11 @@ void wf_replay_line(struct wf_worker *worker, const struct wf_address *self,
             worker, &work,
             (struct wf_bytes){.data = line->payload.data, .length = line->payload.len},
             line->entropy.data, &error);
+    /* WF_NOT_FOUND means that the line's content was erased, so the state is incomplete from here on. */
     state->has_gap |= status && error.code == WF_NOT_FOUND;
     if (!status)
         status = decide(worker, &work, line->time_ms, state, result, &error);
-    settle(worker, status, &error, result);
+    note_problem(worker, status, &error, result);
     state->version = line->version;
 }
 
@@ -141,7 +143,7 @@ void wf_replay_work(struct wf_worker *worker, struct wf_work *work, struct wf_re
                  read_state(worker, work->machine, state, &error) ||
                  wf_event_decode(worker, work, kept, no_entropy, &error) ||
                  decide(worker, work, worker->business, state, result, &error);
-    settle(worker, status, &error, result);
+    note_problem(worker, status, &error, result);
 }
 
 /* A packed line begins with its aggregate (tag 0x0a, length, text), so the line need not be unpacked. */

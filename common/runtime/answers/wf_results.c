@@ -47,12 +47,12 @@ struct search {
     struct wf_store *store;
     struct wf_arena *arena;
     char actor[WF_ID_MAX + 8];
-    struct wf_address at;
-    const char *id;
+    struct wf_address at; /* the aggregate that is searched now */
+    const char *id;       /* of the event */
     struct wf_buffer value;
 };
 
-static int look(struct search *search, enum wf_value_kind kind, struct wf_error *error)
+static int read_value(struct search *search, enum wf_value_kind kind, struct wf_error *error)
 {
     char key[WF_ACT_KEY];
     wf_work_act_key(search->actor, &search->at, search->id, key);
@@ -62,7 +62,7 @@ static int look(struct search *search, enum wf_value_kind kind, struct wf_error 
 
 static int read_first(struct search *search, Endorse__V1__Receipt *receipt, struct wf_error *error)
 {
-    if (look(search, WF_VALUE_ACT, error))
+    if (read_value(search, WF_VALUE_ACT, error))
         return -1;
     const Endorse__V1__ActRecord *record = (const Endorse__V1__ActRecord *)wf_unpack(
         &endorse__v1__act_record__descriptor, wf_buffer_bytes(&search->value), search->arena);
@@ -77,7 +77,8 @@ static int read_first(struct search *search, Endorse__V1__Receipt *receipt, stru
     return 0;
 }
 
-/* Even a refused form can be accepted later, when the fact that it lacked arrives. */
+/* Whether no later result can replace this one. A refusal is not final: even a refused form can be accepted later,
+ * when the fact that it lacked arrives. */
 static bool is_final(const Endorse__V1__EventResult *result)
 {
     return result && (result->kind == ENDORSE__V1__RESULT_KIND__RESULT_KIND_APPLIED ||
@@ -88,7 +89,7 @@ static int read_later(struct search *search, Endorse__V1__EventResult **result,
                       struct wf_error *error)
 {
     for (unsigned hop = 0; hop < HOPS_MAX && !is_final(*result); hop++) {
-        if (look(search, WF_VALUE_INDEX, error))
+        if (read_value(search, WF_VALUE_INDEX, error))
             return -1;
         if (search->value.length)
             *result = unpack(wf_buffer_bytes(&search->value), search->arena);

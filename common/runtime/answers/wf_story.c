@@ -32,16 +32,17 @@ struct story {
     struct wf_error failure;    /* of opening a text */
 };
 
-/* The first field of a line is its aggregate, so lines of other aggregates are skipped unread. */
+/* Whether a packed line belongs to the story's aggregate, without unpacking it. Its first field is the aggregate:
+ * the tag 0x0a, a length of one byte (below 0x80), and "<kind>/<id>". */
 static bool is_about(const struct story *story, struct wf_bytes line)
 {
-    size_t id = strlen(story->id);
+    size_t id_length = strlen(story->id);
     if (line.length < 2 || line.data[0] != 0x0a || line.data[1] >= 0x80 ||
-        line.length < 2u + line.data[1] || line.data[1] < id + 2)
+        line.length < 2u + line.data[1] || line.data[1] < id_length + 2)
         return false;
     const char *text = (const char *)line.data + 2;
-    const char *slash = text + line.data[1] - id - 1;
-    return *slash == '/' && memcmp(slash + 1, story->id, id) == 0 &&
+    const char *slash = text + line.data[1] - id_length - 1;
+    return *slash == '/' && memcmp(slash + 1, story->id, id_length) == 0 &&
            (!story->kind[0] || ((size_t)(slash - text) == strlen(story->kind) &&
                                 memcmp(text, story->kind, (size_t)(slash - text)) == 0));
 }
@@ -137,28 +138,29 @@ static Endorse__V1__StoryLine *last_line(const struct story *story)
     return story->lines->len ? story->lines->pdata[story->lines->len - 1] : NULL;
 }
 
-/* Adds a story line that says that journal lines are missing. `next` is the time of the line after
+/* Adds a story line that says that journal lines are missing, if any are. It first takes back the last gap.untrusted
+ * story lines, and a report of a gap (a line without a type) just before them. `next` is the time of the line after
  * the gap. */
-static void tell_gap(struct story *story, struct wf_gap gap, wf_time next)
+static void report_gap(struct story *story, struct wf_gap gap, wf_time next)
 {
     struct wf_worker *worker = story->worker;
     g_ptr_array_set_size(story->lines, (gint)(story->lines->len - gap.untrusted));
     if (gap.untrusted && last_line(story) && !last_line(story)->type[0])
         g_ptr_array_set_size(story->lines,
                              (gint)story->lines->len - 1); /* this gap includes that one */
-    /* Of a long story, only the newest lines were asked for. */
+    /* A gap before the first line is no loss if audit has more: of a long story, only the newest were asked for. */
     if (!gap.count || (story->archived->has_next && !story->lines->len && !gap.untrusted))
         return;
-    Endorse__V1__StoryLine *told = wf_pool_take(&worker->pool, sizeof *told);
-    endorse__v1__story_line__init(told);
-    told->time_ms = last_line(story) ? last_line(story)->time_ms : next;
-    told->version = gap.first;
-    told->result = (char *)"missing";
+    Endorse__V1__StoryLine *row = wf_pool_take(&worker->pool, sizeof *row);
+    endorse__v1__story_line__init(row);
+    row->time_ms = last_line(story) ? last_line(story)->time_ms : next;
+    row->version = gap.first;
+    row->result = (char *)"missing";
     wf_buffer_clear(&worker->kept);
     wf_format_text(&worker->kept, TEXT_LINES_LOST,
                    {"lines", wf_counted(gap.count, "line", "lines")});
-    told->text = story->archived->is_away ? (char *)TEXT_LINES_AWAY : take_text(worker);
-    g_ptr_array_add(story->lines, told);
+    row->text = story->archived->is_away ? (char *)TEXT_LINES_AWAY : take_text(worker);
+    g_ptr_array_add(story->lines, row);
 }
 
 static bool take_line(void *context, uint64_t ms, uint64_t n, struct wf_bytes bytes)
@@ -173,8 +175,8 @@ static bool take_line(void *context, uint64_t ms, uint64_t n, struct wf_bytes by
     if (!line || is_discreet(story, line->aggregate))
         return true;
     if (story->archived)
-        tell_gap(story, wf_trail_take(&story->trail, bytes, line, story->is_unproved),
-                 line->time_ms);
+        report_gap(story, wf_trail_take(&story->trail, bytes, line, story->is_unproved),
+                   line->time_ms);
     if (line->step == ENDORSE__V1__JOURNAL_STEP__JOURNAL_STEP_CHECKPOINT)
         return true;
     if (story->reader) {
@@ -186,30 +188,30 @@ static bool take_line(void *context, uint64_t ms, uint64_t n, struct wf_bytes by
                                           wf_service_name(worker->domain->service),
                                           line->aggregate),
                            &self);
-    Endorse__V1__StoryLine *told = wf_pool_take(&worker->pool, sizeof *told);
-    endorse__v1__story_line__init(told);
-    told->time_ms = line->time_ms;
-    told->version = line->version;
-    told->type = (char *)wf_pool_text(&worker->pool, line->type);
-    told->actor = (char *)actor_of(story, line);
+    Endorse__V1__StoryLine *row = wf_pool_take(&worker->pool, sizeof *row);
+    endorse__v1__story_line__init(row);
+    row->time_ms = line->time_ms;
+    row->version = line->version;
+    row->type = (char *)wf_pool_text(&worker->pool, line->type);
+    row->actor = (char *)actor_of(story, line);
     bool is_refused = line->step == ENDORSE__V1__JOURNAL_STEP__JOURNAL_STEP_REFUSED;
-    told->result =
+    row->result =
         (char *)(is_refused ? wf_pool_format(&worker->pool, "refused: %s", line->reason)
                  : line->step == ENDORSE__V1__JOURNAL_STEP__JOURNAL_STEP_OPERATOR ? "operator"
                                                                                   : "applied");
-    told->text = (char *)describe(story, line, told->type);
+    row->text = (char *)describe(story, line, row->type);
     struct wf_bytes judgement =
         wf_pool_copy(&worker->pool, (struct wf_bytes){.data = line->judgement.data,
                                                       .length = line->judgement.len});
-    told->judgement =
+    row->judgement =
         (ProtobufCBinaryData){.data = (uint8_t *)judgement.data, .len = judgement.length};
-    g_ptr_array_add(story->lines, told);
-    return !wf_shown_judgement(worker, &self, &told->judgement, &story->failure);
+    g_ptr_array_add(story->lines, row);
+    return !wf_shown_judgement(worker, &self, &row->judgement, &story->failure);
 }
 
 /* Fills in the reply from a readable state, which is in worker->before. */
-static int tell_whole(struct story *story, const struct wf_machine *machine,
-                      Endorse__V1__Story *reply, struct wf_error *error)
+static int fill_readable_state(struct story *story, const struct wf_machine *machine,
+                               Endorse__V1__Story *reply, struct wf_error *error)
 {
     struct wf_worker *worker = story->worker;
     struct wf_address self = wf_address_make(worker->domain->service, machine->kind, story->id);
@@ -231,8 +233,9 @@ static int tell_whole(struct story *story, const struct wf_machine *machine,
     return wf_shown_json(worker, &self, &reply->judged_json, error);
 }
 
-/* A damaged or parked aggregate has a story too: that is when operators need it most. */
-static int tell_state(struct story *story, Endorse__V1__Story *reply, struct wf_error *error)
+/* Fills in the reply's state from the first machine that has an aggregate with this ID. A damaged or parked
+ * aggregate has a story too: that is when operators need it most. */
+static int fill_state(struct story *story, Endorse__V1__Story *reply, struct wf_error *error)
 {
     struct wf_worker *worker = story->worker;
     for (size_t i = 0; i < worker->domain->handler_count; i++) {
@@ -250,7 +253,7 @@ static int tell_state(struct story *story, Endorse__V1__Story *reply, struct wf_
             reply->waiting = take_text(worker);
             break;
         }
-        if (entity->stamp && tell_whole(story, machine, reply, error))
+        if (entity->stamp && fill_readable_state(story, machine, reply, error))
             return -1;
         if (entity->is_parked)
             reply->waiting = (char *)TEXT_PARKED;
@@ -260,6 +263,7 @@ static int tell_state(struct story *story, Endorse__V1__Story *reply, struct wf_
     return 0;
 }
 
+/* Parses "<id>" or "<kind>/<id>" into `story`, which must be zeroed: no terminator is copied. */
 static bool read_wanted(const Endorse__V1__Show *show, struct story *story)
 {
     const char *slash = strchr(show->id, '/');
@@ -290,6 +294,8 @@ static void want_lines(const struct story *story, const struct wf_ask_in *ask)
 static int read_lines(struct story *story, const struct wf_archived *archived,
                       struct wf_error *error)
 {
+    /* Audit sent the newest line first. The entry ID 1-0 only gets a line past take_line's check against after_ms,
+     * which is still 0. */
     for (size_t i = archived ? archived->count : 0; i-- > 0;) {
         story->is_unproved = archived->is_unproved[i];
         (void)take_line(story, 1, 0, wf_archived_line(archived, i));
@@ -305,10 +311,10 @@ static int read_lines(struct story *story, const struct wf_archived *archived,
     if (story->failure.code)
         return wf_fail(error, story->failure.code, "%s", story->failure.text);
     if (story->archived)
-        tell_gap(story,
-                 wf_trail_end(&story->trail,
-                              wf_cache_get(&story->worker->cache, story->kind, story->id)),
-                 wf_worker_now(story->worker));
+        report_gap(story,
+                   wf_trail_end(&story->trail,
+                                wf_cache_get(&story->worker->cache, story->kind, story->id)),
+                   wf_worker_now(story->worker));
     return 0;
 }
 
@@ -333,7 +339,7 @@ int wf_operator_story(struct wf_worker *worker, const struct wf_ask_in *ask,
                       struct wf_error *error)
 {
     struct story story = {.worker = worker, .locale = "en-US"};
-    Endorse__V1__Story told = ENDORSE__V1__STORY__INIT;
+    Endorse__V1__Story answer = ENDORSE__V1__STORY__INIT;
     if (!read_wanted(show, &story))
         return wf_fail(error, WF_INVALID, "id: \"<id>\" or \"<kind>/<id>\"");
     if (story.kind[0] && !ask->archived && wf_archive_is_there(worker)) {
@@ -345,21 +351,21 @@ int wf_operator_story(struct wf_worker *worker, const struct wf_ask_in *ask,
     story.lines = all;
     if (ask->archived && !ask->archived->is_refused && machine && !machine->discreet)
         story.archived = ask->archived;
-    if (tell_state(&story, &told, error) || read_lines(&story, ask->archived, error))
+    if (fill_state(&story, &answer, error) || read_lines(&story, ask->archived, error))
         return -1;
     size_t count = MIN(all->len, story.limit);
     Endorse__V1__StoryLine **lines =
         wf_pool_take(&worker->pool, (count + 1) * sizeof(Endorse__V1__StoryLine *));
     for (size_t i = 0; i < count; i++)
         lines[i] = all->pdata[all->len - count + i];
-    told.lines = lines;
-    told.n_lines = count;
-    while (told.n_lines > 1 && protobuf_c_message_get_packed_size(&told.base) > REPLY_MAX) {
-        told.lines++; /* too long: drop the oldest line */
-        told.n_lines--;
+    answer.lines = lines;
+    answer.n_lines = count;
+    while (answer.n_lines > 1 && protobuf_c_message_get_packed_size(&answer.base) > REPLY_MAX) {
+        answer.lines++; /* too long: drop the oldest line */
+        answer.n_lines--;
     }
-    bool is_known = count > 0 || told.state_json[0] || told.waiting[0];
+    bool is_known = count > 0 || answer.state_json[0] || answer.waiting[0];
     if (is_known)
-        wf_pack(&told.base, reply);
+        wf_pack(&answer.base, reply);
     return is_known ? 0 : wf_fail(error, WF_NOT_FOUND, "nothing here has that ID");
 }

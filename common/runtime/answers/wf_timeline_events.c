@@ -28,7 +28,8 @@ int wf_timeline_admit(const struct wf_worker *worker, struct wf_error *error)
     return admit(worker->asking, error);
 }
 
-/* A member is "<subject> <event id>". See proto/SPEC-doors.md, "The list of accepted events". */
+/* Notes the record of an accepted event that has the sought ID; of several, the newest wins. A member is "<subject>
+ * <event id>". See proto/SPEC-doors.md, "The list of accepted events". */
 static void take_accepted(void *context, struct wf_bytes member, int64_t accepted)
 {
     struct timeline *timeline = context;
@@ -55,7 +56,8 @@ static int find_record(struct timeline *timeline, struct wf_error *error)
                           SIZE_MAX, take_accepted, timeline, error);
 }
 
-/* Deadlines and messages between programs stay out, because their pattern shows what was decided. */
+/* Adds a row for a journal line that came from outside. Deadlines and messages between programs stay out, because
+ * their pattern shows what was decided. So do the exam's events. */
 static void take_event(void *context, const Endorse__V1__JournalLine *line)
 {
     const struct timeline *timeline = context;
@@ -122,9 +124,9 @@ static int answer(struct timeline *timeline, const struct wf_ask_in *ask, struct
         return fail_unknown(error);
     if (wf_store_outbox(worker->store, wf_partition(self.id), take_outgoing, timeline, error))
         return -1;
-    json_auto_t *told = json_pack("{s:s s:b s:b}", "record", timeline->record, "isCut",
-                                  reader.is_cut, "isAmbiguous", timeline->matches > 1);
-    wf_timeline_reply(told, timeline->rows, reply);
+    json_auto_t *summary = json_pack("{s:s s:b s:b}", "record", timeline->record, "isCut",
+                                     reader.is_cut, "isAmbiguous", timeline->matches > 1);
+    wf_timeline_reply(summary, timeline->rows, reply);
     return 0;
 }
 

@@ -53,6 +53,8 @@ static int load_missing(struct wf_worker *worker, struct wf_error *error)
         missing[count++] = work->entity;
     }
     worker->has_loaded = count > 0;
+    /* The loads may overtake queued commits only if none of these aggregates was loaded before, since a queued
+     * commit might then be for it. */
     worker->store->overtakes = worker->has_queued;
     for (size_t i = 0; i < count; i++) {
         missing[i]->is_awaited = false;
@@ -65,7 +67,7 @@ static int load_missing(struct wf_worker *worker, struct wf_error *error)
 
 /* Ends the batch after the store was lost. The result of an unanswered commit is unknown, so every
  * sender is answered BUSY. When they retry, the gates show whether the commit was written. */
-static void lose(struct wf_worker *worker)
+static void end_as_lost(struct wf_worker *worker)
 {
     for (size_t i = 0; i < worker->commit_count; i++) {
         struct wf_work *work = worker->committed[i];
@@ -208,7 +210,8 @@ static int commit_now(struct wf_worker *worker, struct wf_error *error)
 /* After this long without a reply, the worker waits for the store with a timeout. */
 static const wf_time overdue = WF_SECOND;
 
-static void exchange(struct wf_worker *worker, struct wf_flight *flight)
+/* Swaps the worker's current batch with that of a flight. A second call swaps them back. */
+static void swap_batch(struct wf_worker *worker, struct wf_flight *flight)
 {
     struct wf_flight own = {.pool = worker->pool,
                             .frames = worker->frames,
@@ -270,7 +273,7 @@ void wf_flight_close(struct wf_worker *worker)
 
 /* ---- beginning ---- */
 
-static bool is_sendable(const struct wf_worker *worker)
+static bool has_commit_for_each_open_work(const struct wf_worker *worker)
 {
     size_t open = 0;
     for (size_t i = 0; i < worker->work_count; i++)
@@ -278,9 +281,9 @@ static bool is_sendable(const struct wf_worker *worker)
     return open == worker->commit_count;
 }
 
-/* A large batch that had to read is probably followed by another.  Redis would answer that one's reads only after these
- * commits, and the two programs would take turns.  So the commits stay queued until those reads are done, and Redis then
- * writes while the next batch is decided. */
+/* A batch of at least this many commits that had to load aggregates is queued, and not yet flushed. It is probably
+ * followed by another, whose reads Redis would answer only after these commits, so the two programs would take
+ * turns. Flushing after those reads lets Redis write while the next batch is decided. */
 enum { QUEUED_MIN = 32 };
 
 void wf_flight_flush(struct wf_worker *worker)
@@ -296,7 +299,7 @@ static bool send_batch_ahead(struct wf_worker *worker)
 {
     /* Questions and retries must see this turn's commits, and a draining worker must finish them. */
     if (worker->flight_count == WF_FLIGHTS || worker->ask_count || worker->is_draining ||
-        worker->works[0].is_from_parked || !is_sendable(worker) ||
+        worker->works[0].is_from_parked || !has_commit_for_each_open_work(worker) ||
         !wf_store_queue(worker->store, worker->commits, worker->commit_count))
         return false;
     worker->has_queued = true;
@@ -304,7 +307,7 @@ static bool send_batch_ahead(struct wf_worker *worker)
         wf_flight_flush(worker);
     struct wf_flight *flight = flight_at(worker, worker->flight_count++);
     flight->since = worker->monotonic;
-    exchange(worker, flight);
+    swap_batch(worker, flight);
     wf_pool_clear(&worker->pool);
     wf_arena_clear(&worker->frames);
     worker->work_count = worker->commit_count = 0;
@@ -323,8 +326,9 @@ static int collect(struct wf_worker *worker, enum wf_flight_wait wait, struct wf
     return wf_store_collect(worker->store, until, error);
 }
 
-/* Settles, in order, the batches whose results have arrived, and returns how many. */
-static size_t settle_arrived(struct wf_worker *worker, size_t first, bool *is_open)
+/* Settles, in order, the batches from index `first` on whose results have arrived, and returns the index after the
+ * last one. Sets `*needs_redo` if a commit was rejected or a work is still open. */
+static size_t settle_arrived(struct wf_worker *worker, size_t first, bool *needs_redo)
 {
     size_t landed = first;
     for (; landed < worker->flight_count; landed++) {
@@ -332,39 +336,39 @@ static size_t settle_arrived(struct wf_worker *worker, size_t first, bool *is_op
         if (last_commit(flight)->result == WF_COMMIT_UNKNOWN)
             break;
         for (size_t i = 0; i < flight->commit_count; i++)
-            *is_open = *is_open || flight->commits[i].result != WF_COMMIT_OK;
-        exchange(worker, flight);
+            *needs_redo = *needs_redo || flight->commits[i].result != WF_COMMIT_OK;
+        swap_batch(worker, flight);
         settle(worker);
-        *is_open = *is_open || has_open(worker);
-        exchange(worker, flight);
+        *needs_redo = *needs_redo || has_open(worker);
+        swap_batch(worker, flight);
     }
     return landed;
 }
 
 int wf_flight_land(struct wf_worker *worker, enum wf_flight_wait wait, struct wf_error *error)
 {
-    bool is_open = false;
+    bool needs_redo = false;
     if (!worker->flight_count)
         return 0;
     if (collect(worker, wait, error))
         return -1;
-    size_t landed = settle_arrived(worker, 0, &is_open);
+    size_t landed = settle_arrived(worker, 0, &needs_redo);
     /* A rejected commit is decided again only after the results of all later batches have arrived.
      * That holds even for a duplicate: later commits that built on it will be rejected too, and new
      * work must not overtake them. */
-    if (is_open && landed < worker->flight_count) {
+    if (needs_redo && landed < worker->flight_count) {
         if (collect(worker, WF_FLIGHT_ALL, error))
             return -1;
-        landed = settle_arrived(worker, landed, &is_open);
+        landed = settle_arrived(worker, landed, &needs_redo);
     }
     int status = 0;
     for (; landed > 0 && !status; landed--) {
         struct wf_flight *flight = flight_at(worker, 0);
-        exchange(worker, flight);
+        swap_batch(worker, flight);
         status = commit_now(worker, error);
         if (status)
-            lose(worker);
-        exchange(worker, flight);
+            end_as_lost(worker);
+        swap_batch(worker, flight);
         worker->flight_first = (worker->flight_first + 1) % WF_FLIGHTS;
         worker->flight_count--;
     }
@@ -376,9 +380,9 @@ void wf_flight_lose(struct wf_worker *worker)
     worker->has_queued = false;
     for (; worker->flight_count; worker->flight_count--) {
         struct wf_flight *flight = flight_at(worker, 0);
-        exchange(worker, flight);
-        lose(worker);
-        exchange(worker, flight);
+        swap_batch(worker, flight);
+        end_as_lost(worker);
+        swap_batch(worker, flight);
         worker->flight_first = (worker->flight_first + 1) % WF_FLIGHTS;
     }
 }
@@ -411,6 +415,8 @@ wf_time wf_flight_wake(const struct wf_worker *worker)
         return WF_NEVER;
     if (worker->has_queued)
         return 0;
+    /* If the store's descriptor will announce the results, the loop may sleep until they are overdue. Otherwise it
+     * must not sleep (0). */
     bool is_announced = wf_store_fd(worker->store) >= 0 && wf_store_under_way(worker->store) > 0;
     return is_announced ? worker->flights[worker->flight_first].since + overdue : 0;
 }
@@ -430,7 +436,7 @@ int wf_batch_run(struct wf_worker *worker, struct wf_error *error)
     if (!status)
         status = commit_now(worker, error);
     if (status)
-        lose(worker);
+        end_as_lost(worker);
     return status;
 }
 

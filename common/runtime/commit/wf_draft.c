@@ -8,6 +8,8 @@
 #include <stdio.h>
 #include <string.h>
 
+enum { OWN_FIELDS_MAX = 4 }; /* that put_own_fields adds, besides those of lanes */
+
 /* Derives a dead letter's ID from the work, so that a work that is decided twice is parked once. */
 void wf_draft_dead_id(const struct wf_work *work, char id[static WF_DEAD_ID])
 {
@@ -79,7 +81,12 @@ static struct wf_bytes pool_number(struct wf_worker *worker, uint64_t number)
     return wf_bytes_of(text);
 }
 
-/* Adds the runtime's own fields, such as the version and the chain head, to a commit's rows. */
+/* Adds the runtime's own fields to a commit's rows:
+ *   _h      the head of the journal's hash chain
+ *   _i      the incarnation, in the first commit
+ *   _b      the build, in the first commit and with a checkpoint
+ *   _k      the key of the checkpoint
+ *   _><to>  the last sequence number of each lane that has changed */
 static void put_own_fields(struct wf_worker *worker, struct wf_entity *entity, bool has_checkpoint,
                            struct wf_field *rows, size_t *count)
 {
@@ -141,7 +148,7 @@ static void put_changes(struct wf_worker *worker, const struct wf_fields *old,
 void wf_draft_fields(struct wf_worker *worker, struct wf_entity *entity, struct wf_commit *commit,
                      struct wf_fields *after)
 {
-    size_t max = entity->lane_count + 4 + (after ? after->count : 0);
+    size_t max = entity->lane_count + OWN_FIELDS_MAX + (after ? after->count : 0);
     struct wf_field *puts = wf_pool_take(&worker->pool, max * sizeof *puts);
     put_own_fields(worker, entity, commit->checkpoint_lines > 0, puts, &commit->put_count);
     if (after) {

@@ -33,6 +33,8 @@ void wf_event_fingerprint(struct wf_worker *worker, struct wf_work *work)
     wf_hmac(worker->fingerprint_key, wf_buffer_bytes(&worker->frame), work->fingerprint);
 }
 
+/* Lets the service move content out of the message, so that the journal does not keep it. If it does, work->aside
+ * gets that content, and `*kept` gets the message without it. */
 static int lay_aside(struct wf_worker *worker, struct wf_work *work, ProtobufCMessage *message,
                      struct wf_bytes *kept, struct wf_error *error)
 {

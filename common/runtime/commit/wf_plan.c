@@ -214,6 +214,8 @@ void wf_plan_result(struct wf_plan *plan, const char *actor, const char *key,
 {
     const struct wf_work *work = plan->work;
     char act_key[WF_ACT_KEY];
+    /* The result of the act that is being decided goes into its answer. That of an earlier act, such as one that was
+     * held or parked, is stored under that act's key. */
     if (work->source == WF_WORK_ACT && !work->is_from_parked && strcmp(work->actor, actor) == 0 &&
         strcmp(work->message_id, key) == 0) {
         plan->result = wf_pool_pack(plan->pool, result);

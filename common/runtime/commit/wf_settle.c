@@ -14,14 +14,18 @@
 
 /* ---- results ---- */
 
-enum { TICK_REPEATS_MAX = 100, ROOM_BELIEVED_MS = 100 };
+enum {
+    TICK_REPEATS_MAX = 100,
+    /* after a `must_fit` commit is written, the store is taken to have room this long */
+    ROOM_BELIEVED_MS = 100
+};
 
 static void settle_timer(struct wf_worker *worker, const struct wf_work *work)
 {
     const struct wf_commit *commit = work->commit;
     if (work->source == WF_WORK_TICK && work->intent == WF_END_APPLIED) {
-        /* A deadline that leads to itself again and again is a mistake of the machine; it must not
-         * fill the journal. */
+        /* Holds a deadline back for a minute once it has led to itself too often in a row. That is a mistake of the
+         * machine, and must not fill the journal. */
         struct wf_entity *entity = work->entity;
         entity->tick_repeats = work->due_after <= work->happened ? entity->tick_repeats + 1 : 0;
         if (entity->tick_repeats > TICK_REPEATS_MAX)
@@ -95,7 +99,7 @@ static void count_end(struct wf_worker *worker, const struct wf_work *work)
     wf_count(&worker->metrics, metrics[work->end]);
 }
 
-static void written(struct wf_worker *worker, struct wf_work *work)
+static void settle_written(struct wf_worker *worker, struct wf_work *work)
 {
     const struct wf_commit *commit = work->commit;
     work->end = work->intent;
@@ -106,6 +110,9 @@ static void written(struct wf_worker *worker, struct wf_work *work)
         worker->full_until = 0;
         worker->room_until = worker->monotonic + ROOM_BELIEVED_MS;
     }
+    /* Keeps the counts of parked messages and dead letters, neither of which may fall below 0. `had_letter`: the
+     * work's dead letter existed before this commit, so writing it again adds none, and only then does a drop remove
+     * one. */
     worker->parked_count += commit->park.length > 0;
     worker->parked_count -= commit->unpark && worker->parked_count > 0;
     bool had_letter = work->dead_since || work->operator_act == WF_OPERATOR_DISCARDS;
@@ -118,7 +125,8 @@ static void written(struct wf_worker *worker, struct wf_work *work)
     worker->has_open_dead &= worker->dead_count > 0;
     if (commit->dead_id && !commit->dead_drop) {
         wf_count(&worker->metrics, WF_METRIC_DEAD);
-        /* A damaged email does not show whether it was for an exam reader. */
+        /* has_open_dead is set by a dead letter that is neither confidential nor an email's. A damaged email does
+         * not show whether it was for an exam reader. */
         worker->has_open_dead |= !wf_plan_is_one_shot(work->self.service, work->self.kind) &&
                                  !wf_is_confidential(worker, work->type, &work->from, &work->self);
     }
@@ -151,7 +159,7 @@ void wf_settle_repeated(struct wf_worker *worker, struct wf_work *work, struct w
     work->result = (struct wf_bytes){.data = record->payload.data, .length = record->payload.len};
 }
 
-static void full(struct wf_worker *worker, struct wf_work *work)
+static void settle_store_full(struct wf_worker *worker, struct wf_work *work)
 {
     wf_count(&worker->metrics, WF_METRIC_STORE_FULL);
     if (worker->full_until <= worker->monotonic)
@@ -183,7 +191,7 @@ void wf_settle_commit(struct wf_worker *worker, struct wf_work *work)
     if (commit->trim_count)
         wf_outbox_trimmed(&worker->outbox, work->entity->partition, commit->result == WF_COMMIT_OK);
     if (commit->result == WF_COMMIT_OK) {
-        written(worker, work);
+        settle_written(worker, work);
         if (!wf_settle_uses_kept(work))
             wf_settle_discard(worker, work);
         return;
@@ -207,7 +215,7 @@ void wf_settle_commit(struct wf_worker *worker, struct wf_work *work)
         wf_settle_repeated(worker, work, wf_buffer_bytes(&commit->prior));
         break;
     case WF_COMMIT_FULL:
-        full(worker, work);
+        settle_store_full(worker, work);
         break;
     case WF_COMMIT_BROKEN:
         work->park_cause = "an entry of a log was written out of order";
@@ -222,10 +230,12 @@ void wf_settle_commit(struct wf_worker *worker, struct wf_work *work)
 
 /* ---- notifying the sender ---- */
 
+/* What the sender gets for each end of a work: an acknowledgment for a message, or a reply for an act. UNSPECIFIED
+ * means that no acknowledgment is sent. */
 static const struct {
     Endorse__V1__AckStatus ack;
     enum wf_reply reply;
-} told[WF_END_COUNT] = {
+} status_by_end[WF_END_COUNT] = {
     [WF_END_OPEN] = {ENDORSE__V1__ACK_STATUS__ACK_STATUS_BUSY, WF_REPLY_BUSY},
     [WF_END_APPLIED] = {ENDORSE__V1__ACK_STATUS__ACK_STATUS_APPLIED, WF_REPLY_OK},
     [WF_END_IGNORED] = {ENDORSE__V1__ACK_STATUS__ACK_STATUS_IGNORED, WF_REPLY_OK},
@@ -240,21 +250,21 @@ static const struct {
     [WF_END_BUSY] = {ENDORSE__V1__ACK_STATUS__ACK_STATUS_BUSY, WF_REPLY_BUSY},
 };
 
-static const wf_time gap_again = 5 * WF_SECOND;
+static const wf_time retry_after_gap = 5 * WF_SECOND;
 
-static void tell_local(struct wf_worker *worker, const struct wf_work *work)
+static void acknowledge_local(struct wf_worker *worker, const struct wf_work *work)
 {
-    wf_time wait = -1;
+    wf_time wait = -1; /* delivered: it is not sent again */
     if (work->end == WF_END_GAP)
-        wait = gap_again;
-    else if (told[work->end].ack == ENDORSE__V1__ACK_STATUS__ACK_STATUS_BUSY)
+        wait = retry_after_gap;
+    else if (status_by_end[work->end].ack == ENDORSE__V1__ACK_STATUS__ACK_STATUS_BUSY)
         wait = (wf_time)work->retry_after_ms;
     wf_outbox_acknowledge(&worker->outbox, work->tag, wait, worker->monotonic);
 }
 
-static void tell_ack(struct wf_worker *worker, const struct wf_work *work)
+static void queue_ack(struct wf_worker *worker, const struct wf_work *work)
 {
-    Endorse__V1__AckStatus status = told[work->end].ack;
+    Endorse__V1__AckStatus status = status_by_end[work->end].ack;
     if (status == ENDORSE__V1__ACK_STATUS__ACK_STATUS_UNSPECIFIED)
         return;
     if (worker->ack_count == worker->ack_capacity) {
@@ -269,7 +279,7 @@ static void tell_ack(struct wf_worker *worker, const struct wf_work *work)
 }
 
 /* Queues an act of our own for a retry. */
-static void again_later(struct wf_worker *worker, struct wf_work *work)
+static void requeue_act(struct wf_worker *worker, struct wf_work *work)
 {
     struct wf_act_slot *slot = work->slot;
     slot->not_before = worker->monotonic + work->retry_after_ms;
@@ -283,7 +293,7 @@ static void again_later(struct wf_worker *worker, struct wf_work *work)
 
 struct wf_outcome wf_settle_outcome(const struct wf_work *work)
 {
-    return (struct wf_outcome){.reply = told[work->end].reply,
+    return (struct wf_outcome){.reply = status_by_end[work->end].reply,
                                .reason = work->reason,
                                .text = work->text,
                                .retry_after_ms = work->retry_after_ms,
@@ -299,10 +309,10 @@ void wf_settle_notify(struct wf_worker *worker, struct wf_work *work)
         count_end(worker, work);
     switch (work->reply_to) {
     case WF_REPLY_TO_PEER_ACK:
-        tell_ack(worker, work);
+        queue_ack(worker, work);
         break;
     case WF_REPLY_TO_LOCAL_LANE:
-        tell_local(worker, work);
+        acknowledge_local(worker, work);
         break;
     case WF_REPLY_TO_PEER_REPLY:
         wf_settle_reply(worker, &work->peer, work->tag, &outcome);
@@ -312,7 +322,7 @@ void wf_settle_notify(struct wf_worker *worker, struct wf_work *work)
         break;
     case WF_REPLY_TO_NOBODY:
         if (work->slot && work->end == WF_END_BUSY)
-            again_later(worker, work);
+            requeue_act(worker, work);
         break;
     }
     if (work->slot)
@@ -323,7 +333,7 @@ void wf_settle_notify(struct wf_worker *worker, struct wf_work *work)
 
 /* ---- frames ---- */
 
-static void answer(struct wf_worker *worker, const struct wf_peer *peer)
+static void send_frame(struct wf_worker *worker, const struct wf_peer *peer)
 {
     if (wf_bus_answer(worker->bus, WF_FRAME_LOCAL, peer, wf_buffer_bytes(&worker->frame), NULL) ==
         0)
@@ -345,7 +355,7 @@ void wf_settle_reply(struct wf_worker *worker, const struct wf_peer *peer, uint6
     wf_buffer_clear(&worker->frame);
     wf_prelude_append(&worker->frame, WF_KIND_REPLY);
     wf_pack(&reply.base, &worker->frame);
-    answer(worker, peer);
+    send_frame(worker, peer);
 }
 
 static bool is_same_peer(const struct wf_peer *one, const struct wf_peer *other)
@@ -379,7 +389,7 @@ static void send_acks(struct wf_worker *worker, struct wf_peer peer)
     wf_buffer_clear(&worker->frame);
     wf_prelude_append(&worker->frame, WF_KIND_ACK);
     wf_pack(&batch.base, &worker->frame);
-    answer(worker, &peer);
+    send_frame(worker, &peer);
 }
 
 void wf_settle_acks(struct wf_worker *worker)

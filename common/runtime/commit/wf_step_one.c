@@ -51,8 +51,9 @@ static void set_timer(struct wf_work *work, struct wf_commit *commit, wf_time du
     struct wf_entity *entity = work->entity;
     static const wf_time latest = (wf_time)1 << 53;
     due = due < 0 ? 0 : due > latest ? WF_NEVER : due;
-    bool is_new = entity->stamp == 0 && !entity->has_due && work->source != WF_WORK_TICK;
-    if ((entity->has_due && entity->due == due) || (is_new && due == WF_NEVER)) {
+    bool has_no_stored_timer =
+        entity->stamp == 0 && !entity->has_due && work->source != WF_WORK_TICK;
+    if ((entity->has_due && entity->due == due) || (has_no_stored_timer && due == WF_NEVER)) {
         entity->has_due = true;
         entity->due = due;
         return;
@@ -90,15 +91,15 @@ static void end_parked(struct wf_worker *worker, struct wf_commit *commit, const
 
 /* An ignored work gets no journal line.  It still needs a commit if that advances a lane, stores an act's answer, or
  * removes a parked message. */
-static void ignored(struct wf_worker *worker, struct wf_work *work)
+static void draft_ignored(struct wf_worker *worker, struct wf_work *work)
 {
     work->intent = WF_END_IGNORED;
     work->reason = "ignored";
     if (work->source == WF_WORK_TICK)
         wf_work_hold_tick(worker, work);
-    bool is_written = (work->source == WF_WORK_LANE && !work->is_from_parked) ||
-                      (work->source == WF_WORK_ACT && work->key[0]) || work->is_from_parked;
-    if (!is_written) {
+    bool needs_commit = (work->source == WF_WORK_LANE && !work->is_from_parked) ||
+                        (work->source == WF_WORK_ACT && work->key[0]) || work->is_from_parked;
+    if (!needs_commit) {
         work->end = WF_END_IGNORED;
         work->receipt = wf_draft_receipt(worker, work->entity);
         return;
@@ -107,7 +108,7 @@ static void ignored(struct wf_worker *worker, struct wf_work *work)
     if (work->is_from_parked && work->key[0]) {
         char act_key[WF_ACT_KEY];
         wf_work_act_key(work->actor, &work->self, work->key, act_key);
-        end_parked(worker, commit, act_key, false);
+        end_parked(worker, commit, act_key, /* is_discarded */ false);
     }
     wf_draft_act_record(worker, work, WF_REPLY_OK);
 }
@@ -170,6 +171,7 @@ static int make_plan(struct wf_worker *worker, struct wf_work *work, struct wf_v
                                is_applied ? worker->effects : NULL, work->plan, error);
 }
 
+/* Makes the commit delete the aggregate, and leaves the entity cached as one that does not exist. */
 static void end_entity(struct wf_entity *entity, struct wf_commit *commit)
 {
     commit->end = true;
@@ -182,8 +184,8 @@ static void end_entity(struct wf_entity *entity, struct wf_commit *commit)
     entity->due = WF_NEVER;
 }
 
-static int applied(struct wf_worker *worker, struct wf_work *work, struct wf_bytes kept,
-                   const uint8_t entropy[32], struct wf_error *error)
+static int draft_applied(struct wf_worker *worker, struct wf_work *work, struct wf_bytes kept,
+                         const uint8_t entropy[32], struct wf_error *error)
 {
     const struct wf_machine *machine = work->machine;
     const char *broken = "";
@@ -197,6 +199,7 @@ static int applied(struct wf_worker *worker, struct wf_work *work, struct wf_byt
     wf_fields_clear(&worker->scratch);
     machine->write(worker->after, &worker->scratch);
     wf_fields_sort(&worker->scratch);
+    /* A checkpoint is written after an upgrade. An erasure writes one too, to make the old one unreadable. */
     if (!work->plan->is_ending && (wf_checkpoint_is_due(worker, work->entity) ||
                                    (work->plan->is_erasing && work->entity->has_checkpoint)))
         wf_checkpoint_draft(worker, work->entity, &worker->scratch, commit);
@@ -213,8 +216,8 @@ static int applied(struct wf_worker *worker, struct wf_work *work, struct wf_byt
     return 0;
 }
 
-static int refused(struct wf_worker *worker, struct wf_work *work, struct wf_verdict verdict,
-                   struct wf_bytes kept, const uint8_t entropy[32], struct wf_error *error)
+static int draft_refused(struct wf_worker *worker, struct wf_work *work, struct wf_verdict verdict,
+                         struct wf_bytes kept, const uint8_t entropy[32], struct wf_error *error)
 {
     const struct wf_machine *machine = work->machine;
     WF_ASSERT(verdict.reason < machine->reason_count);
@@ -249,11 +252,11 @@ static int decide(struct wf_worker *worker, struct wf_work *work, struct wf_byte
                       worker->business, worker->after, worker->effects);
     switch (verdict.step) {
     case WF_APPLIED:
-        return applied(worker, work, kept, entropy, error);
+        return draft_applied(worker, work, kept, entropy, error);
     case WF_REFUSED:
-        return refused(worker, work, verdict, kept, entropy, error);
+        return draft_refused(worker, work, verdict, kept, entropy, error);
     case WF_IGNORED:
-        ignored(worker, work);
+        draft_ignored(worker, work);
         return 0;
     case WF_LATER:
         break;
@@ -265,8 +268,9 @@ static int decide(struct wf_worker *worker, struct wf_work *work, struct wf_byte
     return 0;
 }
 
-/* Corrects a timer that disagrees with the state, without a step. */
-static bool is_not_due(struct wf_worker *worker, struct wf_work *work)
+/* Returns true if the state has no deadline due although its timer fired. It then drafts a commit that only corrects
+ * the timer. */
+static bool reset_timer_if_not_due(struct wf_worker *worker, struct wf_work *work)
 {
     wf_time due =
         work->entity->stamp == 0
@@ -287,16 +291,16 @@ bool wf_step_return_to_sender(struct wf_worker *worker, struct wf_work *work, co
 {
     bool is_transient =
         error->code == WF_AGAIN || error->code == WF_UNKNOWN || error->code == WF_LIMIT;
-    bool is_answered = work->source == WF_WORK_ACT && !work->is_from_parked;
+    bool sender_awaits_answer = work->source == WF_WORK_ACT && !work->is_from_parked;
     if (is_transient && work->source == WF_WORK_TICK)
         wf_work_hold_tick(worker, work);
     if (is_transient)
         wf_work_busy(worker, work, WF_BUSY_MS);
-    else if (is_answered && error->code == WF_INVALID)
+    else if (sender_awaits_answer && error->code == WF_INVALID)
         wf_work_end(worker, work, WF_END_INVALID, path, error->text);
-    else if (is_answered && error->code == WF_NOT_FOUND)
+    else if (sender_awaits_answer && error->code == WF_NOT_FOUND)
         wf_work_end(worker, work, WF_END_NOT_FOUND, "not-found", error->text);
-    else if (is_answered && error->code == WF_DENIED)
+    else if (sender_awaits_answer && error->code == WF_DENIED)
         wf_work_end(worker, work, WF_END_DENIED, path[0] ? path : "denied", error->text);
     else
         return false;
@@ -307,8 +311,9 @@ bool wf_step_return_to_sender(struct wf_worker *worker, struct wf_work *work, co
 
 /* Handles a work whose decision failed: returns it to its sender, or parks it. `kept` has no data
  * if the payload could not be sealed. */
-static void failed(struct wf_worker *worker, struct wf_work *work, const struct wf_bytes *kept,
-                   const char *path, const struct wf_error *error)
+static void handle_failure(struct wf_worker *worker, struct wf_work *work,
+                           const struct wf_bytes *kept, const char *path,
+                           const struct wf_error *error)
 {
     bool is_planned = work->plan != NULL;
     work->plan = NULL;
@@ -327,7 +332,9 @@ static bool was_done_before(const struct wf_work *work)
            wf_stamp_version(work->entity->stamp) >= wf_stamp_version(work->slot->tried_version);
 }
 
-static void note_operator(struct wf_worker *worker, struct wf_work *work)
+/* Drafts the commit that records an operator's act in the journal. Depending on the work, it also writes a repaired
+ * state (work->fields), brings back a dead letter (work->restored), or discards one (WF_OPERATOR_DISCARDS). */
+static void draft_operator_act(struct wf_worker *worker, struct wf_work *work)
 {
     wf_event_fingerprint(worker, work);
     work->reason = work->text = "";
@@ -348,7 +355,7 @@ static void note_operator(struct wf_worker *worker, struct wf_work *work)
     if (work->operator_act != WF_OPERATOR_DISCARDS)
         return;
     if (work->dead_act)
-        end_parked(worker, commit, work->dead_act, true);
+        end_parked(worker, commit, work->dead_act, /* is_discarded */ true);
     commit->dead_id = work->dead_id;
     commit->dead_drop = true;
     commit->unpark = !work->is_unlisted_letter;
@@ -409,7 +416,7 @@ static void step(struct wf_worker *worker, struct wf_work *work)
     char path[WF_PATH_MAX] = "";
     uint8_t *entropy = wf_pool_take(&worker->pool, 32);
     if (work->operator_act) {
-        note_operator(worker, work);
+        draft_operator_act(worker, work);
         return;
     }
     if (work->stray) {
@@ -423,7 +430,7 @@ static void step(struct wf_worker *worker, struct wf_work *work)
     worker->clock->entropy(worker->clock, entropy, 32);
     if (wf_event_keep(worker, work, entropy, &kept, path, &error)) {
         if (!waits_for_repair(worker, work, &error))
-            failed(worker, work, NULL, path, &error);
+            handle_failure(worker, work, NULL, path, &error);
         return;
     }
     if (work->handler && work->handler->seal)
@@ -438,14 +445,14 @@ static void step(struct wf_worker *worker, struct wf_work *work)
     }
     if (wf_step_read(worker, work->machine, work->entity, &error)) {
         error.code = WF_BROKEN;
-        failed(worker, work, &kept, path, &error);
+        handle_failure(worker, work, &kept, path, &error);
         return;
     }
-    if (work->source == WF_WORK_TICK && is_not_due(worker, work))
+    if (work->source == WF_WORK_TICK && reset_timer_if_not_due(worker, work))
         return;
     if (wf_event_decode(worker, work, kept, entropy, &error) ||
         decide(worker, work, kept, entropy, &error))
-        failed(worker, work, &kept, path, &error);
+        handle_failure(worker, work, &kept, path, &error);
 }
 
 void wf_step_one(struct wf_worker *worker, struct wf_work *work)

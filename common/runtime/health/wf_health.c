@@ -3,7 +3,7 @@
  * space.  wf_health_judge adds up the rows and makes one finding for each condition (something that needs a person's
  * attention).  Programs report some conditions themselves; others, such as a silent program, are inferred here.
  *
- * find() raises a condition, and merges repeated reports into the earliest time and one list of details. */
+ * raise_condition() raises a condition, and merges repeated reports into the earliest time and one list of details. */
 #include "wf_health.h"
 
 #include "wf_member.h"
@@ -45,7 +45,7 @@ bool wf_health_is_running(const struct wf_health *health, enum wf_service servic
 static void add_up(const struct wf_health *health, const json_t *row, struct wf_sums *sums)
 {
     wf_time due = wf_number_in(row, "next_due_ms"), business = wf_number_in(row, "business_ms");
-    bool tells_timers = sums->timers >= 0 && json_object_get(row, "timers");
+    bool has_timers = sums->timers >= 0 && json_object_get(row, "timers");
     sums->instances++;
     if (!wf_health_has_reported(row))
         return;
@@ -55,9 +55,10 @@ static void add_up(const struct wf_health *health, const json_t *row, struct wf_
     sums->in_flight += wf_number_in(row, "in_flight");
     sums->parked += wf_number_in(row, "parked");
     sums->dead += wf_number_in(row, "dead");
-    sums->timers = tells_timers ? sums->timers + wf_number_in(row, "timers") : -1;
+    sums->timers = has_timers ? sums->timers + wf_number_in(row, "timers") : -1;
     sums->oldest = MAX(sums->oldest, wf_number_in(row, "oldest_ms"));
-    /* Deadlines use the business clock, which may be advanced, so the row includes that clock's time. */
+    /* Converts the deadline to wall time. It is on the business clock, which may be advanced, so the row includes that
+     * clock's time. */
     if (due > 0)
         sums->next_due =
             MIN(sums->next_due, business > 0 ? wf_number_in(row, "at") + (due - business) : due);
@@ -88,7 +89,7 @@ static void sum_program(struct wf_health *health, enum wf_service service)
 /* ---- collecting ---- */
 
 /* Whether the list "a, b" contains the item. */
-static bool lists(const char *list, const char *item)
+static bool list_contains(const char *list, const char *item)
 {
     size_t length = strlen(item);
     for (const char *at = strstr(list, item); at && length; at = strstr(at + 1, item)) {
@@ -102,14 +103,15 @@ static bool lists(const char *list, const char *item)
 static void append(char *list, const char *between, const char *item)
 {
     size_t length = strlen(list);
-    if (*item && !lists(list, item))
+    if (*item && !list_contains(list, item))
         (void)snprintf(list + length, WF_HEALTH_DETAIL - length, "%s%s", length ? between : "",
                        item);
     wf_condition_trim(list);
 }
 
-static struct wf_finding *find(struct wf_health *health, enum wf_condition condition, wf_time since,
-                               const char *detail)
+/* Raises a condition. `since` is 0 if the time is unknown. */
+static struct wf_finding *raise_condition(struct wf_health *health, enum wf_condition condition,
+                                          wf_time since, const char *detail)
 {
     struct wf_finding *finding = &health->findings[condition];
     finding->applies = true;
@@ -119,33 +121,35 @@ static struct wf_finding *find(struct wf_health *health, enum wf_condition condi
     return finding;
 }
 
-static void find_count(struct wf_health *health, enum wf_condition condition, wf_time since,
-                       int64_t count, const char *noun)
+static void raise_with_count(struct wf_health *health, enum wf_condition condition, wf_time since,
+                             int64_t count, const char *noun)
 {
     if (count > 0)
-        find(health, condition, since, noun)->count += count;
+        raise_condition(health, condition, since, noun)->count += count;
 }
 
 /* ---- conditions that the programs and their supervisor report ---- */
 
-static void take_told(struct wf_health *health, const json_t *row)
+static void take_reported(struct wf_health *health, const json_t *row)
 {
-    FOR_EACH_IN (told, json_object_get(row, "conditions")) {
+    FOR_EACH_IN (reported, json_object_get(row, "conditions")) {
         enum wf_condition condition;
-        if (!wf_condition_find(wf_text_in(told, "id"), &condition))
+        if (!wf_condition_find(wf_text_in(reported, "id"), &condition))
             continue; /* from a newer release, during an upgrade */
-        find(health, condition, wf_number_in(told, "since"), wf_text_in(told, "detail"))->count +=
-            wf_number_in(told, "count");
+        raise_condition(health, condition, wf_number_in(reported, "since"),
+                        wf_text_in(reported, "detail"))
+            ->count += wf_number_in(reported, "count");
     }
 }
 
 /* ---- conditions that follow from the heartbeat rows ---- */
 
-static bool is_told_of(const struct wf_health *health, const char *name)
+/* Whether the program is already known to be starting, hung, or misconfigured. */
+static bool is_silence_explained(const struct wf_health *health, const char *name)
 {
-    return lists(health->starting, name) ||
-           lists(health->findings[WF_CONDITION_PROGRAM_HUNG].detail, name) ||
-           lists(health->findings[WF_CONDITION_PROGRAM_MISCONFIGURED].detail, name);
+    return list_contains(health->starting, name) ||
+           list_contains(health->findings[WF_CONDITION_PROGRAM_HUNG].detail, name) ||
+           list_contains(health->findings[WF_CONDITION_PROGRAM_MISCONFIGURED].detail, name);
 }
 
 static void judge_rules(struct wf_health *health, const json_t *row)
@@ -153,10 +157,10 @@ static void judge_rules(struct wf_health *health, const json_t *row)
     const json_t *rules = json_object_get(row, "rules");
     const char *own = wf_text_in(rules, "digest");
     if (*wf_text_in(rules, "error"))
-        (void)find(health, WF_CONDITION_RULES_REFUSED, wf_number_in(rules, "refused"),
-                   wf_text_in(rules, "error"));
+        (void)raise_condition(health, WF_CONDITION_RULES_REFUSED, wf_number_in(rules, "refused"),
+                              wf_text_in(rules, "error"));
     if (*own && *health->digest && strcmp(own, health->digest) != 0)
-        (void)find(health, WF_CONDITION_RULES_DIFFER, 0, "");
+        (void)raise_condition(health, WF_CONDITION_RULES_DIFFER, 0, "");
     health->digest = *own ? own : health->digest;
 }
 
@@ -166,14 +170,14 @@ static void judge_audit(struct wf_health *health, const json_t *row)
     const json_t *audit = json_object_get(row, "audit");
     int64_t alarms = wf_number_in(audit, "alarms");
     if (*wf_text_in(audit, "error"))
-        (void)find(health, WF_CONDITION_AUDIT_STOPPED, 0, wf_text_in(audit, "error"));
+        (void)raise_condition(health, WF_CONDITION_AUDIT_STOPPED, 0, wf_text_in(audit, "error"));
     if (alarms <= 0)
         return;
     bool has_stream = strchr(wf_text_in(audit, "stream"), ':');
     (void)snprintf(first, sizeof first, "%lld %s: %.30s%s%.30s", (long long)alarms,
                    alarms == 1 ? "alarm" : "alarms; the first", wf_text_in(audit, "first"),
                    has_stream ? " of " : "", has_stream ? wf_text_in(audit, "stream") : "");
-    (void)find(health, WF_CONDITION_AUDIT_ALARM, wf_number_in(audit, "since"), first);
+    (void)raise_condition(health, WF_CONDITION_AUDIT_ALARM, wf_number_in(audit, "since"), first);
 }
 
 static void judge_row(struct wf_health *health, const json_t *row)
@@ -181,37 +185,40 @@ static void judge_row(struct wf_health *health, const json_t *row)
     const json_t *healthy = json_object_get(row, "healthy");
     wf_time stuck = wf_number_in(row, "stuck_ms");
     if (json_is_false(healthy))
-        (void)find(health, WF_CONDITION_STORE_AWAY, wf_number_in(row, "progress_ms"), "");
+        (void)raise_condition(health, WF_CONDITION_STORE_AWAY, wf_number_in(row, "progress_ms"),
+                              "");
     /* Takes the larger count, not the sum, because most dead letters are also parked messages. */
-    find_count(health, WF_CONDITION_PARKED, stuck,
-               MAX(wf_number_in(row, "parked"), wf_number_in(row, "dead")), "message");
+    raise_with_count(health, WF_CONDITION_PARKED, stuck,
+                     MAX(wf_number_in(row, "parked"), wf_number_in(row, "dead")), "message");
     health->is_sandbox |= wf_flag_in(row, "sandbox");
     FOR_EACH_IN (portal, json_object_get(row, "failing"))
-        (void)find(health, WF_CONDITION_WEBHOOK_FAILING, 0,
-                   json_is_string(portal) ? json_string_value(portal) : "");
+        (void)raise_condition(health, WF_CONDITION_WEBHOOK_FAILING, 0,
+                              json_is_string(portal) ? json_string_value(portal) : "");
     judge_rules(health, row);
     judge_audit(health, row);
-    take_told(health, row);
+    take_reported(health, row);
 }
 
 static void judge_rows(const struct wf_snapshot *snapshot, struct wf_health *health)
 {
     size_t silent = 0;
     FOR_EACH_IN (row, snapshot->rows) {
+        /* While the store is silent, no row can be fresh, so every program that has reported is judged by its last
+         * row. */
         if (snapshot->is_store_silent ? wf_health_has_reported(row)
                                       : wf_health_is_live(health, row)) {
             judge_row(health, row);
             continue;
         }
         silent++;
-        if (!is_told_of(health, wf_text_in(row, "name")))
-            (void)find(health, WF_CONDITION_PROGRAM_SILENT, wf_number_in(row, "at"),
-                       wf_text_in(row, "name"));
+        if (!is_silence_explained(health, wf_text_in(row, "name")))
+            (void)raise_condition(health, WF_CONDITION_PROGRAM_SILENT, wf_number_in(row, "at"),
+                                  wf_text_in(row, "name"));
     }
     /* With no program and no supervisor, report one stopped installation, not eight silent programs. */
     if (silent && silent == json_array_size(snapshot->rows) && !snapshot->supervisor) {
         health->findings[WF_CONDITION_PROGRAM_SILENT] = (struct wf_finding){0};
-        (void)find(health, WF_CONDITION_STOPPED, 0, "");
+        (void)raise_condition(health, WF_CONDITION_STOPPED, 0, "");
     }
 }
 
@@ -222,7 +229,7 @@ static void judge_rows(const struct wf_snapshot *snapshot, struct wf_health *hea
 static void judge_damage(const struct wf_snapshot *snapshot, struct wf_health *health)
 {
     struct wf_finding own = health->findings[WF_CONDITION_AUDIT_DAMAGED];
-    take_told(health, snapshot->damage);
+    take_reported(health, snapshot->damage);
     if (own.applies)
         health->findings[WF_CONDITION_AUDIT_DAMAGED] = own;
 }
@@ -233,9 +240,9 @@ static void judge_disk(const struct wf_snapshot *snapshot, struct wf_health *hea
     health->disk_used_percent = snapshot->disk_used_percent;
     (void)snprintf(left, sizeof left, "%lld MB left", (long long)(snapshot->disk_free / 1000000));
     if (snapshot->disk_free >= 0 && snapshot->disk_free < disk_full)
-        (void)find(health, WF_CONDITION_DISK_FULL, 0, left);
+        (void)raise_condition(health, WF_CONDITION_DISK_FULL, 0, left);
     else if (snapshot->disk_free >= 0 && snapshot->disk_free < disk_short)
-        (void)find(health, WF_CONDITION_DISK_SHORT, 0, left);
+        (void)raise_condition(health, WF_CONDITION_DISK_SHORT, 0, left);
 }
 
 static void judge_hangs(const struct wf_snapshot *snapshot, struct wf_health *health)
@@ -245,11 +252,13 @@ static void judge_hangs(const struct wf_snapshot *snapshot, struct wf_health *he
     json_object_foreach(snapshot->hangs, name, at)
     {
         if (snapshot->now - json_integer_value(at) < WF_DAY)
-            (void)find(health, WF_CONDITION_PROGRAM_RESTARTED, json_integer_value(at), name);
+            (void)raise_condition(health, WF_CONDITION_PROGRAM_RESTARTED, json_integer_value(at),
+                                  name);
     }
 }
 
-/* The kill that ends a hang has a condition of its own. */
+/* Raises a condition for each program whose newest stop had crashes and ended within a day. A hang since that stop
+ * began takes one off the count, because the kill that ends a hang has a condition of its own. */
 static void judge_crashes(const struct wf_snapshot *snapshot, struct wf_health *health)
 {
     FOR_EACH_IN (row, snapshot->rows) {
@@ -259,13 +268,16 @@ static void judge_crashes(const struct wf_snapshot *snapshot, struct wf_health *
                           (wf_number_in(snapshot->hangs, name) > wf_number_in(stop, "from"));
         if (crashes <= 0 || snapshot->now - wf_number_in(stop, "until") >= WF_DAY)
             continue;
-        g_autofree char *often = g_strdup_printf("%s %lld times", name, (long long)crashes);
-        (void)find(health, WF_CONDITION_PROGRAM_CRASHED,
-                   crashes > 1 ? 0 : wf_number_in(stop, "until"), crashes > 1 ? often : name);
+        g_autofree char *repeated_detail =
+            g_strdup_printf("%s %lld times", name, (long long)crashes);
+        (void)raise_condition(health, WF_CONDITION_PROGRAM_CRASHED,
+                              crashes > 1 ? 0 : wf_number_in(stop, "until"),
+                              crashes > 1 ? repeated_detail : name);
     }
 }
 
-/* Where programs reported counts, the detail is the noun: "7 applications". */
+/* Counts the findings by kind. Where programs reported counts, the detail is a noun, and this puts the number before
+ * it: "7 applications". */
 static void count_up(struct wf_health *health)
 {
     for (unsigned i = 0; i < WF_CONDITION_COUNT; i++) {
@@ -295,16 +307,16 @@ void wf_health_judge(const struct wf_snapshot *snapshot, struct wf_health *healt
     wf_health_sum_queues(health);
     json_array_foreach(json_object_get(snapshot->supervisor, "starting"), i, name)
         append(health->starting, ", ", json_is_string(name) ? json_string_value(name) : "");
-    take_told(health, snapshot->supervisor);
+    take_reported(health, snapshot->supervisor);
     if (snapshot->is_store_silent)
-        (void)find(health, WF_CONDITION_STORE_AWAY, snapshot->store_heard, "");
+        (void)raise_condition(health, WF_CONDITION_STORE_AWAY, snapshot->store_heard, "");
     judge_rows(snapshot, health);
     judge_damage(snapshot, health);
     judge_disk(snapshot, health);
     judge_hangs(snapshot, health);
     judge_crashes(snapshot, health);
     if (snapshot->lost_secret)
-        (void)find(health, WF_CONDITION_SECRETS_LOST, 0, snapshot->lost_secret);
+        (void)raise_condition(health, WF_CONDITION_SECRETS_LOST, 0, snapshot->lost_secret);
     count_up(health);
 }
 
@@ -323,9 +335,9 @@ const char *wf_health_remedy(enum wf_condition condition, bool is_container)
 
 /* The order of the list: trouble, then the general mail-refused (after the condition that names its
  * cause), then watch, then notes. */
-enum place { TROUBLE, GENERAL_TROUBLE, WATCH, NOTE, PLACES };
+enum rank { TROUBLE, GENERAL_TROUBLE, WATCH, NOTE, RANKS };
 
-static enum place place_of(enum wf_condition condition)
+static enum rank rank_of(enum wf_condition condition)
 {
     if (condition == WF_CONDITION_MAIL_REFUSED)
         return GENERAL_TROUBLE;
@@ -337,11 +349,12 @@ static enum place place_of(enum wf_condition condition)
 json_t *wf_health_list(const struct wf_health *health)
 {
     json_t *list = json_array();
-    for (unsigned i = 0; i < PLACES * WF_CONDITION_COUNT; i++) {
+    /* Makes one pass over the conditions for each rank. */
+    for (unsigned i = 0; i < RANKS * WF_CONDITION_COUNT; i++) {
         enum wf_condition condition = (enum wf_condition)(i % WF_CONDITION_COUNT);
         const struct wf_finding *finding = &health->findings[condition];
         const struct wf_condition_row *row = wf_condition_row(condition);
-        if (finding->applies && place_of(condition) == i / WF_CONDITION_COUNT)
+        if (finding->applies && rank_of(condition) == i / WF_CONDITION_COUNT)
             wf_append(list,
                       json_pack("{s:s,s:s,s:s,s:s,s:I,s:s,s:o*}", "id", row->id, "kind",
                                 row->is_trouble ? "trouble" : "watch", "sentence", row->sentence,

@@ -67,8 +67,8 @@ static void fill(json_t *history, wf_time from, wf_time until, const json_t *don
     }
 }
 
-/* Samples without news are not stored. So after a restart, the stored figures are taken to have
- * held until the recorder's last heartbeat. */
+/* After a restart, fills the slots from the last stored sample up to the last heartbeat of the recorder (staff.0) with
+ * that sample's figures. Samples without news are not stored, so the figures are taken to have stayed the same. */
 static void catch_up(json_t *history, const struct wf_health *health)
 {
     wf_time at = wf_number_in(history, "at"), stopped = 0;
@@ -89,13 +89,15 @@ static bool note_figures(json_t *history, const struct wf_health *health)
     json_auto_t *done = json_object();
     const char *all = word_of(WF_QUEUE_NONE);
     FOR_EACH_QUEUE (queue) {
-        const struct wf_queue_health *its = &health->queues[queue];
+        const struct wf_queue_health *figures = &health->queues[queue];
         const char *word = word_of(queue);
-        wf_put_number(waiting, word, its->ready + its->retry);
-        wf_put_more(waiting, all, its->ready + its->retry);
-        wf_put_number(done, word, CLAMP(its->total - wf_number_in(totals, word), 0, its->done));
+        wf_put_number(waiting, word, figures->ready + figures->retry);
+        wf_put_more(waiting, all, figures->ready + figures->retry);
+        /* What was done since the last sample is the growth of the queue's total, kept between 0 and figures->done. */
+        wf_put_number(done, word,
+                      CLAMP(figures->total - wf_number_in(totals, word), 0, figures->done));
         wf_put_more(done, all, wf_number_in(done, word));
-        wf_put_number(totals, word, its->total);
+        wf_put_number(totals, word, figures->total);
     }
     bool has_changed =
         wf_number_in(done, all) || !json_equal(waiting, json_object_get(history, "waiting"));

@@ -2,7 +2,7 @@
  * installation's health.  An incident is a JSON object with "kind", "from", "until" (0 while it lasts), and "who",
  * which counts the times for each name.
  *
- * In each sample, hold() opens or confirms an incident for everything that is wrong, and end_the_rest() closes the
+ * In each sample, confirm() opens or continues an incident for everything that is wrong, and end_the_rest() closes the
  * others.  Restarts and crashes are entered afterward, from what a program reports once it is back.  Nothing is
  * recorded that could reveal activity in the blind exam.  See proto/SPEC-operations.md, "History". */
 #include "wf_history.h"
@@ -24,8 +24,8 @@ static const wf_time email_timeout = 30 * WF_SECOND;
 struct sample {
     const struct wf_health *health;
     json_t *incidents;
-    GPtrArray *holding; /* the incidents that this sample confirms */
-    wf_time previous;   /* the time of the sample before */
+    GPtrArray *confirmed; /* the incidents that this sample confirms */
+    wf_time previous;     /* the time of the sample before */
     bool has_news;
 };
 
@@ -34,7 +34,7 @@ static bool is_kind(const json_t *incident, const char *kind)
     return strcmp(wf_text_in(incident, "kind"), kind) == 0;
 }
 
-static bool names(const json_t *incident, const char *name)
+static bool involves(const json_t *incident, const char *name)
 {
     return wf_number_in(json_object_get(incident, "who"), name) > 0;
 }
@@ -60,16 +60,19 @@ static bool is_recent(const json_t *incident, wf_time now)
     return !wf_number_in(incident, "until") || ABS(now - wf_number_in(incident, "until")) < soon;
 }
 
-static void hold(struct sample *sample, const char *kind, const char *name, wf_time since)
+/* Notes that something is wrong in this sample: continues its open incident, reopens a recent one, or opens a new
+ * one. A new one begins at `since` (0: now), but no earlier than WF_HEALTH_STALE_MS before the previous sample. */
+static void confirm(struct sample *sample, const char *kind, const char *name, wf_time since)
 {
     wf_time now = sample->health->now;
-    json_t *incident = FIRST_IN(each, sample->incidents,
-                                is_kind(each, kind) && names(each, name) && is_recent(each, now));
+    json_t *incident =
+        FIRST_IN(each, sample->incidents,
+                 is_kind(each, kind) && involves(each, name) && is_recent(each, now));
     if (!incident || wf_number_in(incident, "until"))
         incident =
             enter(sample, incident, kind, name,
                   since ? MIN(MAX(since, sample->previous - WF_HEALTH_STALE_MS), now) : now, 0);
-    g_ptr_array_add(sample->holding, incident);
+    g_ptr_array_add(sample->confirmed, incident);
 }
 
 static bool is_of_relay(const char *id)
@@ -77,7 +80,8 @@ static bool is_of_relay(const char *id)
     return g_str_has_prefix(id, "mail-");
 }
 
-/* A condition to watch must be listed here, so that a new one about the exam stays out. */
+/* Whether a condition may become an incident. With the exceptions below, trouble always may. A condition to watch
+ * must have its prefix in `watched`, so that a new one about the exam stays out. */
 static bool is_recorded(const struct wf_health *health, enum wf_condition condition)
 {
     static const char *const watched[] = {
@@ -86,14 +90,15 @@ static bool is_recorded(const struct wf_health *health, enum wf_condition condit
         "mails-returned", "mailbox-", "stripe-"};
     const struct wf_condition_row *row = wf_condition_row(condition);
     const struct wf_queue_health *email = &health->queues[WF_QUEUE_EMAIL];
-    /* The first three could begin with a reader's email or with a paper's move. */
+    /* A relay's condition, a parked message, or a lost record could begin with a reader's email or a paper's move. So
+     * the first two count only if other email waits or a dead letter is not confidential, and the third never. */
     if (is_of_relay(row->id))
         return email->ready || email->retry;
     if (condition == WF_CONDITION_PARKED)
         return ANY_IN(each, health->rows, wf_flag_in(each, "open_dead"));
     if (condition == WF_CONDITION_RECORD_LOST)
         return false;
-    /* hold_programs() has a line for each program instead. */
+    /* confirm_programs() has a line for each program instead. */
     if (condition == WF_CONDITION_PROGRAM_SILENT || condition == WF_CONDITION_STOPPED)
         return false;
     for (size_t i = 0; i < G_N_ELEMENTS(watched); i++) {
@@ -103,69 +108,74 @@ static bool is_recorded(const struct wf_health *health, enum wf_condition condit
     return row->is_trouble;
 }
 
-/* A condition has not ended just because its program is down, or has yet to judge it again. */
-static bool is_in_a_row(const struct wf_health *health, const char *id)
+/* Whether some program's row lists the condition, as current or as "earlier". A condition has not ended just because
+ * its program is down, or has yet to judge it again. */
+static bool is_in_a_heartbeat(const struct wf_health *health, const char *id)
 {
     return ANY_IN(row, health->rows,
                   wf_list_find(json_object_get(row, "conditions"), "id", id) ||
                       wf_list_find(json_object_get(row, "earlier"), "id", id));
 }
 
-/* The general mail-refused comes with any condition that names its cause, and one line is enough. */
+/* Whether this is the general mail-refused, and another condition of the relay names its cause. One incident is
+ * enough. */
 static bool is_explained(const struct wf_health *health, enum wf_condition condition)
 {
     if (condition != WF_CONDITION_MAIL_REFUSED)
         return false;
     for (enum wf_condition other = 0; other < WF_CONDITION_COUNT; other++) {
         const char *id = wf_condition_row(other)->id;
-        if (other != condition && is_of_relay(id) && is_in_a_row(health, id))
+        if (other != condition && is_of_relay(id) && is_in_a_heartbeat(health, id))
             return true;
     }
     return false;
 }
 
-/* Only details that name programs are kept, since others may name a record. */
-static void hold_conditions(struct sample *sample)
+/* Confirms an incident for each condition that is recorded. Only details that name programs are kept, since others
+ * may name a record. */
+static void confirm_conditions(struct sample *sample)
 {
     const struct wf_health *health = sample->health;
     for (enum wf_condition condition = 0; condition < WF_CONDITION_COUNT; condition++) {
         const struct wf_finding *finding = &health->findings[condition];
         const char *id = wf_condition_row(condition)->id;
-        if (!(finding->applies || is_in_a_row(health, id)) || !is_recorded(health, condition) ||
-            is_explained(health, condition))
+        if (!(finding->applies || is_in_a_heartbeat(health, id)) ||
+            !is_recorded(health, condition) || is_explained(health, condition))
             continue;
-        hold(sample, id, g_str_has_prefix(id, "program-") ? finding->detail : "", finding->since);
+        confirm(sample, id, g_str_has_prefix(id, "program-") ? finding->detail : "",
+                finding->since);
     }
 }
 
-/* The retries during and right after an outage of the relay need no line of their own. */
-static void hold_email(struct sample *sample)
+/* Confirms an incident if emails are being retried and the oldest has waited email_timeout. The retries during and
+ * right after an outage of the relay need none of their own. */
+static void confirm_email(struct sample *sample)
 {
     const struct wf_queue_health *email = &sample->health->queues[WF_QUEUE_EMAIL];
     wf_time now = sample->health->now;
     if (email->retry && email->oldest >= email_timeout &&
         !ANY_IN(each, sample->incidents,
                 is_of_relay(wf_text_in(each, "kind")) && is_recent(each, now)))
-        hold(sample, WF_INCIDENT_EMAIL, "", now - email_timeout);
+        confirm(sample, WF_INCIDENT_EMAIL, "", now - email_timeout);
 }
 
-/* The courier names the webhooks that it retries. Only intake names those that were given up, as
- * "shop from outcome 7 on". */
-static void hold_webhooks(struct sample *sample, const json_t *row)
+/* Confirms an incident for each portal whose webhook fails. The courier lists those that it retries under "failing".
+ * Only intake names those that were given up, in a detail such as "shop from outcome 7 on". */
+static void confirm_webhooks(struct sample *sample, const json_t *row)
 {
     const json_t *dead = wf_list_find(json_object_get(row, "conditions"), "id",
                                       wf_condition_row(WF_CONDITION_WEBHOOK_DEAD)->id);
     g_auto(GStrv) words = g_strsplit(wf_text_in(dead, "detail"), " ", -1);
     for (size_t i = 0; words[i]; i++) {
         if (g_strcmp0(words[i + 1], "from") == 0)
-            hold(sample, WF_INCIDENT_WEBHOOK, words[i], 0);
+            confirm(sample, WF_INCIDENT_WEBHOOK, words[i], 0);
     }
     FOR_EACH_IN (portal, json_object_get(row, "failing"))
-        hold(sample, WF_INCIDENT_WEBHOOK, json_is_string(portal) ? json_string_value(portal) : "",
-             0);
+        confirm(sample, WF_INCIDENT_WEBHOOK,
+                json_is_string(portal) ? json_string_value(portal) : "", 0);
 }
 
-static void hold_programs(struct sample *sample, wf_time listening_since)
+static void confirm_programs(struct sample *sample, wf_time listening_since)
 {
     const struct wf_health *health = sample->health;
     FOR_EACH_IN (row, health->rows) {
@@ -173,24 +183,25 @@ static void hold_programs(struct sample *sample, wf_time listening_since)
         wf_time heard = MAX(wf_number_in(row, "at"), listening_since);
         const json_t *halt = json_object_get(row, "halt");
         if (health->now - heard > WF_HEALTH_STALE_MS)
-            hold(sample, wf_condition_row(WF_CONDITION_PROGRAM_SILENT)->id, name, heard);
-        hold_webhooks(sample, row);
+            confirm(sample, wf_condition_row(WF_CONDITION_PROGRAM_SILENT)->id, name, heard);
+        confirm_webhooks(sample, row);
         FOR_EACH_QUEUE (queue) {
-            const struct wf_queue_row *its = wf_queue_row(queue);
-            if (halt && (g_str_has_prefix(name, wf_service_name(its->first)) ||
-                         g_str_has_prefix(name, wf_service_name(its->last))))
-                hold(sample, wf_condition_row(WF_CONDITION_PAUSED)->id, its->name,
-                     wf_number_in(halt, "since"));
+            const struct wf_queue_row *queue_row = wf_queue_row(queue);
+            if (halt && (g_str_has_prefix(name, wf_service_name(queue_row->first)) ||
+                         g_str_has_prefix(name, wf_service_name(queue_row->last))))
+                confirm(sample, wf_condition_row(WF_CONDITION_PAUSED)->id, queue_row->name,
+                        wf_number_in(halt, "since"));
         }
     }
 }
 
-/* What ended while no one was sampling ends when it was last seen. */
+/* Closes the open incidents that this sample did not confirm. After a break in sampling, they end at the previous
+ * sample, when they were last seen. */
 static void end_the_rest(struct sample *sample)
 {
     wf_time now = sample->health->now, end = now - sample->previous > soon ? sample->previous : now;
     FOR_EACH_IN (incident, sample->incidents) {
-        if (wf_number_in(incident, "until") || g_ptr_array_find(sample->holding, incident, NULL))
+        if (wf_number_in(incident, "until") || g_ptr_array_find(sample->confirmed, incident, NULL))
             continue;
         wf_put_number(incident, "until", MAX(end, wf_number_in(incident, "from")));
         sample->has_news = true;
@@ -199,12 +210,14 @@ static void end_the_rest(struct sample *sample)
 
 /* ---- stops, which a program reports when it is back ---- */
 
-/* One line holds either several programs that stopped together, or one that stopped again and again. */
-static bool joins(const json_t *incident, const char *name, wf_time from, wf_time until)
+/* Whether a program's stop belongs to an incident, which is one of two kinds:
+ *   one program, again and again  it names only this program, which stopped soon after the incident ended
+ *   several programs together     its first program stopped once, and this one left and returned at about that time */
+static bool stop_belongs_to(const json_t *incident, const char *name, wf_time from, wf_time until)
 {
     wf_time end = wf_number_in(incident, "until");
     json_t *who = json_object_get(incident, "who");
-    if (names(incident, name))
+    if (involves(incident, name))
         return json_object_size(who) == 1 && ABS(from - end) < soon;
     return json_integer_value(json_object_iter_value(json_object_iter(who))) == 1 &&
            ABS(until - end) < soon && ABS(from - wf_number_in(incident, "from")) < same_stop;
@@ -217,16 +230,17 @@ static void take_stop(struct sample *sample, const char *name, const json_t *sto
     /* The stop explains the program's silence, and takes its place. */
     for (size_t i = json_array_size(sample->incidents); i-- > 0;) {
         const json_t *each = json_array_get(sample->incidents, i);
-        if (is_kind(each, wf_condition_row(WF_CONDITION_PROGRAM_SILENT)->id) && names(each, name) &&
-            wf_number_in(each, "from") >= from)
+        if (is_kind(each, wf_condition_row(WF_CONDITION_PROGRAM_SILENT)->id) &&
+            involves(each, name) && wf_number_in(each, "from") >= from)
             (void)json_array_remove(sample->incidents, i);
     }
-    json_t *incident =
-        FIRST_IN(each, sample->incidents, is_kind(each, kind) && joins(each, name, from, until));
+    json_t *incident = FIRST_IN(each, sample->incidents,
+                                is_kind(each, kind) && stop_belongs_to(each, name, from, until));
     (void)enter(sample, incident, kind, name, from, MAX(until, wf_number_in(incident, "until")));
 }
 
-/* "taken" has the end of each program's newest stop that is recorded. */
+/* Records each program's new stops, oldest first; its row lists them newest first. `taken` has, for each program,
+ * the end of the newest stop that is already recorded. */
 static void take_stops(struct sample *sample, json_t *taken)
 {
     FOR_EACH_IN (row, sample->health->rows) {
@@ -258,17 +272,17 @@ bool wf_history_note_incidents(json_t *history, const struct wf_health *health)
 {
     if (!json_is_array(json_object_get(history, "incidents")))
         (void)json_object_update_new(history, json_pack("{s:[],s:{}}", "incidents", "taken"));
-    g_autoptr(GPtrArray) holding = g_ptr_array_new();
-    struct sample sample = {health, json_object_get(history, "incidents"), holding,
+    g_autoptr(GPtrArray) confirmed = g_ptr_array_new();
+    struct sample sample = {health, json_object_get(history, "incidents"), confirmed,
                             wf_number_in(history, "at"), false};
     bool is_heard = json_array_size(health->rows) > 0;
     /* After an outage, every row is old until its program has had time to write again. */
     if (!is_heard || ABS(health->now - sample.previous) > WF_HEALTH_STALE_MS)
         wf_put_number(history, "listening", health->now);
     take_stops(&sample, json_object_get(history, "taken"));
-    hold_conditions(&sample);
-    hold_email(&sample);
-    hold_programs(&sample, wf_number_in(history, "listening"));
+    confirm_conditions(&sample);
+    confirm_email(&sample);
+    confirm_programs(&sample, wf_number_in(history, "listening"));
     if (is_heard)
         end_the_rest(&sample);
     forget_old(sample.incidents, health->now);

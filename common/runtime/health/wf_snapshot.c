@@ -59,11 +59,12 @@ static bool is_current(const json_t *report)
  * there is no agent and no running supervisor. */
 static json_t *read_supervisor(const char *run_dir)
 {
-    json_auto_t *said = read_report(run_dir, "supervisor.json");
+    json_auto_t *supervisor = read_report(run_dir, "supervisor.json");
     json_auto_t *agent = read_report(run_dir, "machines.json");
     if (!agent)
-        return is_current(said) ? json_incref(said) : NULL;
-    json_t *both = is_current(said) ? json_incref(said) : json_pack("{s:[]}", "conditions");
+        return is_current(supervisor) ? json_incref(supervisor) : NULL;
+    json_t *both =
+        is_current(supervisor) ? json_incref(supervisor) : json_pack("{s:[]}", "conditions");
     json_t *conditions = json_object_get(both, "conditions");
     if (is_current(agent))
         (void)json_array_extend(conditions, json_object_get(agent, "conditions"));
@@ -75,8 +76,8 @@ static json_t *read_supervisor(const char *run_dir)
 
 bool wf_snapshot_is_starting(const char *run_dir, const char *name)
 {
-    json_auto_t *said = read_supervisor(run_dir);
-    const json_t *names = json_object_get(said, "starting");
+    json_auto_t *supervisor = read_supervisor(run_dir);
+    const json_t *names = json_object_get(supervisor, "starting");
     return ANY_IN(each, names, g_strcmp0(json_string_value(each), name) == 0);
 }
 

@@ -8,6 +8,9 @@
 #include <stdlib.h>
 #include <string.h>
 
+/* For wf_outbox_acknowledge, instead of a time to wait before sending again. */
+enum { DELIVERED = -1 };
+
 enum {
     ACTS_FIRST = 160, /* acts taken before any frame; capped so that they cannot starve the lanes */
     LOCALS_FIRST = 64,
@@ -160,7 +163,7 @@ static bool arena_has_room(const struct wf_worker *worker)
     return worker->frames.size - worker->frames.used > ARENA_RESERVE;
 }
 
-static void take_locals(struct wf_worker *worker, size_t max)
+static void take_local_messages(struct wf_worker *worker, size_t max)
 {
     uint64_t delivery = 0;
     struct wf_bytes bytes;
@@ -212,19 +215,22 @@ static bool takes_work(const struct wf_worker *worker)
     return !worker->is_store_lost && !worker->is_draining;
 }
 
+/* Queues an acknowledgment for a message that joins no batch, by way of a work that exists only for that. */
 static void add_ack(struct wf_worker *worker, const struct wf_peer *peer, uint64_t delivery,
                     Endorse__V1__AckStatus status, uint32_t retry_after_ms)
 {
-    struct wf_work told = {.reply_to = WF_REPLY_TO_PEER_ACK,
-                           .peer = *peer,
-                           .tag = delivery,
-                           .reason = "",
-                           .text = "",
-                           .retry_after_ms = retry_after_ms};
-    told.end = status == ENDORSE__V1__ACK_STATUS__ACK_STATUS_BUSY ? WF_END_BUSY : WF_END_OPEN;
-    wf_settle_notify(worker, &told);
+    struct wf_work stand_in = {.reply_to = WF_REPLY_TO_PEER_ACK,
+                               .peer = *peer,
+                               .tag = delivery,
+                               .reason = "",
+                               .text = "",
+                               .retry_after_ms = retry_after_ms};
+    stand_in.end = status == ENDORSE__V1__ACK_STATUS__ACK_STATUS_BUSY ? WF_END_BUSY : WF_END_OPEN;
+    wf_settle_notify(worker, &stand_in);
 }
 
+/* Whether a pause keeps this message with its sender. Messages within one service pass, and so do those that the
+ * service's `passes_pause` picks. */
 static bool waits_for_resume(struct wf_worker *worker, const struct wf_work *work)
 {
     const struct wf_domain *domain = worker->domain;
@@ -245,7 +251,7 @@ static void take_envelope(struct wf_worker *worker, const struct wf_frame *frame
     }
     struct wf_work *work = wf_work_new(worker);
     if (!read_envelope(worker, envelope, work)) {
-        worker->work_count--;
+        worker->work_count--; /* takes back wf_work_new */
         bad_frame(worker, "address");
         return;
     }
@@ -272,7 +278,7 @@ static void take_acks(struct wf_worker *worker, const struct wf_frame *frame, st
     }
     wf_outbox_heard(&worker->outbox, frame->service, frame->instance, 0, 0, worker->monotonic);
     for (size_t i = 0; i < batch->n_applied; i++)
-        wf_outbox_acknowledge(&worker->outbox, batch->applied[i], -1, worker->monotonic);
+        wf_outbox_acknowledge(&worker->outbox, batch->applied[i], DELIVERED, worker->monotonic);
     for (size_t i = 0; i < batch->n_others; i++) {
         const Endorse__V1__AckItem *item = batch->others[i];
         bool is_busy = item->status == ENDORSE__V1__ACK_STATUS__ACK_STATUS_BUSY;
@@ -280,7 +286,8 @@ static void take_acks(struct wf_worker *worker, const struct wf_frame *frame, st
                         item->status <= ENDORSE__V1__ACK_STATUS__ACK_STATUS_BUSY;
         if (is_known)
             wf_outbox_acknowledge(&worker->outbox, item->delivery,
-                                  is_busy ? (wf_time)item->retry_after_ms : -1, worker->monotonic);
+                                  is_busy ? (wf_time)item->retry_after_ms : DELIVERED,
+                                  worker->monotonic);
     }
 }
 
@@ -370,9 +377,10 @@ static void take_frame(struct wf_worker *worker, const struct wf_frame *frame)
 void wf_dispatch_collect(struct wf_worker *worker)
 {
     struct wf_frame frame;
+    /* A draining worker still finishes its own acts and messages, but fires no deadlines. */
     if (takes_work(worker) || (worker->is_draining && !worker->is_store_lost)) {
         take_acts(worker, ACTS_FIRST);
-        take_locals(worker, LOCALS_FIRST);
+        take_local_messages(worker, LOCALS_FIRST);
     }
     if (takes_work(worker) && worker->monotonic >= worker->deadlines_from)
         take_ticks(worker, TICKS_FIRST);

@@ -41,7 +41,7 @@ static void reply_busy(struct wf_worker *worker, const struct wf_frame *frame, u
           wf_loading_percent(cause) >= 0 ? cause : "try again");
 }
 
-static bool is_shaped(const Endorse__V1__Request *request)
+static bool is_well_formed(const Endorse__V1__Request *request)
 {
     size_t actor = strlen(request->actor);
     size_t key = strlen(request->key);
@@ -113,15 +113,18 @@ static bool passes_intake(const Endorse__V1__Request *request, const struct wf_m
     return wf_address_parse(request->to, &to) && wf_requests_pass_intake(row, &to);
 }
 
-/* Returns why this program refuses the request, or NULL if it accepts it. */
+/* Returns why this program refuses the request, and sets `*status` for the reply; or returns NULL if it accepts it.
+ * The sender must be in the message's mask row->from, unless the request is an event from one of the sources above. */
 static const char *refusal(struct wf_worker *worker, const Endorse__V1__Request *request,
                            const struct wf_message_row *row, enum wf_reply *status)
 {
     enum wf_service from = WF_ANY;
     *status = WF_REPLY_INVALID;
-    if (!wf_service_find(request->from, &from) || !is_shaped(request))
+    if (!wf_service_find(request->from, &from) || !is_well_formed(request))
         return "the request is malformed";
     bool is_ours = row->to == WF_ANY || row->to == worker->domain->service;
+    /* A relayed request goes from the workspace to intake, which admits it and forwards it to its owner. The owner
+     * refuses one that comes straight from the workspace. */
     bool is_relayed = wf_is_staff(request->actor) && passes_intake(request, row);
     if (!is_ours && !(is_relayed && from == WF_STAFF && worker->domain->admit))
         return "another program answers this";
@@ -132,6 +135,7 @@ static const char *refusal(struct wf_worker *worker, const Endorse__V1__Request 
         *status = WF_REPLY_DENIED;
         return "staff ask for that through intake";
     }
+    /* What intake sends for someone else is judged by the rights of the program where it began. */
     if (is_relayed && from == WF_INTAKE)
         from = WF_STAFF;
     if (is_bulk_step(request))
@@ -242,7 +246,7 @@ static void take_act(struct wf_worker *worker, const struct wf_frame *frame,
     work->tag = request->request;
     wf_work_route(worker, work);
     if (wf_await_takes(worker, work))
-        worker->work_count--;
+        worker->work_count--; /* it waits outside the batch */
     else
         wf_count(&worker->metrics, WF_METRIC_ACTS);
 }
@@ -282,7 +286,8 @@ static void take_question(struct wf_worker *worker, const struct wf_frame *frame
 
 /* ---- requests of the workspace ---- */
 
-/* Asks the service whether to admit a request from the workspace. If not, it sends the refusal. */
+/* Asks the service whether to admit a request from the workspace. If not, it sends the refusal. Other requests are
+ * always admitted. The service may write to `passed` a payload to forward instead of the request's own. */
 static bool is_admitted(struct wf_worker *worker, const struct wf_frame *frame,
                         const Endorse__V1__Request *request, enum wf_message message,
                         struct wf_buffer *passed)
@@ -336,12 +341,12 @@ static void pass_on(struct wf_worker *worker, const struct wf_frame *frame,
     WF_ASSERT(relay);
     *relay = (struct relay){worker, frame->peer, request->request};
     /* Exam must not learn to which association a paper belongs. */
-    g_autofree char *placeless =
+    g_autofree char *network_actor =
         g_strconcat(STAFF_ACTOR STAFF_NETWORK "/", wf_staff_account(request->actor), NULL);
     bool is_for_exam = wf_message_row(message)->to == WF_EXAM;
     wf_worker_ask(worker, &(struct wf_ask){.message = message,
                                            .to = request->to,
-                                           .actor = is_for_exam ? placeless : request->actor,
+                                           .actor = is_for_exam ? network_actor : request->actor,
                                            .key = request->key,
                                            .traceparent = request->traceparent,
                                            .happened = request->time_ms,
@@ -365,6 +370,7 @@ void wf_dispatch_request(struct wf_worker *worker, const struct wf_frame *frame,
     if (request->dry_key[0])
         request->key = request->dry_key;
     enum wf_message message = wf_message_find(request->type);
+    /* wf_message_find gives WF_MESSAGE_TICK for an unknown type, and no one may send a real tick. */
     if (message == WF_MESSAGE_TICK) {
         reply(worker, frame, request->request, WF_REPLY_INVALID, "type", "the type is unknown");
         return;
