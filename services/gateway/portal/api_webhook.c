@@ -29,7 +29,7 @@ static struct page_call call_of(struct page *page, enum wf_message message,
                               .is_optional = true};
 }
 
-/* Intake's own sentences are written for operators. */
+/* Answers a failed call.  Known refusals get a sentence for portals, since intake's own are written for operators. */
 static void send_failure(struct page *page, const struct page_answer *answer)
 {
     static const struct {
@@ -73,22 +73,22 @@ static void send_text(struct page *page, struct page_call call)
         send_failure(page, answer);
 }
 
-static void show(struct page *page, bool secret)
+static void send_settings(struct page *page, bool with_secret)
 {
     Endorse__V1__WebhookWanted wanted = ENDORSE__V1__WEBHOOK_WANTED__INIT;
-    wanted.secret = secret;
+    wanted.secret = with_secret;
     if (api_query_only(page, "") && api_admit(page, 1, PORTAL_CREDIT, NULL))
         send_text(page, call_of(page, WF_MESSAGE_WEBHOOK_WANTED, &wanted.base));
 }
 
 void serve_webhook(struct page *page)
 {
-    show(page, false);
+    send_settings(page, false);
 }
 
 void serve_webhook_secret(struct page *page)
 {
-    show(page, true);
+    send_settings(page, true);
 }
 
 void serve_webhook_deliveries(struct page *page)
@@ -106,6 +106,7 @@ void serve_webhook_deliveries(struct page *page)
 
 /* ---- changing ---- */
 
+/* Returns the act's key: a digest of the Idempotency-Key header or, without one, the request's form ID. */
 static const char *key_of(struct page *page)
 {
     const char *given = page_header(page, "Idempotency-Key");
@@ -117,7 +118,8 @@ static const char *key_of(struct page *page)
     return page_format(page, "%s", sodium_bin2hex(key, sizeof key, digest, PAGE_HEX / 2));
 }
 
-/* `if_empty` refuses a body without fields; NULL allows it.  True: it is done. */
+/* Checks the body against `fields` and sends intake the act.  `if_empty` is the sentence that refuses a body without
+ * fields; NULL allows such a body.  True: the act is done. */
 static bool order(struct page *page, Endorse__V1__WebhookOrder what, const struct api_field *fields,
                   const char *if_empty)
 {
@@ -127,6 +129,7 @@ static bool order(struct page *page, Endorse__V1__WebhookOrder what, const struc
         return false;
     if (if_empty && !json_object_size(body))
         return api_refuse(page, 400, if_empty, fields[0].name, "missing");
+    /* A portal can run only one test at a time. */
     if (!api_admit(page, CHANGE_COST, what == ORDER(TEST) ? 1 : PORTAL_CREDIT, TEXT_HOOK_TESTING))
         return false;
     ordered.order = what;
@@ -166,7 +169,7 @@ void serve_webhook_set(struct page *page)
     static const struct api_field fields[] = {
         {"url", is_url_or_null, TEXT_HOOK_URL}, {"ed25519", api_is_flag, TEXT_HOOK_FLAG}, {0}};
     if (order(page, ORDER(ENDPOINT), fields, TEXT_HOOK_MISSING))
-        show(page, false);
+        send_settings(page, false);
 }
 
 void serve_webhook_secret_set(struct page *page)
@@ -175,14 +178,14 @@ void serve_webhook_secret_set(struct page *page)
                                               {"keepPrevious", api_is_flag, TEXT_HOOK_FLAG},
                                               {0}};
     if (order(page, ORDER(SECRET), fields, NULL))
-        show(page, true);
+        send_settings(page, true);
 }
 
 void serve_webhook_push(struct page *page)
 {
     static const struct api_field fields[] = {{"from", is_sequence, TEXT_HOOK_FROM}, {0}};
     if (order(page, ORDER(PUSH), fields, TEXT_HOOK_FROM))
-        show(page, false);
+        send_settings(page, false);
 }
 
 /* A test waits until its event, named by the act's key, is among the deliveries.  The stash marks it as ordered. */

@@ -9,7 +9,7 @@
 #include <sodium.h>
 #include <string.h>
 
-enum { CARD_ARENA = 64 * 1024 };
+enum { CARD_ARENA = 64 * 1024, TOKENS_PER_EVENT = 1000 };
 static const Endorse__V1__PortalCard no_card = ENDORSE__V1__PORTAL_CARD__INIT;
 
 bool portal_token_read(const char *authorization, char id[static WF_ID_MAX + 1],
@@ -28,7 +28,7 @@ bool portal_token_read(const char *authorization, char id[static WF_ID_MAX + 1],
     return wf_id_is_valid(id);
 }
 
-static struct portal_slot *find(struct portal_door *door, const char *id)
+static struct portal_slot *find_slot(struct portal_door *door, const char *id)
 {
     for (unsigned i = 0; i < PORTAL_SLOTS; i++) {
         if (strcmp(door->slots[i].id, id) == 0)
@@ -39,7 +39,7 @@ static struct portal_slot *find(struct portal_door *door, const char *id)
 
 /* Returns a free cache slot, or evicts the least recently used idle one.  Returns NULL if all are
  * busy. */
-static struct portal_slot *take_place(struct portal_door *door, const char *id, wf_time now)
+static struct portal_slot *take_slot(struct portal_door *door, const char *id, wf_time now)
 {
     struct portal_slot *oldest = NULL;
     for (unsigned i = 0; i < PORTAL_SLOTS; i++) {
@@ -60,45 +60,45 @@ static struct portal_slot *take_place(struct portal_door *door, const char *id, 
                                    .read_at = -PORTAL_CARD_MS,
                                    .filled_at = now,
                                    .rate = rate,
-                                   .tokens = rate * PORTAL_BURST_S * 1000};
+                                   .tokens = rate * PORTAL_BURST_S * TOKENS_PER_EVENT};
     memcpy(oldest->id, id, strlen(id) + 1);
     return oldest;
 }
 
-struct wanted {
+struct card_search {
     const char *id;
     struct wf_buffer card;
 };
 
 static void take_card(void *context, struct wf_bytes member, struct wf_bytes value)
 {
-    struct wanted *wanted = context;
-    if (member.length == strlen(wanted->id) && memcmp(member.data, wanted->id, member.length) == 0)
-        wf_buffer_append(&wanted->card, value.data, value.length);
+    struct card_search *search = context;
+    if (member.length == strlen(search->id) && memcmp(member.data, search->id, member.length) == 0)
+        wf_buffer_append(&search->card, value.data, value.length);
 }
 
 static int read_card(struct portal_slot *slot, struct wf_store *intake, wf_time now,
                      struct wf_error *error)
 {
-    struct wanted wanted = {.id = slot->id};
+    struct card_search search = {.id = slot->id};
     if (now - slot->read_at < PORTAL_CARD_MS)
         return 0;
     int result =
-        wf_store_hash(intake, wf_partition(slot->id), "portals", take_card, &wanted, error);
+        wf_store_hash(intake, wf_partition(slot->id), "portals", take_card, &search, error);
     if (result == 0) {
         wf_arena_clear(&slot->arena);
-        struct wf_bytes packed = wf_buffer_bytes(&wanted.card);
+        struct wf_bytes packed = wf_buffer_bytes(&search.card);
         const void *card =
             packed.length ? wf_unpack(no_card.base.descriptor, packed, &slot->arena) : NULL;
         slot->card = card ? card : &no_card;
         slot->read_at = now;
     }
-    wf_buffer_fini(&wanted.card);
+    wf_buffer_fini(&search.card);
     return result;
 }
 
 /* Compares every stored digest in constant time. */
-static enum portal_answer judge(const Endorse__V1__PortalCard *card, struct wf_bytes token)
+static enum portal_answer check_token(const Endorse__V1__PortalCard *card, struct wf_bytes token)
 {
     uint8_t digest[32];
     bool known = false;
@@ -120,9 +120,9 @@ enum portal_answer portal_door_ask(struct portal_door *door, struct wf_store *in
     struct wf_bytes token;
     if (!portal_token_read(authorization, id, &token))
         return PORTAL_UNKNOWN;
-    struct portal_slot *slot = find(door, id);
+    struct portal_slot *slot = find_slot(door, id);
     if (!slot)
-        slot = take_place(door, id, now);
+        slot = take_slot(door, id, now);
     if (!slot) {
         (void)wf_fail(error, WF_LIMIT, "more than %d portals wait for answers", PORTAL_SLOTS);
         return PORTAL_UNREADABLE;
@@ -130,13 +130,14 @@ enum portal_answer portal_door_ask(struct portal_door *door, struct wf_store *in
     slot->used_at = now;
     if (read_card(slot, intake, now, error) != 0)
         return PORTAL_UNREADABLE;
-    enum portal_answer answer = judge(slot->card, token);
+    enum portal_answer answer = check_token(slot->card, token);
     if (slot->card == &no_card && !slot->unanswered)
         slot->id[0] = '\0'; /* guessed IDs must not fill the cache */
     *found = answer == PORTAL_KNOWN ? slot : NULL;
     return answer;
 }
 
+/* Each of `allowed_types` is a prefix.  A card that lists none allows every type. */
 bool portal_may_send(const struct portal_slot *slot, const char *type)
 {
     const Endorse__V1__PortalCard *card = slot->card;
@@ -157,7 +158,7 @@ bool portal_may_speak_for(const struct portal_slot *slot, const char *associatio
 /* A rate in events a second equals thousandths of an event a millisecond, so the refill needs no factor. */
 static int64_t tokens_at(const struct portal_slot *slot, wf_time now)
 {
-    int64_t max = slot->rate * PORTAL_BURST_S * 1000;
+    int64_t max = slot->rate * PORTAL_BURST_S * TOKENS_PER_EVENT;
     int64_t tokens = slot->tokens + (now - slot->filled_at) * slot->rate;
     return tokens < max ? tokens : max;
 }
@@ -165,19 +166,21 @@ static int64_t tokens_at(const struct portal_slot *slot, wf_time now)
 struct portal_quota portal_quota(const struct portal_slot *slot, wf_time now)
 {
     int64_t tokens = tokens_at(slot, now), max = slot->rate * PORTAL_BURST_S;
-    return (struct portal_quota){.max = max,
-                                 .left = tokens > 0 ? tokens / 1000 : 0,
-                                 .until_full = (max * 1000 - tokens) / slot->rate,
-                                 .until_next = tokens < 1000 ? (1000 - tokens) / slot->rate : 0};
+    return (struct portal_quota){
+        .max = max,
+        .left = tokens > 0 ? tokens / TOKENS_PER_EVENT : 0,
+        .until_full = (max * TOKENS_PER_EVENT - tokens) / slot->rate,
+        .until_next = tokens < TOKENS_PER_EVENT ? (TOKENS_PER_EVENT - tokens) / slot->rate : 0};
 }
 
+/* Tokens for one event admit a whole batch, so the bucket can go below zero. */
 bool portal_take_batch(struct portal_slot *slot, wf_time now, unsigned events)
 {
     slot->tokens = tokens_at(slot, now);
     slot->filled_at = now;
-    if (slot->tokens < 1000 || slot->unanswered >= PORTAL_CREDIT)
+    if (slot->tokens < TOKENS_PER_EVENT || slot->unanswered >= PORTAL_CREDIT)
         return false;
-    slot->tokens -= (int64_t)events * 1000;
+    slot->tokens -= (int64_t)events * TOKENS_PER_EVENT;
     slot->unanswered++;
     return true;
 }

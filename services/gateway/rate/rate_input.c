@@ -8,6 +8,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+enum { NO_ITEM = -1 };
+
 static void clear(struct rate_input *input)
 {
     input->recommendation = input->remarks = "";
@@ -20,18 +22,19 @@ static void clear(struct rate_input *input)
 static int item_number(const struct wf_form *form, const char *id)
 {
     const struct wf_form_item *item = wf_form_item_find(form, id);
-    return item ? (int)(item - form->items) : -1;
+    return item ? (int)(item - form->items) : NO_ITEM;
 }
 
-static void find(struct rate_findings *findings, int item, const char *kind, const char *id,
-                 const char *text)
+/* Adds a finding for the field named `prefix` plus `id`.  If both are "", it is about the whole form. */
+static void add_finding(struct rate_findings *findings, int item, const char *prefix,
+                        const char *id, const char *text)
 {
     if (findings->count == RATE_FINDINGS_MAX)
         return; /* more than there are fields: the first ones are enough */
     struct rate_finding *row = &findings->rows[findings->count++];
     row->item = item;
     row->text = text;
-    (void)snprintf(row->field, sizeof row->field, "%s%s", kind, id);
+    (void)snprintf(row->field, sizeof row->field, "%s%s", prefix, id);
 }
 
 void rate_input_from_draft(const struct wf_form *form, const Endorse__V1__RatingForm *draft,
@@ -61,7 +64,7 @@ static bool score_read(const char *text, int32_t *score)
     return true;
 }
 
-static bool name_behind(const char *name, const char *prefix, const char **rest)
+static bool strip_prefix(const char *name, const char *prefix, const char **rest)
 {
     size_t length = strlen(prefix);
     *rest = name + length;
@@ -69,10 +72,11 @@ static bool name_behind(const char *name, const char *prefix, const char **rest)
 }
 
 /* Reads one field.  Returns an error message, or NULL. */
-static const char *take(const struct wf_form *form, const char *name, const char *value,
-                        struct rate_input *input)
+static const char *read_field(const struct wf_form *form, const char *name, const char *value,
+                              struct rate_input *input)
 {
     const char *id;
+    /* These fields are not answers, and rate_routes.c reads them. */
     if (strcmp(name, "do") == 0 || strcmp(name, "seen") == 0 || strcmp(name, "unwarned") == 0)
         return NULL;
     if (strcmp(name, "recommendation") == 0) {
@@ -83,7 +87,7 @@ static const char *take(const struct wf_form *form, const char *name, const char
         input->remarks = value;
         return NULL;
     }
-    if (name_behind(name, "item:", &id)) {
+    if (strip_prefix(name, "item:", &id)) {
         int item = item_number(form, id);
         if (item < 0)
             return wf_form_problem_sentence(WF_FORM_UNKNOWN_ITEM);
@@ -93,7 +97,7 @@ static const char *take(const struct wf_form *form, const char *name, const char
                    ? NULL
                    : wf_form_problem_sentence(WF_FORM_OUT_OF_SCALE);
     }
-    int item = name_behind(name, "remark:", &id) ? item_number(form, id) : -1;
+    int item = strip_prefix(name, "remark:", &id) ? item_number(form, id) : NO_ITEM;
     if (item < 0)
         return wf_form_problem_sentence(WF_FORM_UNKNOWN_ITEM);
     input->item_remarks[item] = value;
@@ -107,10 +111,10 @@ void rate_input_from_post(const struct wf_form *form, json_t *post, struct rate_
     for (void *at = json_object_iter(post); at; at = json_object_iter_next(post, at)) {
         const json_t *values = json_object_iter_value(at);
         for (size_t i = 0; i < json_array_size(values); i++) {
-            const char *problem = take(form, json_object_iter_key(at),
-                                       json_string_value(json_array_get(values, i)), input);
+            const char *problem = read_field(form, json_object_iter_key(at),
+                                             json_string_value(json_array_get(values, i)), input);
             if (problem) /* an unknown field name is never echoed */
-                find(findings, -1, "", "", problem);
+                add_finding(findings, NO_ITEM, "", "", problem);
         }
     }
 }
@@ -131,14 +135,16 @@ static void check_item(const struct wf_form *form, const struct rate_input *inpu
     size_t remark = strlen(input->item_remarks[item]);
     if (input->scores[item] == RATE_UNANSWERED) {
         if (!draft)
-            find(findings, item, "item:", id, wf_form_problem_sentence(WF_FORM_MISSING));
+            add_finding(findings, item, "item:", id, wf_form_problem_sentence(WF_FORM_MISSING));
     } else if (!on_scale(form, input->scores[item])) {
-        find(findings, item, "item:", id, wf_form_problem_sentence(WF_FORM_OUT_OF_SCALE));
+        add_finding(findings, item, "item:", id, wf_form_problem_sentence(WF_FORM_OUT_OF_SCALE));
     }
     if (remark && !form->item_remarks)
-        find(findings, item, "item:", id, wf_form_problem_sentence(WF_FORM_REMARK_NOT_ASKED));
+        add_finding(findings, item, "item:", id,
+                    wf_form_problem_sentence(WF_FORM_REMARK_NOT_ASKED));
     else if (remark > (size_t)form->item_remark_max)
-        find(findings, item, "remark:", id, wf_form_problem_sentence(WF_FORM_REMARK_TOO_LONG));
+        add_finding(findings, item, "remark:", id,
+                    wf_form_problem_sentence(WF_FORM_REMARK_TOO_LONG));
 }
 
 static size_t remarks_total(const struct wf_form *form, const struct rate_input *input)
@@ -160,15 +166,16 @@ void rate_input_check(const struct wf_form *form, const struct rate_input *input
         }
     }
     if (!wf_form_recommendation_find(input->recommendation, &recommendation))
-        find(findings, -1, "recommendation", "",
-             wf_form_problem_sentence(WF_FORM_RECOMMENDATION_UNKNOWN));
+        add_finding(findings, NO_ITEM, "recommendation", "",
+                    wf_form_problem_sentence(WF_FORM_RECOMMENDATION_UNKNOWN));
     else if (recommendation == WF_FORM_NO_RECOMMENDATION && !draft)
-        find(findings, -1, "recommendation", "",
-             wf_form_problem_sentence(WF_FORM_RECOMMENDATION_MISSING));
+        add_finding(findings, NO_ITEM, "recommendation", "",
+                    wf_form_problem_sentence(WF_FORM_RECOMMENDATION_MISSING));
     if (strlen(input->remarks) > (size_t)form->remarks_max)
-        find(findings, -1, "remarks", "", wf_form_problem_sentence(WF_FORM_REMARKS_TOO_LONG));
+        add_finding(findings, NO_ITEM, "remarks", "",
+                    wf_form_problem_sentence(WF_FORM_REMARKS_TOO_LONG));
     if (remarks_total(form, input) > WF_FORM_REMARKS_TOTAL_MAX)
-        find(findings, -1, "", "", wf_form_problem_sentence(WF_FORM_TOTAL_TOO_LONG));
+        add_finding(findings, NO_ITEM, "", "", wf_form_problem_sentence(WF_FORM_TOTAL_TOO_LONG));
 }
 
 void rate_message_make(const struct wf_form *form, const struct rate_input *input,

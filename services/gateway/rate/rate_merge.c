@@ -104,6 +104,7 @@ static uint32_t digest_of(const char *value)
     return digest;
 }
 
+/* Writes the field "seen": the number of the page, then a digest of each field, all as DIGITS hex digits. */
 void rate_seen(const struct wf_form *form, const struct rate_input *stored, uint32_t page,
                char seen[static RATE_SEEN])
 {
@@ -113,7 +114,7 @@ void rate_seen(const struct wf_form *form, const struct rate_input *stored, uint
                          digest_of(value_of(stored, field)));
 }
 
-/* 0 past the end. */
+/* Returns one number of "seen": the page's at index 0, and a field's digest at `field` + 1.  0 past the end. */
 static uint32_t number_at(const char *seen, size_t index)
 {
     char digits[DIGITS + 1] = "";
@@ -155,6 +156,8 @@ static void keep_both_texts(struct rate_merge *merge, size_t field, const char *
     note_dispute(merge, field, wf_in(merge->locale, TEXT_OTHER_WORDS));
 }
 
+/* Decides a field whose posted and stored values differ.  `seen` is the digest of the value that the page last knew.
+ * A post without a page number always wins.  If only the stored value has changed, it stays. */
 static void merge_field(struct rate_merge *merge, size_t field, uint32_t seen)
 {
     const char *stored = value_of(&merge->stored, field), *posted = value_of(&merge->posted, field);

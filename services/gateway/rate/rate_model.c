@@ -17,8 +17,8 @@
 
 #include "rate_texts.def"
 
-static void put_said(json_t *model, const char *name, const struct rate_view *view,
-                     const char *english)
+static void put_translated(json_t *model, const char *name, const struct rate_view *view,
+                           const char *english)
 {
     wf_put_text(model, name, english && english[0] ? wf_in(view->locale, english) : "");
 }
@@ -53,7 +53,7 @@ static const char *role_of(int role)
     return role > 0 && role < (int)(sizeof roles / sizeof roles[0]) ? roles[role] : "";
 }
 
-static json_t *head(const struct rate_view *view)
+static json_t *base_model(const struct rate_view *view)
 {
     json_t *model = link_model(view);
     wf_put_text(model, "applicant", view->applicant);
@@ -61,7 +61,7 @@ static json_t *head(const struct rate_view *view)
                 wf_category_title(view->edition, view->category, view->age_line));
     wf_put_text(model, "short",
                 wf_category_abbreviation(view->edition, view->category, view->age_line));
-    put_said(model, "role", view, role_of(view->role));
+    put_translated(model, "role", view, role_of(view->role));
     (void)json_object_update_new(model, wf_form_model(view->form));
     wf_put_flag(model, "is_sample", view->form->material && view->form->material->is_marked);
     wf_put_text(model, "decline_question", view->form->decline_question);
@@ -71,8 +71,8 @@ static json_t *head(const struct rate_view *view)
 
 json_t *rate_intro_model(const struct rate_view *view, const char *problem)
 {
-    json_t *model = head(view);
-    put_said(model, "problem", view, problem);
+    json_t *model = base_model(view);
+    put_translated(model, "problem", view, problem);
     return model;
 }
 
@@ -158,18 +158,18 @@ bool rate_will_not_count(const struct rate_view *view, const struct rate_input *
 json_t *rate_form_model(const struct rate_view *view, const struct rate_input *input,
                         const struct rate_findings *findings, struct rate_notice notice)
 {
-    json_t *model = head(view);
-    struct rate_findings said = *findings;
-    for (unsigned i = 0; i < said.count; i++)
-        said.rows[i].text = wf_in(view->locale, said.rows[i].text);
-    add_findings(model, view, &said);
-    fill_answers(model, view->form, input, &said);
+    json_t *model = base_model(view);
+    struct rate_findings translated = *findings;
+    for (unsigned i = 0; i < translated.count; i++)
+        translated.rows[i].text = wf_in(view->locale, translated.rows[i].text);
+    add_findings(model, view, &translated);
+    fill_answers(model, view->form, input, &translated);
     add_progress(model, view->form, input);
-    wf_put_text(model, "recommendation_error", finding_of(&said, "recommendation", ""));
+    wf_put_text(model, "recommendation_error", finding_of(&translated, "recommendation", ""));
     wf_put_text(model, "remarks", input->remarks);
-    wf_put_text(model, "remarks_error", finding_of(&said, "remarks", ""));
+    wf_put_text(model, "remarks_error", finding_of(&translated, "remarks", ""));
     wf_put_text(model, "saved", notice.done);
-    put_said(model, "problem", view, notice.problem);
+    put_translated(model, "problem", view, notice.problem);
     wf_put_text(model, "seen", notice.seen);
     wf_put_flag(model, "is_unsaved", notice.is_unsaved);
     wf_put_flag(model, "is_changed", notice.is_changed);
@@ -179,6 +179,7 @@ json_t *rate_form_model(const struct rate_view *view, const struct rate_input *i
     return model;
 }
 
+/* Adds the posted remarks ("remarks" and each "remark:<item>"), so that the door can show what the rater typed. */
 static void add_typed_words(json_t *model, json_t *post)
 {
     json_t *words = json_array();
@@ -209,22 +210,22 @@ json_t *rate_door_model(const struct rate_view *view, const Endorse__V1__RatingP
     wf_put_text(model, "contact", contact && contact->name[0] ? contact->name : view->association);
     wf_put_text(model, "email", contact ? contact->email : "");
     wf_put_text(model, "phone", contact ? contact->phone : "");
-    put_said(model, "problem", view, problem);
+    put_translated(model, "problem", view, problem);
     add_typed_words(model, post);
     return model;
 }
 
 json_t *rate_questions_model(const struct rate_view *view)
 {
-    json_t *model = head(view);
+    json_t *model = base_model(view);
     wf_put_flag(model, "has_link", *view->token != '\0');
     return model;
 }
 
 json_t *rate_decline_model(const struct rate_view *view, const char *reason, const char *error)
 {
-    json_t *model = head(view);
+    json_t *model = base_model(view);
     wf_put_text(model, "reason", reason);
-    put_said(model, "error", view, error);
+    put_translated(model, "error", view, error);
     return model;
 }

@@ -113,12 +113,12 @@ static void act(struct rate_visit *visit, enum wf_message message, const Protobu
         send_not_taken(visit, 422, answer->text);
 }
 
-static void act_on_link(struct rate_visit *visit, enum wf_message number)
+static void act_on_link(struct rate_visit *visit, enum wf_message type)
 {
     Endorse__V1__RatingBegin message = ENDORSE__V1__RATING_BEGIN__INIT;
     message.token = (char *)visit->token;
     message.language = language_of(visit);
-    act(visit, number, &message.base);
+    act(visit, type, &message.base);
 }
 
 static void decline(struct rate_visit *visit)
@@ -132,6 +132,8 @@ static void decline(struct rate_visit *visit)
         act(visit, WF_MESSAGE_RATING_DECLINED, &message.base);
 }
 
+/* True if the post needs no act: the rating is begun, the draft has all of these answers, and, for a final rating,
+ * they have already been sent. */
 static bool is_stored_already(const struct rate_visit *visit)
 {
     if (visit->merge.has_news || !visit->link->begun)
@@ -152,7 +154,8 @@ static void store_answers(struct rate_visit *visit)
         &message.form.base);
 }
 
-/* A rating that cannot be sent yet is at least saved. */
+/* Merges the posted answers with the draft, and stores them.  Answers that are invalid even for a draft are not
+ * stored.  A submitted rating that is incomplete or has a dispute is saved as a draft. */
 static void take_answers(struct rate_visit *visit)
 {
     struct rate_merge *merge = &visit->merge;
@@ -167,6 +170,8 @@ static void take_answers(struct rate_visit *visit)
     if (visit->want == WANT_SUBMIT)
         rate_input_check(merge->form, &merge->merged, false, &visit->findings);
     bool is_ready = visit->want == WANT_SUBMIT && !visit->findings.count;
+    /* A rating that will not count is only saved until the rater has been warned.  rate_form.html posts "unwarned"
+     * while it does not show that warning. */
     visit->is_only_saved = is_ready && page_field(visit->page, "unwarned")[0] &&
                            rate_will_not_count(&visit->view, &merge->merged);
     visit->is_final = is_ready && !visit->is_only_saved;
@@ -195,6 +200,7 @@ static void serve_closed(struct rate_visit *visit)
 static void serve_open(struct rate_visit *visit)
 {
     enum rate_want want = visit->want;
+    /* The wants from WANT_AUTOSAVE on are the posts that bring answers. */
     if (want >= WANT_AUTOSAVE)
         take_answers(visit);
     else if (want == WANT_QUESTIONS)
@@ -235,7 +241,8 @@ static void look(struct rate_visit *visit)
 
 /* ---- routes ---- */
 
-/* The kit adds the query's values to the form's, where a mail program's tag would count as an unknown answer. */
+/* Removes the query's values from the form's fields.  The page kit appends them there, where a tag that a mail
+ * program added to the link would count as an unknown answer. */
 static void forget_query(struct page *page)
 {
     json_t *query = page_keep(page, json_object());

@@ -106,14 +106,16 @@ void rate_send_page(struct rate_visit *visit, unsigned status, const char *name,
 
 void rate_show_dead_link(struct page *page)
 {
-    page->frame = page->first_frame; /* whatever an earlier look has told is gone */
+    page->frame = page->first_frame; /* drops what an earlier look put into the frame */
     page->web.locale = page->frame.locale;
     page->gateway->counters[GATEWAY_LINKS_DEAD]++;
     rate_frame(page);
     gateway_show_message(page, 404, TEXT_DEAD_LINK, TEXT_DEAD_LINK_WHY, TEXT_DEAD_LINK_HELP);
 }
 
-/* Without the form's definition, posted answers are kept in hidden fields. */
+/* Answers with 503.  Except after a request for a new link, a post gets a form that repeats it.  That form keeps the
+ * posted values in hidden fields, since the rating form's definition may not be known.  The wants before WANT_BEGIN
+ * are not posts. */
 void rate_send_unavailable(struct rate_visit *visit)
 {
     static const char *const endings[WANT_SUBMIT + 1] = {
@@ -154,6 +156,7 @@ static void send_form(struct rate_visit *visit, unsigned status, struct rate_not
 {
     const struct rate_merge *merge = &visit->merge;
     char seen[RATE_SEEN];
+    /* The `| 1` avoids 0, which means that a post has no number. */
     uint32_t page = notice.is_unsaved && merge->page ? merge->page : randombytes_random() | 1;
     rate_seen(merge->form, notice.is_unsaved ? &merge->stored : &merge->merged, page, seen);
     notice.seen = seen;
@@ -170,7 +173,7 @@ void rate_send_draft(struct rate_visit *visit)
     send_form(visit, 200, (struct rate_notice){0});
 }
 
-static void say_saved(const struct rate_visit *visit, struct wf_buffer *out)
+static void format_saved(const struct rate_visit *visit, struct wf_buffer *out)
 {
     const struct wf_association *association = association_of(visit);
     const char *locale = visit->page->web.locale;
@@ -196,7 +199,7 @@ void rate_send_saved(struct rate_visit *visit)
         send_form(visit, 200, (struct rate_notice){.problem = TEXT_HELD_BACK});
         return;
     }
-    say_saved(visit, &saved);
+    format_saved(visit, &saved);
     send_form(visit, visit->findings.count ? 422 : 200,
               (struct rate_notice){.done = wf_buffer_string(&saved),
                                    .problem = visit->merge.disputes.count ? TEXT_DISPUTED : NULL});

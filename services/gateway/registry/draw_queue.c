@@ -15,7 +15,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-enum { WAITING_MAX = 24, OF_ONE_CLIENT_MAX = 8, KEPT = 64, EXIT_NO_FONT = 3 };
+enum { WAITING_MAX = 24, OF_ONE_CLIENT_MAX = 8, CACHE_SLOTS = 64, EXIT_NO_FONT = 3 };
 
 struct job {
     char *order;
@@ -24,7 +24,7 @@ struct job {
     draw_done_f *done;
     void *context;
 };
-struct kept {
+struct cached_file {
     char digest[HTTP_ETAG_SIZE];
     struct wf_buffer file;
 };
@@ -33,7 +33,7 @@ struct draw_queue {
     GQueue jobs;
     pid_t child; /* works on the first job; 0: none */
     int output;  /* of the child */
-    struct kept kept[KEPT];
+    struct cached_file cache[CACHE_SLOTS];
 };
 
 struct draw_queue *draw_queue_create(void)
@@ -45,12 +45,12 @@ struct draw_queue *draw_queue_create(void)
     return queue;
 }
 
-static struct kept *slot_of(struct draw_queue *queue, const struct job *job)
+static struct cached_file *slot_of(struct draw_queue *queue, const struct job *job)
 {
-    return &queue->kept[g_str_hash(job->digest) % KEPT];
+    return &queue->cache[g_str_hash(job->digest) % CACHE_SLOTS];
 }
 
-static bool is_kept(struct draw_queue *queue, const struct job *job)
+static bool is_cached(struct draw_queue *queue, const struct job *job)
 {
     return strcmp(slot_of(queue, job)->digest, job->digest) == 0;
 }
@@ -74,8 +74,8 @@ void draw_queue_destroy(struct draw_queue **out)
     }
     while (queue->jobs.length)
         finish(queue, g_queue_pop_head(&queue->jobs), DRAW_BUSY);
-    for (size_t i = 0; i < KEPT; i++)
-        wf_buffer_fini(&queue->kept[i].file);
+    for (size_t i = 0; i < CACHE_SLOTS; i++)
+        wf_buffer_fini(&queue->cache[i].file);
     g_free(queue->program);
     g_free(queue);
 }
@@ -101,7 +101,7 @@ void draw_queue_add(struct draw_queue *queue, const json_t *order, uint64_t clie
         return;
     }
     http_etag(wf_bytes_of(job->order), job->digest);
-    if (is_kept(queue, job))
+    if (is_cached(queue, job))
         finish(queue, job, DRAW_DONE);
     else if (has_room(queue, client))
         g_queue_push_tail(&queue->jobs, job);
@@ -150,10 +150,11 @@ static enum draw_result collect(struct draw_queue *queue, const struct job *job,
                lacks_font ? "lacks a font" : "failed", status);
         return lacks_font ? DRAW_NO_FONT : DRAW_FAILED;
     }
-    struct kept *kept = slot_of(queue, job);
-    memcpy(kept->digest, job->digest, sizeof kept->digest);
-    wf_buffer_clear(&kept->file);
-    wf_buffer_append(&kept->file, g_mapped_file_get_contents(file), g_mapped_file_get_length(file));
+    struct cached_file *cached = slot_of(queue, job);
+    memcpy(cached->digest, job->digest, sizeof cached->digest);
+    wf_buffer_clear(&cached->file);
+    wf_buffer_append(&cached->file, g_mapped_file_get_contents(file),
+                     g_mapped_file_get_length(file));
     return DRAW_DONE;
 }
 
@@ -166,7 +167,7 @@ bool draw_queue_turn(struct draw_queue *queue)
     }
     while (!queue->child && queue->jobs.length) {
         const struct job *job = g_queue_peek_head(&queue->jobs);
-        if (is_kept(queue, job))
+        if (is_cached(queue, job))
             finish(queue, g_queue_pop_head(&queue->jobs), DRAW_DONE);
         else if (!start(queue, job->order))
             finish(queue, g_queue_pop_head(&queue->jobs), DRAW_FAILED);

@@ -19,13 +19,14 @@ static void send_document(struct page *page, const char *type, const char *text)
         (void)api_refuse(page, 404, TEXT_NO_DOCUMENT, NULL, NULL);
 }
 
-/* The text that is kept under `place`, or else intake's.  NULL: there is none, or not now. */
-static const char *ask(struct page *page, const char *place, struct page_call call)
+/* Returns the text that is cached under `cache_key`, or else asks intake and caches its answer.  NULL: there is no
+ * such text, the answer has not come, or the request has been answered with 503. */
+static const char *ask(struct page *page, const char *cache_key, struct page_call call)
 {
     struct gateway *gateway = page->gateway;
-    const char *kept = gateway_kept_find(&gateway->badges, place, page->web.now);
-    if (kept)
-        return kept;
+    const char *cached = gateway_kept_find(&gateway->badges, cache_key, page->web.now);
+    if (cached)
+        return cached;
     if (!registry_may_ask(page)) {
         (void)api_busy(page, 503, WF_SECOND, TEXT_SIGNER_BUSY);
         return NULL;
@@ -35,7 +36,7 @@ static const char *ask(struct page *page, const char *place, struct page_call ca
     const Endorse__V1__BadgeText *signed_text =
         page_unpack(answer, &endorse__v1__badge_text__descriptor);
     if (signed_text)
-        gateway_kept_put(&gateway->badges, place, signed_text->text, page->web.now);
+        gateway_kept_put(&gateway->badges, cache_key, signed_text->text, page->web.now);
     else if (answer->reply == WF_REPLY_BUSY)
         (void)api_busy(page, 503, answer->retry_after_ms, TEXT_SIGNER_BUSY);
     return signed_text ? signed_text->text : NULL;

@@ -27,9 +27,9 @@ static void end_row(struct needs *needs, const char *what)
     wf_buffer_clear(&needs->words);
 }
 
-/* One sentence, unless the policy asks for none of it. */
-static void say(struct needs *needs, const char *text, int64_t hundredths, const char *one,
-                const char *many)
+/* Appends the sentence `text` with its amount, whose unit is `one` or `many`.  An amount of 0 appends nothing. */
+static void format_amount(struct needs *needs, const char *text, int64_t hundredths,
+                          const char *one, const char *many)
 {
     const char *locale = needs->locale;
     if (!hundredths)
@@ -39,34 +39,34 @@ static void say(struct needs *needs, const char *text, int64_t hundredths, const
                    {"amount", wf_hundredths(hundredths, wf_in(locale, one), wf_in(locale, many))});
 }
 
-static void say_hours(struct needs *needs, const char *text, int32_t hundredths)
+static void format_hours(struct needs *needs, const char *text, int32_t hundredths)
 {
-    say(needs, text, hundredths, TEXT_HOUR, TEXT_HOURS);
+    format_amount(needs, text, hundredths, TEXT_HOUR, TEXT_HOURS);
 }
 
-static void say_months(struct needs *needs, const char *text, int64_t months)
+static void format_months(struct needs *needs, const char *text, int64_t months)
 {
     if (months % 12)
-        say(needs, text, 100 * months, TEXT_MONTH, TEXT_MONTHS);
+        format_amount(needs, text, 100 * months, TEXT_MONTH, TEXT_MONTHS);
     else
-        say(needs, text, 100 * months / 12, TEXT_YEAR, TEXT_YEARS);
+        format_amount(needs, text, 100 * months / 12, TEXT_YEAR, TEXT_YEARS);
 }
 
 /* "A, b, or c." of the names whose bits are set. */
-static void say_any(struct needs *needs, unsigned bits, const char *const *names)
+static void format_alternatives(struct needs *needs, unsigned bits, const char *const *names)
 {
-    for (int i = 0, said = 0; bits >> i; i++) {
+    for (int i = 0, written = 0; bits >> i; i++) {
         if (!(bits >> i & 1))
             continue;
         bool is_last = bits >> i == 1;
-        if (said && is_last)
+        if (written && is_last)
             wf_buffer_format(&needs->words, "%s %s ",
-                             said > 1 && !g_str_has_prefix(needs->locale, "es") ? "," : "",
+                             written > 1 && !g_str_has_prefix(needs->locale, "es") ? "," : "",
                              wf_in(needs->locale, TEXT_OR));
-        else if (said)
+        else if (written)
             wf_buffer_text(&needs->words, ", ");
         wf_buffer_format(&needs->words, "%s%s", wf_in(needs->locale, names[i]), is_last ? "." : "");
-        said++;
+        written++;
     }
 }
 
@@ -75,13 +75,13 @@ static void add_background(struct needs *needs, const struct wf_category_policy 
     static const char *const degrees[] = {
         "", TEXT_CDA, TEXT_ASSOCIATE, TEXT_BACHELOR, TEXT_MASTER, TEXT_DOCTORATE, TEXT_LICENSE};
     bool is_either = rules->education_or_work && rules->education_levels;
-    say_any(needs, rules->education_levels, degrees);
-    say_months(needs, TEXT_WORK_INSTEAD, is_either ? rules->work_months : 0);
+    format_alternatives(needs, rules->education_levels, degrees);
+    format_months(needs, TEXT_WORK_INSTEAD, is_either ? rules->work_months : 0);
     end_row(needs, is_either ? TEXT_EDUCATION_OR_WORK : TEXT_EDUCATION);
-    say_months(needs, TEXT_WORK, is_either ? 0 : rules->work_months);
-    say(needs, TEXT_SERVED, 100 * (int64_t)rules->families, TEXT_FAMILY, TEXT_FAMILIES);
-    say_months(needs, TEXT_SUPERVISING, rules->rsc_given_months);
-    say_months(needs, TEXT_LEADING, rules->leadership_months);
+    format_months(needs, TEXT_WORK, is_either ? 0 : rules->work_months);
+    format_amount(needs, TEXT_SERVED, 100 * (int64_t)rules->families, TEXT_FAMILY, TEXT_FAMILIES);
+    format_months(needs, TEXT_SUPERVISING, rules->rsc_given_months);
+    format_months(needs, TEXT_LEADING, rules->leadership_months);
     end_row(needs, TEXT_EXPERIENCE);
 }
 
@@ -102,14 +102,14 @@ json_t *registry_category_model(const struct wf_edition *edition, int category, 
     const char *titles[WF_CATEGORIES];
     for (int i = 0; i < WF_CATEGORIES; i++)
         titles[i] = wf_category_title(edition, i, line);
-    say_any(&needs, rules->holds_one_of, titles);
+    format_alternatives(&needs, rules->holds_one_of, titles);
     end_row(&needs, TEXT_ALREADY_ENDORSED);
     add_background(&needs, rules);
-    say_hours(&needs, TEXT_TRAINED, rules->training_hundredths);
+    format_hours(&needs, TEXT_TRAINED, rules->training_hundredths);
     end_row(&needs, TEXT_TRAINING);
-    say_hours(&needs, TEXT_SUPERVISED, rules->rsc_hundredths);
+    format_hours(&needs, TEXT_SUPERVISED, rules->rsc_hundredths);
     end_row(&needs, TEXT_SUPERVISION);
-    say(&needs, TEXT_RATED, 100 * (int64_t)rules->ratings, TEXT_PERSON, TEXT_PEOPLE);
+    format_amount(&needs, TEXT_RATED, 100 * (int64_t)rules->ratings, TEXT_PERSON, TEXT_PEOPLE);
     end_row(&needs, TEXT_REFERENCES);
     wf_buffer_text(&needs.words, rules->exam ? wf_in(locale, TEXT_EXAMINED) : "");
     end_row(&needs, TEXT_EXAM);

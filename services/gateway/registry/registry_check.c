@@ -73,6 +73,8 @@ static void show(struct page *page, unsigned status, json_t *model)
     page_show_status(page, status, "check.html", TEXT_CHECK, json_incref(model));
 }
 
+/* Reads `given` as a signed credential, else as a link, else as a number, and shows the entry that it names.  Only a
+ * signed credential goes to intake, and registry_send() then sets "done" and the verdict in the model. */
 static void check(struct page *page, struct wf_bytes given, const char *if_unreadable)
 {
     char digits[REGISTRY_HANDLE_TEXT];

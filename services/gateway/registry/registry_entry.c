@@ -46,8 +46,9 @@ static void add_sharing(json_t *model, const struct registry_entry *entry)
                      "year", since.year, "month", since.month));
 }
 
-/* The rules are those of the day that the page shows.  Without one, or if the policy does not have the category on that
- * day, they are today's, so the figures never give away a hidden date. */
+/* Adds what the category requires, by the rules of the day of endorsement that the page shows.  If it shows none, or
+ * the policy does not have the category on that day, today's rules apply, so the figures never give away a hidden
+ * date. */
 static void add_category(struct page *page, json_t *model, const struct registry_row *row)
 {
     const struct wf_association *association = page->frame.policy;
@@ -167,6 +168,8 @@ static void serve_drawing(struct page *page, const char *kind, const char *type,
         gateway_show_message(page, 404, TEXT_NOT_DRAWN, TEXT_ONLY_ACTIVE, NULL);
         return;
     }
+    /* The first run queues the order.  on_drawn() stashes the result, either at once or before a later run.  With
+     * neither an order nor a result, the logo could not be read. */
     json_t *order = page_stashed(page) ? NULL : page_keep(page, order_of(page, model, kind));
     if (order)
         draw_queue_add(page->gateway->drawings, order, page->client, on_drawn, page);

@@ -154,11 +154,12 @@ static bool name_next(struct registry_feed *feed, const struct registry_sources 
     return false;
 }
 
-static void rename_homes(struct registry_feed *feed, const struct registry_sources *sources,
-                         const bool homes[static WF_PARTITIONS])
+/* Has the names read again of all people whose records are in the partitions that `stale` marks. */
+static void reload_names(struct registry_feed *feed, const struct registry_sources *sources,
+                         const bool stale[static WF_PARTITIONS])
 {
     for (int i = 0; i < sources->policies->count; i++)
-        registry_list_rename(feed->lists[i], homes);
+        registry_list_rename(feed->lists[i], stale);
     feed->behind = true;
 }
 
@@ -167,16 +168,16 @@ static void rename_homes(struct registry_feed *feed, const struct registry_sourc
 static void compare_names(struct registry_feed *feed, const struct registry_sources *sources,
                           const uint64_t counts[static WF_PARTITIONS])
 {
-    bool homes[WF_PARTITIONS];
+    bool stale[WF_PARTITIONS];
     bool any = false;
     for (unsigned i = 0; i < WF_PARTITIONS; i++) {
-        homes[i] = feed->knows_names && counts[i] != feed->names[i];
-        any |= homes[i];
+        stale[i] = feed->knows_names && counts[i] != feed->names[i];
+        any |= stale[i];
         feed->names[i] = counts[i];
     }
     feed->knows_names = true;
     if (any)
-        rename_homes(feed, sources, homes);
+        reload_names(feed, sources, stale);
 }
 
 /* ---- the turn ---- */
@@ -206,14 +207,15 @@ static int look_at_inactive(struct registry_feed *feed, const struct registry_so
 static int look(struct registry_feed *feed, const struct registry_sources *sources, wf_time now,
                 struct wf_error *error)
 {
-    uint64_t slices[WF_PARTITIONS] = {0}, names[WF_PARTITIONS] = {0};
-    if (wf_store_counts(sources->renewal, "registry-mark", slices, error) != 0 ||
+    uint64_t row_marks[WF_PARTITIONS] = {0}, names[WF_PARTITIONS] = {0};
+    if (wf_store_counts(sources->renewal, "registry-mark", row_marks, error) != 0 ||
         wf_store_counts(sources->intake, "name-mark", names, error) != 0 ||
         look_at_inactive(feed, sources, error) != 0)
         return -1;
     feed->looked_at = now;
     for (unsigned i = 0; i < WF_PARTITIONS; i++)
-        feed->wanted[i] = slices[i] + 1;
+        /* The 1 is added so that 0 in `marks` always means that the partition must be read. */
+        feed->wanted[i] = row_marks[i] + 1;
     feed->behind |= memcmp(feed->wanted, feed->marks, sizeof feed->marks) != 0;
     compare_names(feed, sources, names);
     return 0;
@@ -231,16 +233,17 @@ static int catch_up(struct registry_feed *feed, const struct registry_sources *s
     return 0;
 }
 
-/* A safety net: it only finds changes if a restored store rolled a mark back. */
+/* Has the names of one more partition read again.  This finds changes only if a restored store rolled a mark back. */
 static void sweep(struct registry_feed *feed, const struct registry_sources *sources, wf_time now)
 {
-    bool homes[WF_PARTITIONS] = {false};
-    homes[feed->rename_next++ % WF_PARTITIONS] = true;
+    bool stale[WF_PARTITIONS] = {false};
+    stale[feed->rename_next++ % WF_PARTITIONS] = true;
     feed->renamed_at = now;
-    rename_homes(feed, sources, homes);
+    reload_names(feed, sources, stale);
 }
 
-/* Whoever has moved a sandbox's clock reads the registry next, and expects what fell due on the way. */
+/* True if it is time to read the marks.  When business time jumps ahead, as when a sandbox's clock is moved, they
+ * are read more often for a moment: whoever moved it reads the registry next, and expects what fell due on the way. */
 static bool is_look_due(struct registry_feed *feed, wf_time business, wf_time now)
 {
     if (feed->ready && business - now > feed->lead + WF_SECOND)

@@ -23,8 +23,8 @@ static bool may_mail(struct page *page)
     return gateway_take(page, LIMIT_FOLLOWS, NULL, 1) && gateway_take_link(page, NULL);
 }
 
-/* Opens the token and reads what it is about, but not again after the act, whose result must be told even if the
- * store has gone.  On failure, answers and returns false. */
+/* Opens the token and, on the page's first run, reloads the preferences of its partition.  Later runs skip that, so
+ * the result of an act is shown even if the store has gone since.  On failure, answers and returns false. */
 static bool open_link(struct page *page, const char *kind, struct wf_link *link)
 {
     page->frame.quiet = page->frame.is_unlisted = true;
@@ -87,6 +87,7 @@ static unsigned answer_watch(struct page *page, json_t *model, const struct wf_l
     const char *choice = is_one_click ? "stop" : page_field(page, "do");
     if (!g_strv_contains((const char *[]){"confirm", "stop", "stop_all", NULL}, choice))
         return registry_refuse(page, 400, TEXT_BAD_CHOICE);
+    /* This sets the flag "confirm", "stop", or "stop_all" for the template. */
     wf_put_flag(model, choice, true);
     named.number = strcmp(choice, "stop_all") == 0 ? 0 : link->request;
     return registry_send(page, model,
@@ -124,7 +125,7 @@ static Endorse__V1__Listing listing_of(const struct page *page, const struct reg
     return listing;
 }
 
-/* If there is no entry, or its association shows neither places nor numbers, answers and returns NULL. */
+/* If there is no entry, or its association shows neither locations nor numbers, answers and returns NULL. */
 static json_t *listing_model(struct page *page, const struct registry_entry *entry)
 {
     json_t *model = registry_about(page, entry);
@@ -158,24 +159,25 @@ static unsigned choose_listing(struct page *page, json_t *model, const struct re
                                const struct wf_link *link)
 {
     Endorse__V1__Listing listing = listing_of(page, entry);
-    const char *place = registry_line(page, "place");
+    const char *location = registry_line(page, "place");
     listing.link_until = link->request;
     listing.shows_number = json_array_size(page_fields(page, "number")) > 0;
-    listing.place = (char *)place;
-    wf_put_text(model, "place", place);
+    listing.place = (char *)location;
+    wf_put_text(model, "place", location);
     wf_put_flag(model, "shows_number", listing.shows_number);
     if (!page_field(page, "do")[0])
         return registry_refuse(page, 400, TEXT_BAD_CHOICE);
-    if (*place && !wf_text_is_clean(place, strlen(place), REGISTRY_LOCATION_MAX))
+    if (*location && !wf_text_is_clean(location, strlen(location), REGISTRY_LOCATION_MAX))
         return registry_refuse(page, 422, TEXT_BAD_PLACE);
     if (page_has_problems(page))
         return 422;
     unsigned status =
         registry_send(page, model, WF_MESSAGE_LISTING_CHOSEN, entry->handle, &listing.base);
     if (status == 200) /* The same form is shown again, and must know what it has saved. */
-        wf_put_text(model, "seen_fields",
-                    page_seen(page, page_keep(page, json_pack("{s:s s:s}", "place", place, "number",
-                                                              page_field(page, "number")))));
+        wf_put_text(
+            model, "seen_fields",
+            page_seen(page, page_keep(page, json_pack("{s:s s:s}", "place", location, "number",
+                                                      page_field(page, "number")))));
     return status;
 }
 
@@ -189,6 +191,7 @@ void serve_listing(struct page *page)
     json_t *model = listing_model(page, entry);
     if (!entry || !model)
         return;
+    /* In a listing's link, `request` is the minute at which the link expires. */
     if (page_is_first_run(page) &&
         !registry_preferences_link_ended(page->gateway, &link, &is_ended)) {
         gateway_show_message(page, 503, TEXT_NOT_NOW, TEXT_NOT_DONE, NULL);

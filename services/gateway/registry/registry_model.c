@@ -17,6 +17,8 @@
 
 #include "registry_texts.def"
 
+enum { LINE_IMH = 1, LINE_ECMH = 2 };
+
 static const struct {
     const char *id, *title, *subtitle;
 } lists[WF_AGE_LINES] = {
@@ -52,8 +54,8 @@ static const char *locale_of(const struct registry_page *page)
 }
 
 /* The details that both the association and the person have agreed to show. */
-static struct registry_listing agreed(const struct registry_page *page,
-                                      const struct registry_entry *entry)
+static struct registry_listing agreed_listing(const struct registry_page *page,
+                                              const struct registry_entry *entry)
 {
     struct registry_listing listing =
         *registry_preferences_listing(page->preferences, entry->handle);
@@ -63,12 +65,13 @@ static struct registry_listing agreed(const struct registry_page *page,
     return listing;
 }
 
-/* What tells this person from another of the same name. */
+/* Adds what tells this person from another of the same name: their number or location, and the date of an active
+ * endorsement.  In a list that is not a search by name, only namesakes get the date. */
 static void add_apart(json_t *row, const struct registry_page *page,
                       const struct registry_entry *entry)
 {
     char number[WF_ENTRY_NUMBER];
-    struct registry_listing listing = agreed(page, entry);
+    struct registry_listing listing = agreed_listing(page, entry);
     struct wf_buffer text = {0};
     wf_buffer_text(&text, listing.shows_number ? wf_entry_number(entry->handle, number)
                                                : listing.location);
@@ -127,20 +130,24 @@ static void add_near(json_t *model, const struct registry_page *page)
     wf_put_flag(model, "has_near", page->result->near_count > 0);
 }
 
+/* Adds the options of the category filter.  A label has the abbreviations of both age lines, a dash, and the name
+ * without "Infant ".  A category that has no abbreviation in the edition is shown by its title. */
 static void add_categories(json_t *model, const struct registry_page *page)
 {
     json_t *array = json_array();
-    int line = page->edition && !(page->edition->age_lines >> 1 & 1) ? 2 : 1; /* its first */
+    /* Titles are those of the first age line that the edition offers. */
+    int line = page->edition && !(page->edition->age_lines >> LINE_IMH & 1) ? LINE_ECMH : LINE_IMH;
     for (int i = 1; i < WF_CATEGORIES; i++) {
         char label[160];
         json_t *row = json_object();
-        const char *infant = wf_category_short(i, 1), *early = wf_category_short(i, 2);
+        const char *infant = wf_category_short(i, LINE_IMH),
+                   *early = wf_category_short(i, LINE_ECMH);
         bool same = strcmp(infant, early) == 0;
         (void)snprintf(label, sizeof label, "%s%s%s \xe2\x80\x93 %s", infant, same ? "" : " / ",
                        same ? "" : early,
-                       strstr(wf_category_name(i, 1), "Infant ")
-                           ? wf_category_name(i, 1) + strlen("Infant ")
-                           : wf_category_name(i, 1));
+                       strstr(wf_category_name(i, LINE_IMH), "Infant ")
+                           ? wf_category_name(i, LINE_IMH) + strlen("Infant ")
+                           : wf_category_name(i, LINE_IMH));
         wf_put_text(row, "code", wf_category_code(i));
         wf_put_text(row, "label",
                     *wf_category_abbreviation(page->edition, i, line)
@@ -194,7 +201,8 @@ static void add_tabs(json_t *model, const struct registry_page *page)
     for (int line = 0; line < WF_AGE_LINES; line++) {
         char count[24];
         json_t *tab = json_object();
-        (void)snprintf(count, sizeof count, "%zu", line ? by_line[line] : by_line[1] + by_line[2]);
+        (void)snprintf(count, sizeof count, "%zu",
+                       line ? by_line[line] : by_line[LINE_IMH] + by_line[LINE_ECMH]);
         wf_put_text(tab, "text", wf_in(page->locale, texts[line]));
         wf_put_text(tab, "number", count);
         add_page_link(tab, "href", "/registry", page, line, 1);
@@ -313,7 +321,7 @@ json_t *registry_page_model(const struct registry_page *page)
 
 static json_t *entry_json(const struct registry_page *page, const struct registry_entry *entry)
 {
-    struct registry_listing listing = agreed(page, entry);
+    struct registry_listing listing = agreed_listing(page, entry);
     char number[WF_ENTRY_NUMBER], since[WF_DATE_TEXT], due[WF_DATE_TEXT];
     json_t *row = json_object();
     wf_date_format(entry->row.since, since);
@@ -373,7 +381,8 @@ static void add_status(json_t *model, const struct registry_page *page,
     wf_put_optional(model, "due", page->hides_due ? "" : wf_day(locale, entry->row.due));
 }
 
-/* Someone who moved up a category must not look unendorsed to whoever has the old link. */
+/* Adds the person's other active endorsements, so that someone who moved up a category does not look unendorsed to
+ * whoever has the old link.  `alike` leads around the ring of entries with the same name. */
 static void add_others(json_t *model, const struct registry_page *page,
                        const struct registry_entry *entry)
 {
@@ -389,7 +398,7 @@ static void add_others(json_t *model, const struct registry_page *page,
 json_t *registry_entry_model(const struct registry_entry *entry, const struct registry_page *page)
 {
     char number[WF_ENTRY_NUMBER];
-    struct registry_listing listing = agreed(page, entry);
+    struct registry_listing listing = agreed_listing(page, entry);
     json_t *model = registry_row_model(page, entry);
     add_association(model, page);
     add_status(model, page, entry);

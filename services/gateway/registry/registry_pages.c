@@ -128,6 +128,7 @@ unsigned registry_send(struct page *page, json_t *model, enum wf_message message
     const Endorse__V1__BadgeText *verdict =
         page_unpack(answer, &endorse__v1__badge_text__descriptor);
     wf_put_flag(model, "done", true);
+    /* Intake's verdict on a credential is the name of the template's flag to set. */
     if (verdict && verdict->text[0])
         wf_put_flag(model, verdict->text, true);
     return 200;

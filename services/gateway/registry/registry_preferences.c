@@ -14,12 +14,12 @@
 
 enum { REPORTS_A_LOOK = 50 };
 
-struct opened {
+struct opened_listing {
     struct registry_listing listing;
     char row[]; /* as it is stored, so that it is opened only once */
 };
 struct registry_preferences {
-    GHashTable *listings; /* handle -> struct opened */
+    GHashTable *listings; /* handle -> struct opened_listing */
     GArray *watches[WF_PARTITIONS];
     uint64_t marks[WF_PARTITIONS], wanted[WF_PARTITIONS];
     wf_time look_at;
@@ -52,7 +52,7 @@ const struct registry_listing *
 registry_preferences_listing(const struct registry_preferences *preferences, const char *handle)
 {
     static const struct registry_listing none;
-    const struct opened *opened =
+    const struct opened_listing *opened =
         preferences ? g_hash_table_lookup(preferences->listings, handle) : NULL;
     return opened ? &opened->listing : &none;
 }
@@ -80,12 +80,12 @@ static void take_row(void *rows, struct wf_bytes member, struct wf_bytes value)
 
 static void add_watch(GArray *watches, const char *row)
 {
-    enum { WATCHER, NUMBER, ASSOCIATION, HANDLE, TOLD, WORDS };
+    enum { WATCHER, NUMBER, ASSOCIATION, HANDLE, NOTIFIED_OF, WORDS };
     g_auto(GStrv) words = g_strsplit(row, " ", -1);
     if (g_strv_length(words) < WORDS)
         return;
     struct registry_watch watch = {.link.request = (uint32_t)strtoul(words[NUMBER], NULL, 10),
-                                   .notified_of = (unsigned)strtoul(words[TOLD], NULL, 10)};
+                                   .notified_of = (unsigned)strtoul(words[NOTIFIED_OF], NULL, 10)};
     (void)g_strlcpy(watch.link.id, words[WATCHER], sizeof watch.link.id);
     (void)g_strlcpy(watch.association, words[ASSOCIATION], sizeof watch.association);
     (void)g_strlcpy(watch.handle, words[HANDLE], sizeof watch.handle);
@@ -94,22 +94,23 @@ static void add_watch(GArray *watches, const char *row)
 
 static int open_listing(struct gateway *gateway, const char *row, struct wf_error *error)
 {
-    enum { HANDLE, PERSON, SHOWS_NUMBER, PLACE, WORDS };
+    enum { HANDLE, PERSON, SHOWS_NUMBER, LOCATION, WORDS };
     g_auto(GStrv) words = g_strsplit(row, " ", -1);
-    struct opened *opened = g_hash_table_lookup(gateway->preferences->listings, words[HANDLE]);
+    struct opened_listing *opened =
+        g_hash_table_lookup(gateway->preferences->listings, words[HANDLE]);
     if (g_strv_length(words) < WORDS || (opened && strcmp(opened->row, row) == 0))
         return 0;
-    struct wf_buffer place = {0};
+    struct wf_buffer location = {0};
     if (wf_personal_open_location(gateway->intake.store, gateway->person_key, words[PERSON],
-                                  words[PLACE], &place, error) != 0)
+                                  words[LOCATION], &location, error) != 0)
         return -1;
     opened = g_malloc0(sizeof *opened + strlen(row) + 1);
     memcpy(opened->row, row, strlen(row) + 1);
     opened->listing.shows_number = words[SHOWS_NUMBER][0] == '1';
-    (void)g_strlcpy(opened->listing.location, wf_buffer_string(&place),
+    (void)g_strlcpy(opened->listing.location, wf_buffer_string(&location),
                     sizeof opened->listing.location);
     (void)g_hash_table_insert(gateway->preferences->listings, g_strdup(words[HANDLE]), opened);
-    wf_buffer_fini(&place);
+    wf_buffer_fini(&location);
     return 0;
 }
 
@@ -176,6 +177,9 @@ static void report(struct page *page)
                                        .payload = &seen.base});
 }
 
+/* Starts report() if the entry is now unlisted, which stops the watch, or if its status is not the one that the
+ * watcher was last notified of.  A watch whose `notified_of` is 0 is not confirmed yet, and gets no status.  True: a
+ * report was started. */
 static bool report_change(struct gateway *gateway, struct registry_watch *watch)
 {
     struct registry_list *list =

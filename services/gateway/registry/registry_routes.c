@@ -30,9 +30,10 @@ static size_t limit_of(const char *text)
     return limit ? MIN(limit, REGISTRY_LIMIT_MAX) : REGISTRY_PAGE_ROWS;
 }
 
-/* Inactive names come only when asked for, since callers take a name on the plain list to be endorsed.  While the
- * inactive registry is off, it is empty. */
-static bool status_of(struct page *page, struct look *look)
+/* Reads the parameter "status", and returns false if it is not allowed.  The default is "active", since callers take
+ * a name on the plain list to be endorsed.  "inactive" and "all" (which is "" in the query) are allowed only if the
+ * policy allows an inactive registry.  While that registry is turned off, it is empty. */
+static bool read_status(struct page *page, struct look *look)
 {
     look->status = page_field(page, "status");
     bool is_all = strcmp(look->status, "all") == 0;
@@ -42,7 +43,7 @@ static bool status_of(struct page *page, struct look *look)
 }
 
 /* Returns false for an unknown association (*field is NULL) or an invalid parameter (*field names it). */
-static bool look_begin(struct page *page, struct look *look, const char **field)
+static bool read_search(struct page *page, struct look *look, const char **field)
 {
     struct gateway *gateway = page->gateway;
     const char *id = page->web.params.values[0];
@@ -63,13 +64,13 @@ static bool look_begin(struct page *page, struct look *look, const char **field)
     if (*line && !look->query.line)
         return false;
     *field = "status";
-    if (!status_of(page, look))
+    if (!read_status(page, look))
         return false;
     *field = "name";
     return strlen(look->query.name) <= REGISTRY_SEARCH_MAX;
 }
 
-static void look_do(struct page *page, struct look *look)
+static void run_search(struct page *page, struct look *look)
 {
     look->result = calloc(1, sizeof *look->result);
     WF_ASSERT(look->result);
@@ -79,7 +80,7 @@ static void look_do(struct page *page, struct look *look)
 }
 
 /* A saved link can lead past the end of a registry that has become shorter. */
-static void turn_back(struct look *look)
+static void fall_back_to_last_page(struct look *look)
 {
     if (look->result->count > 0 || look->result->total == 0)
         return;
@@ -105,15 +106,15 @@ void serve_registry(struct page *page)
     const char *field;
     struct look look;
     gateway_page_for(page, registry_association(gateway->policies, page->web.params.values[0]));
-    if (!look_begin(page, &look, &field)) {
+    if (!read_search(page, &look, &field)) {
         gateway_show_message(page, field ? 400 : 404, field ? TEXT_BAD_SEARCH : TEXT_NO_REGISTRY,
                              field ? TEXT_BAD_SEARCH_HELP : TEXT_SEE_HOME_PAGE, NULL);
     } else if (registry_is_ready(page)) {
         look.query.name = registry_line(page, "name");
         look.query.limit = REGISTRY_PAGE_ROWS;
         look.query.order = REGISTRY_BY_LAST_NAME;
-        look_do(page, &look);
-        turn_back(&look);
+        run_search(page, &look);
+        fall_back_to_last_page(&look);
         struct registry_page list = page_of(gateway, &look, page->web.locale);
         list.is_embedded = page->frame.is_embedded;
         /* Search engines would keep the names after the list is turned off. */
@@ -133,14 +134,14 @@ void serve_registry_json(struct page *page)
 {
     struct look look;
     const char *field;
-    if (!look_begin(page, &look, &field)) {
+    if (!read_search(page, &look, &field)) {
         (void)api_refuse(page, field ? 400 : 404, field ? TEXT_BAD_QUERY : TEXT_REGISTRY_UNKNOWN,
                          field, NULL);
     } else if (!page->gateway->registry.ready) {
         (void)api_busy(page, 503, WF_SECOND, TEXT_REGISTRY_UNREAD);
     } else {
         look.query.limit = limit_of(page_field(page, "limit"));
-        look_do(page, &look);
+        run_search(page, &look);
         struct registry_page list = page_of(page->gateway, &look, NULL);
         const json_t *found = page_keep(page, registry_json(&list));
         registry_send_public(page, "application/json",

@@ -37,10 +37,10 @@ struct registry_list {
     struct slice slices[WF_PARTITIONS];
     struct shown *sorted[REGISTRY_ORDERS]; /* include removed entries until settled */
     size_t sorted_count;
-    struct entries to_sort; /* named since */
-    struct entries gone;    /* owned until then */
+    struct entries to_sort; /* named since the last settle() */
+    struct entries gone;    /* removed, and owned until the next settle() */
     bool is_stale;          /* an entry of `sorted` is not as it was */
-    size_t counts[2][3];    /* of named entries: active or not, by line */
+    size_t counts[2][3];    /* of the entries in lists and searches, as [is active][line] */
     struct wf_names *names;
     GHashTable *by_digits; /* handles and numbers of named entries */
     GHashTable *by_name;   /* one entry of each ring, by its own key */
@@ -136,7 +136,7 @@ static bool is_by_link_only(const struct registry_row *row)
     return has_ended(row) || row->is_unlisted;
 }
 
-static void make_known(struct registry_list *list, struct registry_entry *entry)
+static void add_to_lookups(struct registry_list *list, struct registry_entry *entry)
 {
     struct registry_entry *other =
         g_hash_table_lookup(list->by_name, entry->keys[REGISTRY_BY_FULL_NAME]);
@@ -149,7 +149,7 @@ static void make_known(struct registry_list *list, struct registry_entry *entry)
     (void)g_hash_table_insert(list->by_digits, g_strndup(entry->handle, WF_ENTRY_DIGITS), entry);
 }
 
-static void make_unknown(struct registry_list *list, struct registry_entry *entry)
+static void remove_from_lookups(struct registry_list *list, struct registry_entry *entry)
 {
     g_autofree char *number = g_strndup(entry->handle, WF_ENTRY_DIGITS);
     struct registry_entry *before = entry;
@@ -191,12 +191,13 @@ static void drop_name(struct registry_list *list, struct registry_entry *entry)
     if (entry->visibility == REGISTRY_NAMELESS)
         return;
     hide(list, entry);
-    make_unknown(list, entry);
+    remove_from_lookups(list, entry);
     free_name(entry);
     entry->visibility = REGISTRY_NAMELESS;
 }
 
-static void leave(struct registry_list *list, struct slice *slice, struct registry_entry *entry)
+static void remove_entry(struct registry_list *list, struct slice *slice,
+                         struct registry_entry *entry)
 {
     drop_name(list, entry);
     slice->wanting -= entry->wants_name;
@@ -204,7 +205,7 @@ static void leave(struct registry_list *list, struct slice *slice, struct regist
     append(&list->gone, entry);
 }
 
-static struct registry_entry *enter(struct slice *slice, const struct registry_row *row)
+static struct registry_entry *create_entry(struct slice *slice, const struct registry_row *row)
 {
     struct registry_entry *entry = calloc(1, sizeof *entry);
     WF_ASSERT(entry);
@@ -217,7 +218,8 @@ static struct registry_entry *enter(struct slice *slice, const struct registry_r
 
 /* Updates the status and dates of an existing entry.  Someone who has died is "spared" the list of inactive
  * endorsements: their entry counts as ended. */
-static void stay(struct registry_list *list, struct registry_entry *entry, struct registry_row row)
+static void update_entry(struct registry_list *list, struct registry_entry *entry,
+                         struct registry_row row)
 {
     entry->is_spared = entry->has_died && strcmp(row.status, "inactive") == 0;
     if (entry->is_spared)
@@ -245,6 +247,8 @@ static void sum_up(struct slice *slice)
     }
 }
 
+/* Sorts the new rows and walks them beside the old entries, which are in the same order.  An entry without a row is
+ * removed, one with a row is updated, and any other row becomes a new entry. */
 void registry_list_put(struct registry_list *list, unsigned partition,
                        const struct registry_row *rows, size_t count)
 {
@@ -262,16 +266,16 @@ void registry_list_put(struct registry_list *list, unsigned partition,
         if (i > 0 && compare_members(&wanted[i], &wanted[i - 1]) == 0)
             continue;
         while (at < old.count && compare_members(&old.rows[at]->row, &wanted[i]) < 0)
-            leave(list, slice, old.rows[at++]);
+            remove_entry(list, slice, old.rows[at++]);
         if (at < old.count && compare_members(&old.rows[at]->row, &wanted[i]) == 0) {
-            stay(list, old.rows[at], wanted[i]);
+            update_entry(list, old.rows[at], wanted[i]);
             append(&slice->entries, old.rows[at++]);
         } else {
-            append(&slice->entries, enter(slice, &wanted[i]));
+            append(&slice->entries, create_entry(slice, &wanted[i]));
         }
     }
     while (at < old.count)
-        leave(list, slice, old.rows[at++]);
+        remove_entry(list, slice, old.rows[at++]);
     sum_up(slice);
     free(wanted);
     free(old.rows);
@@ -321,7 +325,7 @@ void registry_list_name(struct registry_list *list, struct registry_entry *entry
     entry->name = g_strdup(known);
     entry->keys[REGISTRY_BY_FULL_NAME] = wf_name_folded(known);
     entry->keys[REGISTRY_BY_LAST_NAME] = wf_name_last_first(known);
-    make_known(list, entry);
+    add_to_lookups(list, entry);
     show(list, entry);
 }
 
@@ -334,7 +338,7 @@ void registry_list_note_death(struct registry_list *list, struct registry_entry 
     if (entry->is_spared)
         (void)g_strlcpy(row.status, "inactive", sizeof row.status);
     entry->has_died = has_died;
-    stay(list, entry, row);
+    update_entry(list, entry, row);
     sum_up(slice_of(list, entry));
 }
 
@@ -473,7 +477,7 @@ struct search {
     struct entries hits;
 };
 
-static bool is_wanted(const struct search *search, struct shown shown)
+static bool passes_filters(const struct search *search, struct shown shown)
 {
     return (shown.is_active ? search->active : search->inactive) &&
            (!search->query->category || shown.category == search->query->category);
@@ -506,10 +510,10 @@ static void add_near(struct search *search, const struct registry_entry *entry)
     result->near_count += result->near_count < REGISTRY_NEAR_MAX;
 }
 
-static void found(void *context, void *entry, enum wf_name_match match)
+static void take_match(void *context, void *entry, enum wf_name_match match)
 {
     struct search *search = context;
-    if (!is_wanted(search, shown_of(entry)))
+    if (!passes_filters(search, shown_of(entry)))
         return;
     if (match == WF_NAME_MATCHES)
         append(&search->hits, entry);
@@ -521,7 +525,7 @@ static void found(void *context, void *entry, enum wf_name_match match)
 static void search_names(struct registry_list *list, struct search *search)
 {
     struct entries *hits = &search->hits;
-    (void)wf_names_search(list->names, search->query->name, found, search);
+    (void)wf_names_search(list->names, search->query->name, take_match, search);
     if (hits->count <= HITS_SORTED_MAX) {
         sort(hits, search->query->order);
         for (size_t i = 0; i < hits->count; i++)
@@ -544,12 +548,12 @@ static void filter(const struct registry_list *list, struct search *search)
 {
     const struct shown *sorted = list->sorted[search->query->order];
     for (size_t i = 0; i < list->sorted_count; i++) {
-        if (is_wanted(search, sorted[i]))
+        if (passes_filters(search, sorted[i]))
             add_row(search, sorted[i]);
     }
 }
 
-/* Without a search, only the entries of the requested page are touched. */
+/* Copies one page straight from the sorted array, in which all of line 1 comes before line 2. */
 static void browse(const struct registry_list *list, const struct registry_query *query,
                    size_t limit, struct registry_result *result)
 {
@@ -579,6 +583,8 @@ void registry_list_query(struct registry_list *list, const struct registry_query
         result->all += count;
         result->by_line[line] = count;
     }
+    /* If neither status, name, nor category excludes an entry, the counts above are final.  Otherwise add_row()
+     * counts again. */
     if (result->all == list->sorted_count && !*query->name && !query->category) {
         browse(list, query, search.limit, result);
         return;
@@ -590,6 +596,7 @@ void registry_list_query(struct registry_list *list, const struct registry_query
         filter(list, &search);
 }
 
+/* Inserts the entry into `rows`, which keeps only the first `max` entries by last name. */
 static void keep_first(const struct registry_entry **rows, size_t *count, size_t max,
                        const struct registry_entry *entry)
 {
@@ -612,7 +619,7 @@ static void gather(void *context, void *entry, enum wf_name_match match)
 {
     struct search *search = context;
     struct registry_result *result = search->result;
-    if (!is_wanted(search, shown_of(entry)))
+    if (!passes_filters(search, shown_of(entry)))
         return;
     result->total += match == WF_NAME_MATCHES;
     if (match == WF_NAME_MATCHES)

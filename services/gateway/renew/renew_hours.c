@@ -72,13 +72,15 @@ static bool can_remove(const struct renewal *renewal, const json_t *hours)
            g_str_has_prefix(wf_text_in(hours, "id"), RENEW_OWN);
 }
 
-/* The hours of a renewal that has been judged, which an audit asks about, are from before `hoursFrom`. */
+/* Hours can be edited if they can be removed and import_hours_typed() can put them into the form.  That excludes
+ * those of a judged renewal, which an audit asks about, since they are from before `hoursFrom`. */
 static bool can_edit(const struct renewal *renewal, const json_t *hours)
 {
     json_auto_t *typed = import_hours_typed(hours);
     return typed && can_remove(renewal, hours);
 }
 
+/* Adds why the hours do not count in full, if the standing lists them under "notCounted". */
 static void put_doubt(const struct renewal *renewal, const json_t *hours, json_t *entry)
 {
     const struct visit *visit = &renewal->visit;
@@ -146,7 +148,8 @@ static json_t *entries_of(struct renewal *renewal, const char *kind)
     return entries;
 }
 
-/* Hours that wait all wait for the same reason, so the list gives it once. */
+/* Returns the list of one kind, or NULL if it is empty.  Entries that are in question all have the same reason, so
+ * the list gives it once, as "list_note". */
 static json_t *list_of(struct renewal *renewal, const char *kind, const char *heading)
 {
     const json_t *entries = entries_of(renewal, kind);
@@ -192,7 +195,8 @@ void renew_remove_hours(struct renewal *renewal, const char *id)
 
 /* ---- saving ---- */
 
-/* The hours have their ID, and `data` has their details.  True: they are stored. */
+/* Sends the hours to the person's record, and returns true once they are stored.  `hours` already has its ID, and
+ * `data` has the details.  A refusal becomes a problem of the form. */
 static bool store(struct renewal *renewal, const struct import_row *hours, json_t *data,
                   unsigned number)
 {
@@ -230,19 +234,20 @@ bool renew_save_row(struct renewal *renewal, const json_t *data, unsigned number
         renew_hours_from(renewal),
         .today = renewal->today};
     struct import_row hours;
-    json_t *said = page_keep(renewal->page, json_object());
+    json_t *row_details = page_keep(renewal->page, json_object());
     import_hours_read(&typed, &hours);
     (void)g_strlcpy(hours.provider_id, wf_text_in(data, "providerId"), sizeof hours.provider_id);
     (void)g_strlcpy(hours.whose.entry, wf_text_in(data, "entryId"), sizeof hours.whose.entry);
     for (size_t i = 0; i < G_N_ELEMENTS(details); i++)
-        wf_put_optional(said, details[i].name, wf_text_in(data, details[i].name));
-    return store(renewal, &hours, said, number);
+        wf_put_optional(row_details, details[i].name, wf_text_in(data, details[i].name));
+    return store(renewal, &hours, row_details, number);
 }
 
 /* ---- the form ---- */
 
-/* The same form with the same figures has the same ID, so it counts once. */
-static void name_hours(const struct renewal *renewal, struct import_row *hours)
+/* Gives the hours their ID.  Edited hours keep theirs.  New ones get a digest of the form and its figures, so a form
+ * that is sent twice counts once. */
+static void assign_id(const struct renewal *renewal, struct import_row *hours)
 {
     struct import_act event;
     import_act_fill(&event, hours, IMPORT_PART_FACT, &(struct import_terms){.kind = IMPORT_HOURS});
@@ -257,10 +262,10 @@ static void name_hours(const struct renewal *renewal, struct import_row *hours)
         (void)g_snprintf(hours->whose.entry, sizeof hours->whose.entry, RENEW_OWN "%.24s", digest);
 }
 
-static void put_overlap(struct renewal *renewal, const json_t *again, const char *kind)
+static void put_overlap(struct renewal *renewal, const json_t *overlap, const char *kind)
 {
     struct page *page = renewal->page;
-    const json_t *alike = json_object_get(again, "alike");
+    const json_t *alike = json_object_get(overlap, "alike");
     const char *lines = "";
     FOR_EACH_IN (other, alike) {
         const json_t *hours = find_hours(renewal, wf_text_in(other, "id"));
@@ -270,24 +275,24 @@ static void put_overlap(struct renewal *renewal, const json_t *again, const char
                       page_join(page, wf_text_in(entry, "name"), ": ", wf_text_in(entry, "text")));
     }
     wf_put_text(renewal->visit.model, "overlap", lines[0] || !alike ? lines : "…");
-    wf_put_text(renewal->visit.model, "overlap_answer", wf_text_in(again, "answer"));
+    wf_put_text(renewal->visit.model, "overlap_answer", wf_text_in(overlap, "answer"));
 }
 
 /* True if nothing like these hours is on record, or the person has said that they are others.  An older form says that in
  * the field "another". */
-static bool are_new(struct renewal *renewal, const struct import_row *hours)
+static bool confirm_not_duplicate(struct renewal *renewal, const struct import_row *hours)
 {
     struct page *page = renewal->page;
-    const json_t *again = page_keep(
+    const json_t *overlap = page_keep(
         page, import_ask_alike(&(struct import_source){.ask = renew_ask, .context = renewal},
                                IMPORT_HOURS, hours));
-    if (!again && !page_is_waiting(page) && !page_has_problems(page))
+    if (!overlap && !page_is_waiting(page) && !page_has_problems(page))
         page_problem(page, "send", TEXT_RENEW_REFUSED);
-    put_overlap(renewal, again, kind_of(hours->topic));
-    if (!import_is_another(again, page_field(page, "other_hours")) &&
-        !import_is_another(again, page_field(page, "another")))
+    put_overlap(renewal, overlap, kind_of(hours->topic));
+    if (!import_is_another(overlap, page_field(page, "other_hours")) &&
+        !import_is_another(overlap, page_field(page, "another")))
         page_problem(page, "other_hours", TEXT_HOURS_OVERLAP);
-    return again && !page_has_problems(page);
+    return overlap && !page_has_problems(page);
 }
 
 static void read_figures(struct renewal *renewal, struct import_row *hours)
@@ -343,8 +348,8 @@ static void save_form(struct renewal *renewal)
     }
     if (page_has_problems(page) || page_is_waiting(page))
         return;
-    name_hours(renewal, &hours);
-    if (!are_new(renewal, &hours) || !renew_add_supervisor(renewal, who) ||
+    assign_id(renewal, &hours);
+    if (!confirm_not_duplicate(renewal, &hours) || !renew_add_supervisor(renewal, who) ||
         !store(renewal, &hours, data, 0))
         return;
     if (strcmp(page_field(page, "another"), "yes") == 0)
@@ -384,8 +389,8 @@ static bool open_edit(struct renewal *renewal)
     return true;
 }
 
-/* The next entry is most likely with the same supervisor.  Whoever goes straight on to it does not see the list, so the
- * form says if the last one does not count. */
+/* Prepares the form that follows a save, whose query names the "saved" hours.  It picks their supervisor, who is
+ * most likely the next one too.  It also says if they do not count, since the person has not seen the list. */
 static void follow_saved(struct renewal *renewal, const char *kind)
 {
     json_t *model = renewal->visit.model;

@@ -79,15 +79,16 @@ static void put_need(const struct renewal *renewal, json_t *model, const char *n
                       missing > 0 ? wf_money(renewal->page->web.locale, currency, missing) : ""));
 }
 
-static void put_sum(const struct renewal *renewal, json_t *model, const char *name,
-                    const char *member)
+static void put_account_amount(const struct renewal *renewal, json_t *model, const char *name,
+                               const char *member)
 {
     int64_t minor = wf_number_in(json_object_get(renewal->standing, "account"), member);
     const char *currency = gateway_edition(renewal->page->gateway, renewal->association)->currency;
     wf_put_text(model, name, minor > 0 ? wf_money(renewal->page->web.locale, currency, minor) : "");
 }
 
-/* All that is owed goes to the account as one payment, and the account divides it among its charges. */
+/* Returns a list of one fee: what an open renewal or return still lacks, plus any debt.  It goes to the account as
+ * one payment, and the account divides it among its charges. */
 json_t *renew_fees_owed(const struct renewal *renewal)
 {
     const json_t *need = need_of(renewal, "renewal-fee");
@@ -141,14 +142,14 @@ static void put_paying(const struct renewal *renewal, json_t *model)
 
 /* Adds to the model of a need what the person has said about it.  True if that waits for an answer. */
 static bool put_notice(const struct renewal *renewal, json_t *model, const char *name,
-                       const json_t *notice, bool is_taken)
+                       const json_t *notice, bool takes_notice)
 {
     json_t *need = json_object_get(model, name);
     bool waits = wf_flag_in(notice, "waits");
     if (!need)
         return waits;
     (void)json_object_update_new(need, json_pack("{s:b s:b s:b}", "waits", waits, "is_refused",
-                                                 notice && !waits, "takes_notice", is_taken));
+                                                 notice && !waits, "takes_notice", takes_notice));
     if (notice && !waits)
         wf_put_flag(model, "has_refusal", true);
     put_day(renewal, need, "said_on", wf_number_in(notice, "on"));
@@ -173,6 +174,9 @@ static void put_notices(const struct renewal *renewal, json_t *model)
                 gateway_branding(renewal->page->gateway, renewal->association)->paying.join_link);
 }
 
+/* Adds a row for each requirement of hours that applies.  Figures in other units than hundredths of an hour are
+ * scaled by 100 for wf_hundredths().  "is_short" ignores missing supervision while the standing has
+ * "supervisionWaits", and is never set if it has "isAttested". */
 static void put_hours_needed(const struct renewal *renewal, json_t *model)
 {
     const struct wf_value rules[] = {{"training", TEXT_RENEW_ALL_TRAINING},
@@ -205,15 +209,16 @@ static void put_hours_needed(const struct renewal *renewal, json_t *model)
 
 static void put_endorsements(const struct renewal *renewal, json_t *model)
 {
-    const json_t *held = json_object_get(renewal->standing, "endorsements");
+    const json_t *endorsements = json_object_get(renewal->standing, "endorsements");
     const struct wf_edition *edition =
         gateway_edition(renewal->page->gateway, renewal->association);
     json_t *titles = json_array(), *lapsed = json_array();
-    FOR_EACH_IN (one, held) {
-        bool is_meant = wf_flag_in(one, "isDue") || (wf_flag_in(renewal->standing, "isReturn") &&
-                                                     !wf_flag_in(one, "isArchived"));
-        if (is_meant || wf_flag_in(one, "isMissed"))
-            wf_append(is_meant ? titles : lapsed,
+    FOR_EACH_IN (one, endorsements) {
+        bool is_being_renewed =
+            wf_flag_in(one, "isDue") ||
+            (wf_flag_in(renewal->standing, "isReturn") && !wf_flag_in(one, "isArchived"));
+        if (is_being_renewed || wf_flag_in(one, "isMissed"))
+            wf_append(is_being_renewed ? titles : lapsed,
                       json_string(wf_category_title(edition, (int)wf_number_in(one, "category"),
                                                     (int)wf_number_in(one, "ageLine"))));
     }
@@ -251,7 +256,7 @@ static void put_dates(const struct renewal *renewal, json_t *model)
     put_day(renewal, model, "member_through", wf_number_in(renewal->standing, "memberThrough"));
 }
 
-/* The same steps and the same way as in the letter about a lapse. */
+/* Adds the steps and the link for applying again, as in the letter about a lapse, if the standing gives steps. */
 static void put_applying(const struct renewal *renewal, json_t *model)
 {
     json_t *steps = json_object_get(json_object_get(renewal->standing, "steps"),
@@ -274,6 +279,7 @@ void renew_show_overview(struct renewal *renewal)
              gateway_message(&renewal->page->frame, TEXT_RENEW_TITLE, TEXT_RENEW_RELOAD, NULL));
         return;
     }
+    /* renew_lead_back() puts "done" into the query.  "?done=sent" sets the flag "done_sent", and so on. */
     g_autofree char *done = g_strconcat("done_", page_field(renewal->page, "done"), NULL);
     json_t *model =
         json_pack("{s:s s:b s:b s:b s:b}", "name", wf_text_in(renewal->person, "name"), "is_open",
@@ -294,8 +300,8 @@ void renew_show_overview(struct renewal *renewal)
     put_signing(renewal, model);
     put_need(renewal, model, "fee", "renewal-fee");
     put_paying(renewal, model);
-    put_sum(renewal, model, "credit", "creditMinor");
-    put_sum(renewal, model, "debt", "debtMinor");
+    put_account_amount(renewal, model, "credit", "creditMinor");
+    put_account_amount(renewal, model, "debt", "debtMinor");
     put_need(renewal, model, "membership", "membership");
     put_need(renewal, model, "audit", "audit");
     put_notices(renewal, model);

@@ -122,7 +122,8 @@ void renew_lead_back(struct renewal *renewal, const char *done)
 
 /* ---- a new link.  Known and unknown addresses get the same answer. ---- */
 
-/* The key changes once an hour, so no one can fill a mailbox or a journal. */
+/* Asks renewal to mail a link, unless the limits on emails are used up.  The act's key changes once an hour, so no
+ * one can fill a mailbox or a journal. */
 static void mail_link(struct renewal *renewal, const char *standing)
 {
     static const Endorse__V1__Empty nothing = ENDORSE__V1__EMPTY__INIT;
@@ -136,7 +137,8 @@ static void mail_link(struct renewal *renewal, const char *standing)
                 .key = page_format(page, "link-%lld", (long long)(page->web.now / WF_HOUR))});
 }
 
-/* An unknown address counts too, or the limit would tell whom we know. */
+/* Counts the request against the limit on links, and leads to the page that says one was sent.  An unknown address
+ * counts too, or the limit would reveal whom we know. */
 static void lead_to_sent(struct renewal *renewal)
 {
     if (page_has_problems(renewal->page))
@@ -180,9 +182,10 @@ void serve_renew_request(struct page *page)
 
 /* ---- opening a link ---- */
 
-/* Hours that were just saved reach renewal a moment after the person's record.  Those of a spreadsheet can overtake
- * each other, since supervision first waits for its provider's record. */
-static bool lags(const struct renewal *renewal)
+/* True if hours were just saved and the standing does not know them all yet.  They reach renewal a moment after the
+ * person's record.  All of the period are checked, because those of a spreadsheet can overtake each other:
+ * supervision first waits for its provider's record. */
+static bool standing_lacks_new_hours(const struct renewal *renewal)
 {
     const json_t *known = json_object_get(renewal->standing, "hoursKnown");
     return strcmp(page_field(renewal->page, "done"), "hours") == 0 &&
@@ -192,8 +195,9 @@ static bool lags(const struct renewal *renewal)
                        !json_object_get(known, wf_text_in(one, "id"))));
 }
 
-/* A request beside an open application would ask for the fee again, so the page then has nothing to send. */
-static void mind_application(struct renewal *renewal)
+/* Empties the standing if the person could return in two ways and already has an open application to return.  The
+ * page then has nothing to send, since a request beside that application would ask for the fee again. */
+static void hide_standing_if_applied(struct renewal *renewal)
 {
     renewal->has_applied =
         wf_flag_in(renewal->standing, "hasTwoWays") && wf_text_in(renewal->person, "openReturn")[0];
@@ -212,9 +216,9 @@ static bool read_standing(struct renewal *renewal)
         answer = settled(renewal, page_query(renewal->page, &call));
         renewal->standing = answer ? answer->json : NULL;
         call.delay = call.number; /* The tries take over a second in all. */
-    } while (answer && lags(renewal) && ++call.number < CATCH_UP_TRIES);
+    } while (answer && standing_lacks_new_hours(renewal) && ++call.number < CATCH_UP_TRIES);
     renewal->is_unlisted = wf_flag_in(renewal->standing, "unlisted");
-    mind_application(renewal);
+    hide_standing_if_applied(renewal);
     return answer != NULL;
 }
 
@@ -312,20 +316,21 @@ json_t *renew_ask(void *renewal, enum wf_message owner, const char *view, json_t
 
 /* ---- signing and sending ---- */
 
-/* Takes the data, which is that of a portal's event without its association and, if it is `dated`, its date. */
+/* Takes `data`, which is that of a portal's event, and appends it to `facts`.  It adds the association, and today's
+ * date as `date_member` unless that is NULL. */
 static void add_fact(const struct renewal *renewal, json_t *facts, enum wf_message message,
-                     const char *dated, json_t *data)
+                     const char *date_member, json_t *data)
 {
-    if (dated)
-        wf_put(data, dated, json_date(renewal->today));
+    if (date_member)
+        wf_put(data, date_member, json_date(renewal->today));
     wf_put_text(data, "association", renewal->association->id);
     wf_append(facts, json_pack("{s:i s:o}", "message", (int)message, "data", data));
 }
 
 static void add_forms(const struct renewal *renewal, json_t *facts)
 {
-    const json_t *held = json_object_get(renewal->standing, "endorsements");
-    FOR_EACH_IN (one, held) {
+    const json_t *endorsements = json_object_get(renewal->standing, "endorsements");
+    FOR_EACH_IN (one, endorsements) {
         Endorse__V1__RenewalSubmitted form = ENDORSE__V1__RENEWAL_SUBMITTED__INIT;
         form.category = (Endorse__V1__Category)wf_number_in(one, "category");
         form.age_line = (Endorse__V1__AgeLine)wf_number_in(one, "ageLine");
@@ -378,9 +383,9 @@ static bool send_facts(struct renewal *renewal, const json_t *facts)
     return true;
 }
 
-/* Returns `is_needed`. */
-static bool wants_box(struct renewal *renewal, bool is_needed, const char *field,
-                      const char *if_unchecked)
+/* Adds a problem to the form if the box is needed and not checked.  Returns `is_needed`. */
+static bool require_box(struct renewal *renewal, bool is_needed, const char *field,
+                        const char *if_unchecked)
 {
     if (is_needed && !page_field(renewal->page, field)[0])
         page_problem(renewal->page, field, if_unchecked);
@@ -393,18 +398,18 @@ static void send_renewal(struct renewal *renewal)
     const char *version = wf_ethics_of(gateway_materials(renewal->page->gateway),
                                        renewal->association->id, renewal->page->web.now)
                               ->version;
-    if (wants_box(renewal, renew_lacks(renewal, "code-of-ethics"), "ethics",
-                  TEXT_RENEW_SIGN_ETHICS))
+    if (require_box(renewal, renew_lacks(renewal, "code-of-ethics"), "ethics",
+                    TEXT_RENEW_SIGN_ETHICS))
         add_fact(renewal, facts, WF_MESSAGE_RENEWAL_ETHICS_SIGNED, "signedOn",
                  json_pack("{s:s}", "version", version));
     if (page_field(renewal->page, "ethics")[0] &&
         strcmp(page_field(renewal->page, "ethics"), version) != 0)
         page_problem(renewal->page, "ethics", TEXT_RENEW_NEW_ETHICS);
-    if (wants_box(renewal, renew_lacks(renewal, "no-sanction"), "statement",
-                  TEXT_RENEW_SIGN_STATEMENT))
+    if (require_box(renewal, renew_lacks(renewal, "no-sanction"), "statement",
+                    TEXT_RENEW_SIGN_STATEMENT))
         add_fact(renewal, facts, WF_MESSAGE_NO_SANCTION_ATTESTED, "attestedOn", json_object());
-    if (wants_box(renewal, wf_flag_in(renewal->standing, "lacksForm"), "truth",
-                  TEXT_RENEW_CONFIRM)) {
+    if (require_box(renewal, wf_flag_in(renewal->standing, "lacksForm"), "truth",
+                    TEXT_RENEW_CONFIRM)) {
         if (wf_flag_in(renewal->standing, "isReturn"))
             add_fact(renewal, facts, WF_MESSAGE_REINSTATEMENT_REQUESTED, "requestedOn",
                      json_object());
@@ -442,16 +447,16 @@ static void give_notice(struct renewal *renewal, const char *topic)
 void serve_renew(struct page *page)
 {
     struct renewal renewal;
-    bool is_sent = renew_open(page, &renewal) && page->web.is_post;
-    if (is_sent && page_field(page, "remove")[0])
+    bool is_posted = renew_open(page, &renewal) && page->web.is_post;
+    if (is_posted && page_field(page, "remove")[0])
         renew_remove_hours(&renewal, page_field(page, "remove"));
-    else if (is_sent && page_field(page, "pay")[0])
+    else if (is_posted && page_field(page, "pay")[0])
         pay_by_card(&renewal);
-    else if (is_sent && page_field(page, "notice")[0])
+    else if (is_posted && page_field(page, "notice")[0])
         give_notice(&renewal, page_field(page, "notice"));
-    else if (is_sent && renew_can_send(&renewal))
+    else if (is_posted && renew_can_send(&renewal))
         send_renewal(&renewal);
-    else if (is_sent)
+    else if (is_posted)
         renew_lead_back(&renewal, ""); /* sent twice, or too late: the page says which */
     renew_show_overview(&renewal);
 }

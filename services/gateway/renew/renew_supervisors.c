@@ -21,7 +21,8 @@ static json_t *supervisors_of(const struct renewal *renewal)
     return json_object_get(renewal->visit.model, "supervisors");
 }
 
-/* A choice's value is a digest, since the pages never show another person's ID.  Namesakes are told apart by their last day. */
+/* Puts the supervisors whom the person has named before into the model, latest first.  A choice's value is a digest,
+ * since the pages never show another person's ID.  Namesakes are told apart by their last day. */
 void renew_add_supervisors(struct renewal *renewal)
 {
     struct page *page = renewal->page;
@@ -93,7 +94,8 @@ static const char *typed_in(struct page *page, const char *name, const char *suf
     return page_own(page, g_strstrip(g_strdup(page_field(page, field_of(page, name, suffix)))));
 }
 
-/* As in an application, only a name with its address leads to a record. */
+/* Looks up the typed name and address.  As in an application, only both together lead to a record.  NULL: the form
+ * has a problem, or the answer has not come. */
 static json_t *find_supervisor(struct renewal *renewal, const char *suffix)
 {
     struct page *page = renewal->page;
@@ -138,7 +140,8 @@ json_t *renew_read_supervisor(struct renewal *renewal, const char *suffix)
     return page_keep(page, json_pack("{s:s}", "id", wf_text_in(picked, "id")));
 }
 
-/* The record may exist from an earlier entry, so a refusal does no harm. */
+/* Creates the record of a supervisor who has a "name", and returns true once that is answered.  A refusal is
+ * ignored, because the record may exist from an earlier entry. */
 bool renew_add_supervisor(struct renewal *renewal, const json_t *who)
 {
     struct page *page = renewal->page;

@@ -23,46 +23,47 @@ bool mail_file_is_valid(const char *name)
                              "._,:=@+-")] == '\0';
 }
 
-struct reading {
+struct mail_reader {
     struct mail *mail;
     struct wf_buffer *body; /* NULL once it is read */
 };
 
-static void keep(char field[static MAIL_HEADER_MAX + 1], char *value)
+static void take_header(char field[static MAIL_HEADER_MAX + 1], char *value)
 {
     (void)g_strlcpy(field, value, MAIL_HEADER_MAX + 1);
     g_free(value);
 }
 
-/* The courier writes the plain text first. */
+/* Keeps the headers of the whole message, and as the body its first part that is not a multipart.  The courier
+ * writes the plain text first. */
 static void take_part(void *context, const struct wf_mime_part *part, unsigned depth)
 {
-    struct reading *reading = context;
+    struct mail_reader *reader = context;
     struct wf_buffer raw = {0};
     if (depth == 0) {
-        keep(reading->mail->to, wf_mime_header(part, "To"));
-        keep(reading->mail->from, wf_mime_words(part, "From"));
-        keep(reading->mail->subject, wf_mime_words(part, "Subject"));
-        keep(reading->mail->date, wf_mime_header(part, "Date"));
-        keep(reading->mail->asker, wf_mime_header(part, "X-Endorse-Case"));
+        take_header(reader->mail->to, wf_mime_header(part, "To"));
+        take_header(reader->mail->from, wf_mime_words(part, "From"));
+        take_header(reader->mail->subject, wf_mime_words(part, "Subject"));
+        take_header(reader->mail->date, wf_mime_header(part, "Date"));
+        take_header(reader->mail->asker, wf_mime_header(part, "X-Endorse-Case"));
     }
-    if (!reading->body || wf_mime_is(part, "multipart", "*"))
+    if (!reader->body || wf_mime_is(part, "multipart", "*"))
         return;
     wf_mime_content(part, &raw);
     g_autofree char *valid =
         g_utf8_make_valid(raw.length ? (const char *)raw.data : "", (gssize)raw.length);
     for (const char *at = valid; *at; at++) {
         if (*at != '\r')
-            wf_buffer_append(reading->body, at, 1);
+            wf_buffer_append(reader->body, at, 1);
     }
     wf_buffer_fini(&raw);
-    reading->body = NULL;
+    reader->body = NULL;
 }
 
 void mail_read(struct wf_bytes bytes, struct mail *mail, struct wf_buffer *body)
 {
     mail->to[0] = mail->from[0] = mail->subject[0] = mail->date[0] = mail->asker[0] = '\0';
-    wf_mime_read(bytes, take_part, &(struct reading){mail, body});
+    wf_mime_read(bytes, take_part, &(struct mail_reader){mail, body});
 }
 
 static json_t *headers_model(const struct mail *mail)

@@ -1,5 +1,5 @@
 /* /v1/sandbox/clock: a portal reads or advances a sandbox's clock.  A move goes one deadline at a time
- * (wf_advance.h), so that things happen in the same order as in real time.  go_on() runs as a page without a
+ * (wf_advance.h), so that things happen in the same order as in real time.  continue_move() runs as a page without a
  * request: it polls the programs until all have been idle for some rounds ("calm"), has intake set the next offset,
  * and repeats.  The portal's request only watches the move, and gets 202 if that outlasts it.
  * See SPEC.md, "Sandbox mail, clock, and scores". */
@@ -49,7 +49,8 @@ static json_t *clock_json(const struct gateway *gateway, bool shows_target)
 
 /* ---- moving ---- */
 
-/* Without an answer, the clock may have been set, so the next look decides. */
+/* Has intake set the offset.  Only a refusal ends the move.  Without an answer, the clock may have been set, so the
+ * next round decides. */
 static void set_clock(struct page *page, struct clock_move *move)
 {
     Endorse__V1__ClockSet set = ENDORSE__V1__CLOCK_SET__INIT;
@@ -88,7 +89,9 @@ static struct wf_quiet ask_programs(struct page *page)
     return quiet;
 }
 
-static void look(struct page *page, struct clock_move *move)
+/* Asks the programs for one round, and counts the idle rounds in `calm`.  After enough of them, it ends the move at
+ * its target or chooses the next stop.  A move that makes no step for STUCK_AFTER ends too. */
+static void choose_next_stop(struct page *page, struct clock_move *move)
 {
     const struct gateway *gateway = page->gateway;
     struct wf_quiet quiet = ask_programs(page);
@@ -110,12 +113,12 @@ static void look(struct page *page, struct clock_move *move)
     }
 }
 
-static void go_on(struct page *page)
+static void continue_move(struct page *page)
 {
     struct clock_move *move = page->gateway->move;
     page->actor = move->actor;
     if (!move->is_setting)
-        look(page, move);
+        choose_next_stop(page, move);
     if (move->is_setting)
         set_clock(page, move);
     if (move->is_moving && !page_is_waiting(page)) {
@@ -172,7 +175,7 @@ static bool begin_move(struct page *page)
         .is_moving = true, .is_watched = true, .target = target, .stopped_at = gateway->monotonic};
     (void)g_snprintf(gateway->move->actor, sizeof gateway->move->actor, "portal/%s",
                      page->portal_slot->id);
-    struct page *work = page_create(&gateway->site, go_on);
+    struct page *work = page_create(&gateway->site, continue_move);
     work->gateway = gateway;
     page_run(work);
     return true;
@@ -180,6 +183,7 @@ static bool begin_move(struct page *page)
 
 void serve_clock_move(struct page *page)
 {
+    /* api_admit() in begin_move() sets `has_credit`, so later runs of this request only watch. */
     if (!page->has_credit && !begin_move(page))
         return;
     struct clock_move *move = page->gateway->move;

@@ -43,8 +43,9 @@ static const struct page_answer *ask_owner(struct page *page, struct mail_case *
                                           .is_optional = true});
 }
 
-static bool is_wanted(struct page *page, const char *key, struct mail *mail,
-                      struct mail_case *its_case)
+/* True if the email passes the filters "after", "case", and "to".  It then has filled `mail` and `its_case`. */
+static bool matches_query(struct page *page, const char *key, struct mail *mail,
+                          struct mail_case *its_case)
 {
     const char *after = api_parameter(page, "after"), *subject = api_parameter(page, "case");
     g_autofree char *to = g_strdup(api_parameter(page, "to"));
@@ -56,8 +57,8 @@ static bool is_wanted(struct page *page, const char *key, struct mail *mail,
            (!to || g_ascii_strcasecmp(to, mail->to) == 0);
 }
 
-static void show(struct page *page, struct search *search, struct mail *mail,
-                 const struct mail_case *its_case)
+static void add_mail(struct page *page, struct search *search, struct mail *mail,
+                     const struct mail_case *its_case)
 {
     struct wf_buffer body = {0};
     if (gateway_mail_read(page->gateway, *search->at + MAIL_KEY_DIGITS + 1, mail, &body))
@@ -73,14 +74,16 @@ static void send_mails(struct page *page, const struct search *search, const cha
     api_send(page, 200, list);
 }
 
-/* The cursor is always one of the portal's own emails, so it tells nothing about the others. */
-static void go_on(struct page *page, struct search *search, size_t limit)
+/* Looks at the next FILES_PER_TURN emails, and keeps those that intake says are the portal's.  It answers at the end
+ * of the mailbox, or when it finds one more than `limit`.  The cursor is always one of the portal's own emails, so
+ * it reveals nothing about the others. */
+static void continue_search(struct page *page, struct search *search, size_t limit)
 {
     struct mail mail = {0};
     struct mail_case its_case;
     for (unsigned files = 0; *search->at && files < FILES_PER_TURN; files++, search->at++) {
         const struct page_answer *owner =
-            is_wanted(page, *search->at, &mail, &its_case) ? ask_owner(page, &its_case) : NULL;
+            matches_query(page, *search->at, &mail, &its_case) ? ask_owner(page, &its_case) : NULL;
         if (owner && (!owner->has_come || owner->reply == WF_REPLY_BUSY)) {
             (void)api_busy(page, 503, WF_SECOND, NULL);
             return;
@@ -91,7 +94,7 @@ static void go_on(struct page *page, struct search *search, size_t limit)
             send_mails(page, search, search->last_shown);
             return;
         }
-        show(page, search, &mail, &its_case);
+        add_mail(page, search, &mail, &its_case);
     }
     if (*search->at)
         page_pause(page, 0);
@@ -132,7 +135,7 @@ void serve_portal_mail(struct page *page)
         !api_admit(page, SEARCH_COST, SEARCHES_AT_ONCE, NULL))
         return;
     if (search) {
-        go_on(page, search, (size_t)limit);
+        continue_search(page, search, (size_t)limit);
     } else if (gateway_mail_keys(page->gateway, on_keys, page)) {
         page_stash(page, g_memdup2(&(struct search){.shown = json_array()}, sizeof *search),
                    release);

@@ -22,7 +22,7 @@
 static const char *const boxes[] = {"new", "cur"};
 enum { BOXES = 2, FILES_PER_TURN = 128, VISITORS_MAX = 64 };
 
-struct found {
+struct mail_file {
     wf_time changed;
     char file[];
 };
@@ -44,7 +44,7 @@ struct mail_scan {
 static int newest_first(const void *left, const void *right, void *unused)
 {
     (void)unused;
-    const struct found *a = left, *b = right;
+    const struct mail_file *a = left, *b = right;
     if (a->changed != b->changed)
         return a->changed < b->changed ? 1 : -1;
     return strcmp(b->file, a->file);
@@ -86,7 +86,7 @@ static void add_file(struct mail_scan *scan, const char *file)
         fstatat(dirfd(scan->folder), file, &status, AT_SYMLINK_NOFOLLOW) != 0 ||
         !S_ISREG(status.st_mode))
         return;
-    struct found *found = g_malloc(sizeof *found + strlen(file) + 1);
+    struct mail_file *found = g_malloc(sizeof *found + strlen(file) + 1);
     found->changed = (wf_time)status.st_mtim.tv_sec * 1000 + status.st_mtim.tv_nsec / 1000000;
     memcpy(found->file, file, strlen(file) + 1);
     (void)g_sequence_insert_sorted(scan->found, found, newest_first, NULL);
@@ -115,7 +115,7 @@ static char **keys_of(GSequence *all)
     char **keys = g_malloc0_n((size_t)g_sequence_get_length(all) + 1, sizeof *keys), **key = keys;
     for (GSequenceIter *at = g_sequence_get_begin_iter(all); !g_sequence_iter_is_end(at);
          at = g_sequence_iter_next(at)) {
-        const struct found *found = g_sequence_get(at);
+        const struct mail_file *found = g_sequence_get(at);
         *key++ =
             g_strdup_printf("%0*lld-%s", MAIL_KEY_DIGITS, (long long)found->changed, found->file);
     }
