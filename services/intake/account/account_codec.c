@@ -63,11 +63,11 @@ static const struct record_member tie[] = {
     RECORD(1, TEXT, account_tie, person),
     RECORD(2, INT, account_tie, kind),
 };
-static const struct record_member place[] = {RECORD(1, TEXT, account_scope, association),
+static const struct record_member scope[] = {RECORD(1, TEXT, account_scope, association),
                                              RECORD(2, INT, account_scope, roles)};
 static const struct record_collection collections[] = {
     RECORD_COLLECTION("tie", account_state, tie_count, ties, ACCOUNT_TIES, tie, NULL),
-    RECORD_COLLECTION("former", account_state, former_count, former, ACCOUNT_GRANTS, place, NULL),
+    RECORD_COLLECTION("former", account_state, former_count, former, ACCOUNT_GRANTS, scope, NULL),
     RECORD_COLLECTION("grant", account_state, grant_count, grants, ACCOUNT_GRANTS, grant, NULL),
     RECORD_COLLECTION("session", account_state, session_count, sessions, ACCOUNT_SESSIONS, session,
                       NULL),

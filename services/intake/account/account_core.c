@@ -54,6 +54,7 @@ static struct wf_verdict rule_refuse_active(struct work *work)
 
 /* ---- ties: which people's records are the holder's own ---- */
 
+/* Returns the index of the tie, or `tie_count` if there is none. */
 static int32_t find_tie(const struct account_state *account, const char *person)
 {
     int32_t index = 0;
@@ -90,6 +91,7 @@ static bool set_tie(struct account_state *after, const char person[static WF_ID_
 
 /* ---- roles ---- */
 
+/* "Here" is the scope that the event names. */
 static bool is_here(const struct work *work, const char *association)
 {
     return strcmp(association, work->event->grant.association) == 0;
@@ -147,7 +149,7 @@ static uint16_t check_actor(const struct work *work)
     return ACCOUNT_REASON_NONE;
 }
 
-static bool fits_its_place(const struct work *work)
+static bool role_fits_scope(const struct work *work)
 {
     const struct account_grant *grant = &work->event->grant;
     if (is_here(work, STAFF_OPS))
@@ -172,12 +174,12 @@ static bool is_everywhere(const char *scope)
  * that see when an application's exam changes. */
 static bool unblinds(const struct account_grant *grant, uint32_t roles, const char *scope)
 {
-    uint32_t naming = STAFF_REGISTRAR;
+    uint32_t identifying_roles = STAFF_REGISTRAR;
     if (is_everywhere(scope) || is_everywhere(grant->association) ||
         strcmp(scope, grant->association) == 0)
-        naming |= STAFF_COORDINATOR | STAFF_STAND_IN | STAFF_AUDITOR | STAFF_OPERATIONS;
-    return (grant->role & STAFF_BLIND && roles & naming) ||
-           (grant->role & naming && roles & STAFF_BLIND);
+        identifying_roles |= STAFF_COORDINATOR | STAFF_STAND_IN | STAFF_AUDITOR | STAFF_OPERATIONS;
+    return (grant->role & STAFF_BLIND && roles & identifying_roles) ||
+           (grant->role & identifying_roles && roles & STAFF_BLIND);
 }
 
 /* Refuses a role that conflicts with a current one.  Staff also cannot grant one that conflicts
@@ -203,12 +205,13 @@ static struct wf_verdict rule_grant(struct work *work)
     uint16_t refusal = check_actor(work);
     if (refusal)
         return wf_refused(refusal);
-    if (!fits_its_place(work))
+    if (!role_fits_scope(work))
         return wf_refused(ACCOUNT_REASON_PLACE);
     if (grant_here(work, event->grant.role))
         return wf_ignored();
-    uint32_t held = account_roles_at(work->after, event->grant.association);
-    if (held && (held | event->grant.role) & STAFF_STAND_IN)
+    uint32_t roles_here = account_roles_at(work->after, event->grant.association);
+    /* A stand-in can have no other role in the same scope. */
+    if (roles_here && (roles_here | event->grant.role) & STAFF_STAND_IN)
         return wf_refused(ACCOUNT_REASON_STAND_IN);
     refusal = check_blindness(work);
     if (refusal)
@@ -248,7 +251,7 @@ static void forget_marks_here(const struct work *work, struct account_mark *mark
     }
 }
 
-static void remember_place(const struct work *work)
+static void remember_former_role(const struct work *work)
 {
     struct account_state *after = work->after;
     int32_t index = 0;
@@ -269,9 +272,10 @@ static struct wf_verdict rule_end(struct work *work)
     uint16_t refusal = check_actor(work);
     if (refusal || !grant)
         return wf_refused(refusal ? refusal : ACCOUNT_REASON_UNKNOWN);
+    /* A tie that only this grant records is copied into `ties`, so that it outlasts the grant. */
     if (!set_tie(after, grant->person, account_tie_of(after, grant->person)))
         return wf_refused(ACCOUNT_REASON_TIES_FULL);
-    remember_place(work);
+    remember_former_role(work);
     if (grant->role & (STAFF_WITH_TODAY | STAFF_OPERATIONS)) {
         forget_marks_here(work, after->aside, &after->aside_count);
         forget_marks_here(work, after->emailed, &after->notified_count);
@@ -284,7 +288,9 @@ static struct wf_verdict rule_end(struct work *work)
 
 /* ---- the owner's own records ---- */
 
-static struct wf_verdict say_tie(struct work *work, enum account_tie_kind kind)
+/* Sets the tie to the event's person.  Staff other than the holder can do so only if the account has a role in their
+ * scope, or is an auditor in operations. */
+static struct wf_verdict record_tie(struct work *work, enum account_tie_kind kind)
 {
     const struct account_event *event = work->event;
     char scope[STAFF_SCOPE_MAX + 1];
@@ -300,17 +306,18 @@ static struct wf_verdict say_tie(struct work *work, enum account_tie_kind kind)
 
 static struct wf_verdict rule_tie(struct work *work)
 {
-    return say_tie(work, ACCOUNT_TIED);
+    return record_tie(work, ACCOUNT_TIED);
 }
 
+/* Someone else can undo a tie.  The holder can only deny one about which nothing is recorded yet. */
 static struct wf_verdict rule_untie(struct work *work)
 {
-    enum account_tie_kind said = account_tie_of(work->after, work->event->grant.person);
+    enum account_tie_kind current = account_tie_of(work->after, work->event->grant.person);
     if (!is_by_owner(work->event))
-        return say_tie(work, ACCOUNT_UNTIED);
-    if (said == ACCOUNT_TIED)
+        return record_tie(work, ACCOUNT_UNTIED);
+    if (current == ACCOUNT_TIED)
         return wf_refused(ACCOUNT_REASON_OWN_TIE);
-    return said == ACCOUNT_UNSAID ? say_tie(work, ACCOUNT_DENIED) : wf_ignored();
+    return current == ACCOUNT_UNSAID ? record_tie(work, ACCOUNT_DENIED) : wf_ignored();
 }
 
 static struct wf_verdict rule_answer(struct work *work)
@@ -391,6 +398,7 @@ static struct wf_verdict rule_forget(struct work *work)
  * that a later restore does not erase someone who was invited again since. */
 static struct wf_verdict rule_erase_again(struct work *work)
 {
+    /* For this event, `link.until` carries the time of the erasure. */
     wf_time erased_at = work->event->link.until;
     if (wf_is_staff(work->event->meta.actor))
         return wf_refused(ACCOUNT_REASON_NO_ACCOUNT);
@@ -527,6 +535,7 @@ static struct account_mark mark_here(const struct work *work, uint32_t line)
     return mark;
 }
 
+/* Sets a line aside until the event's day or, without a day, brings it back.  Expired marks are dropped too. */
 static struct wf_verdict rule_set_aside(struct work *work)
 {
     struct account_state *after = work->after;
@@ -551,14 +560,14 @@ static struct wf_verdict rule_choose(struct work *work)
     work->after->mails_off = work->event->mails_off;
     if (!work->event->name.length)
         return wf_applied();
-    if (!work->after->invited_name
-             .length) /* a new name must not end the question about a namesake */
+    /* The invited name is kept, because a new one must not end the question about a namesake. */
+    if (!work->after->invited_name.length)
         work->after->invited_name = work->after->name;
     work->after->name = work->event->name;
     return wf_applied();
 }
 
-static bool was_told(const struct work *work, uint32_t line)
+static bool was_emailed(const struct work *work, uint32_t line)
 {
     for (int32_t i = 0; i < work->after->notified_count; i++) {
         if (work->after->emailed[i].line == line &&
@@ -574,11 +583,11 @@ static int32_t count_news(const struct work *work)
 {
     int32_t news = 0;
     for (int32_t i = 0; i < work->event->line_count; i++)
-        news += !was_told(work, work->event->lines[i]);
+        news += !was_emailed(work, work->event->lines[i]);
     return news;
 }
 
-static void remember_told(struct work *work)
+static void remember_emailed(struct work *work)
 {
     struct account_state *after = work->after;
     forget_marks_here(work, after->emailed, &after->notified_count);
@@ -586,6 +595,7 @@ static void remember_told(struct work *work)
         after->emailed[after->notified_count++] = mark_here(work, work->event->lines[i]);
 }
 
+/* Emails about waiting work at most once a day: if a line is new, or as a reminder after REMINDER_DAYS. */
 static struct wf_verdict rule_tell_waiting(struct work *work)
 {
     const struct account_event *event = work->event;
@@ -597,7 +607,7 @@ static struct wf_verdict rule_tell_waiting(struct work *work)
     if (!news && !(event->is_reminder && grant->notified_on + REMINDER_DAYS <= event->day))
         return wf_ignored();
     grant->notified_on = event->day;
-    remember_told(work);
+    remember_emailed(work);
     *work->effects = (struct account_effects){.mail = ACCOUNT_MAIL_WAITING, .new_lines = news};
     return wf_applied();
 }
@@ -613,7 +623,7 @@ static struct wf_verdict rule_tell_conditions(struct work *work)
         return wf_ignored();
     bool is_due =
         count_news(work) || (event->line_count && grant->notified_on + REMINDER_DAYS <= event->day);
-    remember_told(work);
+    remember_emailed(work);
     if (!is_due)
         return work->after->notified_count < known ? wf_applied() : wf_ignored();
     grant->notified_on = event->day;

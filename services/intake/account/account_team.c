@@ -29,7 +29,8 @@ static void free_member(void *member)
     g_free(member);
 }
 
-/* A key that does not open must not hide everyone else. */
+/* Decrypts the member's names and address.  WF_BROKEN is ignored, since one key that does not open must not hide
+ * everyone else. */
 static int open_texts(const struct intake *intake, struct account_member *member,
                       struct wf_error *error)
 {
@@ -49,7 +50,8 @@ static int open_texts(const struct intake *intake, struct account_member *member
 }
 
 /* A damaged account is left out.  Operations sees it among the dead letters. */
-static int take(void *context, const struct wf_load *loads, size_t count, struct wf_error *error)
+static int take_accounts(void *context, const struct wf_load *loads, size_t count,
+                         struct wf_error *error)
 {
     const struct intake *intake = context;
     int result = 0;
@@ -69,7 +71,7 @@ static int take(void *context, const struct wf_load *loads, size_t count, struct
 }
 
 static const struct wf_mirror_source source = {
-    .kind = "account", .index = "accounts", .take = take};
+    .kind = "account", .index = "accounts", .take = take_accounts};
 
 void account_team_touch(struct wf_plan *plan, const char *id)
 {
@@ -99,7 +101,8 @@ static void add_givers(json_t *grants, GHashTable *members, const struct account
     }
 }
 
-static void add_former_places(json_t *grants, const char *id, const struct account_state *account)
+/* An account that has no role left gets a STAFF_FORMER row for each scope in which it had one. */
+static void add_former_scopes(json_t *grants, const char *id, const struct account_state *account)
 {
     for (int32_t i = 0; !account->grant_count && i < account->former_count; i++)
         wf_append(grants, json_pack("{s:s, s:s, s:i, s:I}", "account", id, "association",
@@ -137,7 +140,7 @@ json_t *account_team(struct intake *intake, const char *association, uint32_t ro
         const struct account_member *member = g_hash_table_lookup(members, id->data);
         json_auto_t *grants = account_grants(id->data, &member->state);
         add_givers(grants, members, &member->state);
-        add_former_places(grants, id->data, &member->state);
+        add_former_scopes(grants, id->data, &member->state);
         add_matching(team, grants, association, roles);
     }
     return team;

@@ -37,7 +37,7 @@ enum { LENGTH_DELIMITED = 2, CHECK_ARENA = 128 * 1024 };
 
 /* The member in which an application's event names a person.  "" stands for the applicant on record: these events
  * could reopen a closed application or send a letter about it, and a closed one hears nothing from the person. */
-static const char *const naming[WF_MESSAGE_COUNT] = {
+static const char *const person_member[WF_MESSAGE_COUNT] = {
     [WF_MESSAGE_APPLICATION_REGISTERED] = "person_id",
     [WF_MESSAGE_ADVISOR_ASSIGNED] = "advisor_id",
     [WF_MESSAGE_WORK_ADDED] = "supervisor_id",
@@ -78,12 +78,12 @@ static bool is_a_report(enum wf_message message)
 
 static bool is_of_application(enum wf_message message)
 {
-    return naming[message] || portal_vendor_sends(message) ||
+    return person_member[message] || portal_vendor_sends(message) ||
            message == WF_MESSAGE_APPLICATION_CATEGORY_CHANGED ||
            message == WF_MESSAGE_TRANSCRIPT_RECEIVED;
 }
 
-static bool is_wanted(enum wf_message message)
+static bool needs_check(enum wf_message message)
 {
     const struct wf_message_row *row = wf_message_row(message);
     return is_of_application(message) || is_a_report(message) ||
@@ -92,7 +92,9 @@ static bool is_wanted(enum wf_message message)
             row->from & (WF_FROM_PORTAL | WF_FROM_STAFF | WF_FROM_ENDORSECTL));
 }
 
-static int look_up(struct checking *checking, const char *actor, struct wf_error *error)
+/* Fills `sender` with the associations that `actor` and the keeper serve.  An actor of "" asks only for the
+ * keeper's. */
+static int look_up_served(struct checking *checking, const char *actor, struct wf_error *error)
 {
     if ((person_is_portal(actor) || checking->person->keeper[0]) &&
         person_check_refresh(checking->intake, error))
@@ -112,7 +114,7 @@ static int check_registration(struct checking *checking, struct wf_error *error)
                                                     wish->association, wish->transfer_from);
     /* Most registrations are the keeper's, and need no portal's card. */
     if (reason != PERSON_REASON_NONE) {
-        if (look_up(checking, actor, error))
+        if (look_up_served(checking, actor, error))
             return -1;
         reason = person_may_enter(checking->person, actor, &checking->sender, wish->association,
                                   wish->transfer_from);
@@ -130,7 +132,7 @@ static int check_rater(struct checking *checking, const char *association, struc
     if ((meta->message != WF_MESSAGE_RATER_NAMED && meta->message != WF_MESSAGE_RATER_REPLACED) ||
         !person_is_undescribed(checking->person, meta->actor, association, keeper_serves))
         return 0;
-    if (look_up(checking, meta->actor, error))
+    if (look_up_served(checking, meta->actor, error))
         return -1;
     checking->found.is_undescribed =
         person_is_undescribed(checking->person, meta->actor, association, keeper_serves);
@@ -146,15 +148,15 @@ void person_check_grant(const struct person_state *person, const char *id,
         return;
     bool has_left = false, is_active_elsewhere = false;
     FOR_EACH (one, standings, person) {
-        bool is_its = strcmp(one->application, id) == 0;
+        bool is_from_this_application = strcmp(one->application, id) == 0;
         bool is_here = strcmp(one->association, wish->association) == 0;
-        has_left |= is_here && is_its && one->has_moved;
+        has_left |= is_here && is_from_this_application && one->has_moved;
         is_active_elsewhere |= !is_here && one->status == STANDING_ACTIVE;
         if (one->category != wish->category || one->age_line != wish->age_line)
             continue;
         if (is_here)
-            *is_superseded = !is_its && (wish->returning || one->status != 0);
-        else if (is_its && one->status == STANDING_ACTIVE)
+            *is_superseded = !is_from_this_application && (wish->returning || one->status != 0);
+        else if (is_from_this_application && one->status == STANDING_ACTIVE)
             *has_moved = true;
     }
     /* The other association may have corrected its category, or united it with one of its own. */
@@ -206,10 +208,14 @@ static int check_transcript(struct checking *checking, struct wf_error *error)
     return 0;
 }
 
+/* Makes the findings for an application's event.  `member` comes from person_member[]:
+ *   NULL    no person is read; a transcript and a change of category have findings of their own
+ *   ""      the applicant on record is read, and the application's grant is checked
+ *   a name  the person whom that member of the event names is read, if it names one */
 static int check_application(struct checking *checking, struct wf_error *error)
 {
     const struct wf_event_meta *meta = checking->meta;
-    const char *member = naming[meta->message];
+    const char *member = person_member[meta->message];
     /* portal_admit has just let the event in by these cards. */
     const struct portal_card *card =
         portal_cards_of_actor(portal_cards_as_read(checking->intake), meta->actor);
@@ -260,12 +266,13 @@ static int check_application(struct checking *checking, struct wf_error *error)
 
 /* ---- events of people ---- */
 
-static bool is_alike(const char *told, const char *stored, bool is_name)
+/* Addresses must be equal but for case, and names must match in both directions.  Nothing is like an empty `stored`. */
+static bool is_alike(const char *sent, const char *stored, bool is_name)
 {
     if (!is_name || !stored[0])
-        return stored[0] && g_ascii_strcasecmp(told, stored) == 0;
-    return wf_name_compare(told, stored) != WF_NAME_OTHER &&
-           wf_name_compare(stored, told) != WF_NAME_OTHER;
+        return stored[0] && g_ascii_strcasecmp(sent, stored) == 0;
+    return wf_name_compare(sent, stored) != WF_NAME_OTHER &&
+           wf_name_compare(stored, sent) != WF_NAME_OTHER;
 }
 
 static int open_text(const struct checking *checking, const char *id, bool is_name,
@@ -280,9 +287,11 @@ static int open_text(const struct checking *checking, const char *id, bool is_na
                                 (struct wf_bytes){sealed->bytes, sealed->length}, text, error);
 }
 
-/* `sealed_for` is the joined record that passed the event on, or NULL if its text is still plain. */
-static int compare(struct checking *checking, const char *actor, const ProtobufCMessage *event,
-                   const char *sealed_for, struct wf_error *error)
+/* Sets `found.is_alike` if the name or address in the event is like the stored one.  `sealed_for` is the joined
+ * record that passed the event on, or NULL if its text is still plain. */
+static int compare_with_stored(struct checking *checking, const char *actor,
+                               const ProtobufCMessage *event, const char *sealed_for,
+                               struct wf_error *error)
 {
     bool is_name = event->descriptor == &endorse__v1__person_name_changed__descriptor;
     if (!is_name && event->descriptor != &endorse__v1__person_address_changed__descriptor)
@@ -290,22 +299,23 @@ static int compare(struct checking *checking, const char *actor, const ProtobufC
     const struct person_sealed *stored = person_compared_with(checking->person, actor, is_name);
     if (!stored)
         return 0;
-    const char *told = wf_named_text(event, is_name ? "display_name" : "email");
+    const char *sent = wf_named_text(event, is_name ? "display_name" : "email");
     struct wf_buffer theirs = {0}, ours = {0};
     struct person_sealed passed = {0};
     int result = open_text(checking, checking->meta->self.id, is_name, stored, &ours, error);
-    if (result == 0 && sealed_for && person_from_hex(told, &passed)) {
+    if (result == 0 && sealed_for && person_from_hex(sent, &passed)) {
         result = open_text(checking, sealed_for, is_name, &passed, &theirs, error);
-        told = wf_buffer_string(&theirs);
+        sent = wf_buffer_string(&theirs);
     }
-    checking->found.is_alike = result == 0 && is_alike(told, wf_buffer_string(&ours), is_name);
+    checking->found.is_alike = result == 0 && is_alike(sent, wf_buffer_string(&ours), is_name);
     wf_buffer_wipe(&theirs);
     wf_buffer_wipe(&ours);
     return result;
 }
 
 /* The keeper's everyday events pass without a look at any portal, and so does a person's first. */
-static bool is_plain(const struct checking *checking, const char *actor, enum wf_message message)
+static bool needs_no_cards(const struct checking *checking, const char *actor,
+                           enum wf_message message)
 {
     const struct person_state *person = checking->person;
     if (!person_is_portal(actor) || message == WF_MESSAGE_ERASURE_REQUESTED ||
@@ -345,8 +355,9 @@ static void note_served(struct checking *checking)
         list_of(&checking->sender.keeper_serves, checking->keeper_serves);
 }
 
-/* The keeper of a record that ends in this one counts as the sender of its data. */
-static int check_said(struct checking *checking, struct wf_error *error)
+/* For PERSON_SAID from a record that was joined to this one, that record's keeper counts as the sender of the data.
+ * If the two keepers differ, this notes the associations that each serves. */
+static int check_joined_record(struct checking *checking, struct wf_error *error)
 {
     struct person_state *person = checking->person;
     char former[sizeof person->keeper];
@@ -361,13 +372,13 @@ static int check_said(struct checking *checking, struct wf_error *error)
         return -1;
     if (strcmp(former, person->keeper) == 0)
         return 0;
-    if (look_up(checking, former, error))
+    if (look_up_served(checking, former, error))
         return -1;
     note_served(checking);
     return 0;
 }
 
-static bool says_who(enum wf_message message)
+static bool describes_person(enum wf_message message)
 {
     return message == WF_MESSAGE_PERSON_NAME_CHANGED ||
            message == WF_MESSAGE_PERSON_ADDRESS_CHANGED ||
@@ -379,12 +390,12 @@ static int check_report(struct checking *checking, struct wf_error *error)
 {
     struct person_state *person = checking->person;
     struct person_associations *serves = &checking->sender.keeper_serves;
-    char place[STAFF_SCOPE_MAX + 1];
+    char scope[STAFF_SCOPE_MAX + 1];
     if (checking->meta->message == WF_MESSAGE_PERSON_SAID)
-        return check_said(checking, error);
+        return check_joined_record(checking, error);
     const char *association = wf_named_text(checking->message, "association");
     if (!association[0])
-        association = wf_staff_association(wf_named_text(checking->message, "portal"), place);
+        association = wf_staff_association(wf_named_text(checking->message, "portal"), scope);
     if (!association[0])
         return 0;
     if (person_check_record(checking->intake, &person_machine, checking->meta->self.id, person,
@@ -393,7 +404,7 @@ static int check_report(struct checking *checking, struct wf_error *error)
     /* A transfer is proof only if the person was the first association's own, which may be through the keeper. */
     if (checking->meta->message == WF_MESSAGE_STANDING_CHANGED &&
         ((const Endorse__V1__StandingChanged *)checking->message)->transfer) {
-        if (look_up(checking, "", error))
+        if (look_up_served(checking, "", error))
             return -1;
         checking->found.keeper_serves = checking->keeper_serves;
         checking->found.n_keeper_serves = list_of(serves, checking->keeper_serves);
@@ -402,7 +413,7 @@ static int check_report(struct checking *checking, struct wf_error *error)
         return 0;
     /* On a day of many lapses, reading the cards for each would be most of the work. */
     person_served_by(checking->intake, person->keeper, serves);
-    if (!person_associations_have(serves, association) && look_up(checking, "", error))
+    if (!person_associations_have(serves, association) && look_up_served(checking, "", error))
         return -1;
     /* A keeper whose card cannot be read must not lose its outcomes. */
     checking->found.passes_keeper =
@@ -415,7 +426,7 @@ static int check_person(struct checking *checking, struct wf_arena *arena, struc
     enum wf_message message = (enum wf_message)checking->meta->message;
     const ProtobufCMessage *event = checking->message;
     const char *actor = checking->meta->actor, *sealed_for = NULL, *sent_to = "";
-    char ruled[WF_ID_MAX + 1];
+    char ruled_portal[WF_ID_MAX + 1];
     if (message == WF_MESSAGE_PERSON_JOINING || message == WF_MESSAGE_PERSON_FORWARDED)
         actor = wf_named_text(event, "portal");
     if (message == WF_MESSAGE_PERSON_FORWARDED) {
@@ -429,10 +440,10 @@ static int check_person(struct checking *checking, struct wf_arena *arena, struc
     }
     if (message == WF_MESSAGE_ACTIVITY_ADDED && check_provider(checking, actor, event, error))
         return -1;
-    /* A damaged record cannot show who may change the person.  So fail, and the sender will
-     * retry. */
+    /* For a name, address, or profile that was sent directly, a damaged record is an error, and the sender will
+     * retry: such a record cannot show who may change the person. */
     const char *id = checking->meta->self.id;
-    if (says_who(message) && !sealed_for
+    if (describes_person(message) && !sealed_for
             ? wf_current_read(checking->intake->worker, &person_machine, id, checking->person,
                               error)
             : person_check_record(checking->intake, &person_machine, id, checking->person, error))
@@ -440,16 +451,17 @@ static int check_person(struct checking *checking, struct wf_arena *arena, struc
     bool may_edit = message == WF_MESSAGE_ACTIVITY_ADDED &&
                     person_find_activity_by_sent_id(checking->person, sent_to,
                                                     wf_named_text(event, "activity_id")) >= 0;
-    if (!may_edit && is_plain(checking, actor, message))
+    if (!may_edit && needs_no_cards(checking, actor, message))
         return 0;
-    (void)g_snprintf(ruled, sizeof ruled, "portal/%s", wf_named_text(event, "portal"));
-    if (look_up(checking, message == WF_MESSAGE_PERSON_RULED ? ruled : actor, error))
+    (void)g_snprintf(ruled_portal, sizeof ruled_portal, "portal/%s",
+                     wf_named_text(event, "portal"));
+    if (look_up_served(checking, message == WF_MESSAGE_PERSON_RULED ? ruled_portal : actor, error))
         return -1;
     note_served(checking);
     checking->found.passes_keeper = wf_is_staff(actor) && wf_named_text(event, "association")[0] &&
                                     !person_associations_have(&checking->sender.keeper_serves,
                                                               wf_named_text(event, "association"));
-    return compare(checking, actor, event, sealed_for, error);
+    return compare_with_stored(checking, actor, event, sealed_for, error);
 }
 
 /* ---- in the journal ---- */
@@ -492,7 +504,7 @@ static int seal_and_check(void *service, const struct wf_event_meta *meta, struc
                              : check_application(&checking, error);
     size_t size = protobuf_c_message_get_packed_size(&checking.found.base);
     /* Empty findings are journaled too, so the application knows that the check was made. */
-    if (result == 0 && (naming[meta->message] || size > 0)) {
+    if (result == 0 && (person_member[meta->message] || size > 0)) {
         append_varint(kept, PERSON_CHECKED_FIELD << 3 | LENGTH_DELIMITED);
         append_varint(kept, size);
         wf_pack(&checking.found.base, kept);
@@ -504,7 +516,7 @@ static int seal_and_check(void *service, const struct wf_event_meta *meta, struc
 
 void person_check_add(struct wf_handler *handler)
 {
-    if (!is_wanted(handler->message))
+    if (!needs_check(handler->message))
         return;
     own_seals[handler->message] = handler->seal;
     handler->seal = seal_and_check;

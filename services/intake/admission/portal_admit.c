@@ -32,25 +32,26 @@ struct act {
 
 /* ---- whether an ID is new ---- */
 
-/* Being named by an application makes a record, but does not make it anyone's. */
-static int is_new_person(const struct act *act, const char *id, bool must_be_owned, bool *is,
+/* A person is new if there is no record.  With `must_be_owned`, so is one whose record no one has claimed: being
+ * named by an application makes a record, but does not make it anyone's. */
+static int is_new_person(const struct act *act, const char *id, bool must_be_owned, bool *is_new,
                          struct wf_error *error)
 {
     g_autofree struct person_state *person = g_new0(struct person_state, 1);
     if (wf_current_read(act->worker, &person_machine, id, person, error))
         return -1;
-    *is = person->state == PERSON_NONE ||
-          (must_be_owned && person->state == PERSON_KNOWN && person_is_unclaimed(person));
+    *is_new = person->state == PERSON_NONE ||
+              (must_be_owned && person->state == PERSON_KNOWN && person_is_unclaimed(person));
     return 0;
 }
 
-static int is_new_application(const struct act *act, const char *id, bool *is,
+static int is_new_application(const struct act *act, const char *id, bool *is_new,
                               struct wf_error *error)
 {
     g_autofree struct application_state *application = g_new0(struct application_state, 1);
     if (wf_current_read(act->worker, &application_machine, id, application, error))
         return -1;
-    *is = !application->registration.person[0];
+    *is_new = !application->registration.person[0];
     return 0;
 }
 
@@ -62,6 +63,8 @@ static bool is_made_here(const char *id)
     return g_regex_match_simple("^(e-[0-9a-f]{20}|P-[0-9a-f]{12}|[0-9]{4}-[0-9a-f]{8})$", id, 0, 0);
 }
 
+/* True if the ID begins with the prefix of a portal other than the sender.  Actors that are not portals can still
+ * use it for an association of that portal, or if it has the form of an ID that is made here. */
 static bool is_reserved_for_other(const struct act *act, const char *id)
 {
     const struct portal_card *owner = portal_prefix_owner(act->cards, id);
@@ -77,13 +80,13 @@ static int admit_id(const struct act *act, const char *kind, const char *id, boo
 {
     bool is_reserved = is_reserved_for_other(act, id);
     bool is_outside = act->sender && !g_str_has_prefix(id, act->sender->id_prefix);
-    bool is_person = strcmp(kind, "person") == 0, is = false;
+    bool is_person = strcmp(kind, "person") == 0, is_new = false;
     if (!is_reserved && !is_outside)
         return 0;
-    if (is_person ? is_new_person(act, id, is_reserved && is_subject, &is, error)
-                  : is_new_application(act, id, &is, error))
+    if (is_person ? is_new_person(act, id, is_reserved && is_subject, &is_new, error)
+                  : is_new_application(act, id, &is_new, error))
         return error->code == WF_BROKEN ? 0 : -1; /* a damaged record is not new */
-    if (!is)
+    if (!is_new)
         return 0;
     struct wf_buffer text = {0};
     wf_format_text(&text, is_outside ? TEXT_OUTSIDE : TEXT_RESERVED, {"id", id},
@@ -146,7 +149,7 @@ int portal_admit(void *service, const struct wf_event_meta *meta, const Protobuf
                  const char **reason, struct wf_error *error)
 {
     struct intake *intake = service;
-    char place[STAFF_SCOPE_MAX + 1];
+    char scope[STAFF_SCOPE_MAX + 1];
     if (meta->message == WF_MESSAGE_PORTAL_PUT || meta->message == WF_MESSAGE_PORTAL_SET)
         return portal_prefix_admit(intake, meta, payload, reason, error);
     if (!meta->actor[0] ||
@@ -154,7 +157,7 @@ int portal_admit(void *service, const struct wf_event_meta *meta, const Protobuf
         return 0;
     struct act act = {.worker = intake->worker,
                       .cards = portal_cards_now(intake, error),
-                      .association = wf_actor_association(meta->actor, place),
+                      .association = wf_actor_association(meta->actor, scope),
                       .reason = reason};
     if (!act.cards)
         return -1;

@@ -16,7 +16,7 @@
 
 #include "portal_prefix_texts.def"
 
-struct reserving {
+struct reservation {
     struct wf_store *store;
     const struct portal_cards *cards;
     struct portal_card wanted; /* its ID, prefix, and associations */
@@ -30,12 +30,12 @@ static int deny(struct wf_buffer *text, struct wf_error *error)
     return -1;
 }
 
-static int check_overlap(const struct reserving *reserving, struct wf_error *error)
+static int check_overlap(const struct reservation *reservation, struct wf_error *error)
 {
-    const char *prefix = reserving->wanted.id_prefix;
-    for (size_t i = 0; i < reserving->cards->count; i++) {
-        const struct portal_card *card = &reserving->cards->list[i];
-        if (card->revoked || !card->id_prefix[0] || strcmp(card->id, reserving->wanted.id) == 0 ||
+    const char *prefix = reservation->wanted.id_prefix;
+    for (size_t i = 0; i < reservation->cards->count; i++) {
+        const struct portal_card *card = &reservation->cards->list[i];
+        if (card->revoked || !card->id_prefix[0] || strcmp(card->id, reservation->wanted.id) == 0 ||
             !(g_str_has_prefix(prefix, card->id_prefix) ||
               g_str_has_prefix(card->id_prefix, prefix)))
             continue;
@@ -49,92 +49,97 @@ static int check_overlap(const struct reserving *reserving, struct wf_error *err
 
 /* ---- IDs in use ---- */
 
-/* A portal that replaces a revoked one may have its prefix. */
-static bool is_other_portal(const struct reserving *reserving, const char *actor)
+/* True if the actor is another portal that is not revoked.  A portal that replaces a revoked one may have its
+ * prefix. */
+static bool is_other_portal(const struct reservation *reservation, const char *actor)
 {
-    const struct portal_card *card = portal_cards_of_actor(reserving->cards, actor);
-    return card && !card->revoked && strcmp(card->id, reserving->wanted.id) != 0;
+    const struct portal_card *card = portal_cards_of_actor(reservation->cards, actor);
+    return card && !card->revoked && strcmp(card->id, reservation->wanted.id) != 0;
 }
 
-static bool is_others_person(const struct reserving *reserving, const struct wf_fields *fields)
+/* A person with a keeper is someone else's if that is another portal.  One without is if the record lists
+ * associations and this portal serves none of them.  An erased or unreadable record is no one's. */
+static bool is_others_person(const struct reservation *reservation, const struct wf_fields *fields)
 {
     g_autofree struct person_state *person = g_new0(struct person_state, 1);
     if (person_read(fields, person, &(struct wf_error){0}) || person->state == PERSON_ERASED)
         return false;
     if (person->keeper[0])
-        return is_other_portal(reserving, person->keeper);
+        return is_other_portal(reservation, person->keeper);
     bool is_served = person->portal_count == 0;
     FOR_EACH (portal, portals, person)
-        is_served |= portal_card_allows_association(&reserving->wanted, portal->association);
+        is_served |= portal_card_allows_association(&reservation->wanted, portal->association);
     return !is_served;
 }
 
-static bool is_others_application(const struct reserving *reserving, const struct wf_fields *fields)
+static bool is_others_application(const struct reservation *reservation,
+                                  const struct wf_fields *fields)
 {
     g_autofree struct application_state *application = g_new0(struct application_state, 1);
     return application_read(fields, application, &(struct wf_error){0}) == 0 &&
-           is_other_portal(reserving, application->portal);
+           is_other_portal(reservation, application->portal);
 }
 
 static const struct kind {
     const char *name, *indexes[3];
-    bool (*is_others)(const struct reserving *reserving, const struct wf_fields *fields);
+    bool (*is_others)(const struct reservation *reservation, const struct wf_fields *fields);
 } kinds[] = {{"person", {"people", "person-portals"}, is_others_person},
              {"application", {APPLICATION_INDEX}, is_others_application}};
 
-/* An index that names the portal as an owner saves loading the record. */
+/* Notes an ID that has the prefix.  Its value in `ids` is not NULL if the index names this portal as an owner, which
+ * saves loading the record. */
 static void take_id(void *context, struct wf_bytes member, struct wf_bytes value)
 {
-    struct reserving *reserving = context;
-    const char *prefix = reserving->wanted.id_prefix;
+    struct reservation *reservation = context;
+    const char *prefix = reservation->wanted.id_prefix;
     if (member.length < strlen(prefix) || memcmp(member.data, prefix, strlen(prefix)) != 0)
         return;
     g_autofree char *owners = g_strdup_printf(" %.*s ", (int)value.length, value.data);
-    g_autofree char *own = g_strdup_printf(" portal/%s ", reserving->wanted.id);
-    (void)g_hash_table_insert(reserving->ids, g_strndup((const char *)member.data, member.length),
-                              strstr(owners, own) ? reserving : NULL);
+    g_autofree char *own = g_strdup_printf(" portal/%s ", reservation->wanted.id);
+    (void)g_hash_table_insert(reservation->ids, g_strndup((const char *)member.data, member.length),
+                              strstr(owners, own) ? reservation : NULL);
 }
 
-static int check_record(const struct reserving *reserving, const struct kind *kind, const char *id,
-                        struct wf_error *error)
+static int check_record(const struct reservation *reservation, const struct kind *kind,
+                        const char *id, struct wf_error *error)
 {
     struct wf_load load = {.kind = kind->name, .id = id};
-    int result = wf_store_load(reserving->store, &load, 1, error);
-    bool is_used = !result && kind->is_others(reserving, &load.fields);
+    int result = wf_store_load(reservation->store, &load, 1, error);
+    bool is_used = !result && kind->is_others(reservation, &load.fields);
     wf_fields_fini(&load.fields);
     if (!is_used)
         return result;
     struct wf_buffer text = {0};
     wf_format_text(&text, TEXT_IN_USE, {"kind", kind->name}, {"id", id},
-                   {"prefix", reserving->wanted.id_prefix});
+                   {"prefix", reservation->wanted.id_prefix});
     return deny(&text, error);
 }
 
-static int check_partition(struct reserving *reserving, const struct kind *kind, unsigned partition,
-                           struct wf_error *error)
+static int check_partition(struct reservation *reservation, const struct kind *kind,
+                           unsigned partition, struct wf_error *error)
 {
     GHashTableIter each;
     gpointer id = NULL, is_own = NULL;
-    g_hash_table_remove_all(reserving->ids);
+    g_hash_table_remove_all(reservation->ids);
     for (const char *const *index = kind->indexes; *index; index++) {
-        if (wf_store_hash(reserving->store, partition, *index, take_id, reserving, error))
+        if (wf_store_hash(reservation->store, partition, *index, take_id, reservation, error))
             return -1;
     }
-    g_hash_table_iter_init(&each, reserving->ids);
+    g_hash_table_iter_init(&each, reservation->ids);
     while (g_hash_table_iter_next(&each, &id, &is_own)) {
-        if (!is_own && check_record(reserving, kind, id, error))
+        if (!is_own && check_record(reservation, kind, id, error))
             return -1;
     }
     return 0;
 }
 
-static int check_use(struct reserving *reserving, struct wf_error *error)
+static int check_use(struct reservation *reservation, struct wf_error *error)
 {
     g_autoptr(GHashTable) ids = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
-    reserving->ids = ids;
+    reservation->ids = ids;
     for (unsigned partition = 0; partition < WF_PARTITIONS; partition++) {
         for (size_t i = 0; i < G_N_ELEMENTS(kinds); i++) {
-            if (check_partition(reserving, &kinds[i], partition, error))
+            if (check_partition(reservation, &kinds[i], partition, error))
                 return -1;
         }
     }
@@ -164,18 +169,18 @@ int portal_prefix_admit(struct intake *intake, const struct wf_event_meta *meta,
 {
     g_autofree char *actor = g_strconcat("portal/", meta->self.id, NULL);
     portal_cards_doubt(intake); /* another instance may just have reserved one */
-    struct reserving reserving = {.store = wf_worker_store(intake->worker),
-                                  .cards = portal_cards_now(intake, error)};
-    if (!reserving.cards)
+    struct reservation reservation = {.store = wf_worker_store(intake->worker),
+                                      .cards = portal_cards_now(intake, error)};
+    if (!reservation.cards)
         return -1;
-    const struct portal_card *known = portal_cards_of_actor(reserving.cards, actor);
+    const struct portal_card *known = portal_cards_of_actor(reservation.cards, actor);
     if (known)
-        reserving.wanted = *known;
-    (void)g_strlcpy(reserving.wanted.id, meta->self.id, sizeof reserving.wanted.id);
-    read_wanted(payload, &reserving.wanted);
-    if (!reserving.wanted.id_prefix[0] ||
-        (known && !known->revoked && strcmp(known->id_prefix, reserving.wanted.id_prefix) == 0))
+        reservation.wanted = *known;
+    (void)g_strlcpy(reservation.wanted.id, meta->self.id, sizeof reservation.wanted.id);
+    read_wanted(payload, &reservation.wanted);
+    if (!reservation.wanted.id_prefix[0] ||
+        (known && !known->revoked && strcmp(known->id_prefix, reservation.wanted.id_prefix) == 0))
         return 0;
     *reason = "prefix-taken";
-    return check_overlap(&reserving, error) || check_use(&reserving, error) ? -1 : 0;
+    return check_overlap(&reservation, error) || check_use(&reservation, error) ? -1 : 0;
 }

@@ -66,6 +66,7 @@ struct application_effect *application_push(struct application_work *work,
                                             enum application_effect_id kind)
 {
     struct application_effects *effects = work->effects;
+    /* A full list reuses its last slot, so callers need no check.  The plan then fails on `overflow`. */
     if (effects->count == APPLICATION_EFFECTS) {
         effects->overflow = true;
         effects->count--;
@@ -80,8 +81,8 @@ struct application_effect *application_push(struct application_work *work,
     return effect;
 }
 
-static void say_about(struct application_effect *effect, enum application_event_id kind,
-                      const struct application_entry *entry)
+static void set_outcome_subject(struct application_effect *effect, enum application_event_id kind,
+                                const struct application_entry *entry)
 {
     effect->outcome.about = kind;
     if (kind == APPLICATION_EVENT_ENTRY)
@@ -96,7 +97,7 @@ struct wf_verdict application_unchanged(struct application_work *work,
     struct application_effect *effect = application_push(work, APPLICATION_SEND_OUTCOME);
     effect->outcome.id = INTAKE_OUTCOME_EVENT_UNCHANGED;
     effect->outcome.reason = reason;
-    say_about(effect, work->event->kind, &work->event->is.entry);
+    set_outcome_subject(effect, work->event->kind, &work->event->is.entry);
     if (application_by_staff(work) || work->event->is_by_vendor) {
         /* The outcome goes to the sender, not to the portal that owns the application. */
         memcpy(effect->event, work->event->meta.message_id, sizeof effect->event);
@@ -293,19 +294,19 @@ struct wf_verdict application_rule_hold(struct application_work *work)
     memcpy(held->portal, work->event->meta.actor, sizeof held->portal);
     after->due = held_until(work, &after->held[0]);
     struct application_effect *effect = application_send_outcome(work, INTAKE_OUTCOME_EVENT_HELD);
-    say_about(effect, held->kind, &held->is.entry);
+    set_outcome_subject(effect, held->kind, &held->is.entry);
     effect->outcome.until = held_until(work, held);
     memcpy(effect->outcome.portal, held->portal, sizeof effect->outcome.portal);
     return wf_applied();
 }
 
-static void tell_refused(struct application_work *work, const struct application_held *held,
-                         enum application_reason_id reason)
+static void report_held_refused(struct application_work *work, const struct application_held *held,
+                                enum application_reason_id reason)
 {
     struct application_effect *effect = application_push(work, APPLICATION_SEND_OUTCOME);
     effect->outcome.id = INTAKE_OUTCOME_EVENT_REFUSED;
     effect->outcome.reason = reason;
-    say_about(effect, held->kind, &held->is.entry);
+    set_outcome_subject(effect, held->kind, &held->is.entry);
     memcpy(effect->event, held->event, sizeof effect->event);
     memcpy(effect->outcome.portal, held->portal, sizeof effect->outcome.portal);
 }
@@ -313,15 +314,15 @@ static void tell_refused(struct application_work *work, const struct application
 struct wf_verdict application_rule_tick_held(struct application_work *work)
 {
     struct application_state *after = work->after;
-    int32_t over = 0;
+    int32_t expired = 0;
     if (work->now < after->due)
         return wf_ignored();
-    while (over < after->held_count && held_until(work, &after->held[over]) <= work->now)
-        tell_refused(work, &after->held[over++], APPLICATION_REASON_NEVER_REGISTERED);
-    memmove(&after->held[0], &after->held[over],
-            (size_t)(after->held_count - over) * sizeof after->held[0]);
-    memset(&after->held[after->held_count - over], 0, (size_t)over * sizeof after->held[0]);
-    after->held_count -= over;
+    while (expired < after->held_count && held_until(work, &after->held[expired]) <= work->now)
+        report_held_refused(work, &after->held[expired++], APPLICATION_REASON_NEVER_REGISTERED);
+    memmove(&after->held[0], &after->held[expired],
+            (size_t)(after->held_count - expired) * sizeof after->held[0]);
+    memset(&after->held[after->held_count - expired], 0, (size_t)expired * sizeof after->held[0]);
+    after->held_count -= expired;
     if (after->held_count > 0)
         after->due = held_until(work, &after->held[0]);
     else
@@ -343,7 +344,7 @@ static void apply_held(struct application_work *work)
         work->event = &event;
         struct wf_verdict verdict = application_apply(work);
         if (verdict.step == WF_REFUSED)
-            tell_refused(work, held, (enum application_reason_id)verdict.reason);
+            report_held_refused(work, held, (enum application_reason_id)verdict.reason);
     }
     work->event = registration;
 }
@@ -531,28 +532,28 @@ struct wf_verdict application_rule_category(struct application_work *work)
 {
     struct application_registration *known = &work->after->registration;
     const struct application_category_change *wish = &work->event->is.category;
-    bool is_other = wish->category != known->category || wish->age_line != known->age_line;
-    bool moves = wish->arrived_on != 0 && wish->arrived_on != known->on;
-    bool turns = wish->is_whole && wish->returning != known->returning;
+    bool changes_category = wish->category != known->category || wish->age_line != known->age_line;
+    bool changes_date = wish->arrived_on != 0 && wish->arrived_on != known->on;
+    bool changes_return = wish->is_whole && wish->returning != known->returning;
     wf_date on = wish->on == WF_NO_DATE ? application_today(work) : wish->on;
     enum application_reason_id reason = APPLICATION_REASON_NONE;
-    if (!is_other && !moves && !turns)
+    if (!changes_category && !changes_date && !changes_return)
         return application_unchanged(work, APPLICATION_REASON_KNOWN);
     if (wish->is_whole && application_is_rated(work->after))
         return application_refuse(APPLICATION_REASON_RATED_ALREADY);
-    if (moves)
+    if (changes_date)
         reason = may_arrive(work, wish->arrived_on);
-    if (reason == APPLICATION_REASON_NONE && (is_other || moves))
-        reason = change_category(work, moves ? wish->arrived_on : on);
+    if (reason == APPLICATION_REASON_NONE && (changes_category || changes_date))
+        reason = change_category(work, changes_date ? wish->arrived_on : on);
     if (reason != APPLICATION_REASON_NONE)
         return application_refuse(reason);
-    if (moves)
+    if (changes_date)
         move_arrival(work, wish->arrived_on);
-    if (turns) {
+    if (changes_return) {
         known->returning = wish->returning;
         application_link(work, ROLE_APPLICANT, 0, false); /* refreshes the facts for a return */
     }
-    if (moves || turns)
+    if (changes_date || changes_return)
         application_corrected_as(work, APPLICATION_EVENT_REGISTERED);
     return wf_applied();
 }
@@ -591,8 +592,8 @@ struct wf_verdict application_rule_confirmation_early(struct application_work *w
 
 /* ---- ends ---- */
 
-static void tell_end(struct application_work *work, enum intake_outcome outcome,
-                     enum application_mail_id mail, wf_date day)
+static void report_end(struct application_work *work, enum intake_outcome outcome,
+                       enum application_mail_id mail, wf_date day)
 {
     struct application_effect *effect = application_push(work, APPLICATION_SEND_OUTCOME);
     effect->outcome.id = outcome;
@@ -614,7 +615,7 @@ static void remember_where_it_was(struct application_work *work)
 struct wf_verdict application_rule_withdrawal(struct application_work *work)
 {
     remember_where_it_was(work);
-    tell_end(work, INTAKE_OUTCOME_WITHDRAWAL, APPLICATION_MAIL_WITHDRAWN, WF_NO_DATE);
+    report_end(work, INTAKE_OUTCOME_WITHDRAWAL, APPLICATION_MAIL_WITHDRAWN, WF_NO_DATE);
     if (work->after->emerging)
         (void)application_push(work, APPLICATION_ARCHIVE);
     work->after->emerging = false;
@@ -629,13 +630,18 @@ struct wf_verdict application_rule_expiry(struct application_work *work)
     if (!application_is_over(work->after, work->after->due, work->now))
         return application_remind(work) ? wf_applied() : wf_ignored();
     remember_where_it_was(work);
-    tell_end(work, INTAKE_OUTCOME_EXPIRED, APPLICATION_MAIL_EXPIRED, application_today(work));
+    report_end(work, INTAKE_OUTCOME_EXPIRED, APPLICATION_MAIL_EXPIRED, application_today(work));
     application_end(work, APPLICATION_EXPIRED, CANCEL_CLOSED);
     return wf_applied();
 }
 
 /* ---- the machine ---- */
 
+/* True if the actor may not act on this application.  Until it is registered, `association` is empty.
+ *   network staff  may act once it is registered
+ *   other staff    must be of its association, or of the one for which they register it
+ *   a portal       may act before the registration; later it must be the owner or, if there is none, register it
+ * Internal events, operators, applicants, and testing vendors are not limited here. */
 static bool is_of_other_portal(const struct application_work *work)
 {
     const char *actor = work->event->meta.actor;
@@ -678,7 +684,8 @@ struct wf_verdict application_apply(struct application_work *work)
     return application_settle_early(work, application_judge_form(work, verdict));
 }
 
-/* While a decision is pending, no other deadline fires. */
+/* Applies the event and what follows from it.  While a decision is pending, ticks are ignored until its time has
+ * come, so no other deadline fires.  The tick that comes then releases the decision first. */
 static struct wf_verdict take_event(struct application_work *work)
 {
     bool is_tick = work->event->kind == APPLICATION_EVENT_TICK;
@@ -754,12 +761,12 @@ wf_time application_next_deadline(const void *policy, const void *state)
     (void)policy; /* deadlines are fixed when a state is entered, by the edition of that day */
     if (application->pending.kind)
         return application->pending.look == LOOK_ASKED ? WF_NEVER : application->pending.until;
-    wf_time staffs = application_next_staff_timer(application);
-    wf_time others = application_public_deadline(application);
+    wf_time staff_deadline = application_next_staff_timer(application);
+    wf_time other_deadline = application_public_deadline(application);
     if (application->state == APPLICATION_MORE_INFORMATION && application->remind_at != 0 &&
-        application->remind_at < others)
-        others = application->remind_at;
-    return staffs < others ? staffs : others;
+        application->remind_at < other_deadline)
+        other_deadline = application->remind_at;
+    return staff_deadline < other_deadline ? staff_deadline : other_deadline;
 }
 
 wf_time application_public_deadline(const struct application_state *application)

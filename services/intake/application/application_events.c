@@ -619,6 +619,8 @@ static void copy_text(struct wf_payload_reader *reader, const ProtobufCMessage *
                     *(char *const *)(const void *)((const char *)payload + offset), name);
 }
 
+/* Copies the texts that application_fields.def marks with FIELD_SENT for this message.  The DECODING functions do
+ * not repeat those. */
 static void decode_sent(struct wf_payload_reader *reader, const ProtobufCMessage *payload, void *is)
 {
 /* clang-format off */

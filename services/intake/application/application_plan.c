@@ -45,7 +45,7 @@ struct planning {
     const char *id; /* of the application */
 };
 
-static void tell(struct planning *planning, const struct application_effect *effect)
+static void send_outcome(struct planning *planning, const struct application_effect *effect)
 {
     const struct intake_policy *policy = &planning->intake->policy;
     outcome_plan_add(
@@ -154,14 +154,14 @@ static void link_person(struct planning *planning, const struct application_effe
 enum { STANDING = 32 + WF_ID_MAX + 2 };
 
 /* The applicant's ID or, after a join, that of the surviving record, which has the endorsements. */
-static const char *holder(const struct application_state *state)
+static const char *holder_id(const struct application_state *state)
 {
     return state->continues_as[0] ? state->continues_as : state->registration.person;
 }
 
 static void name_standing(const struct application_state *state, char standing[static STANDING])
 {
-    (void)snprintf(standing, STANDING, "%s~%s", state->registration.association, holder(state));
+    (void)snprintf(standing, STANDING, "%s~%s", state->registration.association, holder_id(state));
 }
 
 static void grant(struct planning *planning, const struct application_effect *effect)
@@ -180,7 +180,7 @@ static void grant(struct planning *planning, const struct application_effect *ef
     message.emerging = planning->after->emerging;
     message.emerging_until_on = emerging_until;
     message.association = (char *)registration->association;
-    message.person_id = (char *)holder(planning->after);
+    message.person_id = (char *)holder_id(planning->after);
     message.category = (Endorse__V1__Category)registration->category;
     message.age_line = (Endorse__V1__AgeLine)registration->age_line;
     message.application_id = (char *)planning->id;
@@ -195,7 +195,7 @@ static void grant(struct planning *planning, const struct application_effect *ef
     wf_plan_send(planning->outcomes.plan, WF_MESSAGE_ENDORSEMENT_GRANTED, standing, &message.base);
 }
 
-static void tell_standing(struct planning *planning, const char *type, struct wf_bytes data)
+static void send_standing_fact(struct planning *planning, const char *type, struct wf_bytes data)
 {
     Endorse__V1__StandingFact message = ENDORSE__V1__STANDING_FACT__INIT;
     char standing[STANDING];
@@ -215,8 +215,8 @@ static void archive(struct planning *planning)
     category.category = (Endorse__V1__Category)registration->category;
     category.age_line = (Endorse__V1__AgeLine)registration->age_line;
     wf_pack(&category.base, &packed);
-    tell_standing(planning, wf_message_row(WF_MESSAGE_CATEGORY_ARCHIVED)->type,
-                  wf_buffer_bytes(&packed));
+    send_standing_fact(planning, wf_message_row(WF_MESSAGE_CATEGORY_ARCHIVED)->type,
+                       wf_buffer_bytes(&packed));
     wf_buffer_fini(&packed);
 }
 
@@ -236,8 +236,8 @@ static void ungrant(struct planning *planning, const struct application_effect *
                                 ? APPLICATION_STAFF_REASON
                                 : planning->event->is.correction.reason);
     wf_pack(&grant.base, &packed);
-    tell_standing(planning, "org.endorse.person.endorsement.withdrawn.v1",
-                  wf_buffer_bytes(&packed));
+    send_standing_fact(planning, "org.endorse.person.endorsement.withdrawn.v1",
+                       wf_buffer_bytes(&packed));
     wf_buffer_fini(&packed);
 }
 
@@ -278,9 +278,9 @@ static int recheck_paper_conflicts(const struct planning *planning,
         !planning->intake->worker)
         return 0;
     g_autofree struct person_state *person = g_malloc0(sizeof *person);
-    if (wf_current_read(planning->intake->worker, &person_machine, holder(after), person, error))
+    if (wf_current_read(planning->intake->worker, &person_machine, holder_id(after), person, error))
         return error->code == WF_BROKEN ? 0 : -1;
-    message.person_id = (char *)holder(after);
+    message.person_id = (char *)holder_id(after);
     FOR_EACH (one, links, person) {
         if (one->role == LINKED_PAPER)
             wf_plan_send(planning->outcomes.plan, WF_MESSAGE_PERSON_TOUCHED_PAPER, one->application,
@@ -322,12 +322,12 @@ static int check_reviewers(const struct planning *planning, const struct applica
 {
     const struct application_state *after = planning->after;
     enum application_event_id kind = planning->event->kind;
-    bool may_differ = !application_is_with_reviewers(before->state) ||
-                      after->rater_count != before->rater_count ||
-                      (kind == APPLICATION_EVENT_ENTRY && planning->event->is.entry.provider[0]) ||
-                      kind == APPLICATION_EVENT_ADVISOR || kind == APPLICATION_EVENT_REVIEW;
+    bool needs_check = !application_is_with_reviewers(before->state) ||
+                       after->rater_count != before->rater_count ||
+                       (kind == APPLICATION_EVENT_ENTRY && planning->event->is.entry.provider[0]) ||
+                       kind == APPLICATION_EVENT_ADVISOR || kind == APPLICATION_EVENT_REVIEW;
     if (!planning->intake->worker || after->reviewer_count == 0 ||
-        !application_is_with_reviewers(after->state) || !may_differ)
+        !application_is_with_reviewers(after->state) || !needs_check)
         return 0;
     json_auto_t *team =
         account_team(planning->intake, after->registration.association, STAFF_REVIEWER, error);
@@ -398,7 +398,7 @@ static void carry_out(struct planning *planning, const struct application_effect
     const struct application_rater *raters = planning->after->raters;
     switch (effect->kind) {
     case APPLICATION_SEND_OUTCOME:
-        tell(planning, effect);
+        send_outcome(planning, effect);
         break;
     case APPLICATION_ASK_RATER:
         ask_rater(planning, &raters[effect->rater]);
@@ -484,6 +484,7 @@ static void list_application(struct wf_plan *plan, const char *id,
     g_free(whose);
 }
 
+/* Lays aside the document's ID of an official transcript, for mark_transcript() to read in the plan. */
 void application_lay_aside(const ProtobufCMessage *transcript, struct wf_buffer *aside)
 {
     const Endorse__V1__TranscriptReceived *received = (const void *)transcript;
@@ -491,6 +492,7 @@ void application_lay_aside(const ProtobufCMessage *transcript, struct wf_buffer 
         wf_buffer_text(aside, received->document_id);
 }
 
+/* Tells the application's shelf that the document whose ID was laid aside, if any, is official. */
 static void mark_transcript(struct wf_plan *plan, const char *application, const char *entry)
 {
     Endorse__V1__DocumentNamed official = ENDORSE__V1__DOCUMENT_NAMED__INIT;
@@ -508,14 +510,14 @@ static int application_plan(void *service, const void *before, const void *event
                             struct wf_verdict verdict, const void *after, const void *effects,
                             struct wf_plan *plan, struct wf_error *error)
 {
-    const struct application_event *told = event;
+    const struct application_event *step_event = event;
     const struct application_effects *list = effects;
-    struct planning planning = {.outcomes = {.plan = plan, .meta = &told->meta},
+    struct planning planning = {.outcomes = {.plan = plan, .meta = &step_event->meta},
                                 .intake = service,
-                                .event = told,
+                                .event = step_event,
                                 .before = before,
                                 .after = after,
-                                .id = told->meta.self.id};
+                                .id = step_event->meta.self.id};
     outcome_plan_accept(&planning.outcomes);
     if (verdict.step == WF_REFUSED) {
         refuse(&planning, before, (enum application_reason_id)verdict.reason);
@@ -531,20 +533,20 @@ static int application_plan(void *service, const void *before, const void *event
     request_fresh_findings(&planning, before);
     const struct application_news news = {&planning.outcomes, &planning.intake->policy, before,
                                           after, list};
-    if (told->kind == APPLICATION_EVENT_REMOVAL) {
+    if (step_event->kind == APPLICATION_EVENT_REMOVAL) {
         wf_plan_erase(plan);
         application_removal_plan(plan, planning.id, before, after);
     }
-    if (told->kind == APPLICATION_EVENT_TRANSCRIPT)
-        mark_transcript(plan, planning.id, told->is.transcript.entry);
+    if (step_event->kind == APPLICATION_EVENT_TRANSCRIPT)
+        mark_transcript(plan, planning.id, step_event->is.transcript.entry);
     if (!planning.after->removed_on)
         application_send_news(&news);
-    application_notify_of_staff(&news, told);
+    application_notify_of_staff(&news, step_event);
     if (application_is_folded(after) && !application_is_folded(before))
         application_log_fold(plan, wf_worker_store(planning.intake->worker), planning.id);
-    application_log_plan(&news, told);
-    application_details_plan(service, plan, told, before, planning.after);
-    report_note_result(planning.intake, plan, told->kind, before, planning.after);
+    application_log_plan(&news, step_event);
+    application_details_plan(service, plan, step_event, before, planning.after);
+    report_note_result(planning.intake, plan, step_event->kind, before, planning.after);
     read_files_plan(plan, news.policy, planning.id, before, planning.after, wf_plan_now(plan));
     if (planning.after->edition[0])
         wf_plan_edition(plan, planning.after->edition);

@@ -111,8 +111,8 @@ void application_format_reasons(const char codes[APPLICATION_REASONS][APPLICATIO
 
 /* ---- what happened ---- */
 
-static void say_registration(const struct application_registration *registration,
-                             struct wf_buffer *out)
+static void format_registration(const struct application_registration *registration,
+                                struct wf_buffer *out)
 {
     struct wf_buffer category = {0};
     application_format_category(NULL, registration->category, registration->age_line, &category);
@@ -126,8 +126,8 @@ static void say_registration(const struct application_registration *registration
     wf_buffer_fini(&category);
 }
 
-static void say_category_change(const struct application_category_change *change,
-                                const char *locale, struct wf_buffer *out)
+static void format_category_change(const struct application_category_change *change,
+                                   const char *locale, struct wf_buffer *out)
 {
     struct wf_buffer category = {0};
     application_format_category(NULL, change->category, change->age_line, &category);
@@ -143,8 +143,10 @@ static void say_category_change(const struct application_category_change *change
     wf_buffer_fini(&category);
 }
 
-static void say_entry(const struct application_entry *entry, bool is_event, const char *locale,
-                      struct wf_buffer *out)
+/* With `is_event`, the sentence reports that the entry was added, for the story.  Otherwise it describes the entry
+ * as it stands (the TEXT_FILED_ templates). */
+static void format_entry(const struct application_entry *entry, bool is_event, const char *locale,
+                         struct wf_buffer *out)
 {
     static const char *const degrees[] = {TEXT_DEGREE_CDA,       TEXT_DEGREE_ASSOCIATE,
                                           TEXT_DEGREE_BACHELOR,  TEXT_DEGREE_MASTER,
@@ -192,7 +194,7 @@ static void say_entry(const struct application_entry *entry, bool is_event, cons
 void application_describe_entry(const struct application_entry *entry, const char *locale,
                                 struct wf_buffer *out)
 {
-    say_entry(entry, false, locale, out);
+    format_entry(entry, false, locale, out);
 }
 
 const char *application_fee_name(int32_t kind)
@@ -202,8 +204,8 @@ const char *application_fee_name(int32_t kind)
     return NTH(fees, kind);
 }
 
-static void say_fee(const char *text, const struct application_fee *fee, const char *locale,
-                    struct wf_buffer *out)
+static void format_fee(const char *text, const struct application_fee *fee, const char *locale,
+                       struct wf_buffer *out)
 {
     wf_format_text(
         out, text, {"date", wf_day(locale, fee->paid_on)},
@@ -220,17 +222,17 @@ static void say_fee(const char *text, const struct application_fee *fee, const c
 void application_describe_fee(const struct application_fee *fee, const char *locale,
                               struct wf_buffer *out)
 {
-    say_fee(wf_in(locale, TEXT_FILED_FEE), fee, locale, out);
+    format_fee(wf_in(locale, TEXT_FILED_FEE), fee, locale, out);
 }
 
-static void say_rater(const char *text, const struct application_rating_change *change,
-                      struct wf_buffer *out)
+static void format_rater(const char *text, const struct application_rating_change *change,
+                         struct wf_buffer *out)
 {
     wf_format_text(out, text, {"rater", change->rater}, {"new-rater", change->new_rater},
                    {"role", requirements_role_name(change->role)}, {"keeper", change->kept_by});
 }
 
-static void say_report(const struct application_rating_report *report, struct wf_buffer *out)
+static void format_report(const struct application_rating_report *report, struct wf_buffer *out)
 {
     static const char *const texts[] = {
         TEXT_RATING_REQUESTED, TEXT_RATING_BOUNCED,       TEXT_RATING_OPENED,
@@ -240,7 +242,7 @@ static void say_report(const struct application_rating_report *report, struct wf
                    {"rater", report->rater});
 }
 
-static void say_decision(const struct application_decision *decision, struct wf_buffer *out)
+static void format_decision(const struct application_decision *decision, struct wf_buffer *out)
 {
     static const char *const texts[] = {TEXT_DECIDED_APPROVE, TEXT_DECIDED_MORE,
                                         TEXT_DECIDED_DEFER};
@@ -251,8 +253,8 @@ static void say_decision(const struct application_decision *decision, struct wf_
     wf_buffer_fini(&reasons);
 }
 
-static void say_facts(const struct application_facts *facts, const char *locale,
-                      struct wf_buffer *out)
+static void format_facts(const struct application_facts *facts, const char *locale,
+                         struct wf_buffer *out)
 {
     const char *text = facts->role == ROLE_RATER ? TEXT_RATER_KNOWN : TEXT_PROVIDER_KNOWN;
     int32_t endorsements = 0;
@@ -271,7 +273,7 @@ static void say_facts(const struct application_facts *facts, const char *locale,
                    {"count", wf_number(endorsements)});
 }
 
-static void say_mail(const struct application_mail *mail, struct wf_buffer *out)
+static void format_mail(const struct application_mail *mail, struct wf_buffer *out)
 {
     const char *text = mail->state == MAIL_IS_SENT         ? TEXT_MAIL_SENT
                        : mail->state == MAIL_IS_LATE       ? TEXT_MAIL_LATE
@@ -283,8 +285,8 @@ static void say_mail(const struct application_mail *mail, struct wf_buffer *out)
 }
 
 /* The event of a refund names no currency, so its amount is a bare figure. */
-static void say_correction(const char *text, const struct application_correction *correction,
-                           const char *locale, struct wf_buffer *out)
+static void format_correction(const char *text, const struct application_correction *correction,
+                              const char *locale, struct wf_buffer *out)
 {
     char *amount = g_strdup_printf("%lld.%02d", (long long)correction->amount_minor / 100,
                                    (int)(correction->amount_minor % 100));
@@ -294,7 +296,7 @@ static void say_correction(const char *text, const struct application_correction
     g_free(amount);
 }
 
-static void say_exception(const struct application_exception *exception, struct wf_buffer *out)
+static void format_exception(const struct application_exception *exception, struct wf_buffer *out)
 {
     const struct requirement_row *waived = requirement_find(exception->requirement);
     wf_format_text(
@@ -309,9 +311,9 @@ static void say_exception(const struct application_exception *exception, struct 
 
 void application_format_event(const void *event, const char *locale, struct wf_buffer *out)
 {
-    const struct application_event *told = event;
-    const union application_content *is = &told->is;
-    switch (told->kind) {
+    const struct application_event *decoded = event;
+    const union application_content *is = &decoded->is;
+    switch (decoded->kind) {
     case APPLICATION_EVENT_TICK:
         wf_buffer_text(out, TEXT_TICK);
         break;
@@ -368,13 +370,13 @@ void application_format_event(const void *event, const char *locale, struct wf_b
             {"version", is->signature.version}, {"date", wf_day(locale, is->signature.on)});
         break;
     case APPLICATION_EVENT_REGISTERED:
-        say_registration(&is->registration, out);
+        format_registration(&is->registration, out);
         break;
     case APPLICATION_EVENT_CATEGORY:
-        say_category_change(&is->category, locale, out);
+        format_category_change(&is->category, locale, out);
         break;
     case APPLICATION_EVENT_ENTRY:
-        say_entry(&is->entry, true, locale, out);
+        format_entry(&is->entry, true, locale, out);
         break;
     case APPLICATION_EVENT_ENTRY_WITHDRAWN:
         wf_format_text(out, TEXT_ENTRY_WITHDRAWN, {"id", is->entry.id});
@@ -385,45 +387,45 @@ void application_format_event(const void *event, const char *locale, struct wf_b
                        {"id", is->transcript.entry});
         break;
     case APPLICATION_EVENT_FEE:
-        say_fee(TEXT_FEE_PAID, &is->fee, locale, out);
+        format_fee(TEXT_FEE_PAID, &is->fee, locale, out);
         break;
     case APPLICATION_EVENT_RATER_NAMED:
-        say_rater(is->rater.endorsed ? TEXT_RATER_NAMED_ENDORSED : TEXT_RATER_NAMED, &is->rater,
-                  out);
+        format_rater(is->rater.endorsed ? TEXT_RATER_NAMED_ENDORSED : TEXT_RATER_NAMED, &is->rater,
+                     out);
         break;
     case APPLICATION_EVENT_RATER_REPLACED:
-        say_rater(TEXT_RATER_REPLACED, &is->rater, out);
+        format_rater(TEXT_RATER_REPLACED, &is->rater, out);
         break;
     case APPLICATION_EVENT_RATING_RECEIVED:
-        say_rater(TEXT_RATING_RECEIVED, &is->rater, out);
+        format_rater(TEXT_RATING_RECEIVED, &is->rater, out);
         break;
     case APPLICATION_EVENT_RATER_VETTED:
-        say_rater(is->rater.yes ? TEXT_RATER_VETTED : TEXT_RATER_UNVETTED, &is->rater, out);
+        format_rater(is->rater.yes ? TEXT_RATER_VETTED : TEXT_RATER_UNVETTED, &is->rater, out);
         break;
     case APPLICATION_EVENT_WAIVER:
-        say_rater(is->rater.yes ? TEXT_WAIVED : TEXT_NOT_WAIVED, &is->rater, out);
+        format_rater(is->rater.yes ? TEXT_WAIVED : TEXT_NOT_WAIVED, &is->rater, out);
         break;
     case APPLICATION_EVENT_RATING_REPORTED:
-        say_report(&is->report, out);
+        format_report(&is->report, out);
         break;
     case APPLICATION_EVENT_DECISION:
-        say_decision(&is->decision, out);
+        format_decision(&is->decision, out);
         break;
     case APPLICATION_EVENT_PERSON_FACTS:
-        say_facts(&is->facts, locale, out);
+        format_facts(&is->facts, locale, out);
         break;
     case APPLICATION_EVENT_GRANT_ANSWERED:
         wf_buffer_text(out, is->answer.stopped_by.state == SANCTION_NONE ? TEXT_GRANT_LISTED
                                                                          : TEXT_GRANT_STOPPED);
         break;
     case APPLICATION_EVENT_MAIL_REPORTED:
-        say_mail(&is->mail, out);
+        format_mail(&is->mail, out);
         break;
     case APPLICATION_EVENT_EXAM_SCHEDULED:
         wf_format_text(out, TEXT_EXAM_SCHEDULED, {"date", wf_day(locale, is->sitting.on)});
         break;
     case APPLICATION_EVENT_EXAM_MISSED:
-        say_correction(TEXT_EXAM_MISSED, &is->correction, locale, out);
+        format_correction(TEXT_EXAM_MISSED, &is->correction, locale, out);
         break;
     case APPLICATION_EVENT_EXAM_HOLD:
         wf_buffer_text(out, is->sitting.is_held ? TEXT_EXAM_HELD : TEXT_EXAM_RELEASED);
@@ -432,40 +434,40 @@ void application_format_event(const void *event, const char *locale, struct wf_b
         wf_format_text(out, TEXT_EXAM_RETAKE, {"date", wf_day(locale, is->retake.sitting_on)});
         break;
     case APPLICATION_EVENT_EXCEPTION:
-        say_exception(&is->exception, out);
+        format_exception(&is->exception, out);
         wf_format_text(spaced(out), TEXT_EXCEPTION_REASON, {"reason", is->exception.reason});
         break;
     case APPLICATION_EVENT_FEE_WITHDRAWN:
-        say_correction(TEXT_FEE_WITHDRAWN, &is->correction, locale, out);
+        format_correction(TEXT_FEE_WITHDRAWN, &is->correction, locale, out);
         break;
     case APPLICATION_EVENT_FEE_REFUNDED:
-        say_correction(is->correction.is_undone ? TEXT_REFUND_UNDONE : TEXT_FEE_REFUNDED,
-                       &is->correction, locale, out);
+        format_correction(is->correction.is_undone ? TEXT_REFUND_UNDONE : TEXT_FEE_REFUNDED,
+                          &is->correction, locale, out);
         break;
     case APPLICATION_EVENT_FEE_RETURNED:
-        say_correction(is->correction.is_undone ? TEXT_RETURN_UNDONE : TEXT_FEE_RETURNED,
-                       &is->correction, locale, out);
+        format_correction(is->correction.is_undone ? TEXT_RETURN_UNDONE : TEXT_FEE_RETURNED,
+                          &is->correction, locale, out);
         break;
     case APPLICATION_EVENT_DECISION_WITHDRAWN:
-        say_correction(is->correction.id[0] ? TEXT_DECISION_WITHDRAWN : TEXT_GRANT_WITHDRAWN,
-                       &is->correction, locale, out);
+        format_correction(is->correction.id[0] ? TEXT_DECISION_WITHDRAWN : TEXT_GRANT_WITHDRAWN,
+                          &is->correction, locale, out);
         break;
     case APPLICATION_EVENT_EXCEPTION_WITHDRAWN:
-        say_correction(TEXT_EXCEPTION_WITHDRAWN, &is->correction, locale, out);
+        format_correction(TEXT_EXCEPTION_WITHDRAWN, &is->correction, locale, out);
         break;
     case APPLICATION_EVENT_PART_WITHDRAWN:
-        say_correction(is->correction.part == EXAM_PART_TWO ? TEXT_ESSAYS_WITHDRAWN
-                                                            : TEXT_PART_WITHDRAWN,
-                       &is->correction, locale, out);
+        format_correction(is->correction.part == EXAM_PART_TWO ? TEXT_ESSAYS_WITHDRAWN
+                                                               : TEXT_PART_WITHDRAWN,
+                          &is->correction, locale, out);
         break;
     case APPLICATION_EVENT_REOPENED:
-        say_correction(TEXT_REOPENED, &is->correction, locale, out);
+        format_correction(TEXT_REOPENED, &is->correction, locale, out);
         break;
     case APPLICATION_EVENT_EXTENDED:
-        say_correction(TEXT_EXTENDED, &is->correction, locale, out);
+        format_correction(TEXT_EXTENDED, &is->correction, locale, out);
         break;
     case APPLICATION_EVENT_REVIEW:
-        say_decision(&is->act.decision, out);
+        format_decision(&is->act.decision, out);
         break;
     case APPLICATION_EVENT_RULING:
         wf_buffer_text(out, TEXT_RULING);
@@ -561,7 +563,8 @@ static const char *waiting_text(const struct intake_policy *policy,
                                                                     : texts[state->state];
 }
 
-/* The coordinator may go on without the last reviewers, but that does not make their reviews advice. */
+/* True if the coordinator decides, and either no review is awaited or the edition always leaves the decision to
+ * them.  Elsewhere they may go on without the last reviewers, but that does not make those reviews advice. */
 static bool is_only_advised(const struct intake_policy *policy,
                             const struct application_state *state)
 {
@@ -574,8 +577,9 @@ static bool is_only_advised(const struct intake_policy *policy,
                 WF_DECIDED_BY_COORDINATOR);
 }
 
-static void say_open_work(const struct intake_policy *policy, const struct application_state *state,
-                          const char *locale, struct wf_buffer *out)
+static void format_open_work(const struct intake_policy *policy,
+                             const struct application_state *state, const char *locale,
+                             struct wf_buffer *out)
 {
     int32_t ratings = 0;
     FOR_EACH (rater, raters, state)
@@ -618,8 +622,8 @@ static void say_open_work(const struct intake_policy *policy, const struct appli
 }
 
 /* What else a coordinator should know: an extension, exceptions, and refunds. */
-static void say_special_cases(const struct application_state *state, const char *locale,
-                              struct wf_buffer *out)
+static void format_special_cases(const struct application_state *state, const char *locale,
+                                 struct wf_buffer *out)
 {
     if (state->removed_on)
         wf_format_text(spaced(out), TEXT_REMOVED, {"date", wf_day(locale, state->removed_on)});
@@ -630,7 +634,7 @@ static void say_special_cases(const struct application_state *state, const char 
         wf_format_text(spaced(out), TEXT_MORE_TIME,
                        {"date", wf_day(locale, state->extension.until)});
     FOR_EACH (exception, exceptions, state)
-        say_exception(exception, spaced(out));
+        format_exception(exception, spaced(out));
     FOR_EACH (fee, fees, state) {
         if (fee->refunded_minor > 0)
             wf_format_text(spaced(out), TEXT_REFUND, {"id", fee->payment},
@@ -656,8 +660,8 @@ void application_format_waiting_with(const struct intake_policy *policy,
     if (state->state == APPLICATION_NONE)
         return;
     if (!application_state_is_final(state->state))
-        say_open_work(policy, state, locale, out);
-    say_special_cases(state, locale, out);
+        format_open_work(policy, state, locale, out);
+    format_special_cases(state, locale, out);
 }
 
 void application_format_waiting(const void *policy, const void *state, struct wf_buffer *out)

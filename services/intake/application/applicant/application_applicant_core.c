@@ -2,7 +2,7 @@
  * notice asks the coordinator to confirm something that applicants cannot vouch for, such as a payment, and waits in
  * `noticed_at` under its topic.
  *
- * After each step, application_update_notices() compares a summary of the draft (struct glance) before and after.
+ * After each step, application_update_notices() compares a struct draft_summary from before and after.
  * It ends the notices that are settled, and tells the applicant if someone else has changed what the draft lacks.
  * Changes by staff are gathered into one letter, which leaves ten minutes after the last of them.
  * See SPEC-applicant.md, "The applicant's own acts". */
@@ -117,7 +117,7 @@ wf_time application_first_notice(const struct application_state *state)
 }
 
 /* Whether what staff change reaches the applicant in one collected letter. */
-static bool gathers(const struct application_state *state)
+static bool gathers_letter(const struct application_state *state)
 {
     return state->by_applicant && !state->portal[0] && application_is_draft(state->state) &&
            requirements_bar(state) == SANCTION_NONE;
@@ -128,6 +128,8 @@ static bool has_words_of_staff(const struct application_work *work)
     return application_by_staff(work) && work->event->note && work->event->note[0];
 }
 
+/* The topics before NOTICE_ANSWER are notices: the event opens one, or closes it if it has `ends`.  NOTICE_ANSWER
+ * stores nothing, and the topics after it are questions. */
 struct wf_verdict application_rule_notice(struct application_work *work)
 {
     const struct application_notice *notice = &work->event->is.notice;
@@ -141,7 +143,7 @@ struct wf_verdict application_rule_notice(struct application_work *work)
     if (notice->ends && !*since && !has_words_of_staff(work))
         return application_unchanged(work, APPLICATION_REASON_KNOWN);
     if (notice->ends && application_by_staff(work) && !work->after->portal[0] &&
-        !gathers(work->after))
+        !gathers_letter(work->after))
         application_mail(work, APPLICATION_MAIL_ANSWERED, WF_NO_DATE);
     if (notice->ends || !*since)
         *since = notice->ends ? 0 : work->now;
@@ -149,44 +151,47 @@ struct wf_verdict application_rule_notice(struct application_work *work)
 }
 
 /* What the applicant's pages show of a draft. */
-struct glance {
+struct draft_summary {
     unsigned lacks;   /* a bit for each topic with an unmet requirement */
     wf_date ready_on; /* the waiting time after the registration moves this, and sets no bit */
     bool needs_consent;
-    char stands[THINGS + 1];
+    char stands[THINGS + 1]; /* enum application_stand: by topic, then by rater, then by entry */
 };
 
-/* With `only_theirs`, what merely waits for the coordinator to confirm it does not count as lacking. */
-static struct glance glance_at(const struct application_work *work,
-                               const struct application_state *state, bool only_theirs)
+/* Summarizes a draft.  Any other application, or one that cannot be judged, gets only the bit of NOTICE_NONE, so it
+ * never looks complete.  With `ignores_waiting`, what merely waits for the coordinator to confirm it does not count
+ * as lacking. */
+static struct draft_summary summarize_draft(const struct application_work *work,
+                                            const struct application_state *state,
+                                            bool ignores_waiting)
 {
     struct requirement_list list;
-    struct glance seen = {.lacks = 1u << NOTICE_NONE};
-    memset(seen.stands, STAND_NONE, THINGS);
+    struct draft_summary summary = {.lacks = 1u << NOTICE_NONE};
+    memset(summary.stands, STAND_NONE, THINGS);
     if (!application_is_draft(state->state) ||
         !application_judge(work->policy, state, work->now, &list))
-        return seen;
-    if (only_theirs)
+        return summary;
+    if (ignores_waiting)
         (void)application_count_waiting(work->policy, state, work->now, true, &list);
-    seen.lacks = 0;
-    seen.ready_on = list.on;
+    summary.lacks = 0;
+    summary.ready_on = list.on;
     for (int32_t i = 0; i < list.count; i++) {
         const struct requirement_result *result = &list.results[i];
-        seen.needs_consent |= !result->met && result->id == REQUIREMENT_DEGREE_WITHDRAWN;
+        summary.needs_consent |= !result->met && result->id == REQUIREMENT_DEGREE_WITHDRAWN;
         if (!result->met && result->id == REQUIREMENT_REGISTER_LEAD)
-            seen.ready_on += (wf_date)(result->needed - result->have);
+            summary.ready_on += (wf_date)(result->needed - result->have);
         else if (!result->met)
-            seen.lacks |= 1u << application_topic_of(result->id);
+            summary.lacks |= 1u << application_topic_of(result->id);
     }
     for (int i = NOTICE_FEES; i < THING_RATERS && state->member_known; i++)
-        seen.stands[i] = (char)(!(seen.lacks >> i & 1) ? STAND_COUNTS
-                                : state->noticed_at[i] ? STAND_WAITS
-                                                       : STAND_LACKS);
+        summary.stands[i] = (char)(!(summary.lacks >> i & 1) ? STAND_COUNTS
+                                   : state->noticed_at[i]    ? STAND_WAITS
+                                                             : STAND_LACKS);
     for (int32_t i = 0; i < state->rater_count; i++)
-        seen.stands[THING_RATERS + i] = (char)requirements_stand_of_rater(state, &list, i);
+        summary.stands[THING_RATERS + i] = (char)requirements_stand_of_rater(state, &list, i);
     for (int32_t i = 0; i < state->entry_count; i++)
-        seen.stands[THING_ENTRIES + i] = (char)requirements_stand_of_entry(state, &list, i);
-    return seen;
+        summary.stands[THING_ENTRIES + i] = (char)requirements_stand_of_entry(state, &list, i);
+    return summary;
 }
 
 /* Judges a copy in which an exception confirms each entry that the coordinator is asked about. */
@@ -195,7 +200,7 @@ bool application_count_waiting(const struct intake_policy *policy,
                                bool with_questions, struct requirement_list *list)
 {
     struct application_state hoped = *state;
-    struct requirement_list then;
+    struct requirement_list hoped_list;
     bool any = false, asks = requirements_ask_coordinator(state, list, REQUIREMENT_OF_RATERS);
     for (int32_t i = 0; with_questions && i < hoped.entry_count; i++) {
         if (hoped.exception_count < APPLICATION_EXCEPTIONS &&
@@ -203,17 +208,17 @@ bool application_count_waiting(const struct intake_policy *policy,
             memcpy(hoped.exceptions[hoped.exception_count++].entry, hoped.entries[i].id,
                    sizeof hoped.entries[i].id);
     }
-    bool hopes = hoped.exception_count > state->exception_count &&
-                 application_judge(policy, &hoped, now, &then);
-    if (hopes)
-        list->better_period = then.better_period;
+    bool has_hoped_results = hoped.exception_count > state->exception_count &&
+                             application_judge(policy, &hoped, now, &hoped_list);
+    if (has_hoped_results)
+        list->better_period = hoped_list.better_period;
     for (int32_t i = 0; i < list->count; i++) {
         struct requirement_result *one = &list->results[i];
         if (one->met)
             continue;
-        one->is_hoped = hopes && then.results[i].have > one->have;
-        one->have = one->is_hoped ? then.results[i].have : one->have;
-        one->met = (hopes && then.results[i].met) ||
+        one->is_hoped = has_hoped_results && hoped_list.results[i].have > one->have;
+        one->have = one->is_hoped ? hoped_list.results[i].have : one->have;
+        one->met = (has_hoped_results && hoped_list.results[i].met) ||
                    application_is_reported(state, application_topic_of(one->id)) ||
                    (one->id == REQUIREMENT_ENDORSED_RATERS && with_questions && asks);
         any |= one->met || one->is_hoped;
@@ -230,7 +235,7 @@ bool application_is_coming(const struct intake_policy *policy,
     if (requirement_row(id)->of != REQUIREMENT_OF_RATERS)
         return false;
     struct application_state hoped = *state;
-    struct requirement_list then;
+    struct requirement_list hoped_list;
     bool is_awaited = false;
     FOR_EACH (rater, raters, &hoped) {
         if (!application_rating_is_open(rater) || rater->state == RATING_IS_BOUNCED)
@@ -240,7 +245,7 @@ bool application_is_coming(const struct intake_policy *policy,
     }
     return is_awaited &&
            (id == REQUIREMENT_ENDORSED_RATERS ||
-            (application_judge(policy, &hoped, now, &then) && then.results[index].met));
+            (application_judge(policy, &hoped, now, &hoped_list) && hoped_list.results[index].met));
 }
 
 static bool mails_applicant(const struct application_work *work)
@@ -259,7 +264,8 @@ static int32_t ratings_in(const struct application_state *state)
     return count;
 }
 
-/* An applicant who has named too few raters knows that more is to do, and needs no letter. */
+/* True if this step ended the last open rating, and enough raters are named.  An applicant who has named too few
+ * knows that more is to do, and needs no letter. */
 static bool is_last_rating_in(const struct application_work *work)
 {
     struct requirement_list list;
@@ -315,31 +321,34 @@ static bool gather(struct application_work *work, const char *was, const char *i
     bool by_staff = event->kind == APPLICATION_EVENT_PERSON_FACTS ||
                     (application_by_staff(work) && !wf_is_card_actor(event->meta.actor) &&
                      !is_quiet_step(event));
-    bool answers = event->kind == APPLICATION_EVENT_NOTICE && event->is.notice.ends &&
-                   event->is.notice.topic < NOTICE_ANSWER &&
-                   (work->before->noticed_at[event->is.notice.topic] || has_words_of_staff(work));
-    bool opens = by_staff && gathers(work->after) &&
-                 (answers || work->after->fee_count > work->before->fee_count ||
-                  news_between(work->after->entries, was, is));
-    if (opens && !gathered->until) {
+    bool answers_notice =
+        event->kind == APPLICATION_EVENT_NOTICE && event->is.notice.ends &&
+        event->is.notice.topic < NOTICE_ANSWER &&
+        (work->before->noticed_at[event->is.notice.topic] || has_words_of_staff(work));
+    bool opens_window = by_staff && gathers_letter(work->after) &&
+                        (answers_notice || work->after->fee_count > work->before->fee_count ||
+                         news_between(work->after->entries, was, is));
+    if (opens_window && !gathered->until) {
         memset(gathered, 0, sizeof *gathered);
         memcpy(gathered->known, was, THINGS);
     }
-    gathered->until = opens ? work->now + GATHERING : gathered->until;
-    gathered->has_answer |= opens && answers;
+    gathered->until = opens_window ? work->now + GATHERING : gathered->until;
+    gathered->has_answer |= opens_window && answers_notice;
+    /* `known` is what the applicant is taken to know, and the letter reports how things differ from it.  A change
+     * goes straight into `known` if staff did not make it, if their answer covers it, or if the thing is new. */
     for (int i = 0; gathered->until && i < THINGS; i++) {
-        bool is_answered = answers && gathered->known[i] == STAND_WAITS;
+        bool is_answered = answers_notice && gathered->known[i] == STAND_WAITS;
         if (was[i] != is[i] && (!by_staff || is_answered || was[i] == STAND_NONE))
             gathered->known[i] = is[i];
     }
-    return opens;
+    return opens_window;
 }
 
 /* The letter's day is the first on which the draft can be submitted, if it lacks nothing. */
 void application_send_gathered(struct application_work *work)
 {
     struct application_gathered *gathered = &work->after->gathered;
-    struct glance is = glance_at(work, work->after, false);
+    struct draft_summary is = summarize_draft(work, work->after, false);
     int32_t news = news_between(work->after->entries, gathered->known, is.stands);
     gathered->until = 0;
     memset(gathered->known, 0, THINGS);
@@ -370,8 +379,8 @@ void application_update_notices(struct application_work *work)
 {
     const struct application_state *before = work->before;
     struct application_state *after = work->after;
-    bool is_theirs = wf_is_applicant(work->event->meta.actor);
-    if (is_theirs) {
+    bool is_by_applicant = wf_is_applicant(work->event->meta.actor);
+    if (is_by_applicant) {
         after->by_applicant = true;
         after->registration.imported = false; /* so that the applicant gets letters */
     }
@@ -381,7 +390,10 @@ void application_update_notices(struct application_work *work)
         end_notices(after);
     if (after->exam.step != before->exam.step)
         after->noticed_at[NOTICE_EXAM] = 0;
-    struct glance was = glance_at(work, before, false), is = glance_at(work, after, false);
+    struct draft_summary was = summarize_draft(work, before, false),
+                         is = summarize_draft(work, after, false);
+    /* A notice ends when its topic stops lacking.  It opens again if the topic lacks again before the gathered
+     * letter has reported that. */
     for (int topic = NOTICE_FEES; topic < NOTICE_EXAM; topic++) {
         wf_time *since = &after->noticed_at[topic];
         if ((was.lacks & ~is.lacks) >> topic & 1)
@@ -390,20 +402,23 @@ void application_update_notices(struct application_work *work)
                  after->gathered.known[topic] == STAND_WAITS)
             *since = work->now; /* reopens the notice; no letter had closed it */
     }
-    if (is_theirs && work->event->kind == APPLICATION_EVENT_TRANSCRIPT &&
+    if (is_by_applicant && work->event->kind == APPLICATION_EVENT_TRANSCRIPT &&
         !work->event->is.transcript.official && is.lacks >> NOTICE_TRANSCRIPTS & 1 &&
         !after->noticed_at[NOTICE_TRANSCRIPTS])
         after->noticed_at[NOTICE_TRANSCRIPTS] = work->now; /* only staff can make it official */
     if (confirms_last_copy(work))
         after->noticed_at[NOTICE_TRANSCRIPTS] = 0; /* what still lacks is the applicant's to send */
     if (memcmp(before->noticed_at, after->noticed_at, sizeof after->noticed_at) != 0)
-        is = glance_at(work, after, false);
+        is = summarize_draft(work, after, false);
     /* Someone else's step can complete the draft or make it incomplete.  The applicant learns that
      * only from a letter. */
     if (gather(work, was.stands, is.stands) || !after->by_applicant || after->portal[0] ||
-        is_theirs || before->state != after->state || !application_is_draft(after->state) ||
+        is_by_applicant || before->state != after->state || !application_is_draft(after->state) ||
         mails_applicant(work))
         return;
+    /* At most one letter goes out, for the first of these that holds: an exception gave the consent that was needed;
+     * the last rating came in; the draft became complete; or the applicant has something to do, now that the draft
+     * is no longer complete or no rating is open. */
     if (was.needs_consent && !is.needs_consent && work->event->kind == APPLICATION_EVENT_EXCEPTION)
         application_queue_mail(work,
                                (struct application_mail_effect){APPLICATION_MAIL_CHECKED,
@@ -413,7 +428,7 @@ void application_update_notices(struct application_work *work)
         application_mail(work, APPLICATION_MAIL_RATED, is.lacks ? WF_NO_DATE : is.ready_on);
     else if (was.lacks && !is.lacks)
         application_mail(work, APPLICATION_MAIL_READY, is.ready_on);
-    else if ((!was.lacks || is_last_rating_in(work)) && glance_at(work, after, true).lacks)
+    else if ((!was.lacks || is_last_rating_in(work)) && summarize_draft(work, after, true).lacks)
         application_queue_mail(
             work, (struct application_mail_effect){APPLICATION_MAIL_REMINDER,
                                                    application_last_day(work->policy, after),

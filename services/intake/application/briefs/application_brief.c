@@ -90,7 +90,8 @@ static void add_dates(struct read_brief *brief, const struct application_state *
         MAX(MAX(state->nudged_at, state->nudge_at - APPLICATION_UNDO_WINDOW), state->noted_at);
 }
 
-/* Ratings matter only while the applicant can still name raters. */
+/* Notes when things will end (`ends`) and when they did (`ended`).  Ratings matter only while the applicant can
+ * still name raters. */
 static void add_ends(struct read_brief *brief, const struct application_state *state)
 {
     bool is_draft = application_is_draft(state->state);
@@ -242,13 +243,13 @@ static bool needs_consent(const struct intake_policy *policy, const struct appli
 
 static void add_exam(struct read_brief *brief, const struct application_state *state)
 {
-    struct read_exam *kept = (void *)&brief->reviewers[brief->reviewer_count];
+    struct read_exam *summary = (void *)&brief->reviewers[brief->reviewer_count];
     brief->has_exam = true;
-    memcpy(&kept->exam, &state->exam, sizeof kept->exam);
-    memcpy(&kept->attempts, &state->attempts, sizeof kept->attempts);
-    kept->eligible_until = state->eligible_until;
-    kept->has_portal = state->portal[0];
-    kept->can_reopen = !state->ratings_removed_on;
+    memcpy(&summary->exam, &state->exam, sizeof summary->exam);
+    memcpy(&summary->attempts, &state->attempts, sizeof summary->attempts);
+    summary->eligible_until = state->eligible_until;
+    summary->has_portal = state->portal[0];
+    summary->can_reopen = !state->ratings_removed_on;
 }
 
 struct read_brief *read_brief_new(const struct intake_policy *policy,
@@ -308,6 +309,7 @@ struct read_brief *read_brief_new(const struct intake_policy *policy,
         brief->owed = application_owed(policy, state, now);
         brief->judged_on = application_day(policy, state, now);
     }
+    /* A negative `owed` is an overpayment. */
     if (brief->owed == 0)
         brief->owed = -overpaid(brief, policy, state, now);
     if (brief->owed < 0)
@@ -398,12 +400,14 @@ static bool needs_rater_follow_up(const struct read_asked *asked, const struct r
            !answered_at(brief);
 }
 
+/* The first case that applies wins.  Here and below, a struct read_progress is written in the order stage, wait,
+ * side, person, since, and the day that is due (0: none). */
 static struct read_progress progress_of_draft(const struct read_asked *asked,
                                               const struct read_brief *brief)
 {
-    bool is_first = brief->state == APPLICATION_REGISTERED;
+    bool is_first_draft = brief->state == APPLICATION_REGISTERED;
     const char *rater = brief->awaited > 0 && brief->needs.ratings ? brief->rater : NULL;
-    const char *stage = is_first ? "ratings" : "information";
+    const char *stage = is_first_draft ? "ratings" : "information";
     wf_date due = brief->answer_by ? brief->answer_by : last_day(asked, brief);
     if (brief->unreached_at > brief->added_at)
         return (struct read_progress){stage, "untold", "me", NULL, brief->unreached_at, due};
@@ -414,7 +418,7 @@ static struct read_progress progress_of_draft(const struct read_asked *asked,
                                       brief->troubled,
                                       brief->troubled_since,
                                       due};
-    if (is_first && !rater)
+    if (is_first_draft && !rater)
         stage = "filling";
     for (int32_t i = 0; i < brief->question_count; i++) {
         const struct read_question *question = read_question_at(asked, brief, i);
@@ -428,12 +432,13 @@ static struct read_progress progress_of_draft(const struct read_asked *asked,
         return (struct read_progress){stage, "consent", "me", NULL, brief->since, due};
     if (rater && !brief->needs.applicant)
         return (struct read_progress){stage, "rater", "rater", rater, brief->awaited_since, due};
-    wf_time since =
-        is_first ? MIN(brief->since, start_of(asked, brief->registered_on + 1) - 1) : brief->since;
-    if (brief->by_hand && (is_first || brief->state == APPLICATION_EMERGING) &&
+    wf_time since = is_first_draft
+                        ? MIN(brief->since, start_of(asked, brief->registered_on + 1) - 1)
+                        : brief->since;
+    if (brief->by_hand && (is_first_draft || brief->state == APPLICATION_EMERGING) &&
         !brief->needs.ratings && !brief->needs.applicant)
         return (struct read_progress){stage, "ready", "me", NULL, since, due};
-    if (is_first)
+    if (is_first_draft)
         return (struct read_progress){stage,
                                       brief->by_hand ? "paper" : "applicant",
                                       brief->by_hand ? "me" : "applicant",
@@ -471,9 +476,9 @@ bool read_can_go_on(const struct read_asked *asked, const struct read_brief *bri
 
 enum { SLOW_REVIEW_DAYS = 90 }; /* assumed */
 
-static struct read_progress progress_with(const struct read_asked *asked,
-                                          const struct read_brief *brief,
-                                          const struct read_reviewer *reviewer)
+static struct read_progress progress_with_reviewer(const struct read_asked *asked,
+                                                   const struct read_brief *brief,
+                                                   const struct read_reviewer *reviewer)
 {
     struct read_progress progress = {"review", "", "me", reviewer->id, brief->since, reviewer->due};
     /* A portal's reviewers have no due date here. */
@@ -493,7 +498,7 @@ static struct read_progress progress_in_review(const struct read_asked *asked,
 {
     const struct wf_edition *edition =
         application_review_edition(asked->association, &brief->tally, brief->submitted_on);
-    const struct read_reviewer *first = NULL, *gone = NULL;
+    const struct read_reviewer *first = NULL, *unable = NULL;
     bool has_enough = has_enough_reviews(edition, brief);
     int32_t coming = 0;
     if (brief->due)
@@ -504,22 +509,26 @@ static struct read_progress progress_in_review(const struct read_asked *asked,
         return (struct read_progress){"decision", "decision", "me", NULL, MAX(brief->since, last),
                                       0};
     }
+    /* Of the reviewers still awaited, `coming` counts those who can review, `first` is the first of them, and
+     * `unable` is the first who cannot.  Once there are enough reviews, only those whom staff assigned are awaited. */
     FOR_EACH (reviewer, reviewers, brief) {
         if (reviewer->decision != DECIDES_NOTHING || reviewer->has_left ||
             (has_enough && !reviewer->by_staff))
             continue;
         if (!can_review(asked, reviewer))
-            gone = gone ? gone : reviewer;
+            unable = unable ? unable : reviewer;
         else if (coming++ == 0)
             first = reviewer;
     }
-    bool lacks_one = !first || (!has_enough && brief->tally.decided + coming < edition->reviewers);
+    bool lacks_reviewer =
+        !first || (!has_enough && brief->tally.decided + coming < edition->reviewers);
     /* In sequential mode, a reviewer who can no longer review blocks the later ones. */
-    if (gone && (lacks_one || (edition->review_mode != WF_REVIEW_PARALLEL && gone < first)))
-        return (struct read_progress){"review", "gone", "me", gone->id, brief->since, 0};
-    if (lacks_one)
+    if (unable &&
+        (lacks_reviewer || (edition->review_mode != WF_REVIEW_PARALLEL && unable < first)))
+        return (struct read_progress){"review", "gone", "me", unable->id, brief->since, 0};
+    if (lacks_reviewer)
         return (struct read_progress){"review", "assignment", "me", NULL, brief->since, 0};
-    return progress_with(asked, brief, first);
+    return progress_with_reviewer(asked, brief, first);
 }
 
 /* An exam step is the coordinator's if it is overdue, or if no registrar or portal would take
@@ -527,10 +536,10 @@ static struct read_progress progress_in_review(const struct read_asked *asked,
 static struct read_progress progress_in_exam(const struct read_asked *asked,
                                              const struct read_brief *brief)
 {
-    const struct read_exam *kept = read_exam_of(brief);
-    const struct application_exam *exam = &kept->exam;
-    bool is_alone = !asked->has_registrar && !kept->has_portal;
-    wf_date late = asked->today - EXAM_LATE_DAYS,
+    const struct read_exam *summary = read_exam_of(brief);
+    const struct application_exam *exam = &summary->exam;
+    bool has_no_exam_office = !asked->has_registrar && !summary->has_portal;
+    wf_date late_if_by = asked->today - EXAM_LATE_DAYS,
             owed_on = exam->owed_on ? exam->owed_on : exam->sitting_on;
     if (exam_parts_lapsed(exam))
         return (struct read_progress){
@@ -539,10 +548,13 @@ static struct read_progress progress_in_exam(const struct read_asked *asked,
         return (struct read_progress){"exam", "exam-lost", "me", NULL, brief->since, 0};
     if ((exam->owed_on || (exam_is_under_way(exam) && exam_parts_owed(exam))) &&
         owed_on < asked->today)
-        return (struct read_progress){
-            "exam", "exam-results",           is_alone || owed_on <= late ? "me" : "exam",
-            NULL,   start_of(asked, owed_on), 0};
-    if (exam->ready_on && (is_alone || exam->ready_on <= late))
+        return (struct read_progress){"exam",
+                                      "exam-results",
+                                      has_no_exam_office || owed_on <= late_if_by ? "me" : "exam",
+                                      NULL,
+                                      start_of(asked, owed_on),
+                                      0};
+    if (exam->ready_on && (has_no_exam_office || exam->ready_on <= late_if_by))
         return (struct read_progress){
             "exam", "exam-held", "me", NULL, start_of(asked, exam->ready_on), 0};
     if (exam_is_appealed(exam))
@@ -553,8 +565,9 @@ static struct read_progress progress_in_exam(const struct read_asked *asked,
                                       exam->appealed_on ? start_of(asked, exam->appealed_on)
                                                         : brief->since,
                                       0};
-    if (exam->retake_parts ? is_alone || exam->retake_on <= late
-                           : is_alone && exam->step == EXAM_ELIGIBLE)
+    /* The coordinator must arrange a sitting or a retake if there is no exam office, and any retake that is overdue. */
+    if (exam->retake_parts ? has_no_exam_office || exam->retake_on <= late_if_by
+                           : has_no_exam_office && exam->step == EXAM_ELIGIBLE)
         return (struct read_progress){
             "exam", "exam-office", "me",
             NULL,   brief->since,  exam->retake_parts ? exam->retake_on : last_day(asked, brief)};
@@ -587,6 +600,8 @@ static struct read_progress progress_by_state(const struct read_asked *asked,
     return progress_in_exam(asked, brief);
 }
 
+/* Overrides the progress of the state with what is more urgent, in this order: a mistaken application, a notice, and
+ * a bar such as a sanction. */
 static struct read_progress progress_by_bar(const struct read_asked *asked,
                                             const struct read_brief *brief)
 {
