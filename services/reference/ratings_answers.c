@@ -15,7 +15,7 @@
 /* Of JSON, which also holds the questions.  An answer is never split, so a longer one has a page to itself. */
 enum { PAGE_BYTES = 64 * 1024 };
 
-struct telling {
+struct reading {
     struct ratings_service *service;
     const struct ratings_state *state;
     const char *application;
@@ -93,7 +93,7 @@ static void put_form(json_t *object, const struct wf_form *form,
 
 /* ---- a request ---- */
 
-static json_t *head_json(const struct telling *telling, const struct ratings_request *request)
+static json_t *head_json(const struct reading *reading, const struct ratings_request *request)
 {
     static const char *const learns[] = {[WF_FORM_PROMISE_NOTHING] = "nothing",
                                          [WF_FORM_PROMISE_REASONS] = "reasons",
@@ -109,8 +109,8 @@ static json_t *head_json(const struct telling *telling, const struct ratings_req
     wf_put_flag(object, "marked", request->marked);
     wf_put_flag(object, "waived", request->waived);
     wf_put_text(object, "applicantMayLearn",
-                learns[ratings_applicant_learns(&telling->service->policy, telling->state, request,
-                                                telling->now)]);
+                learns[ratings_applicant_learns(&reading->service->policy, reading->state, request,
+                                                reading->now)]);
     return object;
 }
 
@@ -122,20 +122,20 @@ static const char *reason_of(const struct ratings_request *request,
 
 /* The reason for declining is meant for staff.  Reviewers see it only if the form said they
  * would. */
-static void put_decline(json_t *object, const struct wf_form *form, const struct telling *telling,
+static void put_decline(json_t *object, const struct wf_form *form, const struct reading *reading,
                         const char *reason)
 {
-    bool told = !telling->wanted->reviewer_id[0] || (form && form->reviewers_read_declines);
-    wf_put_text(object, "reason", told ? reason : "");
-    wf_put_flag(object, "reasonWithheld", !told);
+    bool is_shown = !reading->wanted->reviewer_id[0] || (form && form->reviewers_read_declines);
+    wf_put_text(object, "reason", is_shown ? reason : "");
+    wf_put_flag(object, "reasonWithheld", !is_shown);
 }
 
 /* Returns false if the paper cannot be read or its form is gone.  The other answers are still
  * returned. */
-static bool put_content(json_t *object, const struct telling *telling,
+static bool put_content(json_t *object, const struct reading *reading,
                         const struct ratings_request *request, struct wf_bytes plain)
 {
-    struct ratings_service *service = telling->service;
+    struct ratings_service *service = reading->service;
     const struct wf_form *form =
         wf_form_named(service->policy.forms, request->form, request->form_version);
     bool declined = request->state == RATINGS_DECLINED;
@@ -143,7 +143,7 @@ static bool put_content(json_t *object, const struct telling *telling,
                                                        : &endorse__v1__rating_form__descriptor,
                                               plain, &service->arena);
     if (given && declined)
-        put_decline(object, form, telling,
+        put_decline(object, form, reading,
                     reason_of(request, (const Endorse__V1__RatingDecline *)given));
     else if (given && form)
         put_form(object, form, (const Endorse__V1__RatingForm *)given);
@@ -151,25 +151,27 @@ static bool put_content(json_t *object, const struct telling *telling,
     return given && (declined || form);
 }
 
-static int tell(const struct telling *telling, const struct ratings_request *request, json_t *list,
-                struct wf_error *error)
+/* Appends the request's answer to `list`.  One that is damaged or lost (WF_BROKEN) is appended as not readable, and
+ * any other failure is returned. */
+static int add_rating(const struct reading *reading, const struct ratings_request *request,
+                      json_t *list, struct wf_error *error)
 {
     struct wf_buffer plain = {0};
     struct wf_error cause = {0};
     struct wf_buffer sealed = {0};
     bool is_lost =
-        ratings_read_paper(telling->service, telling->application, request, &sealed, &cause) != 0;
-    int opened = is_lost
-                     ? -1
-                     : ratings_unseal_text(telling->service, telling->application, request->number,
-                                           wf_buffer_bytes(&sealed), &plain, &cause);
+        ratings_read_paper(reading->service, reading->application, request, &sealed, &cause) != 0;
+    int open_result =
+        is_lost ? -1
+                : ratings_unseal_text(reading->service, reading->application, request->number,
+                                      wf_buffer_bytes(&sealed), &plain, &cause);
     wf_buffer_fini(&sealed);
-    if (opened && cause.code != WF_BROKEN) {
+    if (open_result && cause.code != WF_BROKEN) {
         wf_buffer_fini(&plain);
         return wf_fail(error, cause.code, "%s", cause.text);
     }
-    json_t *object = head_json(telling, request);
-    bool readable = !opened && put_content(object, telling, request, wf_buffer_bytes(&plain));
+    json_t *object = head_json(reading, request);
+    bool readable = !open_result && put_content(object, reading, request, wf_buffer_bytes(&plain));
     wf_put_flag(object, "readable", readable);
     if (is_lost)
         wf_put_flag(object, "lost", true);
@@ -180,14 +182,15 @@ static int tell(const struct telling *telling, const struct ratings_request *req
 
 /* ---- a page ---- */
 
-/* Requests are stored as they arrived, but pages go by number.  NULL: there is no further answer. */
-static const struct ratings_request *next_wanted(const struct telling *telling, uint32_t after)
+/* The wanted request with the lowest number above `after` for which a reader is recorded, or NULL.  Requests are
+ * stored as they arrived, but pages go by number. */
+static const struct ratings_request *next_wanted(const struct reading *reading, uint32_t after)
 {
     const struct ratings_request *next = NULL;
-    uint32_t only = telling->wanted->request;
-    for (int32_t i = 0; telling->state && i < telling->state->request_count; i++) {
-        const struct ratings_request *request = &telling->state->requests[i];
-        bool is_open_to_someone = ratings_may_read(request, request->reader, telling->now);
+    uint32_t only = reading->wanted->request;
+    for (int32_t i = 0; reading->state && i < reading->state->request_count; i++) {
+        const struct ratings_request *request = &reading->state->requests[i];
+        bool is_open_to_someone = ratings_may_read(request, request->reader, reading->now);
         if (is_open_to_someone && request->number > after && (!only || only == request->number) &&
             (!next || request->number < next->number))
             next = request;
@@ -215,15 +218,15 @@ int ratings_send(struct ratings_service *service, const struct ratings_state *st
                  const char *application, const Endorse__V1__RatingsWanted *wanted, wf_time now,
                  struct wf_buffer *reply, struct wf_error *error)
 {
-    struct telling telling = {service, state, application, wanted, now};
+    struct reading reading = {service, state, application, wanted, now};
     json_t *list = json_array();
-    const struct ratings_request *request = next_wanted(&telling, wanted->after);
+    const struct ratings_request *request = next_wanted(&reading, wanted->after);
     uint32_t last = 0;
-    int result = next_wanted(&telling, 0) ? 0 : deny(error);
-    for (; !result && request; request = next_wanted(&telling, last)) {
+    int result = next_wanted(&reading, 0) ? 0 : deny(error);
+    for (; !result && request; request = next_wanted(&reading, last)) {
         /* Fail if another reader was recorded meanwhile: skipping the answer would hide the gap. */
         result = ratings_may_read(request, wanted->reviewer_id, now)
-                     ? tell(&telling, request, list, error)
+                     ? add_rating(&reading, request, list, error)
                      : deny(error);
         if (last && json_dumpb(list, NULL, 0, JSON_COMPACT) > PAGE_BYTES) {
             (void)json_array_remove(list, json_array_size(list) - 1);

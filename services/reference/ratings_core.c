@@ -81,14 +81,14 @@ const struct ratings_paper *ratings_newest_paper(const struct ratings_request *r
 
 enum ratings_reason ratings_renewal_refused(const struct ratings_request *request, wf_time now)
 {
-    bool is_wanted = request->state == RATINGS_REQUESTED || request->state == RATINGS_OPENED ||
-                     (request->state == RATINGS_SILENT && request->may_change) ||
-                     takes_changes(request);
-    if (is_wanted && request->renewals &&
+    bool takes_answers = request->state == RATINGS_REQUESTED || request->state == RATINGS_OPENED ||
+                         (request->state == RATINGS_SILENT && request->may_change) ||
+                         takes_changes(request);
+    if (takes_answers && request->renewals &&
         now - request->renewed_at < RATINGS_RENEW_MINUTES * WF_MINUTE)
         return RATINGS_LINK_JUST_SENT;
-    return is_wanted && request->renewals < RATINGS_RENEWALS_MAX ? RATINGS_NO_REASON
-                                                                 : RATINGS_LINK_NOT_VALID;
+    return takes_answers && request->renewals < RATINGS_RENEWALS_MAX ? RATINGS_NO_REASON
+                                                                     : RATINGS_LINK_NOT_VALID;
 }
 
 bool ratings_may_read_link(const struct ratings_state *state, uint32_t number, wf_time now)
@@ -211,7 +211,7 @@ static void recall_letters(const struct rater_step *step)
     struct ratings_request *request = request_of(step);
     char(*recall)[WF_ID_MAX + 1] = step->effects->recall[step->index];
     memcpy(recall[0], request->late_letter, sizeof request->late_letter);
-    /* Unless this event replaces it. */
+    /* The failed letter is withdrawn too, unless this event is about that letter and replaces it. */
     if (strcmp(request->failed_letter, step->event->letter) != 0)
         memcpy(recall[1], request->failed_letter, sizeof request->failed_letter);
     memset(request->late_letter, 0, sizeof request->late_letter);
@@ -455,8 +455,9 @@ static struct wf_verdict rule_wait_for_letter(struct rater_step *step)
     return wf_applied();
 }
 
-/* Extends the link by the days a letter was delayed, even if the courier could not report the
- * delay earlier, and at least to the day that the letter named. */
+/* Handles the courier's report that a letter was sent or has failed.  It ends the wait for that letter, and extends
+ * the link by the days of delay, even if the courier could not report the delay earlier, and at least to the day
+ * that the letter named.  Returns true if it changed the request. */
 static bool extend_by_lost_days(const struct rater_step *step)
 {
     struct ratings_request *request = request_of(step);
@@ -464,8 +465,8 @@ static bool extend_by_lost_days(const struct rater_step *step)
     bool is_mail = event->kind == RATINGS_EVENT_MAILED || event->kind == RATINGS_EVENT_MAIL_FAILED;
     bool is_awaited = request->late_letter[0] && strcmp(request->late_letter, event->letter) == 0;
     bool was_delayed = event->days > 0 || event->named != 0;
-    bool is_ours = is_awaited || (was_delayed && request->generation == event->generation);
-    if (!is_mail || !is_ours || !waits_for_rater(request))
+    bool is_about_link = is_awaited || (was_delayed && request->generation == event->generation);
+    if (!is_mail || !is_about_link || !waits_for_rater(request))
         return false;
     if (is_awaited)
         memset(request->late_letter, 0, sizeof request->late_letter);
@@ -531,8 +532,9 @@ static struct wf_verdict rule_open_form(struct rater_step *step)
     return wf_applied();
 }
 
-/* WF_FORM_OK, or the first problem of the answers under the form the request was made with. */
-static struct wf_verdict check_answers(const struct rater_step *step, bool draft)
+/* Checks the event's answers under the form that the request was made with.  Returns wf_applied(), or a refusal for
+ * the first problem. */
+static struct wf_verdict check_answers(const struct rater_step *step, bool is_draft)
 {
     const struct ratings_request *request = request_of(step);
     const struct ratings_event *event = step->event;
@@ -545,7 +547,7 @@ static struct wf_verdict check_answers(const struct rater_step *step, bool draft
         return wf_refused(RATINGS_DRAFT_CHANGED);
     enum wf_form_problem problem = event->problem;
     if (problem == WF_FORM_OK)
-        problem = wf_form_check(form, &event->answers, draft, NULL);
+        problem = wf_form_check(form, &event->answers, is_draft, NULL);
     if (problem != WF_FORM_OK)
         return wf_refused((uint16_t)(RATINGS_FORM_REASONS + (int)problem));
     return wf_applied();
@@ -612,7 +614,7 @@ static struct wf_verdict rule_decline(struct rater_step *step)
     return wf_applied();
 }
 
-/* The sealed bytes stay in the journal, under the application's key. */
+/* Hides the reason for declining from readers.  The sealed bytes stay in the journal, under the application's key. */
 static struct wf_verdict rule_erase_reason(struct rater_step *step)
 {
     if (request_of(step)->is_reason_erased)
@@ -692,6 +694,7 @@ static struct wf_verdict step_one(struct rater_step *step)
     const struct ratings_event *event = step->event;
     int32_t index = index_of(step->after, event->request);
     enum ratings_state_name state = RATINGS_UNKNOWN;
+    /* A rater may ask for a new link from an old one.  That applies to their latest request. */
     if (index >= 0 && event->kind == RATINGS_EVENT_RENEWED)
         index = index_of(step->after,
                          ratings_latest(step->after, &step->after->requests[index])->number);
@@ -703,9 +706,9 @@ static struct wf_verdict step_one(struct rater_step *step)
     step->index = index >= 0 ? index : 0;
     if (index >= 0 && event->language[0])
         memcpy(request_of(step)->language, event->language, sizeof event->language);
-    bool is_given = index >= 0 && extend_by_lost_days(step);
+    bool has_noted_delay = index >= 0 && extend_by_lost_days(step);
     struct wf_verdict verdict = cells[event->kind][state](step);
-    return is_given && verdict.step == WF_IGNORED ? wf_applied() : verdict;
+    return has_noted_delay && verdict.step == WF_IGNORED ? wf_applied() : verdict;
 }
 
 /* Runs an event on every request.  It is applied if any request applies it. */

@@ -96,13 +96,14 @@ static enum wf_form_promise promise_by_rule(const struct wf_edition *edition)
                                                              : WF_FORM_PROMISE_FORM;
 }
 
+/* The edition's promise holds only if the form has a text for it.  Otherwise the promise is REASONS. */
 enum wf_form_promise ratings_promise_of(const struct wf_edition *edition,
                                         const struct wf_form *form)
 {
     enum wf_form_promise rule = promise_by_rule(edition);
-    bool is_said = form && (rule == WF_FORM_PROMISE_NOTHING ? form->privacy_nothing[0]
-                                                            : form->privacy_form[0]);
-    return rule == WF_FORM_PROMISE_REASONS || is_said ? rule : WF_FORM_PROMISE_REASONS;
+    bool form_has_wording = form && (rule == WF_FORM_PROMISE_NOTHING ? form->privacy_nothing[0]
+                                                                     : form->privacy_form[0]);
+    return rule == WF_FORM_PROMISE_REASONS || form_has_wording ? rule : WF_FORM_PROMISE_REASONS;
 }
 
 enum wf_form_promise ratings_applicant_learns(const struct ratings_policy *policy,

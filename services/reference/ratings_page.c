@@ -89,6 +89,7 @@ int ratings_link_text(struct ratings_service *service, const struct ratings_stat
         if (state->requests[i].number == number)
             link.generation = state->requests[i].generation;
     }
+    /* The initializer has zeroed `link.id`, which terminates the copy. */
     memcpy(link.id, application, strlen(application));
     wf_link_make(service->link_key, &link, token);
     message.token = token;

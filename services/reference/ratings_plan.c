@@ -79,7 +79,7 @@ static const char *privacy_in(const struct outgoing *out, const char *language)
                 : "";
 }
 
-static void mail(const struct outgoing *out, enum ratings_mail kind, unsigned ordinal)
+static void send_mail(const struct outgoing *out, enum ratings_mail kind, unsigned ordinal)
 {
     const struct ratings_request *request = out->request;
     char due_on[WF_DATE_TEXT];
@@ -96,6 +96,7 @@ static void mail(const struct outgoing *out, enum ratings_mail kind, unsigned or
                                {"minutes", form ? wf_number(wf_form_minutes(form)) : ""}};
     enum { PAIRS = sizeof pairs / sizeof pairs[0] };
     bool has_link = kind != RATINGS_MAIL_THANKS && kind != RATINGS_MAIL_WITHDRAWN;
+    /* A letter without a link gets only the first pair, "category".  A thank-you may reuse the second slot. */
     size_t count = has_link ? PAIRS : 1;
     if (kind == RATINGS_MAIL_THANKS && request->may_change)
         pairs[count++] = (struct wf_value){"change-until", TEXT_UNTIL_SUBMITTED};
@@ -192,7 +193,7 @@ int ratings_plan(void *service, const void *before, const void *event, struct wf
             name_edition(&out);
         }
         if (done->mail[i] != RATINGS_MAIL_NONE)
-            mail(&out, done->mail[i], i);
+            send_mail(&out, done->mail[i], i);
         change_paper(&out, done->paper[i]);
         for (int n = 0; n < 2; n++) {
             if (done->recall[i][n][0])

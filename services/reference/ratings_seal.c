@@ -13,7 +13,7 @@
 #include <stdio.h>
 #include <string.h>
 
-enum { KEY_SIZE = 32, PLACE_MAX = WF_ID_MAX + 24 };
+enum { KEY_SIZE = 32, LABEL_MAX = WF_ID_MAX + 24 };
 
 int ratings_link_gone(struct wf_error *error)
 {
@@ -22,17 +22,18 @@ int ratings_link_gone(struct wf_error *error)
 
 /* ---- the application's key ---- */
 
-/* The stored key, unwrapped.  With an empty `fresh` an absent key is WF_NOT_FOUND. */
+/* Reads the application's key and unwraps it.  If none is stored, the wrapped key `fresh` is stored and used; with
+ * an empty `fresh`, that case is WF_NOT_FOUND. */
 static int open_key(struct ratings_service *service, const char *application, struct wf_bytes fresh,
                     uint8_t key[static KEY_SIZE], struct wf_error *error)
 {
-    char name[PLACE_MAX], place[PLACE_MAX];
+    char name[LABEL_MAX], label[LABEL_MAX];
     struct wf_buffer wrapped = {0}, opened = {0};
     (void)snprintf(name, sizeof name, "ratings:%s", application);
-    (void)snprintf(place, sizeof place, "%s/key", application);
+    (void)snprintf(label, sizeof label, "%s/key", application);
     int result =
         wf_store_secret(service->store, wf_partition(application), name, fresh, &wrapped, error);
-    if (!result && (!wf_unseal(service->answers_key, place, wf_buffer_bytes(&wrapped), &opened) ||
+    if (!result && (!wf_unseal(service->answers_key, label, wf_buffer_bytes(&wrapped), &opened) ||
                     opened.length != KEY_SIZE))
         result =
             wf_fail(error, WF_BROKEN, "the key of the ratings of %s does not open with answers-key",
@@ -45,15 +46,15 @@ static int open_key(struct ratings_service *service, const char *application, st
 }
 
 /* Names the marker that stays where a key was destroyed, so an erasure is not taken for damage. */
-static void name_mark(const char *application, char name[static PLACE_MAX])
+static void name_mark(const char *application, char name[static LABEL_MAX])
 {
-    (void)snprintf(name, PLACE_MAX, "erased:%s", application);
+    (void)snprintf(name, LABEL_MAX, "erased:%s", application);
 }
 
 static int was_erased(struct ratings_service *service, const char *application, bool *is_erased,
                       struct wf_error *error)
 {
-    char name[PLACE_MAX];
+    char name[LABEL_MAX];
     struct wf_secret_read mark = {.partition = wf_partition(application), .name = name};
     name_mark(application, name);
     int result = wf_store_secrets(service->store, &mark, 1, error);
@@ -67,7 +68,7 @@ int ratings_destroy_key(void *service, const struct wf_event_meta *meta, struct 
 {
     struct wf_store *store = ((struct ratings_service *)service)->store;
     unsigned partition = wf_partition(meta->self.id);
-    char name[PLACE_MAX];
+    char name[LABEL_MAX];
     struct wf_buffer mark = {0};
     (void)payload, (void)kept;
     name_mark(meta->self.id, name);
@@ -96,6 +97,7 @@ static int check_request(struct ratings_service *service, const char *applicatio
     return is_erased && !ratings_numbered(&state, number) ? ratings_link_gone(error) : 0;
 }
 
+/* Opens the application's key, and creates it first if there is none. */
 static int make_key(struct ratings_service *service, const char *application, uint32_t number,
                     uint8_t key[static KEY_SIZE], struct wf_error *error)
 {
@@ -106,34 +108,34 @@ static int make_key(struct ratings_service *service, const char *application, ui
         return wf_fail(error, cause.code, "%s", cause.text);
     if (check_request(service, application, number, error))
         return -1;
-    char scope[PLACE_MAX];
+    char label[LABEL_MAX];
     struct wf_buffer wrapped = {0};
     uint8_t fresh[KEY_SIZE];
     service->clock->entropy(service->clock, fresh, sizeof fresh);
-    (void)snprintf(scope, sizeof scope, "%s/key", application);
-    wf_seal(service->answers_key, scope, (struct wf_bytes){fresh, sizeof fresh}, &wrapped);
+    (void)snprintf(label, sizeof label, "%s/key", application);
+    wf_seal(service->answers_key, label, (struct wf_bytes){fresh, sizeof fresh}, &wrapped);
     explicit_bzero(fresh, sizeof fresh);
     int result = open_key(service, application, wf_buffer_bytes(&wrapped), key, error);
     wf_buffer_fini(&wrapped);
     return result;
 }
 
-static void paper_scope(const char *application, uint32_t number, char scope[static PLACE_MAX])
+static void paper_label(const char *application, uint32_t number, char label[static LABEL_MAX])
 {
-    (void)snprintf(scope, PLACE_MAX, "%s/%u", application, number);
+    (void)snprintf(label, LABEL_MAX, "%s/%u", application, number);
 }
 
 int ratings_seal_text(struct ratings_service *service, const char *application, uint32_t number,
                       struct wf_bytes text, struct wf_buffer *sealed, struct wf_error *error)
 {
     uint8_t key[KEY_SIZE];
-    char scope[PLACE_MAX];
+    char label[LABEL_MAX];
     if (text.length > RATINGS_PAPER_MAX - WF_SEAL_EXTRA)
         return wf_fail(error, WF_INVALID, "The answers are longer than a form can be.");
     if (make_key(service, application, number, key, error))
         return -1;
-    paper_scope(application, number, scope);
-    wf_seal(key, scope, text, sealed);
+    paper_label(application, number, label);
+    wf_seal(key, label, text, sealed);
     explicit_bzero(key, sizeof key);
     return 0;
 }
@@ -142,14 +144,14 @@ int ratings_unseal_text(struct ratings_service *service, const char *application
                         struct wf_bytes sealed, struct wf_buffer *text, struct wf_error *error)
 {
     uint8_t key[KEY_SIZE];
-    char scope[PLACE_MAX];
+    char label[LABEL_MAX];
     struct wf_error cause = {0};
     bool is_erased = false;
     bool has_key = !open_key(service, application, (struct wf_bytes){0}, key, &cause);
     if (!has_key && cause.code != WF_NOT_FOUND)
         return wf_fail(error, cause.code, "%s", cause.text);
-    paper_scope(application, number, scope);
-    bool opened = has_key && wf_unseal(key, scope, sealed, text);
+    paper_label(application, number, label);
+    bool opened = has_key && wf_unseal(key, label, sealed, text);
     explicit_bzero(key, sizeof key);
     if (opened)
         return 0;
@@ -179,6 +181,7 @@ int ratings_seal_reason(void *service, const struct wf_event_meta *meta,
     return 0;
 }
 
+/* Appends the reason to `text`, or nothing if it was erased or does not open.  An unsealed one is taken as it is. */
 static int open_reason(struct ratings_service *service, const char *application, const char *stored,
                        struct wf_buffer *text, struct wf_error *error)
 {

@@ -87,8 +87,9 @@ static const struct ratings_request *earliest(const struct ratings_policy *polic
     return first;
 }
 
-static void say_request(const struct ratings_policy *policy, const struct ratings_state *state,
-                        const struct ratings_request *request, wf_time due, struct wf_buffer *out)
+static void format_request(const struct ratings_policy *policy, const struct ratings_state *state,
+                           const struct ratings_request *request, wf_time due,
+                           struct wf_buffer *out)
 {
     const char *locale = ratings_locale(policy, state);
     if (request->state == RATINGS_COMPLETED) {
@@ -113,7 +114,7 @@ void ratings_format_waiting(const void *policy, const void *state, struct wf_buf
     wf_time due;
     const struct ratings_request *request = earliest(policy, ratings, &due);
     if (request) {
-        say_request(policy, ratings, request, due, out);
+        format_request(policy, ratings, request, due, out);
         return;
     }
     for (int32_t i = 0; i < ratings->request_count; i++) {

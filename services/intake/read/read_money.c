@@ -29,6 +29,7 @@ bool read_is_about_money(const struct read_asked *asked)
            (asked->question->role == STAFF_COORDINATOR || asked->question->role == STAFF_AUDITOR);
 }
 
+/* How many rows the application can add to the view: its scholarships, or its payments if their dates are asked for. */
 static int32_t count_in(const struct read_asked *asked, const struct read_brief *brief)
 {
     if (asks_for(asked, WF_VIEW_FILES_SCHOLARSHIPS))
@@ -66,7 +67,8 @@ static int find_sources(const struct read_asked *asked, GArray *sources, struct 
     return 0;
 }
 
-/* Like the board's figures, the book leaves out what an earlier release took in another currency. */
+/* The cash book's row for fees[index], or NULL.  Like the board's figures, the book leaves out what an earlier
+ * release took in another currency. */
 static json_t *payment_row(const struct read_asked *asked, const struct application_state *state,
                            int32_t index)
 {
@@ -82,7 +84,8 @@ static json_t *payment_row(const struct read_asked *asked, const struct applicat
     return row;
 }
 
-/* A fee can fall after the award, as when the category is corrected.  The earlier scholarships then cover it first. */
+/* The part of the scholarship's amount that covers a fee.  It is less than the amount if the fee fell after the
+ * award, as when the category is corrected.  The earlier scholarships then cover the fee first. */
 static int64_t covered_by(const struct read_asked *asked, const struct application_state *state,
                           const struct application_exception *scholarship)
 {

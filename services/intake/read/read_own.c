@@ -35,7 +35,8 @@ struct gathering {
     json_t *people; /* by ID */
 };
 
-/* The newest comes first, since its entries are the ones that another application is offered. */
+/* Adds the application to its applicant's list, newest first, since the newest one's entries are those that another
+ * application is offered. */
 static void add_application(void *context, const char *id, const struct read_brief *brief)
 {
     const struct gathering *gathering = context;
@@ -116,7 +117,8 @@ static json_t *rows_of(json_t *people)
     return rows;
 }
 
-/* {email, move}: the {mover} whom that marks, if they still have their address, and whether the new one {is_in_use}. */
+/* {email, move}: for a change of address to `email`.  {mover} is the person whose ID and current address give the
+ * token `move` (wf_sign_in_move()), and {is_in_use} says whether someone already has the new address. */
 static json_t *move_json(const struct read_asked *asked, const char *email)
 {
     const GPtrArray *all = person_directory_sorted(asked->intake, "");
@@ -215,6 +217,7 @@ bool read_own_can_submit(const struct application_showing *at)
            WF_APPLIED;
 }
 
+/* Whether this person has an open or completed rating request, other than the one that the new request {replaces}. */
 static bool has_live_request(const struct application_showing *at, const char *person)
 {
     for (int32_t i = 0; person[0] && i < at->state->rater_count; i++) {
@@ -262,6 +265,12 @@ static json_t *rater_json(const struct application_showing *at)
                  : NULL;
 }
 
+/* Returns the {part} of the application that is asked for:
+ *   none        the head, with the advisor's comments
+ *   "rater"     rater_json()
+ *   "messages"  the view READ_ADVICE
+ *   "entries"   a page of entries
+ *   any other   the competencies */
 static json_t *file_json(struct application_showing at)
 {
     const struct application_state *state = at.state;

@@ -51,6 +51,7 @@ static int add_profile(const struct person_showing *at, json_t *person, struct w
     return 0;
 }
 
+/* Appends `text` to the list `name`, unless it is empty, equals `unless`, or is there already. */
 static void add_once(json_t *person, const char *name, const char *text, const char *unless)
 {
     if (!text[0] || strcmp(text, unless) == 0 || wf_list_has(json_object_get(person, name), text))
@@ -82,7 +83,7 @@ static int add_choice(const struct person_showing *at, const struct person_stand
     char handle[WF_HANDLE_TEXT];
     struct wf_load load = {.kind = "listing", .id = handle};
     struct listing listing = {0};
-    struct wf_buffer place = {0};
+    struct wf_buffer location = {0};
     wf_people_handle(intake->person_key, standing->association, at->id, standing->category,
                      standing->age_line, handle);
     int result = wf_store_load(wf_worker_store(intake->worker), &load, 1, error);
@@ -90,12 +91,12 @@ static int add_choice(const struct person_showing *at, const struct person_stand
         result = listing_read(&load.fields, &listing, error);
     if (result == 0)
         result = wf_personal_open_location(wf_worker_store(intake->worker), intake->person_key,
-                                           at->id, listing.choice.location, &place, error);
-    if (place.length > 0 || listing.choice.shows_number)
-        wf_append(choices,
-                  json_pack("{s:s* s:b}", "place", place.length ? wf_buffer_string(&place) : NULL,
-                            "showsNumber", listing.choice.shows_number));
-    wf_buffer_fini(&place);
+                                           at->id, listing.choice.location, &location, error);
+    if (location.length > 0 || listing.choice.shows_number)
+        wf_append(choices, json_pack("{s:s* s:b}", "place",
+                                     location.length ? wf_buffer_string(&location) : NULL,
+                                     "showsNumber", listing.choice.shows_number));
+    wf_buffer_fini(&location);
     wf_fields_fini(&load.fields);
     return result;
 }
@@ -136,6 +137,7 @@ static int add_joined_ids(const struct person_showing *at, json_t *ids, struct w
 /* Lists each record of the person with the ratings that it declined, for building the copy. */
 static int add_records(const struct person_showing *at, json_t *records, struct wf_error *error)
 {
+    /* Index -1 stands for the person's own record, and the others for the records that were joined to it. */
     for (int32_t i = -1; i < at->state->other_count; i++) {
         const char *id = i < 0 ? at->id : at->state->others[i].id;
         json_t *declined = json_array();

@@ -18,8 +18,8 @@ static bool is_asked_for(const json_t *asked, const struct person_entry *entry)
     return !only || json_object_get(only, entry->id);
 }
 
-/* For each linked record without a case, the entry under which People shows it: the person's own, or for another
- * association's person the first that is linked to them. */
+/* Maps each linked record without a case to the entry in whose row People shows it.  That is the entry of the person
+ * to whom it is linked.  If that person is not at this association, it is the first record that is linked to them. */
 static GHashTable *folded_entries(const struct viewing *viewing)
 {
     g_autoptr(GPtrArray) entries = viewing_entries(viewing);
@@ -58,15 +58,21 @@ static GPtrArray *each_once(const struct viewing *viewing, GPtrArray *found)
     return once;
 }
 
-/* "ids" {}, {find}, {near}, {besides} a person, {withoutEmail} of the living, or {diedElsewhere} if the association has
- * not recorded that death itself.  With {once}, a linked record is left to its person's row. */
+/* "ids": the IDs of the association's people.  The first of these arguments that is given selects them:
+ *   {find}           those who match the typed text
+ *   {near}           up to NEAR_MAX with a similar name
+ *   {besides}        viewing_other_records() of that person
+ * These narrow the result:
+ *   {once}           a linked record is replaced by its person's entry
+ *   {diedElsewhere}  only those whose death the association has not recorded itself
+ *   {withoutEmail}   only the living who have no address; ignored with {diedElsewhere} */
 json_t *viewing_ids(void *context, const json_t *asked, struct wf_error *error)
 {
     const struct viewing *viewing = context;
     const char *typed = wf_text_in(asked, "find"), *near = wf_text_in(asked, "near"),
                *besides = wf_text_in(asked, "besides");
     bool without_email = wf_flag_in(asked, "withoutEmail"),
-         died = wf_flag_in(asked, "diedElsewhere");
+         only_died_elsewhere = wf_flag_in(asked, "diedElsewhere");
     g_autoptr(GPtrArray) ids = g_ptr_array_new();
     g_autoptr(GPtrArray) entries =
         typed[0]     ? viewing_find(viewing, viewing->association, typed, WF_NAME_MATCHES)
@@ -80,8 +86,8 @@ json_t *viewing_ids(void *context, const json_t *asked, struct wf_error *error)
         const struct person_entry *entry = entries->pdata[i];
         if (!is_asked_for(asked, entry))
             continue;
-        if (died ? person_entry_died_elsewhere(entry, viewing->association)
-                 : !without_email || (!entry->email[0] && !entry->has_died))
+        if (only_died_elsewhere ? person_entry_died_elsewhere(entry, viewing->association)
+                                : !without_email || (!entry->email[0] && !entry->has_died))
             g_ptr_array_add(ids, (char *)entry->id);
     }
     json_t *answer = wf_view_ids(asked, (const char *const *)ids->pdata, ids->len);
@@ -90,7 +96,7 @@ json_t *viewing_ids(void *context, const json_t *asked, struct wf_error *error)
     return answer;
 }
 
-/* People of one name are neighbors in the sorted list. */
+/* Whether someone else at the association has this name.  People of one name are neighbors in the sorted list. */
 static bool has_namesake(const struct viewing *viewing, const struct person_entry *entry)
 {
     const GPtrArray *sorted = person_directory_sorted(viewing->intake, "");

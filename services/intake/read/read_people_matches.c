@@ -12,20 +12,22 @@ enum { MATCHES_MAX = 5, PROVIDERS_MAX = 50 };
 
 /* ---- whom a typed name means ---- */
 
-/* Only people on a public registry, or whom this association verified, can be found this way.  An exact name also finds
- * those who were on one, since the hours may be from that time. */
+/* Whether the loaded record may be offered as a supervisor: the person is on a public registry, or this association
+ * verified them.  An exact name also finds those who were on a registry, since the hours may be from that time. */
 static bool may_provide(const struct viewing *viewing, bool is_exact)
 {
     const struct person_state *state = viewing->state;
-    bool may = false;
+    bool is_eligible = false;
     FOR_EACH (standing, standings, state)
-        may |= is_exact ? standing->status != 0 : standing->status == STANDING_ACTIVE;
+        is_eligible |= is_exact ? standing->status != 0 : standing->status == STANDING_ACTIVE;
     FOR_EACH (span, spans, state)
-        may |= span->is_verified && strcmp(span->association, viewing->association) == 0;
-    return may && state->state == PERSON_KNOWN && !person_is_erased_at(state, viewing->association);
+        is_eligible |= span->is_verified && strcmp(span->association, viewing->association) == 0;
+    return is_eligible && state->state == PERSON_KNOWN &&
+           !person_is_erased_at(state, viewing->association);
 }
 
-/* A search also finds "Joann Leeds" by "Ann Lee".  The order of the words does not matter. */
+/* Whether a search result is exactly whom `typed` names: by address, ID, a joined record, or all words of the name
+ * in any order.  The search alone would also find "Joann Leeds" by "Ann Lee". */
 static bool is_named_exactly(const struct viewing *viewing, const struct person_entry *entry,
                              const char *typed)
 {
@@ -118,17 +120,18 @@ static unsigned fit_of(const struct matching *matching, const struct person_entr
     return fit;
 }
 
+/* Inserts the entry into `best` by its fit, unless it is there already.  A full list drops its weakest entry. */
 static void add_match(struct matching *matching, const struct person_entry *entry, unsigned fit)
 {
-    size_t at = 0;
-    while (at < matching->count && matching->best[at].entry != entry)
-        at++;
-    if (at < matching->count)
+    size_t index = 0;
+    while (index < matching->count && matching->best[index].entry != entry)
+        index++;
+    if (index < matching->count)
         return;
-    for (; at > 0 && matching->best[at - 1].fit < fit; at--)
-        matching->best[at] = matching->best[at - 1];
-    matching->best[at].entry = entry;
-    matching->best[at].fit = fit;
+    for (; index > 0 && matching->best[index - 1].fit < fit; index--)
+        matching->best[index] = matching->best[index - 1];
+    matching->best[index].entry = entry;
+    matching->best[index].fit = fit;
     matching->count = MIN(matching->count + 1, (size_t)MATCHES_MAX);
 }
 
@@ -140,7 +143,7 @@ static void add_matches(struct matching *matching, const char *search)
         add_match(matching, found->pdata[i], fit_of(matching, found->pdata[i], search));
 }
 
-/* An old list has the address that someone had before a correction. */
+/* Adds those who ever had the row's address, since an old list has the address from before a correction. */
 static void add_earlier_addresses(struct matching *matching)
 {
     g_autoptr(GPtrArray) found = viewing_ever_at(matching->viewing, matching->email);
@@ -151,7 +154,8 @@ static void add_earlier_addresses(struct matching *matching)
     }
 }
 
-/* A search needs every word to be on record, so a middle name would hide the person.  A number is no middle name. */
+/* If no one was found, searches for the first and the last word of the name alone.  A search needs every word to be
+ * on record, so a middle name would hide the person.  A name with a digit is skipped. */
 static void add_without_middle(struct matching *matching)
 {
     const char *first = strchr(matching->name, ' '), *last = strrchr(matching->name, ' ');
@@ -176,7 +180,7 @@ static void add_without_hyphen(struct matching *matching)
     add_matches(matching, after);
 }
 
-/* A death that another association recorded ends nothing here. */
+/* Whether a death is recorded for this association.  One that only another association recorded does not count. */
 static bool has_died_here(const struct viewing *viewing, const struct person_entry *entry)
 {
     return entry && entry->has_died &&
@@ -187,13 +191,13 @@ static bool has_died_here(const struct viewing *viewing, const struct person_ent
 static bool is_applying(const struct viewing *viewing, const struct person_entry *entry)
 {
     const struct person_state *state = viewing->state;
-    bool is = false;
+    bool has_application = false;
     if (viewing_load(viewing, entry->id, &(struct wf_error){0}))
         return false;
     const struct person_link *open = NULL;
     for (int32_t index = 0; (open = person_next_application(state, &index));)
-        is |= strcmp(open->association, viewing->association) == 0;
-    return is;
+        has_application |= strcmp(open->association, viewing->association) == 0;
+    return has_application;
 }
 
 /* `holder` (may be NULL) has the row's ID, under another name. */
@@ -238,16 +242,16 @@ static json_t *match_json(const struct viewing *viewing, const json_t *row,
 {
     const struct person_entry *numbered = person_directory_get(viewing->intake, number->id);
     const char *id = number->is_of_number && numbered->joined[0] ? numbered->joined : number->id;
-    const struct person_entry *there = viewing_entry(viewing, id);
+    const struct person_entry *existing = viewing_entry(viewing, id);
     /* A portal of several associations has not said for which of them it entered this person. */
     bool is_portals = number->is_of_number && numbered->name[0];
     return json_pack("{s:s s:b s:b s:b s:o s:s* s:s* s:o*}", "id", id, "isOfNumber",
-                     number->is_of_number, "isThere", there || is_portals, "isIncomplete",
-                     there && (!there->name[0] || !there->email[0]), "matches",
+                     number->is_of_number, "isThere", existing || is_portals, "isIncomplete",
+                     existing && (!existing->name[0] || !existing->email[0]), "matches",
                      matches_json(viewing, row, viewing_entry(viewing, number->owner)), "name",
-                     there ? there->name : NULL, "email",
-                     there ? viewing_email(viewing, there) : NULL, "hasDied",
-                     has_died_here(viewing, there) ? json_true() : NULL);
+                     existing ? existing->name : NULL, "email",
+                     existing ? viewing_email(viewing, existing) : NULL, "hasDied",
+                     has_died_here(viewing, existing) ? json_true() : NULL);
 }
 
 /* "match" {rows: [{id, name, bare, email, isEndorsed}]}: the ID that each row would get, and who fits it best */

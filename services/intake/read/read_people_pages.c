@@ -56,7 +56,8 @@ const char *viewing_email(const struct viewing *viewing, const struct person_ent
                : person_entry_withheld(entry, viewing->association);
 }
 
-struct returning {
+/* The context of note_return() and note_applicant(), which add members about `person` to `opened`. */
+struct applicant_notes {
     struct intake *intake;
     const char *person;
     json_t *opened;
@@ -66,27 +67,27 @@ struct returning {
  * would duplicate them. */
 static void note_return(void *context, const char *id, const struct read_brief *brief)
 {
-    const struct returning *returning = context;
+    const struct applicant_notes *applicant_notes = context;
     json_int_t paid = 0;
     if (!brief->is_return || brief->state == APPLICATION_ENDORSED ||
-        strcmp(person_directory_continued(returning->intake, brief->applicant),
-               returning->person) != 0)
+        strcmp(person_directory_continued(applicant_notes->intake, brief->applicant),
+               applicant_notes->person) != 0)
         return;
     for (int i = 0; i < APPLICATION_FEES; i++)
         paid += brief->payments[i].minor;
     if (!application_state_is_final(brief->state))
-        wf_put_text(returning->opened, "openReturn", id);
-    if (paid > 0 && !json_object_get(returning->opened, "paidReturns"))
-        wf_put(returning->opened, "paidReturns", json_array());
+        wf_put_text(applicant_notes->opened, "openReturn", id);
+    if (paid > 0 && !json_object_get(applicant_notes->opened, "paidReturns"))
+        wf_put(applicant_notes->opened, "paidReturns", json_array());
     if (paid > 0)
-        wf_append(json_object_get(returning->opened, "paidReturns"),
+        wf_append(json_object_get(applicant_notes->opened, "paidReturns"),
                   json_pack("{s:s s:I s:i}", "id", id, "paid", paid, "on", brief->registered_on));
 }
 
 /* Sets "hasApplied" from the briefs, since a person's record forgets ended applications. */
 static void note_applicant(void *context, const char *id, const struct read_brief *brief)
 {
-    const struct returning *who = context;
+    const struct applicant_notes *who = context;
     (void)id;
     if (strcmp(person_directory_continued(who->intake, brief->applicant), who->person) == 0)
         wf_put_flag(who->opened, "hasApplied", true);
@@ -101,12 +102,13 @@ json_t *viewing_show(const struct viewing *viewing, const struct person_entry *e
     if (viewing->is_staff &&
         person_open(viewing->intake, viewing->association, entry, state, opened, error))
         return NULL;
-    if (state && read_files_each(viewing->intake, viewing->association, note_return,
-                                 &(struct returning){viewing->intake, entry->id, opened}, error))
+    if (state &&
+        read_files_each(viewing->intake, viewing->association, note_return,
+                        &(struct applicant_notes){viewing->intake, entry->id, opened}, error))
         return NULL;
     if (!state && person_entry_is_named_at(entry, viewing->association) &&
         read_files_each(viewing->intake, viewing->association, note_applicant,
-                        &(struct returning){viewing->intake, entry->id, opened}, error))
+                        &(struct applicant_notes){viewing->intake, entry->id, opened}, error))
         return NULL;
     return person_view((struct person_showing){.audience = audience,
                                                .id = entry->id,
@@ -122,8 +124,8 @@ json_t *viewing_show(const struct viewing *viewing, const struct person_entry *e
 
 struct search {
     const char *association; /* NULL: all */
-    bool
-        is_secret; /* staff typed an address, which must not find someone whose address they cannot see */
+    /* Staff typed an address, which must not find someone whose address they cannot see. */
+    bool is_secret;
     enum wf_name_match wanted; /* WF_NAME_OTHER: both matching and near names */
     GPtrArray *entries;
 };
@@ -296,7 +298,7 @@ static json_t *view_held(void *context, const json_t *asked, struct wf_error *er
     return read_own_data_person(viewing->intake, viewing->association, id, viewing->state, error);
 }
 
-/* If the entry at the cursor was withdrawn meanwhile, the list begins again. */
+/* A slice of the person's hours.  If the entry at the cursor was withdrawn meanwhile, the list begins again. */
 static json_t *hours_of(const struct viewing *viewing, const json_t *asked,
                         enum wf_audience audience, bool only_trainings, struct wf_error *error)
 {
@@ -373,7 +375,7 @@ int person_views_answer(void *service, struct wf_worker *worker, const ProtobufC
                         const char *id, const void *state, struct wf_buffer *reply,
                         struct wf_error *error)
 {
-    /* "own-copy" is not for staff, whose `person` is their ID as a reviewer. */
+    /* "own-copy" must come first: staff get `views + 1`, because their `person` is their ID as a reviewer. */
     static const struct wf_view_handler views[] = {
         {WF_VIEW_PEOPLE_OWN_COPY, view_own_copy},
         {WF_VIEW_PEOPLE_IDS, viewing_ids},
@@ -409,13 +411,15 @@ int person_views_answer(void *service, struct wf_worker *worker, const ProtobufC
          person_directory_require(service, wf_text_in(asked, "person"), wf_text_in(asked, "find"),
                                   error)))
         return -1;
-    struct person_state *room = g_new0(struct person_state, 1);
+    struct person_state *record = g_new0(struct person_state, 1);
     struct wf_error unread = {0};
     struct viewing viewing = {
-        service, question->association, is_staff, room, question->account, question, &unread};
+        service, question->association, is_staff, record, question->account, question, &unread};
     int result =
         wf_view_answer(viewing.is_staff ? views + 1 : views, &viewing, question, reply, error);
-    g_free(room);
+    g_free(record);
+    /* Some views ignore a record that does not load.  If viewing_load() noted a temporary failure in `unread`, the
+     * answer may be incomplete, so it is dropped and the asker must retry. */
     if (unread.code != WF_AGAIN)
         return result;
     wf_buffer_clear(reply);

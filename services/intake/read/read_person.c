@@ -8,6 +8,7 @@
 
 #include <string.h>
 
+/* Whether the portal keeps this record, or is listed in it other than by mistake. */
 static bool is_own(const struct person_state *state, const char *portal)
 {
     bool own = read_is_portal(state->keeper, portal);
@@ -21,12 +22,12 @@ static bool is_own(const struct person_state *state, const char *portal)
 static bool is_erased_for(const struct person_state *person, const Endorse__V1__PortalRead *asked)
 {
     bool is_erased = false,
-         is_held = read_is_portal(person->keeper, asked->portal) && !person->joined[0];
+         is_still_theirs = read_is_portal(person->keeper, asked->portal) && !person->joined[0];
     for (size_t i = 0; i < asked->n_associations; i++) {
         is_erased |= person_is_erased_at(person, asked->associations[i]);
-        is_held |= person_belongs_to(person, asked->associations[i]);
+        is_still_theirs |= person_belongs_to(person, asked->associations[i]);
     }
-    return is_erased && !is_held;
+    return is_erased && !is_still_theirs;
 }
 
 static json_t *person_json(const struct intake_policy *policy, const Endorse__V1__PortalRead *asked,

@@ -15,9 +15,8 @@
 
 #include "read_texts.def"
 
-enum {
-    PAGE_ENTRIES = 60
-}; /* opening the details costs most, so few are opened that do not fit the page */
+/* The default limit of a page.  Opening the details costs most, so few should be opened that do not fit the page. */
+enum { PAGE_ENTRIES = 60 };
 
 bool read_list_is_lost(const struct application_showing *at)
 {
@@ -27,35 +26,37 @@ bool read_list_is_lost(const struct application_showing *at)
 
 static struct wf_material_need need_at_creation(const struct application_showing *at)
 {
-    const struct application_registration *known = &at->state->registration;
+    const struct application_registration *registration = &at->state->registration;
     wf_time created = at->state->registered_at;
     return (struct wf_material_need){
-        known->association, known->category, known->age_line,
-        created ? application_day(at->policy, at->state, created) : known->on, created};
+        registration->association, registration->category, registration->age_line,
+        created ? application_day(at->policy, at->state, created) : registration->on, created};
 }
 
-/* While its file is lost, an application has the list that it would have gotten without that file. */
+/* The application's list of competencies.  If that list's file is lost, it is the list that the application would
+ * have gotten without that file. */
 static const struct wf_material *material_of(const struct application_showing *at)
 {
-    const struct application_registration *known = &at->state->registration;
+    const struct application_registration *registration = &at->state->registration;
     const struct wf_materials *book = at->intake->materials;
-    if (!known->competencies[0])
-        return wf_competencies_by_date(book, known->association, known->on);
+    if (!registration->competencies[0])
+        return wf_competencies_by_date(book, registration->association, registration->on);
     struct wf_material_need need = need_at_creation(at);
     const struct wf_material *stored =
-        wf_material_named(book, WF_MATERIAL_COMPETENCIES, known->competencies, 0);
+        wf_material_named(book, WF_MATERIAL_COMPETENCIES, registration->competencies, 0);
     return stored ? stored : wf_material_choose(book, WF_MATERIAL_COMPETENCIES, &need);
 }
 
 static json_t *list_of(const struct application_showing *at)
 {
-    const struct application_registration *known = &at->state->registration;
+    const struct application_registration *registration = &at->state->registration;
     const struct wf_material *material = material_of(at);
-    json_t *list = wf_competencies_in(material, at->locale, known->category, known->age_line);
+    json_t *list =
+        wf_competencies_in(material, at->locale, registration->category, registration->age_line);
     if (at->audience == TO_SELF && material && material->is_marked)
         wf_put_flag(list, "is_sample", true);
     if (at->audience != TO_PORTAL && read_list_is_lost(at))
-        wf_put_text(list, "lost_list", known->competencies);
+        wf_put_text(list, "lost_list", registration->competencies);
     return list;
 }
 
@@ -67,13 +68,15 @@ void read_format_competencies(const struct application_showing *at, const json_t
                            json_object_get(details, "competencies"), text);
 }
 
-/* The indexes of the entries that are asked for, by kind.  -1: the cursor names none. */
-static int32_t choose(const struct application_showing *at,
-                      int32_t indexes[static APPLICATION_ENTRIES])
+/* Fills `indexes` with the entries that are asked for and follow the cursor `after`, ordered by kind.  Returns their
+ * count, or -1 if the cursor names none of them. */
+static int32_t choose_entries(const struct application_showing *at,
+                              int32_t indexes[static APPLICATION_ENTRIES])
 {
     const struct application_state *state = at->state;
     bool has_begun = !at->after[0];
     int32_t count = 0;
+    /* This makes one pass over all entries for each kind, from ENTRY_EDUCATION (1) through ENTRY_RSC. */
     for (int32_t n = 0; n < ENTRY_RSC * state->entry_count; n++) {
         int32_t kind = ENTRY_EDUCATION + n / state->entry_count, i = n % state->entry_count;
         if (state->entries[i].kind != kind || (at->kind && at->kind != kind) ||
@@ -89,7 +92,7 @@ static int32_t choose(const struct application_showing *at,
 
 json_t *read_entries(struct application_showing *at, wf_show_f *view)
 {
-    int32_t indexes[APPLICATION_ENTRIES], count = choose(at, indexes);
+    int32_t indexes[APPLICATION_ENTRIES], count = choose_entries(at, indexes);
     if (count < 0) {
         (void)wf_fail(at->error, WF_INVALID, "the cursor names no entry");
         return NULL;
@@ -131,7 +134,8 @@ static json_t *codes_in(const json_t *details)
     return set;
 }
 
-/* Counting opens every entry, so pages get it only if they ask for it. */
+/* Returns the list of competencies.  For a portal, or with {counted} (see apply_competencies.c), each item also gets
+ * the number of entries that name it.  That is optional because counting opens every entry. */
 json_t *read_competencies(struct application_showing *at)
 {
     int32_t indexes[APPLICATION_ENTRIES];
@@ -140,7 +144,7 @@ json_t *read_competencies(struct application_showing *at)
         return json_incref(at->competencies);
     at->after = "";
     at->details = application_details_open(at->intake, at->id, at->state, indexes,
-                                           (size_t)choose(at, indexes), at->error);
+                                           (size_t)choose_entries(at, indexes), at->error);
     if (!at->details)
         return NULL;
     const json_t *items = json_object_get(at->competencies, "items");

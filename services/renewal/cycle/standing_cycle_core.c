@@ -18,8 +18,9 @@ static wf_date waited_since(const struct standing_work *work, wf_date due)
     return was != NULL ? was->reopened.on : 0;
 }
 
-/* A cycle that ran only for a mistaken grant or import must not take the place of the one before, which may still
- * be judged. */
+/* Clears the running cycle if a grant or an import is withdrawn and no designation has that cycle's due date any
+ * more.  Otherwise the switch to the due date `next` would save it as `last`, in place of the cycle before, which
+ * may still be judged. */
 static void forget_mistaken_cycle(struct standing_work *work, wf_date next)
 {
     const struct standing_event *event = work->event;
@@ -66,10 +67,10 @@ void standing_cycle_settle(struct standing_work *work)
     wf_date due = standing_earliest_due(after);
     if (due == after->cycle.due)
         return;
-    bool is_kept = due == after->last.due;
+    bool returns_to_last_cycle = due == after->last.due;
     forget_mistaken_cycle(work, due);
     standing_switch_cycle(after, due);
-    if (!is_kept)
+    if (!returns_to_last_cycle)
         restore_earlier_cycle(work);
     if (due == 0) {
         standing_audit_suspend(work);
@@ -89,7 +90,8 @@ void standing_cycle_settle(struct standing_work *work)
     wf_date since = waited_since(work, due);
     if (since != 0 && since < work->today)
         standing_give_time_as_of(work, since);
-    /* This due date passed while an earlier renewal was still open. */
+    /* The new due date passed while an earlier renewal was still open.  Give time if a tick found that, or if the
+     * cycle moved forward to a term that has time back from an Undo (`back_until`). */
     if (since == 0 && due < work->today &&
         (work->event->kind == STANDING_ON_TICK ||
          (work->before->cycle.due != 0 && due > work->before->cycle.due &&
@@ -103,6 +105,8 @@ void standing_cycle_open(struct standing_work *work)
     work->after->cycle.reminders = standing_reminders_past(work);
 }
 
+/* Whether the time is right to renew.  An overdue designation may until its next due date, unless it was imported as
+ * lapsed.  Any other may once the phase has left CURRENT, a form is on record, or the window has opened. */
 static bool may_renew(const struct standing_work *work, const struct standing_designation *one)
 {
     wf_date opens = standing_opens(work, one->term.due);
@@ -148,6 +152,8 @@ static void renew(struct standing_work *work, struct standing_designation *one)
     standing_settle_due(one);
     one->term = (struct standing_term){.due = due_after_renewal(work, &one->last, paid_on),
                                        .hours_from = due + 1};
+    /* If this renewal had been reopened, resume the term that was set aside then.  After time was given back
+     * (`back_until`), do so only if that term's due date is the one just computed. */
     if (one->reopened.due == due && one->reopened.next.due > due &&
         (one->last.back_until == 0 || one->reopened.next.due == one->term.due))
         one->term = one->reopened.next;
@@ -158,13 +164,13 @@ static void renew(struct standing_work *work, struct standing_designation *one)
 }
 
 /* Confirms the renewal, unless the person neither sent a form nor was asked for anything. */
-static void tell_renewed(struct standing_work *work, unsigned renewed, wf_date due)
+static void notify_renewed(struct standing_work *work, unsigned renewed, wf_date due)
 {
     bool was_asked =
         work->before->phase != STANDING_CURRENT && work->event->kind != STANDING_ON_GRANTED;
     unsigned with_form = renewed & THOSE(one, work->after, one->last.renewal_on != 0);
     unsigned lapsed = renewed & THOSE(one, work->before, one->overdue);
-    int last = 31 - __builtin_clz(renewed);
+    int last = 31 - __builtin_clz(renewed); /* the highest index in the set */
     if (with_form == 0 && !was_asked)
         return;
     struct standing_mail *mail = standing_mail_add(work, STANDING_MAIL_ACCEPTED);
@@ -197,25 +203,25 @@ static void try_cycle(struct standing_work *work, wf_date due)
         if (standing_lacks(work, one, NULL) == 0)
             complete |= standing_bit(work->after, one);
         else if (one->overdue && standing_lacks_only_decision(work, one))
-            standing_undo_lapse(work,
-                                one); /* it would not have lapsed, had the facts come in time */
+            /* It would not have lapsed, had the facts come in time. */
+            standing_undo_lapse(work, one);
     }
     FOR_EACH_OF (one, work->after, complete)
         renew(work, one);
     if (complete != 0)
-        tell_renewed(work, complete, due);
+        notify_renewed(work, complete, due);
 }
 
 /* Whether this step ended a lapse from the previous renewal, which had blocked the current one. */
 static bool was_lapsed_meanwhile(const struct standing_work *work)
 {
-    bool was_so = false;
+    bool has_ended_lapse = false;
     FOR_EACH (was, designations, work->before) {
         const struct standing_designation *one = STANDING_LIKE(work->after, was);
-        was_so |= was->overdue && !one->overdue && one->last.due == was->term.due &&
-                  standing_is_open(one, work->after->cycle.due);
+        has_ended_lapse |= was->overdue && !one->overdue && one->last.due == was->term.due &&
+                           standing_is_open(one, work->after->cycle.due);
     }
-    return was_so;
+    return has_ended_lapse;
 }
 
 void standing_cycle_try(struct standing_work *work)

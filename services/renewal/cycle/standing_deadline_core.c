@@ -64,6 +64,7 @@ static void lapse(struct standing_work *work)
     standing_cycle_settle(work);
 }
 
+/* Handles the end of the last day on time: the renewal completes, the grace period begins, or the person lapses. */
 static struct wf_verdict time_due(struct standing_work *work)
 {
     wf_date due = work->after->cycle.due;
@@ -79,8 +80,9 @@ static struct wf_verdict time_due(struct standing_work *work)
     return wf_applied();
 }
 
-/* Without a window, the renewal opens at the first reminder.  Someone endorsed or reinstated
- * after the opening hears the next morning, when their other facts have arrived. */
+/* When the phase CURRENT ends: at the start of the window, or without one at the first reminder, and no later than
+ * due_ends().  Someone endorsed or reinstated after the opening hears the next morning, when their other facts have
+ * arrived. */
 static wf_time opening(const struct standing_work *work)
 {
     wf_date opens = standing_opens(work, work->after->cycle.due);
@@ -189,12 +191,16 @@ static int32_t days_of_outage(const struct standing_work *work, wf_time at, wf_d
         return 0;
     /* New rules can put the deadline before the time for which its timer was set. */
     wf_time missed = at > meta->happened ? at : meta->happened;
-    int32_t left = end - work->today;
-    if (left >= STANDING_OUTAGE_DAYS ||
-        missed > work->now - (left < 0 ? STANDING_OUTAGE_HOURS * WF_HOUR : WF_DAY))
+    int32_t days_left = end - work->today;
+    /* No days are given if enough are left, or if the tick is only a little late: by less than a day, or by less
+     * than STANDING_OUTAGE_HOURS once `end` has passed. */
+    if (days_left >= STANDING_OUTAGE_DAYS ||
+        missed > work->now - (days_left < 0 ? STANDING_OUTAGE_HOURS * WF_HOUR : WF_DAY))
         return 0;
-    int32_t had = end - wf_policy_local_date(work->policy->book, work->association, missed);
-    return (had > STANDING_OUTAGE_DAYS ? had : STANDING_OUTAGE_DAYS) - left;
+    int32_t days_left_then =
+        end - wf_policy_local_date(work->policy->book, work->association, missed);
+    return (days_left_then > STANDING_OUTAGE_DAYS ? days_left_then : STANDING_OUTAGE_DAYS) -
+           days_left;
 }
 
 /* An outage gave `days` to people without an extension. Makes sure that this person, who has one,
@@ -249,23 +255,23 @@ struct wf_verdict standing_cycle_time(struct standing_work *work)
     struct standing_cycle *cycle = &work->after->cycle;
     if (standing_is_paused(work->policy, work->after))
         return wf_ignored();
-    struct deadline watched = unextended_deadline(work);
+    struct deadline unextended = unextended_deadline(work);
     wf_date due = cycle->due, end = standing_renew_by(work);
-    int32_t lost = days_of_outage(work, cycle_deadline(work), end);
-    int32_t others_lost = days_of_outage(work, watched.at, watched.end);
-    if (watched.at <= work->now || (lost > 0 && cycle->undo.watched_at != 0))
+    int32_t outage_days = days_of_outage(work, cycle_deadline(work), end);
+    int32_t unextended_outage_days = days_of_outage(work, unextended.at, unextended.end);
+    if (unextended.at <= work->now || (outage_days > 0 && cycle->undo.watched_at != 0))
         cycle->undo.watched_at = work->now;
-    if (lost > 0)
-        return time_after_outage(work, lost);
-    if (others_lost > 0) {
-        match_unextended_deadline(work, watched, others_lost);
+    if (outage_days > 0)
+        return time_after_outage(work, outage_days);
+    if (unextended_outage_days > 0) {
+        match_unextended_deadline(work, unextended, unextended_outage_days);
         if (cycle->due != due)
             return wf_applied();
         if (standing_renew_by(work) > end)
             return time_after_outage(work, 0);
     }
     struct wf_verdict verdict = time_in_phase(work);
-    return watched.at <= work->now ? wf_applied() : verdict;
+    return unextended.at <= work->now ? wf_applied() : verdict;
 }
 
 wf_time standing_next_deadline(const void *policy, const void *state)

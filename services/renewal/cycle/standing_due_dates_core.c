@@ -114,6 +114,10 @@ wf_date standing_next_due(const struct standing_work *work, wf_date due)
     return next;
 }
 
+/* Makes the cycle that ends on `due` the running one:
+ *   `due` is that of `last`    the two cycles swap
+ *   `due` is not later         the running cycle keeps its facts, and gets that date
+ *   `due` is later, or 0       the running cycle, if any, becomes `last`, and an empty one begins */
 void standing_switch_cycle(struct standing *standing, wf_date due)
 {
     struct standing_cycle was = standing->cycle;

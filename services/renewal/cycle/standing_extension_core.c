@@ -8,7 +8,7 @@
 #include <string.h>
 
 /* Extends a leave, or an audit that ends before the renewal. False: there is neither. */
-static bool extend_other(struct standing_work *work, struct wf_verdict *verdict)
+static bool extend_leave_or_audit(struct standing_work *work, struct wf_verdict *verdict)
 {
     struct standing *after = work->after;
     wf_date until = work->event->extension.until;
@@ -35,7 +35,7 @@ static bool extend_other(struct standing_work *work, struct wf_verdict *verdict)
 
 /* Reactivates the designations that lapsed by missing this renewal. Signatures that were given for
  * a return count for the renewal too. */
-static void take_up(struct standing_work *work, wf_date due)
+static void resume_missed_renewal(struct standing_work *work, wf_date due)
 {
     const struct standing_cycle *was = &work->before->cycle;
     struct standing_cycle *cycle = &work->after->cycle;
@@ -78,7 +78,7 @@ struct wf_verdict standing_extend(struct standing_work *work)
         return standing_refuse(STANDING_BECAUSE_EXTENSION_SHORT);
     if (standing_resume_leave(work))
         return wf_applied();
-    if (extend_other(work, &verdict))
+    if (extend_leave_or_audit(work, &verdict))
         return verdict;
     wf_date due = standing_overdue_due(after);
     /* A date after the running cycle's due date extends that cycle, not an earlier one that another
@@ -97,10 +97,11 @@ struct wf_verdict standing_extend(struct standing_work *work)
         return standing_refuse(STANDING_BECAUSE_EXTENSION_LONG);
     if (standing_owes_statement(work->policy, after, work->today))
         return standing_refuse(STANDING_BECAUSE_STATEMENT_OWED);
-    take_up(work, due);
+    resume_missed_renewal(work, due);
     standing_restore_aside(work);
     if (is_late && !after->cycle.extended_late)
         after->cycle.on_time_until = standing_in_time_until(work, due);
+    /* Save what standing_withdraw_extension() restores, and then extend. */
     after->cycle.undo.is_possible = true;
     after->cycle.undo.extended_until = after->cycle.extended_until;
     after->cycle.undo.extended_late = after->cycle.extended_late;
@@ -135,6 +136,7 @@ struct wf_verdict standing_withdraw_extension(struct standing_work *work)
     cycle->extended_late = cycle->undo.extended_late;
     if (cycle->undo.on_time_until != 0)
         cycle->on_time_until = cycle->undo.on_time_until;
+    /* The extension had moved the given days to the late period, so move them back. */
     cycle->given += cycle->undo.given;
     cycle->late_given -=
         cycle->late_given < cycle->undo.given ? cycle->late_given : cycle->undo.given;

@@ -129,14 +129,19 @@ static int32_t days_at_reminder(const struct standing_work *work, int32_t max)
 static void add_outage_days_lost_to_extension(struct standing_work *work, int32_t days)
 {
     struct standing_cycle *cycle = &work->after->cycle;
-    wf_date undone = on_time_if_undone(cycle);
-    int32_t ahead = undone - days - standing_later(work->after->asked_on, work->after->reminded_on);
-    int32_t had = standing_in_time_until(work, cycle->due) - work->today;
-    int32_t more = work->today + days_at_reminder(work, ahead < had ? ahead : had) - undone;
-    if (!cycle->undo.is_possible || cycle->undo.extended_late || ahead < 0 || more <= 0)
+    wf_date unextended_last_day = on_time_if_undone(cycle);
+    int32_t days_after_letter = unextended_last_day - days -
+                                standing_later(work->after->asked_on, work->after->reminded_on);
+    int32_t days_left = standing_in_time_until(work, cycle->due) - work->today;
+    int32_t extra_days =
+        work->today +
+        days_at_reminder(work, days_after_letter < days_left ? days_after_letter : days_left) -
+        unextended_last_day;
+    if (!cycle->undo.is_possible || cycle->undo.extended_late || days_after_letter < 0 ||
+        extra_days <= 0)
         return;
-    cycle->undo.given += more;
-    cycle->late_given += more;
+    cycle->undo.given += extra_days;
+    cycle->late_given += extra_days;
 }
 
 void standing_give_outage_days(struct standing_work *work, int32_t days)

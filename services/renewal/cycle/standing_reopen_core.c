@@ -86,7 +86,9 @@ static void lapse_again(struct standing_work *work, unsigned designations)
     standing_cycle_settle(work);
 }
 
-/* Whether the event takes back what was entered after the lapse. */
+/* Whether the last renewal ended a lapse, and the event takes back what was entered after that lapse.  A payment
+ * counts if it was entered after the last day to renew.  Without one, an undone import, a paper form's event, or a
+ * lost membership counts. */
 static bool undoes_late_entry(const struct standing_work *work,
                               const struct standing_designation *one, enum standing_loss lost)
 {
@@ -97,7 +99,12 @@ static bool undoes_late_entry(const struct standing_work *work,
                                 lost == STANDING_LOST_MEMBERSHIP);
 }
 
-/* Reopens the last renewal of these designations. After a slip, no deadline moves. */
+/* Reopens the last renewal of these designations.  The first case that fits applies:
+ *   each loses what had ended its lapse         they lapse again
+ *   a slip, and the renewal waits for staff     it is open again
+ *   a slip, after the last day on the registry  they lapse again
+ *   any other slip                              the phase follows the dates, and no deadline moves
+ *   no slip                                     the person gets time to renew */
 void standing_reopen(struct standing_work *work, unsigned designations, enum standing_loss lost)
 {
     struct standing *after = work->after;
@@ -134,11 +141,12 @@ void standing_reopen(struct standing_work *work, unsigned designations, enum sta
         standing_schedule_missing_letter(work);
 }
 
+/* The needs (WF_NEED_ bits) that the designation's previous term lacks, judged by the facts in `standing`. */
 static unsigned lacks_for_last(const struct standing_work *work, const struct standing *standing,
-                               const struct standing_designation *held)
+                               const struct standing_designation *designation)
 {
     struct standing_work judging = *work;
-    struct standing_designation one = *held;
+    struct standing_designation one = *designation;
     judging.after = (struct standing *)standing;
     one.term = one.last;
     return standing_lacks(&judging, &one, NULL);
@@ -148,17 +156,17 @@ static unsigned lacks_for_last(const struct standing_work *work, const struct st
  * no date, so it is judged both as of its due date and as of today. */
 static bool has_lost(const struct standing_work *work, int32_t index)
 {
-    const struct standing_designation *is = &work->after->designations[index],
-                                      *was = &work->before->designations[index];
-    unsigned lacks = lacks_for_last(work, work->after, is),
-             lacked = lacks_for_last(work, work->before, was);
-    if (standing_cycle_of(work->after, is->last.due)->due == 0)
+    const struct standing_designation *current = &work->after->designations[index],
+                                      *previous = &work->before->designations[index];
+    unsigned lacks_after = lacks_for_last(work, work->after, current),
+             lacked_before = lacks_for_last(work, work->before, previous);
+    if (standing_cycle_of(work->after, current->last.due)->due == 0)
         return false; /* its facts are no longer kept, as after a lapse */
     struct standing_work then = *work;
-    then.today = work->today < is->last.due ? work->today : is->last.due;
-    unsigned lost_then =
-        lacks_for_last(&then, work->after, is) & ~lacks_for_last(&then, work->before, was);
-    return (lacks & (~lacked | lost_then)) != 0;
+    then.today = work->today < current->last.due ? work->today : current->last.due;
+    unsigned lost_then = lacks_for_last(&then, work->after, current) &
+                         ~lacks_for_last(&then, work->before, previous);
+    return (lacks_after & (~lacked_before | lost_then)) != 0;
 }
 
 /* A renewal reopens only if this event removed something it needed, never because a rule

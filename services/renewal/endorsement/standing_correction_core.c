@@ -21,30 +21,32 @@ static struct standing_designation *rename_to(struct standing_work *work,
                                               int32_t age_line)
 {
     struct standing *after = work->after;
-    struct standing_designation *right = standing_find(after, category, age_line);
-    if (right == NULL)
-        right = &after->designations[after->designation_count++];
+    struct standing_designation *corrected = standing_find(after, category, age_line);
+    if (corrected == NULL)
+        corrected = &after->designations[after->designation_count++];
     int32_t from = (int32_t)(one - after->designations),
-            to = (int32_t)(right - after->designations);
+            to = (int32_t)(corrected - after->designations);
     FOR_EACH (kept, replaced, after) {
         if (IS_SAME_KIND(kept, one))
             kept->category = category, kept->age_line = age_line;
     }
+    /* `spared` has a bit for each designation's index, so copy the bit to the new index. */
     for (int32_t i = 0; i < after->sanction_count; i++) {
         int32_t *spared = &after->sanctions[i].spared;
         *spared = (*spared & ~(1 << to)) | (*spared >> from & 1) << to;
     }
-    memcpy(right, one, sizeof *right);
+    memcpy(corrected, one, sizeof *corrected);
     memset(one, 0, sizeof *one);
-    one->category = right->category;
-    one->age_line = right->age_line;
-    one->since = right->since;
-    right->category = category;
-    right->age_line = age_line;
+    one->category = corrected->category;
+    one->age_line = corrected->age_line;
+    one->since = corrected->since;
+    corrected->category = category;
+    corrected->age_line = age_line;
     standing_report(work, one);
-    return right;
+    return corrected;
 }
 
+/* Sets the date of endorsement, and with it the dates that were equal to it.  `applied_on` is never left later. */
 static void redate(struct standing_designation *one, wf_date on)
 {
     if (one->since == one->endorsed_on)
@@ -58,30 +60,31 @@ static void redate(struct standing_designation *one, wf_date on)
 
 static enum standing_reason correction_refusal(const struct standing_work *work,
                                                const struct standing_designation *one,
-                                               const struct standing_granted *right)
+                                               const struct standing_granted *corrected)
 {
-    const struct standing_designation *other = STANDING_LIKE(work->after, right);
-    bool renames = !IS_SAME_KIND(right, one);
+    const struct standing_designation *other = STANDING_LIKE(work->after, corrected);
+    bool renames = !IS_SAME_KIND(corrected, one);
     if (renames && other != NULL && other->status != STANDING_IS_NOTHING)
         return STANDING_BECAUSE_HELD_ALREADY;
     if (renames && !work->event->is_undone &&
-        !is_offered(work, work->today, right->category, right->age_line) &&
-        !is_offered(work, right->endorsed_on, right->category, right->age_line))
+        !is_offered(work, work->today, corrected->category, corrected->age_line) &&
+        !is_offered(work, corrected->endorsed_on, corrected->category, corrected->age_line))
         return STANDING_BECAUSE_NOT_OFFERED;
-    if (right->endorsed_on == one->endorsed_on || work->event->is_undone)
+    if (corrected->endorsed_on == one->endorsed_on || work->event->is_undone)
         return STANDING_BECAUSE_NONE;
-    if (right->endorsed_on > work->today)
+    if (corrected->endorsed_on > work->today)
         return STANDING_BECAUSE_DATE_IMPLAUSIBLE;
     /* A first due date that passed without a form does not count as a renewal. */
     bool has_renewed =
         one->last.renewal_on != 0 ||
         (one->last.due != 0 && standing_waiver(work->after, one->last.due, "submission") != NULL);
-    if ((one->since != one->endorsed_on && right->endorsed_on >= one->since) ||
-        (has_renewed && right->endorsed_on > one->last.due))
+    if ((one->since != one->endorsed_on && corrected->endorsed_on >= one->since) ||
+        (has_renewed && corrected->endorsed_on > one->last.due))
         return STANDING_BECAUSE_STARTS_TOO_LATE;
     return STANDING_BECAUSE_NONE;
 }
 
+/* Forgets the original due date, and all of `granted` if the category and the date of endorsement are as granted. */
 void standing_settle_due(struct standing_designation *one)
 {
     struct standing_granted *first = &one->granted;
@@ -112,10 +115,12 @@ static enum standing_reason due_refusal(const struct standing_work *work,
         latest = standing_due_after(work->association, latest);
     /* A past date is allowed only until the next renewal opens, so that just one is owed. */
     wf_date next = standing_due_after(work->association, due), opens = standing_opens(work, next);
-    bool is_followed = opens != 0 ? opens <= work->today : next <= work->today + STANDING_FAIR_DAYS;
-    bool is_over = one->overdue ? due < work->today
-                                : is_followed && standing_last_day(work, due) < work->today;
-    return is_over || due > latest ? STANDING_BECAUSE_DUE_UNFIT : STANDING_BECAUSE_NONE;
+    bool has_next_opened =
+        opens != 0 ? opens <= work->today : next <= work->today + STANDING_FAIR_DAYS;
+    bool is_too_early = one->overdue
+                            ? due < work->today
+                            : has_next_opened && standing_last_day(work, due) < work->today;
+    return is_too_early || due > latest ? STANDING_BECAUSE_DUE_UNFIT : STANDING_BECAUSE_NONE;
 }
 
 /* Undoes a due date that was corrected today: restores the cycle that the correction saved. */
@@ -188,42 +193,44 @@ struct wf_verdict standing_correct(struct standing_work *work)
         return standing_refuse(STANDING_BECAUSE_CORRECTS_INACTIVE);
     if (event->is_undone && one->granted.category == 0)
         return standing_refuse(STANDING_BECAUSE_CHANGE_UNKNOWN);
-    struct standing_granted was = {one->category, one->age_line, one->endorsed_on, one->applied_on,
-                                   0};
-    struct standing_granted first = one->granted.category != 0 ? one->granted : was;
-    struct standing_granted right = event->is_undone ? first : event->correction;
-    if (right.category == 0)
-        right.category = was.category, right.age_line = was.age_line;
-    if (right.endorsed_on == 0)
-        right.endorsed_on = was.endorsed_on;
-    bool renames = !IS_SAME_KIND(&right, &was);
-    bool moves = right.due != 0 && right.due != one->term.due;
-    if (!renames && !moves && right.endorsed_on == was.endorsed_on)
+    struct standing_granted current = {one->category, one->age_line, one->endorsed_on,
+                                       one->applied_on, 0};
+    struct standing_granted original = one->granted.category != 0 ? one->granted : current;
+    struct standing_granted corrected = event->is_undone ? original : event->correction;
+    if (corrected.category == 0)
+        corrected.category = current.category, corrected.age_line = current.age_line;
+    if (corrected.endorsed_on == 0)
+        corrected.endorsed_on = current.endorsed_on;
+    bool renames = !IS_SAME_KIND(&corrected, &current);
+    bool moves_due = corrected.due != 0 && corrected.due != one->term.due;
+    if (!renames && !moves_due && corrected.endorsed_on == current.endorsed_on)
         return wf_ignored();
     struct standing_designation redated = *one;
-    redate(&redated, right.endorsed_on);
-    enum standing_reason reason = correction_refusal(work, one, &right);
-    if (reason == STANDING_BECAUSE_NONE && moves)
-        reason = due_refusal(work, &redated, right.due);
+    redate(&redated, corrected.endorsed_on);
+    enum standing_reason reason = correction_refusal(work, one, &corrected);
+    if (reason == STANDING_BECAUSE_NONE && moves_due)
+        reason = due_refusal(work, &redated, corrected.due);
     if (reason != STANDING_BECAUSE_NONE)
         return standing_refuse(reason);
     if (renames)
-        one = rename_to(work, one, right.category, right.age_line);
-    const struct standing_designation as_dated = *one;
-    redate(one, right.endorsed_on);
-    if (moves) {
-        first.due = first.due != 0 ? first.due : one->term.due;
-        move_due(work, one, right.due);
+        one = rename_to(work, one, corrected.category, corrected.age_line);
+    const struct standing_designation before_redating = *one;
+    redate(one, corrected.endorsed_on);
+    if (moves_due) {
+        original.due = original.due != 0 ? original.due : one->term.due;
+        move_due(work, one, corrected.due);
     }
-    one->granted = first;
-    if (first.due == 0 || first.due == one->term.due)
+    one->granted = original;
+    if (original.due == 0 || original.due == one->term.due)
         standing_settle_due(one);
-    if (!moves && (!event->is_undone || one->is_last_redated))
-        standing_judge_redated(work, one, &as_dated);
-    else if (!moves && right.endorsed_on != was.endorsed_on)
-        standing_renew_again(work, one, &as_dated);
+    /* A corrected date of endorsement can reopen the last renewal, and its Undo can complete that again.  The Undo
+     * itself can reopen only a renewal that was completed under the corrected date (`is_last_redated`). */
+    if (!moves_due && (!event->is_undone || one->is_last_redated))
+        standing_judge_redated(work, one, &before_redating);
+    else if (!moves_due && corrected.endorsed_on != current.endorsed_on)
+        standing_renew_again(work, one, &before_redating);
     standing_report(work, one);
-    if (renames || right.endorsed_on != was.endorsed_on)
+    if (renames || corrected.endorsed_on != current.endorsed_on)
         work->effects->corrected = (uint16_t)standing_bit(work->after, one);
     standing_try(work);
     return wf_applied();

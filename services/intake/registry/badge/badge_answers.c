@@ -92,7 +92,10 @@ static wf_date listed_until(const struct wf_association *association,
     return wf_policy_listed_until(edition ? edition : wf_policy_edition(association, due), due);
 }
 
-/* The end of the due date in the association's time zone, or of the listing once that has passed.
+/* A credential expires at the end of this day in the association's time zone:
+ *   the due date                  until that has passed
+ *   the last day on the registry  until that has passed too
+ *   today                         after both
  * Whoever is still active after both waits for staff, as an import does for its release.  That can end on any day. */
 static wf_time valid_until(const struct intake *intake, const struct wf_association *association,
                            const struct person_standing *standing, wf_time now)
@@ -116,16 +119,16 @@ static wf_time valid_from(const struct intake *intake, const struct wf_associati
 static bool is_current(const char *credential, unsigned number, wf_time now)
 {
     struct wf_buffer payload = {0};
-    const char *place = "";
+    const char *list_index = "";
     json_int_t until = 0;
     (void)wf_jws_payload(credential, &payload);
     json_t *document = json_loads(wf_buffer_string(&payload), 0, NULL);
-    bool holds = json_unpack(document, "{s:I, s:{s:s}}", "exp", &until, "credentialStatus",
-                             "statusListIndex", &place) == 0 &&
-                 now / WF_SECOND < until && strtoul(place, NULL, 10) == number;
+    bool is_valid = json_unpack(document, "{s:I, s:{s:s}}", "exp", &until, "credentialStatus",
+                                "statusListIndex", &list_index) == 0 &&
+                    now / WF_SECOND < until && strtoul(list_index, NULL, 10) == number;
     json_decref(document);
     wf_buffer_fini(&payload);
-    return holds;
+    return is_valid;
 }
 
 static int answer_check(const struct intake *intake, const char *credential, const char *id,

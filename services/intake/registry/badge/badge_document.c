@@ -86,8 +86,8 @@ static json_t *list_address(const struct badge_signer *signer,
 static json_t *status(const struct badge_signer *signer, const struct badge_entry *entry)
 {
     json_t *list = list_address(signer, entry->association, entry->partition, BADGE_REVOKED);
-    json_t *place = json_sprintf("%s#%u", json_string_value(list), entry->number);
-    return json_pack("{s:o, s:s, s:s, s:o, s:o}", "id", place, "type", "BitstringStatusListEntry",
+    json_t *id = json_sprintf("%s#%u", json_string_value(list), entry->number);
+    return json_pack("{s:o, s:s, s:s, s:o, s:o}", "id", id, "type", "BitstringStatusListEntry",
                      "statusPurpose", badge_kinds[BADGE_REVOKED].purpose, "statusListIndex",
                      json_sprintf("%u", entry->number), "statusListCredential", list);
 }

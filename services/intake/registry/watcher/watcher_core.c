@@ -45,8 +45,8 @@ int32_t watcher_find(const struct watcher *watcher, uint32_t number)
 
 static struct watch *named_watch(struct work *work)
 {
-    int32_t at = watcher_find(work->after, work->event->watch.number);
-    return at < 0 ? NULL : &work->after->watches[at];
+    int32_t index = watcher_find(work->after, work->event->watch.number);
+    return index < 0 ? NULL : &work->after->watches[index];
 }
 
 static void remove_watch(struct watcher *watcher, struct watch *watch)
@@ -56,6 +56,8 @@ static void remove_watch(struct watcher *watcher, struct watch *watch)
     memset(last, 0, sizeof *last);
 }
 
+/* Call this for each letter about a watch.  It moves `quiet_at` on, and restarts the count of unanswered letters if
+ * that time had passed. */
 static void note_letter(struct work *work)
 {
     if (work->now >= work->after->quiet_at)
@@ -129,6 +131,7 @@ static struct wf_verdict rule_confirm(struct work *work)
     return wf_applied();
 }
 
+/* Ends the watch that the event names.  The number 0 ends all of them. */
 static struct wf_verdict rule_stop(struct work *work)
 {
     struct watcher *after = work->after;
@@ -141,6 +144,7 @@ static struct wf_verdict rule_stop(struct work *work)
     return after->watch_count < count ? wf_applied() : wf_ignored();
 }
 
+/* Sends a letter if what the registry shows for a confirmed watch has changed. */
 static struct wf_verdict rule_tell(struct work *work)
 {
     struct watch *watch = named_watch(work);
@@ -159,10 +163,10 @@ static struct wf_verdict rule_tell(struct work *work)
 static struct wf_verdict rule_link(struct work *work)
 {
     struct watcher *after = work->after;
-    bool is_open = work->now < after->linked_at + SIGN_IN_WITHIN;
-    if (after->unanswered >= SIGN_IN_UNANSWERED_MAX && is_open)
+    bool is_last_link_live = work->now < after->linked_at + SIGN_IN_WITHIN;
+    if (after->unanswered >= SIGN_IN_UNANSWERED_MAX && is_last_link_live)
         return wf_refused(WATCHER_REASON_LINKED);
-    if (!is_open)
+    if (!is_last_link_live)
         after->spent = after->last_number;
     after->unanswered++;
     after->last_number++;
@@ -192,6 +196,7 @@ static struct wf_verdict rule_sign_in(struct work *work)
     return wf_applied();
 }
 
+/* Ends every session that began with a link so far: those whose link's number is at most `signed_out`. */
 static struct wf_verdict rule_sign_out(struct work *work)
 {
     if (work->after->signed_out == work->after->spent)
@@ -221,6 +226,8 @@ static struct wf_verdict rule_forget(struct work *work)
     return wf_applied();
 }
 
+/* Removes the watches that have run out.  A confirmed one gets a letter, through the bit of its old index in
+ * `effects->expired`.  The loop runs backward because remove_watch() moves the last watch into the gap. */
 static struct wf_verdict rule_expire(struct work *work)
 {
     struct watcher *after = work->after;

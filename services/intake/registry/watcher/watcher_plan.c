@@ -26,10 +26,10 @@ static const char *change_of(const struct watch *watch)
 }
 
 static void send_letter(struct wf_plan *plan, enum letter letter, const char *id,
-                        const struct watcher *watcher, int32_t at)
+                        const struct watcher *watcher, int32_t index)
 {
     static const char *const names[] = {"registry-confirm", "registry-changed", "registry-expired"};
-    const struct watch *watch = &watcher->watches[at];
+    const struct watch *watch = &watcher->watches[index];
     char number[WF_ENTRY_NUMBER];
     const struct wf_value values[] = {{"number", wf_entry_number(watch->entry, number)},
                                       {"entry", watch->entry},
@@ -46,9 +46,10 @@ static void send_letter(struct wf_plan *plan, enum letter letter, const char *id
         mail.link_request = watch->number;
     }
     /* The courier keeps the values that the letter names. */
-    wf_plan_mail(plan, (unsigned)at, mail, values, G_N_ELEMENTS(values));
+    wf_plan_mail(plan, (unsigned)index, mail, values, G_N_ELEMENTS(values));
 }
 
+/* Sends a sign-in link.  If the link confirms a new address, `watch.entry` carries the token of that move. */
 static void send_link(struct wf_plan *plan, const struct watcher_event *event, uint32_t number)
 {
     Endorse__V1__MailRequested mail = ENDORSE__V1__MAIL_REQUESTED__INIT;
@@ -63,6 +64,7 @@ static void send_link(struct wf_plan *plan, const struct watcher_event *event, u
     wf_plan_mail(plan, 0, mail, NULL, 0);
 }
 
+/* Puts the watch into the index "watches" if it `stays`, and otherwise drops it from there. */
 static void index_watch(struct wf_plan *plan, const char *id, const struct watch *watch, bool stays)
 {
     g_autofree char *member = g_strdup_printf("%s %u", id, watch->number);
@@ -80,36 +82,37 @@ static int watcher_plan(void *service, const void *before, const void *event,
 {
     static const Endorse__V1__Empty empty = ENDORSE__V1__EMPTY__INIT;
     const struct watcher *old = before, *new = after;
-    const struct watcher_event *told = event;
-    const struct watcher_effects *done = effects;
-    const char *id = told->meta.self.id;
+    const struct watcher_event *input = event;
+    const struct watcher_effects *decided = effects;
+    const char *id = input->meta.self.id;
     (void)service, (void)error;
     if (verdict.step != WF_APPLIED)
         return 0;
-    if (done->mails_link)
-        send_link(plan, told, new->last_number);
+    if (decided->mails_link)
+        send_link(plan, input, new->last_number);
     for (int32_t i = 0; i < old->watch_count; i++) {
         if (watcher_find(new, old->watches[i].number) < 0)
             index_watch(plan, id, &old->watches[i], false);
-        if (done->expired >> i & 1)
+        if (decided->expired >> i & 1)
             send_letter(plan, EXPIRED, id, old, i);
     }
-    int32_t at = watcher_find(new, done->ask ? done->ask : told->watch.number);
-    if (at >= 0)
-        index_watch(plan, id, &new->watches[at], true);
-    if (at >= 0 && (done->ask || done->notify))
-        send_letter(plan, done->ask ? CONFIRM : CHANGED, id, new, at);
+    int32_t index = watcher_find(new, decided->ask ? decided->ask : input->watch.number);
+    if (index >= 0)
+        index_watch(plan, id, &new->watches[index], true);
+    if (index >= 0 && (decided->ask || decided->notify))
+        send_letter(plan, decided->ask ? CONFIRM : CHANGED, id, new, index);
     if (old->watch_count > 0 || new->watch_count > 0)
         wf_plan_index(
             plan, &(struct wf_index){.op = WF_INDEX_COUNT_UP, .name = wf_bytes_of("wishes-mark")});
-    if (told->kind == WATCHER_EVENT_FORGOTTEN)
+    if (input->kind == WATCHER_EVENT_FORGOTTEN)
         wf_plan_send(plan, WF_MESSAGE_MAILS_ERASED, "all", &empty.base);
-    if (done->forget)
+    if (decided->forget)
         wf_plan_perform(plan, id, strlen(id) + 1);
     return 0;
 }
 
-/* Unlike an erasure, this waits for the daily rewrite of the store's log: visitors must not cause one. */
+/* Destroys the key of the address.  Unlike an erasure, it leaves the key in the store's log until the daily rewrite,
+ * because visitors must not be able to cause a rewrite. */
 void watcher_forget(struct intake *intake, const struct wf_address *watcher, const void *job)
 {
     (void)job;

@@ -55,7 +55,7 @@ static void add_today(json_t *answer, const struct account_state *account, const
 }
 
 /* Operations has no Today, but its account remembers which conditions it was told of. */
-static void add_told(json_t *answer, const struct account_state *account)
+static void add_conditions_notified(json_t *answer, const struct account_state *account)
 {
     FOR_EACH (grant, grants, account) {
         if (grant->role == STAFF_OPERATIONS)
@@ -101,7 +101,7 @@ int account_answer(void *service, struct wf_worker *worker, const ProtobufCMessa
     add_checks(answer, account, asked);
     add_today(answer, account, question->association);
     if (strcmp(question->association, STAFF_OPS) == 0)
-        add_told(answer, account);
+        add_conditions_notified(answer, account);
     wf_json_dump(answer, reply);
     return 0;
 }
@@ -121,8 +121,10 @@ static int add_deaths(struct intake *intake, const char *association, const json
     return 0;
 }
 
-/* {roles, everywhere?, needs?}, in slices.  Of everywhere, an association gets only the auditors of all, and the
- * network's exam office.  Of operations, it learns only whether there is anyone.  It is refused if the account `needs` is damaged. */
+/* {roles, everywhere?, needs?}: the staff with these roles, in slices.  With {everywhere}, operations gets the staff
+ * of all scopes.  Any other scope gets its own, the auditors of all associations, and the network's exam office.
+ * "hasOperations" says only whether operations has anyone.  The question is refused if the account {needs} is
+ * damaged. */
 int account_team_answer(void *service, struct wf_worker *worker, const ProtobufCMessage *payload,
                         const char *id, const void *state, struct wf_buffer *reply,
                         struct wf_error *error)
@@ -130,17 +132,18 @@ int account_team_answer(void *service, struct wf_worker *worker, const ProtobufC
     const Endorse__V1__StaffQuestion *question = (const void *)payload;
     (void)worker, (void)id, (void)state;
     json_auto_t *asked = json_loads(question->json, 0, NULL);
-    bool is_wide = wf_flag_in(asked, "everywhere");
-    bool is_all = is_wide && strcmp(question->association, STAFF_OPS) == 0;
-    json_auto_t *team = account_team(service, is_all ? "" : question->association,
+    bool asks_everywhere = wf_flag_in(asked, "everywhere");
+    bool gets_all_staff = asks_everywhere && strcmp(question->association, STAFF_OPS) == 0;
+    json_auto_t *team = account_team(service, gets_all_staff ? "" : question->association,
                                      (uint32_t)wf_number_in(asked, "roles"), error);
     json_auto_t *auditors =
-        team && is_wide && !is_all
+        team && asks_everywhere && !gets_all_staff
             ? account_team(service, STAFF_OPS,
                            (uint32_t)wf_number_in(asked, "roles") & STAFF_AUDITOR, error)
             : json_array();
     json_auto_t *office =
-        team && is_wide && !is_all && strcmp(question->association, STAFF_NETWORK) != 0
+        team && asks_everywhere && !gets_all_staff &&
+                strcmp(question->association, STAFF_NETWORK) != 0
             ? account_team(service, STAFF_NETWORK,
                            (uint32_t)wf_number_in(asked, "roles") & STAFF_EXAM_OFFICE, error)
             : json_array();
@@ -220,15 +223,15 @@ json_t *account_served(struct intake *intake, struct wf_error *error)
     json_auto_t *team = cards ? account_team(intake, "", ~(uint32_t)STAFF_FORMER, error) : NULL;
     if (!team)
         return NULL;
-    json_t *places = json_object();
+    json_t *associations = json_object();
     for (size_t i = 0; i < json_array_size(team); i++)
-        wf_put_flag(places, wf_text_in(json_array_get(team, i), "association"), true);
+        wf_put_flag(associations, wf_text_in(json_array_get(team, i), "association"), true);
     for (size_t i = 0; i < cards->count; i++) {
         const struct portal_card *card = &cards->list[i];
-        for (int32_t at = 0; !card->revoked && at < card->association_count; at++)
-            wf_put_flag(places, card->associations[at].id, true);
+        for (int32_t index = 0; !card->revoked && index < card->association_count; index++)
+            wf_put_flag(associations, card->associations[index].id, true);
     }
-    return places;
+    return associations;
 }
 
 int account_served_answer(void *service, struct wf_worker *worker, const ProtobufCMessage *payload,
@@ -236,9 +239,9 @@ int account_served_answer(void *service, struct wf_worker *worker, const Protobu
                           struct wf_error *error)
 {
     (void)worker, (void)payload, (void)id, (void)state;
-    json_auto_t *places = account_served(service, error);
-    if (!places)
+    json_auto_t *associations = account_served(service, error);
+    if (!associations)
         return -1;
-    wf_json_dump(places, reply);
+    wf_json_dump(associations, reply);
     return 0;
 }

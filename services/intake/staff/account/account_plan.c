@@ -63,8 +63,8 @@ static bool has_line(const struct account_event *event, uint32_t line)
     return false;
 }
 
-/* The act has only numbers, so no detail of a condition can reach the letter. */
-static void tell_conditions(struct outcome_plan *outcomes, const struct account_event *event)
+/* Emails the conditions that the act lists.  The act has only their numbers, so no detail can reach the letter. */
+static void send_conditions(struct outcome_plan *outcomes, const struct account_event *event)
 {
     struct wf_buffer list = {0};
     unsigned count = 0;
@@ -136,7 +136,7 @@ static void write_to_account(struct outcome_plan *outcomes, const struct account
                     (struct letter){.name = "staff-review-over", .values = {{"case", review}}});
         break;
     case ACCOUNT_MAIL_CONDITIONS:
-        tell_conditions(outcomes, event);
+        send_conditions(outcomes, event);
         break;
     case ACCOUNT_MAIL_PRINTED:
         send_letter(outcomes, event,
@@ -189,7 +189,8 @@ static void leave_file(void *context, const char *id, const struct read_brief *b
         wf_plan_send(leaving->plan, WF_MESSAGE_HELPER_DROPPED, id, &message.base);
 }
 
-/* Whoever is no longer an advisor must not hear how their applicants fare. */
+/* Takes the account off its applicants' files at each association where this step ended its role as an advisor.  A
+ * former advisor must not hear how they fare. */
 static int leave_applicants(struct intake *intake, const char *id,
                             const struct account_state *before, const struct account_state *after,
                             struct wf_plan *plan, struct wf_error *error)

@@ -43,14 +43,17 @@ static int admit_again(struct intake *intake, const char *id, struct wf_error *e
                : 0;
 }
 
-/* True if this staff member is emailed about the act.  An association's first coordinator has no
- * colleague, so everyone with a role there or in operations is told. */
+/* True if this staff member is emailed about the act.  The first row that fits applies:
+ *   a role in the network       operations, and for a registrar all coordinators
+ *   a role in operations        operations, and for an auditor all coordinators
+ *   a role given by operations  everyone there or in operations, since a first coordinator has no colleague
+ *   anything else               the association's coordinators */
 static bool hears_of(const struct wf_event_meta *meta, const Endorse__V1__AccountAct *act,
                      const json_t *member)
 {
-    const char *at = json_string_value(json_object_get(member, "association"));
+    const char *scope = json_string_value(json_object_get(member, "association"));
     json_int_t role = wf_number_in(member, "role");
-    bool is_here = strcmp(at, act->association) == 0;
+    bool is_here = strcmp(scope, act->association) == 0;
     if (act->kind == KIND(GRANT) && strcmp(act->association, STAFF_NETWORK) == 0)
         return role == STAFF_OPERATIONS ||
                (role == STAFF_COORDINATOR && act->role == STAFF_REGISTRAR);
@@ -58,7 +61,7 @@ static bool hears_of(const struct wf_event_meta *meta, const Endorse__V1__Accoun
         return role == STAFF_OPERATIONS ||
                (role == STAFF_COORDINATOR && act->role == STAFF_AUDITOR);
     if (act->kind == KIND(GRANT) && wf_is_staff_of(meta->actor, STAFF_OPS))
-        return is_here || strcmp(at, STAFF_OPS) == 0;
+        return is_here || strcmp(scope, STAFF_OPS) == 0;
     return is_here && role == STAFF_COORDINATOR;
 }
 
@@ -68,22 +71,23 @@ static int add_witnesses(struct intake *intake, const struct wf_event_meta *meta
                          Endorse__V1__AccountAct *act, GPtrArray *ids, struct wf_error *error)
 {
     const char *actor = wf_staff_account(meta->actor);
-    bool denies = act->kind == KIND(UNTIE) && strcmp(actor, meta->self.id) == 0;
-    bool opens_files =
+    bool denies_own_record = act->kind == KIND(UNTIE) && strcmp(actor, meta->self.id) == 0;
+    bool grants_access_to_files =
         act->kind == KIND(GRANT) && !(act->role & (STAFF_REVIEWER | STAFF_ADVISOR | STAFF_BLIND)) &&
         wf_is_staff_of(meta->actor, act->association) && strcmp(act->association, STAFF_OPS) != 0;
     char here[STAFF_SCOPE_MAX + 1];
     struct own own;
-    if (!denies && !opens_files)
+    if (!denies_own_record && !grants_access_to_files)
         return 0;
     if (own_open(&own, intake, actor, wf_staff_association(meta->actor, here), error))
         return -1;
-    act->is_alone = denies && own_notify_of_denial(&own, act->person, ids);
-    act->is_concerned = opens_files && own_notify_of_role(&own, meta->self.id, ids);
+    act->is_alone = denies_own_record && own_notify_of_denial(&own, act->person, ids);
+    act->is_concerned = grants_access_to_files && own_notify_of_role(&own, meta->self.id, ids);
     own_close(&own);
     return 0;
 }
 
+/* Whether the act can send its holder a letter that they did not ask for. */
 static bool writes_unasked(const Endorse__V1__AccountAct *act)
 {
     return act->kind == KIND(GRANT) || act->kind == KIND(SIGN_IN) ||

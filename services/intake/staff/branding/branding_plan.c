@@ -86,7 +86,7 @@ static int fees_plan(void *service, const void *before, const void *event,
     return 0;
 }
 
-static void say_branding(const void *event, const char *locale, struct wf_buffer *out)
+static void format_branding_event(const void *event, const char *locale, struct wf_buffer *out)
 {
     const struct branding_event *set = event;
     bool is_shown = set->branding.inactive_list == WF_INACTIVE_LIST_SHOWN;
@@ -99,14 +99,14 @@ static void say_branding(const void *event, const char *locale, struct wf_buffer
         wf_buffer_text(out, TEXT_BRANDING_SET);
 }
 
-static void say_wording(const void *event, const char *locale, struct wf_buffer *out)
+static void format_wording_event(const void *event, const char *locale, struct wf_buffer *out)
 {
     const struct wording_event *set = event;
     (void)locale;
     wf_buffer_text(out, set->kind == WORDING_EVENT_DRAFT ? TEXT_WORDING_DRAFT : TEXT_WORDING_USED);
 }
 
-static void say_fees(const void *event, const char *locale, struct wf_buffer *out)
+static void format_fees_event(const void *event, const char *locale, struct wf_buffer *out)
 {
     static const char *const texts[FEES_EVENT_COUNT] = {[FEES_EVENT_TICK] = "",
                                                         [FEES_EVENT_SET] = TEXT_FEES_SET,
@@ -155,7 +155,7 @@ const struct wf_machine branding_machine = {
     .read = branding_read,
     .write = branding_write,
     .plan = branding_plan,
-    .format_event = say_branding,
+    .format_event = format_branding_event,
     .format_waiting = format_waiting,
     .show = show_branding,
 };
@@ -172,7 +172,7 @@ const struct wf_machine wording_machine = {
     .read = wording_read,
     .write = wording_write,
     .plan = wording_plan,
-    .format_event = say_wording,
+    .format_event = format_wording_event,
     .format_waiting = format_waiting,
     .show = show_wording,
 };
@@ -189,7 +189,7 @@ const struct wf_machine fees_machine = {
     .read = fees_read,
     .write = fees_write,
     .plan = fees_plan,
-    .format_event = say_fees,
+    .format_event = format_fees_event,
     .format_waiting = format_waiting,
     .show = show_fees,
 };

@@ -43,6 +43,8 @@ static int seal_line(struct intake *intake, const struct wf_event_meta *meta,
     return result;
 }
 
+/* Packs the note with the account of the reviewer whom it names.  No account is set if the reviewer has died, or is
+ * the one who ended the review.  A damaged record of the person is ignored. */
 static int find_reviewer(struct intake *intake, const char *association,
                          Endorse__V1__StaffReviewNoted note, struct wf_buffer *kept,
                          struct wf_error *error)
@@ -115,12 +117,12 @@ int staff_log_decode(void *service, const ProtobufCMessage *payload, void *event
 static struct wf_verdict step(const void *policy, const void *before, const void *event,
                               wf_time now, void *after, void *effects)
 {
-    const struct staff_log_event *told = event;
+    const struct staff_log_event *input = event;
     (void)policy, (void)now, (void)effects;
-    if (!told->length && !told->account[0])
+    if (!input->length && !input->account[0])
         return wf_ignored();
     ((struct staff_log_state *)after)->count =
-        ((const struct staff_log_state *)before)->count + (told->length > 0);
+        ((const struct staff_log_state *)before)->count + (input->length > 0);
     return wf_applied();
 }
 
@@ -154,7 +156,7 @@ static void append(const struct intake *intake, const struct staff_log_event *ev
         wf_plan_send(plan, WF_MESSAGE_DEED_COPIED, STAFF_OPS, &copy.base);
 }
 
-static void tell_reviewer(const struct staff_log_event *event, struct wf_plan *plan)
+static void notify_reviewer(const struct staff_log_event *event, struct wf_plan *plan)
 {
     Endorse__V1__AccountAct act = ENDORSE__V1__ACCOUNT_ACT__INIT;
     act.kind = ENDORSE__V1__ACCOUNT_ACT_KIND__ACCOUNT_ACT_TELL_REVIEW;
@@ -173,14 +175,14 @@ static int staff_log_plan(void *service, const void *before, const void *event,
                           struct wf_verdict verdict, const void *after, const void *effects,
                           struct wf_plan *plan, struct wf_error *error)
 {
-    const struct staff_log_event *told = event;
+    const struct staff_log_event *input = event;
     (void)before, (void)verdict, (void)effects, (void)error;
-    if (told->entered)
-        staff_log_list_group(told->entered, plan);
-    if (told->length)
-        append(service, told, ((const struct staff_log_state *)after)->count, plan);
+    if (input->entered)
+        staff_log_list_group(input->entered, plan);
+    if (input->length)
+        append(service, input, ((const struct staff_log_state *)after)->count, plan);
     else
-        tell_reviewer(told, plan);
+        notify_reviewer(input, plan);
     return 0;
 }
 

@@ -25,10 +25,13 @@ struct reading {
     const char *word, *about;
     json_int_t roles, since, after_wall, max;
     json_int_t number; /* of the next entry; 0: the reading is over */
-    json_t *rows, *ended, *undone;
+    json_t *rows;
+    json_t *ended; /* IDs of acts whose end was read, so that their older entries are skipped */
+    json_t *
+        undone; /* the time of each Undo that was read, by "<association> <about> <what it undoes>" */
     size_t bytes;
-    wf_time
-        broken_at; /* when the last good entry before a bad one was written; -1: none has come yet */
+    /* The time of the last good entry before a bad one.  0: none was bad; -1: no good one has been read since. */
+    wf_time broken_at;
     int64_t first; /* number of chunk[0] */
     const Endorse__V1__Deed *chunk[CHUNK];
     struct wf_arena arena;
@@ -36,6 +39,7 @@ struct reading {
     bool has_failed;
 };
 
+/* Puts the entry into `chunk` if its tag is right.  Otherwise its slot stays NULL, which marks it as bad. */
 static void take_entry(void *context, uint64_t number, struct wf_bytes entry)
 {
     struct reading *reading = context;
@@ -138,6 +142,7 @@ static json_int_t follow_undoing(struct reading *reading, const Endorse__V1__Dee
     return undone_at;
 }
 
+/* Handles the next older entry.  `line` is NULL if that is missing or was tampered with. */
 static void read_line(struct reading *reading, const Endorse__V1__Deed *line)
 {
     if (!line || reading->broken_at < 0)

@@ -7,7 +7,7 @@
 #include "wf_keyring.h"
 #include "wf_seal.h"
 
-#define PLACE "deeds/reason"
+#define SEAL_LABEL "deeds/reason"
 
 static void name_association(const Endorse__V1__Deed *line, struct wf_about *about)
 {
@@ -44,8 +44,8 @@ static struct wf_about about_one(const Endorse__V1__Deed *line, size_t i)
     return one;
 }
 
-/* One reason for several records may name any of them, so it has a secret of its own, which the erasure of any
- * destroys.  `about` names nobody if one was erased already. */
+/* Names a key of its own in `about` for a reason about several people.  The reason may name any of them, so the
+ * erasure of any destroys that key.  `about` stays empty if one of them was erased already. */
 static int find_group(const struct intake *intake, const Endorse__V1__Deed *line,
                       struct wf_about *about, struct wf_error *error)
 {
@@ -68,7 +68,7 @@ static int find_group(const struct intake *intake, const Endorse__V1__Deed *line
 
 void staff_log_list_group(const Endorse__V1__Deed *line, struct wf_plan *plan)
 {
-    struct wf_about owner, place = {0};
+    struct wf_about owner, scope = {0};
     if (!line->n_people || !wf_personal_owner(line->reason, &owner))
         return;
     g_autoptr(GPtrArray) ids = g_ptr_array_new();
@@ -77,8 +77,8 @@ void staff_log_list_group(const Endorse__V1__Deed *line, struct wf_plan *plan)
     /* Why an account was tied to a record also speaks of the account's owner. */
     if (g_str_has_prefix(line->about, "account/"))
         g_ptr_array_add(ids, line->about + strlen("account/"));
-    name_association(line, &place);
-    erasure_list_group(plan, owner.application, place.association, ids);
+    name_association(line, &scope);
+    erasure_list_group(plan, owner.application, scope.association, ids);
 }
 
 int staff_log_seal_reason(const struct intake *intake, Endorse__V1__Deed *line,
@@ -97,12 +97,13 @@ int staff_log_seal_reason(const struct intake *intake, Endorse__V1__Deed *line,
         return result;
     }
     line->reason = (char *)"";
-    wf_seal(wf_keyring_newest(intake->person_key, WF_KEY_SEALS), PLACE, reason, sealed);
+    wf_seal(wf_keyring_newest(intake->person_key, WF_KEY_SEALS), SEAL_LABEL, reason, sealed);
     line->sealed_reason = (ProtobufCBinaryData){sealed->length, sealed->data};
     return 0;
 }
 
-/* Earlier releases sealed every reason under a key of the installation, which no erasure destroys. */
+/* Opens a reason that is sealed under the installation's key, unless its subject was erased.  Earlier releases
+ * sealed every reason that way, and no erasure destroys that key. */
 static int open_sealed(const struct intake *intake, const Endorse__V1__Deed *line,
                        struct wf_buffer *reason, struct wf_error *error)
 {
@@ -113,7 +114,7 @@ static int open_sealed(const struct intake *intake, const Endorse__V1__Deed *lin
         wf_personal_is_erased(wf_worker_store(intake->worker), &about, &is_erased, error))
         return -1;
     if (!is_erased)
-        (void)wf_keyring_unseal(intake->person_key, WF_KEY_SEALS, PLACE, sealed, reason);
+        (void)wf_keyring_unseal(intake->person_key, WF_KEY_SEALS, SEAL_LABEL, sealed, reason);
     return 0;
 }
 

@@ -23,19 +23,20 @@ static json_t *blank_row(const json_t *row, enum own_kind kind)
                      "hidden", kind == OWN_TIED ? STAFF_OWN_CASE : STAFF_OWN_NAME);
 }
 
-/* A damaged application does not say whose it is, so it counts as the reader's if they have any record. */
-static int judge_subject(const struct own *own, json_t *known, const char *about,
+/* Sets `kind` to what the subject `about` is to the reader, and caches that in `kinds_by_subject`.  A damaged
+ * application does not say whose it is, so it counts as the reader's if they have any record. */
+static int judge_subject(const struct own *own, json_t *kinds_by_subject, const char *about,
                          enum own_kind *kind, struct wf_error *error)
 {
     struct wf_error failure = {0};
-    *kind = (enum own_kind)wf_number_in(known, about);
-    if (json_object_get(known, about))
+    *kind = (enum own_kind)wf_number_in(kinds_by_subject, about);
+    if (json_object_get(kinds_by_subject, about))
         return 0;
     if (own_subject(own, about, kind, &failure) && failure.code != WF_BROKEN)
         return wf_fail(error, failure.code, "%s", failure.text);
     if (failure.code == WF_BROKEN && g_hash_table_size(own->tied))
         *kind = OWN_TIED;
-    wf_put_number(known, about, *kind);
+    wf_put_number(kinds_by_subject, about, *kind);
     return 0;
 }
 
@@ -55,7 +56,7 @@ static void add_name(const struct own *own, json_t *names, json_t *row)
     wf_put_optional(row, "aboutName", wf_text_in(names, about));
 }
 
-/* One reason for several people may speak of any of them. */
+/* The first kind other than OWN_OTHER among the entry's people, since its reason may speak of any of them. */
 static enum own_kind judge_people(const struct own *own, const json_t *people)
 {
     enum own_kind kind = OWN_OTHER;
@@ -70,7 +71,7 @@ int staff_log_screen(struct intake *intake, const Endorse__V1__StaffQuestion *qu
     const char *account = question->account, *scope = question->association;
     bool has_names = strcmp(scope, STAFF_OPS) != 0 &&
                      (question->role == STAFF_COORDINATOR || question->role == STAFF_AUDITOR);
-    json_auto_t *known = json_object();
+    json_auto_t *kinds_by_subject = json_object();
     json_auto_t *names = json_object();
     struct own own;
     int result = own_open(&own, intake, account, scope, error);
@@ -82,7 +83,7 @@ int staff_log_screen(struct intake *intake, const Endorse__V1__StaffQuestion *qu
         mark_erased(&own, row, actor, "isByErased");
         if (g_str_has_prefix(about, "account/"))
             mark_erased(&own, row, about + strlen("account/"), "isAboutErased");
-        result = judge_subject(&own, known, about, &kind, error);
+        result = judge_subject(&own, kinds_by_subject, about, &kind, error);
         if (kind == OWN_OTHER)
             kind = judge_people(&own, json_object_get(row, "people"));
         (void)json_object_del(row, "people");

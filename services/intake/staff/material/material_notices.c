@@ -238,7 +238,8 @@ static int check_pack(void *context, const char *path, const char *name, struct 
     return 0;
 }
 
-/* A single folder is the shipped one, whose packs for score files no form names. */
+/* Checks the scoring of each exam, and the rule packs in the operator's own folder, the first of the setting.  If
+ * there is only one folder, it is the shipped one and is skipped: no form names its packs for score files. */
 static void check_packs(struct survey *survey)
 {
     g_auto(GStrv) folders =

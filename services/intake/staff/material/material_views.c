@@ -50,7 +50,8 @@ static int load_exam(struct intake *intake, const char *id, struct wf_material *
     return result;
 }
 
-/* A chief reader who has applied must not choose their own exam, by publishing one or by retiring the others. */
+/* Refuses to publish an exam, or to retire a published one, that the chief reader could need to take.  Either act
+ * would let them choose their own exam. */
 static int judge_exam_act(const struct own *own, const struct wf_staff_request *request,
                           struct wf_error *error)
 {
@@ -263,7 +264,9 @@ int materials_answer(void *service, struct wf_worker *worker, const ProtobufCMes
 
 /* ---- one stored version ---- */
 
-/* A draft can still become any category's, but whoever saved it knows its words anyway. */
+/* judge_reading() for a stored version.  A draft is judged as if for every category, since it can still become any
+ * category's.  A publisher may read a draft that they saved last, since they know its words; `refusal` is then not
+ * set. */
 static int judge_stored(const struct viewing *viewing, const char **refusal, struct wf_error *error)
 {
     const struct material_state *state = viewing->state;
@@ -287,6 +290,7 @@ static json_t *view_one(void *context, const json_t *asked, struct wf_error *err
     if (!state || material_state_of(state) == MATERIAL_NONE)
         return not_found(error);
     bool is_ours = strcmp(state->scope, viewing->question->association) == 0;
+    /* Another scope's version is visible only if it is published and belongs to no one association. */
     if (!is_ours && (!state->since || material_association(state->scope)[0]))
         return not_found(error);
     if (judge_stored(viewing, &refusal, error))

@@ -47,7 +47,9 @@ static void add_whom_to_ask(const struct own *own, json_t *row, const char *pers
     wf_put(row, "ask", names);
 }
 
-/* A tie can name any ID, so a name comes only with a record that the asker may see anyway, or that is the owner's. */
+/* Adds the row of one record; `how` says how it relates to the member.  A record that only other associations have
+ * is listed just for the owner and the terminal.  A tie can name any ID, so the name is added only if the asker may
+ * see people anyway, or if it is like the member's. */
 static void add_row(const struct asking *asking, json_t *rows, const char *id, const char *how)
 {
     const struct own *own = &asking->own;
@@ -172,7 +174,8 @@ static json_t *view_addressed(void *context, const json_t *asked, struct wf_erro
     return json_pack("{s:o}", "ids", ids);
 }
 
-/* "conflict" {people, file}: {isInvolved} if the member is one of them or has a part in the file, and {isNamed} and perhaps the {namesake} if one has their name */
+/* "conflict" {people, file}: {isInvolved} if the member is one of the people or has a part in the file, {isNamed} if
+ * a namesake has a part in the file, and the ID of a {namesake} among the people, if there is one. */
 static json_t *view_conflict(void *context, const json_t *asked, struct wf_error *error)
 {
     const struct own *own = &((const struct asking *)context)->own;
@@ -195,8 +198,9 @@ static json_t *view_conflict(void *context, const json_t *asked, struct wf_error
                      "namesake", namesake);
 }
 
-/* "entering" {rows: [{id, name, email}]}: the gate knows a record as the member's own only once it has their address, or
- * has their name and is on the association's list.  The answer says it beforehand, as {ID: {reason, text}}. */
+/* "entering" {rows: [{id, name, email}]}: {ID: {reason, text?}} for each row that would become the member's own
+ * record or a namesake's once it is entered.  The gate cannot tell that beforehand, since it knows a record only
+ * once that has their address, or has their name and is on the association's list. */
 static json_t *view_entering(void *context, const json_t *asked, struct wf_error *error)
 {
     const struct own *own = &((const struct asking *)context)->own;
@@ -205,11 +209,11 @@ static json_t *view_entering(void *context, const json_t *asked, struct wf_error
     (void)error;
     FOR_EACH_IN (row, rows) {
         const char *id = wf_text_in(row, "id"), *email = wf_text_in(row, "email");
-        enum account_tie_kind said = account_tie_of(&own->member->state, id);
-        if (own_has_address(own, email) && said != ACCOUNT_UNTIED)
+        enum account_tie_kind tie = account_tie_of(&own->member->state, id);
+        if (own_has_address(own, email) && tie != ACCOUNT_UNTIED)
             wf_put(found, id,
                    json_pack("{s:s s:s}", "reason", STAFF_OWN_CASE, "text", TEXT_OWN_CASE));
-        else if (said != ACCOUNT_UNTIED && own_has_name(own, wf_text_in(row, "name")) &&
+        else if (tie != ACCOUNT_UNTIED && own_has_name(own, wf_text_in(row, "name")) &&
                  own_person(own, id) == OWN_OTHER)
             wf_put(found, id, json_pack("{s:s}", "reason", STAFF_OWN_NAME));
     }

@@ -30,7 +30,7 @@ static int refuse(struct wf_error *error, const char *text)
 
 /* ---- whom a request is about ---- */
 
-static void add(GPtrArray *subjects, const char *kind, const char *id)
+static void add_subject(GPtrArray *subjects, const char *kind, const char *id)
 {
     if (id[0])
         g_ptr_array_add(subjects, g_strconcat(kind, "/", id, NULL));
@@ -39,28 +39,29 @@ static void add(GPtrArray *subjects, const char *kind, const char *id)
 static void add_address(GPtrArray *subjects, const struct wf_address *to)
 {
     if (strcmp(to->kind, "application") == 0 || to->service == WF_REFERENCE)
-        add(subjects, "application", to->id);
+        add_subject(subjects, "application", to->id);
     else if (strcmp(to->kind, "person") == 0)
-        add(subjects, "person", to->id);
+        add_subject(subjects, "person", to->id);
     else if (to->service == WF_RENEWAL && strchr(to->id, '~'))
-        add(subjects, "person", strchr(to->id, '~') + 1);
+        add_subject(subjects, "person", strchr(to->id, '~') + 1);
 }
 
-/* The list of files shows one's own too, without what is confidential. */
+/* Lists whom the request is about, as "person/<id>" and "application/<id>".  The arguments of FILES_ASKED do not
+ * count, because the list of files shows one's own too, without what is confidential. */
 static GPtrArray *subjects_of(const struct wf_staff_request *request, const json_t *arguments)
 {
     GPtrArray *subjects = g_ptr_array_new_with_free_func(g_free);
     add_address(subjects, &request->to);
-    add(subjects, "person", wf_named_text(request->payload, "person_id"));
-    add(subjects, "person", wf_named_text(request->payload, "other_person_id"));
+    add_subject(subjects, "person", wf_named_text(request->payload, "person_id"));
+    add_subject(subjects, "person", wf_named_text(request->payload, "other_person_id"));
     if (request->message == WF_MESSAGE_ACCOUNT_ACT)
-        add(subjects, "person", wf_named_text(request->payload, "person"));
+        add_subject(subjects, "person", wf_named_text(request->payload, "person"));
     if (request->message == WF_MESSAGE_DOCUMENT_ACT)
-        add(subjects, "application", wf_named_text(request->payload, "application_id"));
+        add_subject(subjects, "application", wf_named_text(request->payload, "application_id"));
     if (request->message != WF_MESSAGE_FILES_ASKED) {
-        add(subjects, "person", wf_text_in(arguments, "person"));
-        add(subjects, "person", wf_text_in(arguments, "other"));
-        add(subjects, "application", wf_text_in(arguments, "application"));
+        add_subject(subjects, "person", wf_text_in(arguments, "person"));
+        add_subject(subjects, "person", wf_text_in(arguments, "other"));
+        add_subject(subjects, "application", wf_text_in(arguments, "application"));
     }
     return subjects;
 }
@@ -84,11 +85,11 @@ static bool are_rows_served(const struct own *own, const json_t *rows)
 
 static bool names_only_served(const struct own *own, json_t *only)
 {
-    bool does = json_is_object(only);
+    bool are_served = json_is_object(only);
     const char *id = NULL;
     const json_t *value = NULL;
-    json_object_foreach(only, id, value) does &= own_person(own, id) != OWN_OUTSIDE;
-    return does;
+    json_object_foreach(only, id, value) are_served &= own_person(own, id) != OWN_OUTSIDE;
+    return are_served;
 }
 
 static bool is_view_for_stand_in(const struct own *own, enum wf_message message,
@@ -136,6 +137,7 @@ static bool helps_served_case(const struct own *own, const char *id, bool may_be
     return helps;
 }
 
+/* Whether the act ties or unties a record that a colleague has denied, and the asker may confirm that denial. */
 static bool settles_a_question(const struct own *own, const struct wf_staff_request *request)
 {
     const Endorse__V1__AccountAct *act = (const void *)request->payload;
@@ -145,9 +147,10 @@ static bool settles_a_question(const struct own *own, const struct wf_staff_requ
            own_may_confirm(own, member, act->person);
 }
 
-/* What the pages of one case need beside that case.  The lists of files and of the Record leave out the rest. */
-static bool helps_stand_in(const struct own *own, const struct wf_staff_request *request,
-                           const json_t *arguments)
+/* Whether a stand-in may make this request although it is not just about a case that they serve.  These are what the
+ * pages of one case need beside that case.  The lists of files and of the Record filter their own rows. */
+static bool is_allowed_to_stand_in(const struct own *own, const struct wf_staff_request *request,
+                                   const json_t *arguments)
 {
     switch ((int)request->message) {
     case WF_MESSAGE_FILES_ASKED:
@@ -176,7 +179,9 @@ static bool helps_stand_in(const struct own *own, const struct wf_staff_request 
 
 /* ---- the judgement ---- */
 
-/* A damaged application takes no act and gives no answer, and trying it is how operations hears of the damage. */
+/* Refuses a request about the asker's own case or a namesake's, and a stand-in's request outside their task.  A
+ * damaged subject is let through if the request goes to intake: it takes no act and gives no answer there, and the
+ * attempt is how operations hears of the damage. */
 static int judge(const struct own *own, struct wf_staff_request *request, const json_t *arguments,
                  struct wf_error *error)
 {
@@ -193,8 +198,9 @@ static int judge(const struct own *own, struct wf_staff_request *request, const 
         }
         is_outside |= kind == OWN_OUTSIDE;
     }
-    return is_outside && !helps_stand_in(own, request, arguments) ? refuse(error, TEXT_OWN_OUTSIDE)
-                                                                  : 0;
+    return is_outside && !is_allowed_to_stand_in(own, request, arguments)
+               ? refuse(error, TEXT_OWN_OUTSIDE)
+               : 0;
 }
 
 /* True for acts that only record what a person paid, sent, or signed, and need no judgement. */
@@ -340,7 +346,8 @@ static bool has_other_coordinator(const struct own *own, const char *association
     return false;
 }
 
-/* What an account's core cannot know, since it depends on other accounts and on people's records. */
+/* Refuses to untie a record that only other associations have, and to give a role in another scope that has a
+ * coordinator.  An account's core cannot check these, since they depend on other accounts and on people's records. */
 static int judge_account_act(const struct own *own, const struct wf_staff_request *request,
                              struct wf_error *error)
 {
@@ -356,8 +363,9 @@ static int judge_account_act(const struct own *own, const struct wf_staff_reques
     return 0;
 }
 
-/* These are about staff, or tell nothing of a case.  Signing in must not wait for the list of people.  Each step of a
- * bulk act comes here by itself. */
+/* True for requests that skip the gate: they are about staff, or tell nothing of a case.  Those on one's own account
+ * skip it because signing in must not wait for the list of people.  A bulk act skips it because each of its steps
+ * comes here by itself. */
 static bool needs_no_judgement(const struct wf_staff_request *request)
 {
     enum wf_message message = request->message;
@@ -401,6 +409,7 @@ static void use_cached_closed_records(struct own *own, const char *actor)
 {
     struct intake *intake = own->intake;
     wf_time age = wf_worker_now(intake->worker) - intake->staff->gate_closed_at;
+    /* The cache `gate_closed` is the actor, then the IDs of the closed records, then NULL. */
     if (!intake->staff->gate_closed || age < 0 || age >= WF_SECOND ||
         strcmp(intake->staff->gate_closed[0], actor) != 0) {
         g_autoptr(GPtrArray) closed = own_closed_records(own);

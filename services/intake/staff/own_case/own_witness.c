@@ -21,7 +21,8 @@ static GList *members_in_order(GHashTable *members)
 
 /* ---- who confirms that a record is someone else's ---- */
 
-static bool is_question_here(const struct own *own, const struct account_member *member,
+/* Whether `member` has a role in this scope or audits all, and the record is closed to them here as a namesake's. */
+static bool is_namesake_here(const struct own *own, const struct account_member *member,
                              const char *person)
 {
     struct own theirs;
@@ -29,20 +30,20 @@ static bool is_question_here(const struct own *own, const struct account_member 
         !(account_roles_at(&member->state, STAFF_OPS) & STAFF_AUDITOR))
         return false;
     own_open_beside(&theirs, own, member, own->scope);
-    bool is = own_person(&theirs, person) == OWN_NAMESAKE;
+    bool is_namesake = own_person(&theirs, person) == OWN_NAMESAKE;
     own_close(&theirs);
-    return is;
+    return is_namesake;
 }
 
 bool own_may_confirm(const struct own *own, const struct account_member *member, const char *person)
 {
     uint32_t roles = account_roles_at(&own->member->state, own->scope);
-    bool has_say = roles & STAFF_COORDINATOR ||
-                   (roles & STAFF_STAND_IN &&
-                    (account_roles_at(&member->state, own->scope) & STAFF_COORDINATOR ||
-                     g_hash_table_contains(own->served, person)));
-    return has_say && own_relation(own, person) == OWN_OTHER &&
-           is_question_here(own, member, person);
+    bool has_confirming_role = roles & STAFF_COORDINATOR ||
+                               (roles & STAFF_STAND_IN &&
+                                (account_roles_at(&member->state, own->scope) & STAFF_COORDINATOR ||
+                                 g_hash_table_contains(own->served, person)));
+    return has_confirming_role && own_relation(own, person) == OWN_OTHER &&
+           is_namesake_here(own, member, person);
 }
 
 GPtrArray *own_confirmers(const struct own *own, const char *person)
@@ -167,8 +168,9 @@ static bool has_any_denial(GHashTable *members)
     return false;
 }
 
-/* Most installations have no such question, and then the list of people is not read for it. */
-static int tell_condition(struct intake *intake, struct wf_error *error)
+/* Raises the condition for the denials that no colleague can confirm, or clears it.  Most installations have no
+ * denial, and then the list of people is not read. */
+static int report_condition(struct intake *intake, struct wf_error *error)
 {
     GHashTable *members = account_members(intake, error);
     g_autoptr(GPtrArray) lines = g_ptr_array_new_with_free_func(g_free);
@@ -199,7 +201,7 @@ wf_time own_turn(struct intake *intake, wf_time now)
     intake->staff->own_look_at = now + look_every;
     if (!wf_worker_is_busy(intake->worker) &&
         ((person_earlier_names_are_read(intake) && person_earlier_names_refresh(intake, &error)) ||
-         (intake->owns_door && tell_condition(intake, &error))) &&
+         (intake->owns_door && report_condition(intake, &error))) &&
         error.code != WF_AGAIN)
         wf_log(WF_LOG_STORE_LOST, "cause=%s", error.text);
     return intake->staff->own_look_at;

@@ -138,12 +138,12 @@ static int restores_plan(void *service, const void *before, const void *event,
                          struct wf_verdict verdict, const void *after, const void *effects,
                          struct wf_plan *plan, struct wf_error *error)
 {
-    const struct restores_event *told = event;
+    const struct restores_event *input = event;
     (void)service, (void)before, (void)after, (void)effects, (void)error;
-    if (verdict.step == WF_APPLIED && told->kind == RESTORES_LISTED)
-        keep_part(told, plan);
-    if (verdict.step == WF_APPLIED && told->kind == RESTORES_NOTED)
-        write_letters(told, plan);
+    if (verdict.step == WF_APPLIED && input->kind == RESTORES_LISTED)
+        keep_part(input, plan);
+    if (verdict.step == WF_APPLIED && input->kind == RESTORES_NOTED)
+        write_letters(input, plan);
     return 0;
 }
 

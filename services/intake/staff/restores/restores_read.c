@@ -49,6 +49,8 @@ static int add_act(const struct own *own, const Endorse__V1__StaffQuestion *ques
     const char *person = act->person[0] ? act->person : stored;
     if (find_erasure(own, act->about, person, &is_erased, error))
         return -1;
+    /* Leave out an act on someone who is erased or closed to the asker.  A stand-in (`served`) also gets no act that
+     * is about no person. */
     if (is_erased || (person[0] ? own_person(own, person) != OWN_OTHER : own->served != NULL))
         return 0;
     const struct person_entry *entry =
