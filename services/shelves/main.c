@@ -25,13 +25,13 @@ struct reader {
     struct wf_error error;
 };
 
-static bool opens(struct wf_document_location location, const char *digits)
+static bool can_open(struct wf_document_location location, const char *key_base64)
 {
     uint8_t key[32];
     struct wf_buffer content = {0};
     struct wf_error error = {0};
-    bool is_whole = sodium_base642bin(key, sizeof key, digits, strlen(digits), NULL, NULL, NULL,
-                                      sodium_base64_VARIANT_ORIGINAL) == 0 &&
+    bool is_whole = sodium_base642bin(key, sizeof key, key_base64, strlen(key_base64), NULL, NULL,
+                                      NULL, sodium_base64_VARIANT_ORIGINAL) == 0 &&
                     wf_document_read(location, key, &content, &error) == 0;
     wf_buffer_fini(&content);
     return is_whole;
@@ -40,7 +40,7 @@ static bool opens(struct wf_document_location location, const char *digits)
 /* Adds a document's row, unless an erasure has destroyed its key.  A document whose key is damaged
  * is listed, but cannot be opened. */
 static void add_row(struct reader *reader, const char *shelf, const struct document *document,
-                    bool reads, json_t *rows)
+                    bool tries_opening, json_t *rows)
 {
     struct wf_document_location location = {wf_config_text(reader->config, "state_dir"), shelf,
                                             document->file};
@@ -50,17 +50,19 @@ static void add_row(struct reader *reader, const char *shelf, const struct docum
         wf_personal_open(reader->store, reader->person_key, document->key, &key, &reader->error);
     (void)wf_personal_owner(document->key, &about);
     if (has_failed || key.length)
-        wf_append(rows,
-                  json_pack("{s:s++ s:s s:s s:s s:i s:b s:b}", "name", shelf, "-", document->file,
-                            "association", about.association, "person", about.person, "application",
-                            about.application, "size", document->size, "is_removed",
-                            document->state == DOCUMENT_REMOVED, "is_whole",
-                            reads && !has_failed && opens(location, wf_buffer_string(&key))));
+        wf_append(
+            rows,
+            json_pack("{s:s++ s:s s:s s:s s:i s:b s:b}", "name", shelf, "-", document->file,
+                      "association", about.association, "person", about.person, "application",
+                      about.application, "size", document->size, "is_removed",
+                      document->state == DOCUMENT_REMOVED, "is_whole",
+                      tries_opening && !has_failed && can_open(location, wf_buffer_string(&key))));
     wf_buffer_fini(&key);
 }
 
-/* Prints null for a record that cannot be read. */
-static int tell(struct reader *reader, const char *shelf, bool reads)
+/* Prints the shelf's rows, or null if its record cannot be read. Without `tries_opening`, "is_whole" is false in
+ * every row. Returns -1, and prints nothing, if the store answers WF_AGAIN. */
+static int print_shelf(struct reader *reader, const char *shelf, bool tries_opening)
 {
     struct wf_load load = {.kind = documents_machine.kind, .id = shelf};
     struct documents *documents = g_new0(struct documents, 1);
@@ -72,7 +74,7 @@ static int tell(struct reader *reader, const char *shelf, bool reads)
     for (int32_t i = 0; is_read && reader->error.code != WF_AGAIN && i < documents->count; i++) {
         const struct document *one = &documents->list[i];
         if (one->state == DOCUMENT_KEPT || one->state == DOCUMENT_REMOVED)
-            add_row(reader, shelf, one, reads, rows);
+            add_row(reader, shelf, one, tries_opening, rows);
     }
     g_free(documents);
     if (reader->error.code == WF_AGAIN)
@@ -101,7 +103,7 @@ int main(int argc, char **argv)
                          wf_config_secret(reader.config, "redis-password"), TIMEOUT_MS,
                          &reader.error);
     while (!has_failed && scanf("%4s %32s", verb, shelf) == 2)
-        has_failed = tell(&reader, shelf, strcmp(verb, "open") == 0);
+        has_failed = print_shelf(&reader, shelf, strcmp(verb, "open") == 0);
     if (has_failed)
         (void)fprintf(stderr, "%s\n", reader.error.text);
     wf_store_destroy(&reader.store);

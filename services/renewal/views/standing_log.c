@@ -28,16 +28,17 @@ static void add_sentence(json_t *sentences, struct wf_buffer *text)
     wf_buffer_fini(text);
 }
 
-/* Whether this step is a return. The Undo of a lapse or a leave is not one. */
+/* Whether this step is a return: it made a designation active that was not, as of today or of the day that it stored
+ * in `before_return.on`. The Undo of a lapse or a leave is not one. */
 static bool is_return(const struct standing_case *at, const struct standing *before)
 {
-    wf_date on = at->standing->before_return.on != before->before_return.on
-                     ? at->standing->before_return.on
-                     : at->today;
-    unsigned back =
-        THOSE(one, at->standing,
-              one->status == STANDING_IS_ACTIVE && (one->since == at->today || one->since == on));
-    return (back & standing_with_status(before, ~STANDING_BIT(ACTIVE))) != 0;
+    wf_date return_on = at->standing->before_return.on != before->before_return.on
+                            ? at->standing->before_return.on
+                            : at->today;
+    unsigned newly_active = THOSE(one, at->standing,
+                                  one->status == STANDING_IS_ACTIVE &&
+                                      (one->since == at->today || one->since == return_on));
+    return (newly_active & standing_with_status(before, ~STANDING_BIT(ACTIVE))) != 0;
 }
 
 static bool is_moving_back(const struct standing_case *at, const struct standing *before,
@@ -48,8 +49,8 @@ static bool is_moving_back(const struct standing_case *at, const struct standing
 }
 
 /* Describes the event for the log. Internal messages, and what intake logs itself, are left out. */
-static void say_fact(const struct standing_case *at, const struct standing *before,
-                     const struct standing_event *event, struct wf_buffer *out)
+static void format_event(const struct standing_case *at, const struct standing *before,
+                         const struct standing_event *event, struct wf_buffer *out)
 {
     const char *locale = at->association->locale;
     const struct standing_activity *hours = &event->hours.entry;
@@ -110,9 +111,10 @@ void standing_format_reopened(const struct standing_case *at,
                    {"loss", losses[one->reopened.lost]});
 }
 
-/* Renewals, reopenings, and lapses follow from other facts, so no event describes them. */
-static void say_change(const struct standing_case *at, const struct standing_designation *was,
-                       const struct standing_designation *is, struct wf_buffer *out)
+/* Writes the sentence for a designation that this step lapsed, renewed, made active again, or reopened, and
+ * otherwise nothing. These changes follow from other facts, so no event describes them. */
+static void format_change(const struct standing_case *at, const struct standing_designation *was,
+                          const struct standing_designation *is, struct wf_buffer *out)
 {
     bool is_active = is->status == STANDING_IS_ACTIVE;
     const char *text = "";
@@ -133,8 +135,9 @@ static void say_change(const struct standing_case *at, const struct standing_des
                        {"until", wf_day(at->association->locale, until)});
 }
 
-/* "did" and "id" let a page offer Undo beside the step.  A join may have changed the ID of a forwarded entry. */
-static void name_act(const struct standing_event *event, json_t *entry)
+/* Adds "did", the kind of act, and "id", the item that it concerns, so that a page can offer Undo beside the step.
+ * An edit of hours gets neither. Nor does a forwarded event (`sent_to`), since a join may have changed its ID. */
+static void put_undo_members(const struct standing_event *event, json_t *entry)
 {
     static const char *const acts[STANDING_EVENT_COUNT] = {
         [STANDING_ON_FEE] = "payment",           [STANDING_ON_FEE_RETURNED] = "returned",
@@ -186,14 +189,14 @@ void standing_log_plan(const struct standing_case *at, const struct standing *be
                        {"amount", wf_money(at->association->locale, event->payment.currency,
                                            event->payment.amount_minor)});
     else
-        say_fact(at, before, event, &text);
+        format_event(at, before, event, &text);
     if (effects->outage_until != 0)
         wf_format_text(&text, TEXT_LOG_OUTAGE,
                        {"until", wf_day(at->association->locale, effects->outage_until)});
     add_sentence(sentences, &text);
     for (int32_t i = 0; i < before->designation_count; i++) {
         struct wf_buffer change = {0};
-        say_change(at, &before->designations[i], &at->standing->designations[i], &change);
+        format_change(at, &before->designations[i], &at->standing->designations[i], &change);
         add_sentence(sentences, &change);
     }
     for (int32_t i = 0; i < effects->mail_count; i++)
@@ -205,7 +208,7 @@ void standing_log_plan(const struct standing_case *at, const struct standing *be
     wf_put_optional(entry, "actor",
                     event->fact_portal[0] != '\0' ? event->fact_portal : event->meta.actor);
     if (!is_refused)
-        name_act(event, entry);
+        put_undo_members(event, entry);
     const char *paper = at->standing->paper.id;
     if (standing_paper_part(at->standing, event) != 0)
         wf_put_text(entry, "paper", paper);
@@ -243,7 +246,7 @@ static int find_returns(struct wf_store *store, const char *kind, const char *id
 }
 
 /* Appends the end of the last day on which a designation left with a completed renewal, unless it is back. */
-static void find_move(const struct standing_case *at, json_t *moves)
+static void append_move_time(const struct standing_case *at, json_t *moves)
 {
     wf_date last = 0;
     FOR_EACH (one, designations, at->standing) {
@@ -254,7 +257,11 @@ static void find_move(const struct standing_case *at, json_t *moves)
         wf_append(moves, json_integer(standing_midnight(VIEW_OF(at), last + 1)));
 }
 
-/* With `returns`, each row has the times of the person's returns instead, and with `moves` that of find_move(). */
+/* Answers {rows: [person], since} with one list for each person. A flag of the question chooses what it holds:
+ *   "moves"     the time that append_move_time() finds, if any
+ *   "returns"   the times of their returns
+ *   neither     their letters
+ * ask_log() in import_undo.c sets these flags. */
 json_t *standing_view_letters(void *context, const json_t *asked, struct wf_error *error)
 {
     const struct roster *roster = context;
@@ -263,15 +270,15 @@ json_t *standing_view_letters(void *context, const json_t *asked, struct wf_erro
     for (size_t i = 0; i < json_array_size(rows); i++) {
         const char *person = json_string_value(json_array_get(rows, i));
         g_autofree char *id = g_strconcat(roster->at.association->id, "~", person, NULL);
-        json_t *letters = json_array();
-        wf_append(answers, letters);
+        json_t *found = json_array();
+        wf_append(answers, found);
         if (!person || !roster_open(roster, person) ||
             roster->at.standing->phase == STANDING_ERASED)
             continue;
         if (wf_flag_in(asked, "moves"))
-            find_move(&roster->at, letters);
+            append_move_time(&roster->at, found);
         else if ((wf_flag_in(asked, "returns") ? find_returns : wf_steps_letters)(
-                     roster->store, LOG, id, wf_number_in(asked, "since"), letters, error))
+                     roster->store, LOG, id, wf_number_in(asked, "since"), found, error))
             return NULL;
     }
     return json_pack("{s:O}", "rows", answers);

@@ -130,7 +130,8 @@ int roster_read(struct standing_service *service, struct wf_store *store, wf_tim
                                wf_policy_local_date(service->policy.book, known, roster->now)};
     if (wf_mirror_refresh(service->rosters->mirror, roster->store, error))
         return -1;
-    /* An Undo asks about its people a few at a time, and each question would go through all entries. */
+    /* Skip the walk if all summaries are of today and nothing has changed. An Undo asks about its people a few at a
+     * time, and each question would otherwise go through all entries. */
     void *today = GINT_TO_POINTER(roster->at.today);
     if (g_hash_table_lookup(service->rosters->summarized, roster->entries) != today)
         g_hash_table_foreach(roster->entries, summarize, roster);
@@ -138,6 +139,7 @@ int roster_read(struct standing_service *service, struct wf_store *store, wf_tim
     return 0;
 }
 
+/* The standings that a question needs: these people of one association, or all of them if `people` is empty. */
 struct needed {
     const char *prefix;
     const char *const *people;
@@ -161,19 +163,20 @@ int roster_require(const struct standing_service *service, const struct roster *
 
 /* ---- the daily round: no event tells a standing that fees or rules now ask for less ---- */
 
-struct looking {
+/* What the round needs while it goes through the standings of one association. */
+struct round_visit {
     struct roster roster;
     struct wf_worker *worker;
     struct standing after;
 };
 
 /* Tries the daily step on a copy, and sends the message only to a standing that it changes. */
-static void look_at(void *person, void *item, void *context)
+static void send_daily_step(void *person, void *item, void *context)
 {
     static const struct standing_event event = {.kind = STANDING_ON_INDEXED};
-    struct looking *looking = context;
-    const struct roster *roster = &looking->roster;
-    const struct wf_config *config = wf_worker_config(looking->worker);
+    struct round_visit *visit = context;
+    const struct roster *roster = &visit->roster;
+    const struct wf_config *config = wf_worker_config(visit->worker);
     struct standing_effects effects = {0};
     g_autofree char *id = g_strdup_printf("%s~%s", roster->at.association->id, (char *)person);
     (void)item;
@@ -183,9 +186,9 @@ static void look_at(void *person, void *item, void *context)
         return;
     ((struct standing *)roster->at.standing)->is_indexed = true; /* ignore a stale index */
     struct wf_verdict verdict = standing_step(roster->at.policy, roster->at.standing, &event,
-                                              roster->now, &looking->after, &effects);
+                                              roster->now, &visit->after, &effects);
     if (verdict.step == WF_APPLIED)
-        (void)wf_worker_submit(looking->worker,
+        (void)wf_worker_submit(visit->worker,
                                &(struct wf_act){.message = WF_MESSAGE_STANDING_INDEXED,
                                                 .to = wf_address_make(WF_RENEWAL, source.kind, id),
                                                 .actor = "",
@@ -200,6 +203,7 @@ static int round_begin(struct standing_service *service, struct wf_worker *worke
 {
     const struct wf_policy_book *book = service->policy.book;
     struct standing_round *round = &service->round;
+    /* The sum of the local dates changes whenever any association passes midnight. `round->days` is 0 at startup. */
     int64_t days = 0;
     for (int32_t i = 0; i < book->count; i++)
         days += wf_policy_local_date(book, &book->associations[i], wf_worker_now(worker));
@@ -215,22 +219,24 @@ static int round_begin(struct standing_service *service, struct wf_worker *worke
 }
 
 /* Handles one association for each call, so that other work does not wait for all of them. */
-static int round_go_on(struct standing_service *service, struct wf_worker *worker,
-                       struct wf_error *error)
+static int visit_next_association(struct standing_service *service, struct wf_worker *worker,
+                                  struct wf_error *error)
 {
     struct standing_round *round = &service->round;
-    g_autofree struct looking *looking = g_new0(struct looking, 1);
-    looking->worker = worker;
+    g_autofree struct round_visit *visit = g_new0(struct round_visit, 1);
+    visit->worker = worker;
     if (roster_read(service, wf_worker_store(worker), wf_worker_now(worker),
-                    service->policy.book->associations[round->left - 1].id, &looking->roster,
-                    error))
+                    service->policy.book->associations[round->left - 1].id, &visit->roster, error))
         return -1;
-    g_hash_table_foreach(looking->roster.entries, look_at, looking);
+    g_hash_table_foreach(visit->roster.entries, send_daily_step, visit);
     if (--round->left == 0 && !round->keeps_lists)
         roster_forget(service);
     return 0;
 }
 
+/* Does background work about once a second, unless the worker is busy: it visits the round's next association, or
+ * else refreshes the roster that changed last. Returns when to call again. That is at once after a visit or while
+ * the mirror is loading, and in a minute after a failure other than WF_AGAIN. */
 wf_time roster_turn(void *context, struct wf_worker *worker, wf_time now)
 {
     struct standing_service *service = context;
@@ -244,7 +250,7 @@ wf_time roster_turn(void *context, struct wf_worker *worker, wf_time now)
         return round->at;
     int failed = round_begin(service, worker, &error);
     if (!failed && round->left > 0 && !wf_worker_is_paused(worker)) {
-        failed = round_go_on(service, worker, &error);
+        failed = visit_next_association(service, worker, &error);
         round->at = failed ? round->at : now;
     } else if (!failed && service->rosters) {
         failed = roster_read(service, wf_worker_store(worker), wf_worker_now(worker),
@@ -321,6 +327,8 @@ int roster_index_read(const struct roster *roster, const char *name,
     return wf_store_hashes(roster->store, has_any, name, take, context, error);
 }
 
+/* Adds one member of the index that plan_import() writes to `imports`, as {<import>: {at, on, undone, people}}.
+ * Several partitions can have a time for one import, and the earliest is kept. */
 static void take_import(void *imports, struct wf_bytes member, struct wf_bytes value)
 {
     g_autofree char *text = g_strndup((const char *)member.data, member.length);

@@ -64,7 +64,8 @@ static json_t *nonzero(int64_t number)
     return number != 0 ? json_integer(number) : NULL;
 }
 
-static json_t *said(struct wf_buffer *words)
+/* Returns the text as a JSON string, and frees the buffer. */
+static json_t *take_as_json(struct wf_buffer *words)
 {
     json_t *text = json_string(wf_buffer_string(words));
     wf_buffer_fini(words);
@@ -75,14 +76,14 @@ static json_t *waiting(const SHOWING *at)
 {
     struct wf_buffer words = {0};
     standing_format_waiting_on(at->of, &words);
-    return said(&words);
+    return take_as_json(&words);
 }
 
 static json_t *reopened(const SHOWING *at, const struct standing_designation *one)
 {
     struct wf_buffer words = {0};
     standing_format_reopened(at->of, one, &words);
-    return said(&words);
+    return take_as_json(&words);
 }
 
 static struct standing_removal removal(const SHOWING *at, enum standing_kind kind, const char *id)
@@ -110,7 +111,7 @@ static json_t *listed(struct standing_items items)
 {
     struct wf_buffer words = {0};
     standing_items_format(&items, &words, NULL);
-    return said(&words);
+    return take_as_json(&words);
 }
 
 static json_t *missed_words(const SHOWING *at)
@@ -137,7 +138,7 @@ static json_t *return_steps(const SHOWING *at, const char *language)
     struct standing_items items = standing_return_items(at->of, language);
     json_t *steps = json_array();
     for (size_t i = 0; i < items.count; i++)
-        wf_append(steps, said(&items.rows[i]));
+        wf_append(steps, take_as_json(&items.rows[i]));
     return steps;
 }
 
@@ -181,7 +182,8 @@ static json_t *with_old_sanction(SHOWING at, wf_show_f *view)
     return wf_each(&at, view, listed.sanction_count);
 }
 
-/* Hours and fees serve all designations at once, so the rule with the largest gap speaks for them. */
+/* Returns an object with one rule for each kind of need, keyed by its requirement. Hours and fees serve all
+ * designations at once, so the rule with the largest gap is chosen. */
 static json_t *needs_by_code(SHOWING *at, wf_show_f *view)
 {
     Endorse__V1__JudgedRule **rules = at->judgement->rules, **widest[STANDING_NEED_COUNT] = {NULL};
@@ -248,7 +250,8 @@ static json_t *would_count(const SHOWING *at)
             continue;
         standing_format_would_count(at->of, &at->needs, doubt->id, "en", &english);
         standing_format_would_count(at->of, &at->needs, doubt->id, "es", &spanish);
-        wf_put(all, why, json_pack("{s:o s:o}", "en", said(&english), "es", said(&spanish)));
+        wf_put(all, why,
+               json_pack("{s:o s:o}", "en", take_as_json(&english), "es", take_as_json(&spanish)));
     }
     return all;
 }
@@ -264,6 +267,7 @@ static json_t *hours_known(const struct standing *standing)
     return ids;
 }
 
+/* Whether supervision waits for every designation of the renewal that is due. */
 static bool supervision_waits(const SHOWING *at)
 {
     return !ANY(one, designations, at->standing,
@@ -319,6 +323,8 @@ static json_t *reminder(const SHOWING *at)
 
 #include "standing_members.def"
 
+/* Fills `at->judgement` for the renewal at `summary.due`, or else for the return of someone who is out and not
+ * sanctioned. A return that takes a new application gets none. */
 static void judge(SHOWING *at)
 {
     if (at->summary.due != 0) {
@@ -352,6 +358,7 @@ json_t *standing_shown(const struct standing_case *of, enum wf_audience audience
     g_free(at.statement);
     if (at.judgement)
         wf_judgement_free(at.judgement);
+    /* The person's copy is an empty object if they have no endorsement, payment, or sanction here. */
     if (audience == TO_APPLICANT && json_array_size(json_object_get(shown, "endorsements")) == 0 &&
         of->standing->payment_count == 0 && of->standing->sanction_count == 0)
         (void)json_object_clear(shown);

@@ -133,8 +133,9 @@ static void tally_entry(void *person, void *item, void *context)
         tally->waits_since = (wf_date)wf_earlier(tally->waits_since, summary->form_on);
 }
 
-/* Ranks seasons for the summary. A due date that only one person has, as from a transfer, must not
- * be shown as the association's calendar. */
+/* Whether season `one` ranks above `other`: more people owe it, or else its date is a usual one, or else it is
+ * earlier. An unusual date that only one person owes, as after a transfer, counts as owed by no one, so that it is
+ * not shown as the association's calendar. */
 static bool goes_before(const struct wf_association *association, const struct season *one,
                         const struct season *other)
 {
@@ -229,6 +230,7 @@ static json_t *view_imports(void *context, const json_t *asked, struct wf_error 
 /* ---- "deadlines" {firstDay, visit, lastDay}: {ended, ends}, each with {count, first, last, fresh} by kind, of the last days
  * in that span.  `fresh` counts from `visit` on. ---- */
 
+/* The deadline of this kind if it lies from the question's firstDay through its lastDay; else 0. */
 static wf_date deadline_within(const wf_date *days, int kind, const json_t *asked)
 {
     bool is_within = days[kind] != 0 && days[kind] >= wf_required_number(asked, "firstDay") &&
@@ -276,10 +278,12 @@ static json_t *view_deadlines(void *roster, const json_t *asked, struct wf_error
 struct choice {
     const json_t *asked;
     const char *import;
-    int list, deadline;
+    int list, deadline; /* LIST_COUNT and STANDING_DEADLINE_COUNT stand for none */
     GPtrArray *people;
 };
 
+/* Adds the person if they match the question. "completedSince" overrides "deadline", which overrides "list" and
+ * "import". */
 static void choose_entry(void *person, void *item, void *context)
 {
     const struct roster_entry *entry = item;
@@ -406,7 +410,9 @@ static json_t *view_payers(void *context, const json_t *asked, struct wf_error *
 {
     const struct roster *roster = context;
     const json_t *rows = json_object_get(asked, "rows");
-    bool is_asked[4096] = {false}; /* by mark, so that few standings are opened */
+    /* A filter on the hashes of the IDs, so that only standings that may have such a payment are decoded. */
+    enum { FILTER_SLOTS = 4096 };
+    bool is_asked[FILTER_SLOTS] = {false};
     json_t *answers = json_array();
     GHashTableIter each;
     struct roster_entry *entry = NULL;
@@ -481,7 +487,7 @@ static json_t *view_fees(void *context, const json_t *asked, struct wf_error *er
     g_autofree struct standing *after = g_new(struct standing, 1);
     g_autofree struct standing_effects *effects = g_new0(struct standing_effects, 1);
     json_t *answers = json_array();
-    const char *paid_by = NULL;
+    const char *previous_person = NULL;
     (void)error;
     FOR_EACH_IN (row, rows) {
         const char *person = wf_text_in(row, "person");
@@ -500,12 +506,12 @@ static json_t *view_fees(void *context, const json_t *asked, struct wf_error *er
                         sizeof fee.payment.currency);
         if (roster_open(roster, person)) {
             /* A person's rows are adjacent, and each is judged after those before it. */
-            if (g_strcmp0(paid_by, person) != 0)
+            if (g_strcmp0(previous_person, person) != 0)
                 *after = *roster->at.standing;
             verdict = standing_step(roster->at.policy, after, &fee, roster->now, after, effects);
             if (verdict.step == WF_APPLIED)
                 put_effect(answer, roster, after, &fee, effects);
-            paid_by = person;
+            previous_person = person;
         }
         wf_put_flag(answer, "isTaken", verdict.step == WF_APPLIED);
         wf_put_text(answer, "text",
@@ -557,14 +563,16 @@ int standing_lists_answer(void *service, struct wf_worker *worker, const Protobu
                     &roster, error))
         return -1;
     json_auto_t *asked = json_loads(question->json, 0, NULL);
+    /* Imports set "mustBeWhole" (import_ask.c) to fail unless the roster has all of "ids", or without them everyone.
+     * Other questions are answered from what it has. */
     if (wf_flag_in(asked, "mustBeWhole") &&
         roster_require(service, &roster, wf_text_in(asked, "ids"), error))
         return -1;
     roster.is_incomplete = roster_require(service, &roster, "", &(struct wf_error){0}) != 0;
     roster.audience = question->account[0] ? TO_COORDINATOR_LIST : TO_OPERATOR_LIST;
-    g_autoptr(GHashTable) some = named_entries(&roster, asked);
-    if (some)
-        roster.entries = some;
+    g_autoptr(GHashTable) named = named_entries(&roster, asked);
+    if (named)
+        roster.entries = named;
     return wf_view_answer(views, &roster, question, reply, error);
 }
 

@@ -33,7 +33,7 @@ static bool is_begun(const struct standing_case *at, const struct standing_mail 
 }
 
 /* Whether a renewal that lacks nothing still waits for a decision or an import's release. */
-static bool is_held_up(const struct standing_case *at)
+static bool waits_for_decision_or_release(const struct standing_case *at)
 {
     return standing_is_paused(at->policy, at->standing) ||
            (standing_is_unreleased(at->standing) && standing_owed_due(VIEW_OF(at)) != 0);
@@ -51,7 +51,7 @@ static enum standing_stage stage_of(const struct standing_case *at,
     if (needs->missing != 0)
         return is_begun(at, needs) ? STANDING_STAGE_MISSING : STANDING_STAGE_NOT_BEGUN;
     if (standing->cycle.due != 0)
-        return is_held_up(at) ? STANDING_STAGE_MISSING : STANDING_STAGE_COMPLETE;
+        return waits_for_decision_or_release(at) ? STANDING_STAGE_MISSING : STANDING_STAGE_COMPLETE;
     if (standing->phase == STANDING_NONE || standing->phase == STANDING_ERASED)
         return STANDING_STAGE_NONE;
     return standing_with_status(standing, STANDING_BIT(LAPSED)) ? STANDING_STAGE_LAPSED
@@ -68,7 +68,8 @@ static wf_date latest_form(const struct standing *standing)
     return latest;
 }
 
-/* The day of the latest completed renewal. Older records lack it, so the form's date is used. */
+/* The day of the latest completed renewal, or 0. It skips designations that have moved or whose bit is set in
+ * `unrenewed`. Older records lack that day, so the form's date is used. */
 static wf_date completed_on(const struct standing *standing, unsigned unrenewed)
 {
     wf_date latest = 0;
@@ -100,6 +101,7 @@ static wf_date paid_and_waiting_since(const struct standing_case *at)
     return paid_on;
 }
 
+/* Whether all that is missing is the fee, the membership, or both. */
 static bool lacks_only_entries(unsigned missing)
 {
     return missing != 0 && (missing & ~(unsigned)(WF_NEED_FEE | WF_NEED_MEMBERSHIP)) == 0;
@@ -141,7 +143,8 @@ static bool is_missed_paid(const struct standing_case *at)
            paid_for(at, &at->standing->designations[__builtin_ctz(needs.designations)]) > 0;
 }
 
-/* A credit needs a decision only if no renewal or return is about to use it. */
+/* Fills in the money that is left over and needs the coordinator's decision, and the flags for debts and charges. A
+ * credit needs a decision only if no renewal or return is about to use it (`is_idle`). */
 static void note_money(const struct standing_case *at, struct standing_summary *summary)
 {
     enum { NOTE_DAYS = 30 };
@@ -153,7 +156,8 @@ static void note_money(const struct standing_case *at, struct standing_summary *
             idle_since = left_on != 0 ? left_on : standing->phase_since;
     for (int32_t i = 0; i < standing->payment_count; i++) {
         const struct standing_payment *one = &standing->payments[i];
-        /* What a portal sent before a sanction is for a renewal that may still go on. */
+        /* During a sanction, only what staff entered is spare. A portal's payment is for a renewal that may still go
+         * on. */
         bool is_spare = is_idle && !one->is_freed &&
                         (one->is_by_staff || standing->phase != STANDING_SANCTIONED);
         if (account.uses[i].left == 0 || !(account.uses[i].is_undecided || is_spare))
@@ -163,9 +167,9 @@ static void note_money(const struct standing_case *at, struct standing_summary *
             summary->left_on,
             standing_later(standing_later(one->heard_on, one->paid_on), is_idle ? idle_since : 0));
     }
-    int64_t of_return = standing_return_debt(VIEW_OF(at));
-    summary->lacks_return_fee = of_return > 0;
-    summary->has_debt = account.debt > of_return;
+    int64_t return_debt = standing_return_debt(VIEW_OF(at));
+    summary->lacks_return_fee = return_debt > 0;
+    summary->has_debt = account.debt > return_debt;
     summary->is_charged =
         summary->completed_on != 0 || ANY(line, lines, &account,
                                           line->charge.kind == STANDING_CHARGE_RENEWAL &&
@@ -200,18 +204,20 @@ static wf_date just_arrived_on(const struct standing_case *at)
 struct standing_summary standing_summarize(const struct standing_case *at)
 {
     const struct standing *standing = at->standing;
-    wf_date owed = standing_owed_due(VIEW_OF(at));
+    wf_date owed_due = standing_owed_due(VIEW_OF(at));
     struct standing_mail needs = {0};
-    if (owed != 0)
-        needs = standing_needs_by(at->policy, standing, owed, at->today);
+    if (owed_due != 0)
+        needs = standing_needs_by(at->policy, standing, owed_due, at->today);
     unsigned missing = standing->phase == STANDING_RETURNING
                            ? standing_return_needs(at->policy, standing, at->today).missing
                            : needs.missing;
     wf_date form_on = latest_form(standing);
     const struct standing_cycle *doubted = standing_to_decide(VIEW_OF(at));
     bool has_deadline = needs.missing != 0 && !standing_is_unreleased(standing);
-    bool is_inactive = false, is_blocked = owed != 0 && standing_audit_outlasts_lapse(standing);
+    bool is_inactive = false,
+         is_blocked_by_audit = owed_due != 0 && standing_audit_outlasts_lapse(standing);
     wf_date unsettled_on = 0;
+    /* One bit for each designation whose last renewal lacks something that was withdrawn while it was out. */
     unsigned unrenewed = 0;
     for (int32_t i = 0; i < standing->designation_count; i++) {
         const struct standing_designation *one = &standing->designations[i];
@@ -224,28 +230,28 @@ struct standing_summary standing_summarize(const struct standing_case *at)
     }
     struct standing_summary summary = {
         .stage = stage_of(at, &needs),
-        .due = owed != 0 ? owed : standing->cycle.due,
+        .due = owed_due != 0 ? owed_due : standing->cycle.due,
         .in_time_until = has_deadline ? needs.due : 0,
         .listed_until = has_deadline ? needs.listed_until : 0,
         .last_day = has_deadline ? needs.until : 0,
         .is_endorsed = standing->cycle.due != 0,
-        .is_owing = needs.missing != 0 || (owed != 0 && is_held_up(at)),
+        .is_owing = needs.missing != 0 || (owed_due != 0 && waits_for_decision_or_release(at)),
         .can_remind = standing_remind_refusal(VIEW_OF(at)) == STANDING_BECAUSE_NONE,
         .is_to_confirm =
             form_on != 0 && lacks_only_entries(missing) && !awaits_decision(at, &needs),
         .is_missed_paid = is_missed_paid(at),
-        .is_audited = standing->audit >= STANDING_AUDIT_ASKED || is_blocked,
-        .is_audit_failed = standing->audit == STANDING_AUDIT_FAILED || is_blocked,
+        .is_audited = standing->audit >= STANDING_AUDIT_ASKED || is_blocked_by_audit,
+        .is_audit_failed = standing->audit == STANDING_AUDIT_FAILED || is_blocked_by_audit,
         .is_audit_short = standing_audit_is_short(VIEW_OF(at)),
         .has_unchecked = standing_has_unchecked(standing),
-        .has_lapsed =
-            ANY(one, designations, standing,
-                one->status == STANDING_IS_LAPSED && !(owed != 0 && standing_is_open(one, owed))),
+        .has_lapsed = ANY(one, designations, standing,
+                          one->status == STANDING_IS_LAPSED &&
+                              !(owed_due != 0 && standing_is_open(one, owed_due))),
         .is_inactive = is_inactive && !standing->is_unlisted,
         .is_unlisted = standing->is_unlisted,
         .is_unindexed = standing_is_unindexed(standing),
         .doubted_since = doubted != NULL ? doubted->doubted.heard_on : 0,
-        .reopened_on = last_reopened_on(standing, owed),
+        .reopened_on = last_reopened_on(standing, owed_due),
         .arrived_on = just_arrived_on(at),
         .unsettled_on = unsettled_on,
         .reminded_on = standing->reminded_on,

@@ -108,7 +108,9 @@ void standing_format_event_in(const struct wf_edition *edition, const struct sta
     }
 }
 
-static wf_date opening_of(const struct standing_case *at)
+/* The day of a current standing's next deadline, which is when its renewal opens; 0 if it has none. It asks about a
+ * copy without the audit and the other timers. */
+static wf_date next_opening(const struct standing_case *at)
 {
     struct standing alone = *at->standing;
     alone.audit = STANDING_AUDIT_NONE; /* no other deadline may come first */
@@ -121,13 +123,13 @@ static wf_date opening_of(const struct standing_case *at)
 static wf_date first_full_due(const struct standing_case *at)
 {
     wf_date due = at->standing->cycle.due;
-    bool is_free =
+    bool needs_no_form =
         due != 0 &&
         !ANY(one, designations, at->standing,
              standing_is_open(one, due) &&
                  (standing_first_exemptions(one, standing_edition(at->association, due)) &
                   WF_NEED_SUBMISSION) == 0);
-    return is_free ? standing_due_after(at->association, due) : 0;
+    return needs_no_form ? standing_due_after(at->association, due) : 0;
 }
 
 static wf_date first_sanction_in_force(const struct standing *standing)
@@ -148,10 +150,10 @@ static wf_date state_since(const struct standing *standing)
     if (phase == STANDING_SANCTIONED)
         since = first_sanction_in_force(standing);
     FOR_EACH (one, designations, standing) {
-        bool is_its = (phase == STANDING_LAPSED && one->status != STANDING_IS_NOTHING) ||
-                      (phase == STANDING_LEAVE && one->status == STANDING_IS_ON_LEAVE) ||
-                      (phase == STANDING_EMERITUS && one->status == STANDING_IS_EMERITUS);
-        if (is_its && one->since > since)
+        bool matches_phase = (phase == STANDING_LAPSED && one->status != STANDING_IS_NOTHING) ||
+                             (phase == STANDING_LEAVE && one->status == STANDING_IS_ON_LEAVE) ||
+                             (phase == STANDING_EMERITUS && one->status == STANDING_IS_EMERITUS);
+        if (matches_phase && one->since > since)
             since = one->since;
     }
     return since != 0 ? since : standing->phase_since;
@@ -178,8 +180,9 @@ static const char *undated_text(const struct standing *standing)
                : NULL;
 }
 
-/* The story has no clock, so it judges on the day that the state began. */
-static void say_state(const struct standing_case *at, struct wf_buffer *out)
+/* Writes the text for the standing's phase. Each special case below replaces those above it, and a complete renewal
+ * replaces all. The story has no clock, so for it `at->today` is the day that the state began. */
+static void format_state(const struct standing_case *at, struct wf_buffer *out)
 {
     static const char *const texts[STANDING_STATE_COUNT] = {
 #define STANDING_STATE(symbol, name) TEXT_IN_##symbol,
@@ -197,7 +200,7 @@ static void say_state(const struct standing_case *at, struct wf_buffer *out)
         items = standing_return_items(at, NULL);
     }
     bool is_complete = standing->phase == STANDING_OPEN && items.count == 0;
-    wf_date opens = standing->phase == STANDING_CURRENT ? opening_of(at) : 0;
+    wf_date opens = standing->phase == STANDING_CURRENT ? next_opening(at) : 0;
     wf_date late_until = cycle.until > cycle.due ? cycle.until : 0;
     standing_items_format(&items, &missing, NULL);
     const char *text = has_moved_away(standing) ? TEXT_HAS_MOVED : texts[standing->phase];
@@ -234,7 +237,7 @@ static struct wf_buffer *then(struct wf_buffer *out)
     return out;
 }
 
-static void say_more(const struct standing_case *at, struct wf_buffer *out)
+static void format_further_matters(const struct standing_case *at, struct wf_buffer *out)
 {
     const struct standing *standing = at->standing;
     const struct standing_cycle *doubted = standing_to_decide(VIEW_OF(at));
@@ -291,8 +294,8 @@ void standing_format_waiting_on(const struct standing_case *at, struct wf_buffer
     if (standing_is_paused(at->policy, standing))
         wf_buffer_text(out, TEXT_PAUSED);
     else
-        say_state(at, out);
-    say_more(at, out);
+        format_state(at, out);
+    format_further_matters(at, out);
 }
 
 void standing_format_waiting(const void *policy, const void *state, struct wf_buffer *out)
@@ -303,7 +306,8 @@ void standing_format_waiting(const void *policy, const void *state, struct wf_bu
     standing_format_waiting_on(&at, out);
 }
 
-/* The current version comes first, so it always fits. */
+/* Appends the versions of the Code of Ethics, as many as fit in a sentence. The current one comes first, so it
+ * always fits. */
 void standing_format_versions(const struct standing_case *at, struct wf_buffer *out)
 {
     struct wf_buffer all = {0};
