@@ -57,7 +57,8 @@ static void mail_link(struct page *page)
         (void)staff_account_act(page, page->account, &act);
 }
 
-/* The answer waits for nothing, so not even its time tells a known address from an unknown one. */
+/* Mails the link from a separate visit, and answers at once. The answer waits for nothing, so not even its time
+ * tells a known address from an unknown one. */
 static void send_link_to(struct page *page, const char *account)
 {
     struct staff_visit *own = staff_visit_create(visit_of(page)->server, mail_link);
@@ -81,6 +82,7 @@ static void ask_for_link(struct page *page)
 
 /* ---- using a link ---- */
 
+/* Verifies the link in the address, and makes its account the visit's. False if it is no staff link of ours. */
 static bool open_link(struct page *page, struct wf_link *link)
 {
     struct staff_visit *visit = visit_of(page);
@@ -124,6 +126,7 @@ static void renew_link(struct page *page)
         page_done(page, "/staff", NULL);
 }
 
+/* Notes in the Record, under the account's first role, that it signed in with a printed link. */
 static void enter_printed_link(struct page *page, const json_t *account)
 {
     struct staff_visit *visit = visit_of(page);
@@ -185,7 +188,7 @@ static const struct mail_choice {
                     {"due", STAFF_MAIL_DUE, STAFF_REVIEWER},
                     {0}};
 
-static unsigned roles_held(const json_t *account)
+static unsigned roles_of(const json_t *account)
 {
     const json_t *grants = json_object_get(account, "grants");
     unsigned roles = 0;
@@ -194,10 +197,10 @@ static unsigned roles_held(const json_t *account)
     return roles;
 }
 
-static void add_place(struct page *page, json_t *places, const char *association, unsigned role)
+static void add_scope(struct page *page, json_t *scopes, const char *association, unsigned role)
 {
     wf_append(
-        places,
+        scopes,
         json_pack(
             "{s:s, s:s, s:s, s:s}", "records",
             role == STAFF_OPERATIONS ? "" : page_format(page, "/staff/%s/my-records", association),
@@ -205,24 +208,24 @@ static void add_place(struct page *page, json_t *places, const char *association
             "role", staff_role_name(role), "place", staff_association_name(page, association)));
 }
 
-static json_t *places_of(struct page *page, const json_t *grants)
+static json_t *scopes_of(struct page *page, const json_t *grants)
 {
-    json_t *places = json_array();
+    json_t *scopes = json_array();
     FOR_EACH_IN (grant, grants) {
         const char *association = wf_text_in(grant, "association");
         unsigned role = (unsigned)wf_required_number(grant, "role");
         bool audits_all = role == STAFF_AUDITOR && strcmp(association, STAFF_OPS) == 0;
-        add_place(page, places, association, role);
+        add_scope(page, scopes, association, role);
         for (int32_t k = 0; audits_all && k < page->book->count; k++)
-            add_place(page, places, page->book->associations[k].id, role);
+            add_scope(page, scopes, page->book->associations[k].id, role);
     }
-    return places;
+    return scopes;
 }
 
 static const char *merge_choices(struct page *page)
 {
     json_t *stored = json_object();
-    if (!(roles_held(page->me) & STAFF_BLIND))
+    if (!(roles_of(page->me) & STAFF_BLIND))
         wf_put_text(stored, "name", wf_text_in(page->me, "name"));
     for (const struct mail_choice *choice = mail_choices; choice->field; choice++)
         wf_put_text(stored, choice->field,
@@ -237,10 +240,10 @@ static void show_account(struct page *page)
     wf_put_text(model, "typed_name", wf_text_in(account, "name"));
     wf_put_text(model, "seen_fields", merge_choices(page));
     wf_put_text(model, "email", wf_text_in(account, "email"));
-    wf_put_flag(model, "is_blind", roles_held(account) & STAFF_BLIND);
-    wf_put(model, "places", places_of(page, json_object_get(account, "grants")));
+    wf_put_flag(model, "is_blind", roles_of(account) & STAFF_BLIND);
+    wf_put(model, "places", scopes_of(page, json_object_get(account, "grants")));
     for (const struct mail_choice *choice = mail_choices; choice->field; choice++) {
-        if (!(roles_held(account) & choice->role))
+        if (!(roles_of(account) & choice->role))
             continue;
         wf_put_flag(model, "gets_mails", true);
         wf_put(model, choice->field,
@@ -254,10 +257,10 @@ static void save_account(struct page *page)
     Endorse__V1__AccountAct act = ENDORSE__V1__ACCOUNT_ACT__INIT;
     act.kind = ACCOUNT_ACT(CHOOSE);
     (void)merge_choices(page);
-    if (!(roles_held(page->me) & STAFF_BLIND))
+    if (!(roles_of(page->me) & STAFF_BLIND))
         act.name = (char *)page_required(page, "name", STAFF_NAME_MAX, TEXT_NO_NAME);
     for (const struct mail_choice *choice = mail_choices; choice->field; choice++) {
-        if (roles_held(page->me) & choice->role && !page_field(page, choice->field)[0])
+        if (roles_of(page->me) & choice->role && !page_field(page, choice->field)[0])
             act.mails_off |= choice->mail;
     }
     if (staff_account_act(page, page->account, &act)->is_ok)
@@ -266,7 +269,7 @@ static void save_account(struct page *page)
         show_account(page);
 }
 
-/* Only a preference: the gate checks each page. */
+/* Switches to the scope and role in the address. The cookie is only a preference: the gate checks each page. */
 static void work_as(struct page *page)
 {
     unsigned role = wf_role_of(page->second_id);

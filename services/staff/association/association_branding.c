@@ -104,7 +104,8 @@ void branding_send_logo(struct page *page)
 
 /* ---- saving ---- */
 
-/* What equals the policy is not stored, so that it keeps following the policy. */
+/* The value to store for a field: what was typed, or "" if that equals `standard` or has a problem. What equals the
+ * policy is not stored, so that it keeps following the policy. */
 static char *own_value(struct page *page, const char *field, const char *standard, size_t size)
 {
     const char *value = page_field(page, field);
@@ -171,7 +172,7 @@ void branding_save(struct page *page)
         branding_show(page);
         return;
     }
-    memset(&brandings, 0, sizeof brandings);
+    memset(&brandings, 0, sizeof brandings); /* so that the header shows the new name at once */
     wf_color_on_light(set.color, readable);
     page_done(page, staff_url(page, "/more/association"),
               g_ascii_strcasecmp(readable, set.color) == 0 ? TEXT_BRANDING_SAVED

@@ -90,6 +90,7 @@ static bool load(struct page *page, struct email *email)
     return true;
 }
 
+/* The member `which` of intake's answer, or the standard text if that is empty. */
 static const char *kept_text(const struct email *email, const char *which)
 {
     const char *text = wf_text_in(email->kept, which);
@@ -194,7 +195,8 @@ static const char *typed_text(struct page *page)
     return page_has_problems(page) ? "" : page_format(page, SUBJECT "%s\n\n%s\n", subject, body);
 }
 
-/* The standard text is stored as none, so that it follows later releases. */
+/* Saves `text` as the draft, or puts it in use. An empty draft discards the draft. The standard text is put in use
+ * by storing none, so that it follows later releases. */
 static void store(struct page *page, const struct email *email, const char *text, bool is_draft,
                   const char *done)
 {
@@ -214,6 +216,8 @@ static void store(struct page *page, const struct email *email, const char *text
         show(page, email, text);
 }
 
+/* The field "do" names the button: "discard" drops the draft, "draft" saves one, and "use" puts the text in use, or
+ * saves it as a draft if the courier finds a problem. Any other only shows the preview. */
 void emails_save(struct page *page)
 {
     const char *button = page_field(page, "do");

@@ -88,13 +88,15 @@ static wf_date first_due_from(const struct page *page, wf_date from)
     return due;
 }
 
-/* A late fee is left out where no one can renew late. */
-static void put_amounts(struct page *page, const struct wf_fees *fees, int first, json_t *model)
+/* Adds the table of fees. `first_category` is 0 to include the row for all categories, as the forms do, and else 1.
+ * A late fee is left out where no one can renew late. */
+static void put_amounts(struct page *page, const struct wf_fees *fees, int first_category,
+                        json_t *model)
 {
     const struct wf_edition *edition = staff_edition(page);
     struct wf_fee_case next = wf_fee_case_on(page->policy, fees, WF_FEE_RENEWAL, page->today);
     json_t *rows = staff_put_list(model, "rows"), *others = staff_put_list(model, "others");
-    for (int category = first; category < WF_CATEGORIES; category++) {
+    for (int category = first_category; category < WF_CATEGORIES; category++) {
         if (category != 0 && !edition->categories[category].offered)
             continue;
         wf_append(rows, json_pack("{ss s[ooo]}", "category", category_name(page, category), "cells",
@@ -178,6 +180,7 @@ static void read_amount(struct page *page, enum wf_fee_kind kind, int category, 
     int32_t minor = import_hundredths(typed);
     if (!typed[0])
         return;
+    /* import_hundredths() also gives 0 for what it cannot read, so check that a zero was typed. */
     if (minor == 0 && !g_regex_match_simple("^\\$?0+(\\.0+)?$", typed, 0, 0))
         page_problem(page, key, TEXT_BAD_AMOUNT);
     wf_append(amounts,
@@ -197,7 +200,9 @@ static void read_amounts(struct staff_form *form, const struct staff_row *row)
     wf_put(form->data, row->name, amounts);
 }
 
-/* Follows the rows of the amounts and the first day. */
+/* Sets the flag that applies the change to the current season too: no one has been charged for a renewal yet, and
+ * the change sets a renewal or late fee from tomorrow or earlier. Its row must follow those of the amounts and the
+ * first day. */
 static void read_season(struct staff_form *form, const struct staff_row *row)
 {
     const json_t *amounts = json_object_get(form->data, "amounts");

@@ -50,7 +50,8 @@ json_t *book_ask_payments(struct page *page, struct book_period period, json_t *
     return payments;
 }
 
-/* Renewal has no key, so intake opens the numbers. */
+/* Has intake open up to NUMBERS_AT_ONCE check numbers, beginning at `from`, and puts each in its payment's "number".
+ * Renewal has no key for them. False: the answer has not come. */
 static bool open_some(struct page *page, const json_t *sealed, size_t from)
 {
     json_t *rows = json_array();

@@ -68,8 +68,8 @@ static json_t *line_model(struct page *page, const json_t *line)
     return model;
 }
 
-/* NULL: the names or the numbers have not come. */
-static json_t *in_words(struct page *page, const json_t *lines, size_t from, size_t max)
+/* The models of at most `max` lines, beginning at `from`. NULL: the names or the numbers have not come. */
+static json_t *line_models(struct page *page, const json_t *lines, size_t from, size_t max)
 {
     json_t *shown = page_keep(page, json_array()), *payments = page_keep(page, json_array());
     for (size_t i = from; i < MIN(json_array_size(lines), from + max); i++) {
@@ -119,6 +119,7 @@ static json_t *total_model(struct page *page, const char *label, struct total to
 
 static void add_to(struct total *total, const json_t *line)
 {
+    /* A reversal of a refund counts among the refunds. */
     int32_t kind = people_int(line, "cash_kind");
     *(kind == WF_CASH_PAYMENT    ? &total->received
       : kind == WF_CASH_RETURNED ? &total->returned
@@ -159,12 +160,12 @@ void book_page(struct page *page)
     const json_t *lines =
         lines_of(page, wanted[0] ? page_keep(page, THOSE_IN(one, payments, is_number(one, wanted)))
                                  : payments);
-    /* A download has no place for a warning. */
+    /* With a problem or an incomplete list, show the page instead, since a download has no place for a warning. */
     bool is_download = page_field(page, "format")[0] && !page_has_problems(page) &&
                        !wf_flag_in(model, "is_incomplete");
     bool is_whole = is_download || wanted[0];
-    json_t *rows = in_words(page, lines, is_whole ? 0 : staff_offset(page),
-                            is_whole ? json_array_size(lines) : staff_page_rows(page));
+    json_t *rows = line_models(page, lines, is_whole ? 0 : staff_offset(page),
+                               is_whole ? json_array_size(lines) : staff_page_rows(page));
     if (rows && is_download)
         download(page, rows, model);
     if (!rows || is_download)

@@ -30,7 +30,9 @@ const char *book_returned_url(struct page *page, const json_t *payment)
                   people_int(payment, "paidOn"));
 }
 
-/* Without a number, only the fees that one application was paid on one day are taken for one check. */
+/* Whether `one` may be a part of the same check as `chosen`. It must be able to bounce, have an ID and the same
+ * number, and be returned if and only if `chosen` is. Without a number, both must also be for one application and of
+ * one day. */
 static bool is_same_check(const json_t *one, const json_t *chosen)
 {
     if (!wf_method_can_bounce((enum wf_method)people_int(one, "method")) ||
@@ -75,9 +77,11 @@ bool book_offers_whole_check(struct page *page, const char *person, const json_t
     return !parts || json_array_size(parts) > 1;
 }
 
-/* Two people's own checks can have one number, so only parts of the same day start out chosen. */
+/* Adds what the page shows of a part, and whether it is chosen. Two people's own checks can have one number, so only
+ * parts of the same day as `first` start out chosen. */
 static void add_words(struct page *page, json_t *part, const json_t *first)
 {
+    /* The first line is the payment itself, as [kind, day, amount, set aside]. */
     const json_t *paid = json_array_get(json_object_get(part, "lines"), 0);
     const char *key = page_format(page, "%s/%s", owner_of(part), wf_text_in(part, "id"));
     book_add_person(page, part);

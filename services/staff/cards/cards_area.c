@@ -109,7 +109,7 @@ static int64_t kept_at_stripe(const json_t *order)
                0);
 }
 
-static int64_t held_on_record(const json_t *order)
+static int64_t amount_on_record(const json_t *order)
 {
     return SUM_IN(fee, json_object_get(order, "fees"), wf_required_number(fee, "heldMinor"));
 }
@@ -178,7 +178,7 @@ static json_t *order_model(struct page *page, const json_t *order)
 {
     const char *application = wf_text_in(order, "application");
     json_t *model = json_deep_copy(order);
-    int64_t kept = kept_at_stripe(order), held = held_on_record(order);
+    int64_t kept = kept_at_stripe(order), on_record = amount_on_record(order);
     FOR_EACH_IN (task, json_object_get(model, "tasks")) {
         wf_put_text(task, "title", title_of(page, order, task));
         wf_put_text(task, "day", staff_day(page, (wf_date)wf_required_number(task, "on")));
@@ -190,11 +190,11 @@ static json_t *order_model(struct page *page, const json_t *order)
     wf_put_text(model, "day", staff_day(page, (wf_date)wf_required_number(order, "on")));
     wf_put_text(model, "amount", staff_money(page, wf_required_number(order, "amountMinor")));
     wf_put_text(model, "kept", staff_money(page, kept));
-    wf_put_text(model, "held", staff_money(page, held));
-    if (wf_flag_in(order, "isCompared") && kept != held)
+    wf_put_text(model, "held", staff_money(page, on_record));
+    if (wf_flag_in(order, "isCompared") && kept != on_record)
         wf_put(model, "differs",
-               json_pack("{s:b s:s}", "has_more", held > kept, "by",
-                         staff_money(page, ABS(held - kept))));
+               json_pack("{s:b s:s}", "has_more", on_record > kept, "by",
+                         staff_money(page, ABS(on_record - kept))));
     wf_put_text(model, "record_url",
                 application[0] ? staff_url(page, "/applications/%s", application)
                                : staff_url(page, "/people/%s", wf_text_in(order, "person")));
@@ -249,8 +249,11 @@ static const json_t *open_order(struct page *page)
 
 enum correction { ENTER, REFUND, UNDO_REFUNDS };
 
-/* A dispute counts as a refund, since the money went back either way.  It has the day of Stripe's latest.  Refunds that
- * are undone came back on that day if Stripe has reversed one, and were otherwise entered by mistake. */
+/* The act that makes one correction to a fee, addressed to the application or else to the person. A `minor` of 0
+ * sends no amount. A dispute counts as a refund, since the money went back either way. The act's date is:
+ *   ENTER          the order's day
+ *   REFUND         the day of the latest task that is not pending
+ *   UNDO_REFUNDS   the same if Stripe has reversed a refund; else none, since they were entered by mistake */
 static struct page_call correction_of(struct page *page, const json_t *order, const json_t *fee,
                                       enum correction what, int64_t minor)
 {
@@ -290,7 +293,8 @@ static struct page_call correction_of(struct page *page, const json_t *order, co
     return call;
 }
 
-/* An application takes a second refund of the same amount on the same day for a repeat. */
+/* Sends a correction, and fails if it changed nothing. That happens when an application takes a second refund of the
+ * same amount on the same day for a repeat. */
 static bool correct(struct page *page, struct page_call call)
 {
     const struct page_answer *answer = page_act(page, &call);
@@ -304,9 +308,9 @@ static bool correct(struct page *page, struct page_call call)
 static bool make_agree(struct page *page, const json_t *order)
 {
     const json_t *fees = json_object_get(order, "fees");
-    bool lacks = held_on_record(order) < kept_at_stripe(order);
-    const char *held = lacks ? "amountMinor" : "heldMinor";
-    FOR_EACH_IN (fee, lacks ? fees : NULL) {
+    bool has_too_little = amount_on_record(order) < kept_at_stripe(order);
+    const char *recorded_member = has_too_little ? "amountMinor" : "heldMinor";
+    FOR_EACH_IN (fee, has_too_little ? fees : NULL) {
         int64_t whole = wf_required_number(fee, "amountMinor");
         bool is_there = wf_flag_in(fee, "isOnRecord");
         if (wf_required_number(fee, "heldMinor") < whole &&
@@ -314,19 +318,20 @@ static bool make_agree(struct page *page, const json_t *order)
                                          is_there ? 0 : whole)))
             return false;
     }
-    int64_t rest = SUM_IN(fee, fees, wf_number_in(fee, held)) - kept_at_stripe(order);
-    const json_t *exact = FIRST_IN(fee, fees, wf_number_in(fee, held) == rest);
-    for (size_t i = json_array_size(fees); rest > 0 && i-- > 0;) {
+    int64_t excess = SUM_IN(fee, fees, wf_number_in(fee, recorded_member)) - kept_at_stripe(order);
+    const json_t *exact = FIRST_IN(fee, fees, wf_number_in(fee, recorded_member) == excess);
+    for (size_t i = json_array_size(fees); excess > 0 && i-- > 0;) {
         const json_t *fee = exact ? exact : json_array_get(fees, i);
-        int64_t part = MIN(rest, wf_number_in(fee, held));
+        int64_t part = MIN(excess, wf_number_in(fee, recorded_member));
         if (part > 0 && !correct(page, correction_of(page, order, fee, REFUND, part)))
             return false;
-        rest -= part;
+        excess -= part;
     }
     return true;
 }
 
-/* Only intake knows a coordinator's own case, so a dry run asks it first. */
+/* False if the order is the coordinator's own case, or intake is busy or has not answered. Only intake knows an own
+ * case, so this asks with a dry run of a payment of one cent, and ignores any other refusal. */
 static bool may_settle(struct page *page, const json_t *order)
 {
     struct page_call call =
@@ -341,17 +346,17 @@ static bool may_settle(struct page *page, const json_t *order)
 static void settle(struct page *page, const json_t *order)
 {
     const char *application = wf_text_in(order, "application");
-    bool records = page_field(page, "record")[0] && wf_flag_in(order, "isCompared") &&
-                   held_on_record(order) != kept_at_stripe(order);
+    bool makes_agree = page_field(page, "record")[0] && wf_flag_in(order, "isCompared") &&
+                       amount_on_record(order) != kept_at_stripe(order);
     if (!may_settle(page, order))
         return;
     staff_record(page,
                  &(struct staff_record_entry){
-                     .what = records ? TEXT_RECORD_AGREED : TEXT_RECORD_DISMISSED,
+                     .what = makes_agree ? TEXT_RECORD_AGREED : TEXT_RECORD_DISMISSED,
                      .about = application[0]
                                   ? page_format(page, "application/%s", application)
                                   : page_format(page, "person/%s", wf_text_in(order, "person"))});
-    bool is_done = !records || make_agree(page, order);
+    bool is_done = !makes_agree || make_agree(page, order);
     FOR_EACH_IN (task, json_object_get(order, "tasks")) {
         if (is_done && wf_flag_in(task, "isOpen"))
             is_done = page_act(page, &(struct page_call){.message = WF_MESSAGE_CARD_TASK_SETTLED,
@@ -362,7 +367,7 @@ static void settle(struct page *page, const json_t *order)
                           ->is_ok;
     }
     if (is_done)
-        page_done(page, page->web.path, records ? TEXT_RECORDED : TEXT_DISMISSED);
+        page_done(page, page->web.path, makes_agree ? TEXT_RECORDED : TEXT_DISMISSED);
 }
 
 static void serve_order(struct page *page)

@@ -3,8 +3,8 @@
  *
  * judge() takes three steps.  It finds whose check it is.  It finds what the check pays, either an application's fees
  * or the person's account for renewals, and counts the lines above as paid.  Then it asks whether a doubtful check,
- * such as a likely duplicate, is meant.  A step that cannot go on calls hold() or ask(), which put a problem or a
- * question on the line.  Amounts are in minor units, and a "return" is the reinstatement of a lapsed endorsement. */
+ * such as a likely duplicate, is meant.  A step that cannot go on calls put_problem() or ask(), which mark the line.
+ * Amounts are in minor units, and a "return" is the reinstatement of a lapsed endorsement. */
 #include "checks.h"
 
 #include "import_entries_on_record.h"
@@ -30,46 +30,46 @@ const char *checks_field(struct page *page, const char *name, const json_t *line
     return page_format(page, "%s-%d", name, people_int(line, "line"));
 }
 
-static const char *typed(const struct check *at, const char *name)
+static const char *typed(const struct check *check, const char *name)
 {
-    return page_field(at->page, checks_field(at->page, name, at->line));
+    return page_field(check->page, checks_field(check->page, name, check->line));
 }
 
 /* Puts a problem on the line, at the field `name`.  Returns false, so that a step can end with it. */
-static bool hold(const struct check *at, const char *name, const char *sentence)
+static bool put_problem(const struct check *check, const char *name, const char *sentence)
 {
-    wf_put_text(at->line, "field", checks_field(at->page, name, at->line));
-    wf_put_text(at->line, "problem", sentence);
+    wf_put_text(check->line, "field", checks_field(check->page, name, check->line));
+    wf_put_text(check->line, "problem", sentence);
     return false;
 }
 
-static void note(const struct check *at, const char *sentence)
+static void note(const struct check *check, const char *sentence)
 {
     if (sentence[0])
-        wf_append(json_object_get(at->line, "notes"), json_string(sentence));
+        wf_append(json_object_get(check->line, "notes"), json_string(sentence));
 }
 
 /* Shows the question in the line, and takes the choices.  Returns the answer, or NULL. */
-static const char *ask(const struct check *at, const char *name, const char *question,
+static const char *ask(const struct check *check, const char *name, const char *question,
                        json_t *choices)
 {
-    wf_append(json_object_get(at->line, "questions"),
-              json_pack("{s:s s:s s:o}", "name", checks_field(at->page, name, at->line), "question",
-                        question, "choices", choices));
-    if (wf_list_find(choices, "value", typed(at, name)))
-        return typed(at, name);
-    wf_put_flag(at->line, "is_asked", true);
-    (void)hold(at, name, question);
+    wf_append(json_object_get(check->line, "questions"),
+              json_pack("{s:s s:s s:o}", "name", checks_field(check->page, name, check->line),
+                        "question", question, "choices", choices));
+    if (wf_list_find(choices, "value", typed(check, name)))
+        return typed(check, name);
+    wf_put_flag(check->line, "is_asked", true);
+    (void)put_problem(check, name, question);
     return NULL;
 }
 
 /* ---- whose it is ---- */
 
 /* The line is matched as the row of a list of payments is.  NULL: that is not known. */
-static const char *find_payer(const struct check *at)
+static const char *find_payer(const struct check *check)
 {
-    struct page *page = at->page;
-    const char *words = typed(at, "person"), *id = NULL;
+    struct page *page = check->page;
+    const char *words = typed(check, "person"), *id = NULL;
     bool is_address = strchr(words, '@');
     struct import_row row = {
         .name = is_address ? "" : words, .email = is_address ? words : "", .given_id = ""};
@@ -85,7 +85,7 @@ static const char *find_payer(const struct check *at)
     if (match.is_there && match.similar)
         return match.id;
     if (!match.similar) {
-        (void)hold(at, "person", TEXT_CHECK_NO_ONE);
+        (void)put_problem(check, "person", TEXT_CHECK_NO_ONE);
         return NULL;
     }
     json_t *choices = json_array();
@@ -96,62 +96,62 @@ static const char *find_payer(const struct check *at)
             choices, id,
             page_format(page, "%s (%s)", wf_text_in(one, "name"), email[0] ? email : id));
     }
-    return ask(at, "who", match.has_name || match.has_email ? TEXT_CHECK_SEVERAL : TEXT_CHECK_ALIKE,
-               choices);
+    return ask(check, "who",
+               match.has_name || match.has_email ? TEXT_CHECK_SEVERAL : TEXT_CHECK_ALIKE, choices);
 }
 
-static bool open_payer(struct check *at)
+static bool open_payer(struct check *check)
 {
-    const char *id = find_payer(at);
-    const json_t *barred = people_barred(at->page);
+    const char *id = find_payer(check);
+    const json_t *barred = people_barred(check->page);
     if (!id || !barred)
         return false;
     if (wf_text_in(barred, id)[0])
-        return hold(at, "person", wf_text_in(barred, id));
-    at->person = people_one(at->page, id);
-    (void)g_strlcpy(at->row.id, id, sizeof at->row.id);
-    wf_put_text(at->line, "id", id);
-    return at->person != NULL;
+        return put_problem(check, "person", wf_text_in(barred, id));
+    check->person = people_one(check->page, id);
+    (void)g_strlcpy(check->row.id, id, sizeof check->row.id);
+    wf_put_text(check->line, "id", id);
+    return check->person != NULL;
 }
 
 /* The payments that the lines above will send for this person, and for one application or for "", their account. */
-static json_t *paid_above(const struct check *at, const char *application)
+static json_t *paid_above(const struct check *check, const char *application)
 {
-    json_t *paid = page_keep(at->page, json_array());
-    FOR_EACH_IN (line, at->earlier) {
-        if (staff_is(line, "id", at->row.id) && staff_is(line, "application", application))
+    json_t *paid = page_keep(check->page, json_array());
+    FOR_EACH_IN (line, check->earlier) {
+        if (staff_is(line, "id", check->row.id) && staff_is(line, "application", application))
             (void)json_array_extend(paid, json_object_get(line, "payments"));
     }
     return paid;
 }
 
 /* Finds the fees that the payer's open applications owe.  False: not yet, or the line was saved before. */
-static bool open_fees(struct check *at)
+static bool open_fees(struct check *check)
 {
-    struct import_source source = people_source(at->page);
+    struct import_source source = people_source(check->page);
     const json_t *found = json_array_get(
-        page_keep(at->page,
-                  import_ask_rows(&source, WF_MESSAGE_PEOPLE_READ, "entries",
-                                  json_pack("{s:s s:[{s:s s:s}]}", "of", "payments", "rows",
-                                            "person", at->row.id, "entry", at->row.whose.entry))),
+        page_keep(check->page, import_ask_rows(&source, WF_MESSAGE_PEOPLE_READ, "entries",
+                                               json_pack("{s:s s:[{s:s s:s}]}", "of", "payments",
+                                                         "rows", "person", check->row.id, "entry",
+                                                         check->row.whose.entry))),
         0);
     const json_t *fees = json_object_get(found, "fees");
-    if (wf_list_find(json_object_get(found, "alike"), "id", at->row.whose.entry) ||
-        wf_list_find(json_object_get(at->person, "payments"), "id", at->row.whose.entry)) {
-        wf_put_text(at->line, "does", TEXT_CHECK_SAVED_BEFORE);
-        note(at, TEXT_CHECK_TO_CORRECT);
+    if (wf_list_find(json_object_get(found, "alike"), "id", check->row.whose.entry) ||
+        wf_list_find(json_object_get(check->person, "payments"), "id", check->row.whose.entry)) {
+        wf_put_text(check->line, "does", TEXT_CHECK_SAVED_BEFORE);
+        note(check, TEXT_CHECK_TO_CORRECT);
         return false;
     }
-    at->fees = page_keep(at->page, json_array());
+    check->fees = page_keep(check->page, json_array());
     FOR_EACH_IN (one, fees) {
-        json_t *fee = page_keep(at->page, json_copy(one));
-        const json_t *paid = paid_above(at, wf_text_in(fee, "application"));
+        json_t *fee = page_keep(check->page, json_copy(one));
+        const json_t *paid = paid_above(check, wf_text_in(fee, "application"));
         FOR_EACH_IN (payment, paid) {
             if (wf_number_in(payment, "kind") == wf_number_in(fee, "kind"))
                 wf_put_more(fee, "owed", -wf_number_in(payment, "amount"));
         }
         if (wf_required_number(fee, "owed") > 0 && !wf_flag_in(fee, "isClosed"))
-            (void)json_array_append(at->fees, fee);
+            (void)json_array_append(check->fees, fee);
     }
     return found != NULL;
 }
@@ -159,66 +159,69 @@ static bool open_fees(struct check *at)
 /* ---- what it pays ---- */
 
 /* The ID of an application, or FOR_ACCOUNT.  NULL: the line asks. */
-static const char *find_purpose(const struct check *at)
+static const char *find_purpose(const struct check *check)
 {
-    json_t *choices = page_keep(at->page, json_array());
-    FOR_EACH_IN (fee, at->fees) {
+    json_t *choices = page_keep(check->page, json_array());
+    FOR_EACH_IN (fee, check->fees) {
         const char *id = wf_text_in(fee, "application");
         if (!wf_list_find(choices, "value", id))
             staff_add_choice(choices, id,
-                             page_format_text(at->page, TEXT_CHECK_FOR_APPLICATION,
-                                              {"endorsement", people_title(at->page, fee)}));
+                             page_format_text(check->page, TEXT_CHECK_FOR_APPLICATION,
+                                              {"endorsement", people_title(check->page, fee)}));
     }
-    bool is_owing = wf_flag_in(at->person, "isOwing") || payment_sum(at->person, "debtMinor") > 0;
-    if (json_array_size(choices) == 0 || (is_owing && payment_sum(at->person, "owedMinor") > 0))
+    bool is_owing =
+        wf_flag_in(check->person, "isOwing") || payment_sum(check->person, "debtMinor") > 0;
+    if (json_array_size(choices) == 0 || (is_owing && payment_sum(check->person, "owedMinor") > 0))
         staff_add_choice(choices, FOR_ACCOUNT, TEXT_CHECK_FOR_ACCOUNT);
     return json_array_size(choices) == 1
                ? wf_text_in(json_array_get(choices, 0), "value")
-               : ask(at, "for", TEXT_CHECK_FOR_WHAT, json_incref(choices));
+               : ask(check, "for", TEXT_CHECK_FOR_WHAT, json_incref(choices));
 }
 
 /* A line's first payment has the line's own ID, by which a saved line is recognized.  Further
  * payments add a number to it. */
-static void add_payment(const struct check *at, json_t *payments, int64_t kind, int64_t amount)
+static void add_payment(const struct check *check, json_t *payments, int64_t kind, int64_t amount)
 {
     size_t index = json_array_size(payments);
-    const char *id = at->row.whose.entry;
+    const char *id = check->row.whose.entry;
     wf_append(payments,
-              json_pack("{s:s s:s s:I s:I s:i}", "person", at->row.id, "id",
-                        index ? page_format(at->page, "%s-%zu", id, index) : id, "kind",
-                        (json_int_t)kind, "amount", (json_int_t)amount, "on", at->row.on));
+              json_pack("{s:s s:s s:I s:I s:i}", "person", check->row.id, "id",
+                        index ? page_format(check->page, "%s-%zu", id, index) : id, "kind",
+                        (json_int_t)kind, "amount", (json_int_t)amount, "on", check->row.on));
 }
 
 /* Offers to set aside what the line's last payment has too much, and returns true if the coordinator has chosen that for
  * this very amount. */
-static bool sets_aside(const struct check *at, json_t *payments, int64_t extra)
+static bool sets_aside(const struct check *check, json_t *payments, int64_t extra)
 {
     json_t *last = json_array_get(payments, json_array_size(payments) - 1);
     if (extra <= 0 || extra >= wf_required_number(last, "amount"))
         return false;
-    bool is_chosen = strcmp(typed(at, "aside"), wf_number(extra)) == 0;
-    wf_put(at->line, "aside",
+    bool is_chosen = strcmp(typed(check, "aside"), wf_number(extra)) == 0;
+    wf_put(check->line, "aside",
            json_pack("{s:s s:s}", "extra", wf_number(extra), "offer",
-                     page_format_text(at->page, TEXT_OFFER_ASIDE,
-                                      {"amount", staff_money(at->page, extra)})));
+                     page_format_text(check->page, TEXT_OFFER_ASIDE,
+                                      {"amount", staff_money(check->page, extra)})));
     if (is_chosen)
         wf_put_number(last, "setAside", extra);
     return is_chosen;
 }
 
-static void say_sum(const struct check *at, const char *sentence)
+/* Says what the check does, and marks the line as one that the coordinator should look at. */
+static void warn_of_result(const struct check *check, const char *sentence)
 {
-    wf_put_text(at->line, "does", sentence);
-    wf_put_flag(at->line, "needs_heed", true);
+    wf_put_text(check->line, "does", sentence);
+    wf_put_flag(check->line, "needs_heed", true);
 }
 
-/* A payment counts for one fee of an application, so a check for several is divided.  Returns what they owed. */
-static int64_t pay_application(const struct check *at, const char *application, json_t *payments)
+/* Divides the check among the fees of one application, since a payment counts for only one. A fee of exactly that
+ * amount goes first, and the last fee takes any excess. Returns what the fees owed. */
+static int64_t pay_application(const struct check *check, const char *application, json_t *payments)
 {
-    struct page *page = at->page;
+    struct page *page = check->page;
     json_t *fees = page_keep(page, json_array());
-    int64_t owed = 0, rest = at->row.hundredths;
-    FOR_EACH_IN (fee, at->fees) {
+    int64_t owed = 0, rest = check->row.hundredths;
+    FOR_EACH_IN (fee, check->fees) {
         if (!staff_is(fee, "application", application))
             continue;
         owed += wf_required_number(fee, "owed");
@@ -229,136 +232,149 @@ static int64_t pay_application(const struct check *at, const char *application, 
         const json_t *fee = json_array_get(fees, i);
         int64_t part =
             i + 1 < json_array_size(fees) ? MIN(rest, wf_required_number(fee, "owed")) : rest;
-        add_payment(at, payments, wf_number_in(fee, "kind"), part);
-        note(at, page_format(page, "%s: %s.", import_fee_name(wf_number_in(fee, "kind")),
-                             staff_money(page, part)));
+        add_payment(check, payments, wf_number_in(fee, "kind"), part);
+        note(check, page_format(page, "%s: %s.", import_fee_name(wf_number_in(fee, "kind")),
+                                staff_money(page, part)));
         rest -= part;
     }
-    int64_t left = owed - at->row.hundredths;
-    wf_put_text(at->line, "application", application);
-    wf_put_text(at->line, "does", TEXT_PAYS_APPLICATION);
-    if (left != 0 && !sets_aside(at, payments, -left))
-        say_sum(at, page_format_text(
-                        page, left > 0 ? TEXT_LEAVES_ON_APPLICATION : TEXT_OVERPAYS_APPLICATION,
-                        {"amount", staff_money(page, ABS(left))}));
+    int64_t left = owed - check->row.hundredths;
+    wf_put_text(check->line, "application", application);
+    wf_put_text(check->line, "does", TEXT_PAYS_APPLICATION);
+    if (left != 0 && !sets_aside(check, payments, -left))
+        warn_of_result(check, page_format_text(page,
+                                               left > 0 ? TEXT_LEAVES_ON_APPLICATION
+                                                        : TEXT_OVERPAYS_APPLICATION,
+                                               {"amount", staff_money(page, ABS(left))}));
     return owed;
 }
 
-/* A check that is dated in time for a missed renewal is for that one. */
-static bool is_for_return(const struct check *at)
+/* Whether the check pays for a return: one is owed that needs no application, and the check is dated on or after its
+ * "since". A check that is dated in time for a missed renewal is for that renewal instead. */
+static bool is_for_return(const struct check *check)
 {
-    const json_t *way_back = json_object_get(at->person, "wayBack");
+    const json_t *way_back = json_object_get(check->person, "wayBack");
     return wf_number_in(way_back, "owed") > 0 && !wf_flag_in(way_back, "isByApplication") &&
-           at->row.on >= people_int(way_back, "since") &&
-           at->row.on > people_int(at->person, "missedUntil");
+           check->row.on >= people_int(way_back, "since") &&
+           check->row.on > people_int(check->person, "missedUntil");
 }
 
-static void note_late(const struct check *at, int64_t owed)
+/* Adds a note if the check is dated after the due date, and a late fee of this renewal explains all that is still
+ * `owed`. */
+static void note_late(const struct check *check, int64_t owed)
 {
-    const json_t *entries = json_object_get(json_object_get(at->person, "account"), "entries");
-    wf_date due = people_int(at->person, "due");
-    for (size_t i = 0; due != 0 && at->row.on > due && i < json_array_size(entries); i++) {
+    const json_t *entries = json_object_get(json_object_get(check->person, "account"), "entries");
+    wf_date due = people_int(check->person, "due");
+    for (size_t i = 0; due != 0 && check->row.on > due && i < json_array_size(entries); i++) {
         const json_t *one = json_array_get(entries, i);
         if (staff_is(one, "item", "late-fee") &&
-            people_int(one, "due") >= people_int(at->person, "opensOn") &&
+            people_int(one, "due") >= people_int(check->person, "opensOn") &&
             owed <= wf_required_number(one, "chargedMinor"))
-            note(at,
-                 page_format_text(at->page, TEXT_CHECK_LATE, {"due", staff_day(at->page, due)}));
+            note(check, page_format_text(check->page, TEXT_CHECK_LATE,
+                                         {"due", staff_day(check->page, due)}));
     }
 }
 
-static void say_effect(const struct check *at, const json_t *effect)
+static void describe_effect(const struct check *check, const json_t *effect)
 {
-    struct page *page = at->page;
+    struct page *page = check->page;
     int64_t left = wf_number_in(effect, "left"), owed = wf_number_in(effect, "owed");
     const char *credit =
         page_format_text(page, TEXT_LEAVES_CREDIT, {"amount", staff_money(page, left)});
-    bool is_return = is_for_return(at);
-    wf_put_flag(at->line, "is_owed", left == 0);
+    bool is_return = is_for_return(check);
+    wf_put_flag(check->line, "is_owed", left == 0);
     if (wf_flag_in(effect, "completes")) {
-        wf_put_text(at->line, "does", is_return ? TEXT_COMPLETES_RETURN : TEXT_COMPLETES_RENEWAL);
-        note(at, left > 0 ? page_format(page, "%s.", credit) : "");
+        wf_put_text(check->line, "does",
+                    is_return ? TEXT_COMPLETES_RETURN : TEXT_COMPLETES_RENEWAL);
+        note(check, left > 0 ? page_format(page, "%s.", credit) : "");
     } else if (left > 0) {
-        say_sum(at, credit);
-        if (people_int(at->person, "due") == 0)
-            note(at, TEXT_PAYER_INACTIVE);
-        else if (left == at->row.hundredths && owed == 0)
-            note(at,
-                 page_format_text(
-                     page, TEXT_OWE_NOTHING,
-                     {"date",
-                      people_day(page, json_array_get(json_object_get(at->person, "payments"), 0),
-                                 "on")}));
+        warn_of_result(check, credit);
+        if (people_int(check->person, "due") == 0)
+            note(check, TEXT_PAYER_INACTIVE);
+        else if (left == check->row.hundredths && owed == 0)
+            note(
+                check,
+                page_format_text(
+                    page, TEXT_OWE_NOTHING,
+                    {"date",
+                     people_day(page, json_array_get(json_object_get(check->person, "payments"), 0),
+                                "on")}));
     } else if (owed > 0) {
-        say_sum(at, page_format_text(page, TEXT_LEAVES_OWED, {"amount", staff_money(page, owed)}));
-        note_late(at, owed);
+        warn_of_result(
+            check, page_format_text(page, TEXT_LEAVES_OWED, {"amount", staff_money(page, owed)}));
+        note_late(check, owed);
     } else {
-        wf_put_text(at->line, "does",
-                    payment_sum(at->person, "debtMinor") > 0 ? TEXT_PAYS_DEBT
-                    : is_return                              ? TEXT_PAYS_RETURN
-                                                             : TEXT_PAYS_RENEWAL);
+        wf_put_text(check->line, "does",
+                    payment_sum(check->person, "debtMinor") > 0 ? TEXT_PAYS_DEBT
+                    : is_return                                 ? TEXT_PAYS_RETURN
+                                                                : TEXT_PAYS_RENEWAL);
     }
-    if (wf_text_in(effect, "missing")[0] && wf_flag_in(at->person, "lacksForm") &&
-        !wf_flag_in(at->person, "isReturn"))
-        note(at, TEXT_FORM_MISSING);
+    if (wf_text_in(effect, "missing")[0] && wf_flag_in(check->person, "lacksForm") &&
+        !wf_flag_in(check->person, "isReturn"))
+        note(check, TEXT_FORM_MISSING);
     else if (wf_text_in(effect, "missing")[0])
-        note(at,
+        note(check,
              page_format_text(page, TEXT_STILL_MISSING, {"items", wf_text_in(effect, "missing")}));
     else if (owed > 0 && (left > 0 || wf_flag_in(effect, "completes")))
-        note(at, page_format_text(page, TEXT_STILL_OWED, {"amount", staff_money(page, owed)}));
+        note(check, page_format_text(page, TEXT_STILL_OWED, {"amount", staff_money(page, owed)}));
 }
 
 /* Renewal does a dry run of this check after the person's earlier checks in the stack.  The question
  * gets a copy, since the payments may still change. */
-static const json_t *try_on_account(const struct check *at, json_t *payments)
+static const json_t *try_on_account(const struct check *check, json_t *payments)
 {
-    json_t *tried = paid_above(at, "");
+    json_t *tried = paid_above(check, "");
     (void)json_array_extend(tried, payments);
     return json_array_get(
-        json_object_get(people_view(at->page, WF_MESSAGE_RENEWALS_READ, "fees",
+        json_object_get(people_view(check->page, WF_MESSAGE_RENEWALS_READ, "fees",
                                     json_pack("{s:o s:s}", "rows", json_deep_copy(tried),
-                                              "currency", people_source(at->page).currency)),
+                                              "currency", people_source(check->page).currency)),
                         "rows"),
         json_array_size(tried) - 1);
 }
 
 /* False: renewal would refuse the check. */
-static bool pay_account(const struct check *at, json_t *payments)
+static bool pay_account(const struct check *check, json_t *payments)
 {
-    struct page *page = at->page;
-    add_payment(at, payments, is_for_return(at) ? FEE(REINSTATEMENT) : FEE(RENEWAL),
-                at->row.hundredths);
-    const json_t *effect = try_on_account(at, payments);
-    if (sets_aside(at, payments, wf_number_in(effect, "left")))
-        effect = try_on_account(at, payments);
+    struct page *page = check->page;
+    add_payment(check, payments, is_for_return(check) ? FEE(REINSTATEMENT) : FEE(RENEWAL),
+                check->row.hundredths);
+    const json_t *effect = try_on_account(check, payments);
+    if (sets_aside(check, payments, wf_number_in(effect, "left")))
+        effect = try_on_account(check, payments);
     if (!wf_flag_in(effect, "isTaken"))
-        return hold(at, "amount", wf_text_in(effect, "text"));
-    if (json_array_size(json_object_get(at->person, "endorsements")) > 0) {
-        say_effect(at, effect);
+        return put_problem(check, "amount", wf_text_in(effect, "text"));
+    if (json_array_size(json_object_get(check->person, "endorsements")) > 0) {
+        describe_effect(check, effect);
     } else {
-        say_sum(at, page_format_text(page, TEXT_LEAVES_CREDIT,
-                                     {"amount", staff_money(page, at->row.hundredths)}));
-        note(at, TEXT_NEVER_ENDORSED);
+        warn_of_result(check,
+                       page_format_text(page, TEXT_LEAVES_CREDIT,
+                                        {"amount", staff_money(page, check->row.hundredths)}));
+        note(check, TEXT_NEVER_ENDORSED);
     }
-    if (people_unreachable(at->person)[0])
-        note(at, wf_flag_in(at->person, "hasDied") ? TEXT_PAYER_DIED : TEXT_NO_RECEIPT);
+    if (people_unreachable(check->person)[0])
+        note(check, wf_flag_in(check->person, "hasDied") ? TEXT_PAYER_DIED : TEXT_NO_RECEIPT);
     return true;
 }
 
 /* ---- whether it is meant ---- */
 
-static void doubt_number(const struct check *at, json_t *doubts)
+/* Adds a doubt if the person has a payment with this number on record, and one for each of their lines above with
+ * the same number or amount. The same amount is no doubt if the two checks have different numbers and all of this
+ * one is owed. */
+static void doubt_number(const struct check *check, json_t *doubts)
 {
-    struct page *page = at->page;
-    const char *number = typed(at, "number");
-    const json_t *kept = wf_list_find(json_object_get(at->person, "payments"), "reference", number);
+    struct page *page = check->page;
+    const char *number = typed(check, "number");
+    const json_t *kept =
+        wf_list_find(json_object_get(check->person, "payments"), "reference", number);
     if (number[0] && kept)
         wf_append(doubts, json_string(page_format_text(page, TEXT_DOUBT_NUMBER,
                                                        {"date", people_day(page, kept, "on")})));
-    FOR_EACH_IN (line, at->earlier) {
-        if (staff_is(line, "id", at->row.id) && json_object_get(line, "payments") &&
-            ((wf_number_in(line, "sum") == at->row.hundredths &&
-              !(number[0] && wf_text_in(line, "number")[0] && wf_flag_in(at->line, "is_owed"))) ||
+    FOR_EACH_IN (line, check->earlier) {
+        if (staff_is(line, "id", check->row.id) && json_object_get(line, "payments") &&
+            ((wf_number_in(line, "sum") == check->row.hundredths &&
+              !(number[0] && wf_text_in(line, "number")[0] &&
+                wf_flag_in(check->line, "is_owed"))) ||
              (number[0] && staff_is(line, "number", number))))
             wf_append(doubts, json_string(page_format_text(
                                   page, TEXT_DOUBT_TWICE,
@@ -368,80 +384,81 @@ static void doubt_number(const struct check *at, json_t *doubts)
 
 /* Asks the coordinator to confirm a doubtful check.  The answer is bound to this person and these
  * doubts, so the line asks again if either changes. */
-static bool is_meant(const struct check *at, int64_t owed)
+static bool is_meant(const struct check *check, int64_t owed)
 {
-    struct page *page = at->page;
+    struct page *page = check->page;
     json_t *doubts = page_keep(page, json_array());
     g_autoptr(GString) question = g_string_new(NULL);
-    checks_doubt_repeat(page, &at->row, at->row.whose.entry, doubts);
-    doubt_number(at, doubts);
-    checks_doubt_slip(page, &at->row, owed, doubts);
+    checks_doubt_repeat(page, &check->row, check->row.whose.entry, doubts);
+    doubt_number(check, doubts);
+    checks_doubt_slip(page, &check->row, owed, doubts);
     if (json_array_size(doubts) == 0)
         return true;
     FOR_EACH_IN (doubt, doubts)
         g_string_append_printf(question, "%s ", json_string_value(doubt));
-    const char *yes = checks_mark(page, page_keep(page, json_pack("[s O]", at->row.id, doubts)));
+    const char *yes = checks_mark(page, page_keep(page, json_pack("[s O]", check->row.id, doubts)));
     json_t *choices = json_array();
     staff_add_choice(choices, yes, TEXT_CHECK_YES);
     staff_add_choice(choices, page_format(page, "not-%s", yes), TEXT_CHECK_NO);
     const char *answer =
-        ask(at, "sure", g_string_append(question, TEXT_CHECK_COUNTS)->str, choices);
+        ask(check, "sure", g_string_append(question, TEXT_CHECK_COUNTS)->str, choices);
     if (g_strcmp0(answer, yes) == 0)
         return true;
-    wf_put_text(at->line, "does", answer ? TEXT_CHECK_LEFT_OUT : "");
-    (void)json_array_clear(json_object_get(at->line, "notes"));
+    wf_put_text(check->line, "does", answer ? TEXT_CHECK_LEFT_OUT : "");
+    (void)json_array_clear(json_object_get(check->line, "notes"));
     return false;
 }
 
-static void judge(struct check *at)
+static void judge(struct check *check)
 {
-    struct page *page = at->page;
+    struct page *page = check->page;
     struct wf_value fault =
         checks_read(page,
-                    (struct checks_fields){checks_field(page, "amount", at->line),
-                                           checks_field(page, "date", at->line),
-                                           checks_field(page, "number", at->line)},
-                    &at->row);
+                    (struct checks_fields){checks_field(page, "amount", check->line),
+                                           checks_field(page, "date", check->line),
+                                           checks_field(page, "number", check->line)},
+                    &check->row);
     /* The check number is part of the ID, so a saved line whose number is edited becomes a new
      * check. */
     (void)g_strlcpy(
-        at->row.whose.entry,
-        checks_mark(page, page_keep(page, json_pack("[s s]", wf_text_in(at->line, "key"),
-                                                    wf_text_in(at->line, "number")))),
-        sizeof at->row.whose.entry);
-    if (!(typed(at, "person")[0] ? open_payer(at) : hold(at, "person", TEXT_CHECK_WHOSE)))
+        check->row.whose.entry,
+        checks_mark(page, page_keep(page, json_pack("[s s]", wf_text_in(check->line, "key"),
+                                                    wf_text_in(check->line, "number")))),
+        sizeof check->row.whose.entry);
+    if (!(typed(check, "person")[0] ? open_payer(check)
+                                    : put_problem(check, "person", TEXT_CHECK_WHOSE)))
         return;
     if (fault.value) {
-        wf_put_text(at->line, "field", fault.name);
-        wf_put_text(at->line, "problem", fault.value);
+        wf_put_text(check->line, "field", fault.name);
+        wf_put_text(check->line, "problem", fault.value);
         return;
     }
-    const char *purpose = open_fees(at) ? find_purpose(at) : NULL;
+    const char *purpose = open_fees(check) ? find_purpose(check) : NULL;
     json_t *payments = page_keep(page, json_array());
-    int64_t owed = payment_sum(at->person, "owedMinor");
+    int64_t owed = payment_sum(check->person, "owedMinor");
     if (purpose && strcmp(purpose, FOR_ACCOUNT) != 0)
-        owed = pay_application(at, purpose, payments);
-    else if (!purpose || !pay_account(at, payments))
+        owed = pay_application(check, purpose, payments);
+    else if (!purpose || !pay_account(check, payments))
         return;
-    if (!is_meant(at, owed))
+    if (!is_meant(check, owed))
         return;
-    wf_put(at->line, "payments", json_incref(payments));
-    wf_put_number(at->line, "sum", at->row.hundredths);
+    wf_put(check->line, "payments", json_incref(payments));
+    wf_put_number(check->line, "sum", check->row.hundredths);
 }
 
 void checks_add_line(struct page *page, json_t *lines, int number)
 {
     static const char *const fields[] = {"person", "amount", "date", "number"};
-    struct check at = {page, json_pack("{s:i s:[] s:[]}", "line", number, "notes", "questions"),
-                       .earlier = lines};
+    struct check check = {page, json_pack("{s:i s:[] s:[]}", "line", number, "notes", "questions"),
+                          .earlier = lines};
     for (size_t i = 0; i < G_N_ELEMENTS(fields); i++)
-        wf_put_text(at.line, fields[i], typed(&at, fields[i]));
-    wf_put_text(at.line, "key", checks_key(page, checks_field(page, "key", at.line)));
-    if (typed(&at, "person")[0] || typed(&at, "amount")[0] || typed(&at, "number")[0])
-        judge(&at);
+        wf_put_text(check.line, fields[i], typed(&check, fields[i]));
+    wf_put_text(check.line, "key", checks_key(page, checks_field(page, "key", check.line)));
+    if (typed(&check, "person")[0] || typed(&check, "amount")[0] || typed(&check, "number")[0])
+        judge(&check);
     else
-        wf_put_flag(at.line, "is_empty", true);
-    if (at.person && strcmp(people_name(page, at.person), typed(&at, "person")) != 0)
-        wf_put_text(at.line, "payer", people_name(page, at.person));
-    wf_append(lines, at.line);
+        wf_put_flag(check.line, "is_empty", true);
+    if (check.person && strcmp(people_name(page, check.person), typed(&check, "person")) != 0)
+        wf_put_text(check.line, "payer", people_name(page, check.person));
+    wf_append(lines, check.line);
 }

@@ -46,7 +46,7 @@ static const char *refusal_of(const json_t *results, const json_t *line)
     return TEXT_CHECK_UNSURE;
 }
 
-/* "6 checks, $285" of the lines that are ready; "" if none is. */
+/* "6 checks, $285" of the lines that are ready; "" if none is. Unless `model` is NULL, it also gets them as "total". */
 static const char *total_of(struct page *page, const json_t *lines, json_t *model)
 {
     int64_t count = SUM_IN(line, lines, json_object_get(line, "payments") != NULL);
@@ -76,6 +76,7 @@ static json_t *save(struct page *page, const json_t *lines, json_t *model)
         (void)staff_work_settle(page, &saving->work);
     FOR_EACH_IN (line, lines) {
         const char *refusal = refusal_of(saving->work.results, line);
+        /* A line with "payments" was sent. If it is not known to be saved, it loses them and gets a problem. */
         if (json_object_get(line, "payments") && !refusal) {
             (void)json_array_append(saved, line);
         } else if (json_object_del(line, "payments") == 0) {
@@ -86,10 +87,10 @@ static json_t *save(struct page *page, const json_t *lines, json_t *model)
         if (json_object_get(line, "problem"))
             (void)json_array_append(kept, line);
     }
-    const char *said =
+    const char *sentence =
         page_format_text(page, TEXT_CHECKS_SAVED, {"total", total_of(page, saved, NULL)});
     if (json_array_size(kept) == 0) {
-        page_done(page, page->web.path, said);
+        page_done(page, page->web.path, sentence);
         return NULL;
     }
     page_problem(

@@ -168,8 +168,8 @@ const struct staff_field paper_check_field = {.read = read_check};
 
 /* ---- sending ---- */
 
-/* Owners refuse a changed entry in words meant for portals, so the refusal is reworded for
- * staff. */
+/* Sends one part, and lists it as `part` in the fact "saved" if it goes through. A refusal whose reason ends in
+ * "-differs" is reworded, because owners refuse a changed entry in words meant for portals. */
 static bool send_part(struct staff_form *form, struct page_call call, const char *part)
 {
     call.is_optional = true;
@@ -222,8 +222,8 @@ static json_t *line_model(struct page *page, int line)
     return model;
 }
 
-/* The acts stop at the first that fails, and those before it stay. */
-static void tell_saved(const struct staff_form *form)
+/* Tells the coordinator which parts were saved. The acts stop at the first that fails, and those before it stay. */
+static void report_saved_parts(const struct staff_form *form)
 {
     struct page *page = form->page;
     const json_t *saved = json_object_get(form->facts, "saved");
@@ -244,7 +244,7 @@ static void tell_saved(const struct staff_form *form)
 void paper_add_facts(const struct staff_form *form)
 {
     struct page *page = form->page;
-    const json_t *person = person_of(form), *held = json_object_get(person, "endorsements");
+    const json_t *person = person_of(form), *endorsements = json_object_get(person, "endorsements");
     for (int line = 1; line <= HOURS_LINES; line++) {
         wf_append(staff_list_in(form->facts, line <= LINES_IN_SIGHT ? "first_hours" : "more_hours"),
                   line_model(page, line));
@@ -254,12 +254,12 @@ void paper_add_facts(const struct staff_form *form)
     for (enum import_topic topic = IMPORT_TRAINING; topic < IMPORT_TOPIC_COUNT; topic++)
         wf_append(staff_list_in(form->facts, "kinds_of_hours"),
                   json_string(import_topic_name(topic)));
-    FOR_EACH_IN (one, held) {
+    FOR_EACH_IN (one, endorsements) {
         if (wf_flag_in(one, "isDue") && people_int(person, "opensOn") != 0 &&
             people_int(one, "formOn") >= people_int(person, "opensOn"))
             wf_put_flag(form->facts, "form_on_record", true);
     }
     wf_put_text(form->facts, "owed_now", payment_money(page, payment_sum(person, "owedMinor")));
     wf_put_text(form->facts, "paper_key", checks_key(page, "paper"));
-    tell_saved(form);
+    report_saved_parts(form);
 }

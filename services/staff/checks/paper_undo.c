@@ -24,7 +24,9 @@ static void put_day(struct page *page, json_t *data, const char *member, wf_date
         wf_put_text(data, member, staff_iso(page, day));
 }
 
-/* It is a side act, since a form whose first part is refused has saved nothing.  If it is refused, so is that part. */
+/* Sends the act that tells the standing the paper's ID and the membership before and after it. It is a side act,
+ * since a form whose first part is refused has saved nothing. Its refusal is ignored, because that part is then
+ * refused too. */
 bool paper_announce(struct staff_form *form, struct page_call call)
 {
     struct page *page = form->page;
@@ -44,7 +46,8 @@ bool paper_announce(struct staff_form *form, struct page_call call)
 
 /* ---- removing ---- */
 
-/* A page that was opened before a newer paper was entered must not remove that one. */
+/* Fills the act that removes the whole paper, unless the form names only an "entry". The field holds the ID of the
+ * paper that was shown, so that an old page cannot remove a newer one. */
 static void read_whole(struct staff_form *form, const struct staff_row *row)
 {
     struct page *page = form->page;

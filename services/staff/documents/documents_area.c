@@ -46,7 +46,8 @@ static const char *list_url(struct page *page)
     return page_format(page, "%s/documents", owner_url(page));
 }
 
-/* A colleague's act cannot make an upload wrong, and to refuse it would drop the chosen file. */
+/* Prepares the Record's entry for this page's act. It is marked independent, so that a colleague's newer act does
+ * not refuse it: that cannot make an upload wrong, and a refusal would drop the chosen file. */
 static void record(struct page *page, const char *what)
 {
     staff_record(page,
@@ -59,7 +60,7 @@ static void record(struct page *page, const char *what)
 
 /* ---- showing ---- */
 
-static const char *say_size(struct page *page, int64_t bytes)
+static const char *format_size(struct page *page, int64_t bytes)
 {
     if (bytes < MB)
         return page_format_text(page, TEXT_DOCUMENT_SIZE_KB,
@@ -68,7 +69,7 @@ static const char *say_size(struct page *page, int64_t bytes)
                             {"size", page_format(page, "%.1f", (double)bytes / MB)});
 }
 
-static const char *say_day(struct page *page, const char *iso)
+static const char *format_day(struct page *page, const char *iso)
 {
     wf_date date = WF_NO_DATE;
     return wf_date_parse(iso, &date) ? staff_day(page, date) : "";
@@ -91,9 +92,9 @@ static json_t *row_of(struct page *page, const json_t *file, json_t *document)
     wf_put_text(row, "kind_name", wf_label("document", kind, ""));
     wf_put_text(row, "entry_text",
                 wf_text_in(entry, json_object_get(entry, "title") ? "title" : "text"));
-    wf_put_text(row, "size_text", say_size(page, wf_number_in(row, "size")));
-    wf_put_text(row, "added_day", say_day(page, wf_text_in(row, "addedOn")));
-    wf_put_text(row, "deleted_day", say_day(page, wf_text_in(row, "deletedOn")));
+    wf_put_text(row, "size_text", format_size(page, wf_number_in(row, "size")));
+    wf_put_text(row, "added_day", format_day(page, wf_text_in(row, "addedOn")));
+    wf_put_text(row, "deleted_day", format_day(page, wf_text_in(row, "deletedOn")));
     wf_put_text(row, "adder",
                 wf_is_staff(by)       ? staff_actor_name(page, by)
                 : wf_is_applicant(by) ? TEXT_DOCUMENT_BY_APPLICANT
@@ -108,7 +109,8 @@ static json_t *row_of(struct page *page, const json_t *file, json_t *document)
     wf_put_flag(row, "is_outdated",
                 wf_flag_in(document, "official") && wf_flag_in(entry, "is_degree") &&
                     !wf_flag_in(entry, "official"));
-    /* A degree loses its transcript when its kind is changed. */
+    /* On an open application, a degree's transcript can be marked as official if it is not yet. So can an official
+     * document whose degree no longer counts it, as after a change of the degree's kind. */
     wf_put_flag(
         row, "can_mark",
         (is_unofficial || (wf_flag_in(document, "official") && !wf_flag_in(entry, "official"))) &&

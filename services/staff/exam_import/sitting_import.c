@@ -130,7 +130,8 @@ static void show_start(struct page *page, const struct sitting_roster *roster)
     page_show(page, "sitting_import.html", TEXT_SITTING_IMPORT, model);
 }
 
-/* A list of all examinees for each of hundreds of questions would make the page unusable. */
+/* Divides the questions into "open" and "settled", and shows only as many open ones as the limits allow. A list of
+ * all examinees for each of hundreds of questions would make the page unusable. */
 static void sort_questions(json_t *model)
 {
     json_t *open = json_array(), *settled = json_array();
@@ -150,6 +151,7 @@ static void sort_questions(json_t *model)
     wf_put(model, "settled", settled);
 }
 
+/* Once the answers add up to TEXT_SHOWN bytes, gives each further long one an "ending" of about ENDING_BYTES. */
 static void shorten_essays(const json_t *essays)
 {
     size_t shown = 0;
@@ -235,7 +237,9 @@ static struct import *open_import(struct page *page, const struct sitting_roster
     return import;
 }
 
-/* The page runs again for each part that the thread stores, so the roster is read only before and after. */
+/* Handles each POST: a trial run, or the import if the plan is confirmed. A form that has already begun an import
+ * leads to its result. The page runs again for each part that the thread stores, so the roster is read only before
+ * and after. */
 static void take_files(struct page *page)
 {
     struct sitting_roster roster;

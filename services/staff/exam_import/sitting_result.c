@@ -44,6 +44,7 @@ static json_t *entry_of(const json_t *shared, json_t *examinee)
                      is_score ? "score" : "mark", value, "before", word_of(shared, BROUGHT_BEFORE));
 }
 
+/* The element of `entries` with the row number of `item`. Rows count from 1. */
 static json_t *entry_for(const json_t *entries, const json_t *item)
 {
     return json_array_get(entries, (size_t)wf_number_in(item, "row") - 1);
@@ -136,14 +137,14 @@ static const char *obstacle_to(const json_t *entry)
     return wf_flag_in(entry, "was_known") ? TEXT_SITTING_NOT_BROUGHT : NULL;
 }
 
-static bool is_left(const json_t *entry)
+static bool is_still_imported(const json_t *entry)
 {
     return !wf_flag_in(entry, "is_refused") && !wf_flag_in(entry, "is_undone");
 }
 
-static bool can_go(const json_t *entry)
+static bool can_take_back(const json_t *entry)
 {
-    return is_left(entry) && !obstacle_to(entry);
+    return is_still_imported(entry) && !obstacle_to(entry);
 }
 
 /* ---- taking it back ---- */
@@ -194,11 +195,13 @@ static void open_undoing(struct page *page, const json_t *entries, wf_date on, c
     undoing->work.context = undoing;
     FOR_EACH_IN (entry, entries) {
         const json_t *examinee = json_object_get(entry, "examinee");
-        if (!can_go(entry))
+        if (!can_take_back(entry))
             continue;
         wf_bulk_add_item(undoing->bulk, wf_text_in(examinee, "id"),
                          (unsigned)wf_number_in(entry, "row"));
         const char *before = wf_text_in(entry, "before");
+        /* Withdraw what the import brought, and enter the score that it replaced, if any. That score needs no
+         * withdrawal first unless it changes whether the examinee passed. */
         if (!before[0] || sitting_needs_withdrawal(examinee, strtol(before, NULL, 10)))
             sitting_add_withdrawal(undoing->bulk, examinee,
                                    wf_text_in(entry, "score")[0] ? SITTING_SCORE : SITTING_ESSAYS,
@@ -239,7 +242,7 @@ static json_t *slice_of(struct page *page, const json_t *entries, bool is_undone
            *shown = page_keep(page, json_array());
     FOR_EACH_IN (entry, entries) {
         bool is_plain = is_undone ? wf_flag_in(entry, "is_undone")
-                                  : is_left(entry) && !wf_flag_in(entry, "was_known");
+                                  : is_still_imported(entry) && !wf_flag_in(entry, "was_known");
         (void)json_array_append(is_plain ? rest : sorted, entry);
     }
     (void)json_array_extend(sorted, rest);
@@ -253,7 +256,7 @@ static void add_marks(struct page *page, const json_t *shown)
 {
     json_t *writers = page_keep(page, json_array());
     FOR_EACH_IN (entry, shown) {
-        if (!wf_flag_in(entry, "is_score") && can_go(entry))
+        if (!wf_flag_in(entry, "is_score") && can_take_back(entry))
             (void)json_array_append(writers, json_object_get(entry, "examinee"));
     }
     sitting_add_marks(page, ROSTER_BRIEF, writers);
@@ -291,24 +294,24 @@ static void show_result(struct page *page, const json_t *bulk, const json_t *und
         return;
     json_t *model = sitting_roster_model(page, &roster);
     int64_t refused = wf_number_in(bulk, "refused"), unanswered = wf_number_in(bulk, "unanswered"),
-            went = wf_number_in(bulk, "items") - refused, taken = 0, pending = 0;
+            accepted = wf_number_in(bulk, "items") - refused, taken_back = 0, pending = 0;
     FOR_EACH_IN (entry, entries) {
         pending += wf_flag_in(entry, "is_pending") && !wf_flag_in(entry, "is_refused");
-        taken += wf_flag_in(entry, "is_undone");
+        taken_back += wf_flag_in(entry, "is_undone");
         /* Entries on other pages of the list are checked in full only when the Undo is sent. */
-        if (json_object_get(entry, "name") ? can_go(entry) : is_left(entry))
+        if (json_object_get(entry, "name") ? can_take_back(entry) : is_still_imported(entry))
             wf_put_flag(model, "can_undo", true);
     }
     FOR_EACH_IN (one, shown)
         list_entry(page, model, one, undone != NULL);
     if (undone)
         wf_put(model, "undo",
-               json_pack("{s:s s:s s:s}", "taken", wf_number(taken), "date",
+               json_pack("{s:s s:s s:s}", "taken", wf_number(taken_back), "date",
                          staff_day(page, staff_date_of(page, wf_number_in(undone, "begunAt"))),
                          "by", staff_actor_name(page, wf_text_in(undone, "actor"))));
-    wf_put_text(model, "went", wf_number(undone ? went : went - pending));
+    wf_put_text(model, "went", wf_number(undone ? accepted : accepted - pending));
     wf_put_text(model, "all", wf_number(wf_number_in(bulk, "items")));
-    wf_put_flag(model, "is_partial", undone ? taken < went : refused + pending > 0);
+    wf_put_flag(model, "is_partial", undone ? taken_back < accepted : refused + pending > 0);
     wf_put_text(model, "unanswered", unanswered && !undone ? wf_number(unanswered) : "");
     wf_put_text(model, "pages", staff_pages(page, json_array_size(entries)));
     page_show(page, "sitting_result.html", TEXT_SITTING_RESULT, model);
@@ -330,6 +333,7 @@ void sitting_import_result(struct page *page)
         page_done(page, staff_progress_url(page, wf_text_in(last, "id")), NULL);
     } else {
         const json_t *entries = entries_of(page, bulk, undos);
+        /* A GET shows the result. A POST is the Undo, and shows the result again only if take_back() returns false. */
         if (entries && (!page->web.is_post ||
                         (describe(page, entries, &roster) && !take_back(page, entries, roster.on))))
             show_result(page, bulk, undone, entries);

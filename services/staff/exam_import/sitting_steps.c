@@ -25,9 +25,9 @@ void sitting_add_withdrawal(struct wf_bulk *bulk, const json_t *examinee, enum s
 
 bool sitting_needs_withdrawal(const json_t *examinee, int64_t other)
 {
-    int64_t mark = wf_number_in(examinee, "passMark");
+    int64_t pass_mark = wf_number_in(examinee, "passMark");
     return !wf_flag_in(examinee, "isEarlier") &&
-           (wf_number_in(examinee, "correct") >= mark) != (other >= mark);
+           (wf_number_in(examinee, "correct") >= pass_mark) != (other >= pass_mark);
 }
 
 void sitting_add_score(struct wf_bulk *bulk, const json_t *examinee, int64_t correct)
@@ -59,6 +59,8 @@ static void add_essays(struct wf_bulk *bulk, const json_t *ready)
     add_step(bulk, WF_MESSAGE_ESSAY_SUBMITTED, &essay.base);
 }
 
+/* Adds the steps for one score or set of essays. What it brought is stored as "<part> <mark>" for essays, and as
+ * "<part> <correct> [<replaced score>]" for a score. */
 static void add_item(struct wf_bulk *bulk, const json_t *ready, enum sitting_part part)
 {
     unsigned row = (unsigned)wf_bulk_items(bulk) + 1;

@@ -18,6 +18,7 @@ static wf_date day_in(const json_t *row, const char *name)
     return wf_date_parse(wf_text_in(row, name), &day) ? day : 0;
 }
 
+/* The percentage, rounded to the nearest whole number; 0 if `all` is 0. */
 static int percent_of(int64_t part, int64_t all)
 {
     return all ? (int)((200 * part + all) / (2 * all)) : 0;
@@ -62,7 +63,7 @@ static void add_rows(struct page *page, json_t *rows, json_t *table)
     }
 }
 
-/* A breakdown with one row would only repeat the first. */
+/* Adds the pass rates of all attempts, and then each breakdown that has more than one row. */
 static void add_rates(struct page *page, json_t *model, const json_t *attempts)
 {
     enum { ALL, BY_ATTEMPT, BY_CATEGORY, BY_ASSOCIATION, BY_SITTING, TABLES };
@@ -88,7 +89,7 @@ static void add_rates(struct page *page, json_t *model, const json_t *attempts)
 
 /* ---- time to result ---- */
 
-static const char *days_said(struct page *page, int64_t hundredths)
+static const char *format_days(struct page *page, int64_t hundredths)
 {
     return page_format(page, "%s", wf_hundredths(hundredths, TEXT_REPORT_DAY, TEXT_REPORT_DAYS));
 }
@@ -110,12 +111,13 @@ static int64_t wait_at(const json_t *waits, size_t index)
     return wf_number_in(json_array_get(waits, index), "days");
 }
 
+/* The median in words, or "". The sum of the two middle waits times 50 is their mean in hundredths. */
 static const char *median_of(struct page *page, const json_t *waits)
 {
     size_t count = json_array_size(waits);
-    return count
-               ? days_said(page, 50 * (wait_at(waits, (count - 1) / 2) + wait_at(waits, count / 2)))
-               : "";
+    return count ? format_days(page,
+                               50 * (wait_at(waits, (count - 1) / 2) + wait_at(waits, count / 2)))
+                 : "";
 }
 
 static void add_times(struct page *page, json_t *model, const json_t *attempts)
@@ -137,7 +139,7 @@ static void add_times(struct page *page, json_t *model, const json_t *attempts)
     }
     wf_put(model, "spans", spans);
     wf_put_text(model, "median", median_of(page, waits));
-    wf_put_text(model, "longest", days_said(page, 100 * wait_at(waits, count - 1)));
+    wf_put_text(model, "longest", format_days(page, 100 * wait_at(waits, count - 1)));
     wf_put_text(model, "median_scoring", median_of(page, waits_since(page, attempts, "essaysOn")));
     wf_put_optional(model, "undated",
                     count < json_array_size(attempts) ? wf_number(json_array_size(attempts) - count)
@@ -215,6 +217,7 @@ static bool read_period(struct page *page, const json_t *sittings, struct period
 {
     const char *sitting = page_field(page, "sitting"), *year = page_field(page, "year");
     wf_date day = 0;
+    /* Take the first sitting not in the future. Past the end, `day` is 0, which gives the current year. */
     for (size_t i = 0; !year[0]; i++) {
         day = day_in(json_array_get(sittings, i), "on");
         if (day <= page->today)
@@ -257,7 +260,8 @@ static void add_sittings(struct page *page, json_t *model, const json_t *sitting
     put_count(model, "absent", absent);
 }
 
-/* An exam taken elsewhere, and a failure that only a deadline gave, say nothing about this one. */
+/* Returns the attempts that count for the rates, by date, and adds the numbers of the others to the model. An exam
+ * taken elsewhere, and a failure that only a deadline gave, say nothing about this one. */
 static const json_t *counted_of(struct page *page, json_t *model, const json_t *all)
 {
     json_t *counted = page_keep(page, json_array());

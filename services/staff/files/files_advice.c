@@ -75,7 +75,8 @@ void files_add_advice(struct page *page, json_t *file)
                 staff_find(staff_colleagues(page, STAFF_ADVISOR), "person", advisor));
 }
 
-/* A letter's link outlives the draft, and a form can too.  The page is the same for one that was never theirs. */
+/* The file, or NULL if the page waits or has answered. A letter's link or a form can outlive the draft, and then
+ * gets a page that gives back what was typed. That page is the same for a draft that was never theirs. */
 static json_t *open_draft(struct page *page)
 {
     const struct page_answer *answer = files_try(page, page->id, NULL, 1);

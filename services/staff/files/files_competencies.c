@@ -91,7 +91,8 @@ static const char *without_list(struct page *page, const char *words)
     return page_format(page, "%s", g_strstrip(rest->str));
 }
 
-/* One short label can begin another, so a line means the longest that it begins with. */
+/* Whether a line of the list names a competency that is marked as met. One label can begin another, so the line
+ * means the longest that it begins with. */
 static bool names_met(const json_t *items, const char *marks, const char *line)
 {
     size_t met = 0, unmet = 0;
@@ -119,45 +120,47 @@ const char *files_format_unmet(struct page *page, const json_t *items, const cha
 {
     enum { ROOM_FOR_REST = 80 };
     const char *words = without_list(page, typed);
-    g_autoptr(GString) said = g_string_new(words);
+    g_autoptr(GString) request = g_string_new(words);
     size_t left_out = 0;
     if (!strchr(marks, '0') || !strchr(marks, '1'))
         return words;
-    g_string_append_printf(said, "%s%s", words[0] ? "\n\n" : "", TEXT_UNMET);
+    g_string_append_printf(request, "%s%s", words[0] ? "\n\n" : "", TEXT_UNMET);
     for (size_t i = 0; i < json_array_size(items); i++) {
         const char *text = wf_text_in(json_array_get(items, i), "text");
         if (is_marked(marks, i))
             continue;
-        if (left_out > 0 || said->len + strlen(text) + ROOM_FOR_REST > FILES_WORDS_MAX)
+        if (left_out > 0 || request->len + strlen(text) + ROOM_FOR_REST > FILES_WORDS_MAX)
             left_out++;
         else
-            g_string_append_printf(said, "\n- %s", text);
+            g_string_append_printf(request, "\n- %s", text);
     }
     if (left_out > 0)
-        g_string_append_printf(said, "\n%s", TEXT_UNMET_MORE);
-    return page_format(page, "%s", said->str);
+        g_string_append_printf(request, "\n%s", TEXT_UNMET_MORE);
+    return page_format(page, "%s", request->str);
 }
 
-/* Whoever approves may have checked only a few, so their blank boxes are no gaps. */
+/* Joins the words of the reviewers who object, and adds a list of the items that any of them left unmarked. The
+ * marks of a reviewer who marked nothing, or whose words have a list already, are skipped. Whoever approves may have
+ * checked only a few, so their blank boxes are no gaps. */
 const char *files_format_requests(struct page *page, const json_t *items, const json_t *reviews)
 {
-    const char *said = "";
-    char *agreed = NULL;
+    const char *request = "";
+    char *met_by_all = NULL;
     FOR_EACH_IN (review, reviews) {
         const char *marks = wf_text_in(review, "marks"), *words = wf_text_in(review, "asks");
         if (!wf_flag_in(review, "objects"))
             continue;
-        said = page_join(page, said, "\n\n", words);
+        request = page_join(page, request, "\n\n", words);
         if (!has_marks(review) || strstr(words, TEXT_UNMET))
             continue;
-        agreed = agreed ? agreed : (char *)page_format(page, "%s", marks);
-        for (size_t n = 0; agreed[n]; n++)
-            agreed[n] = is_marked(marks, n) ? agreed[n] : '0';
+        met_by_all = met_by_all ? met_by_all : (char *)page_format(page, "%s", marks);
+        for (size_t n = 0; met_by_all[n]; n++)
+            met_by_all[n] = is_marked(marks, n) ? met_by_all[n] : '0';
     }
     /* A list that a reviewer has worded stays as it is. */
-    const char *list =
-        files_format_unmet(page, items, agreed ? agreed : "", strstr(said, TEXT_UNMET) ? "" : said);
-    return strstr(said, TEXT_UNMET) ? page_join(page, said, "\n\n", list) : list;
+    const char *list = files_format_unmet(page, items, met_by_all ? met_by_all : "",
+                                          strstr(request, TEXT_UNMET) ? "" : request);
+    return strstr(request, TEXT_UNMET) ? page_join(page, request, "\n\n", list) : list;
 }
 
 /* ---- the section ---- */

@@ -84,6 +84,8 @@ static void offer(struct sheet *sheet, const char *name, const char *label, json
         g_ptr_array_add(sheet->chosen, choice);
 }
 
+/* Adds a part for each degree that lacks an official transcript. It leaves `sheet->part` at the last that has a copy
+ * to check, or else at the last of all. */
 static void add_degrees(struct sheet *sheet)
 {
     struct page *page = sheet->page;
@@ -111,7 +113,7 @@ static void add_degrees(struct sheet *sheet)
     sheet->part = with_copy ? with_copy : sheet->part;
 }
 
-/* A notice about transcripts is shown with the last degree that has a copy to check, or else the last that lacks one. */
+/* Shows a notice in a part of its own, or one about transcripts in the part that add_degrees() leaves current. */
 static void add_notice(struct sheet *sheet, json_t *notice)
 {
     struct page *page = sheet->page;
@@ -136,6 +138,7 @@ static void add_notice(struct sheet *sheet, json_t *notice)
                     (wf_flag_in(notice, "about_shared") || wf_flag_in(notice, "about_private")));
     wf_put(sheet->part, "notice", json_incref(notice));
     wf_put_text(sheet->part, "item", topic);
+    /* `owed` is a formatted amount, so it is above zero if it has a digit other than 0. */
     if (wf_flag_in(notice, "about_fees") && strpbrk(owed, "123456789"))
         offer(sheet, "confirm-fees", page_format_text(page, TEXT_CHOICE_PAID, {"owed", owed}),
               NULL);

@@ -30,7 +30,8 @@ static enum decision decision_sent(struct page *page)
     return NO_DECISION;
 }
 
-/* An earlier release had the same boxes under codes that claim a shortage. */
+/* Returns a new string with the code as the form offers it: "x-short" and "x-missing" become "x-question". An
+ * earlier release had the same boxes under those codes. */
 static json_t *as_offered(const json_t *code)
 {
     const char *text = json_is_string(code) ? json_string_value(code) : "";

@@ -21,7 +21,8 @@ bool files_is_about_named(const char *form)
     return g_strv_contains(forms, form);
 }
 
-/* A suggestion stands while its name does, even if someone else has that name too. */
+/* Turns the typed name into the ID of an endorsed person. If it is still the name of the chosen suggestion, that
+ * person is taken, even if someone else has that name too. */
 static void read_endorsed(struct staff_form *form, const struct staff_row *row)
 {
     const json_t *chosen = json_object_get(json_object_get(form->facts, "about_named"), "chosen");
@@ -123,10 +124,10 @@ bool files_add_named(struct page *page, json_t *facts, const char *person, const
         files_ask_list(page, json_pack("{s:s s:s s:O*}", "view", "endorsed", "named", person,
                                        "involved", json_object_get(facts, "involved")));
     /* Hours wait only until the first answer. */
-    bool is_open = json_array_size(json_object_get(named, "periods")) == 0 &&
-                   !json_is_object(json_object_get(named, "linked")) &&
-                   !wf_flag_in(named, "is_denied");
-    if (!named || (is_open && !files_add_waiting(page, facts, person)))
+    bool is_unanswered = json_array_size(json_object_get(named, "periods")) == 0 &&
+                         !json_is_object(json_object_get(named, "linked")) &&
+                         !wf_flag_in(named, "is_denied");
+    if (!named || (is_unanswered && !files_add_waiting(page, facts, person)))
         return false;
     const json_t *suggested = json_object_get(named, "suggested");
     const json_t *item = page_keep(page, json_string(page_field(page, "item")));

@@ -60,7 +60,7 @@ static void add_words(struct page *page, json_t *entry)
         wf_put_text(entry, "hours_were", wf_hundredths(json_integer_value(before), "", ""));
 }
 
-static bool is_marked(const json_t *entry)
+static bool needs_attention(const json_t *entry)
 {
     return wf_flag_in(entry, "is_added") || wf_flag_in(entry, "is_edited") ||
            wf_flag_in(entry, "is_taken_out") || wf_flag_in(entry, "has_new_paper") ||
@@ -71,29 +71,30 @@ static bool is_marked(const json_t *entry)
 }
 
 /* "3 new, 1 changed" */
-static const char *say_changes(struct page *page, const json_t *entries)
+static const char *format_changes(struct page *page, const json_t *entries)
 {
     static const struct wf_value words[] = {
         {"is_added", TEXT_ADDED}, {"is_edited", TEXT_EDITED}, {"is_taken_out", TEXT_TAKEN_OUT}};
-    const char *said = "";
+    const char *summary = "";
     for (size_t i = 0; i < G_N_ELEMENTS(words); i++) {
         int64_t count = SUM_IN(entry, entries, wf_flag_in(entry, words[i].name));
         if (count)
-            said =
-                page_join(page, said, ", ", page_format(page, "%d %s", (int)count, words[i].value));
+            summary = page_join(page, summary, ", ",
+                                page_format(page, "%d %s", (int)count, words[i].value));
     }
-    return said;
+    return summary;
 }
 
-/* Every entry with a mark is in sight, and the newest of the others fill the room that is left. */
+/* Makes the table of one kind. Every entry that needs attention is in sight, and the newest of the others fill what
+ * is left of ROWS_IN_SIGHT. The rest are folded, unless they are fewer than FEWEST_FOLDED. */
 static json_t *group_of(struct page *page, const struct kind *kind, const json_t *oldest_first)
 {
     json_t *shown = json_array(), *folded = page_keep(page, json_array());
     json_t *asked = page_keep(page, json_object());
     int64_t count = 0, hundredths = 0, room = ROWS_IN_SIGHT, plain = 0;
     FOR_EACH_IN (entry, oldest_first) {
-        room -= is_marked(entry);
-        plain += !is_marked(entry);
+        room -= needs_attention(entry);
+        plain += !needs_attention(entry);
         count += !wf_flag_in(entry, "dropped");
         hundredths += wf_flag_in(entry, "dropped") ? 0 : wf_number_in(entry, "hundredths");
     }
@@ -107,7 +108,7 @@ static json_t *group_of(struct page *page, const struct kind *kind, const json_t
                         !wf_flag_in(asked, wf_text_in(entry, "provider_id")));
             wf_put_flag(asked, wf_text_in(entry, "provider_id"), true);
         }
-        (void)json_array_append(is_marked(entry) || room-- > 0 ? shown : folded, entry);
+        (void)json_array_append(needs_attention(entry) || room-- > 0 ? shown : folded, entry);
     }
     json_t *group =
         json_pack("{s:s s:s s:s s:s s:s s:s s:[{s:o}]}", "anchor", kind->code, "heading",
@@ -130,17 +131,17 @@ static void add_other_changes(struct page *page, json_t *file)
     size_t papers = 0, ratings = 0;
     int64_t shifted =
         SUM_IN(item, json_object_get(file, "competency_items"), files_has_shifted(file, item));
-    const char *place = "documents";
+    const char *anchor = "documents";
     FOR_EACH_IN (paper, json_object_get(file, "documents")) {
         papers += wf_flag_in(paper, "is_new_paper");
         if (wf_flag_in(paper, "is_new_paper") && wf_flag_in(paper, "is_placed"))
-            place = page_format(page, "entry-%s", wf_text_in(paper, "entryId"));
+            anchor = page_format(page, "entry-%s", wf_text_in(paper, "entryId"));
     }
     FOR_EACH_IN (rater, json_object_get(file, "raters"))
         ratings += json_object_get(file, "ratings_part") && wf_flag_in(rater, "is_answered") &&
                    files_is_new(file, wf_number_in(rater, "changed_at"));
     size_t gone = json_array_size(json_object_get(file, "gone_papers"));
-    add_change(file, gone ? "documents" : place, files_name("section", "documents"),
+    add_change(file, gone ? "documents" : anchor, files_name("section", "documents"),
                page_join(page, papers ? wf_counted(papers, TEXT_ADDED, TEXT_ADDED) : "", ", ",
                          gone ? wf_counted(gone, TEXT_TAKEN_OUT, TEXT_TAKEN_OUT) : ""));
     add_change(file, "competencies", files_name("section", "competencies"),
@@ -159,7 +160,7 @@ void files_group_entries(struct page *page, json_t *file)
         if (json_array_size(entries) > 0)
             wf_append(groups, group_of(page, &kinds[i], entries));
         add_change(file, kinds[i].code, files_name("section", kinds[i].code),
-                   say_changes(page, entries));
+                   format_changes(page, entries));
     }
     add_other_changes(page, file);
 }

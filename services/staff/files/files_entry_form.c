@@ -88,6 +88,9 @@ static void read_day_or_month(struct staff_form *form, const struct staff_row *r
         complain(form, row, TEXT_ENTER_DAY_OR_MONTH);
 }
 
+/* Handles supervision that is longer than the months in which hours must fall. Unless "undivided" is checked, it
+ * shortens the entry to those months and the typed "hours_within". The rest becomes a second entry in the fact
+ * "division", which files_send_divided() sends. A return is not divided. */
 static void read_division(struct staff_form *form, const struct staff_row *row)
 {
     struct page *page = form->page;
@@ -137,6 +140,7 @@ void files_start_edit(const struct staff_form *form)
 {
     const json_t *sent = json_object_get(form->facts, "as_sent");
     json_t *entered = json_object();
+    /* The fields begin after the form's own row and its act's. */
     for (const struct staff_row *row = form->row + 2; is_field(row); row++) {
         json_t *codes = json_object_get(form->facts, row->name);
         if (row->type == &competencies_field)

@@ -193,9 +193,9 @@ void files_add_request(struct page *page, json_t *model, const char *person)
 
 void files_add_lapses(struct page *page, json_t *model, const char *person)
 {
-    const json_t *held = json_object_get(standing_of(page, person), "endorsements");
+    const json_t *endorsements = json_object_get(standing_of(page, person), "endorsements");
     json_t *lapses = staff_put_list(model, "lapses"), *holds = staff_put_list(model, "holds");
-    FOR_EACH_IN (one, held) {
+    FOR_EACH_IN (one, endorsements) {
         if (people_int(one, "status") == PEOPLE_STATUS(LAPSED))
             wf_append(lapses, json_pack("{s:s s:s s:s}", "lapsed", people_title(page, one),
                                         "lapsed_on", people_since(page, one), "lapsed_id", person));
@@ -205,7 +205,9 @@ void files_add_lapses(struct page *page, json_t *model, const char *person)
     }
 }
 
-/* Two sessions of a day can look the same, so the rules count both, and people are asked. */
+/* Flags each entry with the same title and text as an earlier one. The file's "repeated" gets the last entry that
+ * repeats or overlaps another. Two sessions of a day can look the same, so the rules count both, and people are
+ * asked. */
 static void mark_repeats(struct page *page, json_t *file, const json_t *entries)
 {
     json_auto_t *seen = json_object();
@@ -224,7 +226,8 @@ static void mark_repeats(struct page *page, json_t *file, const json_t *entries)
     }
 }
 
-/* An advisor does not see what was taken out, so that page cannot say that nothing has changed. */
+/* Whether the page has a section on what has changed. An advisor gets it only if there are changes: they do not see
+ * what was taken out, so their page cannot say that nothing has changed. */
 static bool has_history(struct page *page, const json_t *file)
 {
     if (page->role == STAFF_ADVISOR)
@@ -252,6 +255,7 @@ bool files_add_evidence(struct page *page, json_t *file)
     (void)json_object_update(file, evidence);
     if (json_object_get(file, "documents") && !documents_add_part(page, file))
         return false;
+    /* The choices of the form that waives a requirement. */
     json_t *missing = json_array();
     mark_repeats(page, file, entries);
     explain_fees(page, file, requirements);

@@ -54,7 +54,8 @@ static void add_point(json_t *points, const char *anchor, const char *text)
     wf_append(points, json_pack("{s:s s:s}", "anchor", anchor, "text", text));
 }
 
-/* A portal assigns reviewers without the question that the workspace asks. */
+/* Adds a point for each reviewer of an open file whose name is like that of someone involved in it. A portal assigns
+ * reviewers without the question that the workspace asks. */
 static void add_namesakes(struct page *page, const json_t *file, json_t *points)
 {
     const json_t *reviews = json_object_get(file, "reviews"),

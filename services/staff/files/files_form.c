@@ -20,6 +20,7 @@ enum { TEXT_MAX = 64, PERSON_NAME_MAX = 120, EMAIL_MAX = 254, FILE_DIGITS = 8 };
 
 /* ---- fields ---- */
 
+/* Reads a number that matches `pattern`, and stores it times `scale`, rounded to the nearest whole number. */
 static void read_figure(struct staff_form *form, const struct staff_row *row, const char *pattern,
                         int scale)
 {
@@ -120,6 +121,8 @@ static bool hides_supervisor(const struct staff_form *form)
     return json_object_get(form->facts, "as_sent") && id[0] && !staff_name(form->page, id)[0];
 }
 
+/* Reads the fields "name" and "email", and puts the ID of that person's record, or of a newcomer, in the act. The
+ * row's `source` is "emailed" if the address is required, and "by name" if the look-up may go by the name. */
 static void read_person(struct staff_form *form, const struct staff_row *row)
 {
     struct page *page = form->page;
@@ -200,7 +203,9 @@ static json_t *earlier_ratings(const struct staff_form *form, const char *id, co
                          wf_names_are_alike(name, wf_text_in(rater, "rater_name"))));
 }
 
-/* A second rating under one name replaces the first, or is someone else's.  Only the coordinator can tell. */
+/* If the file has a rating under this name, asks whether the new one replaces it. Only the coordinator can tell. The
+ * field "same" has the answer: the request number of the rating to replace, which must have come from elsewhere, or
+ * "other" for a different person. */
 static void ask_whose_rating(struct staff_form *form, const struct staff_row *row)
 {
     struct page *page = form->page;
@@ -226,8 +231,9 @@ static void ask_whose_rating(struct staff_form *form, const struct staff_row *ro
     }
 }
 
-/* An application or a request for a rating would be accepted, and end at once. */
-static bool is_alive(struct page *page, const char *id)
+/* Reports a problem if the person has died, since an application or a request for a rating would be accepted and end
+ * at once. True if the form may go on. */
+static bool check_alive(struct page *page, const char *id)
 {
     if (people_has_died(page, id))
         page_problem(page, NULL,
@@ -260,10 +266,11 @@ static void read_rater(struct staff_form *form, const struct staff_row *row)
     if (wf_flag_in(form->facts, "is_rating"))
         ask_whose_rating(form, row);
     else
-        (void)is_alive(form->page, id);
+        (void)check_alive(form->page, id);
 }
 
-/* The earlier rating gives way only to one that the file does not refuse. */
+/* Sends a rating. If it replaces one (the fact "gives_way"), a dry run comes first, and then the act that discounts
+ * the earlier rating. So that one gives way only to a rating that the file does not refuse. */
 static bool send_rating(struct staff_form *form, struct page_call call)
 {
     json_auto_t *data = call.data;
@@ -327,7 +334,7 @@ static bool send_owed(struct staff_form *form, struct page_call call)
     return is_sent;
 }
 
-/* A membership that has ended would be saved, and the requirement would stay missing. */
+/* Sends the membership, unless it has ended. That one would be saved, and the requirement would stay missing. */
 static bool send_membership(struct staff_form *form, struct page_call call)
 {
     struct page *page = form->page;
@@ -390,7 +397,8 @@ const struct staff_row files_forms[] = {
 
 /* ---- acting ---- */
 
-/* The address goes first: it is the likelier to be refused. */
+/* Makes a record from an address, if there is one, and a name. The address goes first: it is the likelier to be
+ * refused. `*is_begun` says that it was stored, even if the name then is not. */
 static bool add_person(struct page *page, const json_t *person, bool *is_begun)
 {
     const char *to = page_format(page, "intake/person/%s", wf_text_in(person, "id"));
@@ -414,18 +422,18 @@ static bool add_person(struct page *page, const json_t *person, bool *is_begun)
 /* Intake writes for portals: it names a field as `paidOn`, and today as 2026-03-01. */
 static const char *in_page_words(const struct staff_form *form, const char *text)
 {
-    g_autoptr(GString) said = g_string_new(text);
+    g_autoptr(GString) reworded = g_string_new(text);
     for (const struct staff_row *field = form->act + 1; field->kind == STAFF_FIELD; field++) {
         const char *label = page_format(form->page, "“%s”", field->label);
-        (void)g_string_replace(said, page_format(form->page, "`%s`", field->name), label, 0);
+        (void)g_string_replace(reworded, page_format(form->page, "`%s`", field->name), label, 0);
         if (field->type == &date_field) { /* A FileAct has one member for any day. */
-            (void)g_string_replace(said, "`refundedOn`", label, 0);
-            (void)g_string_replace(said, "`changedOn`", label, 0);
+            (void)g_string_replace(reworded, "`refundedOn`", label, 0);
+            (void)g_string_replace(reworded, "`changedOn`", label, 0);
         }
     }
-    (void)g_string_replace(said, staff_iso(form->page, form->page->today),
+    (void)g_string_replace(reworded, staff_iso(form->page, form->page->today),
                            staff_day(form->page, form->page->today), 0);
-    return page_format(form->page, "%s", said->str);
+    return page_format(form->page, "%s", reworded->str);
 }
 
 const struct page_answer *files_send_act(struct staff_form *form, struct page_call call)
@@ -453,9 +461,11 @@ const struct page_answer *files_send_act(struct staff_form *form, struct page_ca
     return answer;
 }
 
-/* The gate would refuse the asker's own address or name only after it has made a record.  A rater or a supervisor may have
- * their name, since that is no case of theirs. */
-static bool is_someone_else(struct staff_form *form, const json_t *newcomer, const char *applicant)
+/* Refuses a newcomer or applicant who is the coordinator, and asks about an applicant with the coordinator's name.
+ * The gate would refuse them only after a record was made. A rater or a supervisor may have that name, since that is
+ * no case of the coordinator's. */
+static bool check_not_own_case(struct staff_form *form, const json_t *newcomer,
+                               const char *applicant)
 {
     struct page *page = form->page;
     const char *id = newcomer ? wf_text_in(newcomer, "id") : applicant;
@@ -474,47 +484,51 @@ static bool is_someone_else(struct staff_form *form, const json_t *newcomer, con
     return all && !page_has_problems(page) && !page_is_waiting(page);
 }
 
-/* Someone with a new name, or an applicant with a new email address, would otherwise get a second record, without their
- * endorsements and sanctions. */
-static bool is_new(struct staff_form *form, const json_t *newcomer, bool is_applicant)
+/* Asks whether a newcomer is really new if a record has their address or, for an applicant, their name. They would
+ * otherwise get a second record, without their endorsements and sanctions. It does not ask if the coordinator has
+ * answered this question, or one about a namesake or an earlier rating. */
+static bool check_no_other_record(struct staff_form *form, const json_t *newcomer,
+                                  bool is_applicant)
 {
     struct page *page = form->page;
     const json_t *known = known_of(form);
-    bool is_named = is_applicant && wf_number_in(known, "namesakes");
-    const char *id = wf_text_in(known, is_named ? "named" : "addressed");
+    bool matches_by_name = is_applicant && wf_number_in(known, "namesakes");
+    const char *id = wf_text_in(known, matches_by_name ? "named" : "addressed");
     if (!id[0] || strcmp(id, wf_text_in(newcomer, "id")) == 0 || page_field(page, "newcomer")[0] ||
         json_object_get(form->facts, "asks_namesake") ||
         strcmp(page_field(page, "same"), "other") == 0)
         return true;
     wf_put(form->facts, "same_name",
            json_pack("{s:s}", "same_person",
-                     is_named && wf_number_in(known, "namesakes") > 1 ? "" : id));
+                     matches_by_name && wf_number_in(known, "namesakes") > 1 ? "" : id));
     page_problem(page, "newcomer",
-                 page_format_text(page, is_named ? TEXT_NAME_ON_RECORD : TEXT_ADDRESS_ON_RECORD,
+                 page_format_text(page,
+                                  matches_by_name ? TEXT_NAME_ON_RECORD : TEXT_ADDRESS_ON_RECORD,
                                   {"name", staff_name(page, id)}));
     return false;
 }
 
-/* The form for a known person says what they hold.  Here a typed address has only now led to their record. */
-static bool is_not_held(struct staff_form *form, const char *applicant)
+/* Asks for a confirmation ("again") if the applicant already holds the chosen endorsement. The form for a known
+ * person says what they hold, but here a typed address has only now led to their record. */
+static bool check_not_endorsed_yet(struct staff_form *form, const char *applicant)
 {
     struct page *page = form->page;
     json_t *theirs = page_keep(page, json_object());
     files_add_lapses(page, theirs, applicant);
-    const json_t *held =
+    const json_t *endorsement =
         wf_list_find(json_object_get(theirs, "holds"), "kind", page_field(page, "category"));
-    if (!held || page_field(page, "again")[0])
+    if (!endorsement || page_field(page, "again")[0])
         return !page_is_waiting(page);
     wf_put_text(form->facts, "asks_held", applicant);
-    page_problem(
-        page, "again",
-        page_format_text(page, TEXT_HELD_ALREADY, {"endorsement", wf_text_in(held, "held")}));
+    page_problem(page, "again",
+                 page_format_text(page, TEXT_HELD_ALREADY,
+                                  {"endorsement", wf_text_in(endorsement, "held")}));
     return false;
 }
 
 /* The ID of another open file of the applicant, for that endorsement or with "" for any; "" if they have none. */
-static const char *other_open(const struct staff_form *form, const char *applicant,
-                              const char *code)
+static const char *other_open_file(const struct staff_form *form, const char *applicant,
+                                   const char *code)
 {
     const json_t *open = json_object_get(
         files_ask_list(form->page, json_pack("{s:s s:s s:s}", "view", "list", "person", applicant,
@@ -529,27 +543,29 @@ static bool reopens(const json_t *facts)
            (wf_flag_in(facts, "is_extend") && wf_flag_in(facts, "is_expired"));
 }
 
-/* Reopening or correcting a file can give someone two for one endorsement. */
-static bool is_only_one(struct staff_form *form, json_t *data)
+/* When a file is reopened or its endorsement is corrected, asks for a confirmation ("second") if the applicant has
+ * another open file for that endorsement. A reopening also gets "isSecond" in `data` if they have one for any. */
+static bool check_no_second_file(struct staff_form *form, json_t *data)
 {
     struct page *page = form->page;
     const json_t *facts = form->facts;
     const char *applicant = wf_text_in(facts, "applicant_id"), *code = page_field(page, "category");
     if (reopens(facts)) {
         code = entered_code(form);
-        wf_put_flag(data, "isSecond", other_open(form, applicant, "")[0]);
+        wf_put_flag(data, "isSecond", other_open_file(form, applicant, "")[0]);
     } else if (!wf_flag_in(facts, "is_category") || strcmp(code, entered_code(form)) == 0) {
         return true;
     }
-    const char *other = other_open(form, applicant, code);
+    const char *other = other_open_file(form, applicant, code);
     wf_put_optional(form->facts, "asks_second", other);
     if (other[0] && !page_field(page, "second")[0])
         page_problem(page, "second", page_format_text(page, TEXT_OPEN_ALREADY, {"file", other}));
     return !page_has_problems(page) && !page_is_waiting(page);
 }
 
-/* A request and an application each ask for their own fee, so only one of the two may be under way. */
-static bool is_only_way(struct staff_form *form, const char *applicant)
+/* Refuses to make an application a return, or to reopen one that is, while the person has requested or paid for a
+ * return at renewal. Each way asks for its own fee, so only one may be under way. */
+static bool check_no_return_request(struct staff_form *form, const char *applicant)
 {
     struct page *page = form->page;
     const json_t *facts = form->facts;
@@ -568,22 +584,26 @@ static bool is_only_way(struct staff_form *form, const char *applicant)
     return !page_has_problems(page) && !page_is_waiting(page);
 }
 
-/* No one is added for an act that would be refused. */
+/* Runs the checks above, each of which returns false if it has a problem to show or waits for an answer. `applicant`
+ * is "" unless the form registers an application. For a newcomer it ends with a dry run, so that no one is added for
+ * an act that would be refused. */
 static bool may_begin(struct staff_form *form, const json_t *newcomer)
 {
     json_t *data = json_array_get(form->acts, 0);
     struct page_call trial = {.message = form->act->message, .is_dry = true};
     const char *applicant =
         trial.message == WF_MESSAGE_APPLICATION_REGISTERED ? wf_text_in(data, "personId") : "";
-    if ((newcomer || applicant[0]) && !is_someone_else(form, newcomer, applicant))
+    if ((newcomer || applicant[0]) && !check_not_own_case(form, newcomer, applicant))
         return false;
-    if (!newcomer && applicant[0] && !is_alive(form->page, applicant))
+    if (!newcomer && applicant[0] && !check_alive(form->page, applicant))
         return false;
-    if (newcomer && !is_new(form, newcomer, applicant[0]))
+    if (newcomer && !check_no_other_record(form, newcomer, applicant[0]))
         return false;
-    if (applicant[0] && !page_field(form->page, "person")[0] && !is_not_held(form, applicant))
+    if (applicant[0] && !page_field(form->page, "person")[0] &&
+        !check_not_endorsed_yet(form, applicant))
         return false;
-    if (!is_only_one(form, data) || (!newcomer && !is_only_way(form, applicant)))
+    if (!check_no_second_file(form, data) ||
+        (!newcomer && !check_no_return_request(form, applicant)))
         return false;
     trial.data = newcomer ? json_incref(data) : NULL;
     return !newcomer || form->send(form, trial)->is_ok;
@@ -640,9 +660,9 @@ static const char *result_of(const struct staff_form *form)
     }
     if (form->has_changed)
         return page_join(form->page, done, " ", wf_text_in(facts, "waiting_done"));
-    const char *said = form->done ? form->done : TEXT_NOTHING_CHANGED;
-    staff_record_result(form->page, said);
-    return said;
+    const char *sentence = form->done ? form->done : TEXT_NOTHING_CHANGED;
+    staff_record_result(form->page, sentence);
+    return sentence;
 }
 
 static void serve(struct page *page, const char *name, json_t *facts)

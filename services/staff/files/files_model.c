@@ -27,6 +27,7 @@ json_t *files_choices(const char *group, const char *chosen)
     return list;
 }
 
+/* The endorsement's title, followed by its ages if both age lines have the same title. */
 const char *files_title(struct page *page, int category, int line)
 {
     const struct wf_edition *edition = staff_edition(page);
@@ -208,7 +209,8 @@ json_t *files_entries(struct page *page)
         json_pack("{s:s s:s}", "part", "entries", "edited", edits ? page_field(page, "item") : "");
     const json_t *all =
         staff_ask_list(page, WF_MESSAGE_FILE_ASKED, files_address(page, page->id), asked);
-    /* Each answer runs the page again, and a hundred entries are the most work. */
+    /* Dress the entries only when no answer is outstanding. Each answer runs the page again, and dressing a hundred
+     * entries is most of its work. */
     return page_is_waiting(page) ? NULL : json_object_get(dressed(page, all), "rows");
 }
 

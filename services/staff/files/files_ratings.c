@@ -57,7 +57,8 @@ static const struct page_answer *try_reading(struct page *page, unsigned attempt
     return answer;
 }
 
-/* Reference remembers one reader, so another who came in between takes the permission away. */
+/* Fills `ratings`, and returns whether that worked. A denied reading is tried again, up to ATTEMPTS in all:
+ * reference remembers one reader, so another who came in between takes the permission away. */
 static bool read_ratings(struct page *page, json_t *ratings)
 {
     if (page->role == STAFF_AUDITOR)
@@ -184,7 +185,7 @@ static void fill_table(json_t *table)
     }
 }
 
-/* Scores stand side by side only within one form and one scale. */
+/* Adds the rating to the table for its form and scale, which it begins if need be. Only such scores can be compared. */
 static void add_column(json_t *tables, json_t *rating)
 {
     json_int_t min = wf_number_in(rating, "min"), max = wf_number_in(rating, "most");
@@ -197,7 +198,8 @@ static void add_column(json_t *tables, json_t *rating)
     wf_append(json_object_get(table, "columns"), json_incref(rating));
 }
 
-/* One person with two addresses has two records, and so counts twice.  "" if no two names are alike. */
+/* The name of a rater whose rating counts and who is named like another such rater, or "". One person with two
+ * addresses has two records, and so counts twice. */
 static const char *alike_rater(const json_t *raters)
 {
     for (size_t i = 0; i < json_array_size(raters); i++) {

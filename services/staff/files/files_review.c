@@ -37,7 +37,8 @@ void files_reviews(struct page *page)
     page_show(page, "files_reviews.html", TEXT_MY_FILES, model);
 }
 
-/* False: the file has not left this reviewer, or was never theirs. */
+/* Shows a reviewer what they wrote on a file that has left them. True if it did, or waits for the answer. False if
+ * the file has not left this reviewer, or was never theirs. */
 static bool show_written(struct page *page)
 {
     const struct page_answer *answer = files_try(page, page->id, "written", 0);
@@ -51,8 +52,8 @@ static bool show_written(struct page *page)
     return true;
 }
 
-/* The form promises that the applicant does not learn the reviewer's name.  A part of it counts only with its capital, since
- * "will" and "may" are words too. */
+/* Whether `words` has a part of the reviewer's name, of three letters or more, as a whole word. The form promises
+ * that the applicant does not learn it. Letter case counts, since "will" and "may" are words too. */
 static bool has_own_name(const struct page *page, const char *words)
 {
     g_auto(GStrv) parts = g_strsplit_set(wf_text_in(page->me, "name"), " ,.", -1);
@@ -101,8 +102,9 @@ static json_t *open_for_form(struct page *page)
     return answer->has_come && answer->reply != WF_REPLY_NOT_FOUND ? files_open(page) : NULL;
 }
 
-/* The form asks for words only where reviewers decide.  One that was drawn without that field promised the reviewer
- * that the applicant reads nothing of it. */
+/* Reads the words for the applicant. If the review `objects`, they are checked, and are required if the form had
+ * that field. It has it only where reviewers decide; without it, the reviewer was promised that the applicant reads
+ * nothing. */
 static const char *read_words(struct page *page, json_t *file, bool objects)
 {
     bool is_asked = objects && json_array_size(page_fields(page, "words")) > 0;

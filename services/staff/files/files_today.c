@@ -7,7 +7,9 @@
 #include "files_texts.def"
 
 static const struct line {
-    const char *wait, *title, *detail, *button, *path;
+    const char *wait, *title, *detail, *button;
+    const char *
+        path; /* of the button, below the file's page; button_url() has the exceptions and the NULLs */
 } lines[] = {
     {"decision", TEXT_TODO_DECISION, TEXT_TODO_DECISION_MORE, TEXT_DO_DECIDE, "/decision"},
     {"assignment", TEXT_TODO_ASSIGN, TEXT_TODO_ASSIGN_MORE, TEXT_DO_ASSIGN, "/reviewers"},

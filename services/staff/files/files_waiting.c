@@ -58,14 +58,14 @@ static json_t *ask_renewers(struct page *page, const char *provider)
     return renewers;
 }
 
-static const char *say_hours(struct page *page, struct wf_hours hours)
+static const char *format_hours(struct page *page, struct wf_hours hours)
 {
     return page_format(page, "%s",
                        wf_hundredths(wf_hours_total(hours), files_name("one", "hour-hundredths"),
                                      files_name("many", "hour-hundredths")));
 }
 
-static const char *say_days(struct page *page, wf_date from, wf_date until)
+static const char *format_days(struct page *page, wf_date from, wf_date until)
 {
     return until > from
                ? page_format_text(page, TEXT_WAITING_DAYS, {"first", staff_day(page, from)},
@@ -82,13 +82,14 @@ json_t *files_sum_waiting(struct page *page, const json_t *entries)
         from = from ? MIN(from, people_int(entry, "from")) : people_int(entry, "from");
         until = MAX(until, people_int(entry, "until"));
     }
-    return json_pack("{s:s s:s s:s}", "waiting_amount", say_hours(page, hours), "waiting_days",
-                     say_days(page, from, until), "waiting_since", staff_iso(page, from));
+    return json_pack("{s:s s:s s:s}", "waiting_amount", format_hours(page, hours), "waiting_days",
+                     format_days(page, from, until), "waiting_since", staff_iso(page, from));
 }
 
 /* ---- what an answer makes of them ---- */
 
-/* A link gives the provider the `periods` of someone on a registry. */
+/* NULL if the entry counts under one of the `periods` that a link to someone on a registry gives the provider; else
+ * the reason to show. */
 static const char *why_not_linked(struct page *page, const json_t *renewer, const json_t *entry,
                                   const json_t *periods)
 {
@@ -122,14 +123,14 @@ static json_t *try_provider(struct page *page, const json_t *renewers,
             wf_append(
                 left_out,
                 json_pack("{s:s s:s s:s s:s}", "renewer", people_name(page, renewer), "lost_amount",
-                          say_hours(page, hours), "lost_days",
-                          say_days(page, people_int(entry, "from"), people_int(entry, "until")),
+                          format_hours(page, hours), "lost_days",
+                          format_days(page, people_int(entry, "from"), people_int(entry, "until")),
                           "why_lost", why));
         }
     }
     return page_keep(page, json_pack("{s:s s:s s:o}", "counted",
                                      wf_hundredths(wf_hours_total(counted), "", ""), "all",
-                                     say_hours(page, all), "left_out", left_out));
+                                     format_hours(page, all), "left_out", left_out));
 }
 
 static bool leaves_out(const json_t *result)
@@ -141,6 +142,8 @@ static bool leaves_out(const json_t *result)
 static void add_outlook(struct page *page, json_t *waiting, const json_t *renewers)
 {
     struct provider_answer answer = {.until = INT32_MAX};
+    /* Both are masks of categories, which begin at 1. `enough` gets those under which all the hours count. Category
+     * 0 in an answer stands for a vetted provider. */
     unsigned enough = 0, every = (1u << WF_CATEGORIES) - 2;
     struct wf_buffer names = {0};
     const json_t *vetted = try_provider(page, renewers, &answer, NULL);
@@ -194,8 +197,8 @@ void files_add_link_outlook(struct page *page, json_t *facts, const json_t *peri
                                  {"all", wf_text_in(result, "all")}));
 }
 
-/* Asks for a confirmation if hours would be left out.  A yes holds only for this answer (`said`) and result. */
-static void ask_about(struct staff_form *form, const struct staff_row *row, const char *said,
+/* Asks for a confirmation if hours would be left out.  A yes holds only for this answer (`answer_key`) and result. */
+static void ask_about(struct staff_form *form, const struct staff_row *row, const char *answer_key,
                       json_t *result)
 {
     struct page *page = form->page;
@@ -205,7 +208,7 @@ static void ask_about(struct staff_form *form, const struct staff_row *row, cons
     if (!leaves_out(result))
         return;
     people_ask_sure(form, "asks_result", row->field,
-                    page_format(page, "%s/%s/%zu", said, counted,
+                    page_format(page, "%s/%s/%zu", answer_key, counted,
                                 json_array_size(json_object_get(result, "left_out"))),
                     page_format_text(page, TEXT_WAITING_ASK, {"counted", counted}, {"all", all}));
     json_t *question = json_object_get(form->facts, "asks_result");

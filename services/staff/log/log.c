@@ -75,7 +75,7 @@ static const char *mark_of(struct page *page, const json_t *entry)
     return wf_number_in(entry, "state") == RECORD_STATE(REFUSED) ? TEXT_REFUSED : "";
 }
 
-static void say_hidden(json_t *row, bool is_own)
+static void hide_row(json_t *row, bool is_own)
 {
     (void)json_object_update_new(
         row, json_pack("{s:s, s:s, s:s, s:s, s:s, s:b}", "who", TEXT_SOMEONE, "role", "", "what",
@@ -101,7 +101,7 @@ static json_t *row_of(struct page *page, json_t *entry)
     if (wf_flag_in(entry, "isWithheld"))
         wf_put_text(row, "reason", TEXT_WITHHELD);
     if (json_object_get(entry, "hidden"))
-        say_hidden(row, staff_is(entry, "hidden", STAFF_OWN_CASE));
+        hide_row(row, staff_is(entry, "hidden", STAFF_OWN_CASE));
     log_add_subject(page, row, entry);
     return row;
 }

@@ -46,7 +46,8 @@ static json_t *starting_fields(struct page *page, const struct materials_version
     return typed;
 }
 
-/* Leads to this step of the draft, or with "" to its preview.  False: it is not saved. */
+/* Saves the draft, and leads to its page `step`, such as "/edit". With "", it leads to the preview, or to the editor
+ * if the outline gave no text. False: it is not saved. */
 static bool save(struct page *page, const struct materials_version *version, json_t *typed,
                  const char *step)
 {
@@ -164,7 +165,8 @@ static void put_choices(struct page *page, json_t *model, enum wf_material_kind 
     for (int category = 1; category < WF_CATEGORIES; category++) {
         const char *code = wf_category_code(category);
         bool is_chosen = has_code(typed, "categories", code);
-        /* An association without exams may prepare one before its rules change. */
+        /* Offer the chosen categories and those that need this kind, or all if none does. An association without
+         * exams may prepare one before its rules change. */
         if (is_chosen || !needed || needed & materials_audiences_of(category))
             wf_put_flag(
                 staff_add_choice(categories, code, materials_category_name(page, category, 0)),

@@ -38,6 +38,8 @@ static json_t *rows_for(struct page *page, const struct materials_version *versi
 
 /* ---- publishing ---- */
 
+/* Adds who would get `material` and what it would replace. An own exam stays beside a new one, since a category can
+ * have several. */
 static void put_changes(struct page *page, json_t *model, const struct materials_version *version,
                         struct wf_material *material)
 {
@@ -80,7 +82,9 @@ static bool adopt(struct page *page, const struct materials_version *sample)
 {
     const char *id = materials_new_id(page, sample->kind);
     materials_record(page, TEXT_RECORD_ADOPTED, id, sample->title);
-    return materials_save(page, id, sample) && act(page, WF_MESSAGE_MATERIAL_PUBLISHED, id, 1);
+    enum { FIRST_REVISION = 1 };
+    return materials_save(page, id, sample) &&
+           act(page, WF_MESSAGE_MATERIAL_PUBLISHED, id, FIRST_REVISION);
 }
 
 /* Returns the sentence for the next page, or NULL if nothing was published. */

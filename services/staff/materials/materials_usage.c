@@ -104,6 +104,7 @@ const char *materials_audience_names(struct page *page, const struct materials_u
         if (!(audiences & lines))
             continue;
         names[count] = materials_category_name(page, category, 0);
+        /* Name the age line if `audiences` has only one of those that the category needs. */
         if ((audiences ^ usage->needed) & lines) {
             const char *line = wf_age_line_code(audiences & bit_of(category, 1) ? 1 : 2);
             names[count] = page_format(page, "%s (%s)", names[count], wf_label("ages", line, ""));

@@ -26,7 +26,8 @@ const char *ops_dead_heading(const json_t *letter)
     return cause_of(letter)->heading;
 }
 
-/* Damage has one cure, wherever a record breaks off.  Other letters differ by their detail. */
+/* The key of the letter's card. All damaged records (the first of `causes`) share one, since damage has one cure
+ * wherever a record breaks off. Other letters get a card for each cause and detail. */
 const char *ops_dead_cause(struct page *page, const json_t *letter)
 {
     const struct cause *cause = cause_of(letter);
@@ -67,18 +68,19 @@ static const char *type_in_words(struct page *page, const char *type)
 static void take_letters(struct page *page, enum wf_service service, const json_t *answer,
                          const char *list, json_t *all)
 {
-    FOR_EACH_IN (told, json_object_get(answer, list)) {
+    FOR_EACH_IN (reported, json_object_get(answer, list)) {
         json_t *letter = ops_add_row(all, list);
-        const char *from = wf_text_in(told, "from");
-        (void)json_object_update(letter, told);
-        wf_put_text(letter, "key",
-                    page_format(page, "%s.%s", wf_service_name(service), wf_text_in(told, "id")));
-        wf_put_text(letter, "noun", kind_in_words(wf_text_in(told, "kind")));
-        wf_put_text(letter, "message", type_in_words(page, wf_text_in(told, "type")));
+        const char *from = wf_text_in(reported, "from");
+        (void)json_object_update(letter, reported);
+        wf_put_text(
+            letter, "key",
+            page_format(page, "%s.%s", wf_service_name(service), wf_text_in(reported, "id")));
+        wf_put_text(letter, "noun", kind_in_words(wf_text_in(reported, "kind")));
+        wf_put_text(letter, "message", type_in_words(page, wf_text_in(reported, "type")));
         wf_put_text(letter, "portal",
                     g_str_has_prefix(from, "portal/") ? from + strlen("portal/") : "");
-        wf_put_text(letter, "began", ops_moment(page, wf_number_in(told, "since")));
-        wf_put_text(letter, "until", staff_day_of(page, wf_number_in(told, "keptUntil")));
+        wf_put_text(letter, "began", ops_moment(page, wf_number_in(reported, "since")));
+        wf_put_text(letter, "until", staff_day_of(page, wf_number_in(reported, "keptUntil")));
     }
 }
 

@@ -124,15 +124,15 @@ static json_t *ask_exam_weeks(struct page *page)
                              .is_optional = true};
     json_t *counts = page_keep(page, json_object());
     for (; call.instance < page_instances(page, WF_COURIER); call.instance++) {
-        const Endorse__V1__DeskMailsTold *told =
+        const Endorse__V1__DeskMailsTold *answer =
             page_unpack(page_query(page, &call), &endorse__v1__desk_mails_told__descriptor);
-        for (size_t i = 0; told && i < told->n_weeks; i++)
-            wf_put_more(counts, told->weeks[i]->monday, told->weeks[i]->count);
+        for (size_t i = 0; answer && i < answer->n_weeks; i++)
+            wf_put_more(counts, answer->weeks[i]->monday, answer->weeks[i]->count);
     }
     return counts;
 }
 
-static const char *say_run(struct page *page, const json_t *run)
+static const char *format_run(struct page *page, const json_t *run)
 {
     if (!wf_number_in(run, "asked"))
         return TEXT_NOTHING_TO_SEND;
@@ -154,11 +154,12 @@ static json_t *begin_model(struct page *page, const json_t *all)
                      wf_number_in(run, "accepted") == wf_number_in(run, "asked"), "known",
                      all != NULL, "any", wf_number_in(all, "count") > 0, "until",
                      page_format(page, "%lld", (long long)wf_number_in(all, "now")), "progress",
-                     json_object_size(run) ? say_run(page, run) : "", "running",
+                     json_object_size(run) ? format_run(page, run) : "", "running",
                      wf_number_in(run, "underway") ? page_field(page, "run") : "");
 }
 
-/* A paused courier leaves new emails with the programs that wrote them, so its list lacks them. */
+/* Adds a warning if email is paused, or else `if_trouble` if none leaves. A paused courier leaves new emails with
+ * the programs that wrote them, so its list lacks them. */
 static void put_outage(const struct wf_health *health, const char *if_trouble, json_t *model)
 {
     if (staff_is(health->queues[WF_QUEUE_EMAIL].halt, "mode", "paused"))
@@ -218,7 +219,9 @@ void ops_mail(struct page *page)
 
 /* ---- for a coordinator ---- */
 
-/* A letter to someone without a working address is told of by that person's own line on Today. */
+/* Whether Today already reports this letter in a person's own line: it bounced or had no address, and its person is
+ * among the `unreachable`. A standing's ID is "<association>~<person>".
+ * A letter that is in doubt never counts. */
 static bool has_own_line(const json_t *letter, GPtrArray *unreachable)
 {
     struct wf_address asker = {0};
@@ -316,8 +319,8 @@ void ops_mail_today(struct page *page, const struct wf_health *health)
 
 /* ---- sending again ---- */
 
-static bool tell_couriers(struct page *page, enum wf_message message,
-                          const ProtobufCMessage *payload)
+static bool send_to_couriers(struct page *page, enum wf_message message,
+                             const ProtobufCMessage *payload)
 {
     bool is_ok = true;
     for (unsigned i = 0; i < page_instances(page, WF_COURIER); i++)
@@ -342,14 +345,14 @@ static bool send_chosen(struct page *page, const char *id)
     resend.only_one = *page_field(page, "only_one") != '\0';
     resend.actor = (char *)page_format(page, STAFF_ACTOR "%s/%s", page->association, page->account);
     resend.association = (char *)(page->policy ? page->association : "");
-    return tell_couriers(page, WF_MESSAGE_MAIL_RESEND, &resend.base);
+    return send_to_couriers(page, WF_MESSAGE_MAIL_RESEND, &resend.base);
 }
 
 static bool send_exam(struct page *page)
 {
     Endorse__V1__DeskMails again = ENDORSE__V1__DESK_MAILS__INIT;
     again.retry = true;
-    return tell_couriers(page, WF_MESSAGE_MAIL_DESK, &again.base);
+    return send_to_couriers(page, WF_MESSAGE_MAIL_DESK, &again.base);
 }
 
 static void await_run(struct page *page)
@@ -360,7 +363,7 @@ static void await_run(struct page *page)
         run = json_object_get(ask_causes(page, page->web.form_id, ++look), "run");
     } while (wf_number_in(run, "underway") && look < OPS_LOOKS);
     if (run)
-        staff_record_result(page, say_run(page, run));
+        staff_record_result(page, format_run(page, run));
 }
 
 bool ops_mail_retry(struct page *page, const char *id)

@@ -189,8 +189,8 @@ void ops_portal(struct page *page)
 
 /* ---- changing one ---- */
 
-static bool tell_portal(struct page *page, const char *id, enum wf_message message,
-                        const ProtobufCMessage *payload, const char *field)
+static bool send_portal_act(struct page *page, const char *id, enum wf_message message,
+                            const ProtobufCMessage *payload, const char *field)
 {
     return page_act(page, &(struct page_call){.message = message,
                                               .to = page_format(page, "intake/portal/%s", id),
@@ -204,11 +204,11 @@ static bool set_webhook(struct page *page, const char *url)
     Endorse__V1__PortalSet set = ENDORSE__V1__PORTAL_SET__INIT;
     set.part = PART(WEBHOOK);
     set.webhook_url = (char *)url;
-    return tell_portal(page, page->id, WF_MESSAGE_PORTAL_SET, &set.base, *url ? "url" : NULL);
+    return send_portal_act(page, page->id, WF_MESSAGE_PORTAL_SET, &set.base, *url ? "url" : NULL);
 }
 
 /* The new address gets their decisions, so each association of the portal hears of it. */
-static void tell_associations(struct page *page, const portal_row *portal)
+static void notify_associations(struct page *page, const portal_row *portal)
 {
     for (size_t i = 0; i < portal->n_associations; i++) {
         Endorse__V1__AccountAct act = ENDORSE__V1__ACCOUNT_ACT__INIT;
@@ -236,7 +236,7 @@ static bool correct_webhook(struct page *page)
     if (!portal || !set_webhook(page, url))
         return false;
     if (strcmp(portal->webhook_url, url) != 0)
-        tell_associations(page, portal);
+        notify_associations(page, portal);
     return true;
 }
 
@@ -249,7 +249,7 @@ static bool revoke_access(struct page *page)
 {
     Endorse__V1__PortalRevoke revoke = ENDORSE__V1__PORTAL_REVOKE__INIT;
     revoke.reason = (char *)TEXT_REASON_ON_RECORD;
-    return tell_portal(page, page->id, WF_MESSAGE_PORTAL_REVOKE, &revoke.base, NULL);
+    return send_portal_act(page, page->id, WF_MESSAGE_PORTAL_REVOKE, &revoke.base, NULL);
 }
 
 static const struct change {
@@ -344,7 +344,7 @@ static bool push(struct page *page, const struct missed *missed)
     Endorse__V1__PortalSet set = ENDORSE__V1__PORTAL_SET__INIT;
     set.part = PART(WEBHOOK_NEXT);
     set.webhook_next = missed->after + 1;
-    return tell_portal(page, missed->portal, WF_MESSAGE_PORTAL_SET, &set.base, NULL);
+    return send_portal_act(page, missed->portal, WF_MESSAGE_PORTAL_SET, &set.base, NULL);
 }
 
 bool ops_portals_retry(struct page *page, const char *portal, uint64_t from)
@@ -357,7 +357,7 @@ bool ops_portals_retry(struct page *page, const char *portal, uint64_t from)
     return true;
 }
 
-/* From an old tab, a portal that has caught up meanwhile is left alone. */
+/* Has the missed updates sent again. A portal whose `delivered` has moved since the form was drawn is left alone. */
 static bool push_missed(struct page *page, const GArray *list)
 {
     g_autoptr(GPtrArray) portals = ask_portals(page, 0);
