@@ -227,15 +227,15 @@ static int bulk_plan(void *service, const void *before, const void *event,
                      struct wf_verdict verdict, const void *after, const void *effects,
                      struct wf_plan *plan, struct wf_error *error)
 {
-    const struct bulk_event *told = event;
+    const struct bulk_event *cause = event;
     const struct bulk_effects *decided = effects;
     (void)service, (void)before, (void)error;
     if (verdict.step != WF_APPLIED)
         return 0;
-    if (told->kind == BULK_EVENT_PART || told->kind == BULK_EVENT_PROGRESS)
-        keep_value(plan, told);
-    if (told->kind != BULK_EVENT_PART)
-        wf_mirror_touch(plan, &bulk_list_source, told->meta.self.id);
+    if (cause->kind == BULK_EVENT_PART || cause->kind == BULK_EVENT_PROGRESS)
+        keep_value(plan, cause);
+    if (cause->kind != BULK_EVENT_PART)
+        wf_mirror_touch(plan, &bulk_list_source, cause->meta.self.id);
     if (decided->goes_on)
         wf_plan_perform(plan, after, sizeof(struct bulk));
     if (decided->ends)

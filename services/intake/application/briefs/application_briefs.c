@@ -122,10 +122,13 @@ wf_time read_files_turn(struct intake *intake, wf_time now)
     if (!intake->application->files)
         return WF_NEVER;
     if (now >= intake->application->files->go_on_at) {
-        bool is_left = wf_worker_is_busy(intake->worker) ||
-                       (refresh(intake, &error) && error.code == WF_AGAIN);
+        /* Tries again if the worker is busy or the refresh says WF_AGAIN: at once if the error reports the progress
+         * of the first load, and otherwise after a second.  Any other failure ends these attempts, and the next
+         * reader refreshes. */
+        bool must_retry = wf_worker_is_busy(intake->worker) ||
+                          (refresh(intake, &error) && error.code == WF_AGAIN);
         wf_time pause = wf_loading_percent(error.text) < 0 ? WF_SECOND : 0;
-        intake->application->files->go_on_at = is_left ? now + pause : WF_NEVER;
+        intake->application->files->go_on_at = must_retry ? now + pause : WF_NEVER;
     }
     return intake->application->files->go_on_at;
 }
@@ -143,12 +146,12 @@ int read_files_each(struct intake *intake, const char *association, read_brief_f
                     void *context, struct wf_error *error)
 {
     GHashTableIter shelves, files;
-    void *at, *shelf, *id, *brief;
+    void *shelf_association, *shelf, *id, *brief;
     if (refresh(intake, error) < 0)
         return -1;
     g_hash_table_iter_init(&shelves, intake->application->files->shelves);
-    while (g_hash_table_iter_next(&shelves, &at, &shelf)) {
-        if (!wf_office_serves(association, at))
+    while (g_hash_table_iter_next(&shelves, &shelf_association, &shelf)) {
+        if (!wf_office_serves(association, shelf_association))
             continue;
         g_hash_table_iter_init(&files, shelf);
         while (g_hash_table_iter_next(&files, &id, &brief))
@@ -157,14 +160,14 @@ int read_files_each(struct intake *intake, const char *association, read_brief_f
     return 0;
 }
 
-static void add_declined(GHashTable *shelf, uint32_t mark, json_t *list)
+static void add_declined(GHashTable *shelf, uint32_t person_hash, json_t *list)
 {
     GHashTableIter files;
     void *id, *brief;
     g_hash_table_iter_init(&files, shelf);
     while (g_hash_table_iter_next(&files, &id, &brief)) {
         for (int i = 0; i < APPLICATION_RATERS; i++) {
-            if (((const struct read_brief *)brief)->decliners[i] == mark)
+            if (((const struct read_brief *)brief)->decliners[i] == person_hash)
                 wf_append(list, json_pack("{s:s s:i}", "application", id, "request", i + 1));
         }
     }
@@ -174,12 +177,12 @@ int read_files_declined(struct intake *intake, const char *person, const char *a
                         json_t *list, struct wf_error *error)
 {
     GHashTableIter shelves;
-    void *at, *shelf;
+    void *shelf_association, *shelf;
     if (refresh(intake, error) < 0)
         return -1;
     g_hash_table_iter_init(&shelves, intake->application->files->shelves);
-    while (g_hash_table_iter_next(&shelves, &at, &shelf)) {
-        if (!association[0] || strcmp(at, association) == 0)
+    while (g_hash_table_iter_next(&shelves, &shelf_association, &shelf)) {
+        if (!association[0] || strcmp(shelf_association, association) == 0)
             add_declined(shelf, read_brief_person_hash(person), list);
     }
     return 0;

@@ -82,19 +82,19 @@ static void announce(struct application_work *work)
 static void take_back(struct application_work *work)
 {
     struct application_state *after = work->after;
-    bool is_over = after->state == APPLICATION_ENDORSED;
+    bool is_endorsed = after->state == APPLICATION_ENDORSED;
     after->emerging = after->grant.was_emerging;
     after->emerging_ends = after->grant.emerging_ends;
     after->decided_on = after->grant.decided_on;
     if (!after->emerging)
         after->emerging_until = WF_NO_DATE;
-    if (!is_over && after->state != APPLICATION_EMERGING)
+    if (!is_endorsed && after->state != APPLICATION_EMERGING)
         return; /* they have submitted again meanwhile */
     application_enter(work, after->exam.step == EXAM_OVER ? APPLICATION_EXAM_ELIGIBLE
                             : application_count_decisions(after).decided > 0
                                 ? APPLICATION_UNDER_REVIEW
                                 : APPLICATION_SUBMITTED);
-    if (is_over)
+    if (is_endorsed)
         application_relink_people(work);
 }
 

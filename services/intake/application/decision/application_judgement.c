@@ -91,10 +91,11 @@ static void record_submission(struct wf_plan *plan, const struct intake_policy *
     wf_plan_edition(plan, list.edition);
 }
 
-/* If the reviewers approved but that day's rules were not met, the rules decided, so record those. */
-static bool record_overtaken(struct wf_plan *plan, const struct intake_policy *policy,
-                             const struct wf_association *association,
-                             const struct application_state *after)
+/* Handles a request for more information that followed an approval, where the rules of the decision's day apply and
+ * were not met.  It records those rules as a refused submission, since they decided.  False if that is not the case. */
+static bool record_unmet_after_approval(struct wf_plan *plan, const struct intake_policy *policy,
+                                        const struct wf_association *association,
+                                        const struct application_state *after)
 {
     struct requirement_list list;
     struct application_tally tally = application_count_decisions(after);
@@ -142,7 +143,7 @@ static void record_outcome(struct wf_plan *plan, const struct intake_policy *pol
     if (after->registration.transfer_from[0])
         return; /* judged by its submission alone */
     if (outcome == INTAKE_OUTCOME_MORE_ASKED && association &&
-        record_overtaken(plan, policy, association, after))
+        record_unmet_after_approval(plan, policy, association, after))
         return;
     for (size_t i = 0; association && i < sizeof reviews / sizeof reviews[0]; i++) {
         if (reviews[i].outcome == outcome)
@@ -156,8 +157,9 @@ void application_record(struct wf_plan *plan, const struct intake_policy *policy
 {
     for (int32_t i = 0; i < effects->count; i++) {
         const struct application_effect *effect = &effects->list[i];
-        /* A grant's judgement is recorded when it is sent, not when it is announced a step
-         * later. */
+        /* An endorsement, full or emerging, is recorded from its APPLICATION_GRANT effect, and the outcome that
+         * announces it a step later is skipped.  Everything else is recorded from its APPLICATION_SEND_OUTCOME
+         * effect. */
         enum intake_outcome outcome = effect->kind == APPLICATION_GRANT
                                           ? effect->grant.outcome
                                           : application_outcome_of(effect);

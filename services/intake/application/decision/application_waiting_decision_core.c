@@ -159,6 +159,8 @@ struct wf_verdict application_rule_recall(struct application_work *work)
 
 /* ---- reviews ---- */
 
+/* Whether this review would end the round with a decision.  It enters the review on trial, and then restores the
+ * reviewer's earlier one. */
 static bool would_settle(struct application_work *work, struct application_reviewer *reviewer,
                          const struct application_decision *wish)
 {
@@ -166,10 +168,10 @@ static bool would_settle(struct application_work *work, struct application_revie
     wf_date on = reviewer->decided_on;
     reviewer->decision = wish->decision;
     reviewer->decided_on = application_day_after(work, work->after->submitted_on);
-    int32_t mind = application_round_result(work);
+    int32_t round_result = application_round_result(work);
     reviewer->decision = decision;
     reviewer->decided_on = on;
-    return mind != DECIDES_NOTHING && mind != DECISIONS_DIFFER;
+    return round_result != DECIDES_NOTHING && round_result != DECISIONS_DIFFER;
 }
 
 static enum application_reason_id may_review(struct application_work *work, int32_t index)
@@ -229,6 +231,7 @@ struct wf_verdict application_rule_review(struct application_work *work)
     if (reason != APPLICATION_REASON_NONE)
         return application_refuse(reason);
     struct application_reviewer *reviewer = &after->reviewers[index];
+    /* A reviewer's new review replaces their own held one. */
     if (strcmp(after->pending.reviewer, wish->reviewer) == 0)
         forget_pending(after);
     if (after->pending.kind == PENDING_REVIEW && after->pending.ruling.decision != wish->decision)
@@ -282,6 +285,7 @@ static struct wf_verdict stop_resumption(struct application_work *work)
 struct wf_verdict application_rule_undo(struct application_work *work)
 {
     struct application_state *after = work->after;
+    /* The reviewer's ID is empty on both sides when a coordinator undoes a coordinator's act. */
     if (!after->pending.kind ||
         strcmp(after->pending.reviewer, work->event->is.act.decision.reviewer) != 0)
         return application_refuse(APPLICATION_REASON_NOTHING_HELD);
@@ -338,12 +342,13 @@ void application_release(struct application_work *work)
     } else if (pending->kind == PENDING_RULING) {
         memcpy(&after->ruling, &pending->ruling, sizeof after->ruling);
         application_resolve(work);
-    } else {
+    } else { /* PENDING_REVIEW */
         take_held_review(after, pending);
         application_resolve(work);
     }
 }
 
+/* Whether the held act can still be carried out in the state after this step. */
 static bool still_fits(const struct application_work *work)
 {
     const struct application_state *after = work->after;

@@ -136,7 +136,8 @@ static const void *field_of(const ProtobufCMessage *message, const char *name)
     return *(const void *const *)(const void *)((const char *)message + offset);
 }
 
-/* 30 bits are enough to tell the versions of one entry apart, and keep the state small. */
+/* 30 bits are enough to tell the versions of one entry apart, and keep the state small.  Bit 30 is always set, so
+ * that 0 can mean "no details". */
 int32_t application_digest(const char *sealed)
 {
     uint8_t hash[32];
@@ -230,20 +231,23 @@ static void merge_identifiers(const struct intake *intake, struct wf_plan *plan,
 
 /* ---- what has changed since the last round ---- */
 
-/* Competencies stay out of the digests, so changing only them does not mark the entry as edited. */
+/* Sums up an entry for a later comparison.  "figures" is a digest of the fields that rules read, "details" that of
+ * the sealed details, and "said" that of the opened details without the competencies.  So a change of competencies
+ * alone does not mark the entry as edited. */
 static json_t *outline_of(const struct application_entry *entry, json_t *details)
 {
     json_auto_t *words = json_copy(details);
     (void)json_object_del(words, "competencies");
-    g_autofree char *said = json_object_size(words) ? json_dumps(words, JSON_SORT_KEYS) : NULL;
+    g_autofree char *words_json =
+        json_object_size(words) ? json_dumps(words, JSON_SORT_KEYS) : NULL;
     g_autofree char *figures = g_strdup_printf(
         "%d %s %s %d %d %d %d %d %d %d %d %d %d%d%d%d%d", entry->kind, entry->slug, entry->provider,
         entry->provider_category, entry->provider_age_line, entry->level, entry->hours_hundredths,
         entry->hours_per_week, entry->week_hundredths, entry->from, entry->until, entry->families,
         entry->month_only, entry->paid, entry->group, entry->peer, entry->about_given);
     return json_pack("{s:i s:i s:i s:i s:O*}", "figures", application_digest(figures), "details",
-                     entry->details, "said", application_digest(said ? said : ""), "hours",
-                     entry->hours_hundredths, "competencies",
+                     entry->details, "said", application_digest(words_json ? words_json : ""),
+                     "hours", entry->hours_hundredths, "competencies",
                      json_object_get(details, "competencies"));
 }
 
@@ -273,6 +277,7 @@ static void keep_reviewed(const struct intake *intake, struct wf_plan *plan, con
 json_t *application_reviewed_open(const struct intake *intake, const char *id,
                                   const struct application_state *state, struct wf_error *error)
 {
+    /* The last round that has ended: the current one for a draft, and otherwise the one before. */
     int32_t round = state->round - !application_is_draft(state->state);
     json_auto_t *rows =
         round > 0 ? erasure_texts_rows(intake, details_index, id, error) : json_object();
@@ -296,22 +301,24 @@ json_t *application_entry_change(const json_t *reviewed, const struct applicatio
                                  json_t *details)
 {
     const json_t *entries = json_object_get(reviewed, "entries"),
-                 *was = json_object_get(entries, entry->id);
-    json_auto_t *is = entries && !entry->withdrawn ? outline_of(entry, details) : NULL;
-    if (!was && !is)
+                 *old_outline = json_object_get(entries, entry->id);
+    json_auto_t *new_outline = entries && !entry->withdrawn ? outline_of(entry, details) : NULL;
+    if (!old_outline && !new_outline)
         return NULL;
-    bool stays = was && is,
-         has_same_details = stays && wf_number_in(was, "details") == entry->details;
-    bool differs = wf_number_in(was, "figures") != wf_number_in(is, "figures") ||
-                   (!has_same_details && wf_number_in(was, "said") != wf_number_in(is, "said"));
+    bool is_in_both = old_outline && new_outline,
+         has_same_details = is_in_both && wf_number_in(old_outline, "details") == entry->details;
+    bool differs = wf_number_in(old_outline, "figures") != wf_number_in(new_outline, "figures") ||
+                   (!has_same_details &&
+                    wf_number_in(old_outline, "said") != wf_number_in(new_outline, "said"));
     json_t *shifted = json_array();
-    json_t *change = json_pack("{s:b s:b s:b s:o}", "is_added", !was, "is_taken_out", !is,
-                               "is_edited", stays && differs, "shifted", shifted);
-    if (stays && wf_number_in(was, "hours") != entry->hours_hundredths)
-        wf_put_number(change, "hours_before", wf_number_in(was, "hours"));
+    json_t *change =
+        json_pack("{s:b s:b s:b s:o}", "is_added", !old_outline, "is_taken_out", !new_outline,
+                  "is_edited", is_in_both && differs, "shifted", shifted);
+    if (is_in_both && wf_number_in(old_outline, "hours") != entry->hours_hundredths)
+        wf_put_number(change, "hours_before", wf_number_in(old_outline, "hours"));
     if (!has_same_details) {
-        add_lacking(shifted, was, is);
-        add_lacking(shifted, is, was);
+        add_lacking(shifted, old_outline, new_outline);
+        add_lacking(shifted, new_outline, old_outline);
     }
     return change;
 }
@@ -325,12 +332,15 @@ void application_details_plan(const struct intake *intake, struct wf_plan *plan,
     bool ends =
         application_state_is_final(after->state) && !application_state_is_final(before->state);
     bool has_no_exam = after->state == APPLICATION_ENDORSED && after->exam.attempt == 0;
-    json_auto_t *had = members_of(before), *has = members_of(after);
-    for (void *at = json_object_iter(had); at; at = json_object_iter_next(had, at)) {
+    json_auto_t *old_members = members_of(before), *new_members = members_of(after);
+    /* Deletes the rows (by writing "") that the state no longer refers to.  When the application ends, all details
+     * go, and the identifiers too if it was endorsed without an exam. */
+    for (void *at = json_object_iter(old_members); at;
+         at = json_object_iter_next(old_members, at)) {
         const char *member = json_object_iter_key(at);
-        if (ends || !json_object_get(has, member))
+        if (ends || !json_object_get(new_members, member))
             erasure_texts_write(plan, details_index, id, member, "");
-        if ((ends && has_no_exam) || !json_object_get(has, member))
+        if ((ends && has_no_exam) || !json_object_get(new_members, member))
             erasure_texts_write(plan, identifiers_index, id, member, "");
     }
     if (ends && before->round > 0)
@@ -338,13 +348,15 @@ void application_details_plan(const struct intake *intake, struct wf_plan *plan,
     if (intake->worker && application_is_with_reviewers(before->state) &&
         application_is_draft(after->state))
         keep_reviewed(intake, plan, id, before);
-    if (json_object_size(had) > 0 && (json_object_size(has) == 0 || (ends && has_no_exam)))
+    if (json_object_size(old_members) > 0 &&
+        (json_object_size(new_members) == 0 || (ends && has_no_exam)))
         erasure_texts_write(plan, identifiers_index, id, merged_member, "");
-    else if (ends && json_object_size(has) > 0)
+    else if (ends && json_object_size(new_members) > 0)
         merge_identifiers(intake, plan, id);
+    /* Stores the details that this event brought, if the state now refers to them. */
     g_autofree char *member =
         event->details ? member_of(event->is.entry.id, event->is.entry.details) : NULL;
-    if (!member || !json_object_get(has, member))
+    if (!member || !json_object_get(new_members, member))
         return;
     if (!application_state_is_final(after->state))
         erasure_texts_write(plan, details_index, id, member, event->details);
@@ -382,11 +394,13 @@ int application_details_hide_erased(const struct intake *intake, const char *sup
     return 0;
 }
 
+/* `missing` maps each index member that is still sought to the ID of its entry or section.  `found` maps those IDs
+ * to the sealed texts. */
 struct search {
     json_t *missing, *found;
 };
 
-static void offer(struct search *search, const char *member, const char *sealed)
+static void take_if_missing(struct search *search, const char *member, const char *sealed)
 {
     const char *entry = wf_text_in(search->missing, member);
     if (entry[0])
@@ -403,11 +417,11 @@ static bool take_line(void *context, enum wf_message message, struct wf_bytes pa
     const Endorse__V1__EntryKept *kept = line && !act ? field_of(line, "kept") : NULL;
     if (act && act->kept) {
         g_autofree char *member = member_of(act->item_id, application_digest(act->kept->words));
-        offer(search, member, act->kept->words);
+        take_if_missing(search, member, act->kept->words);
     } else if (kept) {
         g_autofree char *member =
             member_of(field_of(line, "entry_id"), application_digest(kept->details));
-        offer(search, member, kept->details);
+        take_if_missing(search, member, kept->details);
     }
     protobuf_c_message_free_unpacked(line, NULL);
     return json_object_size(search->missing) == 0;
@@ -446,7 +460,8 @@ json_t *application_details_open(const struct intake *intake, const char *id,
     if (!rows)
         return NULL;
     for (void *at = json_object_iter(rows); at; at = json_object_iter_next(rows, at))
-        offer(&search, json_object_iter_key(at), json_string_value(json_object_iter_value(at)));
+        take_if_missing(&search, json_object_iter_key(at),
+                        json_string_value(json_object_iter_value(at)));
     return search_journal(intake, &search, error) ? NULL
                                                   : erasure_texts_opened(intake, found, error);
 }
@@ -464,8 +479,8 @@ json_t *application_supervision_open(const struct intake *intake, const char *id
                             ? erasure_texts_rows(intake, details_index, id, error)
                             : json_object();
     for (void *at = json_object_iter(rows); at; at = json_object_iter_next(rows, at))
-        offer(&(struct search){members, found}, json_object_iter_key(at),
-              json_string_value(json_object_iter_value(at)));
+        take_if_missing(&(struct search){members, found}, json_object_iter_key(at),
+                        json_string_value(json_object_iter_value(at)));
     return rows ? erasure_texts_opened(intake, found, error) : NULL;
 }
 

@@ -59,7 +59,7 @@ static enum application_reason_id doubt_entry(struct application_work *work,
         return APPLICATION_REASON_PROVIDER_IS_APPLICANT;
     if (entry->provider[0] && application_find_reviewer(work->after, entry->provider) >= 0)
         return APPLICATION_REASON_CONFLICT;
-    return application_add_provider(work, entry->provider, true);
+    return application_add_provider(work, entry->provider, /*look_only=*/true);
 }
 
 static bool differs_in_figures(const struct application_entry *known, struct application_entry sent)
@@ -95,7 +95,8 @@ struct wf_verdict application_rule_entry_late(struct application_work *work)
 
 /* Makes a transcript unofficial, and puts it on the coordinator's to-do list to be checked
  * again. */
-static void unmark(struct application_work *work, struct application_transcript *transcript)
+static void make_unofficial(struct application_work *work,
+                            struct application_transcript *transcript)
 {
     wf_time *since = &work->after->noticed_at[NOTICE_TRANSCRIPTS];
     if (transcript->official && !*since &&
@@ -104,25 +105,29 @@ static void unmark(struct application_work *work, struct application_transcript 
     transcript->official = false;
 }
 
-/* A bachelor's transcript proves no master's degree. */
-static void forget_transcript(struct application_work *work, const struct application_entry *was,
-                              const struct application_entry *is)
+/* Updates the transcript of a degree when its entry changes from `stored` to `sent`.  If the kind or level changes,
+ * the transcript is removed: a bachelor's transcript proves no master's degree.  If the applicant edits or restores
+ * the degree, the transcript becomes unofficial. */
+static void forget_transcript(struct application_work *work, const struct application_entry *stored,
+                              const struct application_entry *sent)
 {
     struct application_state *state = work->after;
-    bool is_same_kind = is->kind == was->kind && is->level == was->level;
+    bool is_same_kind = sent->kind == stored->kind && sent->level == stored->level;
     /* The applicant's edit of a degree may change the school, which is sealed, so its transcript
      * must be checked again.  So must that of a restored degree.  An edit of competencies alone
      * comes without `replaces`. */
-    bool is_changed = is->replaces && (is->until != was->until || is->details != was->details);
-    bool needs_look = wf_is_applicant(work->event->meta.actor) && (is_changed || was->withdrawn);
-    if (application_is_exempt_from_later_checks(state) || was->kind != ENTRY_EDUCATION ||
-        (is_same_kind && !needs_look))
+    bool is_changed =
+        sent->replaces && (sent->until != stored->until || sent->details != stored->details);
+    bool needs_check =
+        wf_is_applicant(work->event->meta.actor) && (is_changed || stored->withdrawn);
+    if (application_is_exempt_from_later_checks(state) || stored->kind != ENTRY_EDUCATION ||
+        (is_same_kind && !needs_check))
         return;
     for (int32_t i = 0; i < state->transcript_count; i++) {
-        if (strcmp(state->transcripts[i].entry, was->id) != 0)
+        if (strcmp(state->transcripts[i].entry, stored->id) != 0)
             continue;
         if (is_same_kind) {
-            unmark(work, &state->transcripts[i]);
+            make_unofficial(work, &state->transcripts[i]);
             continue;
         }
         state->transcripts[i] = state->transcripts[--state->transcript_count];
@@ -155,7 +160,7 @@ struct wf_verdict application_rule_entry(struct application_work *work)
     after->entries[index].replaces = false;
     if (differs)
         application_require_recheck(after);
-    (void)application_add_provider(work, entry->provider, false);
+    (void)application_add_provider(work, entry->provider, /*look_only=*/false);
     return wf_applied();
 }
 
@@ -197,7 +202,7 @@ struct wf_verdict application_rule_transcript(struct application_work *work)
         if (one->official == transcript->official || (one->official && !application_by_staff(work)))
             return application_unchanged(work, APPLICATION_REASON_KNOWN);
         if (one->official) {
-            unmark(work, one);
+            make_unofficial(work, one);
             application_require_recheck(after);
         }
         one->official = transcript->official;
@@ -209,7 +214,8 @@ struct wf_verdict application_rule_transcript(struct application_work *work)
     return wf_applied();
 }
 
-/* An application has no credit, so a card payment that it does not need must come before the coordinator. */
+/* Whether the fee's requirement is unmet and lacks at least this amount.  A card payment that is not owed is refused
+ * and comes before the coordinator, since an application has no credit. */
 static bool is_owed(const struct application_work *work, const struct application_fee *fee)
 {
     struct requirement_list list;
@@ -268,11 +274,12 @@ struct wf_verdict application_rule_fee(struct application_work *work)
     return wf_applied();
 }
 
-/* Keeps the earliest signature, because it covers more submission dates.  Any signature replaces one that does
- * not count. */
+/* Stores the event's signature in `version` and `on`.  `stored_counts` and `new_counts` say whether the stored and
+ * the new signature are valid.  Of two valid ones the earlier is kept, because it covers more submission dates.  Any
+ * signature replaces one that is not valid. */
 static struct wf_verdict sign(struct application_work *work,
-                              char version[static APPLICATION_CODE + 1], wf_date *on, bool counted,
-                              bool counts)
+                              char version[static APPLICATION_CODE + 1], wf_date *on,
+                              bool stored_counts, bool new_counts)
 {
     const struct application_signature *signature = &work->event->is.signature;
     wf_date today = application_today(work);
@@ -280,13 +287,14 @@ static struct wf_verdict sign(struct application_work *work,
     if (application_is_ahead(work, day))
         return application_refuse(APPLICATION_REASON_DATE_AHEAD);
     bool is_known = *on == day && strcmp(version, signature->version) == 0;
-    if (counted && (is_known || !counts || *on < day))
-        return application_unchanged(work, is_known  ? APPLICATION_REASON_KNOWN
-                                           : !counts ? APPLICATION_REASON_ETHICS_VERSION
-                                                     : APPLICATION_REASON_SIGNED_BEFORE);
+    if (stored_counts && (is_known || !new_counts || *on < day))
+        return application_unchanged(work, is_known      ? APPLICATION_REASON_KNOWN
+                                           : !new_counts ? APPLICATION_REASON_ETHICS_VERSION
+                                                         : APPLICATION_REASON_SIGNED_BEFORE);
     memcpy(version, signature->version, APPLICATION_CODE + 1);
     *on = day;
-    return counts ? wf_applied() : application_unchanged(work, APPLICATION_REASON_ETHICS_VERSION);
+    return new_counts ? wf_applied()
+                      : application_unchanged(work, APPLICATION_REASON_ETHICS_VERSION);
 }
 
 struct wf_verdict application_rule_ethics(struct application_work *work)

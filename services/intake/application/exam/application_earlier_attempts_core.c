@@ -60,6 +60,7 @@ void application_remember_attempt(struct application_state *state, bool with_pap
     const struct application_exam *exam = &state->exam;
     struct application_attempts *attempts = &state->attempts;
     int32_t passed = application_align_attempts(state);
+    /* A full list drops its oldest attempt, whose passes go to the next one. */
     if (attempts->count == EXAM_EARLIER) {
         attempts->list[1].gained |= attempt_passes(&attempts->list[0]);
         memmove(attempts->list, attempts->list + 1,
@@ -68,6 +69,7 @@ void application_remember_attempt(struct application_state *state, bool with_pap
     struct application_attempt *attempt = &attempts->list[attempts->count++];
     application_sum_up_attempt(exam, attempt);
     memcpy(attempt->id, exam->id, sizeof attempt->id);
+    /* The parts that are passed, but neither by this attempt nor by an earlier one in the list. */
     attempt->gained = EXAM_BOTH & ~(exam_parts_to_pass(exam) | attempt->parts | passed);
     attempt->spared = exam->spared;
     attempt->resolved_on = exam->resolved_on == WF_NO_DATE ? 0 : exam->resolved_on;
@@ -91,6 +93,7 @@ void application_recall_feedback(const struct application_state *state,
         EXAM_COPY_FEEDBACK(exam, &state->feedback);
 }
 
+/* Copies part two of the summary `last` into `exam`. */
 static void restore_essays(const struct application_state *state, struct application_exam *exam,
                            const struct application_attempt *last)
 {
@@ -131,11 +134,11 @@ bool application_has_failed_reading(const struct application_exam *exam,
                                     const struct application_attempts *attempts, int32_t earlier)
 {
     /* A refusal of an appeal must not reveal a result that is not released yet. */
-    bool is_notified = exam_is_finished(exam) || !(exam_parts_in(exam) & EXAM_TWO);
+    bool is_released = exam_is_finished(exam) || !(exam_parts_in(exam) & EXAM_TWO);
     if (!earlier)
-        return is_notified && exam->part_two == EXAM_NOT_PASSED && exam->resolution;
+        return is_released && exam->part_two == EXAM_NOT_PASSED && exam->resolution;
     const struct application_attempt *attempt = &attempts->list[earlier - 1];
-    return !(is_notified && exam->part_two == EXAM_PASSED) && attempt->id[0] &&
+    return !(is_released && exam->part_two == EXAM_PASSED) && attempt->id[0] &&
            attempt->part_two == EXAM_NOT_PASSED && !(attempt_parts_open(attempt) & EXAM_TWO) &&
            (attempt->paper[0] || attempt->essays[0]) &&
            application_essays_attempt(exam, attempts, earlier) == earlier;
@@ -175,18 +178,20 @@ struct application_exam application_exam_at(const struct application_state *stat
     return exam;
 }
 
+/* Adds the day to the list of absences, or removes it, as `is_absent` says. */
 void application_note_absence(struct application_attempts *attempts, wf_date on, bool is_absent)
 {
     struct application_absence *list = attempts->absences;
-    int32_t at = 0;
-    while (at < attempts->absence_count && list[at].on != on)
-        at++;
-    if (is_absent == (at < attempts->absence_count))
-        return;
-    if (at == EXAM_EARLIER)
-        at = 0; /* the oldest makes room */
-    if (at < attempts->absence_count)
-        memmove(list + at, list + at + 1, (size_t)(--attempts->absence_count - at) * sizeof *list);
+    int32_t index = 0;
+    while (index < attempts->absence_count && list[index].on != on)
+        index++;
+    if (is_absent == (index < attempts->absence_count))
+        return; /* the list already agrees */
+    if (index == EXAM_EARLIER)
+        index = 0; /* the oldest makes room */
+    if (index < attempts->absence_count)
+        memmove(list + index, list + index + 1,
+                (size_t)(--attempts->absence_count - index) * sizeof *list);
     list[attempts->absence_count].on = is_absent ? on : 0;
     attempts->absence_count += is_absent;
 }
@@ -195,6 +200,8 @@ void application_restore_attempt(struct application_state *state)
 {
     struct application_exam *exam = &state->exam;
     struct application_attempt *last = &state->attempts.list[--state->attempts.count];
+    /* `spared` has the parts of `last` that it did not pass but that count as passed now.  `open` has its other
+     * parts that still await a result. */
     int32_t spared = last->parts & ~exam_parts_to_pass(exam) & ~attempt_passes(last);
     int32_t open = attempt_parts_open(last) & ~spared;
     if (exam->part_one != EXAM_PASSED || attempt_passes(last) & EXAM_ONE) {

@@ -32,6 +32,8 @@ static bool has_results(const struct application_exam *exam)
     return exam->step == EXAM_SCORING;
 }
 
+/* The kind of hold that the event's sender can set or lift.  Holds are compared as numbers, and the office's
+ * outranks a portal's. */
 static int32_t senders_hold(const struct application_work *work)
 {
     return application_by_staff(work) ? EXAM_HELD_BY_OFFICE : EXAM_HELD_BY_PORTAL;
@@ -95,7 +97,7 @@ static struct application_attempt *earlier_attempt(struct application_work *work
 }
 
 /* Counts the earlier attempts from 1.  0: none has the ID. */
-static int32_t index_of(const struct application_attempts *attempts, const char *id)
+static int32_t earlier_with_id(const struct application_attempts *attempts, const char *id)
 {
     int32_t earlier = id[0] ? attempts->count : 0;
     while (earlier && strcmp(attempts->list[earlier - 1].id, id) != 0)
@@ -240,24 +242,26 @@ static struct application_venue venue_of(const struct application_exam *exam,
     return venue;
 }
 
+/* Serves four cases.  It corrects the form of the current or an earlier sitting, moves a scheduled sitting, gives a
+ * new day after a canceled one, or begins a new attempt. */
 struct wf_verdict application_rule_exam_scheduled(struct application_work *work)
 {
     struct application_exam *exam = &work->after->exam;
     const struct application_sitting *wish = &work->event->is.sitting;
-    bool moves = exam->step == EXAM_SCHEDULED;
+    bool was_scheduled = exam->step == EXAM_SCHEDULED;
     bool was_canceled = exam->step == EXAM_ELIGIBLE && exam->attempt > 0;
     bool adds_hold = wish->is_held && exam->hold < senders_hold(work);
     /* When staff reschedule, the exam ID stays, because a portal or vendor goes on using it. */
-    bool keeps_id = (moves || was_canceled) && application_by_staff(work);
+    bool keeps_id = (was_scheduled || was_canceled) && application_by_staff(work);
     struct application_venue venue = venue_of(exam, wish);
     bool keeps_day = exam->sitting_on == wish->on;
-    bool keeps_all = keeps_day && strcmp(venue.time, exam->venue.time) == 0 &&
-                     strcmp(venue.location, exam->venue.location) == 0;
-    bool is_same =
-        (keeps_id || is_current(exam, wish->exam)) && keeps_all && !was_canceled && !adds_hold;
-    if (is_same && wish->form[0] && strcmp(wish->form, exam->sitting_form) != 0)
+    bool keeps_day_and_venue = keeps_day && strcmp(venue.time, exam->venue.time) == 0 &&
+                               strcmp(venue.location, exam->venue.location) == 0;
+    bool is_same_sitting = (keeps_id || is_current(exam, wish->exam)) && keeps_day_and_venue &&
+                           !was_canceled && !adds_hold;
+    if (is_same_sitting && wish->form[0] && strcmp(wish->form, exam->sitting_form) != 0)
         return correct_form(work);
-    if (is_same && exam->step != EXAM_FAILED)
+    if (is_same_sitting && exam->step != EXAM_FAILED)
         return application_unchanged(work, APPLICATION_REASON_KNOWN);
     struct application_attempt *earlier = earlier_attempt(work, wish->exam);
     if (earlier && wish->form[0] && earlier->sitting_on == wish->on &&
@@ -268,17 +272,18 @@ struct wf_verdict application_rule_exam_scheduled(struct application_work *work)
         reason = APPLICATION_REASON_EXAM_ID_USED;
     /* A moved sitting keeps its form.  A retake, or a new day after an absence, starts without one. */
     char form[EXAM_FORM + 1] = "";
-    if (moves || (was_canceled && keeps_day))
+    if (was_scheduled || (was_canceled && keeps_day))
         memcpy(form, exam->sitting_form, sizeof form);
     if (reason == APPLICATION_REASON_NONE)
         reason = choose_form(work, form);
     if (reason != APPLICATION_REASON_NONE)
         return application_refuse(reason);
-    if (!moves && !was_canceled)
+    if (!was_scheduled && !was_canceled)
         begin_attempt(work);
-    /* A sitting that is entered after it took place needs no letter. */
-    bool is_news =
-        wish->on + application_by_staff(work) > application_today(work) && !(moves && keeps_all);
+    /* A letter goes out for a sitting after today, or from today on if staff enter it.  None goes out if a scheduled
+     * sitting keeps its day and venue. */
+    bool needs_letter = wish->on + application_by_staff(work) > application_today(work) &&
+                        !(was_scheduled && keeps_day_and_venue);
     exam->owed_on = 0;
     exam->was_absent = false;
     exam->step = EXAM_SCHEDULED;
@@ -290,10 +295,10 @@ struct wf_verdict application_rule_exam_scheduled(struct application_work *work)
     exam->venue = venue;
     memcpy(exam->sitting_form, form, sizeof form);
     application_send_outcome(work, INTAKE_OUTCOME_EXAM_SITTING);
-    if (is_news)
+    if (needs_letter)
         application_mail(work,
-                         moves && !keeps_day ? APPLICATION_MAIL_EXAM_MOVED
-                                             : APPLICATION_MAIL_EXAM_SCHEDULED,
+                         was_scheduled && !keeps_day ? APPLICATION_MAIL_EXAM_MOVED
+                                                     : APPLICATION_MAIL_EXAM_SCHEDULED,
                          wish->on);
     return wf_applied();
 }
@@ -327,7 +332,7 @@ static void date_result(struct application_work *work)
         exam->first_result_on = exam->result_on;
 }
 
-static void tell_result(struct application_work *work)
+static void send_result(struct application_work *work)
 {
     work->after->exam.is_two_unreleased = false;
     application_send_outcome(work, INTAKE_OUTCOME_EXAM_RESULT);
@@ -342,7 +347,7 @@ static void endorse(struct application_work *work)
     date_result(work);
     exam->step = EXAM_OVER;
     work->after->due = 0; /* a passed exam does not run out while a sanction holds up the grant */
-    tell_result(work);
+    send_result(work);
     application_endorse(work, today);
 }
 
@@ -366,7 +371,7 @@ static void decide(struct application_work *work)
         exam->retake_parts = exam_parts_to_pass(exam);
     else
         call_off_request(work);
-    tell_result(work);
+    send_result(work);
 }
 
 static void begin_scoring(struct application_work *work)
@@ -383,9 +388,10 @@ static void begin_scoring(struct application_work *work)
 struct wf_verdict application_rule_tick_exam(struct application_work *work)
 {
     struct application_exam *exam = &work->after->exam;
-    bool over = application_emerging_over(work);
+    bool emerging_ended = application_emerging_over(work);
     if (!application_is_over(work->after, work->after->due, work->now))
-        return application_remind(work) || over ? wf_applied() : wf_ignored();
+        return application_remind(work) || emerging_ended ? wf_applied() : wf_ignored();
+    /* The application does not expire while an exam, a reading, or a requested retake is pending. */
     bool is_our_wait = exam_is_under_way(exam) || exam_awaits_reading(work->after) ||
                        exam->retake_on != WF_NO_DATE;
     if (!is_our_wait)
@@ -425,14 +431,15 @@ static void release_earlier(struct application_work *work, int32_t earlier)
 {
     const struct application_state *after = work->after;
     struct application_attempt *attempt = &work->after->attempts.list[earlier - 1];
-    int32_t index = index_of(&work->before->attempts, attempt->id), first = work->effects->count;
+    int32_t index = earlier_with_id(&work->before->attempts, attempt->id),
+            first = work->effects->count;
     if (attempt_parts_open(attempt))
         attempt->result_on = attempt->first_result_on = 0;
     if (!index || attempt_parts_open(attempt))
         return;
     const struct application_attempt *was = &work->before->attempts.list[index - 1];
-    bool gains = attempt->parts & attempt_passes(attempt) & ~attempt_passes(was);
-    bool is_answer = awaits_answer(was) && !awaits_answer(attempt);
+    bool gains_pass = attempt->parts & attempt_passes(attempt) & ~attempt_passes(was);
+    bool answers_appeal = awaits_answer(was) && !awaits_answer(attempt);
     bool has_new_part = attempt_parts_open(was) ||
                         attempt_parts_in(attempt) != attempt_parts_in(was) ||
                         (attempt_parts_in(was) & EXAM_ONE && attempt->part_one != was->part_one);
@@ -445,50 +452,54 @@ static void release_earlier(struct application_work *work, int32_t earlier)
         attempt->result_on = 0;
         return;
     }
-    if (is_rescored || gains || has_new_part)
+    if (is_rescored || gains_pass || has_new_part)
         attempt->result_on = application_today(work);
-    else if (!is_answer)
+    else if (!answers_appeal)
         return;
-    /* If the current exam is finished and has the same paper, its result had the new score. */
+    /* Two cases send nothing.  A new score is not sent if the current exam is finished and has the same paper, since
+     * its result had that score.  Any other change is not sent if the exam stage is over, the attempt passed both
+     * parts, or it gained a pass while the current attempt is failed, whose result settle() sends again. */
     if (is_rescored) {
         const char *paper = attempt->paper[0] ? attempt->paper : attempt->essays;
         if (exam_is_finished(&after->exam) && after->exam.resolution &&
             strcmp(after->exam.paper, paper) == 0)
             return;
-        if (!is_answer && !attempt_parts_open(was))
+        if (!answers_appeal && !attempt_parts_open(was))
             explain_reading(work, attempt->part_two);
     } else if (after->state != APPLICATION_EXAM_ELIGIBLE || after->exam.step == EXAM_OVER ||
-               (gains && after->exam.step == EXAM_FAILED) ||
+               (gains_pass && after->exam.step == EXAM_FAILED) ||
                (attempt->part_one == EXAM_PASSED && attempt->part_two == EXAM_PASSED)) {
         return;
     }
     application_send_outcome(work, INTAKE_OUTCOME_EXAM_RESULT);
     application_queue_mail(work, (struct application_mail_effect){
                                      APPLICATION_MAIL_EXAM_FEEDBACK, application_today(work),
-                                     .exam_news = is_answer ? EXAM_NEWS_APPEAL : 0});
+                                     .exam_news = answers_appeal ? EXAM_NEWS_APPEAL : 0});
     tag_effects_with_attempt(work, first, earlier);
 }
 
 void application_update_exam_waits(struct application_work *work)
 {
     struct application_exam *exam = &work->after->exam;
-    bool waits = work->after->state == APPLICATION_EXAM_ELIGIBLE && exam_is_under_way(exam);
+    bool is_under_way = work->after->state == APPLICATION_EXAM_ELIGIBLE && exam_is_under_way(exam);
     (void)application_align_attempts(work->after);
     for (int32_t earlier = 1; earlier <= work->after->attempts.count; earlier++)
         release_earlier(work, earlier);
     if (exam->id[0])
         application_note_absence(&work->after->attempts, exam->sitting_on,
                                  exam->step == EXAM_ELIGIBLE);
-    if (waits)
+    if (is_under_way)
         work->after->due = 0;
+    /* Sets `owed_on`, the day since which a part of any attempt is missing, or 0. */
     wf_date today = application_today(work), since = work->before->exam.owed_on;
     if (is_earlier_part_owed(work->after))
         exam->owed_on = since && since < today ? since : today;
-    else if (!waits || !exam_parts_owed(exam))
+    else if (!is_under_way || !exam_parts_owed(exam))
         exam->owed_on = 0;
     else if (exam->owed_on < exam->sitting_on)
         exam->owed_on = exam->sitting_on;
-    if (!waits || exam->part_one == EXAM_OPEN || exam->part_two == EXAM_OPEN ||
+    /* Sets `ready_on`, the day since which a whole and settled result waits to be released, or 0. */
+    if (!is_under_way || exam->part_one == EXAM_OPEN || exam->part_two == EXAM_OPEN ||
         exam_is_unsettled(exam) || exam_awaits_correction(work->after))
         exam->ready_on = 0;
     else if (!exam->ready_on)
@@ -511,7 +522,7 @@ static void reopen_parts(struct application_work *work, int32_t parts)
 {
     struct application_state *after = work->after;
     struct application_exam *exam = &after->exam;
-    bool was_out = exam_is_finished(exam);
+    bool was_released = exam_is_finished(exam);
     bool ends_appeal = parts & EXAM_TWO && (exam->appealed_on || exam_is_appealed(exam));
     take_endorsement_back(work);
     if (parts & EXAM_ONE) {
@@ -530,7 +541,7 @@ static void reopen_parts(struct application_work *work, int32_t parts)
     if (parts)
         exam->first_result_on = 0;
     exam->step = exam_parts_in(exam) ? EXAM_SCORING : EXAM_SCHEDULED;
-    if (was_out)
+    if (was_released)
         exam->retake_from = after->eligible_until = WF_NO_DATE;
     exam->owed_on = application_today(work);
     if (ends_appeal)
@@ -538,11 +549,12 @@ static void reopen_parts(struct application_work *work, int32_t parts)
                                (struct application_mail_effect){
                                    APPLICATION_MAIL_EXAM_CORRECTED, application_today(work),
                                    .correction = {.by = work->event->kind, .ends_appeal = true}});
-    else if (was_out)
+    else if (was_released)
         application_mail(work, APPLICATION_MAIL_EXAM_CORRECTED, application_today(work));
 }
 
-static void take_late(struct application_work *work, int32_t part)
+/* Reopens the part if it was failed as missed or late, so that the result which has now arrived can count. */
+static void reopen_if_late(struct application_work *work, int32_t part)
 {
     if (exam_parts_taken_late(&work->after->exam) & part)
         reopen_parts(work, part);
@@ -550,8 +562,8 @@ static void take_late(struct application_work *work, int32_t part)
 
 /* ---- correcting an earlier attempt ---- */
 
-static void tell_amended(struct application_work *work, struct application_attempt *attempt,
-                         int32_t news)
+static void mail_amendment(struct application_work *work, struct application_attempt *attempt,
+                           int32_t news)
 {
     if (news & (EXAM_NOW_PASSED | EXAM_NOW_NOT_PASSED))
         attempt->first_result_on = application_today(work);
@@ -571,9 +583,11 @@ static void drop_lost_passes(struct application_work *work)
     if (after->attempts.count)
         lost &= ~exam_parts_to_pass(exam);
     bool is_absent = exam->step == EXAM_ELIGIBLE;
-    int32_t owed = is_absent || exam->step == EXAM_SCHEDULED || !after->attempts.count
-                       ? lost
-                       : lost & exam->spared;
+    /* Once a retake is sat, only the lost parts that it was spared are reopened.  Before that, or if no earlier
+     * attempt is left, all are. */
+    int32_t reopened = is_absent || exam->step == EXAM_SCHEDULED || !after->attempts.count
+                           ? lost
+                           : lost & exam->spared;
     if (lost & EXAM_ONE) {
         exam->part_one = EXAM_NOT_PASSED;
         exam->correct = exam->items = exam->sat_one = 0;
@@ -582,12 +596,12 @@ static void drop_lost_passes(struct application_work *work)
         exam->part_two = EXAM_NOT_PASSED;
         forget_essays(exam);
     }
-    exam->parts |= owed;
-    exam->spared &= ~owed;
+    exam->parts |= reopened;
+    exam->spared &= ~reopened;
     if (exam->retake_parts)
         exam->retake_parts |= lost;
-    if (owed || (lost && exam->step == EXAM_OVER))
-        reopen_parts(work, owed);
+    if (reopened || (lost && exam->step == EXAM_OVER))
+        reopen_parts(work, reopened);
     if (is_absent)
         exam->step = EXAM_ELIGIBLE;
     settle(work);
@@ -624,7 +638,7 @@ static void reopen_earlier(struct application_work *work, struct application_att
     bool ends_appeal =
         part == EXAM_TWO && attempt->essays[0] && application_exam_at(after, holder).appealed_on;
     if (!(attempt_parts_open(attempt) & part))
-        tell_amended(work, attempt, part | (ends_appeal ? EXAM_APPEAL_ENDS : 0));
+        mail_amendment(work, attempt, part | (ends_appeal ? EXAM_APPEAL_ENDS : 0));
     attempt->is_lapsed = false;
     *(part == EXAM_ONE ? &attempt->part_one : &attempt->part_two) = EXAM_OPEN;
     if (part == EXAM_ONE)
@@ -649,6 +663,8 @@ static struct wf_verdict withdraw_earlier(struct application_work *work,
     return wf_applied();
 }
 
+/* Handles an absence from the parts that an earlier attempt still owes.  If it has another part, the owed one fails.
+ * Otherwise the attempt does not count and is dropped. */
 static struct wf_verdict miss_earlier(struct application_work *work,
                                       struct application_attempt *attempt)
 {
@@ -657,7 +673,7 @@ static struct wf_verdict miss_earlier(struct application_work *work,
         return application_refuse(APPLICATION_REASON_NOTHING_MISSING);
     if (attempt_parts_in(attempt) || attempt->gained) {
         *(owed == EXAM_ONE ? &attempt->part_one : &attempt->part_two) = EXAM_NOT_PASSED;
-        tell_amended(work, attempt, owed | EXAM_NOW_NOT_PASSED);
+        mail_amendment(work, attempt, owed | EXAM_NOW_NOT_PASSED);
     } else {
         application_mail(work, APPLICATION_MAIL_EXAM_UNCOUNTED, attempt->sitting_on);
         application_note_absence(&work->after->attempts, attempt->sitting_on, true);
@@ -668,6 +684,7 @@ static struct wf_verdict miss_earlier(struct application_work *work,
     return wf_applied();
 }
 
+/* Takes a score of part one for an earlier attempt: its first score, or a correction by staff. */
 static struct wf_verdict score_earlier(struct application_work *work,
                                        struct application_attempt *attempt)
 {
@@ -679,41 +696,42 @@ static struct wf_verdict score_earlier(struct application_work *work,
     if (!edition || part->items != edition->exam_part1_items || part->correct > part->items)
         return application_refuse(APPLICATION_REASON_PART_ITEMS);
     int32_t verdict = part->correct >= edition->exam_part1_pass ? EXAM_PASSED : EXAM_NOT_PASSED;
-    bool amends = attempt->items != 0;
-    if (amends && attempt->correct == part->correct)
+    bool has_score = attempt->items != 0;
+    if (has_score && attempt->correct == part->correct)
         return application_unchanged(work, APPLICATION_REASON_KNOWN);
     /* A corrected score changes the verdict in one step, so no letter reports an open part. */
-    bool turns = amends && verdict != attempt->part_one;
-    if (amends && (!application_by_staff(work) || (turns && !exam->id[0])))
+    bool changes_verdict = has_score && verdict != attempt->part_one;
+    if (has_score && (!application_by_staff(work) || (changes_verdict && !exam->id[0])))
         return application_refuse(APPLICATION_REASON_PART_DIFFERS);
-    if ((!amends || (turns && verdict == EXAM_PASSED)) && exam->step == EXAM_OVER)
+    if ((!has_score || (changes_verdict && verdict == EXAM_PASSED)) && exam->step == EXAM_OVER)
         return application_refuse(APPLICATION_REASON_PASSED_SINCE);
     attempt->part_one = verdict;
     attempt->correct = part->correct;
     attempt->items = part->items;
     if (exam->sat_one == attempt->number)
         exam->correct = part->correct;
-    if (turns)
+    if (changes_verdict)
         application_corrected_as(work, APPLICATION_EVENT_PART_WITHDRAWN);
-    else if (amends)
+    else if (has_score)
         return wf_applied();
     attempt->is_lapsed = false;
-    tell_amended(work, attempt,
-                 EXAM_ONE | (verdict == EXAM_PASSED ? EXAM_NOW_PASSED : EXAM_NOW_NOT_PASSED));
-    if (turns)
+    mail_amendment(work, attempt,
+                   EXAM_ONE | (verdict == EXAM_PASSED ? EXAM_NOW_PASSED : EXAM_NOW_NOT_PASSED));
+    if (changes_verdict)
         drop_lost_passes(work);
     else
         settle(work);
     return wf_applied();
 }
 
+/* Drops all earlier attempts whose results came from elsewhere. */
 static struct wf_verdict unrecord_earlier(struct application_work *work)
 {
     struct application_attempts *attempts = &work->after->attempts;
     for (int32_t i = attempts->count - 1; i >= 0; i--) {
         if (!attempts->list[i].is_elsewhere)
             continue;
-        tell_amended(work, &attempts->list[i], EXAM_BOTH);
+        mail_amendment(work, &attempts->list[i], EXAM_BOTH);
         application_drop_attempt(work->after, &attempts->list[i]);
     }
     if (attempts->count == work->before->attempts.count)
@@ -775,6 +793,7 @@ struct wf_verdict application_rule_exam_hold(struct application_work *work)
     int32_t hold = senders_hold(work);
     if (!exam->id[0] || exam->sitting_on != wish->on)
         return application_refuse(APPLICATION_REASON_OTHER_SITTING);
+    /* Nothing changes if an equal or stronger hold is already set, or if there is no hold to lift. */
     if (wish->is_held ? exam->hold >= hold : !exam->hold)
         return application_unchanged(work, APPLICATION_REASON_KNOWN);
     if (exam_is_finished(exam))
@@ -882,7 +901,7 @@ struct wf_verdict application_rule_exam_part(struct application_work *work)
         reason = APPLICATION_REASON_DATE_AHEAD;
     if (reason != APPLICATION_REASON_NONE)
         return application_refuse(reason);
-    take_late(work, EXAM_ONE);
+    reopen_if_late(work, EXAM_ONE);
     /* Otherwise a portal could guess a held score, since resending it answers "known". */
     if (exam->is_one_unreleased && exam->hold == EXAM_HELD_BY_OFFICE && !application_by_staff(work))
         return application_refuse(APPLICATION_REASON_HELD_BY_OFFICE);
@@ -963,7 +982,7 @@ struct wf_verdict application_rule_exam_essay(struct application_work *work)
     struct application_attempt *earlier = earlier_attempt(work, work->event->is.essay.exam);
     if (earlier)
         return hand_in_earlier(work, earlier);
-    take_late(work, EXAM_TWO);
+    reopen_if_late(work, EXAM_TWO);
     enum application_reason_id reason = may_hand_in(work);
     if (reason != APPLICATION_REASON_NONE)
         return application_refuse(reason);
@@ -1017,7 +1036,7 @@ static void announce_again(struct application_work *work)
     if (has_passed(&work->after->exam))
         endorse(work);
     else
-        tell_result(work);
+        send_result(work);
 }
 
 /* Makes the previous attempt current again, since a retake that is called off does not count. */
@@ -1083,7 +1102,7 @@ static wf_date carry_essays(struct application_work *work,
     return drop_passed_part(work, EXAM_TWO);
 }
 
-static void tell_carried(struct application_work *work, wf_date called_off)
+static void send_carried_result(struct application_work *work, wf_date called_off)
 {
     if (called_off != WF_NO_DATE)
         application_mail(work, APPLICATION_MAIL_EXAM_CALLED_OFF, called_off);
@@ -1093,6 +1112,8 @@ static void tell_carried(struct application_work *work, wf_date called_off)
     announce_again(work);
 }
 
+/* Sends the unsent news of an earlier attempt's essays, and carries their pass into the current attempt.  A first
+ * result waits while it is doubted. */
 static void settle_essays(struct application_work *work, struct application_attempt *attempt)
 {
     const struct application_exam *exam = &work->after->exam;
@@ -1103,12 +1124,12 @@ static void settle_essays(struct application_work *work, struct application_atte
         return;
     attempt->unsent_news = 0;
     if (news & EXAM_NEWS_FIRST) {
-        tell_amended(work, attempt, EXAM_TWO | (passed ? EXAM_NOW_PASSED : EXAM_NOW_NOT_PASSED));
+        mail_amendment(work, attempt, EXAM_TWO | (passed ? EXAM_NOW_PASSED : EXAM_NOW_NOT_PASSED));
         if (carries)
-            tell_carried(work, carry_essays(work, attempt));
+            send_carried_result(work, carry_essays(work, attempt));
     } else if (carries) {
         application_mail_reading(work, news | EXAM_NEWS_PASS, carry_essays(work, attempt));
-        tell_carried(work, WF_NO_DATE);
+        send_carried_result(work, WF_NO_DATE);
     } else if (news & EXAM_NEWS_APPEAL) {
         application_mail_reading(work, news, WF_NO_DATE);
     }
@@ -1128,7 +1149,7 @@ static void settle(struct application_work *work)
          * result. */
         if (attempt_passes(attempt) & EXAM_ONE &&
             (exam->part_one != EXAM_PASSED || exam->is_one_unreleased))
-            tell_carried(work, carry_score(work, attempt));
+            send_carried_result(work, carry_score(work, attempt));
         if (i < after->attempts.count && exam->step != EXAM_OVER)
             settle_essays(work, attempt);
     }
@@ -1147,19 +1168,20 @@ static bool take_result(struct application_work *work, struct application_exam *
         exam->is_paper_gone ||
         (result->resolution && exam->lost_resolutions + result->resolution <= exam->resolution))
         return false;
+    /* Resolution 0 has no scores and only updates `is_doubted`.  Resolution 1 is the paper's first result. */
     if (result->resolution <= 1)
         exam->is_doubted = result->is_doubted;
     if (!result->resolution)
         return true;
     if (!exam->resolution)
         exam->is_two_unreleased = true;
-    bool is_out = exam->resolution && !exam->is_two_unreleased;
+    bool was_released = exam->resolution && !exam->is_two_unreleased;
     exam->resolution = exam->lost_resolutions + result->resolution;
     exam->appealed_on = 0;
     exam->resolved_on = application_today(work);
-    if (result->passed || !is_out)
+    if (result->passed || !was_released)
         exam->part_two = result->passed ? EXAM_PASSED : EXAM_NOT_PASSED;
-    if (is_out && result->score_hundredths < exam->score_hundredths)
+    if (was_released && result->score_hundredths < exam->score_hundredths)
         return true;
     if (exam_is_finished(exam) && result->score_hundredths != exam->score_hundredths)
         exam->result_on = application_today(work);
@@ -1209,27 +1231,27 @@ static const struct application_attempt *take_earlier_result(struct application_
 
 /* Tells the examinee of a new reading of essays that already had a result.  It answers an appeal,
  * unless it followed only a reader's request to correct their scores. */
-static void tell_later_result(struct application_work *work)
+static void send_later_result(struct application_work *work)
 {
     const struct application_exam *was = &work->before->exam;
     struct application_exam *exam = &work->after->exam;
     bool is_appeal = was->appealed_on || exam_is_appealed(was) || !was->is_doubted;
-    bool passes = exam->part_two == EXAM_PASSED && was->part_two != EXAM_PASSED;
-    int32_t news = (is_appeal ? EXAM_NEWS_APPEAL : 0) | (passes ? EXAM_NEWS_PASS : 0);
+    bool newly_passes = exam->part_two == EXAM_PASSED && was->part_two != EXAM_PASSED;
+    int32_t news = (is_appeal ? EXAM_NEWS_APPEAL : 0) | (newly_passes ? EXAM_NEWS_PASS : 0);
     if (!exam_is_finished(exam)) {
         bool is_carried = !(exam_parts_in(was) & EXAM_TWO);
         if (news && (is_carried || was->appealed_on))
             application_mail_reading(work, news, WF_NO_DATE);
     } else if (news && exam->step == EXAM_FAILED) {
-        wf_date called_off = passes ? drop_request(exam, EXAM_TWO) : WF_NO_DATE;
-        if (passes)
+        wf_date called_off = newly_passes ? drop_request(exam, EXAM_TWO) : WF_NO_DATE;
+        if (newly_passes)
             date_result(work);
         if (!is_appeal || called_off != WF_NO_DATE)
             application_mail_reading(work, news, called_off);
         announce_again(work);
     } else if (exam->score_hundredths != was->score_hundredths) {
         explain_reading(work, exam->part_two);
-        tell_result(work);
+        send_result(work);
     }
 }
 
@@ -1250,7 +1272,7 @@ struct wf_verdict application_rule_paper_result(struct application_work *work)
     if (work->event->meta.actor[0])
         application_push(work, APPLICATION_PAPER_END);
     if (exam->resolution > work->before->exam.resolution)
-        tell_later_result(work);
+        send_later_result(work);
     if (after->state == APPLICATION_EXPIRED && earlier && earlier->unsent_news & EXAM_NEWS_PASS &&
         !after->has_died && !after->ratings_removed_on)
         return application_rule_reopening(work);
@@ -1258,6 +1280,8 @@ struct wf_verdict application_rule_paper_result(struct application_work *work)
     return wf_applied();
 }
 
+/* Continues the exam of a reopened application, whose paper was destroyed when it closed.  Essays that were
+ * unscored, doubted, or appealed must be handed in again. */
 void application_resume_exam(struct application_work *work)
 {
     struct application_exam *exam = &work->after->exam;
@@ -1355,8 +1379,8 @@ struct wf_verdict application_rule_exam_unrecorded(struct application_work *work
     call_off_request(work);
     if (!after->exam_here.attempt)
         find_exam_here(work);
-    bool stands = has_passed(&after->exam_here); /* an appeal may have passed it since */
-    if (stands)
+    bool has_passed_here = has_passed(&after->exam_here); /* an appeal may have passed it since */
+    if (has_passed_here)
         after->exam_here.step = EXAM_OVER;
     else
         take_endorsement_back(work);
@@ -1371,7 +1395,7 @@ struct wf_verdict application_rule_exam_unrecorded(struct application_work *work
     struct application_attempts *attempts = &after->attempts;
     while (attempts->count && attempts->list[attempts->count - 1].number >= after->exam.attempt)
         memset(&attempts->list[--attempts->count], 0, sizeof attempts->list[0]);
-    if (stands) {
+    if (has_passed_here) {
         if (after->state == APPLICATION_EXAM_ELIGIBLE && work->before->exam.step != EXAM_OVER)
             endorse(work);
         return wf_applied();
@@ -1403,6 +1427,7 @@ static enum application_reason_id may_retake(const struct application_work *work
         return APPLICATION_REASON_DATE_AHEAD;
     if (wish->has_reason && !application_by_staff(work))
         return APPLICATION_REASON_RETAKE_BY_STAFF;
+    /* With a reason, staff can admit someone up to EXAM_EARLY_DAYS before the wait is over. */
     if (!edition || wish->sitting_on + (wish->has_reason ? EXAM_EARLY_DAYS : 0) <
                         (wish->has_reason ? exam->retake_from : exam_first_retake_day(exam)))
         return APPLICATION_REASON_RETAKE_EARLY;
@@ -1420,15 +1445,15 @@ struct wf_verdict application_rule_exam_retake(struct application_work *work)
     enum application_reason_id reason = may_retake(work, wish);
     if (reason != APPLICATION_REASON_NONE)
         return application_refuse(reason);
-    bool is_news = exam->retake_on != wish->sitting_on;
-    if (is_news)
+    bool is_new_day = exam->retake_on != wish->sitting_on;
+    if (is_new_day)
         exam->retake_parts = 0;
     exam->retake_on = wish->sitting_on;
     if (wish->sitting_on < exam_first_retake_day(exam))
         exam->admitted_from = wish->sitting_on;
     exam->retake_parts |= 1 << wish->part;
     application_send_outcome(work, INTAKE_OUTCOME_EXAM_RETAKE);
-    if (is_news)
+    if (is_new_day)
         application_mail(work, APPLICATION_MAIL_EXAM_RETAKE, wish->sitting_on);
     return wf_applied();
 }
@@ -1514,7 +1539,7 @@ struct wf_verdict application_rule_exam_appeal(struct application_work *work)
     struct application_exam *exam = &work->after->exam;
     const struct application_attempts *attempts = &work->after->attempts;
     const char *id = work->event->is.appeal.exam;
-    int32_t earlier = is_current(exam, id) ? 0 : index_of(attempts, id);
+    int32_t earlier = is_current(exam, id) ? 0 : earlier_with_id(attempts, id);
     if (!earlier && !is_current(exam, id))
         return application_refuse(APPLICATION_REASON_EXAM_UNKNOWN);
     earlier = application_essays_attempt(exam, attempts, earlier);

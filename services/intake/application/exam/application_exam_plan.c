@@ -162,7 +162,7 @@ static json_t *retake_json(const struct application_exam *exam)
     return data;
 }
 
-static json_t *of_exam(const struct application_exam *exam)
+static json_t *json_with_exam_id(const struct application_exam *exam)
 {
     json_t *data = json_object();
     wf_put(data, "examId", json_string(exam->id));
@@ -179,7 +179,7 @@ json_t *application_exam_outcome(const struct wf_materials *forms,
         return result_json(forms, state, exam);
     if (effect->outcome.id == INTAKE_OUTCOME_EXAM_RETAKE)
         return retake_json(exam);
-    json_t *data = of_exam(exam);
+    json_t *data = json_with_exam_id(exam);
     if (effect->outcome.id == INTAKE_OUTCOME_EXAM_SITTING) {
         wf_put_number(data, "attempt", exam->attempt);
         wf_put(data, "sittingOn", json_date(exam->sitting_on));

@@ -26,21 +26,22 @@ enum { KEY_LENGTH = 16 };
 /* The words of an entry.  The handle is its member in the index. */
 enum { RUBRIC, TIME, ASSOCIATION, SITTING, HANDLE, WORDS };
 
-struct held_paper {
+struct attempt_paper {
     const char *handle, *form;
     wf_date sitting_on;
     bool is_scored;
 };
 
 /* The paper at `index`: those of the earlier attempts come first, then that of the current one. */
-static struct held_paper paper_at(const struct application_state *state, int32_t index)
+static struct attempt_paper paper_at(const struct application_state *state, int32_t index)
 {
     const struct application_exam *exam = &state->exam;
     if (index == state->attempts.count)
-        return (struct held_paper){exam->paper, exam->form, exam->sitting_on, exam->resolution > 0};
+        return (struct attempt_paper){exam->paper, exam->form, exam->sitting_on,
+                                      exam->resolution > 0};
     const struct application_attempt *attempt = &state->attempts.list[index];
-    return (struct held_paper){attempt->paper, attempt->form, attempt->sitting_on,
-                               attempt->resolution > 0};
+    return (struct attempt_paper){attempt->paper, attempt->form, attempt->sitting_on,
+                                  attempt->resolution > 0};
 }
 
 /* Searches all attempts, since a paper can move between them, as after a successful appeal. */
@@ -72,8 +73,9 @@ static char *rubric_key(const struct intake *intake, const struct wf_exam_form *
     return g_strndup(digest, KEY_LENGTH);
 }
 
-static void note(const struct intake *intake, struct wf_plan *plan, const struct held_paper *paper,
-                 const char *association, const char *prefix)
+static void index_paper(const struct intake *intake, struct wf_plan *plan,
+                        const struct attempt_paper *paper, const char *association,
+                        const char *prefix)
 {
     char sitting[WF_DATE_TEXT];
     const struct wf_exam_form *form = wf_exam_form_named(intake->materials, paper->form);
@@ -95,14 +97,15 @@ void report_note_result(const struct intake *intake, struct wf_plan *plan,
                         const struct application_state *after)
 {
     for (int32_t i = 0; intake->materials && i <= before->attempts.count; i++) {
-        struct held_paper paper = paper_at(before, i);
-        bool was = has_scored(before, paper.handle), is = has_scored(after, paper.handle);
-        if (!paper.handle[0] || was == is)
+        struct attempt_paper paper = paper_at(before, i);
+        bool was_scored = has_scored(before, paper.handle),
+             is_scored = has_scored(after, paper.handle);
+        if (!paper.handle[0] || was_scored == is_scored)
             continue;
-        if (is)
-            note(intake, plan, &paper, after->registration.association, "");
+        if (is_scored)
+            index_paper(intake, plan, &paper, after->registration.association, "");
         else if (event == APPLICATION_EVENT_PART_WITHDRAWN)
-            note(intake, plan, &paper, TAKEN_BACK, TAKEN_BACK);
+            index_paper(intake, plan, &paper, TAKEN_BACK, TAKEN_BACK);
     }
 }
 
@@ -132,9 +135,10 @@ static json_t *taken_back_of(const GPtrArray *entries)
 
 /* Removes a paper from a group that is not full.  That is safe, since no report has shown it.  All are searched,
  * because an upgrade or an edit can change the key of its form. */
-static void leave_group(json_t *open, const char *handle)
+static void leave_group(json_t *open_groups, const char *handle)
 {
-    for (void *at = json_object_iter(open); at; at = json_object_iter_next(open, at)) {
+    for (void *at = json_object_iter(open_groups); at;
+         at = json_object_iter_next(open_groups, at)) {
         json_t *papers = json_object_iter_value(at);
         for (size_t i = json_array_size(papers); i-- > 0;) {
             if (g_strcmp0(json_string_value(json_array_get(papers, i)), handle) == 0)
@@ -148,40 +152,43 @@ static void leave_group(json_t *open, const char *handle)
 static json_t *groups_of(const GPtrArray *entries, const char *scope, const json_t *asked)
 {
     json_t *groups = json_array(), *keys = json_array();
-    json_t *passed = json_pack("{s:o s:o}", "groups", groups, "keys", keys);
-    json_auto_t *open = json_object(), *own = json_object(), *taken_back = taken_back_of(entries);
+    json_t *result = json_pack("{s:o s:o}", "groups", groups, "keys", keys);
+    json_auto_t *open_groups = json_object(), *own_counts = json_object(),
+                *taken_back = taken_back_of(entries);
     for (guint i = 0; i < entries->len; i++) {
         g_auto(GStrv) words = g_strsplit(entries->pdata[i], " ", 0);
         if (g_strv_length(words) != WORDS)
             continue;
         if (strcmp(words[ASSOCIATION], TAKEN_BACK) == 0) {
-            leave_group(open, words[HANDLE] + 1);
+            leave_group(open_groups, words[HANDLE] + 1);
             continue;
         }
+        /* A paper is "own" if the report asks for it: its association is in the scope, its sitting is in the period,
+         * and it was not taken back.  A full group is reported only if it has such a paper. */
         bool is_own = !wf_flag_in(taken_back, words[HANDLE]) &&
                       wf_office_serves(scope, words[ASSOCIATION]) &&
                       strcmp(words[SITTING], wf_required_text(asked, "from")) >= 0 &&
                       strcmp(words[SITTING], wf_required_text(asked, "until")) <= 0;
-        if (!json_object_get(open, words[RUBRIC]))
-            wf_put(open, words[RUBRIC], json_array());
-        json_t *papers = json_object_get(open, words[RUBRIC]);
+        if (!json_object_get(open_groups, words[RUBRIC]))
+            wf_put(open_groups, words[RUBRIC], json_array());
+        json_t *papers = json_object_get(open_groups, words[RUBRIC]);
         wf_append(papers, json_string(words[HANDLE]));
-        wf_put_more(own, words[RUBRIC], is_own);
-        wf_put_more(passed, "waiting", is_own);
+        wf_put_more(own_counts, words[RUBRIC], is_own);
+        wf_put_more(result, "waiting", is_own);
         if (json_array_size(papers) < STAFF_REPORT_GROUP)
             continue;
-        int64_t count = wf_number_in(own, words[RUBRIC]);
+        int64_t count = wf_number_in(own_counts, words[RUBRIC]);
         bool fits = json_array_size(groups) < GROUPS_MAX;
         if (count && fits) {
             (void)json_array_append(groups, papers);
             wf_append(keys, json_string(words[RUBRIC]));
         }
-        wf_put_more(passed, fits ? "counted" : "beyond", count);
-        wf_put_more(passed, "waiting", -count);
-        wf_put_number(own, words[RUBRIC], 0);
-        wf_put(open, words[RUBRIC], json_array());
+        wf_put_more(result, fits ? "counted" : "beyond", count);
+        wf_put_more(result, "waiting", -count);
+        wf_put_number(own_counts, words[RUBRIC], 0);
+        wf_put(open_groups, words[RUBRIC], json_array());
     }
-    return passed;
+    return result;
 }
 
 int report_pass_on(struct intake *intake, struct wf_staff_request *request, struct wf_error *error)

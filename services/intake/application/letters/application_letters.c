@@ -137,9 +137,10 @@ static void put_state(struct draft *draft)
     put(draft, "state", states[draft->state->state]);
 }
 
-/* What a submission would lack today. */
-static void say_missing(struct draft *draft, const struct requirement_list *list, bool is_reported,
-                        bool is_coming)
+/* Lists what a submission would lack today.  `is_coming` adds a line about awaited raters, and `is_reported` one
+ * about notices that await confirmation. */
+static void format_missing(struct draft *draft, const struct requirement_list *list,
+                           bool is_reported, bool is_coming)
 {
     requirements_format_missing(draft->state, list, &draft->text);
     if (is_coming)
@@ -171,10 +172,10 @@ static void put_missing(struct draft *draft)
             application_is_coming(draft->policy, draft->state, draft->now, &list, i))
             is_coming = list.results[i].met = true;
     }
-    say_missing(draft, &list, is_reported, is_coming);
+    format_missing(draft, &list, is_reported, is_coming);
     put_text(draft, "missing");
     memcpy(list.locale, SPANISH, sizeof SPANISH);
-    say_missing(draft, &list, is_reported, is_coming);
+    format_missing(draft, &list, is_reported, is_coming);
     put_text(draft, "missing-es");
     for (int32_t i = 0; i < list.count; i++) {
         if (!list.results[i].met && requirement_row(list.results[i].id)->of == REQUIREMENT_OF_FEES)
@@ -222,6 +223,8 @@ static void put_payment(struct draft *draft, const struct application_effect *ef
     put(draft, "case", wf_number(g_str_hash(effect->mail.payment.id)));
 }
 
+/* Fills the arguments named `checked` and `payments` of the collected letter.  `news` has one bit for each pair of a
+ * topic and how it now stands: bit 5 * topic + stand. */
 static void put_gathered(struct draft *draft, int32_t news, const char *checked,
                          const char *payments, const char *locale)
 {
@@ -373,7 +376,8 @@ static wf_date due_after(const struct draft *draft, wf_date due)
     return wf_policy_next_due(edition_on(draft, due + 1), due);
 }
 
-static unsigned free_at(const struct draft *draft, wf_date due)
+/* The WF_NEED_... bits from which the renewal due on `due` is exempt. */
+static unsigned exempt_needs(const struct draft *draft, wf_date due)
 {
     return wf_policy_first_free(edition_on(draft, due), draft->state->submitted_on,
                                 draft->state->decided_on, due);
@@ -390,7 +394,8 @@ static bool is_renewed_at_once(const struct draft *draft, wf_date due)
                       .minor;
     unsigned needs = WF_NEED_SUBMISSION | (fee > 0 ? WF_NEED_FEE : 0u) |
                      (edition->renewal_ethics ? WF_NEED_ETHICS : 0u);
-    return opens != WF_NO_DATE && draft->today >= opens && (needs & ~free_at(draft, due)) == 0 &&
+    return opens != WF_NO_DATE && draft->today >= opens &&
+           (needs & ~exempt_needs(draft, due)) == 0 &&
            (!edition->membership_required || draft->state->member_until >= due);
 }
 
@@ -401,7 +406,7 @@ static bool put_renewal_hours(struct draft *draft, wf_date due)
     int32_t category = draft->state->registration.category;
     struct wf_renewal_hours hours = wf_policy_renewal_hours(
         edition, category, category == ENDORSE__V1__CATEGORY__ERS, draft->state->decided_on, due);
-    wf_policy_exempt_hours(&hours, free_at(draft, due));
+    wf_policy_exempt_hours(&hours, exempt_needs(draft, due));
     int32_t months = edition->categories[category].renewal_rsc_months_min;
     wf_renewal_hours_list(&hours, months, NULL, &draft->text);
     if (draft->text.length == 0)
@@ -424,7 +429,7 @@ static void put_first_renewal(struct draft *draft)
     while (due < draft->today || is_renewed_at_once(draft, due))
         due = due_after(draft, due);
     put_day(draft, "renew-by", due);
-    if (free_at(draft, due) & WF_NEED_SUBMISSION)
+    if (exempt_needs(draft, due) & WF_NEED_SUBMISSION)
         put_day(draft, "full-renewal-by", due_after(draft, due));
     if (!put_renewal_hours(draft, due))
         (void)put_renewal_hours(draft, due_after(draft, due));
@@ -459,8 +464,8 @@ static void put_rater(struct draft *draft, const struct application_rater *rater
 /* ---- exam results: never the number of readers, and never a reader's own words ---- */
 
 /* `score` is in hundredths.  `max` is 0 if no result arrived, `mark` is 0 if it is not known. */
-static void say_part(struct draft *draft, const char *locale, const char *text, int32_t part,
-                     int32_t score, int32_t max, int32_t mark)
+static void format_part(struct draft *draft, const char *locale, const char *text, int32_t part,
+                        int32_t score, int32_t max, int32_t mark)
 {
     const struct application_exam *exam = &draft->exam;
     struct wf_buffer *out = &draft->text;
@@ -478,7 +483,8 @@ static void put_parts(struct draft *draft, const char *name, const char *locale,
     const struct application_exam *exam = &draft->exam;
     const struct wf_edition *edition = edition_on(draft, exam->sitting_on);
     int32_t percent = exam->pass_percent;
-    /* A paper that failed by a criterion's floor has reached the mark, so stating it would mislead. */
+    /* Leaves out the pass mark if the score and the verdict disagree.  A paper can reach the mark and still fail by
+     * a criterion's floor, and stating the mark would then mislead. */
     if ((exam->score_hundredths >= percent * exam->max) != (exam->part_two == EXAM_PASSED))
         percent = 0;
     if (draft->earlier) {
@@ -490,11 +496,11 @@ static void put_parts(struct draft *draft, const char *name, const char *locale,
     }
     if (is_appeal)
         wf_buffer_format(&draft->text, "%s\n", wf_in(locale, TEXT_APPEAL_ANSWERED));
-    say_part(draft, locale, TEXT_PART_ONE, exam->part_one, 100 * exam->correct, exam->items,
-             edition && exam->sat_one == exam->attempt ? edition->exam_part1_pass : 0);
+    format_part(draft, locale, TEXT_PART_ONE, exam->part_one, 100 * exam->correct, exam->items,
+                edition && exam->sat_one == exam->attempt ? edition->exam_part1_pass : 0);
     wf_buffer_text(&draft->text, "\n");
-    say_part(draft, locale, TEXT_PART_TWO, exam->part_two, exam->score_hundredths, exam->max,
-             percent);
+    format_part(draft, locale, TEXT_PART_TWO, exam->part_two, exam->score_hundredths, exam->max,
+                percent);
     put_text(draft, name);
 }
 
@@ -523,19 +529,20 @@ static void put_feedback(struct draft *draft)
 {
     const struct application_exam *exam = &draft->exam;
     const struct wf_exam_form *form = form_of(draft);
-    bool is_second = false; /* the comments may take two arguments */
+    bool is_in_second_argument = false; /* the comments may take two arguments */
     for (int32_t i = 0; form && i < exam->comment_count; i++) {
         int32_t index = wf_exam_comment_find(form, exam->comments[i].code);
         if (index < 0)
             continue;
         const char *comment = form->comments[index].text;
-        if (!is_second && draft->text.length + strlen("\n- ") + strlen(comment) > VALUE_MAX) {
+        if (!is_in_second_argument &&
+            draft->text.length + strlen("\n- ") + strlen(comment) > VALUE_MAX) {
             put_text(draft, "feedback");
-            is_second = true;
+            is_in_second_argument = true;
         }
         wf_buffer_text(next_item(draft), comment);
     }
-    if (!is_second)
+    if (!is_in_second_argument)
         put_text(draft, "feedback");
     put_text(draft, "feedback-more");
 }
@@ -564,6 +571,7 @@ static void put_retake(struct draft *draft, const char *next, const char *notice
                                  : exam->part_two == EXAM_PASSED ? TEXT_RETAKE_ONE
                                                                  : TEXT_RETAKE_BOTH),
                    {"date", wf_day(locale, exam->retake_from)});
+    /* A wait of about a year gets a sentence about next year's sitting. */
     if (edition && abs(edition->exam_retake_wait_days - 365) < EXAM_EARLY_DAYS)
         wf_buffer_format(&draft->text, " %s", wf_in(locale, TEXT_RETAKE_NEXT_YEAR));
     put_text(draft, next);
@@ -578,7 +586,8 @@ static void put_appeal(struct draft *draft)
 {
     const struct application_state *state = draft->state;
     int32_t holder = application_essays_attempt(&state->exam, &state->attempts, draft->earlier);
-    const struct application_exam held = application_exam_at(state, holder), *exam = &held;
+    const struct application_exam appealable = application_exam_at(state, holder),
+                                  *exam = &appealable;
     wf_date last = exam_appeal_until(exam, draft->policy->keep_text_days);
     bool clerical = !(exam->appeals >> APPEAL_CLERICAL & 1);
     bool rescore =
@@ -596,7 +605,7 @@ static void put_appeal(struct draft *draft)
     }
 }
 
-static void put_ways_on(struct draft *draft)
+static void put_retake_and_appeal(struct draft *draft)
 {
     put_retake(draft, "next", "retake-notice", application_locale(draft->policy, draft->state));
     put_retake(draft, "next-es", "retake-notice-es", SPANISH);
@@ -614,7 +623,7 @@ static void put_what_stands(struct draft *draft, const struct application_effect
     } else if (draft->exam.step == EXAM_FAILED &&
                effect->mail.correction.by == APPLICATION_EVENT_EXAM_UNRECORDED) {
         put_day(draft, "stands-on", draft->exam.sitting_on);
-        put_ways_on(draft);
+        put_retake_and_appeal(draft);
     } else {
         put(draft, "next", TEXT_RESULT_FOLLOWS);
     }
@@ -642,7 +651,7 @@ static void put_exam(struct draft *draft, bool is_appeal)
         put_day(draft, "retake-on", exam->retake_on);
         put_appeal(draft);
     } else {
-        put_ways_on(draft);
+        put_retake_and_appeal(draft);
     }
 }
 

@@ -187,13 +187,13 @@ struct application_outlook application_outlook(const struct intake_policy *polic
         .has_exam =
             application_needs_exam(association, state, wf_policy_edition(association, judged))};
     const struct wf_edition *edition = wf_policy_edition(association, decided);
-    int32_t turns = edition->review_mode != WF_REVIEW_PARALLEL && edition->reviewers > 1
-                        ? edition->reviewers
-                        : 1;
+    int32_t reviews_in_sequence =
+        edition->review_mode != WF_REVIEW_PARALLEL && edition->reviewers > 1 ? edition->reviewers
+                                                                             : 1;
     /* A portal sets its own due dates.  The extra week is for assigning and deciding (assumed). */
     if (!state->portal[0] && edition->review_days > 0 &&
         application_route(policy, state, submitted) == ROUTE_REVIEW)
-        outlook.review_weeks = (turns * edition->review_days + 6) / 7 + 1;
+        outlook.review_weeks = (reviews_in_sequence * edition->review_days + 6) / 7 + 1;
     return outlook;
 }
 
@@ -219,7 +219,7 @@ static void mail_about_payment(struct application_work *work, enum application_m
 }
 
 /* The number of payments that the applicant has heard of, since the last ones may wait for the collected letter. */
-static int32_t fees_told(const struct application_work *work)
+static int32_t count_announced_fees(const struct application_work *work)
 {
     const struct application_gathered *gathered = &work->after->gathered;
     return work->before->fee_count - (gathered->until ? gathered->fees : 0);
@@ -231,17 +231,17 @@ static void mail_receipts(struct application_work *work)
 {
     struct application_state *after = work->after;
     const struct wf_event_meta *meta = &work->event->meta;
-    int32_t first_new = work->before->fee_count, told = fees_told(work);
-    bool mails = (wf_is_staff(meta->actor) || began_here(after)) &&
-                 !wf_bulk_import(meta->actor, meta->message_id)[0];
+    int32_t first_new = work->before->fee_count, announced_count = count_announced_fees(work);
+    bool sends_receipts = (wf_is_staff(meta->actor) || began_here(after)) &&
+                          !wf_bulk_import(meta->actor, meta->message_id)[0];
     bool by_card = wf_is_card_actor(meta->actor) && after->fee_count > first_new;
     if (by_card)
         after->gathered.fees = 0;
-    for (int32_t i = by_card ? told : first_new; i < after->fee_count; i++) {
-        after->fees[i].has_receipt |= mails && !began_here(after);
+    for (int32_t i = by_card ? announced_count : first_new; i < after->fee_count; i++) {
+        after->fees[i].has_receipt |= sends_receipts && !began_here(after);
         if (after->gathered.until && !by_card)
             after->gathered.fees++;
-        else if (mails && !after->fees[i].returned_on)
+        else if (sends_receipts && !after->fees[i].returned_on)
             mail_about_payment(work, APPLICATION_MAIL_RECEIPT, &after->fees[i]);
     }
 }
@@ -256,11 +256,13 @@ static void correct_receipt(struct application_work *work)
         is_withdrawn && wf_is_bulk_step(event->meta.actor, event->meta.message_id);
     for (int32_t i = 0; i < work->before->fee_count; i++) {
         const struct application_fee *was = &work->before->fees[i];
+        /* Skips all payments but the one that this event withdrew, or whose `returned_on` it changed. */
         if (is_withdrawn ? strcmp(was->payment, event->is.correction.id) != 0
                          : event->kind != APPLICATION_EVENT_FEE_RETURNED ||
                                was->returned_on == work->after->fees[i].returned_on)
             continue;
-        if (i >= fees_told(work))
+        /* A payment that still waits for the collected letter has no receipt to correct. */
+        if (i >= count_announced_fees(work))
             work->after->gathered.fees -= is_withdrawn;
         else if ((was->has_receipt || began_here(work->after)) && !is_imports_undo &&
                  !(is_withdrawn && was->returned_on))
@@ -279,15 +281,17 @@ enum { REQUEST_DAYS = 14, REQUEST_LEAD_DAYS = 3, REQUEST_HOUR = 9 }; /* assumed 
  * nothing waits for staff, a sanction, or a newly named rater. */
 static bool awaits_applicants_answer(const struct application_state *state)
 {
-    bool is = state->state == APPLICATION_MORE_INFORMATION && began_here(state) &&
-              !state->ruling.late_letter[0] && !state->added_at &&
-              !application_first_notice(state) && requirements_bar(state) == SANCTION_NONE;
-    for (int32_t i = 0; is && i < state->rater_count; i++)
-        is = state->raters[i].named_at <= state->since ||
-             !application_rating_is_open(&state->raters[i]);
-    return is;
+    bool awaits = state->state == APPLICATION_MORE_INFORMATION && began_here(state) &&
+                  !state->ruling.late_letter[0] && !state->added_at &&
+                  !application_first_notice(state) && requirements_bar(state) == SANCTION_NONE;
+    for (int32_t i = 0; awaits && i < state->rater_count; i++)
+        awaits = state->raters[i].named_at <= state->since ||
+                 !application_rating_is_open(&state->raters[i]);
+    return awaits;
 }
 
+/* When the wait for an answer begins, sets the reminder for REQUEST_LEAD_DAYS before the answer is due.  If that day
+ * is not within the next REQUEST_DAYS, the reminder comes after REQUEST_DAYS. */
 static void set_request_reminder(struct application_work *work)
 {
     wf_date today = application_today(work);
@@ -420,7 +424,7 @@ bool application_waits_for_letter(const struct application_state *state, wf_time
 }
 
 /* The deadline that the letter announced; 0: it no longer applies. */
-static wf_time announced(const struct application_state *state, const char *template_name)
+static wf_time announced_deadline(const struct application_state *state, const char *template_name)
 {
     static const struct {
         const char *template_name;
@@ -480,6 +484,8 @@ static bool names_answer_day(const struct application_work *work)
            work->after->ruling.answer_by != 0;
 }
 
+/* Ends the hold on the day by which an answer is due, and adds the days that the letter lost.  A letter that is not
+ * awaited counts only if it lost days and belongs to the current request.  True if it counted. */
 static bool settle_answer_day(struct application_work *work)
 {
     const struct application_mail *mail = &work->event->is.mail;
@@ -502,7 +508,7 @@ static struct wf_verdict wait_for_letter(struct application_work *work)
         memcpy(after->ruling.late_letter, mail->letter, sizeof after->ruling.late_letter);
         return wf_applied();
     }
-    wf_time ends = announced(after, mail->template_name);
+    wf_time ends = announced_deadline(after, mail->template_name);
     if (ends == 0 || application_waits_for_letter(after, ends))
         return wf_ignored();
     memcpy(after->late_letter, mail->letter, sizeof after->late_letter);
@@ -518,16 +524,16 @@ static bool extend_changed_deadline(struct application_work *work)
     const struct application_mail *mail = &work->event->is.mail;
     struct application_state *after = work->after;
     const char *name = mail->template_name;
-    wf_time ends = announced(after, name);
+    wf_time ends = announced_deadline(after, name);
     bool is_draft = strcmp(name, "application-registered") == 0;
-    bool is_first = is_draft || strcmp(name, "application-exam-eligible") == 0;
+    bool is_first_letter = is_draft || strcmp(name, "application-exam-eligible") == 0;
     wf_date last = ends ? application_day(work->policy, after, ends - 1) : after->eligible_until;
-    bool is_older =
-        is_first || (after->extended_at != 0 && strcmp(name, "application-extended") != 0 &&
-                     mail->days >= wf_days_lost(after->extended_at, work->now));
+    bool predates_extension =
+        is_first_letter || (after->extended_at != 0 && strcmp(name, "application-extended") != 0 &&
+                            mail->days >= wf_days_lost(after->extended_at, work->now));
     /* A letter from before an extension names no deadline, so it gives no days.
      * See courier/SPEC-delays.md, "Outdated letters". */
-    if (mail->state == MAIL_IS_WITHDRAWN || (is_older && last == after->extension.until))
+    if (mail->state == MAIL_IS_WITHDRAWN || (predates_extension && last == after->extension.until))
         return false;
     if (ends != 0) {
         extend_by_lost_days(work, ends, mail->days);
@@ -541,19 +547,19 @@ static bool extend_changed_deadline(struct application_work *work)
 }
 
 /* Ends the pause for a letter that has left or failed.  True if it did, or if a deadline moved. */
-static bool letter_is_settled(struct application_work *work)
+static bool settle_late_letter(struct application_work *work)
 {
     const struct application_mail *mail = &work->event->is.mail;
     struct application_state *after = work->after;
     bool is_awaited = after->late_letter[0] && strcmp(after->late_letter, mail->letter) == 0;
-    wf_time ends = is_awaited ? after->late_ends : announced(after, mail->template_name);
-    bool runs =
+    wf_time ends = is_awaited ? after->late_ends : announced_deadline(after, mail->template_name);
+    bool is_current_deadline =
         ends != 0 && (ends == after->due || (after->emerging && ends == after->emerging_ends));
     if (is_awaited) {
         memset(after->late_letter, 0, sizeof after->late_letter);
         after->late_ends = after->late_since = 0;
     }
-    if (mail->days > 0 && !(is_awaited && runs))
+    if (mail->days > 0 && !(is_awaited && is_current_deadline))
         return extend_changed_deadline(work) || is_awaited;
     if (mail->days > 0)
         extend_by_lost_days(work, ends, mail->days);
@@ -578,7 +584,7 @@ static bool honor_printed_deadline(struct application_work *work)
         return false;
     if (names_answer_day(work))
         return put_off_to(&after->ruling.answer_by, mail->named);
-    wf_time ends = announced(after, name);
+    wf_time ends = announced_deadline(after, name);
     if (ends == 0) {
         bool is_of_exam = strcmp(name, "application-exam-eligible") == 0 ||
                           strcmp(name, "exam-feedback") == 0 ||
@@ -599,7 +605,7 @@ struct wf_verdict application_rule_mail_reported(struct application_work *work)
     int32_t state = work->event->is.mail.state;
     if (state == MAIL_IS_LATE)
         return wait_for_letter(work);
-    bool is_settled = names_answer_day(work) ? settle_answer_day(work) : letter_is_settled(work);
+    bool is_settled = names_answer_day(work) ? settle_answer_day(work) : settle_late_letter(work);
     is_settled |= honor_printed_deadline(work);
     if (work->event->is.mail.is_retry && work->after->unreached_at &&
         asks_for_answer(&work->event->is.mail)) {

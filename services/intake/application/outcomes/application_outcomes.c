@@ -24,7 +24,7 @@
 
 #include "application_texts.def"
 
-static json_t *named(const ProtobufCEnumDescriptor *descriptor, int32_t number)
+static json_t *enum_name_json(const ProtobufCEnumDescriptor *descriptor, int32_t number)
 {
     const ProtobufCEnumValue *value = protobuf_c_enum_descriptor_get_value(descriptor, number);
     return value ? json_string(value->name) : NULL;
@@ -32,7 +32,7 @@ static json_t *named(const ProtobufCEnumDescriptor *descriptor, int32_t number)
 
 /* ---- an event was refused or changed nothing: why, which field, and what would be right ---- */
 
-enum { RIGHT = 200 };
+enum { RIGHT_VALUE_SIZE = 200 };
 
 /* The field that has the day of an event. */
 static const char *day_field(const struct application_effect *effect)
@@ -60,42 +60,44 @@ static const char *day_field(const struct application_effect *effect)
 }
 
 static void list_versions(const struct wf_materials *book, const char *association,
-                          char right[static RIGHT])
+                          char right[static RIGHT_VALUE_SIZE])
 {
     struct wf_buffer all = {0};
     wf_ethics_format_versions(book, association, &all);
-    if (snprintf(right, RIGHT, "%s", wf_buffer_string(&all)) >= RIGHT)
+    if (snprintf(right, RIGHT_VALUE_SIZE, "%s", wf_buffer_string(&all)) >= RIGHT_VALUE_SIZE)
         *strrchr(right, ' ') = '\0'; /* A part of a version would mislead. */
     wf_buffer_fini(&all);
 }
 
-struct asking {
+struct answer_context {
     const struct intake_policy *policy;
     const struct application_state *state;
     wf_time now;
 };
 
-static void say_what_is_right(const struct asking *asking, enum application_reason_id reason,
-                              char right[static RIGHT])
+static void format_right_value(const struct answer_context *context,
+                               enum application_reason_id reason,
+                               char right[static RIGHT_VALUE_SIZE])
 {
-    const struct wf_policy_book *book = asking->policy->book;
-    const char *id = asking->state->registration.association;
+    const struct wf_policy_book *book = context->policy->book;
+    const char *id = context->state->registration.association;
     const struct wf_association *association = wf_policy_association(book, id);
     if (reason == APPLICATION_REASON_ETHICS_VERSION)
-        list_versions(asking->policy->materials, id, right);
+        list_versions(context->policy->materials, id, right);
     if (!association)
         return;
-    wf_date today = wf_policy_local_date(book, association, asking->now);
+    wf_date today = wf_policy_local_date(book, association, context->now);
     if (reason == APPLICATION_REASON_DATE_AHEAD)
         wf_date_format(today, right);
     else if (reason == APPLICATION_REASON_SUBMITTED_EARLY)
-        wf_date_format(application_earliest_submission(asking->state), right);
+        wf_date_format(application_earliest_submission(context->state), right);
     else if (reason == APPLICATION_REASON_SITTING_EARLY)
-        wf_date_format(asking->state->decided_on, right);
+        wf_date_format(context->state->decided_on, right);
     else if (reason == APPLICATION_REASON_DECIDED_EARLY)
-        wf_date_format(asking->state->submitted_on, right);
+        wf_date_format(context->state->submitted_on, right);
     else if (reason == APPLICATION_REASON_FEE_CURRENCY)
-        (void)snprintf(right, RIGHT, "%s", wf_policy_edition(association, today)->currency);
+        (void)snprintf(right, RIGHT_VALUE_SIZE, "%s",
+                       wf_policy_edition(association, today)->currency);
 }
 
 /* Refusals that one field causes.  A NULL field means the event's date. */
@@ -111,17 +113,17 @@ static const struct blame {
     {APPLICATION_REASON_ETHICS_VERSION, "version", TEXT_RIGHT_VERSIONS},
 };
 
-static void blame_field(const struct asking *asking, const struct application_effect *effect,
-                        json_t *data)
+static void blame_field(const struct answer_context *context,
+                        const struct application_effect *effect, json_t *data)
 {
-    char right[RIGHT] = "";
+    char right[RIGHT_VALUE_SIZE] = "";
     for (size_t i = 0; i < sizeof blames / sizeof blames[0]; i++) {
         const struct blame *blame = &blames[i];
         const char *field = blame->field ? blame->field : day_field(effect);
         if (blame->reason != effect->outcome.reason || !field)
             continue;
         wf_put(data, "field", json_string(field));
-        say_what_is_right(asking, effect->outcome.reason, right);
+        format_right_value(context, effect->outcome.reason, right);
         if (!right[0])
             return;
         wf_put(data, "right", json_string(right));
@@ -134,12 +136,12 @@ static void blame_field(const struct asking *asking, const struct application_ef
 }
 
 /* Lists what was missing on the submission's day, since the application's page shows only today. */
-static void name_missing(const struct asking *asking, wf_date day, json_t *data)
+static void name_missing(const struct answer_context *context, wf_date day, json_t *data)
 {
     struct requirement_list list;
     struct wf_buffer missing = {0}, text = {0};
     if (day == WF_NO_DATE ||
-        !application_judge_on(asking->policy, asking->state, day, asking->now, &list))
+        !application_judge_on(context->policy, context->state, day, context->now, &list))
         return;
     for (int32_t i = 0; i < list.count; i++) {
         const char *code = requirement_row(list.results[i].id)->code;
@@ -158,15 +160,15 @@ json_t *application_answer(const struct intake_policy *policy,
                            const struct application_state *state,
                            const struct application_effect *effect, const char *type, wf_time now)
 {
-    struct asking asking = {.policy = policy, .state = state, .now = now};
+    struct answer_context context = {.policy = policy, .state = state, .now = now};
     struct requirement_list list;
     json_t *data =
         outcome_plan_refusal(effect->event, type, application_reasons[effect->outcome.reason].code,
                              application_reasons[effect->outcome.reason].text);
-    blame_field(&asking, effect, data);
+    blame_field(&context, effect, data);
     if (effect->outcome.reason == APPLICATION_REASON_STILL_MISSING &&
         effect->outcome.about == APPLICATION_EVENT_SUBMITTED)
-        name_missing(&asking, effect->outcome.day, data);
+        name_missing(&context, effect->outcome.day, data);
     if (effect->outcome.reason != APPLICATION_REASON_INCOMPLETE ||
         !application_judge_on(policy, state, effect->outcome.day, now, &list))
         return data;
@@ -211,14 +213,14 @@ json_t *application_rater_json(const struct application_rater *rater)
     json_t *data = json_object();
     wf_put_number(data, "request", rater->request);
     wf_put(data, "raterId", json_string(rater->id));
-    wf_put(data, "role", named(&endorse__v1__rater_role__descriptor, rater->role));
+    wf_put(data, "role", enum_name_json(&endorse__v1__rater_role__descriptor, rater->role));
     return data;
 }
 
 static json_t *rating_changed(const struct application_rater *rater)
 {
     json_t *data = application_rater_json(rater);
-    wf_put(data, "state", named(&endorse__v1__rating_state__descriptor, rater->state));
+    wf_put(data, "state", enum_name_json(&endorse__v1__rating_state__descriptor, rater->state));
     wf_put_flag(data, "countable",
                 rater->state == RATING_IS_COMPLETED && !application_rating_is_set_aside(rater));
     if (rater->state == RATING_IS_COMPLETED || rater->state == RATING_IS_NOT_COUNTABLE)
@@ -259,7 +261,8 @@ static json_t *decisions_json(const struct application_state *state)
             continue;
         json_t *decision = json_object();
         wf_put(decision, "reviewerId", json_string(reviewer->id));
-        wf_put(decision, "decision", named(&endorse__v1__decision__descriptor, reviewer->decision));
+        wf_put(decision, "decision",
+               enum_name_json(&endorse__v1__decision__descriptor, reviewer->decision));
         wf_put(decision, "decidedOn", json_date(reviewer->decided_on));
         wf_put_flag(decision, "counts", application_decision_counts(reviewer));
         wf_append(decisions, decision);
@@ -306,8 +309,8 @@ bool application_waived_any(const struct application_state *state)
 json_t *application_sent_reasons(const struct intake_policy *policy,
                                  const struct application_state *state, bool *withheld)
 {
-    static const char about_rating[] = "reference-";
-    static const char no_more[] = REASON_RATING;
+    static const char rating_prefix[] = "reference-";
+    static const char general_code[] = REASON_RATING;
     const struct wf_association *association =
         wf_policy_association(policy->book, state->registration.association);
     wf_date decided = application_count_decisions(state).last;
@@ -315,21 +318,22 @@ json_t *application_sent_reasons(const struct intake_policy *policy,
         association && state->state == APPLICATION_DEFERRED && !application_waived_any(state) &&
         wf_policy_edition(association, decided)->waiver_disclosure != WF_DISCLOSE_NOTHING;
     json_t *reasons = application_decision_reasons(state);
-    json_t *told = json_array();
+    json_t *sent = json_array();
+    /* Replaces each specific reason about a rating with the general one, unless it may be disclosed. */
     for (size_t i = 0; i < json_array_size(reasons); i++) {
         const char *code = json_string_value(json_array_get(reasons, i));
-        bool kept = !discloses && strncmp(code, about_rating, strlen(about_rating)) == 0 &&
-                    strcmp(code, no_more) != 0;
-        if (withheld && kept)
+        bool is_withheld = !discloses && strncmp(code, rating_prefix, strlen(rating_prefix)) == 0 &&
+                           strcmp(code, general_code) != 0;
+        if (withheld && is_withheld)
             *withheld = true;
-        if (!wf_list_has(told, kept ? no_more : code))
-            wf_append(told, json_string(kept ? no_more : code));
+        if (!wf_list_has(sent, is_withheld ? general_code : code))
+            wf_append(sent, json_string(is_withheld ? general_code : code));
     }
     json_decref(reasons);
-    return told;
+    return sent;
 }
 
-static void say_reasons(json_t *data, const struct intake_policy *policy,
+static void put_reasons(json_t *data, const struct intake_policy *policy,
                         const struct application_state *state)
 {
     bool withheld = false;
@@ -341,9 +345,10 @@ static void say_reasons(json_t *data, const struct intake_policy *policy,
     wf_put(data, "decisions", decisions_json(state));
 }
 
-/* The reviewers approved, but the rules of that day require more. */
-static void say_what_is_short(json_t *data, const struct intake_policy *policy,
-                              const struct application_state *state, wf_time now)
+/* Adds the requirements as of the decision's day, if the association judges by that day and they are not met.  This
+ * explains a request for more information that follows an approval. */
+static void put_unmet_requirements(json_t *data, const struct intake_policy *policy,
+                                   const struct application_state *state, wf_time now)
 {
     struct requirement_list list;
     const struct wf_association *association =
@@ -362,10 +367,10 @@ static json_t *sent_back(const struct intake_policy *policy, const struct applic
     json_t *data = json_object();
     wf_put_number(data, "round", state->round);
     wf_put(data, "edition", json_string(state->edition));
-    say_reasons(data, policy, state);
+    put_reasons(data, policy, state);
     if (state->ruling.answer_by != 0)
         wf_put(data, "answerBy", json_date(state->ruling.answer_by));
-    say_what_is_short(data, policy, state, now);
+    put_unmet_requirements(data, policy, state, now);
     return data;
 }
 
@@ -374,12 +379,12 @@ static json_t *mail_failed(const struct application_mail *mail)
     json_t *data = json_object();
     wf_put(data, "personId", json_string(mail->person));
     wf_put(data, "template", json_string(mail->template_name));
-    wf_put(data, "state", named(&endorse__v1__mail_state__descriptor, mail->state));
+    wf_put(data, "state", enum_name_json(&endorse__v1__mail_state__descriptor, mail->state));
     wf_put(data, "detail", json_string(mail->detail));
     return data;
 }
 
-static json_t *held(const struct application_effect *effect)
+static json_t *event_held(const struct application_effect *effect)
 {
     json_t *data = json_object();
     wf_put(data, "event", json_string(effect->event));
@@ -414,7 +419,7 @@ static json_t *approved(const struct intake_policy *policy, const struct applica
     wf_put(data, "submittedOn", json_date(state->submitted_on));
     wf_put(data, "decidedOn", json_date(state->decided_on));
     wf_put_number(data, "round", state->round);
-    say_reasons(data, policy, state);
+    put_reasons(data, policy, state);
     return data;
 }
 
@@ -470,7 +475,7 @@ static json_t *confirmed(const struct application_state *state,
     return data;
 }
 
-static void say_why(json_t *data, const struct application_event *event)
+static void put_reason_and_decider(json_t *data, const struct application_event *event)
 {
     bool is_exception = event->kind == APPLICATION_EVENT_EXCEPTION;
     const char *by = is_exception ? event->is.exception.by : event->is.correction.by;
@@ -486,13 +491,13 @@ static json_t *corrected(const struct intake_policy *policy, const struct applic
                          const struct application_event *event, wf_time now)
 {
     /* A held event's text is gone by now, so its reason is left out.  Its portal knows it. */
-    bool in_hand = event && event->kind == effect->outcome.about;
+    bool has_event = event && event->kind == effect->outcome.about;
     struct requirement_list list;
     json_t *data = json_object();
     wf_put(data, "event", json_string(effect->event));
     wf_put(data, "type", json_string(application_event_type(effect->outcome.about, 0)));
-    if (in_hand)
-        say_why(data, event);
+    if (has_event)
+        put_reason_and_decider(data, event);
     wf_put(data, "state", json_string(application_state_name(state->state)));
     if (effect->outcome.about == APPLICATION_EVENT_EXTENDED)
         wf_put(data, "until",
@@ -534,7 +539,7 @@ json_t *application_outcome(const struct intake_policy *policy,
             policy, state, effect,
             application_event_type(effect->outcome.about, effect->outcome.entry_kind), now);
     case INTAKE_OUTCOME_EVENT_HELD:
-        return held(effect);
+        return event_held(effect);
     case INTAKE_OUTCOME_SANCTION_CHANGED:
         return sanction_changed(effect->outcome.sanction);
     case INTAKE_OUTCOME_ACCEPTED:

@@ -14,8 +14,8 @@
 
 #include "application_texts.def"
 
-static void tell(const struct application_news *news, enum intake_outcome outcome,
-                 const char *cause, json_t *data)
+static void send_outcome(const struct application_news *news, enum intake_outcome outcome,
+                         const char *cause, json_t *data)
 {
     outcome_plan_add(news->outcomes, (struct outcome_report){.outcome = outcome,
                                                              .portal = news->after->portal,
@@ -47,46 +47,48 @@ static bool has_its_answer(const struct application_news *news, const char *even
     return strcmp(news->after->form.event, event) == 0;
 }
 
-static void tell_applied(const struct application_news *news, const char *event,
-                         enum application_event_id kind, uint8_t entry)
+static void report_applied(const struct application_news *news, const char *event,
+                           enum application_event_id kind, uint8_t entry)
 {
     if (!has_its_answer(news, event))
-        tell(news, INTAKE_OUTCOME_EVENT_APPLIED, event,
-             json_pack("{s:s s:s}", "event", event, "type", application_event_type(kind, entry)));
+        send_outcome(
+            news, INTAKE_OUTCOME_EVENT_APPLIED, event,
+            json_pack("{s:s s:s}", "event", event, "type", application_event_type(kind, entry)));
 }
 
-static void tell_held_events(const struct application_news *news)
+static void report_held_events(const struct application_news *news)
 {
     FOR_EACH (held, held, news->before) {
         uint8_t entry = held->kind == APPLICATION_EVENT_ENTRY ? held->is.entry.kind : 0;
         if (strcmp(held->portal, news->after->portal) == 0)
-            tell_applied(news, held->event, held->kind, entry);
+            report_applied(news, held->event, held->kind, entry);
     }
     for (int32_t i = 0; i < news->before->early_count; i++)
-        tell_applied(news, news->before->early[i].event, news->before->early[i].kind, 0);
+        report_applied(news, news->before->early[i].event, news->before->early[i].kind, 0);
 }
 
-/* A submission is pending until people's records have answered.  The application can end before they do. */
-static void tell_submission(const struct application_news *news)
+/* Marks this event as pending if it is a submission that waits for people's records.  Refuses a submission that was
+ * waiting and is now gone without an answer, as when the application ended first. */
+static void report_submission(const struct application_news *news)
 {
-    const struct application_form *was = &news->before->form, *is = &news->after->form;
+    const struct application_form *old_form = &news->before->form, *new_form = &news->after->form;
     const struct wf_reason *reason =
         &application_reasons[application_state_is_final(news->after->state)
                                  ? APPLICATION_REASON_ENDED
                                  : APPLICATION_REASON_SUBMITTED];
-    if (is->notify_by != 0 && strcmp(is->event, news->outcomes->meta->message_id) == 0)
+    if (new_form->notify_by != 0 && strcmp(new_form->event, news->outcomes->meta->message_id) == 0)
         outcome_plan_pending(news->outcomes, NULL);
-    if (was->notify_by == 0 || has_its_answer(news, was->event))
+    if (old_form->notify_by == 0 || has_its_answer(news, old_form->event))
         return;
     const char *type = application_event_type(
-        was->amends ? APPLICATION_EVENT_AMENDED : APPLICATION_EVENT_SUBMITTED, 0);
-    tell(news, INTAKE_OUTCOME_EVENT_REFUSED, was->event,
-         outcome_plan_refusal(was->event, type, reason->code, reason->text));
+        old_form->amends ? APPLICATION_EVENT_AMENDED : APPLICATION_EVENT_SUBMITTED, 0);
+    send_outcome(news, INTAKE_OUTCOME_EVENT_REFUSED, old_form->event,
+                 outcome_plan_refusal(old_form->event, type, reason->code, reason->text));
 }
 
 /* ---- a rater who will not answer ---- */
 
-static void tell_raters(const struct application_news *news)
+static void report_raters(const struct application_news *news)
 {
     static const struct {
         int32_t state;
@@ -105,7 +107,7 @@ static void tell_raters(const struct application_news *news)
             json_t *data = application_rater_json(rater);
             wf_put(data, "text",
                    json_string(rater->had_bounced ? TEXT_NEWS_UNREACHABLE : troubles[t].text));
-            tell(news, troubles[t].outcome, "", data);
+            send_outcome(news, troubles[t].outcome, "", data);
         }
     }
 }
@@ -130,7 +132,7 @@ static wf_date ready_from(const struct application_news *news,
     return from;
 }
 
-static void tell_completion(const struct application_news *news)
+static void report_completion(const struct application_news *news)
 {
     struct requirement_list list, earlier;
     if (!application_is_draft(news->after->state))
@@ -143,13 +145,13 @@ static void tell_completion(const struct application_news *news)
     wf_put(data, "judgedOn", json_date(list.on));
     wf_put(data, "submitFrom", json_date(from));
     requirements_put_outcome(data, news->after, &list, REQUIREMENTS_OUTCOME_BYTES);
-    tell(news, INTAKE_OUTCOME_FILE_COMPLETED, "", data);
+    send_outcome(news, INTAKE_OUTCOME_FILE_COMPLETED, "", data);
 }
 
 void application_send_news(const struct application_news *news)
 {
-    tell_held_events(news);
-    tell_submission(news);
-    tell_raters(news);
-    tell_completion(news);
+    report_held_events(news);
+    report_submission(news);
+    report_raters(news);
+    report_completion(news);
 }

@@ -350,7 +350,9 @@ void own_subject_person(const struct own *own, const char *subject,
         (void)g_strlcpy(person, state->registration.person, WF_ID_MAX + 1);
 }
 
-static bool names(const struct own *own, const struct application_state *state, const char *person)
+/* Whether the person is the application's advisor, or one of its raters or providers. */
+static bool names_helper(const struct own *own, const struct application_state *state,
+                         const char *person)
 {
     bool does = strcmp(person_directory_continued(own->intake, state->advisor), person) == 0;
     FOR_EACH (rater, raters, state)
@@ -362,7 +364,8 @@ static bool names(const struct own *own, const struct application_state *state, 
     return does;
 }
 
-static void take_part(const struct own *own, const char *person, enum own_kind *part)
+/* Raises `*part` to OWN_TIED if the person is the member, or from OWN_OTHER to OWN_NAMESAKE if they are a namesake. */
+static void raise_part(const struct own *own, const char *person, enum own_kind *part)
 {
     const char *id = person_directory_continued(own->intake, person);
     if (id[0] && (g_hash_table_contains(own->tied, id) || strcmp(id, own->member->card.id) == 0))
@@ -383,16 +386,16 @@ int own_has_part(const struct own *own, const char *application,
     if (!entries ||
         application_log_read(wf_worker_store(own->intake->worker), application, log, error))
         return -1;
-    take_part(own, state->advisor, part);
+    raise_part(own, state->advisor, part);
     for (size_t i = 0; i < json_array_size(log); i++)
-        take_part(own, wf_text_in(json_array_get(log, i), "former_advisor"), part);
+        raise_part(own, wf_text_in(json_array_get(log, i), "former_advisor"), part);
     FOR_EACH (rater, raters, state) {
-        take_part(own, rater->id, part);
-        take_part(own, rater->continues_as, part);
+        raise_part(own, rater->id, part);
+        raise_part(own, rater->continues_as, part);
     }
     FOR_EACH (provider, providers, state) {
-        take_part(own, provider->id, part);
-        take_part(own, provider->continues_as, part);
+        raise_part(own, provider->id, part);
+        raise_part(own, provider->continues_as, part);
     }
     for (void *at = json_object_iter(entries); at; at = json_object_iter_next(entries, at)) {
         if (own_has_address(own, wf_text_in(json_object_iter_value(at), "providerEmail")))
@@ -426,8 +429,9 @@ int own_load_person(const struct own *own, const char *id, struct person_state *
     return result;
 }
 
+/* Sets `*helps` if the person has a part in one of the applicant's open applications or in their supervision hours. */
 static int find_helper(const struct own *own, const struct person_state *applicant,
-                       const char *person, bool *does, struct wf_error *error)
+                       const char *person, bool *helps, struct wf_error *error)
 {
     int result = 0;
     const struct person_link *open = NULL;
@@ -435,18 +439,20 @@ static int find_helper(const struct own *own, const struct person_state *applica
      * no case of their own here. */
     if (person_entry_is_named_at(person_directory_get(own->intake, person), own->scope)) {
         FOR_EACH (activity, activities, applicant)
-            *does |= strcmp(activity->provider, person) == 0;
+            *helps |= strcmp(activity->provider, person) == 0;
     }
     for (int32_t at = 0; result == 0 && (open = person_next_application(applicant, &at));) {
         struct application_state *state = g_new0(struct application_state, 1);
         result = load_application(own, open->application, state, error);
-        *does |= result == 0 && names(own, state, person);
+        *helps |= result == 0 && names_helper(own, state, person);
         g_free(state);
     }
     return result;
 }
 
-static int is_named(struct own *own, const char *person, bool *is, struct wf_error *error)
+/* Sets `*helps` if the person helps with the case of any record that is closed to the member. */
+static int helps_closed_case(struct own *own, const char *person, bool *helps,
+                             struct wf_error *error)
 {
     g_autoptr(GPtrArray) closed = own_closed_records(own);
     int result = 0;
@@ -455,7 +461,7 @@ static int is_named(struct own *own, const char *person, bool *is, struct wf_err
         result = own_load_person(own, closed->pdata[i], applicant, error);
         if (result == 0)
             result = find_helper(own, applicant, person_directory_continued(own->intake, person),
-                                 is, error);
+                                 helps, error);
         g_free(applicant);
     }
     return result;
@@ -467,17 +473,18 @@ int own_is_helped_by(struct own *own, const char *subject, bool *is, struct wf_e
     const char *id = strchr(subject, '/') + 1;
     *is = false;
     if (g_str_has_prefix(subject, "person/"))
-        return is_named(own, id, is, error);
+        return helps_closed_case(own, id, is, error);
     struct application_state *state = g_new0(struct application_state, 1);
     int result = load_application(own, id, state, error);
     if (result == 0)
-        result = is_named(own, state->registration.person, is, error);
+        result = helps_closed_case(own, state->registration.person, is, error);
     else if (error->code == WF_BROKEN)
         result = 0;
     g_free(state);
     return result;
 }
 
+/* Sets `*could` if the exam form serves the association and category of one of the applicant's open applications. */
 static int find_need(const struct own *own, const struct person_state *applicant,
                      const struct wf_material *exam, bool *could, struct wf_error *error)
 {
@@ -511,7 +518,7 @@ int own_could_need(struct own *own, const struct wf_material *exam, bool *could,
     return result;
 }
 
-static bool reviews(const struct own *own, const struct application_state *state)
+static bool is_reviewing(const struct own *own, const struct application_state *state)
 {
     const struct account_state *account = &own->member->state;
     const char *reviewer = "";
@@ -542,7 +549,7 @@ int own_works_on(const struct own *own, const struct wf_address *to, bool *does,
     int result = load_application(own, to->id, state, error);
     *does = result == 0 && own->scope[0] &&
             strcmp(state->registration.association, own->scope) == 0 &&
-            (sees_all || reviews(own, state));
+            (sees_all || is_reviewing(own, state));
     g_free(state);
     return result;
 }

@@ -2,7 +2,7 @@
  * people.  It links to the records of its applicant, raters, reviewers, and providers of supervision, which then
  * send PERSON_FACTS events.  application_rule_person_facts() takes these by role, and ignores one that has nothing
  * new.  A span is a period in which someone was endorsed or vetted; the first section answers questions about the
- * stored spans.
+ * stored spans.  A span with category 0 is a vetting.
  * See SPEC-evidence.md, "Who counts as endorsed". */
 #include "application_rules.h"
 
@@ -129,10 +129,10 @@ static bool take_join(const struct application_facts *facts, char kept[static WF
 static bool take_identity(const struct application_facts *facts, char kept[static WF_ID_MAX + 1],
                           bool *is_checked)
 {
-    bool news = !facts->erased && *is_checked != facts->is_checked;
-    if (news)
+    bool has_changed = !facts->erased && *is_checked != facts->is_checked;
+    if (has_changed)
         *is_checked = facts->is_checked;
-    return take_join(facts, kept) || news;
+    return take_join(facts, kept) || has_changed;
 }
 
 /* ---- supervisors ---- */
@@ -187,17 +187,19 @@ static struct wf_verdict provider_facts(struct application_work *work)
     if (index < 0)
         return wf_ignored();
     struct application_provider *provider = &work->after->providers[index];
-    bool news = !provider->known;
-    news |= application_take_spans(work);
+    bool has_changed = !provider->known;
+    has_changed |= application_take_spans(work);
     provider->known = true;
     if (take_identity(&work->event->is.facts, provider->continues_as, &provider->is_checked)) {
         application_require_recheck(work->after);
-        news = true;
+        has_changed = true;
     }
-    return news ? wf_applied() : wf_ignored();
+    return has_changed ? wf_applied() : wf_ignored();
 }
 
 /* ---- facts by role ---- */
+
+enum { REVIEWER_IS_NOT_ENROLLED = 1 }; /* in a reviewer's `enrolled`, where 0 means not known yet */
 
 /* Marks a return's `spans` as current, unless they still show its revoked grant.  True if
  * changed. */
@@ -225,12 +227,12 @@ static struct wf_verdict applicant_facts(struct application_work *work)
                 strcmp(after->country, facts->country) == 0 &&
                 strcmp(after->earlier, facts->earlier) == 0 &&
                 memcmp(&after->opposed, &facts->opposed, sizeof after->opposed) == 0;
-    bool news = application_end_stop(work);
-    news |= application_take_spans(work);
-    news |= trust_spans(work);
-    news |= take_join(facts, after->continues_as);
-    news |= application_take_sanction(work, &facts->sanction);
-    if (same && !news)
+    bool has_changed = application_end_stop(work);
+    has_changed |= application_take_spans(work);
+    has_changed |= trust_spans(work);
+    has_changed |= take_join(facts, after->continues_as);
+    has_changed |= application_take_sanction(work, &facts->sanction);
+    if (same && !has_changed)
         return wf_ignored();
     if (after->earlier[0] && !facts->earlier[0])
         after->earlier_ended = application_today(work);
@@ -249,15 +251,16 @@ static struct wf_verdict rater_facts(struct application_work *work)
     const char *person = work->event->is.facts.person;
     if (!application_is_rater(work->after, person))
         return wf_ignored();
-    bool news = application_take_spans(work);
+    bool has_changed = application_take_spans(work);
     FOR_EACH (rater, raters, work->after) {
         if (strcmp(rater->id, person) == 0)
-            news |= take_identity(&work->event->is.facts, rater->continues_as, &rater->is_checked);
+            has_changed |=
+                take_identity(&work->event->is.facts, rater->continues_as, &rater->is_checked);
     }
     if (work->event->is.facts.has_died)
-        news |= application_lose_rater(work, person);
+        has_changed |= application_lose_rater(work, person);
     bool asked = application_rater_linked(work, person).step == WF_APPLIED;
-    return news || asked ? wf_applied() : wf_ignored();
+    return has_changed || asked ? wf_applied() : wf_ignored();
 }
 
 static struct wf_verdict reviewer_facts(struct application_work *work)
@@ -266,11 +269,11 @@ static struct wf_verdict reviewer_facts(struct application_work *work)
     int32_t index = application_find_reviewer(work->after, facts->person);
     bool enrolled = facts->enrolled && (facts->enrolled_until == WF_NO_DATE ||
                                         facts->enrolled_until >= application_today(work));
-    uint8_t known = enrolled ? REVIEWER_IS_ENROLLED : 1;
+    uint8_t enrollment = enrolled ? REVIEWER_IS_ENROLLED : REVIEWER_IS_NOT_ENROLLED;
     if (index < 0 || work->after->reviewers[index].by_staff ||
-        work->after->reviewers[index].enrolled == known)
+        work->after->reviewers[index].enrolled == enrollment)
         return wf_ignored();
-    work->after->reviewers[index].enrolled = known;
+    work->after->reviewers[index].enrolled = enrollment;
     application_send_outcome(work, INTAKE_OUTCOME_REVIEWER_CHECKED)->outcome.reviewer = index;
     if (work->after->state == APPLICATION_UNDER_REVIEW)
         application_resolve(work);

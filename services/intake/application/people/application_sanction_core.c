@@ -50,7 +50,7 @@ void application_welcome(struct application_work *work)
 {
     if (requirements_bar(work->after) == SANCTION_NONE &&
         work->after->notified_bar == SANCTION_NONE)
-        send_welcome(work, false);
+        send_welcome(work, /*is_late=*/false);
 }
 
 /* ---- resuming: lifting a sanction can be a mistake, so the grant is held for Undo ---- */
@@ -64,7 +64,8 @@ static void begin_hold(struct application_work *work)
     pending->until = work->now + APPLICATION_UNDO_WINDOW;
 }
 
-/* This lasts APPLICATION_UNDO_WINDOW, since the approval may come a few steps after the sanction ends. */
+/* Whether a bar was announced and its end not yet, or it ended less than APPLICATION_UNDO_WINDOW ago.  It lasts that
+ * long because the approval may come a few steps after the sanction ends. */
 bool application_bar_just_ended(const struct application_work *work)
 {
     return work->after->notified_bar != SANCTION_NONE || work->now < work->after->free_from;
@@ -118,7 +119,9 @@ static void set_aside(struct application_work *work)
     application_mail(work, APPLICATION_MAIL_NOT_NEEDED, WF_NO_DATE);
 }
 
-static void go_on(struct application_work *work)
+/* Resumes the application when its bar has ended.  A held approval gets a new time for Undo.  If the application is
+ * submitted or a submission waits, any grant within that time is held too (`free_from`). */
+static void resume_after_bar(struct application_work *work)
 {
     struct application_pending *pending = &work->after->pending;
     if (pending->ruling.decision == DECIDES_APPROVE)
@@ -127,7 +130,7 @@ static void go_on(struct application_work *work)
         work->after->free_from = work->now + APPLICATION_UNDO_WINDOW;
     application_resume(work);
     application_mail(work, APPLICATION_MAIL_RESUMED, WF_NO_DATE);
-    send_welcome(work, true);
+    send_welcome(work, /*is_late=*/true);
 }
 
 static int32_t sanction_in(int32_t bar)
@@ -150,6 +153,6 @@ void application_apply_sanction_change(struct application_work *work)
     else if (bar != SANCTION_NONE)
         pause_for_sanction(work);
     else
-        go_on(work);
+        resume_after_bar(work);
     after->notified_bar = bar;
 }

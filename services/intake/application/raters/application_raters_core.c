@@ -34,14 +34,16 @@ bool application_is_opposed(const struct application_state *state)
     return is_against && state->state != APPLICATION_ENDORSED && !state->is_mistaken;
 }
 
-/* Every link to the applicant's record carries this flag, so one link in a step is enough. */
+/* Links the applicant's record again if application_is_opposed() changed in this step.  Every such link carries that
+ * flag, so none is added if the step already has one. */
 void application_send_opposed(struct application_work *work)
 {
-    bool is_notified = application_is_opposed(work->before) == application_is_opposed(work->after);
+    bool is_up_to_date =
+        application_is_opposed(work->before) == application_is_opposed(work->after);
     for (int32_t i = 0; i < work->effects->count; i++)
-        is_notified |= work->effects->list[i].kind == APPLICATION_LINK &&
-                       work->effects->list[i].link.role == ROLE_APPLICANT;
-    if (!is_notified)
+        is_up_to_date |= work->effects->list[i].kind == APPLICATION_LINK &&
+                         work->effects->list[i].link.role == ROLE_APPLICANT;
+    if (!is_up_to_date)
         application_link(work, ROLE_APPLICANT, 0, application_state_is_final(work->after->state));
 }
 
@@ -150,31 +152,31 @@ static struct application_foretold *early_facts_of_rater(struct application_work
     }
     if (after->foretold_count == APPLICATION_RATERS)
         return NULL;
-    struct application_foretold *said = &after->foretold[after->foretold_count++];
-    *said = (struct application_foretold){.vetted_until = WF_NO_DATE};
-    memcpy(said->rater, person, strlen(person));
-    return said;
+    struct application_foretold *early_facts = &after->foretold[after->foretold_count++];
+    *early_facts = (struct application_foretold){.vetted_until = WF_NO_DATE};
+    memcpy(early_facts->rater, person, strlen(person));
+    return early_facts;
 }
 
 static void apply_early_rater_facts(struct application_state *after,
                                     struct application_rater *rater)
 {
     for (int32_t i = 0; i < after->foretold_count; i++) {
-        struct application_foretold *said = &after->foretold[i];
-        if (strcmp(said->rater, rater->id) != 0)
+        struct application_foretold *early_facts = &after->foretold[i];
+        if (strcmp(early_facts->rater, rater->id) != 0)
             continue;
-        rater->waived = said->waived;
-        rater->vetted = said->vetted;
-        rater->vetted_until = said->vetted_until;
-        *said = after->foretold[--after->foretold_count];
-        memset(&after->foretold[after->foretold_count], 0, sizeof *said);
+        rater->waived = early_facts->waived;
+        rater->vetted = early_facts->vetted;
+        rater->vetted_until = early_facts->vetted_until;
+        *early_facts = after->foretold[--after->foretold_count];
+        memset(&after->foretold[after->foretold_count], 0, sizeof *early_facts);
         return;
     }
 }
 
 /* Links the rater's record first and requests the rating only after it answers.  In this order no address is
  * missed: a later one renews the request, and an earlier one is there when the letter is written. */
-static void name(struct application_work *work, const char person[static WF_ID_MAX + 1])
+static void add_rater(struct application_work *work, const char person[static WF_ID_MAX + 1])
 {
     struct application_state *after = work->after;
     const struct application_rating_change *wish = &work->event->is.rater;
@@ -193,7 +195,7 @@ static void name(struct application_work *work, const char person[static WF_ID_M
     if (work->event->names_undescribed)
         rater->ask_at = work->now + DESCRIBED_WITHIN;
     apply_early_rater_facts(after, rater);
-    application_link(work, ROLE_RATER, index, false);
+    application_link(work, ROLE_RATER, index, /*ended=*/false);
 }
 
 struct wf_verdict application_rater_linked(struct application_work *work, const char *person)
@@ -215,7 +217,7 @@ struct wf_verdict application_rule_rater_named(struct application_work *work)
     enum application_reason_id reason = may_ask(work->after, work->event->is.rater.rater);
     if (reason != APPLICATION_REASON_NONE)
         return application_refuse(reason);
-    name(work, work->event->is.rater.rater);
+    add_rater(work, work->event->is.rater.rater);
     return wf_applied();
 }
 
@@ -246,7 +248,7 @@ bool application_drop_rater(struct application_work *work, const char *person)
     rater->discounted = true;
     if (application_rating_is_open(rater)) {
         cancel(work, index, CANCEL_REPLACED);
-        application_link(work, ROLE_RATER, index, true);
+        application_link(work, ROLE_RATER, index, /*ended=*/true);
         application_mail_about_rater(work, index);
     } else {
         application_require_recheck(work->after);
@@ -262,7 +264,7 @@ bool application_lose_rater(struct application_work *work, const char *person)
     if (index < 0 || !application_rating_is_open(&work->after->raters[index]))
         return false;
     cancel(work, index, CANCEL_REPLACED);
-    application_link(work, ROLE_RATER, index, true);
+    application_link(work, ROLE_RATER, index, /*ended=*/true);
     application_mail_about_rater(work, index);
     application_send_outcome(work, INTAKE_OUTCOME_RATING_CHANGED)->outcome.rater = index;
     return true;
@@ -283,6 +285,7 @@ enum application_reason_id application_ask_anew(struct application_work *work)
         if (!application_rating_is_open(&after->raters[i]))
             continue;
         cancel(work, i, CANCEL_REPLACED);
+        /* application_ask_again() makes a new request for each one that is marked `closed`. */
         after->raters[i].closed = true;
     }
     application_ask_again(work);
@@ -302,9 +305,9 @@ struct wf_verdict application_rule_rater_replaced(struct application_work *work)
         return application_refuse(reason);
     if (work->after->raters[index].state != RATING_IS_COMPLETED) {
         cancel(work, index, CANCEL_REPLACED);
-        application_link(work, ROLE_RATER, index, true);
+        application_link(work, ROLE_RATER, index, /*ended=*/true);
     }
-    name(work, wish->new_rater);
+    add_rater(work, wish->new_rater);
     return wf_applied();
 }
 
@@ -325,7 +328,7 @@ struct wf_verdict application_rule_rating_received(struct application_work *work
     enum application_reason_id reason = may_ask(after, wish->rater);
     if (reason != APPLICATION_REASON_NONE)
         return application_refuse(reason);
-    name(work, wish->rater);
+    add_rater(work, wish->rater);
     struct application_rater *rater = &after->raters[after->rater_count - 1];
     rater->asked = true;
     rater->state = RATING_IS_COMPLETED;
@@ -358,11 +361,13 @@ struct wf_verdict application_rule_rater_vetted(struct application_work *work)
 {
     const struct application_rating_change *wish = &work->event->is.rater;
     int32_t index = application_find_rater(work->after, wish->rater);
-    struct application_foretold *said = index < 0 ? early_facts_of_rater(work, wish->rater) : NULL;
-    if (index < 0 && !said)
+    struct application_foretold *early_facts =
+        index < 0 ? early_facts_of_rater(work, wish->rater) : NULL;
+    if (index < 0 && !early_facts)
         return application_refuse(APPLICATION_REASON_RATER_UNKNOWN);
-    bool *vetted = said ? &said->vetted : &work->after->raters[index].vetted;
-    wf_date *until = said ? &said->vetted_until : &work->after->raters[index].vetted_until;
+    bool *vetted = early_facts ? &early_facts->vetted : &work->after->raters[index].vetted;
+    wf_date *until =
+        early_facts ? &early_facts->vetted_until : &work->after->raters[index].vetted_until;
     if (*vetted == wish->yes && *until == wish->until)
         return application_unchanged(work, APPLICATION_REASON_KNOWN);
     *vetted = wish->yes;
@@ -374,10 +379,11 @@ struct wf_verdict application_rule_waiver(struct application_work *work)
 {
     const struct application_rating_change *wish = &work->event->is.rater;
     int32_t index = application_find_rater(work->after, wish->rater);
-    struct application_foretold *said = index < 0 ? early_facts_of_rater(work, wish->rater) : NULL;
-    if (index < 0 && !said)
+    struct application_foretold *early_facts =
+        index < 0 ? early_facts_of_rater(work, wish->rater) : NULL;
+    if (index < 0 && !early_facts)
         return application_refuse(APPLICATION_REASON_RATER_UNKNOWN);
-    bool *waived = said ? &said->waived : &work->after->raters[index].waived;
+    bool *waived = early_facts ? &early_facts->waived : &work->after->raters[index].waived;
     if (*waived == wish->yes)
         return application_unchanged(work, APPLICATION_REASON_KNOWN);
     const struct application_rater *rater = index >= 0 ? &work->after->raters[index] : NULL;
@@ -454,7 +460,7 @@ void application_ask_again(struct application_work *work)
         rater->closed = rater->replaced = rater->asked = rater->is_notified = false;
         rater->state = RATING_IS_REQUESTED;
         rater->named_at = rater->at = work->now;
-        application_link(work, ROLE_RATER, index, false);
+        application_link(work, ROLE_RATER, index, /*ended=*/false);
     }
 }
 

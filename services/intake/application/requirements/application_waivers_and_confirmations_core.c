@@ -27,6 +27,9 @@ static const struct application_entry *find_entry(const struct application_state
     return NULL;
 }
 
+/* Whether the exception names exactly what it applies to.  A confirmation needs an RSC entry that claims a category
+ * for its provider.  An exception for an entry must name no requirement.  A waiver needs a known requirement other
+ * than the sanction. */
 static bool is_clear(const struct application_state *state,
                      const struct application_exception *wish)
 {

@@ -222,8 +222,9 @@ static int64_t covered_by_scholarships(const struct judging *judging, enum requi
     return covered;
 }
 
-/* People call everything that a return costs its reinstatement fee, so what they pay beyond that
- * fee counts toward the processing fee. */
+/* Adds the requirement for one kind of fee, less scholarships, and counts the payments toward it.  A payment with
+ * `covers_return` is shared: it first pays what is left of the reinstatement fee (`reserved`), and the rest counts
+ * toward the processing fee.  That is because people call everything that a return costs its reinstatement fee. */
 void judge_fee(struct judging *judging, enum requirement_id id, enum wf_fee_kind kind)
 {
     int64_t needed = fee_needed(judging, kind),
@@ -237,9 +238,9 @@ void judge_fee(struct judging *judging, enum requirement_id id, enum wf_fee_kind
     for (int32_t i = 0; i < judging->state->fee_count; i++) {
         const struct application_fee *fee = &judging->state->fees[i];
         bool is_shared = kind == WF_FEE_PROCESSING && fee->covers_return;
-        int64_t held = application_fee_counted(fee);
+        int64_t paid = application_fee_counted(fee);
         if (fee->kind == FEE_KIND_REINSTATEMENT && !fee->covers_return)
-            reserved -= reserved < held ? reserved : held;
+            reserved -= reserved < paid ? reserved : paid;
         if ((fee->kind != (int32_t)kind && !is_shared) || fee->returned_on)
             continue;
         if (strcmp(fee->currency, judging->rules->edition->currency) != 0) {
@@ -250,12 +251,12 @@ void judge_fee(struct judging *judging, enum requirement_id id, enum wf_fee_kind
             judging_doubt(judging, REQUIREMENT_OF_FEES, i, REQUIREMENT_DOUBT_AHEAD, NULL);
             continue;
         }
-        int64_t counts = held - (is_shared ? reserved : 0);
+        int64_t credited = paid - (is_shared ? reserved : 0);
         if (is_shared)
-            reserved = counts < 0 ? -counts : 0;
-        if (is_shared && counts <= 0)
+            reserved = credited < 0 ? -credited : 0;
+        if (is_shared && credited <= 0)
             continue;
-        result->have += counts;
+        result->have += credited;
         judging_count(result, i);
     }
     result->met = result->have >= result->needed;
@@ -331,6 +332,7 @@ static void judge_transcripts(struct judging *judging)
 
 /* ---- training ---- */
 
+/* Adds a requirement of `needed` hundredths of an hour of training on a topic.  Topic 0 takes any training. */
 static void judge_training(struct judging *judging, enum requirement_id id, int32_t topic,
                            int64_t needed)
 {
@@ -350,6 +352,8 @@ static void judge_training(struct judging *judging, enum requirement_id id, int3
 
 /* ---- the whole ---- */
 
+/* Marks each unmet requirement as met if an exception without an amount names it.  `result->exception` is that
+ * exception's index plus 1, or 0. */
 static void waive(struct judging *judging)
 {
     const struct application_state *state = judging->state;

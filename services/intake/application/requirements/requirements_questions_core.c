@@ -44,6 +44,8 @@ bool requirements_miss_endorsement(const struct requirement_list *list, int32_t 
            !counts_for(list, REQUIREMENT_ENDORSED_RATERS, index);
 }
 
+/* Whether a rating request is open and has not bounced.  With `must_be_endorsed`, only a rater counts who is claimed
+ * to be endorsed, is vetted, or has an endorsement on record. */
 static bool awaits_rater(const struct application_state *state, bool must_be_endorsed)
 {
     return ANY(one, raters, state,
@@ -62,16 +64,17 @@ enum requirement_question requirements_question_of_rater(const struct applicatio
     enum requirement_doubt_id why = doubt_of(list, REQUIREMENT_OF_RATERS, index);
     bool counts = rater->state == RATING_IS_COMPLETED && !rater->replaced &&
                   (why == REQUIREMENT_DOUBT_NONE || why == REQUIREMENT_DOUBT_RATER_NOT_ENDORSED);
-    bool is_needed = requirements_miss_endorsement(list, index);
+    bool needs_endorsement = requirements_miss_endorsement(list, index);
     if (rater->is_checked || !rater->asked || application_rating_is_set_aside(rater) ||
         (!counts && !application_rating_is_open(rater)))
         return QUESTION_NONE;
     /* Do not ask while another rater is awaited, who may have been named to fill this gap. */
-    if (counts && is_needed && !lacks_any(list, REQUIREMENT_RATINGS, REQUIREMENT_RATER_ROLE) &&
+    if (counts && needs_endorsement &&
+        !lacks_any(list, REQUIREMENT_RATINGS, REQUIREMENT_RATER_ROLE) &&
         !awaits_rater(state, state->by_applicant))
         return QUESTION_OPEN;
-    is_needed = is_needed && !awaits_rater(state, true);
-    return (is_needed || state->by_applicant) && !application_has_history(state, rater->id)
+    needs_endorsement = needs_endorsement && !awaits_rater(state, /*must_be_endorsed=*/true);
+    return (needs_endorsement || state->by_applicant) && !application_has_history(state, rater->id)
                ? QUESTION_IF_SUGGESTED
                : QUESTION_NONE;
 }
@@ -101,7 +104,7 @@ enum requirement_question requirements_question_of_entry(const struct applicatio
     if (!provider || !provider->known || requirements_answer(state, index).is_given)
         return QUESTION_NONE;
     enum requirement_doubt_id why = doubt_of(list, REQUIREMENT_OF_ENTRIES, index);
-    bool is_needed =
+    bool is_requirement_unmet =
         entry->kind == ENTRY_WORK
             ? lacks_any(list, REQUIREMENT_WORK, REQUIREMENT_WORK) ||
                   lacks_any(list, REQUIREMENT_EDUCATION_OR_WORK, REQUIREMENT_EDUCATION_OR_WORK)
@@ -111,13 +114,13 @@ enum requirement_question requirements_question_of_entry(const struct applicatio
     /* A provider who is confirmed for other dates may be endorsed on these too. */
     bool is_unsure = is_unknown || why == REQUIREMENT_DOUBT_PROVIDER_NOT_ENDORSED;
     if (why == REQUIREMENT_DOUBT_PROVIDER_CLAIMED ||
-        (is_unsure && is_needed && state->by_applicant))
+        (is_unsure && is_requirement_unmet && state->by_applicant))
         return QUESTION_OPEN;
-    if (why == REQUIREMENT_DOUBT_PROVIDER_NOT_ENDORSED && is_needed && list->confirms_claims &&
-        entry->provider_category > 0)
+    if (why == REQUIREMENT_DOUBT_PROVIDER_NOT_ENDORSED && is_requirement_unmet &&
+        list->confirms_claims && entry->provider_category > 0)
         return QUESTION_OPEN;
     return (is_unknown || why == REQUIREMENT_DOUBT_PROVIDER_CATEGORY) &&
-                   (is_needed || state->by_applicant) &&
+                   (is_requirement_unmet || state->by_applicant) &&
                    !application_has_history(state, provider->id)
                ? QUESTION_IF_SUGGESTED
                : QUESTION_NONE;

@@ -39,26 +39,27 @@ static bool has_lapsed(const struct judging *judging)
 {
     const struct application_state *state = judging->state;
     wf_date on = judging->rules->on;
-    bool held = false;
-    bool holds = false;
+    bool was_endorsed = false;
+    bool is_endorsed = false;
     FOR_EACH (span, spans, state) {
         if (!is_applied_for(state, span) || span->from >= on)
             continue;
-        held = !span->is_given_up;
-        holds |= span->until == WF_NO_DATE || span->until >= on;
+        was_endorsed = !span->is_given_up;
+        is_endorsed |= span->until == WF_NO_DATE || span->until >= on;
     }
-    return held && !holds && !is_not_needed(state);
+    return was_endorsed && !is_endorsed && !is_not_needed(state);
 }
 
 /* Periods that began after the registration are ignored: they are this application's own grant. */
 bool judging_is_before_lapse(const struct judging *judging, wf_date day)
 {
     const struct application_state *state = judging->state;
-    bool is = false;
+    bool is_before = false;
     FOR_EACH (span, spans, state)
-        is |= is_applied_for(state, span) && span->until != WF_NO_DATE && day <= span->until &&
-              span->from < state->registration.on;
-    return is && state->registration.returning && !application_is_exempt_from_later_checks(state);
+        is_before |= is_applied_for(state, span) && span->until != WF_NO_DATE &&
+                     day <= span->until && span->from < state->registration.on;
+    return is_before && state->registration.returning &&
+           !application_is_exempt_from_later_checks(state);
 }
 
 /* Whether the entry is of this kind and from the last 12 months.  Notes why an older one is not. */
@@ -127,21 +128,21 @@ void judge_return(struct judging *judging)
 
 bool requirements_is_return(const struct application_state *state)
 {
-    bool held = state->registration.returning;
+    bool was_endorsed = state->registration.returning;
     FOR_EACH (span, spans, state)
-        held |= is_applied_for(state, span);
-    return held;
+        was_endorsed |= is_applied_for(state, span);
+    return was_endorsed;
 }
 
 /* Any category counts, because the sanction made all of the person's endorsements here inactive. */
 static bool was_endorsed_here(const struct application_state *state)
 {
     const struct application_registration *registration = &state->registration;
-    bool held = registration->returning;
+    bool was_endorsed = registration->returning;
     FOR_EACH (span, spans, state)
-        held |= span->category > 0 && strcmp(span->person, registration->person) == 0 &&
-                strcmp(span->association, registration->association) == 0;
-    return held;
+        was_endorsed |= span->category > 0 && strcmp(span->person, registration->person) == 0 &&
+                        strcmp(span->association, registration->association) == 0;
+    return was_endorsed;
 }
 
 bool requirements_would_need_statement(const struct application_state *state)

@@ -22,7 +22,8 @@ struct rsc_window {
 struct rsc_hours {
     wf_date from, until;
     struct wf_hours hours;
-    int16_t provider, place; /* the provider's number, and the entry's index in the application */
+    int16_t provider,
+        entry_index; /* the provider's number, and the entry's index in the application */
     bool about_given;
 };
 struct rsc_file {
@@ -110,10 +111,10 @@ doubt_claim(const struct judging *judging, const struct application_entry *entry
  * the portal's claim counts if the edition allows it. */
 static enum requirement_doubt_id doubt_record(const struct judging *judging,
                                               const struct application_entry *entry,
-                                              const struct wf_edition *then, bool vetting_counts)
+                                              const struct wf_edition *edition, bool vetting_counts)
 {
     const struct application_state *state = judging->state;
-    uint16_t allowed = then->categories[judging->rules->category].rsc_provider_categories;
+    uint16_t allowed = edition->categories[judging->rules->category].rsc_provider_categories;
     struct application_asked asked = {
         .person = entry->provider, .from = entry->from, .until = entry->until};
     bool is_vetted = application_was_vetted(state, entry->provider, entry->from, entry->until);
@@ -126,7 +127,7 @@ static enum requirement_doubt_id doubt_record(const struct judging *judging,
                                                        : REQUIREMENT_DOUBT_PROVIDER_CATEGORY;
     }
     if (!has_history && has_claim(entry) &&
-        (then->endorsement_claims_count || judging->list->confirms_claims))
+        (edition->endorsement_claims_count || judging->list->confirms_claims))
         return doubt_claim(judging, entry, allowed);
     if (is_vetted)
         return REQUIREMENT_DOUBT_PROVIDER_VETTED;
@@ -137,11 +138,11 @@ static enum requirement_doubt_id doubt_record(const struct judging *judging,
 
 static enum requirement_doubt_id doubt_provider(const struct judging *judging,
                                                 const struct application_entry *entry,
-                                                const struct wf_edition **whose)
+                                                const struct wf_edition **provider_edition)
 {
     struct wf_rsc_rule rule = wf_policy_rsc_rule(judging->rules->association,
                                                  judging->state->registration.on, entry->from);
-    *whose = rule.edition;
+    *provider_edition = rule.edition;
     return rule.anybody ? REQUIREMENT_DOUBT_NONE
                         : doubt_record(judging, entry, rule.edition, rule.vetted);
 }
@@ -174,10 +175,11 @@ static bool is_duplicate_entry(const struct application_state *state, int32_t in
 }
 
 static enum requirement_doubt_id doubt_hours(const struct judging *judging, int32_t index,
-                                             wf_date degree, const struct wf_edition **whose)
+                                             wf_date degree,
+                                             const struct wf_edition **provider_edition)
 {
     const struct application_entry *entry = &judging->state->entries[index];
-    *whose = NULL;
+    *provider_edition = NULL;
     if (judging_excepts(judging, entry))
         return REQUIREMENT_DOUBT_NONE;
     if (application_is_own_provider(judging->state, entry->provider))
@@ -189,7 +191,7 @@ static enum requirement_doubt_id doubt_hours(const struct judging *judging, int3
     if (judging_category(judging)->rsc_after_degree &&
         (degree == WF_NO_DATE || entry->from < degree))
         return REQUIREMENT_DOUBT_BEFORE_DEGREE;
-    enum requirement_doubt_id why = doubt_provider(judging, entry, whose);
+    enum requirement_doubt_id why = doubt_provider(judging, entry, provider_edition);
     int32_t months = judging_category(judging)->rsc_months_max;
     /* Confirming the provider cannot help an entry that is longer than any window.  Let it pass
      * here, so that it gets the reason "outside-window". */
@@ -198,25 +200,25 @@ static enum requirement_doubt_id doubt_hours(const struct judging *judging, int3
 }
 
 /* Finds the countable entries and records why the others do not count. */
-static void sift(struct judging *judging, struct requirement_set *good)
+static void sift(struct judging *judging, struct requirement_set *countable)
 {
     wf_date degree = judging_degree(judging);
     for (int32_t i = 0; i < judging->state->entry_count; i++) {
         const struct application_entry *entry = &judging->state->entries[i];
-        const struct wf_edition *whose = NULL;
+        const struct wf_edition *provider_edition = NULL;
         if (!judging_takes(judging, entry, ENTRY_RSC) || entry->until == WF_NO_DATE ||
             entry->from > entry->until)
             continue;
-        enum requirement_doubt_id why = doubt_hours(judging, i, degree, &whose);
-        struct requirement_doubt doubt = {.index = i, .why = why, .providers = whose};
+        enum requirement_doubt_id why = doubt_hours(judging, i, degree, &provider_edition);
+        struct requirement_doubt doubt = {.index = i, .why = why, .providers = provider_edition};
         if (why == REQUIREMENT_DOUBT_BEFORE_DEGREE && degree != WF_NO_DATE)
             doubt.from = degree, doubt.until = judging->rules->on;
         if (why == REQUIREMENT_DOUBT_PEER)
             doubt.providers = judging->rules->edition;
         if (why == REQUIREMENT_DOUBT_NONE)
-            requirement_set_add(good, i);
+            requirement_set_add(countable, i);
         else
-            judging_doubt_hours(judging, doubt, whose);
+            judging_doubt_hours(judging, doubt, provider_edition);
     }
 }
 
@@ -232,19 +234,19 @@ static int16_t number_of_provider(const struct judging *judging, struct rsc_file
     return (int16_t)file->providers++;
 }
 
-static void collect(const struct judging *judging, const struct requirement_set *good,
+static void collect(const struct judging *judging, const struct requirement_set *countable,
                     struct rsc_file *file)
 {
     file->count = file->providers = 0;
     for (int32_t i = 0; i < judging->state->entry_count; i++) {
         const struct application_entry *entry = &judging->state->entries[i];
-        if (!requirement_set_has(good, i))
+        if (!requirement_set_has(countable, i))
             continue;
         struct rsc_hours hours = {.from = entry->from,
                                   .until = entry->until,
                                   .hours = wf_hours_of(entry->hours_hundredths),
                                   .provider = number_of_provider(judging, file, entry->provider),
-                                  .place = (int16_t)i,
+                                  .entry_index = (int16_t)i,
                                   .about_given = entry->about_given};
         file->list[file->count++] = hours;
     }
@@ -359,7 +361,7 @@ static void doubt_outside(struct judging *judging, const struct rsc_hours *hours
     judging_doubt_hours(
         judging,
         (struct requirement_doubt){
-            .index = hours->place,
+            .index = hours->entry_index,
             .why = REQUIREMENT_DOUBT_OUTSIDE_WINDOW,
             .from = better->until
                         ? better->from
@@ -369,21 +371,21 @@ static void doubt_outside(struct judging *judging, const struct rsc_hours *hours
 }
 
 /* Credits the entries of the best window, and records why the others do not count. */
-static void name_entries(struct judging *judging, const struct rsc_file *file,
-                         const struct rsc_providers *providers, wf_date start, wf_date end,
-                         struct rsc_window *window)
+static void credit_entries(struct judging *judging, const struct rsc_file *file,
+                           const struct rsc_providers *providers, wf_date start, wf_date end,
+                           struct rsc_window *window)
 {
     for (int32_t i = 0; i < file->count; i++) {
         const struct rsc_hours *hours = &file->list[i];
         if (!lies_within(hours, start, end)) {
             doubt_outside(judging, hours, window->last, end);
         } else if (!is_taken(providers, hours->provider)) {
-            judging_doubt(judging, REQUIREMENT_OF_ENTRIES, hours->place,
+            judging_doubt(judging, REQUIREMENT_OF_ENTRIES, hours->entry_index,
                           REQUIREMENT_DOUBT_PROVIDER_BEYOND, NULL);
         } else {
-            requirement_set_add(&window->by, hours->place);
+            requirement_set_add(&window->by, hours->entry_index);
             if (hours->about_given)
-                requirement_set_add(&window->about, hours->place);
+                requirement_set_add(&window->about, hours->entry_index);
         }
     }
 }
@@ -416,7 +418,7 @@ static struct requirement_period divided_at(const struct rsc_file *file, wf_date
                 wf_hours_within(wf_hours_total(part.hours), part.from, part.until, from, until));
             part.from = part.from > from ? part.from : from;
             part.until = part.until < until ? part.until : until;
-            requirement_set_add(&period.crossing, part.place);
+            requirement_set_add(&period.crossing, part.entry_index);
         }
         parts.list[parts.count++] = part;
     }
@@ -432,6 +434,7 @@ static void find_better_period(struct judging *judging, const struct rsc_file *f
 {
     const struct wf_category_policy *category = judging_category(judging);
     struct requirement_period *best = &judging->list->better_period;
+    /* Tries two periods for each entry: one that ends with it (even `i`), and one that begins with it (odd `i`). */
     for (int32_t i = 0; i < 2 * file->count; i++) {
         const struct rsc_hours *hours = &file->list[i / 2];
         wf_date from =
@@ -446,14 +449,15 @@ static void find_better_period(struct judging *judging, const struct rsc_file *f
     }
 }
 
-static struct rsc_window best_window(struct judging *judging, const struct requirement_set *good)
+static struct rsc_window best_window(struct judging *judging,
+                                     const struct requirement_set *countable)
 {
     const struct wf_category_policy *category = judging_category(judging);
     struct rsc_file file;
     struct rsc_providers providers;
     struct rsc_window best = {0};
     wf_date start = WF_NO_DATE;
-    collect(judging, good, &file);
+    collect(judging, countable, &file);
     for (int32_t i = 0; i < file.count; i++) {
         wf_date from = file.list[i].from;
         if (i > 0 && from == file.list[i - 1].from)
@@ -472,7 +476,7 @@ static struct rsc_window best_window(struct judging *judging, const struct requi
     (void)fill_window(&providers, category->rsc_providers_max);
     if (best.hours < category->rsc_hundredths && category->rsc_months_max > 0)
         find_better_period(judging, &file, best.hours);
-    name_entries(judging, &file, &providers, start, end, &best);
+    credit_entries(judging, &file, &providers, start, end, &best);
     return best;
 }
 
@@ -491,15 +495,15 @@ static struct requirement_result *add_by(struct judging *judging, enum requireme
 void judge_rsc(struct judging *judging)
 {
     const struct wf_category_policy *category = judging_category(judging);
-    struct requirement_set good = {{0}};
+    struct requirement_set countable = {{0}};
     if (category->rsc_hundredths <= 0)
         return;
     judging->list->confirms_claims =
         judging->state->by_applicant ||
         requirements_confirm_claims(judging->rules->association,
                                     judging->state->spared_rules_after);
-    sift(judging, &good);
-    struct rsc_window best = best_window(judging, &good);
+    sift(judging, &countable);
+    struct rsc_window best = best_window(judging, &countable);
     (void)add_by(judging, REQUIREMENT_RSC, category->rsc_hundredths, best.hours, &best.by);
     if (category->rsc_about_given_hundredths > 0)
         (void)add_by(judging, REQUIREMENT_RSC_ABOUT_GIVEN, category->rsc_about_given_hundredths,
@@ -511,6 +515,7 @@ void judge_rsc(struct judging *judging)
         struct requirement_result *result =
             add_by(judging, REQUIREMENT_RSC_PROVIDERS, category->rsc_providers_max, best.providers,
                    &best.by);
+        /* The limit on providers is unmet only if it is the reason why the hours fall short. */
         result->met = best.providers <= category->rsc_providers_max ||
                       best.hours >= category->rsc_hundredths ||
                       best.hours_of_all < category->rsc_hundredths;

@@ -158,8 +158,8 @@ static const struct unit *unit_of(const Endorse__V1__JudgedRule *rule)
 }
 
 /* "6 more hours of training (you have 24 of 30)" */
-static void say_lack(const Endorse__V1__JudgedRule *rule, const struct requirement_list *list,
-                     size_t index, struct wf_buffer *out)
+static void format_lack(const Endorse__V1__JudgedRule *rule, const struct requirement_list *list,
+                        size_t index, struct wf_buffer *out)
 {
     static const char *const items[REQUIREMENT_COUNT] = {
 #define REQUIREMENT(symbol, ...) TEXT_MISSING_##symbol,
@@ -201,10 +201,11 @@ void requirements_format_missing(const struct application_state *state,
             continue;
         wf_buffer_text(out, out->length ? "\n- " : "- ");
         uint16_t roles = list->results[i].roles;
+        /* `roles & (roles - 1)` is nonzero if more than one role would do. */
         if (list->lists_roles && (roles & (roles - 1)))
             list_roles(roles, list->locale, out);
         else
-            say_lack(judgement->rules[i], list, i, out);
+            format_lack(judgement->rules[i], list, i, out);
     }
     wf_judgement_free(judgement);
 }
@@ -252,6 +253,8 @@ void requirements_format_doubt(const struct application_state *state,
     wf_buffer_fini(&names);
 }
 
+/* Whether a requirement is unmet that entries of this kind, training or RSC, count toward.  Requirements are
+ * recognized by "training" or "rsc" in their codes. */
 static bool lacks_hours(const struct requirement_list *list, enum application_entry_kind kind)
 {
     bool training = false, rsc = false;
@@ -265,16 +268,18 @@ static bool lacks_hours(const struct requirement_list *list, enum application_en
     return kind == ENTRY_TRAINING ? training : kind == ENTRY_RSC && rsc;
 }
 
+/* Lists the reasons why entries do not count toward hours that are lacking.  Each reason is listed once, and
+ * REQUIREMENT_DOUBT_AHEAD never. */
 void requirements_format_uncounted(const struct application_state *state,
                                    const struct requirement_list *list, struct wf_buffer *out)
 {
-    bool is_said[REQUIREMENT_DOUBT_COUNT] = {[REQUIREMENT_DOUBT_AHEAD] = true};
+    bool is_listed[REQUIREMENT_DOUBT_COUNT] = {[REQUIREMENT_DOUBT_AHEAD] = true};
     FOR_EACH (doubt, doubts, list) {
         struct wf_buffer reason = {0};
-        if (doubt->of != REQUIREMENT_OF_ENTRIES || is_said[doubt->why] ||
+        if (doubt->of != REQUIREMENT_OF_ENTRIES || is_listed[doubt->why] ||
             !lacks_hours(list, state->entries[doubt->index].kind))
             continue;
-        is_said[doubt->why] = true;
+        is_listed[doubt->why] = true;
         requirements_format_doubt(state, list, doubt, list->locale, &reason);
         wf_buffer_text(out, "\n- ");
         bool is_final = requirements_answer(state, doubt->index).is_given;
@@ -285,8 +290,8 @@ void requirements_format_uncounted(const struct application_state *state,
 }
 
 /* A sentence that is true of the application: the rule if it is met, or else what is missing. */
-static void say_result(const Endorse__V1__JudgedRule *rule, const struct requirement_list *list,
-                       size_t index, struct wf_buffer *out)
+static void format_result(const Endorse__V1__JudgedRule *rule, const struct requirement_list *list,
+                          size_t index, struct wf_buffer *out)
 {
     const struct requirement_result *result = &list->results[index];
     struct wf_buffer lack = {0};
@@ -296,7 +301,7 @@ static void say_result(const Endorse__V1__JudgedRule *rule, const struct require
                                                              : requirement_row(result->id)->text));
         return;
     }
-    say_lack(rule, list, index, &lack);
+    format_lack(rule, list, index, &lack);
     wf_format_text(out, wf_in(list->locale, TEXT_IS_MISSING), {"item", wf_buffer_string(&lack)});
     wf_buffer_fini(&lack);
 }
@@ -362,7 +367,7 @@ static json_t *rules_json(const Endorse__V1__Judgement *judgement,
         const Endorse__V1__JudgedRule *rule = judgement->rules[i];
         const struct requirement_result *hints = &list->results[i];
         struct wf_buffer text = {0};
-        say_result(rule, list, i, &text);
+        format_result(rule, list, i, &text);
         json_t *object = wf_judged_rule_json(rule, wf_buffer_string(&text), judgement->edition);
         wf_buffer_fini(&text);
         if (hints->exception)

@@ -68,8 +68,10 @@ static bool is_supervised(const struct judging *judging, const struct applicatio
            application_was_endorsed(judging->state, &asked);
 }
 
-static bool is_wanted(const struct judging *judging, const struct application_entry *entry,
-                      const struct work_wanted *wanted)
+/* Whether the entry is work of a wanted kind.  An entry with an exception counts as practice and as its own kind,
+ * without the checks of supervision and pay.  A level above 31 would not fit the bits of `kinds`. */
+static bool counts_as_work(const struct judging *judging, const struct application_entry *entry,
+                           const struct work_wanted *wanted)
 {
     if (entry->kind != ENTRY_WORK || entry->withdrawn || entry->level < 0 || entry->level > 31)
         return false;
@@ -103,7 +105,7 @@ static int32_t next_work(const struct judging *judging, const struct work_wanted
     int32_t first = -1;
     for (int32_t i = 0; i < judging->state->entry_count; i++) {
         const struct application_entry *entry = &judging->state->entries[i];
-        if (!is_wanted(judging, entry, wanted) || end_of(entry, on) <= after ||
+        if (!counts_as_work(judging, entry, wanted) || end_of(entry, on) <= after ||
             begin_of(judging, entry, wanted) > end_of(entry, on))
             continue;
         if (first < 0 || begins_before(judging, wanted, i, first))
@@ -161,6 +163,7 @@ static int32_t practice_months(const struct judging *judging, struct requirement
         wanted.kinds |= VOLUNTEER;
     if (max_interned == 0)
         return months_of(judging, &wanted, result);
+    /* Internships add at most `max_interned` months, and time that overlaps practice counts once. */
     int32_t practice = months_of(judging, &wanted, NULL);
     int32_t internship = months_of(judging, &interned, NULL);
     wanted.kinds |= INTERNSHIP;
@@ -254,7 +257,7 @@ static void judge_families(struct judging *judging)
         judging_add(judging, REQUIREMENT_FAMILIES, category->families, 0);
     for (int32_t i = 0; i < judging->state->entry_count; i++) {
         const struct application_entry *entry = &judging->state->entries[i];
-        if (!is_wanted(judging, entry, &wanted) || entry->families <= 0 ||
+        if (!counts_as_work(judging, entry, &wanted) || entry->families <= 0 ||
             entry->from > judging->rules->on)
             continue;
         result->have += entry->families;

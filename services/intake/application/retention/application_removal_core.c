@@ -73,6 +73,7 @@ struct wf_verdict application_rule_removal(struct application_work *work)
 {
     const struct application_removal *removal = &work->event->is.removal;
     const struct application_state *before = work->before;
+    /* `removal->ended` is when the search saw the application end, and 0 for an erasure. */
     bool is_overtaken = removal->ended && (removal->ended != before->since || before->pending.kind);
     if (is_overtaken || before->removed_on || (removal->ratings_only && before->ratings_removed_on))
         return wf_ignored();

@@ -37,12 +37,12 @@ struct application_retention {
 struct search {
     const struct intake *intake;
     const struct wf_association *association;
-    wf_date day;  /* the first day on which anything may be deleted */
-    bool is_held; /* that day is still to come */
+    wf_date day;     /* the first day on which anything may be deleted */
+    bool is_waiting; /* that day is still to come */
     int affected;
 };
 
-static bool is_set(const struct wf_association *association)
+static bool has_limits(const struct wf_association *association)
 {
     return association->keep_files_months > 0 || association->keep_ratings_months > 0;
 }
@@ -58,7 +58,7 @@ static int64_t sum_of_days(const struct intake *intake)
     const struct wf_policy_book *book = intake->policy.book;
     int64_t days = 1;
     for (int32_t i = 0; i < book->count; i++)
-        days += is_set(&book->associations[i]) ? today_at(intake, &book->associations[i]) : 0;
+        days += has_limits(&book->associations[i]) ? today_at(intake, &book->associations[i]) : 0;
     return days;
 }
 
@@ -87,7 +87,7 @@ int application_retention_first_day(const struct intake *intake,
         g_autofree char *fresh = g_strdup_printf("%s%d", limits, *day);
         if (kept.value.length)
             result = wf_store_forget(store, kept.partition, name, error);
-        if (!result && is_set(association))
+        if (!result && has_limits(association))
             result = wf_store_accepted_secret(store, kept.partition, name, wf_bytes_of(fresh),
                                               &kept.value, error);
     }
@@ -111,22 +111,23 @@ static bool is_over(const struct search *search, const struct read_brief *brief,
     return day != WF_NO_DATE && day <= search->day;
 }
 
-static void look_at(void *context, const char *id, const struct read_brief *brief)
+static void queue_if_due(void *context, const char *id, const struct read_brief *brief)
 {
     struct search *search = context;
     if (!application_state_is_final(brief->state) || brief->is_removed)
         return;
-    struct due due = {.to = {.service = WF_INTAKE, .kind = "application"},
-                      .removal = {brief->since, !is_over(search, brief, false)}};
+    struct due due = {
+        .to = {.service = WF_INTAKE, .kind = "application"},
+        .removal = {.ended = brief->since, .ratings_only = !is_over(search, brief, false)}};
     (void)g_strlcpy(due.to.id, id, sizeof due.to.id);
     if (due.removal.ratings_only && !(brief->has_ratings && is_over(search, brief, true)))
         return;
     search->affected++;
-    if (!search->is_held && is_ours(search->intake, id))
+    if (!search->is_waiting && is_ours(search->intake, id))
         g_array_append_val(search->intake->application->retention->due, due);
 }
 
-static void note_held(GString *held, const struct search *search)
+static void describe_wait(GString *waits, const struct search *search)
 {
     char day[WF_DATE_TEXT];
     wf_date_format(search->day, day);
@@ -134,30 +135,30 @@ static void note_held(GString *held, const struct search *search)
         g_strdup_printf("%s: %d file%s on %s", search->association->id, search->affected,
                         search->affected == 1 ? "" : "s", day);
     /* A long detail is cut off, so associations that will lose applications come first. */
-    if (held->len)
-        g_string_insert(held, search->affected ? 0 : -1, "; ");
-    g_string_insert(held, search->affected ? 0 : -1, note);
+    if (waits->len)
+        g_string_insert(waits, search->affected ? 0 : -1, "; ");
+    g_string_insert(waits, search->affected ? 0 : -1, note);
 }
 
 static int find_due(struct intake *intake, struct wf_error *error)
 {
     const struct wf_policy_book *book = intake->policy.book;
-    g_autoptr(GString) held = g_string_new("");
+    g_autoptr(GString) waits = g_string_new("");
     g_array_set_size(intake->application->retention->due, 0);
     for (int32_t i = 0; i < book->count; i++) {
         const struct wf_association *association = &book->associations[i];
         struct search search = {.intake = intake, .association = association};
         if (application_retention_first_day(intake, association, &search.day, error))
             return -1;
-        if (!is_set(association))
+        if (!has_limits(association))
             continue;
-        search.is_held = search.day > today_at(intake, association);
-        if (read_files_each(intake, association->id, look_at, &search, error))
+        search.is_waiting = search.day > today_at(intake, association);
+        if (read_files_each(intake, association->id, queue_if_due, &search, error))
             return -1;
-        if (search.is_held)
-            note_held(held, &search);
+        if (search.is_waiting)
+            describe_wait(waits, &search);
     }
-    wf_worker_condition(intake->worker, WF_CONDITION_LIMIT_WAITS, held->len ? held->str : NULL);
+    wf_worker_condition(intake->worker, WF_CONDITION_LIMIT_WAITS, waits->len ? waits->str : NULL);
     return 0;
 }
 
@@ -170,8 +171,9 @@ static void submit(const struct intake *intake, const struct due *due)
                         &message.base);
 }
 
-/* Searches after a start, on each new day, and when the rules have changed. */
-static bool is_searched(struct intake *intake, int64_t days)
+/* Searches after a start, on each new day, and when the rules have changed.  False if the search failed, so that the
+ * list of due applications cannot be used. */
+static bool search_if_outdated(struct intake *intake, int64_t days)
 {
     struct application_retention *retention = intake->application->retention;
     struct wf_error error = {0};
@@ -199,7 +201,7 @@ wf_time application_retention_turn(struct intake *intake, wf_time now)
         return retention->next;
     retention->next = now + WF_SECOND;
     if (wf_worker_is_paused(intake->worker) || wf_worker_is_busy(intake->worker) ||
-        wf_worker_is_draining(intake->worker) || !is_searched(intake, sum_of_days(intake)))
+        wf_worker_is_draining(intake->worker) || !search_if_outdated(intake, sum_of_days(intake)))
         return retention->next;
     GArray *due = retention->due;
     for (int i = 0; i < REMOVALS_AT_ONCE && due->len > 0; i++) {
@@ -226,6 +228,8 @@ void application_removal_plan(struct wf_plan *plan, const char *id,
     Endorse__V1__ApplicationRemoval again = ENDORSE__V1__APPLICATION_REMOVAL__INIT;
     if (after->removed_on && before->exam.paper[0])
         application_end_paper(plan, before->exam.paper, before->state);
+    /* Reports what this step deleted.  If it deleted nothing, an erasure has only withdrawn the application, and the
+     * removal is sent again to delete the contents. */
     if (after->removed_on)
         wf_plan_send(plan, WF_MESSAGE_APPLICATION_ERASED, id, &empty.base);
     else if (after->ratings_removed_on)

@@ -1,6 +1,6 @@
 /* The rules for the review of a submitted application: assigning reviewers, taking the decisions that a portal
  * reports, and ending the round.  The decisions that count make a tally, and application_advice() says what the
- * tally amounts to under the edition's rules.  The result of the round (its `mind`) is the coordinator's ruling if
+ * tally amounts to under the edition's rules.  The result of the round is the coordinator's ruling if
  * there is one, or else that advice where reviewers decide.  application_resolve() acts on it: it approves, asks for
  * more information, defers, or notes that the reviewers differ.
  * See SPEC-review.md, "Review". */
@@ -35,7 +35,7 @@ static bool has_part_in_file(const struct application_state *state, const char *
 }
 
 /* A reviewer who is assigned again gets their old slot, so slots do not run out. */
-static int32_t place_for(struct application_state *state, const char *person)
+static int32_t slot_for(struct application_state *state, const char *person)
 {
     for (int32_t i = 0; i < state->reviewer_count; i++) {
         if (strcmp(state->reviewers[i].id, person) == 0)
@@ -52,7 +52,7 @@ struct wf_verdict application_rule_reviewer_assigned(struct application_work *wo
         return application_refuse(APPLICATION_REASON_REVIEWER_TWICE);
     if (has_part_in_file(after, person) || work->event->names_involved)
         return application_refuse(APPLICATION_REASON_CONFLICT);
-    int32_t index = place_for(after, person);
+    int32_t index = slot_for(after, person);
     if (index == APPLICATION_REVIEWERS)
         return application_refuse(APPLICATION_REASON_REVIEWERS_FULL);
     if (index == after->reviewer_count)
@@ -64,7 +64,7 @@ struct wf_verdict application_rule_reviewer_assigned(struct application_work *wo
         application_count_held_review(after);
     }
     memcpy(after->reviewers[index].id, person, sizeof after->reviewers[index].id);
-    application_link(work, ROLE_REVIEWER, index, false);
+    application_link(work, ROLE_REVIEWER, index, /*ended=*/false);
     if (after->state == APPLICATION_SUBMITTED && after->due == 0) {
         application_enter(work, APPLICATION_UNDER_REVIEW);
         application_send_outcome(work, INTAKE_OUTCOME_REVIEW_STARTED)->outcome.reviewer = index;
@@ -87,12 +87,13 @@ struct wf_verdict application_rule_reviewer_withdrawn(struct application_work *w
         is_awaited(&after->reviewers[index]) ||
         (!application_is_exempt_from_later_checks(after) && after->split && !after->pending.kind);
     after->reviewers[index].withdrawn = true;
-    application_link(work, ROLE_REVIEWER, index, true);
+    application_link(work, ROLE_REVIEWER, index, /*ended=*/true);
     if (after->state != APPLICATION_UNDER_REVIEW)
         return wf_applied();
-    /* The remaining reviewers may agree, but removing one must not send out a decision. */
-    int32_t mind = application_round_result(work);
-    if (was_unsettled && mind != DECIDES_NOTHING && mind != DECISIONS_DIFFER &&
+    /* If the remaining reviewers now agree only because this one was removed by staff or dropped, `is_stopped`
+     * leaves the decision to the coordinator.  Removing a reviewer must not send out a decision. */
+    int32_t round_result = application_round_result(work);
+    if (was_unsettled && round_result != DECIDES_NOTHING && round_result != DECISIONS_DIFFER &&
         (application_by_staff(work) || work->event->kind == APPLICATION_EVENT_DROPPED))
         after->is_stopped = true;
     application_resolve(work);
@@ -129,9 +130,9 @@ static int32_t first_reviewer(const struct application_state *state)
 struct wf_verdict application_rule_tick_window(struct application_work *work)
 {
     struct application_state *after = work->after;
-    bool over = application_emerging_over(work);
+    bool emerging_ended = application_emerging_over(work);
     if (after->due == 0 || work->now < after->due)
-        return over ? wf_applied() : wf_ignored();
+        return emerging_ended ? wf_applied() : wf_ignored();
     int32_t reviewer = first_reviewer(after);
     after->due = 0;
     if (reviewer >= 0) {
@@ -307,8 +308,10 @@ int32_t application_advice(const struct wf_edition *edition, const struct applic
 {
     int32_t needed = edition->reviewers > 0 ? edition->reviewers : 1;
     for (int32_t decision = DECIDES_APPROVE; decision <= DECIDES_DEFER; decision++) {
-        bool takes_all = tally->asked > 0 || (edition->consensus && decision == DECIDES_APPROVE);
-        if (tally->of[decision] >= needed && (!takes_all || tally->of[decision] == tally->decided))
+        bool must_be_unanimous =
+            tally->asked > 0 || (edition->consensus && decision == DECIDES_APPROVE);
+        if (tally->of[decision] >= needed &&
+            (!must_be_unanimous || tally->of[decision] == tally->decided))
             return decision;
     }
     return tally->decided >= needed ? DECISIONS_DIFFER : DECIDES_NOTHING;
@@ -323,8 +326,8 @@ bool application_needs_coordinator(const struct application_state *state)
             (state->registration.transfer_from[0] || requirements_is_return(state)));
 }
 
-static int32_t mind_of(const struct wf_association *association,
-                       const struct application_state *state)
+static int32_t round_result_of(const struct wf_association *association,
+                               const struct application_state *state)
 {
     struct application_tally tally = application_count_decisions(state);
     if (state->ruling.decision != DECIDES_NOTHING || tally.decided == 0 || tally.awaited > 0 ||
@@ -332,14 +335,14 @@ static int32_t mind_of(const struct wf_association *association,
         return state->ruling.decision;
     const struct wf_edition *edition = wf_policy_edition(association, tally.last);
     int32_t advice = application_advice(edition, &tally);
-    bool is_theirs =
+    bool reviewers_decide =
         edition->decided_by == WF_DECIDED_BY_REVIEWERS && !application_needs_coordinator(state);
-    return is_theirs || advice == DECISIONS_DIFFER ? advice : DECIDES_NOTHING;
+    return reviewers_decide || advice == DECISIONS_DIFFER ? advice : DECIDES_NOTHING;
 }
 
 int32_t application_round_result(const struct application_work *work)
 {
-    return mind_of(application_association(work), work->after);
+    return round_result_of(application_association(work), work->after);
 }
 
 bool application_lacks_only_grant(const struct intake_policy *policy,
@@ -349,8 +352,8 @@ bool application_lacks_only_grant(const struct intake_policy *policy,
         return state->state == APPLICATION_EXAM_ELIGIBLE && state->exam.step == EXAM_OVER;
     enum application_route route = application_route(policy, state, state->submitted_on);
     return route == ROUTE_EXAM || route == ROUTE_REGISTRY ||
-           mind_of(wf_policy_association(policy->book, state->registration.association), state) ==
-               DECIDES_APPROVE;
+           round_result_of(wf_policy_association(policy->book, state->registration.association),
+                           state) == DECIDES_APPROVE;
 }
 
 void application_resolve(struct application_work *work)

@@ -53,6 +53,8 @@ static json_t *cards_of(struct intake *intake, const char *id, struct wf_error *
     return json_incref(cards);
 }
 
+/* Sets `*is_twin` if any card in `ours` matches any card of the person `id`, and never clears it.  The one loop runs
+ * over all pairs.  Returns -1 if the cards cannot be read. */
 static int compare(struct intake *intake, const json_t *ours, const char *id, bool *is_twin,
                    struct wf_error *error)
 {

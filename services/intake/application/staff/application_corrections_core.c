@@ -146,8 +146,8 @@ struct wf_verdict application_rule_fee_refunded(struct application_work *work)
     struct application_fee *fee = &work->after->fees[index];
     if (refund->is_undone)
         return undo_refunds(work, fee);
-    bool is_file_act = refund->by[0]; /* A portal's refund may have any earlier date. */
-    if (is_file_act && (refund->amount_minor == 0 || refund->on == WF_NO_DATE ||
+    bool is_by_staff = refund->by[0]; /* A portal's refund may have any earlier date. */
+    if (is_by_staff && (refund->amount_minor == 0 || refund->on == WF_NO_DATE ||
                         (fee->paid_on != WF_NO_DATE && refund->on < fee->paid_on)))
         return application_refuse(APPLICATION_REASON_REFUND_UNCLEAR);
     if (application_is_ahead(work, refund->on))
@@ -160,13 +160,14 @@ struct wf_verdict application_rule_fee_refunded(struct application_work *work)
     fee->refunds =
         wf_refunds_with(&money, refund->on == WF_NO_DATE ? application_today(work) : refund->on,
                         refund->amount_minor, refund->is_of_set_aside);
+    /* The part of this refund that comes out of the fee, and not out of what was set aside. */
     int64_t of_fee = refund->amount_minor -
                      (wf_refunds_set_aside(&fee->refunds) - wf_refunds_set_aside(&money.refunds));
     fee->refunded_minor += refund->amount_minor;
     fee->refunded_on = refund->on;
-    if (is_file_act && is_settled(work->after, fee)) {
+    if (is_by_staff && is_settled(work->after, fee)) {
         fee->repaid_late_minor += of_fee;
-    } else if (is_file_act && of_fee > 0) {
+    } else if (is_by_staff && of_fee > 0) {
         fee->repaid_minor += of_fee;
         application_require_recheck(work->after);
     }
@@ -182,6 +183,7 @@ struct wf_verdict application_rule_fee_returned(struct application_work *work)
     if (index < 0)
         return application_refuse(APPLICATION_REASON_FEE_UNKNOWN);
     struct application_fee *fee = &work->after->fees[index];
+    /* Nothing changes if a returned check is returned again, or if there is no return to undo. */
     if ((fee->returned_on == 0) == returned->is_undone)
         return application_unchanged(work, APPLICATION_REASON_KNOWN);
     if (!returned->is_undone) {
@@ -418,10 +420,10 @@ bool application_revokes(const struct application_work *work)
 void application_undecide(struct application_work *work)
 {
     struct application_state *after = work->after;
-    bool is_over = application_state_is_final(after->state);
-    if (is_over || after->state == APPLICATION_EMERGING)
+    bool was_final = application_state_is_final(after->state);
+    if (was_final || after->state == APPLICATION_EMERGING)
         application_push(work, APPLICATION_UNGRANT)->ungrant.endorsed_on = after->decided_on;
-    if (is_over && after->registration.returning)
+    if (was_final && after->registration.returning)
         after->trust = SPANS_OWN_GRANT;
     if (after->state == APPLICATION_DEFERRED)
         after->deferred_on = 0;
@@ -431,7 +433,7 @@ void application_undecide(struct application_work *work)
     after->emerging_ends = 0;
     after->emerging_until = after->decided_on = after->eligible_until = WF_NO_DATE;
     application_enter(work, APPLICATION_UNDER_REVIEW);
-    if (is_over)
+    if (was_final)
         application_relink_people(work);
     else
         application_ask_again(work);
@@ -455,14 +457,14 @@ struct wf_verdict application_rule_decision_withdrawn(struct application_work *w
         return wf_applied();
     }
     struct application_reviewer *reviewer = &after->reviewers[index];
-    int32_t mind = application_round_result(work);
+    int32_t result_before = application_round_result(work);
     reviewer->decision = DECIDES_NOTHING;
     reviewer->decided_on = WF_NO_DATE;
     memset(reviewer->reasons, 0, sizeof reviewer->reasons);
     after->split = false;
     application_corrected(work);
     if (after->state != APPLICATION_UNDER_REVIEW) {
-        if (application_round_result(work) == mind)
+        if (application_round_result(work) == result_before)
             return wf_applied(); /* the other reviewers reach the same result */
         application_undecide(work);
         application_mail(work, APPLICATION_MAIL_CORRECTED, application_today(work));

@@ -57,6 +57,7 @@ static void put_object(json_t *entry, const struct application_event *event,
     else if (kind == APPLICATION_EVENT_ENTRY_WITHDRAWN || kind == APPLICATION_EVENT_ENTRY ||
              kind == APPLICATION_EVENT_ENTRY_RESTORED)
         put_text(entry, "item", is->entry.id);
+    /* Marks the acts that take something back under the same kind of event as the act itself. */
     if (((kind == APPLICATION_EVENT_NUDGE || kind == APPLICATION_EVENT_DISCOUNT) &&
          is->act.is_undone) ||
         ((kind == APPLICATION_EVENT_FEE_REFUNDED || kind == APPLICATION_EVENT_FEE_RETURNED) &&
@@ -86,7 +87,7 @@ static void put_letters(json_t *entry, const struct application_effects *effects
 
 /* Logs the reviewers' words that this step sends to the applicant; the state does not record
  * that. */
-static void put_words_told(json_t *entry, const struct application_news *news)
+static void put_words_sent(json_t *entry, const struct application_news *news)
 {
     const struct application_state *after = news->after;
     const char *words[APPLICATION_VOICES];
@@ -130,6 +131,7 @@ static void keep(const struct application_news *news, const struct application_e
     if (json_object_get(entry, "former_advisor"))
         member = g_strdup_printf("advisor:%" G_GUINT64_FORMAT,
                                  (guint64)wf_plan_version(news->outcomes->plan));
+    /* The topics after NOTICE_ANSWER are questions.  They and their answers have a ring of their own. */
     if (wf_number_in(entry, "topic") > NOTICE_ANSWER)
         member = g_strdup_printf("message:%d", news->after->message_count % LOG_MESSAGES);
     if (json_object_get(entry, "request"))
@@ -174,7 +176,7 @@ void application_log_plan(const struct application_news *news,
         put_text(entry, "former_advisor", before->advisor);
     put_typed(entry, news, event);
     put_letters(entry, news->effects, event);
-    put_words_told(entry, news);
+    put_words_sent(entry, news);
     if (json_object_size(entry) > 0)
         keep(news, event, entry);
     json_decref(entry);

@@ -144,6 +144,8 @@ static bool is_answer(const Endorse__V1__FileAct *act)
     return strcmp(act->item_id, "answer") == 0 && act->reviewer_id[0];
 }
 
+/* Decodes an advisor's comment on the section `item_id`.  If that is "answer", the act answers the applicant's
+ * question instead, and becomes a notice. */
 static void fill_advice(struct wf_payload_reader *reader, const Endorse__V1__FileAct *from,
                         struct application_event *event)
 {
@@ -176,7 +178,7 @@ static void fill_exam(struct wf_payload_reader *reader, const Endorse__V1__FileA
     event->is.correction.part = parts_passed(from->requirement);
 }
 
-/* The item "retake" takes back a retake, and no item the results from elsewhere. */
+/* With the item "retake", the act calls off a retake.  Otherwise it takes back the results from elsewhere. */
 static void fill_exam_undone(struct wf_payload_reader *reader, const Endorse__V1__FileAct *from,
                              struct application_event *event)
 {
@@ -300,7 +302,10 @@ static bool is_private(const struct application_news *news, const struct applica
            kind == APPLICATION_EVENT_ADVICE;
 }
 
-static void tell_act(const struct application_news *news, const struct application_event *event)
+/* Tells the portal what staff did, unless the act is private or changed nothing.  A held act is reported on the tick
+ * that releases it, in the name of whoever made it. */
+static void report_act_to_portal(const struct application_news *news,
+                                 const struct application_event *event)
 {
     const struct application_pending *released = &news->before->pending;
     enum application_event_id kind = event->kind;
@@ -324,13 +329,13 @@ static void tell_act(const struct application_news *news, const struct applicati
 void application_notify_of_staff(const struct application_news *news,
                                  const struct application_event *event)
 {
-    tell_act(news, event);
+    report_act_to_portal(news, event);
     for (int32_t i = 0; i < news->after->reviewer_count; i++) {
-        bool was = application_awaits_reviewer(news->policy, news->before, i),
-             is = application_awaits_reviewer(news->policy, news->after, i);
-        if (is && !was)
-            application_note_review(news->outcomes->plan, news->after, i, false);
-        else if (was && !is)
+        bool was_awaited = application_awaits_reviewer(news->policy, news->before, i),
+             is_awaited = application_awaits_reviewer(news->policy, news->after, i);
+        if (is_awaited && !was_awaited)
+            application_note_review(news->outcomes->plan, news->after, i, /*is_reminder=*/false);
+        else if (was_awaited && !is_awaited)
             note_review_over(news, event, i);
     }
 }

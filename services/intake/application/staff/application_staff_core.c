@@ -29,6 +29,8 @@ static struct application_rater *rater_of(struct application_work *work)
     return is_known ? &work->after->raters[request - 1] : NULL;
 }
 
+/* Discounts a completed rating, or undoes that.  With `makes_way`, a discounted paper rating is also marked
+ * `replaced`, so that its rater can rate again. */
 struct wf_verdict application_rule_discount(struct application_work *work)
 {
     struct application_rater *rater = rater_of(work);
@@ -42,7 +44,7 @@ struct wf_verdict application_rule_discount(struct application_work *work)
     bool makes_way = discounted && work->event->is.act.makes_way && rater->kept_by[0];
     if (rater->discounted == discounted && (rater->replaced || !makes_way))
         return application_unchanged(work, APPLICATION_REASON_KNOWN);
-    /* A rater counts only once, so the paper rating that replaced this one is now discounted. */
+    /* A rater counts only once.  If this rating had made way for another on paper, that other one is discounted now. */
     int32_t other = rater->replaced ? application_find_rater(work->after, rater->id) : -1;
     if (other >= 0) {
         if (!work->after->raters[other].kept_by[0])
@@ -126,10 +128,11 @@ struct application_reminded application_whom_to_remind(const struct intake_polic
     struct application_needs needs = application_needs(policy, state, now);
     bool is_up_to_raters = whom.raters && needs.ratings && !needs.applicant;
     struct requirement_list list;
-    bool is_up_to_staff = state->by_applicant && !owes_answer(state) &&
-                          application_judge(policy, state, now, &list) &&
-                          application_count_waiting(policy, state, now, true, &list) &&
-                          requirements_met(&list);
+    bool is_up_to_staff =
+        state->by_applicant && !owes_answer(state) &&
+        application_judge(policy, state, now, &list) &&
+        application_count_waiting(policy, state, now, /*with_questions=*/true, &list) &&
+        requirements_met(&list);
     bool owes_draft = application_is_draft(state->state) && !is_up_to_raters && !is_up_to_staff;
     whom.applicant = !is_quiet && (owes_exam || owes_draft);
     /* Raters who are not needed are skipped, unless no one else is left.  Refusing that reminder
@@ -192,27 +195,28 @@ struct wf_verdict application_rule_nudge(struct application_work *work)
 
 struct wf_verdict application_rule_advice(struct application_work *work)
 {
-    const struct application_advising *said = &work->event->is.advice;
+    const struct application_advising *comment = &work->event->is.advice;
     struct application_state *after = work->after;
-    struct application_advice *advice = &after->advice[said->section];
+    struct application_advice *advice = &after->advice[comment->section];
     const char *by = wf_staff_account(work->event->meta.actor), *words = work->event->words;
-    if (!after->advisor[0] || strcmp(said->advisor, after->advisor) != 0)
+    if (!after->advisor[0] || strcmp(comment->advisor, after->advisor) != 0)
         return application_refuse(APPLICATION_REASON_NOT_ADVISOR);
-    if (said->digest == advice->digest)
+    if (comment->digest == advice->digest)
         return application_unchanged(work, APPLICATION_REASON_KNOWN);
+    /* If no letter is waiting, this comment starts a new one, and the earlier comments are no longer news. */
     for (int32_t i = 0; after->advice_at == 0 && i < after->advice_count; i++)
         after->advice[i].is_news = false;
     memset(advice, 0, sizeof *advice);
     after->advice_at = work->now + APPLICATION_UNDO_WINDOW;
     if (!words)
         return wf_applied();
-    advice->digest = said->digest;
+    advice->digest = comment->digest;
     advice->on = application_today(work);
     advice->is_news = true;
     memcpy(advice->by, by, strlen(by));
     memcpy(advice->words, words, strlen(words));
-    if (after->advice_count <= said->section)
-        after->advice_count = said->section + 1;
+    if (after->advice_count <= comment->section)
+        after->advice_count = comment->section + 1;
     return wf_applied();
 }
 

@@ -91,7 +91,8 @@ bool application_judge(const struct intake_policy *policy, const struct applicat
     return application_judge_on(policy, state, WF_NO_DATE, now, list);
 }
 
-/* Emerging status is granted only once, so the next submission must be complete. */
+/* Whether the list is met, in full or enough for emerging status, and sets `partial` in the second case.  Emerging
+ * status is granted only once, so the next submission must be complete. */
 static bool is_enough(struct application_work *work, const struct requirement_list *list)
 {
     const struct wf_association *association = application_association(work);
@@ -171,12 +172,12 @@ static bool is_judged_by_decision(const struct application_work *work)
 
 /* Judges a submission again at its approval.  A requirement may be met as of either day, so a later
  * payment counts, and so does a membership that ran out during the review. */
-static bool judge_again(const struct application_work *work, wf_date on, bool is_spared,
+static bool judge_again(const struct application_work *work, wf_date on, bool is_exempt,
                         struct requirement_list *list)
 {
     if (!judge_by(work, work->after->submitted_on, on, false, list))
         return false;
-    if (!is_spared && !is_judged_by_decision(work))
+    if (!is_exempt && !is_judged_by_decision(work))
         also_judge_on(work, work->after->submitted_on, list);
     return true;
 }
@@ -358,16 +359,16 @@ enum { ANSWERS_TAKE = 10 * WF_MINUTE };
 /* Whether someone's record has not answered yet, so that a missing fact may be on its way. */
 static bool awaits_a_record(const struct application_state *state)
 {
-    bool silent = !state->member_known;
+    bool awaits = !state->member_known;
     FOR_EACH (rater, raters, state)
-        silent |= !rater->asked && rater->state == RATING_IS_REQUESTED;
+        awaits |= !rater->asked && rater->state == RATING_IS_REQUESTED;
     FOR_EACH (provider, providers, state)
-        silent |= !provider->known;
-    return silent;
+        awaits |= !provider->known;
+    return awaits;
 }
 
-static void tell_of_form(struct application_work *work, enum intake_outcome outcome,
-                         enum application_reason_id reason)
+static void send_form_outcome(struct application_work *work, enum intake_outcome outcome,
+                              enum application_reason_id reason)
 {
     const struct application_form *form = &work->after->form;
     struct application_effect *effect = application_push(work, APPLICATION_SEND_OUTCOME);
@@ -383,8 +384,9 @@ struct wf_verdict application_judge_form(struct application_work *work, struct w
     struct application_state *after = work->after;
     struct application_form *form = &after->form;
     struct requirement_list list;
-    bool waits = after->state == APPLICATION_SUBMITTED || after->state == APPLICATION_UNDER_REVIEW;
-    if (after->partial && waits && verdict.step == WF_APPLIED &&
+    bool is_with_reviewers =
+        after->state == APPLICATION_SUBMITTED || after->state == APPLICATION_UNDER_REVIEW;
+    if (after->partial && is_with_reviewers && verdict.step == WF_APPLIED &&
         judge(work, after->submitted_on, &list))
         after->partial = !requirements_met(&list); /* what was missing may have come in */
     bool is_late = form->notify_by != 0 && work->now >= form->notify_by;
@@ -395,10 +397,12 @@ struct wf_verdict application_judge_form(struct application_work *work, struct w
         accept(work, &list);
         return wf_applied();
     }
+    /* An incomplete submission is reported once: when all records have answered, or at `notify_by`.  It keeps
+     * waiting. */
     if (form->notify_by == 0 || (!is_late && awaits_a_record(after)))
         return verdict;
     form->notify_by = 0;
-    tell_of_form(work, INTAKE_OUTCOME_EVENT_REFUSED, APPLICATION_REASON_INCOMPLETE);
+    send_form_outcome(work, INTAKE_OUTCOME_EVENT_REFUSED, APPLICATION_REASON_INCOMPLETE);
     return wf_applied();
 }
 
@@ -438,7 +442,7 @@ struct wf_verdict application_rule_submission(struct application_work *work)
     if (application_by_hand(work))
         return submit_by_hand(work, on);
     if (after->form.notify_by != 0) /* the earlier submission has had no answer */
-        tell_of_form(work, INTAKE_OUTCOME_EVENT_UNCHANGED, APPLICATION_REASON_REPLACED);
+        send_form_outcome(work, INTAKE_OUTCOME_EVENT_UNCHANGED, APPLICATION_REASON_REPLACED);
     memset(&after->form, 0, sizeof after->form);
     after->form.on = on;
     after->form.amends = amends;
