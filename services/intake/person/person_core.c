@@ -73,23 +73,23 @@ static person_rule *const cells[PERSON_EVENT_COUNT][PERSON_STATE_COUNT] = {
 #undef WF_CELLS
 };
 
-/* SAID: the event states a fact about the person, so sending it twice changes nothing.  SHARED:
+/* STATES_FACT: the event states a fact about the person, so sending it twice changes nothing.  SHARED:
  * records that were joined into this one get a copy of the change. */
-enum { SAID = 1, SHARED = 2 };
-static const int meaning[PERSON_EVENT_COUNT] = {
-    [PERSON_EVENT_NAME] = SAID | SHARED,
-    [PERSON_EVENT_ADDRESS] = SAID | SHARED,
-    [PERSON_EVENT_RESIDENCE] = SAID | SHARED,
-    [PERSON_EVENT_LANGUAGE] = SAID | SHARED,
-    [PERSON_EVENT_PROFILE] = SAID | SHARED,
-    [PERSON_EVENT_MEMBERSHIP_VERIFIED] = SAID | SHARED,
-    [PERSON_EVENT_MEMBERSHIP_EXPIRED] = SAID | SHARED,
-    [PERSON_EVENT_ENROLLED] = SAID | SHARED,
-    [PERSON_EVENT_VERIFIED] = SAID | SHARED,
-    [PERSON_EVENT_RECOGNIZED] = SAID | SHARED,
-    [PERSON_EVENT_DEATH] = SAID | SHARED,
-    [PERSON_EVENT_CONTACT] = SAID,
-    [PERSON_EVENT_ACTIVITY] = SAID,
+enum { STATES_FACT = 1, SHARED = 2 };
+static const int event_traits[PERSON_EVENT_COUNT] = {
+    [PERSON_EVENT_NAME] = STATES_FACT | SHARED,
+    [PERSON_EVENT_ADDRESS] = STATES_FACT | SHARED,
+    [PERSON_EVENT_RESIDENCE] = STATES_FACT | SHARED,
+    [PERSON_EVENT_LANGUAGE] = STATES_FACT | SHARED,
+    [PERSON_EVENT_PROFILE] = STATES_FACT | SHARED,
+    [PERSON_EVENT_MEMBERSHIP_VERIFIED] = STATES_FACT | SHARED,
+    [PERSON_EVENT_MEMBERSHIP_EXPIRED] = STATES_FACT | SHARED,
+    [PERSON_EVENT_ENROLLED] = STATES_FACT | SHARED,
+    [PERSON_EVENT_VERIFIED] = STATES_FACT | SHARED,
+    [PERSON_EVENT_RECOGNIZED] = STATES_FACT | SHARED,
+    [PERSON_EVENT_DEATH] = STATES_FACT | SHARED,
+    [PERSON_EVENT_CONTACT] = STATES_FACT,
+    [PERSON_EVENT_ACTIVITY] = STATES_FACT,
     [PERSON_EVENT_VERIFIED_WITHDRAWN] = SHARED,
     [PERSON_EVENT_STANDING_CHANGED] = SHARED,
     [PERSON_EVENT_SANCTION_TOLD] = SHARED,
@@ -100,7 +100,8 @@ static const int meaning[PERSON_EVENT_COUNT] = {
     [PERSON_EVENT_IMPORT_UNDONE] = SHARED,
 };
 
-/* True if the event changed nothing but `keeper`, `known`, or `state`. */
+/* True if the event changed nothing but `keeper`, `known`, or `state`.  It sets those three back for the
+ * comparison, and then restores them. */
 static bool says_nothing_new(const struct person_state *before, struct person_state *after)
 {
     struct person_portal keeper;
@@ -111,15 +112,15 @@ static bool says_nothing_new(const struct person_state *before, struct person_st
     memcpy(after->keeper, before->keeper, sizeof after->keeper);
     after->state = before->state;
     /* States start zeroed and are copied whole, so their padding is equal. */
-    bool is_same = wf_sparse_equal(&person_layout, before, after);
+    bool is_unchanged = wf_sparse_equal(&person_layout, before, after);
     memcpy(after->keeper, keeper.portal, sizeof after->keeper);
     after->state = state;
     after->known = known;
-    return is_same;
+    return is_unchanged;
 }
 
 /* Tells the keeper that its name or address was corrected, or it would send the old one again. */
-static void tell_keeper(struct person_work *work)
+static void notify_keeper(struct person_work *work)
 {
     const char *keeper = work->after->keeper;
     bool is_notified = !keeper[0];
@@ -133,23 +134,26 @@ static void tell_keeper(struct person_work *work)
 /* After an act of staff or an applicant: notifies the association's portals if the act took effect,
  * and gives a new record to that association.  See SPEC.md, "Acts of staff". */
 static void finish_staff_act(struct person_work *work, const struct person_state *before,
-                             bool is_same)
+                             bool is_unchanged)
 {
     const struct person_event *event = work->event;
     char association[STAFF_SCOPE_MAX + 1];
-    bool waits = event->kind == PERSON_EVENT_SCHEDULED || event->kind == PERSON_EVENT_ERASURE;
-    if (waits || !wf_actor_association(person_actor_of(event), association)[0])
+    bool is_erasure = event->kind == PERSON_EVENT_SCHEDULED || event->kind == PERSON_EVENT_ERASURE;
+    if (is_erasure || !wf_actor_association(person_actor_of(event), association)[0])
         return;
-    if (event->kind == PERSON_EVENT_FACT_REFUSED ? event->is.refusal.applied : !is_same)
+    /* PERSON_EVENT_FACT_REFUSED is renewal's answer to an act, and its `applied` says whether the act took effect. */
+    if (event->kind == PERSON_EVENT_FACT_REFUSED ? event->is.refusal.applied : !is_unchanged)
         person_notify_portals(work, PERSON_NOTIFY_STAFF_ACT, 0, association);
-    bool says_who = event->kind == PERSON_EVENT_NAME || event->kind == PERSON_EVENT_ADDRESS ||
-                    (event->kind == PERSON_EVENT_IMPORT_UNDONE &&
-                     !person_is_same_text(&before->email, &work->after->email));
-    if (!is_same && says_who)
-        tell_keeper(work);
+    bool changes_identity = event->kind == PERSON_EVENT_NAME ||
+                            event->kind == PERSON_EVENT_ADDRESS ||
+                            (event->kind == PERSON_EVENT_IMPORT_UNDONE &&
+                             !person_is_same_text(&before->email, &work->after->email));
+    if (!is_unchanged && changes_identity)
+        notify_keeper(work);
     if (!before->keeper[0] && before->portal_count == 0 && work->after->state == PERSON_KNOWN)
         person_remember_portal(work->after, association, STAFF_ACTOR);
-    if (wf_is_applicant(event->meta.actor) && !is_same &&
+    /* An applicant who changes someone else's record has named that person as a rater or a provider. */
+    if (wf_is_applicant(event->meta.actor) && !is_unchanged &&
         strcmp(wf_applicant_person(event->meta.actor), event->meta.self.id) != 0)
         person_note_helper(work, "", association);
 }
@@ -159,27 +163,28 @@ static void finish_staff_act(struct person_work *work, const struct person_state
 static void finish(struct person_work *work, const struct person_state *before)
 {
     struct person_state *after = work->after;
-    int what = meaning[work->event->kind];
+    int traits = event_traits[work->event->kind];
     if (person_only_reads(after)) /* an invited exam reader is hidden from all associations */
         return;
     person_note_time(work);
     person_follow_import(work);
     person_follow_address(work, before);
-    bool is_same = says_nothing_new(before, after);
+    bool is_unchanged = says_nothing_new(before, after);
     person_note_admitted(work, before);
-    if (!is_same && work->event->kind == PERSON_EVENT_CONTACT) /* redaction needs these */
+    if (!is_unchanged && work->event->kind == PERSON_EVENT_CONTACT) /* redaction needs these */
         person_touch_papers(work);
     person_track_import_changes(work, before);
-    if (is_same && what & SAID && before->state != PERSON_JOINED &&
+    if (is_unchanged && traits & STATES_FACT && before->state != PERSON_JOINED &&
         person_portal_finding(after, work->event->meta.actor) != PERSON_DIFFERENT) {
         memset(work->effects->list, 0, (size_t)work->effects->count * sizeof *work->effects->list);
         work->effects->count = 0;
         person_push(work, PERSON_NOTIFY_UNCHANGED, 0);
     }
-    if (((!is_same && what & SHARED) || after->known.hold_count != before->known.hold_count) &&
+    if (((!is_unchanged && traits & SHARED) ||
+         after->known.hold_count != before->known.hold_count) &&
         after->other_count > 0)
         person_push(work, PERSON_SEND_OTHERS, 0);
-    finish_staff_act(work, before, is_same);
+    finish_staff_act(work, before, is_unchanged);
     person_follow_providers(work);
     if (after->state == PERSON_ERASED)
         person_forget_replaced(after);
@@ -209,21 +214,21 @@ struct wf_verdict person_step(const void *policy, const void *before, const void
     enum person_reason_id reason = person_admit(person, work.event);
     if (reason == PERSON_REASON_NONE && person_undo_follows_join(work.event))
         reason = PERSON_REASON_JOINED_STAYS;
-    bool is_compared =
+    bool is_only_compared =
         reason == PERSON_REASON_OTHER_PORTAL &&
         (work.event->kind == PERSON_EVENT_NAME || work.event->kind == PERSON_EVENT_ADDRESS);
-    if (reason != PERSON_REASON_NONE && !is_compared)
+    if (reason != PERSON_REASON_NONE && !is_only_compared)
         return person_refuse(reason);
     wf_sparse_copy(&person_layout, after, person);
-    if (!is_compared && person_is_outdated(&work)) {
+    if (!is_only_compared && person_is_outdated(&work)) {
         person_push(&work, PERSON_NOTIFY_UNCHANGED, 0)->is_outdated = true;
         return wf_applied();
     }
-    struct wf_verdict verdict =
-        is_compared ? person_compare_only(&work) : cells[work.event->kind][person->state](&work);
+    struct wf_verdict verdict = is_only_compared ? person_compare_only(&work)
+                                                 : cells[work.event->kind][person->state](&work);
     if (verdict.step != WF_APPLIED)
         wf_sparse_clear(&person_layout, after);
-    else if (!is_compared)
+    else if (!is_only_compared)
         finish(&work, before);
     else if (person->other_count > 0)
         person_push(&work, PERSON_SEND_OTHERS, 0);

@@ -24,6 +24,7 @@
 #include <string.h>
 
 enum { PERSON_ARENA = 64 * 1024 };
+enum { LONG_AGO = 1 }; /* a wf_date before any membership */
 #define FROM_OUTSIDE (WF_FROM_PORTAL | WF_FROM_ENDORSECTL | WF_FROM_STAFF | WF_FROM_GATEWAY)
 
 typedef void decode_f(struct wf_payload_reader *reader, const ProtobufCMessage *payload,
@@ -283,9 +284,9 @@ DECODING(verified_withdrawn, EndorsementWithdrawn)
 
 DECODING(recognized, PersonRecognized)
 {
-    struct person_recognition *told = &event->is.recognized.entry;
-    PAYLOAD_FIELD(reader, told->association, person_recognized, from, association);
-    PAYLOAD_FIELD(reader, told->as, person_recognized, from, endorsed_id);
+    struct person_recognition *recognition = &event->is.recognized.entry;
+    PAYLOAD_FIELD(reader, recognition->association, person_recognized, from, association);
+    PAYLOAD_FIELD(reader, recognition->as, person_recognized, from, endorsed_id);
     event->is.recognized.is_undone = from->is_undone;
 }
 
@@ -417,7 +418,7 @@ DECODING(import_undone, ImportUndone)
     PAYLOAD_FIELD(reader, event->is.fact.association, import_undone, from, association);
     PAYLOAD_FIELD(reader, event->is.fact.import, import_undone, from, import_id);
     event->is.fact.part = (int32_t)from->part;
-    event->is.fact.until = 1;
+    event->is.fact.until = LONG_AGO;
 }
 
 DECODING(bounced, MailReported)

@@ -32,9 +32,8 @@
 
 #include "person_texts.def"
 
-enum {
-    UNFOLDED_HOURS_MAX = 128
-}; /* more entries may not fit a PersonSaid unless they are compressed */
+/* More entries than this may not fit a PersonSaid unless they are compressed. */
+enum { UNFOLDED_HOURS_MAX = 128 };
 
 struct person_planning {
     struct outcome_plan outcomes;
@@ -100,7 +99,8 @@ static void fill_recognized(struct facts *facts, const struct person_state *stat
     }
 }
 
-static void fill(struct facts *facts, const struct person_planning *person, const char *association)
+static void fill_facts(struct facts *facts, const struct person_planning *person,
+                       const char *association)
 {
     const struct person_state *state = person->after;
     const struct person_enrolment *enrolment = person_enrolment_at(state, association);
@@ -147,16 +147,16 @@ static void filter_linked_periods(Endorse__V1__PersonFacts *facts, const struct 
                                   Endorse__V1__EndorsedSpan *kept[static PERSON_SPANS])
 {
     const Endorse__V1__PersonFacts all = *facts;
-    bool helps = link->role == LINKED_RATER || link->role == LINKED_PROVIDER;
+    bool is_rater_or_provider = link->role == LINKED_RATER || link->role == LINKED_PROVIDER;
     facts->endorsed = kept;
     facts->n_endorsed = facts->n_recognized = 0;
     for (size_t i = 0; i < all.n_endorsed && i < PERSON_SPANS; i++) {
         const char *at = all.endorsed[i]->linked_at;
         if (!at[0] || link->role == LINKED_SUPERVISED ||
-            (helps && strcmp(at, link->association) == 0))
+            (is_rater_or_provider && strcmp(at, link->association) == 0))
             kept[facts->n_endorsed++] = all.endorsed[i];
     }
-    for (size_t i = 0; helps && i < all.n_recognized; i++) {
+    for (size_t i = 0; is_rater_or_provider && i < all.n_recognized; i++) {
         if (strcmp(all.recognized[i]->association, link->association) != 0)
             continue;
         facts->recognized = &all.recognized[i];
@@ -168,7 +168,7 @@ void person_send_facts(struct wf_plan *plan, const Endorse__V1__PersonFacts *fac
                        const struct person_link *link)
 {
     Endorse__V1__PersonFacts message = *facts;
-    Endorse__V1__ProviderTold told = ENDORSE__V1__PROVIDER_TOLD__INIT;
+    Endorse__V1__ProviderTold periods = ENDORSE__V1__PROVIDER_TOLD__INIT;
     Endorse__V1__EndorsedSpan *kept[PERSON_SPANS];
     filter_linked_periods(&message, link, kept);
     message.unchecked_at = (char *)""; /* An application gets its own association's answer. */
@@ -178,13 +178,13 @@ void person_send_facts(struct wf_plan *plan, const Endorse__V1__PersonFacts *fac
         break;
     case LINKED_SUPERVISED:
     case LINKED_RECOGNIZED:
-        told.provider_id = facts->person_id;
-        told.endorsed = message.endorsed;
-        told.n_endorsed = message.n_endorsed;
-        told.unchecked_at = facts->unchecked_at;
-        told.linked_at = (char *)link->association;
-        told.continues_as = link->association[0] ? facts->continues_as : (char *)"";
-        wf_plan_send(plan, WF_MESSAGE_PROVIDER_TOLD, link->application, &told.base);
+        periods.provider_id = facts->person_id;
+        periods.endorsed = message.endorsed;
+        periods.n_endorsed = message.n_endorsed;
+        periods.unchecked_at = facts->unchecked_at;
+        periods.linked_at = (char *)link->association;
+        periods.continues_as = link->association[0] ? facts->continues_as : (char *)"";
+        wf_plan_send(plan, WF_MESSAGE_PROVIDER_TOLD, link->application, &periods.base);
         break;
     default:
         message.role = (Endorse__V1__LinkRole)link->role;
@@ -205,6 +205,7 @@ void person_send_moved(struct wf_plan *plan, const char *person, const struct pe
     wf_plan_send(plan, WF_MESSAGE_RATER_ADDRESS_CHANGED, link->application, &message.base);
 }
 
+/* Returns the record's link at `index`.  A negative index means the link that the event itself carries. */
 static const struct person_link *link_of(const struct person_planning *person, int32_t index)
 {
     if (index >= 0)
@@ -277,11 +278,11 @@ static void fill_applicant(struct facts *facts, struct person_planning *person,
         ask_about_sanction(person, link->association);
 }
 
-static void person_tell_facts(struct person_planning *person, const struct person_effect *effect)
+static void send_facts_to_link(struct person_planning *person, const struct person_effect *effect)
 {
     const struct person_link *link = link_of(person, effect->index);
     struct facts facts;
-    fill(&facts, person, link->association);
+    fill_facts(&facts, person, link->association);
     if (person->event->kind == PERSON_EVENT_LINKED)
         facts.message.asked = person->event->is.linked.asked;
     /* A new rater counts as dead whichever association recorded it, since no email reaches them. */
@@ -294,35 +295,36 @@ static void person_tell_facts(struct person_planning *person, const struct perso
 
 /* After the Undo of a death, reopens an application that the death had ended.  The application then
  * subscribes again and gets the remaining facts. */
-static void person_tell_closed(struct person_planning *person, const struct person_effect *effect)
+static void reopen_application(struct person_planning *person, const struct person_effect *effect)
 {
     struct person_link link = {.role = LINKED_APPLICANT};
     struct facts facts;
     memcpy(link.application, effect->portal, sizeof link.application);
     memcpy(link.association, effect->association, sizeof link.association);
-    fill(&facts, person, link.association);
+    fill_facts(&facts, person, link.association);
     drop_unfit_spans(&facts, person->after, link.association, false);
     person_send_facts(person->outcomes.plan, &facts.message, &link);
 }
 
-static void person_tell_moved(struct person_planning *person, const struct person_effect *effect)
+static void send_address_change(struct person_planning *person, const struct person_effect *effect)
 {
     const struct person_link *link = link_of(person, effect->index);
     person_send_moved(person->outcomes.plan, person->id, link,
                       person_is_erased_at(person->after, link->association));
 }
 
-static void person_tell_touched(struct person_planning *person, const struct person_effect *effect)
+static void notify_paper(struct person_planning *person, const struct person_effect *effect)
 {
     struct facts facts;
-    fill(&facts, person, link_of(person, effect->index)->association);
+    fill_facts(&facts, person, link_of(person, effect->index)->association);
     send_touched(person->outcomes.plan, &facts.message, link_of(person, effect->index)->application,
                  effect->categories != 0);
 }
 
 /* ---- pages ---- */
 
-static void tell_page(struct person_planning *person, int32_t page, Endorse__V1__LinksTold *message)
+static void send_to_page(struct person_planning *person, int32_t page,
+                         Endorse__V1__LinksTold *message)
 {
     char id[WF_ID_MAX + 1];
     page_id(person->id, page, id);
@@ -341,29 +343,30 @@ static void person_keep_on_page(struct person_planning *person, const struct per
     linked.ended = person->event->kind == PERSON_EVENT_LINKED ? person->event->is.linked.ended
                                                               : person->event->is.asked.ended;
     message.link = &linked;
-    tell_page(person, effect->page, &message);
+    send_to_page(person, effect->page, &message);
 }
 
-static void person_tell_pages(struct person_planning *person, const struct person_effect *effect)
+static void notify_pages(struct person_planning *person, const struct person_effect *effect)
 {
     Endorse__V1__LinksTold message = ENDORSE__V1__LINKS_TOLD__INIT;
     struct facts facts;
-    fill(&facts, person, effect->association);
+    fill_facts(&facts, person, effect->association);
     message.facts = &facts.message;
     message.association = (char *)effect->association;
+    /* Bit 0 of `categories` means that the address has changed.  The other bits are the roles that get the facts. */
     message.roles = effect->categories & ~1u;
     message.moved = (effect->categories & 1u) != 0;
     for (int32_t page = 0; page < PERSON_PAGES; page++) {
         if (person->after->pages >> page & 1)
-            tell_page(person, page, &message);
+            send_to_page(person, page, &message);
     }
 }
 
 /* ---- who gave hours ---- */
 
 /* Subscribes to another record's periods, or unsubscribes: a provider's or a linked person's. */
-static void follow(const struct person_planning *person, const char *record,
-                   const struct person_activity *hours, const char *linked_at, bool ends)
+static void send_subscription(const struct person_planning *person, const char *record,
+                              const struct person_activity *hours, const char *linked_at, bool ends)
 {
     Endorse__V1__ProviderAsked message = ENDORSE__V1__PROVIDER_ASKED__INIT;
     char on[WF_DATE_TEXT];
@@ -391,7 +394,7 @@ static void follow_linked(struct person_planning *person, const struct person_st
     for (int32_t i = 0; i < state->recognition_count; i++) {
         const char *at = state->recognitions[i].association, *linked = followed_at(state, at);
         if (linked[0] && strcmp(linked, followed_at(other, at)) != 0)
-            follow(person, linked, NULL, at, ends);
+            send_subscription(person, linked, NULL, at, ends);
     }
 }
 
@@ -403,7 +406,7 @@ static void standing_id(const struct person_planning *person, const char *associ
     (void)snprintf(id, WF_ID_MAX + 1, "%s~%s", association, person->id);
 }
 
-static bool is_first_there(const struct person_state *state, int32_t index)
+static bool is_first_at_association(const struct person_state *state, int32_t index)
 {
     for (int32_t i = 0; i < index; i++) {
         if (strcmp(state->standings[i].association, state->standings[index].association) == 0)
@@ -412,10 +415,12 @@ static bool is_first_there(const struct person_state *state, int32_t index)
     return true;
 }
 
-/* Sends a fact in the form of a portal event.  With `is_its_event`, a refusal goes back to the sending
- * portal. */
-static void send(struct person_planning *person, const char *association, enum wf_message as,
-                 struct wf_bytes data, bool is_its_event, const struct person_activity *hours)
+/* Sends a fact to the standing at the association, in the form of the portal event `as`.  `is_senders_event` says
+ * that the fact is the event being handled, so that renewal's answer goes back to its sender.  `hours` is the entry
+ * that the fact is about, or NULL.  Nothing is sent where the person is erased. */
+static void send_standing_fact(struct person_planning *person, const char *association,
+                               enum wf_message as, struct wf_bytes data, bool is_senders_event,
+                               const struct person_activity *hours)
 {
     const struct wf_event_meta *meta = &person->event->meta;
     Endorse__V1__StandingFact message = ENDORSE__V1__STANDING_FACT__INIT;
@@ -435,31 +440,32 @@ static void send(struct person_planning *person, const char *association, enum w
         wf_date_format(person->after->closed_before, closed_before);
     message.closed_before_on = closed_before;
     /* Only renewal can resolve the former IDs of payments and exceptions, so it needs `sent_to`. */
-    if (person->event->kind == PERSON_EVENT_STANDING_FACT && is_its_event)
+    if (person->event->kind == PERSON_EVENT_STANDING_FACT && is_senders_event)
         message.sent_to = (char *)person->event->sent_to;
     message.corrects_date = as == WF_MESSAGE_MEMBERSHIP_EXPIRED && !person_is_portal(meta->actor);
     message.undoes_import = wf_is_bulk_step(meta->actor, meta->message_id) &&
                             !wf_bulk_import(meta->actor, meta->message_id)[0];
-    message.event_id = (char *)(is_its_event ? meta->message_id : "");
-    message.portal = (char *)(is_its_event ? meta->actor : "");
+    message.event_id = (char *)(is_senders_event ? meta->message_id : "");
+    message.portal = (char *)(is_senders_event ? meta->actor : "");
     standing_id(person, association, standing);
     wf_plan_send(person->outcomes.plan, WF_MESSAGE_STANDING_FACT, standing, &message.base);
 }
 
 /* Packs a fact for one standing, or with an empty `association` for each. */
-static void send_to(struct person_planning *person, const char *association, enum wf_message as,
-                    const ProtobufCMessage *fact, bool is_its_event,
-                    const struct person_activity *hours)
+static void send_to_standings(struct person_planning *person, const char *association,
+                              enum wf_message as, const ProtobufCMessage *fact,
+                              bool is_senders_event, const struct person_activity *hours)
 {
     const struct person_state *state = person->after;
     struct wf_buffer packed = {0};
     wf_pack(fact, &packed);
     struct wf_bytes data = wf_buffer_bytes(&packed);
     if (association[0])
-        send(person, association, as, data, is_its_event, hours);
+        send_standing_fact(person, association, as, data, is_senders_event, hours);
     for (int32_t i = 0; i < state->standing_count && !association[0]; i++) {
-        if (is_first_there(state, i))
-            send(person, state->standings[i].association, as, data, is_its_event, hours);
+        if (is_first_at_association(state, i))
+            send_standing_fact(person, state->standings[i].association, as, data, is_senders_event,
+                               hours);
     }
     wf_buffer_fini(&packed);
 }
@@ -469,8 +475,8 @@ static void person_pass_fact(struct person_planning *person)
 {
     const struct person_event *event = person->event;
     struct wf_bytes data = {.data = event->is.fact.data, .length = event->is.fact.size};
-    send(person, event->is.fact.association, (enum wf_message)event->meta.message, data, true,
-         NULL);
+    send_standing_fact(person, event->is.fact.association, (enum wf_message)event->meta.message,
+                       data, true, NULL);
 }
 
 /* Sends the end date of the membership that now counts there. */
@@ -480,13 +486,13 @@ static void person_pass_member(struct person_planning *person, const struct pers
     Endorse__V1__MembershipVerified verified = ENDORSE__V1__MEMBERSHIP_VERIFIED__INIT;
     Endorse__V1__MembershipExpired expired = ENDORSE__V1__MEMBERSHIP_EXPIRED__INIT;
     bool ended = effect->cuts_back;
-    bool is_its_event =
+    bool is_senders_event =
         (event->kind == PERSON_EVENT_MEMBERSHIP_VERIFIED ||
          event->kind == PERSON_EVENT_MEMBERSHIP_EXPIRED ||
          (event->kind == PERSON_EVENT_STANDING_FACT && event->is.fact.restores_membership)) &&
         strcmp(event->is.fact.association, effect->association) == 0;
     char day[WF_DATE_TEXT], bought[WF_DATE_TEXT] = "";
-    if (is_its_event && !ended && event->kind == PERSON_EVENT_MEMBERSHIP_VERIFIED &&
+    if (is_senders_event && !ended && event->kind == PERSON_EVENT_MEMBERSHIP_VERIFIED &&
         event->is.fact.bought != WF_NO_DATE)
         wf_date_format(event->is.fact.bought, bought);
     verified.bought_on = bought;
@@ -494,9 +500,9 @@ static void person_pass_member(struct person_planning *person, const struct pers
     wf_date_format(ended ? first_without : effect->until, day);
     verified.association = expired.association = (char *)effect->association;
     verified.until_on = expired.expired_on = day;
-    send_to(person, effect->association,
-            ended ? WF_MESSAGE_MEMBERSHIP_EXPIRED : WF_MESSAGE_MEMBERSHIP_VERIFIED,
-            ended ? &expired.base : &verified.base, is_its_event, NULL);
+    send_to_standings(person, effect->association,
+                      ended ? WF_MESSAGE_MEMBERSHIP_EXPIRED : WF_MESSAGE_MEMBERSHIP_VERIFIED,
+                      ended ? &expired.base : &verified.base, is_senders_event, NULL);
 }
 
 /* Sends the hours together with the provider's endorsements. */
@@ -518,8 +524,8 @@ static void person_pass_hours(struct person_planning *person, const struct perso
     data.until_on = until;
     data.provider_id = (char *)activity->provider;
     data.replaces = activity->is_edited;
-    send_to(person, effect->association, WF_MESSAGE_ACTIVITY_ADDED, &data.base,
-            person->event->kind == PERSON_EVENT_ACTIVITY, activity);
+    send_to_standings(person, effect->association, WF_MESSAGE_ACTIVITY_ADDED, &data.base,
+                      person->event->kind == PERSON_EVENT_ACTIVITY, activity);
 }
 
 static void person_pass_withdrawn(struct person_planning *person,
@@ -530,7 +536,7 @@ static void person_pass_withdrawn(struct person_planning *person,
     data.activity_id = (char *)person->before->activities[effect->index].id;
     if (event->kind != PERSON_EVENT_STANDING_FACT) /* the Undo of a paper renewal has none */
         data.reason = (char *)event->is.withdrawn.reason;
-    send_to(person, "", WF_MESSAGE_ACTIVITY_WITHDRAWN, &data.base, true, NULL);
+    send_to_standings(person, "", WF_MESSAGE_ACTIVITY_WITHDRAWN, &data.base, true, NULL);
 }
 
 /* Moves the standing to the continuing record. */
@@ -542,7 +548,7 @@ static void person_hand_standing(struct person_planning *person, const char *ass
     const struct person_associations *serves = &person->event->sender.serves;
     data.same_payments = person->event->same_payments &&
                          (serves->count == 0 || person_associations_have(serves, association));
-    send_to(person, association, WF_MESSAGE_PERSON_JOINED, &data.base, false, NULL);
+    send_to_standings(person, association, WF_MESSAGE_PERSON_JOINED, &data.base, false, NULL);
 }
 
 static void person_pass_erased(struct person_planning *person, const char *association)
@@ -638,8 +644,8 @@ static void person_send_joining(struct person_planning *person)
 
 /* Sends the record without its standings, and of its links only the open applications.  Only a record that ends sends
  * its hours, since the ended ones keep none. */
-static void person_send_said(struct person_planning *person, const struct person_state *state,
-                             const char *to)
+static void send_record(struct person_planning *person, const struct person_state *state,
+                        const char *to)
 {
     Endorse__V1__PersonSaid message = ENDORSE__V1__PERSON_SAID__INIT;
     struct wf_fields fields = {0};
@@ -729,19 +735,22 @@ static int32_t status_in(const struct person_state *state, const struct person_s
     return one ? one->status : STANDING_WITHDRAWN;
 }
 
-/* Indexes standings that changed status, were added, or were removed. */
+/* Updates the index of credentials for standings that changed status, were added, or were removed.  If `ended`
+ * changed and the status did not, a date was corrected: the standing is indexed as withdrawn, which revokes the old
+ * credential, and then as it is. */
 static void index_standings(const struct person_state *before, const struct person_state *after,
                             const char *person, struct wf_plan *plan)
 {
-    FOR_EACH (is, standings, after) {
-        struct person_standing revoked = *is;
-        const struct person_standing *was = standing_in(before, is);
-        bool is_redated = was && was->status == is->status && was->ended != is->ended;
+    FOR_EACH (standing, standings, after) {
+        struct person_standing revoked = *standing;
+        const struct person_standing *former = standing_in(before, standing);
+        bool is_redated =
+            former && former->status == standing->status && former->ended != standing->ended;
         revoked.status = STANDING_WITHDRAWN;
         if (is_redated)
             badge_index(&revoked, person, plan);
-        if (is_redated || status_in(before, is) != is->status)
-            badge_index(is, person, plan);
+        if (is_redated || status_in(before, standing) != standing->status)
+            badge_index(standing, person, plan);
     }
     for (int32_t i = 0; i < before->standing_count; i++) {
         struct person_standing gone = before->standings[i];
@@ -787,15 +796,16 @@ static void person_registry_plan(const struct person_state *before,
 /* ---- portals, and the plan ---- */
 
 /* Adds an outcome for the portal.  Takes ownership of `data`. */
-static void tell(struct person_planning *person, enum intake_outcome outcome, const char *portal,
-                 const char *cause, json_t *data)
+static void add_outcome(struct person_planning *person, enum intake_outcome outcome,
+                        const char *portal, const char *cause, json_t *data)
 {
     outcome_plan_add(&person->outcomes,
                      (struct outcome_report){
                          .outcome = outcome, .portal = portal, .cause = cause, .data = data});
 }
 
-/* An erased person's key is destroyed by a job after the commit. */
+/* Has a job destroy a key after the commit.  `association` is the association whose key it is, "" for the person's
+ * own, or PERSON_REMOVED for a record that an import's Undo removed. */
 static void destroy_key(struct person_planning *person, const char *association)
 {
     wf_plan_erase(person->outcomes.plan);
@@ -803,13 +813,13 @@ static void destroy_key(struct person_planning *person, const char *association)
 }
 
 /* Sends `person.erased`.  Only the portal that asked for it gets its event named as the cause. */
-static void tell_erased(struct person_planning *person, const struct person_effect *effect)
+static void report_erased(struct person_planning *person, const struct person_effect *effect)
 {
     const struct person_state *before = person->before;
     const char *cause = effect->index >= 0 ? before->erasures[effect->index].event
                         : strcmp(effect->portal, before->keeper) == 0 ? before->erasure
                                                                       : "";
-    tell(person, INTAKE_OUTCOME_PERSON_ERASED, effect->portal, cause, json_object());
+    add_outcome(person, INTAKE_OUTCOME_PERSON_ERASED, effect->portal, cause, json_object());
 }
 
 static json_t *fact_refusal_json(const struct person_event *event)
@@ -825,24 +835,24 @@ static json_t *fact_refusal_json(const struct person_event *event)
     return data;
 }
 
-static void tell_applied(struct person_planning *person, const char *portal, const char *event,
-                         const char *type)
+static void report_applied(struct person_planning *person, const char *portal, const char *event,
+                           const char *type)
 {
-    tell(person, INTAKE_OUTCOME_EVENT_APPLIED, portal, event,
-         json_pack("{s:s s:s}", "event", event, "type", type));
+    add_outcome(person, INTAKE_OUTCOME_EVENT_APPLIED, portal, event,
+                json_pack("{s:s s:s}", "event", event, "type", type));
 }
 
 /* Passes on what renewal made of a portal's event. */
-static void tell_fact(struct person_planning *person)
+static void report_renewals_answer(struct person_planning *person)
 {
     const struct person_event *event = person->event;
     const char *portal = event->is.refusal.portal, *id = event->is.refusal.event;
     enum intake_outcome outcome =
         event->is.refusal.unchanged ? INTAKE_OUTCOME_EVENT_UNCHANGED : INTAKE_OUTCOME_EVENT_REFUSED;
     if (event->is.refusal.applied)
-        tell_applied(person, portal, id, event->is.refusal.type);
+        report_applied(person, portal, id, event->is.refusal.type);
     else
-        tell(person, outcome, portal, id, fact_refusal_json(event));
+        add_outcome(person, outcome, portal, id, fact_refusal_json(event));
 }
 
 static bool has_effect(const struct person_effects *effects, enum person_effect_id kind)
@@ -856,7 +866,7 @@ static bool has_effect(const struct person_effects *effects, enum person_effect_
 
 /* Marks an event as pending if renewal or another record will decide it, or reports as applied an
  * event that another record passed to this one. */
-static void tell_progress(struct person_planning *person, const struct person_effects *effects)
+static void report_progress(struct person_planning *person, const struct person_effects *effects)
 {
     const struct person_event *event = person->event;
     const struct wf_event_meta *meta = &event->meta;
@@ -868,12 +878,12 @@ static void tell_progress(struct person_planning *person, const struct person_ef
     else if (event->kind == PERSON_EVENT_STANDING_FACT || event->kind == PERSON_EVENT_TRANSFERRED)
         outcome_plan_pending(&person->outcomes, NULL);
     else if (event->kind == PERSON_EVENT_JOINING)
-        tell_applied(person, event->is.join.portal, event->is.join.event,
-                     wf_message_row(WF_MESSAGE_PERSON_JOINED)->type);
+        report_applied(person, event->is.join.portal, event->is.join.event,
+                       wf_message_row(WF_MESSAGE_PERSON_JOINED)->type);
     else if (is_forwarded && !has_effect(effects, PERSON_NOTIFY_UNCHANGED) &&
              !has_effect(effects, PERSON_NOTIFY_REFUSED))
-        tell_applied(person, meta->actor, meta->message_id,
-                     wf_message_row((enum wf_message)meta->message)->type);
+        report_applied(person, meta->actor, meta->message_id,
+                       wf_message_row((enum wf_message)meta->message)->type);
 }
 
 static enum intake_outcome outcome_of_note(const char *about)
@@ -884,23 +894,23 @@ static enum intake_outcome outcome_of_note(const char *about)
                                        : INTAKE_OUTCOME_RENEWAL_JUDGED;
 }
 
-static void tell_note(struct person_planning *person, const char *portal)
+static void report_note(struct person_planning *person, const char *portal)
 {
     json_t *data = json_loads(person->event->is.note.data, 0, NULL);
     if (data == NULL) /* renewal always writes valid JSON */
         return;
-    tell(person, outcome_of_note(person->event->is.note.about), portal, "", data);
+    add_outcome(person, outcome_of_note(person->event->is.note.about), portal, "", data);
 }
 
-static void tell_unchanged(struct person_planning *person, const char *why)
+static void report_unchanged(struct person_planning *person, const char *why)
 {
     const struct wf_event_meta *meta = &person->event->meta;
     const char *type = wf_message_row((enum wf_message)meta->message)->type;
-    tell(person, INTAKE_OUTCOME_EVENT_UNCHANGED, meta->actor, meta->message_id,
-         outcome_plan_refusal(meta->message_id, type, "unchanged", why));
+    add_outcome(person, INTAKE_OUTCOME_EVENT_UNCHANGED, meta->actor, meta->message_id,
+                outcome_plan_refusal(meta->message_id, type, "unchanged", why));
 }
 
-static void tell_staff_act(struct person_planning *person, const char *portal)
+static void report_staff_act(struct person_planning *person, const char *portal)
 {
     const struct person_event *event = person->event;
     enum wf_message message = event->kind == PERSON_EVENT_JOINING
@@ -913,7 +923,7 @@ static void tell_staff_act(struct person_planning *person, const char *portal)
 }
 
 /* Sends the continuing record this record's data as it was before the join. */
-static void say_all(struct person_planning *person)
+static void send_whole_record(struct person_planning *person)
 {
     struct person_state *all = malloc(sizeof *all);
     WF_ASSERT(all);
@@ -921,41 +931,41 @@ static void say_all(struct person_planning *person)
     all->state = person->after->state;
     all->sign_in = person->after->sign_in;
     memcpy(all->joined, person->after->joined, sizeof all->joined);
-    person_send_said(person, all, all->joined);
+    send_record(person, all, all->joined);
     free(all);
 }
 
 /* If this record refuses to be joined, the portal gets that as the refusal of its person.joined event. */
-static void tell_refusal(struct person_planning *person, enum person_reason_id reason)
+static void report_refusal(struct person_planning *person, enum person_reason_id reason)
 {
     const struct person_event *event = person->event;
     bool is_joining = event->kind == PERSON_EVENT_JOINING;
     const char *id = is_joining ? event->is.join.event : event->meta.message_id;
     enum wf_message message =
         is_joining ? WF_MESSAGE_PERSON_JOINED : (enum wf_message)event->meta.message;
-    tell(person, INTAKE_OUTCOME_EVENT_REFUSED,
-         is_joining ? event->is.join.portal : event->meta.actor, id,
-         outcome_plan_refusal(id, wf_message_row(message)->type, person_reasons[reason].code,
-                              person_reasons[reason].text));
+    add_outcome(person, INTAKE_OUTCOME_EVENT_REFUSED,
+                is_joining ? event->is.join.portal : event->meta.actor, id,
+                outcome_plan_refusal(id, wf_message_row(message)->type, person_reasons[reason].code,
+                                     person_reasons[reason].text));
 }
 
 static void carry_out(struct person_planning *person, const struct person_effect *effect)
 {
     switch (effect->kind) {
     case PERSON_FACTS:
-        person_tell_facts(person, effect);
+        send_facts_to_link(person, effect);
         break;
     case PERSON_ADDRESS_MOVED:
-        person_tell_moved(person, effect);
+        send_address_change(person, effect);
         break;
     case PERSON_TOUCHED:
-        person_tell_touched(person, effect);
+        notify_paper(person, effect);
         break;
     case PERSON_KEEP_ON_PAGE:
         person_keep_on_page(person, effect);
         break;
     case PERSON_NOTIFY_PAGES:
-        person_tell_pages(person, effect);
+        notify_pages(person, effect);
         break;
     case PERSON_TOUCH_READER:
         touch_reader(person);
@@ -979,23 +989,23 @@ static void carry_out(struct person_planning *person, const struct person_effect
         person_pass_fact(person);
         break;
     case PERSON_NOTIFY_STANDING:
-        tell(person, INTAKE_OUTCOME_STANDING_CHANGED, effect->portal, "",
-             person_standing_json(&person->event->is.standing));
+        add_outcome(person, INTAKE_OUTCOME_STANDING_CHANGED, effect->portal, "",
+                    person_standing_json(&person->event->is.standing));
         break;
     case PERSON_NOTIFY_REFUSAL:
-        tell_fact(person);
+        report_renewals_answer(person);
         break;
     case PERSON_NOTIFY_UNCHANGED:
-        tell_unchanged(person, effect->is_outdated ? TEXT_OUTDATED : TEXT_UNCHANGED);
+        report_unchanged(person, effect->is_outdated ? TEXT_OUTDATED : TEXT_UNCHANGED);
         break;
     case PERSON_NOTIFY_REFUSED:
-        tell_refusal(person, effect->reason);
+        report_refusal(person, effect->reason);
         break;
     case PERSON_NOTIFY_STAFF_ACT:
-        tell_staff_act(person, effect->portal);
+        report_staff_act(person, effect->portal);
         break;
     case PERSON_NOTIFY_NOTE:
-        tell_note(person, effect->portal);
+        report_note(person, effect->portal);
         break;
     case PERSON_PASS_MEMBERSHIP:
         person_pass_member(person, effect);
@@ -1007,21 +1017,21 @@ static void carry_out(struct person_planning *person, const struct person_effect
         person_pass_withdrawn(person, effect);
         break;
     case PERSON_ASK_PROVIDER:
-        follow(person, person->after->activities[effect->index].provider,
-               &person->after->activities[effect->index], "", false);
+        send_subscription(person, person->after->activities[effect->index].provider,
+                          &person->after->activities[effect->index], "", false);
         break;
     case PERSON_LEAVE_PROVIDER:
-        follow(person, effect->portal, NULL, "", true);
+        send_subscription(person, effect->portal, NULL, "", true);
         break;
     case PERSON_JOIN_OTHER:
         person_send_joining(person);
         break;
     case PERSON_SEND_ALL:
-        say_all(person);
+        send_whole_record(person);
         break;
     case PERSON_SEND_OTHERS:
         FOR_EACH (other, others, person->after)
-            person_send_said(person, person->after, other->id);
+            send_record(person, person->after, other->id);
         break;
     case PERSON_PASS_LINK:
         person_pass_link(person);
@@ -1040,7 +1050,7 @@ static void carry_out(struct person_planning *person, const struct person_effect
         person_death_plan(person->after, person->event, effect, person->outcomes.plan);
         break;
     case PERSON_NOTIFY_CLOSED:
-        person_tell_closed(person, effect);
+        reopen_application(person, effect);
         break;
     case PERSON_DESTROY_KEY:
         destroy_key(person, effect->association);
@@ -1049,7 +1059,7 @@ static void carry_out(struct person_planning *person, const struct person_effect
         destroy_key(person, PERSON_REMOVED);
         break;
     case PERSON_NOTIFY_ERASED:
-        tell_erased(person, effect);
+        report_erased(person, effect);
         break;
     case PERSON_ARCHIVE_OWN: /* person_archive_plan() numbers these */
     case PERSON_ARCHIVE_THEIRS:
@@ -1090,20 +1100,20 @@ int person_plan(void *service, const void *before, const void *event, struct wf_
                 const void *after, const void *effects, struct wf_plan *plan,
                 struct wf_error *error)
 {
-    const struct person_event *told = event;
+    const struct person_event *person_event = event;
     const struct person_effects *list = effects;
-    struct person_planning planning = {.outcomes = {.plan = plan, .meta = &told->meta},
-                                       .event = told,
+    struct person_planning planning = {.outcomes = {.plan = plan, .meta = &person_event->meta},
+                                       .event = person_event,
                                        .before = before,
                                        .after = after,
-                                       .id = told->meta.self.id,
+                                       .id = person_event->meta.self.id,
                                        .intake = service,
                                        .book = ((const struct intake *)service)->policy.book};
     (void)error;
-    if (!told->meta.from.kind[0]) /* a forwarded event is listed where it first arrived */
+    if (!person_event->meta.from.kind[0]) /* a forwarded event is listed where it first arrived */
         outcome_plan_accept(&planning.outcomes);
     if (verdict.step == WF_REFUSED) {
-        tell_refusal(&planning, (enum person_reason_id)verdict.reason);
+        report_refusal(&planning, (enum person_reason_id)verdict.reason);
         /* Sealing the refused event created a new key, which must go too. */
         if (planning.before->state == PERSON_ERASED)
             destroy_key(&planning, "");
@@ -1112,18 +1122,19 @@ int person_plan(void *service, const void *before, const void *event, struct wf_
     for (int32_t i = 0; i < list->count; i++)
         carry_out(&planning, &list->list[i]);
     if (verdict.step == WF_APPLIED) {
+        /* Leaves the linked people whom the step removed, and then subscribes to those whom it added. */
         follow_linked(&planning, before, after, true);
         follow_linked(&planning, after, before, false);
     }
-    tell_progress(&planning, list);
+    report_progress(&planning, list);
     if (person_only_reads(after))
         return 0;
-    person_registry_plan(before, after, told->meta.self.id, plan);
-    person_directory_plan(plan, told->meta.self.id, before, after);
-    person_details_plan(plan, told, before, after, list);
-    person_archive_plan(plan, told, before, after, list);
-    person_log_plan(plan, told, before, after, list);
-    index_portals(plan, told->meta.self.id, before, after);
+    person_registry_plan(before, after, person_event->meta.self.id, plan);
+    person_directory_plan(plan, person_event->meta.self.id, before, after);
+    person_details_plan(plan, person_event, before, after, list);
+    person_archive_plan(plan, person_event, before, after, list);
+    person_log_plan(plan, person_event, before, after, list);
+    index_portals(plan, person_event->meta.self.id, before, after);
     return 0;
 }
 

@@ -64,17 +64,17 @@ void person_format_link(const struct person_link *link, bool ended, struct wf_bu
         wf_format_text(out, texts[link->role][ended], {"id", link->application});
 }
 
-static void say_recognized(const struct person_event *event, struct wf_buffer *out)
+static void format_recognized(const struct person_event *event, struct wf_buffer *out)
 {
-    const struct person_recognition *told = &event->is.recognized.entry;
+    const struct person_recognition *recognition = &event->is.recognized.entry;
     wf_format_text(out,
                    event->is.recognized.is_undone ? TEXT_RECOGNITION_UNDONE
-                   : told->as[0]                  ? TEXT_RECOGNIZED
+                   : recognition->as[0]           ? TEXT_RECOGNIZED
                                                   : TEXT_NOT_RECOGNIZED,
-                   {"association", told->association}, {"record", told->as});
+                   {"association", recognition->association}, {"record", recognition->as});
 }
 
-static void say_fact(const struct person_event *told, struct wf_buffer *out)
+static void format_fact(const struct person_event *event, struct wf_buffer *out)
 {
     static const char *const texts[WF_MESSAGE_COUNT] = {
         [WF_MESSAGE_STANDING_FEE_PAID] = TEXT_STANDING_FEE_PAID,
@@ -115,8 +115,9 @@ static void say_fact(const struct person_event *told, struct wf_buffer *out)
         [WF_MESSAGE_RETIRED] = TEXT_RETIRED,
         [WF_MESSAGE_REGISTRY_CHOSEN] = TEXT_REGISTRY_CHOSEN,
     };
-    if (texts[told->meta.message])
-        wf_format_text(out, texts[told->meta.message], {"association", told->is.fact.association});
+    if (texts[event->meta.message])
+        wf_format_text(out, texts[event->meta.message],
+                       {"association", event->is.fact.association});
 }
 
 static const char *note_text(const char *about)
@@ -128,11 +129,12 @@ static const char *note_text(const char *about)
 
 void person_format_event(const void *event, const char *locale, struct wf_buffer *out)
 {
-    const struct person_event *told = event;
+    const struct person_event *person_event = event;
     /* If intake looked up the sender, the name or address may have been compared and not stored. */
-    bool is_compared = person_is_portal(told->meta.actor) && told->sender.serves.count > 0;
+    bool is_compared =
+        person_is_portal(person_event->meta.actor) && person_event->sender.serves.count > 0;
     (void)locale;
-    switch (told->kind) {
+    switch (person_event->kind) {
     case PERSON_EVENT_TICK:
         wf_buffer_text(out, TEXT_TICK);
         break;
@@ -152,11 +154,12 @@ void person_format_event(const void *event, const char *locale, struct wf_buffer
         wf_buffer_text(out, TEXT_PROFILE);
         break;
     case PERSON_EVENT_CONTACT:
-        wf_format_text(out, TEXT_CONTACT, {"association", told->is.contact.texts.association});
+        wf_format_text(out, TEXT_CONTACT,
+                       {"association", person_event->is.contact.texts.association});
         break;
     case PERSON_EVENT_REMARK:
-        wf_format_text(out, told->is.remark.text[0] ? TEXT_REMARK : TEXT_REMARK_REMOVED,
-                       {"association", told->is.remark.association});
+        wf_format_text(out, person_event->is.remark.text[0] ? TEXT_REMARK : TEXT_REMARK_REMOVED,
+                       {"association", person_event->is.remark.association});
         break;
     case PERSON_EVENT_READER:
         wf_buffer_text(out, TEXT_READER);
@@ -166,115 +169,123 @@ void person_format_event(const void *event, const char *locale, struct wf_buffer
         wf_buffer_text(out, TEXT_READER_AMENDED);
         break;
     case PERSON_EVENT_IMPORT_CLAIMED:
-        wf_format_text(out, TEXT_IMPORT_CLAIMED, {"association", told->is.fact.association});
+        wf_format_text(out, TEXT_IMPORT_CLAIMED,
+                       {"association", person_event->is.fact.association});
         break;
     case PERSON_EVENT_IMPORT_UNDONE:
-        wf_format_text(out, TEXT_IMPORT_UNDONE, {"association", told->is.fact.association},
-                       {"import", told->is.fact.import});
+        wf_format_text(out, TEXT_IMPORT_UNDONE, {"association", person_event->is.fact.association},
+                       {"import", person_event->is.fact.import});
         break;
     case PERSON_EVENT_DEATH:
-        wf_format_text(out, told->is.death.is_undone ? TEXT_DEATH_UNDONE : TEXT_DEATH_RECORDED,
-                       {"association", told->is.death.entry.association});
+        wf_format_text(out,
+                       person_event->is.death.is_undone ? TEXT_DEATH_UNDONE : TEXT_DEATH_RECORDED,
+                       {"association", person_event->is.death.entry.association});
         break;
     case PERSON_EVENT_BOUNCED:
         wf_buffer_text(out, TEXT_BOUNCED);
         break;
     case PERSON_EVENT_MEMBERSHIP_VERIFIED:
-        wf_format_text(out, TEXT_MEMBERSHIP_VERIFIED, {"association", told->is.fact.association});
+        wf_format_text(out, TEXT_MEMBERSHIP_VERIFIED,
+                       {"association", person_event->is.fact.association});
         break;
     case PERSON_EVENT_MEMBERSHIP_EXPIRED:
-        wf_format_text(out, TEXT_MEMBERSHIP_EXPIRED, {"association", told->is.fact.association});
+        wf_format_text(out, TEXT_MEMBERSHIP_EXPIRED,
+                       {"association", person_event->is.fact.association});
         break;
     case PERSON_EVENT_ENROLLED:
-        wf_format_text(out, TEXT_ENROLLED, {"association", told->is.enrolment.association});
+        wf_format_text(out, TEXT_ENROLLED, {"association", person_event->is.enrolment.association});
         break;
     case PERSON_EVENT_TRANSFERRED:
-        wf_format_text(out, TEXT_TRANSFERRED, {"association", told->is.fact.association},
-                       {"target", told->is.fact.target});
+        wf_format_text(out, TEXT_TRANSFERRED, {"association", person_event->is.fact.association},
+                       {"target", person_event->is.fact.target});
         break;
     case PERSON_EVENT_VERIFIED:
-        wf_format_text(out, TEXT_VERIFIED, {"association", told->is.verified.association});
+        wf_format_text(out, TEXT_VERIFIED, {"association", person_event->is.verified.association});
         break;
     case PERSON_EVENT_RECOGNIZED:
-        say_recognized(told, out);
+        format_recognized(person_event, out);
         break;
     case PERSON_EVENT_VERIFIED_WITHDRAWN:
         wf_format_text(out, TEXT_VERIFIED_WITHDRAWN,
-                       {"association", told->is.verified.association});
+                       {"association", person_event->is.verified.association});
         break;
     case PERSON_EVENT_ACTIVITY:
-        wf_format_text(out, TEXT_ACTIVITY, {"entry", told->is.activity.id});
+        wf_format_text(out, TEXT_ACTIVITY, {"entry", person_event->is.activity.id});
         break;
     case PERSON_EVENT_ACTIVITY_WITHDRAWN:
-        wf_format_text(out, TEXT_ACTIVITY_WITHDRAWN, {"entry", told->is.withdrawn.activity},
-                       {"reason", told->is.withdrawn.reason});
+        wf_format_text(out, TEXT_ACTIVITY_WITHDRAWN, {"entry", person_event->is.withdrawn.activity},
+                       {"reason", person_event->is.withdrawn.reason});
         break;
     case PERSON_EVENT_ERASURE:
         wf_buffer_text(out, TEXT_ERASURE);
         break;
     case PERSON_EVENT_SCHEDULED:
-        wf_format_text(out,
-                       told->is.erasure.is_undone ? TEXT_ERASURE_UNDONE : TEXT_ERASURE_SCHEDULED,
-                       {"association", told->is.erasure.association});
+        wf_format_text(
+            out, person_event->is.erasure.is_undone ? TEXT_ERASURE_UNDONE : TEXT_ERASURE_SCHEDULED,
+            {"association", person_event->is.erasure.association});
         break;
     case PERSON_EVENT_KEY_DESTROYED:
-        wf_format_text(out, told->is.erasure.association[0] ? TEXT_ERASED_AT : TEXT_KEY_DESTROYED,
-                       {"association", told->is.erasure.association});
+        wf_format_text(
+            out, person_event->is.erasure.association[0] ? TEXT_ERASED_AT : TEXT_KEY_DESTROYED,
+            {"association", person_event->is.erasure.association});
         break;
     case PERSON_EVENT_STANDING_CHANGED:
-        wf_format_text(out, TEXT_STANDING_CHANGED, {"association", told->is.standing.association});
+        wf_format_text(out, TEXT_STANDING_CHANGED,
+                       {"association", person_event->is.standing.association});
         break;
     case PERSON_EVENT_SANCTION_TOLD:
-        wf_format_text(out, TEXT_STANDING_CHANGED, {"association", told->is.sanction.association});
+        wf_format_text(out, TEXT_STANDING_CHANGED,
+                       {"association", person_event->is.sanction.association});
         break;
     case PERSON_EVENT_JOINED:
-        wf_format_text(out, TEXT_JOINED, {"record", told->is.join.person});
+        wf_format_text(out, TEXT_JOINED, {"record", person_event->is.join.person});
         break;
     case PERSON_EVENT_JOINING:
-        wf_format_text(out, TEXT_JOINING, {"record", told->is.join.person});
+        wf_format_text(out, TEXT_JOINING, {"record", person_event->is.join.person});
         break;
     case PERSON_EVENT_SAID:
-        wf_format_text(out, TEXT_SAID, {"record", told->meta.from.id});
+        wf_format_text(out, TEXT_SAID, {"record", person_event->meta.from.id});
         break;
     case PERSON_EVENT_STANDING_FACT:
-        say_fact(told, out);
+        format_fact(person_event, out);
         break;
     case PERSON_EVENT_FACT_REFUSED:
-        if (told->is.refusal.applied)
-            wf_format_text(out, TEXT_FACT_APPLIED, {"event", told->is.refusal.event});
+        if (person_event->is.refusal.applied)
+            wf_format_text(out, TEXT_FACT_APPLIED, {"event", person_event->is.refusal.event});
         else
-            wf_format_text(out, TEXT_FACT_REFUSED, {"event", told->is.refusal.event},
-                           {"reason", told->is.refusal.text});
+            wf_format_text(out, TEXT_FACT_REFUSED, {"event", person_event->is.refusal.event},
+                           {"reason", person_event->is.refusal.text});
         break;
     case PERSON_EVENT_NOTED:
-        wf_format_text(out, note_text(told->is.note.about),
-                       {"association", told->is.note.association});
+        wf_format_text(out, note_text(person_event->is.note.about),
+                       {"association", person_event->is.note.association});
         break;
     case PERSON_EVENT_LINKED:
-        person_format_link(&told->is.linked.link, told->is.linked.ended, out);
+        person_format_link(&person_event->is.linked.link, person_event->is.linked.ended, out);
         break;
     case PERSON_EVENT_PROVIDER_ASKED:
-        if (told->is.asked.ended || told->is.asked.link.role == LINKED_RECOGNIZED)
-            person_format_link(&told->is.asked.link, told->is.asked.ended, out);
+        if (person_event->is.asked.ended || person_event->is.asked.link.role == LINKED_RECOGNIZED)
+            person_format_link(&person_event->is.asked.link, person_event->is.asked.ended, out);
         else
-            wf_format_text(out, TEXT_PROVIDER_ASKED, {"entry", told->is.asked.activity});
+            wf_format_text(out, TEXT_PROVIDER_ASKED, {"entry", person_event->is.asked.activity});
         break;
     case PERSON_EVENT_PROVIDER_TOLD:
-        if (told->is.provided.provider[0])
-            wf_format_text(out,
-                           told->is.provided.linked_at[0] ? TEXT_LINKED_TOLD : TEXT_PROVIDER_TOLD,
-                           {"provider", told->is.provided.provider},
-                           {"count", wf_number(told->is.provided.span_count)});
+        if (person_event->is.provided.provider[0])
+            wf_format_text(
+                out, person_event->is.provided.linked_at[0] ? TEXT_LINKED_TOLD : TEXT_PROVIDER_TOLD,
+                {"provider", person_event->is.provided.provider},
+                {"count", wf_number(person_event->is.provided.span_count)});
         else
             wf_format_text(out,
-                           told->is.provided.categories ? TEXT_PROVIDER_ENDORSED
-                                                        : TEXT_PROVIDER_NOT_ENDORSED,
-                           {"entry", told->is.provided.activity});
+                           person_event->is.provided.categories ? TEXT_PROVIDER_ENDORSED
+                                                                : TEXT_PROVIDER_NOT_ENDORSED,
+                           {"entry", person_event->is.provided.activity});
         break;
     case PERSON_EVENT_RULED:
-        wf_format_text(
-            out, told->is.ruled.finding == PERSON_SAME ? TEXT_RULED_SAME : TEXT_RULED_DIFFERENT,
-            {"party", person_claim_party(&told->is.ruled)});
+        wf_format_text(out,
+                       person_event->is.ruled.finding == PERSON_SAME ? TEXT_RULED_SAME
+                                                                     : TEXT_RULED_DIFFERENT,
+                       {"party", person_claim_party(&person_event->is.ruled)});
         break;
     case PERSON_EVENT_COUNT:
         break;

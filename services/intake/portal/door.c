@@ -1,9 +1,9 @@
 /* The ZeroMQ endpoint at which portals, the outside systems, send events and read outcomes.  door_frame() takes one
- * frame, finds the portal by its public key among the cached cards (each portal's keys and rights), and dispatches the
- * request in serve().  An event is checked against the card and handed to the intake instance that owns its subject.
- * published() sends the receipt once that instance has answered, and a portal may have DOOR_CREDIT events waiting for
- * one.  "Held" events are all that were accepted from a portal, which it can list.  Outcomes and records are read in
- * door_outcomes.c and door_records.c.  See proto/SPEC-doors.md, "The portals' doors". */
+ * frame, finds the portal by its public key among the cached cards (each portal's keys and rights), and dispatches
+ * the request in serve().  An event is checked against the card and handed to the intake instance that owns its
+ * subject.  on_event_answered() sends the receipt once that instance has answered, and a portal may have DOOR_CREDIT
+ * events waiting for one.  "Held" events are all that were accepted from a portal, which it can list.  Outcomes and
+ * records are read in door_outcomes.c and door_records.c.  See proto/SPEC-doors.md, "The portals' doors". */
 #include "door_inner.h"
 
 #include "wf_cloudevent.h"
@@ -52,6 +52,9 @@ static uint32_t *chain_of(struct door *door, const Endorse__V1__Publish *publish
     return &door->chains[hash_of(publish) % DOOR_CHAINS];
 }
 
+/* True if the event may go to its aggregate.  A slot of `chains` is CHAIN_WHOLE until a refusal sets it to
+ * CHAIN_BROKEN.  After that, an event without `after_id` passes and stores its subject's mark, a number above
+ * CHAIN_BROKEN.  An event with `after_id` passes only while that mark is there. */
 static bool joins_chain(struct door *door, const Endorse__V1__Publish *publish)
 {
     uint32_t *chain = chain_of(door, publish);
@@ -109,8 +112,8 @@ static void refuse(struct door *door, const struct wf_peer *peer,
                    const char *field, const char *reason, const char *text)
 {
     Endorse__V1__Receipt receipt = ENDORSE__V1__RECEIPT__INIT;
-    bool published = request->body_case == ENDORSE__V1__DOOR_REQUEST__BODY_PUBLISH;
-    const char *id = published ? request->publish->id : "";
+    bool is_publish = request->body_case == ENDORSE__V1__DOOR_REQUEST__BODY_PUBLISH;
+    const char *id = is_publish ? request->publish->id : "";
     /* Echo the ID only if it is valid: the portal could not parse a reply with bad UTF-8. */
     receipt.id = wf_text_is_clean(id, strlen(id), WF_ID_MAX) ? (char *)id : (char *)"";
     receipt.status = status;
@@ -120,12 +123,12 @@ static void refuse(struct door *door, const struct wf_peer *peer,
     if (status == ENDORSE__V1__RECEIPT_STATUS__RECEIPT_STATUS_BUSY)
         receipt.retry_after_ms = DOOR_BUSY_MS;
     count_refusal(door, status);
-    if (published && !request->publish->dry_run)
+    if (is_publish && !request->publish->dry_run)
         *chain_of(door, request->publish) = CHAIN_BROKEN;
     const char *portal = door->speaker ? door->speaker : "";
     if (status == ENDORSE__V1__RECEIPT_STATUS__RECEIPT_STATUS_DENIED)
         wf_log(WF_LOG_DENIED, "door=zeromq reason=%s portal=%s", reason, portal);
-    else if (published)
+    else if (is_publish)
         wf_log(WF_LOG_TURNED_AWAY, "door=zeromq portal=%s cause=%s", portal, reason);
     send_receipt(door, peer, request->request, &receipt);
 }
@@ -172,7 +175,7 @@ static Endorse__V1__ReceiptStatus status_of(enum wf_reply reply)
     return BUSY;
 }
 
-static void published(void *context, const struct wf_outcome *outcome)
+static void on_event_answered(void *context, const struct wf_outcome *outcome)
 {
     struct pending *pending = context;
     struct door *door = pending->door;
@@ -205,8 +208,9 @@ static bool is_ours(const struct door *door, const char *id)
 }
 
 /* Hands the event to the instance that owns it.  Returns false if the queue is full. */
-static bool hand_over(struct door *door, const Endorse__V1__Publish *publish,
-                      const struct wf_door_event *event, const char *actor, struct pending *pending)
+static bool send_to_owner(struct door *door, const Endorse__V1__Publish *publish,
+                          const struct wf_door_event *event, const char *actor,
+                          struct pending *pending)
 {
     struct wf_address to = wf_address_make(WF_INTAKE, event->kind, event->id);
     char to_text[WF_ADDRESS_MAX + 1];
@@ -219,7 +223,7 @@ static bool hand_over(struct door *door, const Endorse__V1__Publish *publish,
                              .message_id = publish->id,
                              .happened = publish->time_ms,
                              .payload = wf_buffer_bytes(&event->payload),
-                             .done = published,
+                             .done = on_event_answered,
                              .context = pending};
         return wf_worker_submit(door->worker, &act);
     }
@@ -234,7 +238,7 @@ static bool hand_over(struct door *door, const Endorse__V1__Publish *publish,
                          .payload = wf_buffer_bytes(&event->payload),
                          .is_dry = publish->dry_run,
                          .timeout = DOOR_ASK_MS,
-                         .done = published,
+                         .done = on_event_answered,
                          .context = pending};
     wf_worker_ask(door->worker, &ask);
     return true;
@@ -245,9 +249,9 @@ static bool allows_association(const void *card, const char *association)
     return portal_card_allows_association(card, association);
 }
 
-static void hand_in(struct door *door, const struct wf_peer *peer,
-                    const Endorse__V1__DoorRequest *request, int portal,
-                    const struct wf_door_event *event)
+static void submit_event(struct door *door, const struct wf_peer *peer,
+                         const Endorse__V1__DoorRequest *request, int portal,
+                         const struct wf_door_event *event)
 {
     struct portal_card *card = &door->cards.list[portal];
     const Endorse__V1__Publish *publish = request->publish;
@@ -261,7 +265,7 @@ static void hand_in(struct door *door, const struct wf_peer *peer,
     memcpy(pending->id, publish->id, strlen(publish->id));
     (void)snprintf(actor, sizeof actor, "portal/%s", card->id);
     card->unanswered++;
-    if (hand_over(door, publish, event, actor, pending))
+    if (send_to_owner(door, publish, event, actor, pending))
         return;
     card->unanswered--;
     g_free(pending);
@@ -314,7 +318,7 @@ static void publish_event(struct door *door, const struct wf_peer *peer,
     else if (!joins_chain(door, publish))
         refuse(door, peer, request, BUSY, "", WF_REASON_EARLY, TEXT_EARLY);
     else
-        hand_in(door, peer, request, portal, &event);
+        submit_event(door, peer, request, portal, &event);
     wf_door_event_fini(&event);
 }
 
@@ -327,6 +331,8 @@ size_t door_page_size(uint32_t asked)
     return asked == 0 ? PAGE_DEFAULT : asked > PAGE_MAX ? PAGE_MAX : asked;
 }
 
+/* Appends `item` as a length-delimited protobuf field: a tag with wire type 2, the length as a varint, and the
+ * bytes.  The tag is one byte, so `field` must be below 16. */
 void door_append_field(struct wf_buffer *bytes, unsigned field, struct wf_bytes item)
 {
     uint8_t head[11] = {(uint8_t)(field << 3 | 2)};
@@ -353,32 +359,33 @@ void door_reply(const struct door_call *call, unsigned body, const struct wf_buf
 
 /* ---- held events ---- */
 
-/* A cursor: `given` events with this timestamp have been returned from this partition. */
-struct accepted_slot {
+/* A cursor: `returned_count` events with this timestamp have been returned from this partition. */
+struct accepted_cursor {
     unsigned partition;
     int64_t score;
-    size_t given;
+    size_t returned_count;
 };
 struct accepted_page {
     struct wf_buffer *bytes;
-    struct accepted_slot place; /* of the next one */
-    size_t skip;                /* of the first instant */
-    int64_t first;              /* that instant */
-    size_t room;
+    struct accepted_cursor cursor_at; /* where the next page would start */
+    size_t skip;                      /* events at the time `first` that earlier pages returned */
+    int64_t first;                    /* the time at which reading starts in this partition */
+    size_t room;                      /* events that still fit the page */
 };
 
-static bool read_cursor(const char *text, struct accepted_slot *place)
+static bool read_cursor(const char *text, struct accepted_cursor *cursor_at)
 {
     int end = 0;
     if (!text[0])
         return true;
-    return sscanf(text, "%3u-%15" SCNd64 "-%9zu%n", &place->partition, &place->score, &place->given,
-                  &end) == 3 &&
-           text[end] == '\0' && place->partition < WF_PARTITIONS;
+    return sscanf(text, "%3u-%15" SCNd64 "-%9zu%n", &cursor_at->partition, &cursor_at->score,
+                  &cursor_at->returned_count, &end) == 3 &&
+           text[end] == '\0' && cursor_at->partition < WF_PARTITIONS;
 }
 
-/* Member "<subject> <event id>". */
-static void take_held(void *context, struct wf_bytes member, int64_t score)
+/* Appends one member of the index, "<subject> <event id>", as a HeldPage with one event.  Concatenated pages parse
+ * as a single one. */
+static void append_accepted(void *context, struct wf_bytes member, int64_t score)
 {
     struct accepted_page *page = context;
     Endorse__V1__HeldEvent event = ENDORSE__V1__HELD_EVENT__INIT;
@@ -404,41 +411,42 @@ static void take_held(void *context, struct wf_bytes member, int64_t score)
     one.events = events;
     wf_pack(&one.base, page->bytes);
     page->room--;
-    page->place.given = score == page->place.score ? page->place.given + 1 : 1;
-    page->place.score = score;
+    page->cursor_at.returned_count =
+        score == page->cursor_at.score ? page->cursor_at.returned_count + 1 : 1;
+    page->cursor_at.score = score;
 }
 
 /* Appends the packed HeldPage: at most 500 events, by partition and then by time of acceptance.  Fails
  * with WF_INVALID for a bad cursor. */
-static int door_held(struct wf_store *store, const char *portal,
-                     const Endorse__V1__HeldRequest *request, struct wf_buffer *page,
-                     struct wf_error *error)
+static int pack_accepted_page(struct wf_store *store, const char *portal,
+                              const Endorse__V1__HeldRequest *request, struct wf_buffer *page,
+                              struct wf_error *error)
 {
     Endorse__V1__HeldPage end = ENDORSE__V1__HELD_PAGE__INIT;
     struct accepted_page items = {.bytes = page, .room = door_page_size(request->limit)};
-    struct accepted_slot *place = &items.place;
+    struct accepted_cursor *cursor_at = &items.cursor_at;
     char name[WF_ID_MAX + 8];
     char cursor[64] = "";
-    place->score = request->since_ms;
-    if (!read_cursor(request->cursor, place))
+    cursor_at->score = request->since_ms;
+    if (!read_cursor(request->cursor, cursor_at))
         return wf_fail(error, WF_INVALID, "%s", TEXT_CURSOR_UNKNOWN);
     (void)snprintf(name, sizeof name, "held:%s", portal);
     int result = 0;
     wf_store_begin_walk(store);
-    while (!result && place->partition < WF_PARTITIONS && items.room > 0) {
-        items.skip = place->given;
-        items.first = place->score;
-        result = wf_store_zset(store, place->partition, name, place->score, items.room + items.skip,
-                               take_held, &items, error);
+    while (!result && cursor_at->partition < WF_PARTITIONS && items.room > 0) {
+        items.skip = cursor_at->returned_count;
+        items.first = cursor_at->score;
+        result = wf_store_zset(store, cursor_at->partition, name, cursor_at->score,
+                               items.room + items.skip, append_accepted, &items, error);
         if (items.room > 0)
-            *place = (struct accepted_slot){.partition = place->partition + 1,
-                                            .score = request->since_ms};
+            *cursor_at = (struct accepted_cursor){.partition = cursor_at->partition + 1,
+                                                  .score = request->since_ms};
     }
     if (wf_store_end_walk(store, result, error))
         return -1;
-    if (place->partition < WF_PARTITIONS)
-        (void)snprintf(cursor, sizeof cursor, "%u-%" PRId64 "-%zu", place->partition, place->score,
-                       place->given);
+    if (cursor_at->partition < WF_PARTITIONS)
+        (void)snprintf(cursor, sizeof cursor, "%u-%" PRId64 "-%zu", cursor_at->partition,
+                       cursor_at->score, cursor_at->returned_count);
     end.cursor = cursor;
     wf_pack(&end.base, page);
     return 0;
@@ -451,7 +459,8 @@ static void read_held(const struct door_call *call, const Endorse__V1__HeldReque
 {
     struct wf_buffer page = {0};
     struct wf_error error = {0};
-    int result = door_held(wf_worker_store(call->door->worker), portal, request, &page, &error);
+    int result =
+        pack_accepted_page(wf_worker_store(call->door->worker), portal, request, &page, &error);
     if (result == 0)
         door_reply(call, ENDORSE__V1__DOOR_REPLY__BODY_HELD, &page);
     else if (error.code == WF_INVALID)
@@ -606,6 +615,7 @@ void door_frame(struct door *door, const struct wf_frame *frame)
     door->speaker = NULL;
 }
 
+/* Decides whether a key may complete the handshake. */
 static bool is_allowed(void *context, const char *public_key_z85)
 {
     struct door *door = context;

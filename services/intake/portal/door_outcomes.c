@@ -1,5 +1,6 @@
-/* Answers a portal's request for outcomes.  A request that finds none may wait.  It is only a row in a queue until the
- * portal changes or its time is up, and then the log is read again.  See proto/SPEC-doors.md, "Waiting for outcomes". */
+/* Answers a portal's request for outcomes.  A request that finds none may wait.  It is only a row in a queue until
+ * the portal changes or its time is up, and then the log is read again.  See proto/SPEC-doors.md, "Waiting for
+ * outcomes". */
 #include "door_inner.h"
 
 #include "portal_codec.h"
@@ -43,7 +44,8 @@ static void reply_with_page(const struct outcomes_call *asked, const struct wf_o
     wf_buffer_fini(&page);
 }
 
-/* A portal that is ahead of its log does not wait, because it must learn of the restore that caused this. */
+/* Replies with the rows, or queues the request if there are none and it has time left.  A portal that is ahead of
+ * its log gets a reply at once, because it must learn of the restore that caused this. */
 static void on_rows(void *context, const struct wf_outcome_rows *rows, const struct wf_error *error)
 {
     g_autofree struct outcomes_call *asked = context;
@@ -64,7 +66,7 @@ static void on_rows(void *context, const struct wf_outcome_rows *rows, const str
     }
 }
 
-/* Takes the call. */
+/* Starts reading the portal's log.  on_rows() takes ownership of `asked`. */
 static void read_log(struct outcomes_call *asked)
 {
     struct wf_worker *worker = asked->call.door->worker;
@@ -91,7 +93,8 @@ void door_portal_changed(struct door *door, const char *portal)
     }
 }
 
-/* A door that is about to close sends its portals away, so that they ask again without waiting for a timeout. */
+/* Reads the log again for each waiting request that is due or out of time, and returns the next deadline.  A door
+ * that is about to close refuses them all, so that the portals ask again without waiting for a timeout. */
 wf_time door_outcomes_turn(struct door *door, wf_time now)
 {
     wf_time next = WF_NEVER;

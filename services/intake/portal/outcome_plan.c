@@ -20,8 +20,8 @@
 #include "door_texts.def"
 
 #define PORTAL_ACTOR "portal/"
-enum { HELD_CUT_EVERY = 8 };
-static const wf_time held_for = 30 * WF_DAY;
+enum { ACCEPTED_TRIM_EVERY = 8 };
+static const wf_time accepted_kept_for = 30 * WF_DAY;
 
 const char *intake_outcome_type(enum intake_outcome outcome)
 {
@@ -71,7 +71,7 @@ void outcome_plan_pending(struct outcome_plan *outcomes, const char *judge)
         set_result(outcomes, RESULT(PENDING), judge);
 }
 
-static Endorse__V1__ResultKind result_told_by(enum intake_outcome outcome)
+static Endorse__V1__ResultKind result_kind_of(enum intake_outcome outcome)
 {
     static const Endorse__V1__ResultKind kinds[INTAKE_OUTCOME_COUNT] = {
         [INTAKE_OUTCOME_EVENT_REFUSED] = RESULT(REFUSED),
@@ -86,7 +86,7 @@ static void note_result(struct outcome_plan *outcomes, const struct outcome_repo
                         char *data_json)
 {
     Endorse__V1__EventResult result = ENDORSE__V1__EVENT_RESULT__INIT;
-    result.kind = result_told_by(report->outcome);
+    result.kind = result_kind_of(report->outcome);
     if (result.kind == RESULT(UNSPECIFIED) || !report->cause[0])
         return;
     result.reason = (char *)wf_text_in(report->data, "reason");
@@ -112,14 +112,14 @@ void outcome_plan_accept(struct outcome_plan *outcomes)
     (void)snprintf(name, sizeof name, "held:%s", portal);
     (void)snprintf(member, sizeof member, "%s %s", subject, outcomes->meta->message_id);
     /* Old rows are trimmed now and then, once their idempotency keys have expired. */
-    char min[24] = "";
-    if (wf_plan_version(outcomes->plan) % HELD_CUT_EVERY == 0)
-        (void)snprintf(min, sizeof min, "%lld",
-                       (long long)(wf_plan_now(outcomes->plan) - held_for));
+    char trim_before[24] = "";
+    if (wf_plan_version(outcomes->plan) % ACCEPTED_TRIM_EVERY == 0)
+        (void)snprintf(trim_before, sizeof trim_before, "%lld",
+                       (long long)(wf_plan_now(outcomes->plan) - accepted_kept_for));
     struct wf_index index = {.op = WF_INDEX_ZSET_PUT,
                              .name = wf_bytes_of(name),
                              .member = wf_bytes_of(member),
-                             .value = wf_bytes_of(min),
+                             .value = wf_bytes_of(trim_before),
                              .score = wf_plan_now(outcomes->plan)};
     wf_plan_index(outcomes->plan, &index);
     set_result(outcomes, RESULT(APPLIED), NULL);
@@ -131,7 +131,7 @@ void outcome_plan_effect_id(struct outcome_plan *outcomes, char id[static 33])
 }
 
 /* Staff have no log of outcomes: their page, or a bulk act, waits for the result. */
-static void tell_staff(struct outcome_plan *outcomes, const struct outcome_report *report)
+static void set_staff_result(struct outcome_plan *outcomes, const struct outcome_report *report)
 {
     char *data = json_dumps(report->data, JSON_COMPACT);
     WF_ASSERT(data);
@@ -146,7 +146,7 @@ void outcome_plan_add(struct outcome_plan *outcomes, struct outcome_report repor
     char subject[WF_ADDRESS_MAX + 1];
     char id[33];
     if (wf_awaits_result(report.portal, report.cause))
-        tell_staff(outcomes, &report);
+        set_staff_result(outcomes, &report);
     if (!portal) {
         json_decref(report.data);
         return;

@@ -114,7 +114,8 @@ static void set_prefix(struct work *work)
     push(work, PORTAL_CARD);
 }
 
-/* Rewriting the card also updates the condition that operators see. */
+/* Stores whether the webhook is off or failing, with its last answer if so.  It has the card rewritten, which also
+ * updates the condition that operators see. */
 static void note_trouble(struct work *work, bool is_off, bool is_failing, const char *answer)
 {
     struct portal_state *after = work->after;
@@ -308,7 +309,8 @@ static struct wf_verdict rule_rotate(struct work *work)
     return wf_applied();
 }
 
-/* Keeps those of `items` that are among `good`, and returns their number. */
+/* Keeps those of `items` that equal one of the two items in `good`, and returns their number.  Each has `size`
+ * bytes. */
 static int32_t keep_good(void *items, int32_t count, const void *good, size_t size)
 {
     uint8_t *list = items;
@@ -326,16 +328,17 @@ static int32_t keep_good(void *items, int32_t count, const void *good, size_t si
  * replacements is unsigned, so it can only push old ones out and never makes a new one valid. */
 static struct wf_verdict rule_replaced(struct work *work)
 {
-    struct portal_state *after = work->after, lost = *after;
-    int32_t had = after->key_count + after->token_count;
+    struct portal_state *after = work->after, with_later_keys = *after;
+    int32_t count_before = after->key_count + after->token_count;
     for (int32_t i = 0; i < work->event->is.later.key_count; i++)
-        add_key(&lost, &work->event->is.later.keys[i]);
+        add_key(&with_later_keys, &work->event->is.later.keys[i]);
     for (int32_t i = 0; i < work->event->is.later.token_count; i++)
-        add_token(&lost, &work->event->is.later.tokens[i]);
-    after->key_count = keep_good(after->keys, after->key_count, lost.keys, sizeof lost.keys[0]);
-    after->token_count =
-        keep_good(after->tokens, after->token_count, lost.tokens, sizeof lost.tokens[0]);
-    if (after->key_count + after->token_count == had)
+        add_token(&with_later_keys, &work->event->is.later.tokens[i]);
+    after->key_count = keep_good(after->keys, after->key_count, with_later_keys.keys,
+                                 sizeof with_later_keys.keys[0]);
+    after->token_count = keep_good(after->tokens, after->token_count, with_later_keys.tokens,
+                                   sizeof with_later_keys.tokens[0]);
+    if (after->key_count + after->token_count == count_before)
         return wf_ignored();
     push(work, PORTAL_CARD);
     return wf_applied();

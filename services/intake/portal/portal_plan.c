@@ -142,7 +142,7 @@ static void log_outcome(struct planning *planning)
 
 /* The notice goes into the outcome log, so the portal finds it by polling or once its webhook is set
  * again. */
-static void tell_portal(struct planning *planning, struct outcome_report report)
+static void notify_portal(struct planning *planning, struct outcome_report report)
 {
     struct outcome_plan outcomes = {.plan = planning->plan, .meta = &planning->event->meta};
     char portal[WF_ADDRESS_MAX + 1];
@@ -152,18 +152,18 @@ static void tell_portal(struct planning *planning, struct outcome_report report)
     outcome_plan_add(&outcomes, report);
 }
 
-static void tell_given_up(struct planning *planning)
+static void notify_given_up(struct planning *planning)
 {
     const struct portal_state *after = planning->after;
     json_t *data = json_object();
     wf_put_number(data, "undeliveredFrom", (json_int_t)after->delivered + 1);
     wf_put(data, "answer", json_string(after->webhook_answer));
     wf_put(data, "text", json_string(TEXT_WEBHOOK_STOPPED));
-    tell_portal(planning,
-                (struct outcome_report){.outcome = INTAKE_OUTCOME_WEBHOOK_STOPPED, .data = data});
+    notify_portal(planning,
+                  (struct outcome_report){.outcome = INTAKE_OUTCOME_WEBHOOK_STOPPED, .data = data});
 }
 
-static void tell_restored(struct planning *planning)
+static void notify_restored(struct planning *planning)
 {
     const struct portal_restore *restored = &planning->after->restored;
     char at[WF_TIME_TEXT], since[WF_TIME_TEXT];
@@ -172,8 +172,8 @@ static void tell_restored(struct planning *planning)
     json_t *data =
         json_pack("{s:s,s:s,s:I,s:s}", "restoredAt", at, "resendSince", since, "lastKept",
                   (json_int_t)restored->last_kept, "text", TEXT_SERVICE_RESTORED);
-    tell_portal(planning,
-                (struct outcome_report){.outcome = INTAKE_OUTCOME_SERVICE_RESTORED, .data = data});
+    notify_portal(planning, (struct outcome_report){.outcome = INTAKE_OUTCOME_SERVICE_RESTORED,
+                                                    .data = data});
 }
 
 static void push_webhook(struct planning *planning)
@@ -194,13 +194,16 @@ int portal_plan(void *service, const void *before, const void *event, struct wf_
                 const void *after, const void *effects, struct wf_plan *plan,
                 struct wf_error *error)
 {
-    const struct portal_event *told = event;
+    const struct portal_event *portal_event = event;
     const struct portal_effects *list = effects;
     (void)service, (void)before, (void)error;
     if (verdict.step != WF_APPLIED)
         return 0;
-    struct planning planning = {
-        .plan = plan, .event = told, .next = list->next, .after = after, .id = told->meta.self.id};
+    struct planning planning = {.plan = plan,
+                                .event = portal_event,
+                                .next = list->next,
+                                .after = after,
+                                .id = portal_event->meta.self.id};
     for (int32_t i = 0; i < list->count; i++) {
         switch (list->list[i]) {
         case PORTAL_CARD:
@@ -213,10 +216,10 @@ int portal_plan(void *service, const void *before, const void *event, struct wf_
             log_outcome(&planning);
             break;
         case PORTAL_GIVEN_UP:
-            tell_given_up(&planning);
+            notify_given_up(&planning);
             break;
         case PORTAL_RESTORED:
-            tell_restored(&planning);
+            notify_restored(&planning);
             break;
         case PORTAL_PUSH:
             push_webhook(&planning);
@@ -243,18 +246,19 @@ static void format_event(const void *event, const char *locale, struct wf_buffer
                                          [PORTAL_ORDER_SECRET] = TEXT_ORDER_SECRET,
                                          [PORTAL_ORDER_TEST] = TEXT_ORDER_TEST,
                                          [PORTAL_ORDER_PUSH] = TEXT_ORDER_PUSH};
-    const struct portal_event *told = event;
+    const struct portal_event *portal_event = event;
     (void)locale;
-    if (told->kind == PORTAL_EVENT_OUTCOME)
-        wf_format_text(out, TEXT_OUTCOME, {"type", told->is.outcome.type},
-                       {"subject", told->is.outcome.subject});
-    else if (told->kind == PORTAL_EVENT_SET && told->is.put.part == PORTAL_PART_RESTORED)
+    if (portal_event->kind == PORTAL_EVENT_OUTCOME)
+        wf_format_text(out, TEXT_OUTCOME, {"type", portal_event->is.outcome.type},
+                       {"subject", portal_event->is.outcome.subject});
+    else if (portal_event->kind == PORTAL_EVENT_SET &&
+             portal_event->is.put.part == PORTAL_PART_RESTORED)
         wf_buffer_text(out, TEXT_RESTORED);
-    else if (told->kind == PORTAL_EVENT_ORDER)
-        wf_format_text(out, orders[told->is.put.order],
-                       {"number", wf_number(MIN(told->is.put.next, UINT32_MAX))});
+    else if (portal_event->kind == PORTAL_EVENT_ORDER)
+        wf_format_text(out, orders[portal_event->is.put.order],
+                       {"number", wf_number(MIN(portal_event->is.put.next, UINT32_MAX))});
     else
-        wf_buffer_text(out, texts[told->kind]);
+        wf_buffer_text(out, texts[portal_event->kind]);
 }
 
 static void format_waiting(const void *policy, const void *state, struct wf_buffer *out)

@@ -30,18 +30,19 @@ static void take_portal(void *context, struct wf_bytes id, struct wf_bytes card)
     portal[id.length] = '\0';
 }
 
-static int begin(struct portal_silence *silence, struct wf_store *store, struct wf_error *error)
+static int begin_round(struct portal_silence *silence, struct wf_store *store,
+                       struct wf_error *error)
 {
     silence->count = silence->at = 0;
     silence->silent[0] = '\0';
     return wf_store_hashes(store, NULL, "portals", take_portal, silence, error);
 }
 
-static void take_first(void *context, struct wf_bytes member, int64_t held_at)
+static void take_first(void *context, struct wf_bytes member, int64_t accepted_at)
 {
     (void)member;
-    if (held_at < *(wf_time *)context)
-        *(wf_time *)context = held_at;
+    if (accepted_at < *(wf_time *)context)
+        *(wf_time *)context = accepted_at;
 }
 
 /* Checks whether the portal sent any event in this period. */
@@ -56,8 +57,8 @@ static int has_sent(struct wf_store *store, const char *portal, wf_time from, wf
     return result;
 }
 
-static int look(struct portal_silence *silence, struct wf_store *store, wf_time now,
-                struct wf_error *error)
+static int check_next_portal(struct portal_silence *silence, struct wf_store *store, wf_time now,
+                             struct wf_error *error)
 {
     const char *portal = silence->portals[silence->at++];
     size_t length = strlen(silence->silent);
@@ -82,9 +83,9 @@ wf_time portal_silence_turn(struct portal_silence *silence, struct wf_worker *wo
         return silence->next > now ? silence->next : now + portal_every;
     silence->next = now + portal_every;
     wf_store_begin_walk(store);
-    int result = silence->at == silence->count ? begin(silence, store, &error) : 0;
+    int result = silence->at == silence->count ? begin_round(silence, store, &error) : 0;
     if (!result && silence->at < silence->count)
-        result = look(silence, store, wf_worker_now(worker), &error);
+        result = check_next_portal(silence, store, wf_worker_now(worker), &error);
     if (!wf_store_end_walk(store, result, &error) && silence->at == silence->count) {
         /* A portal that sends again should not stay in the status for an hour. */
         silence->next = now + (silence->silent[0] ? portal_every : round_every);

@@ -33,14 +33,13 @@
 
 #include "read_texts.def"
 
-enum {
-    WAITING_BYTES = 8 * 1024,
-    MESSAGE_BYTES = 40 * 1024
-};                                                /* of questions in a notice, and in all */
+enum { WAITING_BYTES = 8 * 1024 };                /* of the unanswered questions in one notice */
+enum { MESSAGE_BYTES = 40 * 1024 };               /* of all questions and answers */
 enum { ID_BYTES = 16000, LOG_BYTES = 96 * 1024 }; /* keep the fullest application within a frame */
 
 #define SHOWING struct application_showing
-/* What the function appends to a buffer.  It lasts until the next text is said or opened. */
+/* Calls `say` with at->text as its last argument, and gives the text that it wrote.  The next SAID() or open_text()
+ * overwrites that text. */
 #define SAID(say, ...)                                                                             \
     (wf_buffer_clear(&at->text), say(__VA_ARGS__, &at->text), wf_buffer_string(&at->text))
 
@@ -66,9 +65,9 @@ static const char *const exam_statuses[] = {[EXAM_ELIGIBLE] = "canceled",
 
 /* ---- sealed texts and the log ---- */
 
-/* Decrypts a stored text.  `place` is the label of a coordinator's text, which is "" once
- * erased. */
-static const char *open_text(SHOWING *at, const char *stored, const char *place)
+/* Decrypts a stored text.  `label` is the label of a coordinator's text, which opens as "" once erased, or NULL for
+ * any other text. */
+static const char *open_text(SHOWING *at, const char *stored, const char *label)
 {
     const struct application_registration *registration = &at->state->registration;
     struct wf_about about = {0};
@@ -81,7 +80,7 @@ static const char *open_text(SHOWING *at, const char *stored, const char *place)
     (void)g_strlcpy(about.association, registration->association, sizeof about.association);
     wf_buffer_clear(&at->text);
     at->has_failed =
-        (place ? wf_personal_open_words(store, key, &about, place, stored, &at->text, at->error)
+        (label ? wf_personal_open_words(store, key, &about, label, stored, &at->text, at->error)
                : wf_personal_show(store, key, &about, stored, &at->text, at->error)) < 0;
     return wf_buffer_string(&at->text);
 }
@@ -93,14 +92,15 @@ static const char *open_text(SHOWING *at, const char *stored, const char *place)
 static json_t *words_told(SHOWING *at, const json_t *step)
 {
     const json_t *sealed = json_object_get(step, "told");
-    json_t *told = sealed ? json_array() : NULL;
+    json_t *words = sealed ? json_array() : NULL;
     for (size_t i = 0; i < json_array_size(sealed); i++)
-        wf_append(told, json_string(open_text(at, json_string_value(json_array_get(sealed, i)),
-                                              APPLICATION_SEALED_WORDS)));
-    return told;
+        wf_append(words, json_string(open_text(at, json_string_value(json_array_get(sealed, i)),
+                                               APPLICATION_SEALED_WORDS)));
+    return words;
 }
 
-/* The newest step of that act with all the members that the format packs. */
+/* Returns the newest step of the kind `did` that has the given members, or NULL.  `format` and what follows it are
+ * as for json_pack(): "{s:i}", "round", 2 finds a step of round 2. */
 static const json_t *find_step(SHOWING *at, enum application_event_id did, const char *format, ...)
 {
     const json_t *found = NULL;
@@ -193,13 +193,15 @@ static bool is_own_last_word(SHOWING *at, const json_t *step)
                             wf_number_in(step, "version") > wf_number_in(sent, "version"));
 }
 
-/* A reviewer does not learn how the exam went. */
+/* The state's name for a reviewer.  Once the exam has begun it stays APPLICATION_EXAM_ELIGIBLE, so that they do not
+ * learn the result. */
 static const char *state_for_reviewer(const struct read_brief *brief)
 {
     return application_state_name(brief->exam_step != EXAM_ELIGIBLE ? APPLICATION_EXAM_ELIGIBLE
                                                                     : brief->state);
 }
 
+/* Returns {log, is_cut}: the newest steps, as `view` shows them, until LOG_BYTES is reached. */
 static json_t *open_log(SHOWING *at, wf_show_f *view)
 {
     json_t *steps = json_array();
@@ -237,13 +239,13 @@ static void say_entry_doubt(const SHOWING *at, int32_t index, const char *locale
  * flagged. */
 static bool overlaps_earlier(const SHOWING *at, int32_t index)
 {
-    const struct application_entry *all = at->state->entries, *is = &all[index];
-    for (int32_t i = 0; is->kind == ENTRY_RSC && !is->withdrawn && i < index; i++) {
-        if (all[i].kind == ENTRY_RSC && !all[i].withdrawn && all[i].group == is->group &&
-            all[i].from <= is->until && is->from <= all[i].until &&
+    const struct application_entry *all = at->state->entries, *entry = &all[index];
+    for (int32_t i = 0; entry->kind == ENTRY_RSC && !entry->withdrawn && i < index; i++) {
+        if (all[i].kind == ENTRY_RSC && !all[i].withdrawn && all[i].group == entry->group &&
+            all[i].from <= entry->until && entry->from <= all[i].until &&
             !doubt_of(at->list, REQUIREMENT_OF_ENTRIES, i) &&
             strcmp(application_who_provided(at->state, all[i].provider),
-                   application_who_provided(at->state, is->provider)) == 0)
+                   application_who_provided(at->state, entry->provider)) == 0)
             return !doubt_of(at->list, REQUIREMENT_OF_ENTRIES, index);
     }
     return false;
@@ -278,6 +280,7 @@ static bool has_transcript(const struct application_state *state,
     return false;
 }
 
+/* Returns the ID of the last rater who meets a requirement for a role, or NULL. */
 static const char *rater_for(const struct application_state *state,
                              const struct requirement_result *result)
 {
@@ -454,7 +457,7 @@ static void format_waiting(const SHOWING *at, struct wf_buffer *text)
     application_format_waiting_with(at->policy, at->state, reasons, text);
 }
 
-static void say_item(const json_t *item, struct wf_buffer *text)
+static void format_item(const json_t *item, struct wf_buffer *text)
 {
     const json_t *facts = json_object_get(item, "facts");
     wf_buffer_text(text, wf_text_in(item, "text"));
@@ -469,7 +472,8 @@ static void say_item(const json_t *item, struct wf_buffer *text)
 static json_t *in_words(SHOWING *at, json_t *items)
 {
     for (size_t i = 0; i < json_array_size(items); i++)
-        (void)json_array_set_new(items, i, json_string(SAID(say_item, json_array_get(items, i))));
+        (void)json_array_set_new(items, i,
+                                 json_string(SAID(format_item, json_array_get(items, i))));
     return items;
 }
 
@@ -552,11 +556,12 @@ static json_t *involved(const struct application_state *state)
 /* The exam's result.  NULL before its release, and for operators. */
 static json_t *exam_result(const SHOWING *at)
 {
-    static const struct application_effect told = {.outcome.id = INTAKE_OUTCOME_EXAM_RESULT};
+    static const struct application_effect result_effect = {.outcome.id =
+                                                                INTAKE_OUTCOME_EXAM_RESULT};
     const struct application_exam *exam = &at->state->exam;
     if (!at->policy || !exam->attempt || (exam->step != EXAM_FAILED && exam->step != EXAM_OVER))
         return NULL;
-    return application_exam_outcome(at->policy->materials, at->state, &told);
+    return application_exam_outcome(at->policy->materials, at->state, &result_effect);
 }
 
 /* A list of the result, without the codes of the criteria. */
@@ -585,11 +590,11 @@ static wf_date removal_on(SHOWING *at, bool of_ratings)
 
 static bool is_erased_here(SHOWING *at, const char *person)
 {
-    bool is = false;
-    at->has_failed = at->has_failed ||
-                     application_named_is_erased(
-                         at->intake, person, at->state->registration.association, &is, at->error);
-    return is;
+    bool is_erased = false;
+    at->has_failed = at->has_failed || application_named_is_erased(
+                                           at->intake, person, at->state->registration.association,
+                                           &is_erased, at->error);
+    return is_erased;
 }
 
 /* The newest step with that number in a member. */
@@ -633,6 +638,7 @@ static json_t *note_of(SHOWING *at, int32_t topic)
 static const char *answer_to_reviewers(SHOWING *at)
 {
     const json_t *step = newest_notice(at, NOTICE_ANSWER);
+    /* Resubmitting starts a new round, so the answer is then in the round before. */
     int32_t round = at->state->round - !application_is_draft(at->state->state);
     return step && wf_number_in(step, "round") == round ? opened(at, wf_text_in(step, "note")) : "";
 }
@@ -674,6 +680,8 @@ static json_t *words_to_applicant(SHOWING *at)
     return list;
 }
 
+/* Writes what the requirement at `index` lacks.  It counts what still waits for the coordinator as confirmed,
+ * unless the requirement would then be met.  All others are marked as met, so that only this one is written. */
 static void say_missing(const SHOWING *at, int32_t index, struct wf_buffer *text)
 {
     struct requirement_list one = *at->list;
@@ -712,26 +720,28 @@ static bool is_rater_in_question(const SHOWING *at, int32_t index)
 static bool is_with_coordinator(const SHOWING *at, int32_t index)
 {
     enum requirement_id id = at->list->results[index].id;
-    struct requirement_list hoped = *at->list;
-    bool is = false;
+    struct requirement_list if_confirmed = *at->list;
+    bool has_rater_in_question = false;
     for (int32_t i = 0; id == REQUIREMENT_ENDORSED_RATERS && i < at->state->rater_count; i++)
-        is |= is_rater_in_question(at, i);
-    return is || (at->brief->question_count > 0 && id != REQUIREMENT_ENDORSED_RATERS &&
-                  !application_is_reported(at->state, application_topic_of(id)) &&
-                  application_count_waiting(at->policy, at->state, at->now, true, &hoped) &&
-                  hoped.results[index].met);
+        has_rater_in_question |= is_rater_in_question(at, i);
+    return has_rater_in_question ||
+           (at->brief->question_count > 0 && id != REQUIREMENT_ENDORSED_RATERS &&
+            !application_is_reported(at->state, application_topic_of(id)) &&
+            application_count_waiting(at->policy, at->state, at->now, true, &if_confirmed) &&
+            if_confirmed.results[index].met);
 }
 
 static bool is_counted(const struct requirement_list *list, int32_t entry)
 {
-    bool is = false;
+    bool counts = false;
     for (int32_t i = 0; i < list->count; i++)
-        is |= requirement_row(list->results[i].id)->of == REQUIREMENT_OF_ENTRIES &&
-              list->results[i].id != REQUIREMENT_TRANSCRIPTS &&
-              requirement_set_has(&list->results[i].by, entry);
-    return is;
+        counts |= requirement_row(list->results[i].id)->of == REQUIREMENT_OF_ENTRIES &&
+                  list->results[i].id != REQUIREMENT_TRANSCRIPTS &&
+                  requirement_set_has(&list->results[i].by, entry);
+    return counts;
 }
 
+/* Returns the net amount of a payment, in minor units. */
 static int64_t held_of(const struct application_fee *fee)
 {
     struct wf_payment money = application_fee_money(fee);
@@ -756,7 +766,7 @@ static json_t *entry_in_words(void *showing, int32_t i)
 {
     SHOWING *at = showing;
     json_auto_t *entry = at->state->entries[i].details ? entry_view(at, i) : NULL;
-    return entry ? json_string(SAID(say_item, entry)) : NULL;
+    return entry ? json_string(SAID(format_item, entry)) : NULL;
 }
 
 /* A portal reads back every field that it sent. */
@@ -779,13 +789,13 @@ static json_t *portfolio_view(SHOWING *at, enum read_part part)
 }
 
 /* Advice on the best period takes for granted the supervisors whom the coordinator has yet to confirm. */
-static void hope_for_period(const SHOWING *at, struct requirement_list *list)
+static void assume_confirmed_for_period(const SHOWING *at, struct requirement_list *list)
 {
     if (at->brief->question_count == 0)
         return;
-    struct requirement_list hoped = *list;
-    (void)application_count_waiting(at->policy, at->state, at->now, true, &hoped);
-    list->better_period = hoped.better_period;
+    struct requirement_list if_confirmed = *list;
+    (void)application_count_waiting(at->policy, at->state, at->now, true, &if_confirmed);
+    list->better_period = if_confirmed.better_period;
 }
 
 json_t *application_view(struct application_showing at, enum read_part part)
@@ -800,7 +810,7 @@ json_t *application_view(struct application_showing at, enum read_part part)
     if (part == READ_EVIDENCE || is_own || (part == READ_ENTRIES && at.audience & TO_READERS))
         judge_for_staff(&at, &list);
     if (is_own)
-        hope_for_period(&at, &list);
+        assume_confirmed_for_period(&at, &list);
     if ((part == READ_EVIDENCE || part == READ_ENTRIES) && at.audience & TO_READERS) {
         at.reviewed = application_reviewed_open(at.intake, at.id, at.state, at.error);
         if (!at.reviewed)

@@ -49,10 +49,11 @@ static bool manages(const SHOWING *at, const struct person_activity *hours)
     person_served_by(at->intake, at->state->keeper, &keeper_serves);
     if (!at->portal)
         return person_manages_hours(at->state, hours, at->association, &keeper_serves);
-    bool does = false;
+    bool manages_any = false;
     for (size_t i = 0; i < at->portal->n_associations; i++)
-        does |= person_manages_hours(at->state, hours, at->portal->associations[i], &keeper_serves);
-    return does;
+        manages_any |=
+            person_manages_hours(at->state, hours, at->portal->associations[i], &keeper_serves);
+    return manages_any;
 }
 
 /* Whether this association answered that it cannot confirm the provider's endorsement. */
@@ -62,7 +63,8 @@ static bool is_provider_denied(const SHOWING *at, const struct person_activity *
     return g_strcmp0(person_entry_recognized_as(provider, at->association), "") == 0;
 }
 
-/* Hours store no list, so their day chooses among those that have the code. */
+/* Names the competencies of an entry, or returns NULL.  An entry does not store which list its codes are from, so
+ * its `day` chooses among the lists that have the code. */
 static json_t *competencies_in_words(const SHOWING *at, wf_date day, const json_t *codes)
 {
     struct wf_buffer line = {0};
@@ -176,7 +178,9 @@ static int add_hours(SHOWING *at, wf_show_f *view, json_t *rows, size_t *bytes,
     return 0;
 }
 
-/* Whoever may mean someone else by the ID gets no details. */
+/* Returns one slice of the hours, from the last entry backward.  `after` is the ID of the last entry of the
+ * previous slice, or "", and a `limit` of 0 means none.  Without `is_open`, the asker may mean someone else by the
+ * person's ID, and gets no details. */
 json_t *person_hours_view(struct person_showing at, bool only_trainings, const char *after,
                           size_t limit, struct wf_error *error)
 {

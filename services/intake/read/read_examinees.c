@@ -1,8 +1,8 @@
 /* Answers the registrar's questions about examinees and sittings, from the briefs (summaries of applications in
- * memory).  take_file() makes a row of each application's current attempt, of each earlier one, and of each absence,
- * and gives it a stage such as "scheduled" or "scoring".  The view that was asked for picks among the rows.  The
- * answer is one slice of them, with the members that examinee_members.def lists, and counts over all of them.
- * See SPEC.md, "What staff read". */
+ * memory).  add_rows_of_application() makes a row of each application's current attempt, of each earlier one, and of
+ * each absence, and gives it a stage such as "scheduled" or "scoring".  The view that was asked for picks among the
+ * rows.  The answer is one slice of them, with the members that examinee_members.def lists, and counts over all of
+ * them.  See SPEC.md, "What staff read". */
 #include "read.h"
 
 #include "application_exam_plan.h"
@@ -28,7 +28,8 @@ struct row {
     struct application_attempt attempt;
     wf_date today; /* at the association */
     bool is_earlier;
-    int32_t place; /* among the earlier attempts, from 1 */
+    int32_t
+        earlier_number; /* among the earlier attempts, from 1; 0 for the current one or an absence */
 };
 
 struct listing {
@@ -98,15 +99,17 @@ static const char *earlier_stage(const struct row *row, wf_date today)
 
 static bool is_absence(const struct row *row)
 {
-    return row->is_earlier && !row->place;
+    return row->is_earlier && !row->earlier_number;
 }
 
+/* True if the application is open, and the attempt has a failed reading, an appeal left, and no appeal under way. */
 static bool can_appeal(const struct row *row)
 {
     return row->brief->state == APPLICATION_EXAM_ELIGIBLE && !is_absence(row) &&
            exam_has_appeal_left(row->attempt.appeals) &&
            !(row->is_earlier ? row->attempt.is_appealed : row->kept->exam.appealed_on) &&
-           application_has_failed_reading(&row->kept->exam, &row->kept->attempts, row->place);
+           application_has_failed_reading(&row->kept->exam, &row->kept->attempts,
+                                          row->earlier_number);
 }
 
 static bool can_correct(const struct row *row)
@@ -122,6 +125,7 @@ static bool is_open(const struct row *row)
     return !row->is_earlier && row->brief->state == APPLICATION_EXAM_ELIGIBLE;
 }
 
+/* True if the open attempt has been scheduled, and its essays (EXAM_TWO) are still owed or can be taken late. */
 static bool can_choose_form(const struct row *row)
 {
     const struct application_exam *exam = &row->kept->exam;
@@ -212,7 +216,7 @@ static void offer(struct listing *listing, struct row *row)
     g_array_append_val(listing->rows, *row);
 }
 
-static void take_file(void *context, const char *id, const struct read_brief *brief)
+static void add_rows_of_application(void *context, const char *id, const struct read_brief *brief)
 {
     struct listing *listing = context;
     const struct wf_policy_book *book = listing->asked.intake->policy.book;
@@ -223,6 +227,7 @@ static void take_file(void *context, const char *id, const struct read_brief *br
     if (brief->state == APPLICATION_WITHDRAWN && g_str_has_prefix(id, "canary-"))
         return;
     application_sum_up_attempt(&row.kept->exam, &row.attempt);
+    /* Essays that are in doubt show as open, without a score. */
     if (row.kept->exam.is_doubted && exam_is_under_way(&row.kept->exam) &&
         exam_parts_in(&row.kept->exam) & EXAM_TWO) {
         row.attempt.part_two = EXAM_OPEN;
@@ -235,16 +240,17 @@ static void take_file(void *context, const char *id, const struct read_brief *br
     row.is_earlier = true;
     for (int32_t i = 0; i < row.kept->attempts.count; i++) {
         row.attempt = row.kept->attempts.list[i];
-        row.place = i + 1;
+        row.earlier_number = i + 1;
         if (attempt_parts_open(&row.attempt) & EXAM_TWO)
             row.attempt.part_two = EXAM_OPEN;
         row.stage = earlier_stage(&row, today);
         offer(listing, &row);
     }
-    row.place = 0;
+    row.earlier_number = 0;
     row.stage = "absent";
     for (int32_t i = 0; i < row.kept->attempts.absence_count; i++) {
         row.attempt = (struct application_attempt){.sitting_on = row.kept->attempts.absences[i].on};
+        /* An absence from the current attempt's sitting already has its row. */
         if (!row.kept->exam.id[0] || row.attempt.sitting_on != row.kept->exam.sitting_on)
             offer(listing, &row);
     }
@@ -327,7 +333,7 @@ static wf_date waits_since(const struct row *row)
     return MAX(asked, MAX(row->attempt.essays_on, row->attempt.sitting_on));
 }
 
-static void keep_first(json_t *counts, const char *name, wf_date day)
+static void keep_earliest(json_t *counts, const char *name, wf_date day)
 {
     int64_t first = wf_number_in(counts, name);
     if (day > 0 && (!first || day < first))
@@ -347,12 +353,12 @@ static void count_row(json_t *counts, const struct row *row)
     if (is_open(row) && exam->step == EXAM_SCHEDULED)
         wf_put_more(counts, "canMove", 1);
     if (is_open(row))
-        keep_first(counts, "firstReady", exam->ready_on);
+        keep_earliest(counts, "firstReady", exam->ready_on);
     if (strcmp(row->stage, "slow") == 0)
-        keep_first(counts, "firstSlow", waits_since(row));
+        keep_earliest(counts, "firstSlow", waits_since(row));
     if (picks_waiting(NULL, row))
-        keep_first(counts, "firstDue",
-                   exam->retake_parts ? exam->retake_on : row->kept->eligible_until);
+        keep_earliest(counts, "firstDue",
+                      exam->retake_parts ? exam->retake_on : row->kept->eligible_until);
 }
 
 /* Adds `forms`, as {formLabel, count} for each form of the sitting, and whether anyone `canChooseForm`. */
@@ -410,7 +416,7 @@ static wf_date day_in(const json_t *arguments, const char *name, wf_date otherwi
     return wf_date_parse(wf_text_in(arguments, name), &day) ? day : otherwise;
 }
 
-static json_t *list(struct listing *listing, struct wf_error *error)
+static json_t *answer_listing(struct listing *listing, struct wf_error *error)
 {
     const struct read_asked *asked = &listing->asked;
     json_t *answer = NULL;
@@ -421,12 +427,13 @@ static json_t *list(struct listing *listing, struct wf_error *error)
                  asked->question->association, error))
         return NULL;
     own_find_namesakes(&listing->own);
-    if (read_files_each(asked->intake, asked->question->association, take_file, listing, error) ==
-        0) {
+    if (read_files_each(asked->intake, asked->question->association, add_rows_of_application,
+                        listing, error) == 0) {
         answer = listing->view->picks == picks_sat ? sittings_json(listing) : rows_json(listing);
         wf_put_number(answer, "own", listing->own_count);
-        bool is_first = !json_object_get(asked->arguments, "after") || wf_flag_in(answer, "isAnew");
-        for (guint i = 0; is_first && i < listing->rows->len; i++)
+        bool is_first_slice =
+            !json_object_get(asked->arguments, "after") || wf_flag_in(answer, "isAnew");
+        for (guint i = 0; is_first_slice && i < listing->rows->len; i++)
             count_row(answer, &g_array_index(listing->rows, struct row, i));
         if (wf_flag_in(asked->arguments, "withForms"))
             count_forms(listing, answer);
@@ -454,5 +461,6 @@ int read_examinees(void *service, struct wf_worker *worker, const ProtobufCMessa
     }
     if (!listing.view)
         (void)wf_view_refuse(error);
-    return read_asked_reply(&listing.asked, listing.view ? list(&listing, error) : NULL, reply);
+    return read_asked_reply(&listing.asked, listing.view ? answer_listing(&listing, error) : NULL,
+                            reply);
 }

@@ -18,6 +18,7 @@
 
 struct trial {
     struct application_event event;
+    /* The states after the decision, after its time for Undo, and after renewal's answer to a grant. */
     struct application_state held, after, listed;
     struct application_effects effects;
 };
@@ -111,6 +112,8 @@ static const struct application_reviewer *former_reviewer(const struct applicati
     return FIRST(one, reviewers, state, strcmp(one->id, person) == 0);
 }
 
+/* True if the asker may read the application.  For a reviewer it also sets file->own.  `is_written` means the part
+ * "written", which only a former reviewer can read, and which is all that they can read. */
 static bool may_read(struct application_showing *file, bool is_written)
 {
     const Endorse__V1__StaffQuestion *question = file->asked->question;
@@ -155,6 +158,7 @@ static json_t *part_json(struct application_showing *file)
     const struct part *row = parts;
     while (row->name && strcmp(row->name, part) != 0)
         row++;
+    /* Reviewers and advisors get neither the applicant's copy nor the log. */
     if (!row->name || ((file->own || is_advisor) && (row->is_copy || row->part == READ_LOG))) {
         (void)wf_fail(file->error, WF_INVALID, "there is no such part");
         return NULL;

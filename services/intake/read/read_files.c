@@ -25,7 +25,7 @@ enum { ROWS_MAX = 150 }; /* fit one frame */
 struct row {
     const char *id;
     const struct read_brief *brief;
-    struct read_progress place;
+    struct read_progress progress;
     enum own_kind own;
 };
 struct listing {
@@ -91,7 +91,8 @@ static const struct deadline {
     {"rating-expires", READ_END_RATING, false},  {"rating-expired", READ_END_RATING, true},
     {"rater-slow", READ_END_RATER, false},       {"rater-silent", READ_END_RATER, true}};
 
-/* The deadline's last day, if that is within the arguments `from` and `until`; else 0.  One's own file tells nothing. */
+/* Returns the deadline's last day, if that is within the arguments `from` and `until`, or else 0.  It is always 0
+ * for the asker's own application. */
 static wf_date deadline_within(const struct listing *listing, const struct row *row,
                                const struct deadline *deadline)
 {
@@ -156,7 +157,7 @@ static bool passes_filters(const struct listing *listing, const struct row *row)
         g_ascii_strcasecmp(row->id, find) != 0)
         return false;
     return allows(listing, "person", row->brief->applicant) &&
-           allows(listing, "waits", row->place.side) &&
+           allows(listing, "waits", row->progress.side) &&
            allows(listing, "endorsement", endorsement_code(row->brief, code)) &&
            (!event[0] || has_event(listing, row, event));
 }
@@ -165,21 +166,22 @@ static bool passes_filters(const struct listing *listing, const struct row *row)
 static bool view_list(struct listing *listing, const struct row *row)
 {
     const char *stage = argument(listing, "stage");
-    bool is_open = strcmp(row->place.stage, "closed") != 0;
+    bool is_open = strcmp(row->progress.stage, "closed") != 0;
     if (!passes_filters(listing, row))
         return false;
-    count(listing->counts, row->place.stage, 1);
+    count(listing->counts, row->progress.stage, 1);
     count(listing->counts, "open", is_open);
     bool is_picked =
-        stage[0] ? strcmp(stage, "any") == 0 || strcmp(stage, row->place.stage) == 0 : is_open;
+        stage[0] ? strcmp(stage, "any") == 0 || strcmp(stage, row->progress.stage) == 0 : is_open;
     if (is_picked)
         count(listing->counts, "paidMinor",
               paid_as(listing, row->brief, argument(listing, "event")));
     return is_picked;
 }
 
-/* Earlier releases kept only the day of a step, and not when it was entered. */
-static bool is_new(wf_date on, wf_time at, wf_date first, wf_time since)
+/* True if a step dated `on` is from the day `first` or later, and was entered (`at`) after `since`.  `at` is 0 for
+ * steps of earlier releases, which kept only the day. */
+static bool is_step_since(wf_date on, wf_time at, wf_date first, wf_time since)
 {
     return on != WF_NO_DATE && on >= first && (at == 0 || at > since);
 }
@@ -189,9 +191,9 @@ static void count_steps(struct listing *listing, const struct read_brief *brief,
 {
     const struct read_asked *asked = listing->asked;
     wf_date first = wf_policy_local_date(asked->intake->policy.book, asked->association, since);
-    if (is_new(brief->registered_on, brief->registered_at, first, since))
+    if (is_step_since(brief->registered_on, brief->registered_at, first, since))
         count(listing->counts, "registered", 1);
-    if (is_new(brief->submitted_on, brief->submitted_at, first, since))
+    if (is_step_since(brief->submitted_on, brief->submitted_at, first, since))
         count(listing->counts, "submitted", 1);
     if (brief->state == APPLICATION_ENDORSED)
         count(listing->counts, brief->is_return ? "reinstated" : "endorsed", 1);
@@ -220,7 +222,7 @@ static bool view_today(struct listing *listing, const struct row *row)
 {
     const struct read_brief *brief = row->brief;
     wf_time since = wf_number_in(listing->asked->arguments, "since");
-    count(listing->counts, row->place.side, 1);
+    count(listing->counts, row->progress.side, 1);
     count_deadlines(listing, row);
     if (has_event(listing, row, "owing")) {
         count(listing->counts, "owing", 1);
@@ -240,7 +242,7 @@ static bool view_today(struct listing *listing, const struct row *row)
         count_steps(listing, brief, since);
     if (brief->overtaken_at > since)
         count(listing->counts, "overtaken", 1);
-    return strcmp(row->place.side, "me") == 0;
+    return strcmp(row->progress.side, "me") == 0;
 }
 
 static const struct read_reviewer *own_review(const struct read_asked *asked,
@@ -314,27 +316,27 @@ static int by_wait(const void *left, const void *right)
     bool is_closed = application_state_is_final(one->brief->state);
     if (is_closed != application_state_is_final(other->brief->state))
         return is_closed ? 1 : -1;
-    if (one->place.since != other->place.since)
-        return (one->place.since < other->place.since) != is_closed ? -1 : 1;
+    if (one->progress.since != other->progress.since)
+        return (one->progress.since < other->progress.since) != is_closed ? -1 : 1;
     return strcmp(one->id, other->id);
 }
 
 /* Hides what the asker's own application waits for and who has it.  It shows as the asker's task
  * only while no colleague can take it. */
-static void place_own(const struct listing *listing, struct row *row)
+static void mask_own_case(const struct listing *listing, struct row *row)
 {
     bool is_denied = own_is_denied(listing->own, row->brief->applicant);
     bool is_alone = row->own == OWN_NAMESAKE ? !is_denied : !own_has_colleague(listing->own);
-    bool waits_here = strcmp(row->place.side, "me") == 0;
-    if (!waits_here && strcmp(row->place.stage, "review") != 0 &&
-        strcmp(row->place.stage, "decision") != 0)
+    bool waits_here = strcmp(row->progress.side, "me") == 0;
+    if (!waits_here && strcmp(row->progress.stage, "review") != 0 &&
+        strcmp(row->progress.stage, "decision") != 0)
         return;
-    row->place.wait = is_denied                  ? "own-denied"
-                      : row->own == OWN_NAMESAKE ? "own-name"
-                      : waits_here && is_alone   ? "own-alone"
-                                                 : "own";
-    row->place.side = waits_here && is_alone ? "me" : "";
-    row->place.person = NULL;
+    row->progress.wait = is_denied                  ? "own-denied"
+                         : row->own == OWN_NAMESAKE ? "own-name"
+                         : waits_here && is_alone   ? "own-alone"
+                                                    : "own";
+    row->progress.side = waits_here && is_alone ? "me" : "";
+    row->progress.person = NULL;
 }
 
 static json_t *row_json(const struct listing *listing, const struct row *row)
@@ -346,7 +348,7 @@ static json_t *row_json(const struct listing *listing, const struct row *row)
         .asked = asked,
         .brief = row->brief,
         .paid = paid_as(listing, row->brief, argument(listing, "event")),
-        .progress = row->place};
+        .progress = row->progress};
     if (asked->question->role == STAFF_REVIEWER) {
         at.audience = TO_REVIEWER_LIST;
         at.listed = own_review(asked, row->brief);
@@ -367,7 +369,7 @@ static GArray *pick_rows(struct listing *listing)
         struct row row = {id, brief, read_progress_of(listing->asked, brief),
                           own_person(listing->own, ((const struct read_brief *)brief)->applicant)};
         if (row.own == OWN_TIED || row.own == OWN_NAMESAKE)
-            place_own(listing, &row);
+            mask_own_case(listing, &row);
         if (row.own != OWN_OUTSIDE && view(listing, &row))
             g_array_append_val(rows, row);
     }
@@ -407,10 +409,11 @@ static void take_found(void *context, void *owner, enum wf_name_match match)
     const struct intake *intake = listing->asked->intake;
     const char *here = listing->asked->association->id;
     const struct person_entry *entry = owner,
-                              *now = person_directory_get(
+                              *continuing = person_directory_get(
                                   intake, person_directory_continued(intake, entry->id));
-    bool may_see = person_entry_is_open_to(now, here) ||
-                   (!strchr(argument(listing, "find"), '@') && person_entry_is_at(now, here));
+    bool may_see =
+        person_entry_is_open_to(continuing, here) ||
+        (!strchr(argument(listing, "find"), '@') && person_entry_is_at(continuing, here));
     (void)match;
     if (may_see && !person_entry_is_erased_at(entry, here))
         (void)g_hash_table_add(listing->found, (char *)entry->id);
@@ -449,7 +452,7 @@ struct finding { /* the people who fit best */
     int count, rank;
 };
 
-struct recognizing {
+struct person_search {
     const struct read_asked *asked;
     const char *name, *email;
     GPtrArray *seen;
@@ -499,6 +502,7 @@ static enum name_fit name_fit(const char *typed, const char *kept)
     return wf_names_are_alike(bare, kept_bare) ? NAME_ALIKE : NAME_OTHER;
 }
 
+/* Keeps the candidate of the highest rank, and counts how many share that rank. */
 static void note_found(struct finding *finding, const char *person, int rank)
 {
     if (rank >= finding->rank)
@@ -508,46 +512,50 @@ static void note_found(struct finding *finding, const char *person, int rank)
 /* Scores a search result as its continuing record, with the names of all records joined into it. */
 static void take_candidate(void *context, void *owner, enum wf_name_match match)
 {
-    struct recognizing *at = context;
-    const struct read_asked *asked = at->asked;
+    struct person_search *search = context;
+    const struct read_asked *asked = search->asked;
     const char *here = asked->association->id;
     const struct person_entry *entry = person_directory_get(
         asked->intake,
         person_directory_continued(asked->intake, ((const struct person_entry *)owner)->id));
     int closeness = closeness_of(asked, entry);
-    if (!closeness || g_ptr_array_find(at->seen, entry, NULL))
+    if (!closeness || g_ptr_array_find(search->seen, entry, NULL))
         return;
-    g_ptr_array_add(at->seen, (void *)entry);
+    g_ptr_array_add(search->seen, (void *)entry);
     g_autoptr(GPtrArray) ended = person_directory_joined(asked->intake, entry->id, here);
-    enum name_fit fit = name_fit(at->name, entry->name);
+    enum name_fit fit = name_fit(search->name, entry->name);
     for (guint i = 0; i < ended->len; i++) {
         enum name_fit was =
-            name_fit(at->name, ((struct person_entry *)ended->pdata[i])->ended->name);
+            name_fit(search->name, ((struct person_entry *)ended->pdata[i])->ended->name);
         fit = MAX(fit, was);
     }
-    bool is_now = at->email[0] && g_ascii_strcasecmp(at->email, entry->email) == 0;
-    bool had = person_directory_had_address(asked->intake, entry, here, at->email);
-    if ((is_now || had) && (fit != NAME_OTHER || match != WF_NAME_OTHER))
-        note_found(&at->same, entry->id, 2 * NAME_FITS + 2 * closeness + is_now);
-    else if ((!at->email[0] || !entry->email[0]) && fit >= NAME_BUT_LETTERS &&
+    bool has_address = search->email[0] && g_ascii_strcasecmp(search->email, entry->email) == 0;
+    bool had_address = person_directory_had_address(asked->intake, entry, here, search->email);
+    /* `same` takes a match of address and name.  With the argument `by_name`, it also takes the name alone if
+     * either side has no address.  The first kind outranks the second.  Within each, closeness counts most, and a
+     * current address or an exact name breaks the tie. */
+    if ((has_address || had_address) && (fit != NAME_OTHER || match != WF_NAME_OTHER))
+        note_found(&search->same, entry->id, 2 * NAME_FITS + 2 * closeness + has_address);
+    else if ((!search->email[0] || !entry->email[0]) && fit >= NAME_BUT_LETTERS &&
              wf_flag_in(asked->arguments, "by_name"))
-        note_found(&at->same, entry->id, 2 * closeness + (fit == NAME_SAME));
+        note_found(&search->same, entry->id, 2 * closeness + (fit == NAME_SAME));
     if (fit != NAME_OTHER)
-        note_found(&at->named, entry->id, (int)fit);
-    if (had)
-        note_found(&at->addressed, entry->id, closeness);
+        note_found(&search->named, entry->id, (int)fit);
+    if (had_address)
+        note_found(&search->addressed, entry->id, closeness);
 }
 
-static void find_candidates(struct recognizing *at)
+static void find_candidates(struct person_search *search)
 {
-    const struct intake *intake = at->asked->intake;
-    g_autofree char *bare = without_letters(at->name);
+    const struct intake *intake = search->asked->intake;
+    g_autofree char *bare = without_letters(search->name);
     if (bare[0]) {
-        person_directory_search(intake, bare, take_candidate, at);
-        person_directory_search_ended(intake, bare, at->asked->association->id, take_candidate, at);
+        person_directory_search(intake, bare, take_candidate, search);
+        person_directory_search_ended(intake, bare, search->asked->association->id, take_candidate,
+                                      search);
     }
-    for (const GSList *one = person_directory_ever_at(intake, at->email); one; one = one->next)
-        take_candidate(at, one->data, WF_NAME_OTHER);
+    for (const GSList *one = person_directory_ever_at(intake, search->email); one; one = one->next)
+        take_candidate(search, one->data, WF_NAME_OTHER);
 }
 
 /* {count} of the association's people who have that ID, or have or had that name and address, and the {person} if it is
@@ -557,28 +565,28 @@ json_t *read_recognize(const struct read_asked *asked, struct wf_error *error)
     const json_t *arguments = asked->arguments;
     const char *person = wf_text_in(arguments, "person");
     g_autoptr(GPtrArray) seen = g_ptr_array_new();
-    struct recognizing at = {asked, wf_text_in(arguments, "find"), wf_text_in(arguments, "email"),
-                             .seen = seen};
+    struct person_search search = {asked, wf_text_in(arguments, "find"),
+                                   wf_text_in(arguments, "email"), .seen = seen};
     if (person_directory_refresh(asked->intake, error) < 0)
         return NULL;
     if (person[0]) {
         person = person_directory_continued(asked->intake, person);
         if (closeness_of(asked, person_directory_get(asked->intake, person)) > 0)
-            note_found(&at.same, person, 1);
+            note_found(&search.same, person, 1);
     } else {
-        find_candidates(&at);
+        find_candidates(&search);
     }
-    person = at.same.count == 1 ? at.same.person : NULL;
+    person = search.same.count == 1 ? search.same.person : NULL;
     if (person && id_in_file(asked, person))
         person = id_in_file(asked, person);
     const struct person_entry *applicant = person_directory_get(
         asked->intake,
         person_directory_continued(asked->intake, wf_text_in(arguments, "applicant")));
-    return json_pack(
-        "{s:s* s:i s:s* s:i s:s* s:b}", "person", person, "count", at.same.count, "named",
-        at.named.person, "namesakes", at.named.count, "addressed", at.addressed.person,
-        "is_applicants",
-        person_directory_had_address(asked->intake, applicant, asked->association->id, at.email));
+    return json_pack("{s:s* s:i s:s* s:i s:s* s:b}", "person", person, "count", search.same.count,
+                     "named", search.named.person, "namesakes", search.named.count, "addressed",
+                     search.addressed.person, "is_applicants",
+                     person_directory_had_address(asked->intake, applicant, asked->association->id,
+                                                  search.email));
 }
 
 /* {named, involved}: someone whom the association knows, or whom the file names. */

@@ -38,7 +38,8 @@ static void take_sealed(void *list, struct wf_bytes member, struct wf_bytes valu
     g_ptr_array_add(list, g_bytes_new(member.data, member.length));
 }
 
-/* What was sealed under a key that is gone does not open, and is left out. */
+/* Decrypts one earlier name, and adds it to `names` and to the search index.  A name whose key is gone does not
+ * open.  It is left out, and that is no error. */
 static int open_name(const struct intake *intake, const char *person, GBytes *sealed,
                      GPtrArray *names, struct wf_error *error)
 {
@@ -60,7 +61,9 @@ static int open_name(const struct intake *intake, const char *person, GBytes *se
                                                : 0;
 }
 
-static int take(void *context, const struct wf_load *loads, size_t count, struct wf_error *error)
+/* Replaces the names in memory for each record that the mirror has loaded. */
+static int load_names(void *context, const struct wf_load *loads, size_t count,
+                      struct wf_error *error)
 {
     const struct intake *intake = context;
     int result = 0;
@@ -78,7 +81,8 @@ static int take(void *context, const struct wf_load *loads, size_t count, struct
     return result;
 }
 
-static const struct wf_mirror_source source = {.kind = "person", .index = "renamed", .take = take};
+static const struct wf_mirror_source source = {
+    .kind = "person", .index = "renamed", .take = load_names};
 
 void person_earlier_names_plan(struct wf_plan *plan, const char *id,
                                const struct person_state *before, const struct person_state *after)
@@ -86,15 +90,15 @@ void person_earlier_names_plan(struct wf_plan *plan, const char *id,
     bool is_joined = after->joined[0] && !before->joined[0];
     bool is_renamed =
         after->name.length && memcmp(&before->name, &after->name, sizeof after->name) != 0;
-    bool keeps = before->name.length && (is_joined || is_renamed);
+    bool saves_old_name = before->name.length && (is_joined || is_renamed);
     g_autofree char *index = g_strconcat(EARLIER_NAMES, id, NULL);
-    if (keeps)
+    if (saves_old_name)
         wf_plan_index(plan, &(struct wf_index){.op = WF_INDEX_HASH_PUT,
                                                .name = wf_bytes_of(index),
                                                .member = {before->name.bytes, before->name.length},
                                                .value = {(const uint8_t *)"1", 1}});
     /* Once the key is destroyed, the names leave memory too. */
-    if (keeps || (before->key_due && !after->key_due))
+    if (saves_old_name || (before->key_due && !after->key_due))
         wf_mirror_touch(plan, &source, id);
 }
 
@@ -134,7 +138,7 @@ struct search {
     void *context;
 };
 
-static void take_found(void *context, void *found, enum wf_name_match match)
+static void report_earlier_name(void *context, void *found, enum wf_name_match match)
 {
     const struct search *search = context;
     const struct earlier *earlier = found;
@@ -142,7 +146,7 @@ static void take_found(void *context, void *found, enum wf_name_match match)
     search->found(search->context, earlier->person, earlier->name);
 }
 
-static void take_former(void *context, void *found, enum wf_name_match match)
+static void report_former_names(void *context, void *found, enum wf_name_match match)
 {
     const struct search *search = context;
     const struct person_entry *entry = found;
@@ -155,8 +159,8 @@ void person_earlier_names_search(const struct intake *intake, const char *word,
                                  person_name_found_f *found, void *context)
 {
     struct search search = {found, context};
-    person_directory_search_former(intake, word, take_former, &search);
-    (void)wf_names_search(intake->person->earlier_names->index, word, take_found, &search);
+    person_directory_search_former(intake, word, report_former_names, &search);
+    (void)wf_names_search(intake->person->earlier_names->index, word, report_earlier_name, &search);
 }
 
 bool person_earlier_names_are_read(const struct intake *intake)

@@ -15,15 +15,18 @@
 #include <glib.h>
 #include <string.h>
 
-static void limit(json_t *row, bool shows_name, bool shows_email, bool is_held)
+static void hide_name_and_email(json_t *row, bool shows_name, bool shows_email,
+                                bool are_letters_held)
 {
     if (!shows_name)
         wf_put(row, "name", json_string(""));
     if (!shows_email && wf_text_in(row, "email")[0])
-        wf_put(row, "email", json_string(is_held ? PERSON_EMAIL_HELD : PERSON_EMAIL_WITHHELD));
+        wf_put(row, "email",
+               json_string(are_letters_held ? PERSON_EMAIL_HELD : PERSON_EMAIL_WITHHELD));
 }
 
-/* A damaged record reads as no one's. */
+/* Decodes the loaded record into `state`.  If it was joined into another, reads that one instead, unless the person
+ * is erased at the association.  A damaged record gives a zeroed state, which belongs to no association. */
 static int read_person(struct intake *intake, const char *association, const struct wf_load *load,
                        struct person_state *state, struct wf_error *error)
 {
@@ -84,14 +87,15 @@ int person_cards_limit(struct intake *intake, const char *association, json_t *r
         struct person_associations keeper_serves;
         json_t *row = json_array_get(rows, i);
         if (wf_is_staff_account(loads[i].id)) {
-            limit(row, true, false, false);
+            /* A staff account shows its name, but not its address. */
+            hide_name_and_email(row, true, false, false);
         } else if (result == 0 &&
                    (result = read_person(intake, association, &loads[i], state, error)) == 0) {
             person_served_by(intake, state->keeper, &keeper_serves);
-            limit(row, person_shows_name(state, association, &keeper_serves),
-                  person_tie_to(state, association, &keeper_serves) >= PERSON_ENTERED,
-                  person_is_held_at(state, association) &&
-                      !person_is_mistaken_at(state, association));
+            hide_name_and_email(row, person_shows_name(state, association, &keeper_serves),
+                                person_tie_to(state, association, &keeper_serves) >= PERSON_ENTERED,
+                                person_is_held_at(state, association) &&
+                                    !person_is_mistaken_at(state, association));
             if (wf_text_in(row, "name")[0] && is_in_doubt(intake, state, association))
                 wf_put(row, "name", json_string(loads[i].id));
         }

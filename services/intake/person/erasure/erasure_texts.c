@@ -50,16 +50,16 @@ static int find_association(struct wf_store *store, const char *actor,
 {
     const ProtobufCFieldDescriptor *field =
         protobuf_c_message_descriptor_get_field_by_name(message->descriptor, "association");
-    const char *named =
+    const char *named_association =
         field ? *(char *const *)(const void *)((const char *)message + field->offset) : "";
-    const char *id = g_str_has_prefix(actor, "portal/") ? strchr(actor, '/') + 1 : NULL;
-    (void)g_strlcpy(about->association, named, sizeof about->association);
-    if (!named[0] && wf_is_staff(actor))
+    const char *portal_id = g_str_has_prefix(actor, "portal/") ? strchr(actor, '/') + 1 : NULL;
+    (void)g_strlcpy(about->association, named_association, sizeof about->association);
+    if (!named_association[0] && wf_is_staff(actor))
         (void)wf_staff_association(actor, about->association);
-    if (named[0] || !id)
+    if (named_association[0] || !portal_id)
         return 0;
     struct portal_state *portal = g_new0(struct portal_state, 1);
-    int result = erasure_load(store, &portal_machine, id, portal, error);
+    int result = erasure_load(store, &portal_machine, portal_id, portal, error);
     if (portal->association_count == 1)
         (void)g_strlcpy(about->association, portal->associations[0].id, sizeof about->association);
     g_free(portal);
@@ -97,7 +97,8 @@ int erasure_seal_text(void *service, const struct wf_event_meta *meta,
     return erasure_seal(intake, &about, text, sealed, error);
 }
 
-/* An application that this batch registers has no owner on record yet. */
+/* Takes the person and the association from a registration's payload, since an application that this batch
+ * registers has no owner on record yet. */
 static void find_applicant(struct wf_bytes payload, struct wf_about *about)
 {
     Endorse__V1__ApplicationRegistered *registered =
@@ -134,7 +135,8 @@ void erasure_foresee_keys(void *service, const struct wf_address *aggregate, con
 
 /* ---- showing ---- */
 
-/* requirements_words.c ends a line with ", by <id>: <reason>". */
+/* Appends one line of a judgement with its sealed reason opened.  The reason is the end of the line, which
+ * requirements_words.c writes as ", by <id>: <reason>". */
 static int show_line(const struct intake *intake, const struct wf_about *about, const char *line,
                      struct wf_buffer *shown, struct wf_error *error)
 {

@@ -24,7 +24,7 @@
         (count) = kept;                                                                            \
     } while (0)
 
-static int32_t find(const struct person_state *state, const char *association)
+static int32_t find_erasure(const struct person_state *state, const char *association)
 {
     int32_t index = 0;
     while (index < state->erasure_count &&
@@ -35,7 +35,7 @@ static int32_t find(const struct person_state *state, const char *association)
 
 bool person_is_erased_at(const struct person_state *state, const char *association)
 {
-    int32_t index = find(state, association);
+    int32_t index = find_erasure(state, association);
     return state->state == PERSON_ERASED ||
            (index < state->erasure_count && state->erasures[index].due == 0);
 }
@@ -45,7 +45,7 @@ wf_time person_erasure_due(const struct person_state *state, const char *associa
     wf_time due = WF_NEVER;
     for (int32_t i = 0; i < state->erasure_count; i++) {
         const struct person_erasure *one = &state->erasures[i];
-        if (one->due && one->due < due && (!association || i == find(state, association)))
+        if (one->due && one->due < due && (!association || i == find_erasure(state, association)))
             due = one->due;
     }
     return due;
@@ -63,10 +63,10 @@ wf_time person_erasure_deadline(const struct person_state *state)
 
 /* ---- periods of endorsement stay, because the hours and ratings of others rest on them ---- */
 
-static wf_date last_day(const struct person_work *work, const char *association)
+static wf_date today_at(const struct person_work *work, const char *association)
 {
-    const struct wf_association *place = wf_policy_association(work->policy->book, association);
-    return place ? wf_policy_local_date(work->policy->book, place, work->now)
+    const struct wf_association *found = wf_policy_association(work->policy->book, association);
+    return found ? wf_policy_local_date(work->policy->book, found, work->now)
                  : wf_time_to_utc_date(work->now);
 }
 
@@ -81,12 +81,13 @@ static bool cut_span(struct person_span *span, wf_date last)
 bool person_cut_span_for(const struct person_state *state, const char *association,
                          struct person_span *span)
 {
-    int32_t index = find(state, association);
+    int32_t index = find_erasure(state, association);
     return index == state->erasure_count || state->erasures[index].due != 0 ||
            cut_span(span, state->erasures[index].done_on);
 }
 
-/* Ends today the periods at the association, or with NULL at every association. */
+/* Ends today the periods that are at the association or were linked by it, or with NULL all periods.  One that has
+ * not begun is dropped. */
 static void end_spans(struct person_work *work, const char *association)
 {
     struct person_state *after = work->after;
@@ -94,7 +95,7 @@ static void end_spans(struct person_work *work, const char *association)
     FOR_EACH (span, spans, after) {
         if ((association && strcmp(span->association, association) != 0 &&
              strcmp(span->linked_at, association) != 0) ||
-            cut_span(span, last_day(work, span->association)))
+            cut_span(span, today_at(work, span->association)))
             memmove(&after->spans[kept++], span, sizeof *span);
     }
     memset(&after->spans[kept], 0, (size_t)(after->span_count - kept) * sizeof after->spans[0]);
@@ -137,7 +138,7 @@ struct wf_verdict person_erase_all(struct person_work *work)
     after->state = PERSON_ERASED;
     FOR_EACH (one, erasures, after) {
         if (one->due != 0)
-            one->done_on = last_day(work, one->association);
+            one->done_on = today_at(work, one->association);
         one->is_owed |= one->due != 0;
         one->due = one->key_due = 0;
     }
@@ -176,9 +177,10 @@ struct wf_verdict person_erase_all(struct person_work *work)
 /* ---- at some associations ---- */
 
 /* Finds or adds the association's erasure.  NULL: there is no room. */
-static struct person_erasure *note(struct person_state *state, const char *association)
+static struct person_erasure *find_or_add_erasure(struct person_state *state,
+                                                  const char *association)
 {
-    int32_t index = find(state, association);
+    int32_t index = find_erasure(state, association);
     if (index == PERSON_ERASURES)
         return NULL;
     if (index == state->erasure_count)
@@ -188,36 +190,38 @@ static struct person_erasure *note(struct person_state *state, const char *assoc
 }
 
 /* True if the association has the person, or means someone else by the ID and still has an open case on this record. */
-static bool holds(const struct person_state *state, const char *association,
-                  const struct person_associations *keeper_serves)
+static bool has_person(const struct person_state *state, const char *association,
+                       const struct person_associations *keeper_serves)
 {
     return person_tie_to(state, association, keeper_serves) > PERSON_STRANGER ||
            person_doubt_at(state, association, keeper_serves) == PERSON_DOUBT_LEFT;
 }
 
-static bool any_holds(const struct person_state *state, const struct person_associations *list,
-                      const struct person_associations *keeper_serves)
+static bool any_has_person(const struct person_state *state, const struct person_associations *list,
+                           const struct person_associations *keeper_serves)
 {
-    bool does = false;
+    bool has_any = false;
     for (int32_t i = 0; i < list->count; i++)
-        does |= holds(state, list->ids[i], keeper_serves);
-    return does;
+        has_any |= has_person(state, list->ids[i], keeper_serves);
+    return has_any;
 }
 
-/* True if no association would still have the person after an erasure at those in `here`. */
+/* True if no association would still have the person after an erasure at those in `erasing`, which must already be
+ * in `erasures`.  To find out, it marks their erasures as done (`due` = 0).  It leaves them marked as pending
+ * (`due` = 1, a placeholder), so the caller must carry them out. */
 static bool are_last_associations(struct person_state *state,
-                                  const struct person_associations *here,
+                                  const struct person_associations *erasing,
                                   const struct person_associations *keeper_serves)
 {
     struct person_associations others;
-    for (int32_t i = 0; i < here->count; i++)
-        note(state, here->ids[i])->due = 0;
+    for (int32_t i = 0; i < erasing->count; i++)
+        find_or_add_erasure(state, erasing->ids[i])->due = 0;
     person_associations_on_record(state, &others);
-    bool is_held =
-        any_holds(state, &others, keeper_serves) || any_holds(state, keeper_serves, keeper_serves);
-    for (int32_t i = 0; i < here->count; i++)
-        note(state, here->ids[i])->due = 1;
-    return !is_held;
+    bool is_kept_elsewhere = any_has_person(state, &others, keeper_serves) ||
+                             any_has_person(state, keeper_serves, keeper_serves);
+    for (int32_t i = 0; i < erasing->count; i++)
+        find_or_add_erasure(state, erasing->ids[i])->due = 1;
+    return !is_kept_elsewhere;
 }
 
 /* Removes the erasing association's membership.  Another association that counted it under
@@ -248,8 +252,9 @@ static void erase_at(struct person_work *work, struct person_erasure *erasure)
     struct person_state *after = work->after;
     const char *association = erasure->association;
     erasure->due = 0;
-    erasure->done_on = last_day(work, association);
+    erasure->done_on = today_at(work, association);
     erasure->is_owed = true;
+    /* A standing can exist only if its ID, "<association>~<person>", fits. */
     if (strlen(association) + 1 + strlen(work->event->meta.self.id) <= WF_ID_MAX)
         memcpy(person_push(work, PERSON_ERASE_STANDING, 0)->association, association,
                sizeof erasure->association);
@@ -268,23 +273,24 @@ static void erase_at(struct person_work *work, struct person_erasure *erasure)
     destroy_key(work, erasure);
 }
 
-/* Once none of the keeper's associations has the person, removes its profile.  The keeper goes too,
- * unless the association that would inherit the record has no proof. */
-static void release_keeper(struct person_state *after, const struct person_associations *here,
+/* After an erasure at some of the keeper's associations, lists the keeper as a portal of each.  If none of its
+ * associations has the person anymore, removes the profile.  It then removes the keeper too, unless the association
+ * that would inherit the record has not proved that it means this person. */
+static void release_keeper(struct person_state *after, const struct person_associations *erasing,
                            const struct person_associations *keeper_serves)
 {
     struct person_associations others;
-    bool is_theirs = false, is_proven = true;
+    bool is_erased_at_keepers = false, is_proven = true;
     person_associations(after, &others);
     if (others.count > 0) /* without a keeper, the first of them counts as proven */
         is_proven = person_tie_to(after, others.ids[0], keeper_serves) == PERSON_OWN;
-    for (int32_t i = 0; i < here->count && after->keeper[0]; i++) {
-        if (!person_associations_have(keeper_serves, here->ids[i]))
+    for (int32_t i = 0; i < erasing->count && after->keeper[0]; i++) {
+        if (!person_associations_have(keeper_serves, erasing->ids[i]))
             continue;
-        is_theirs = true;
-        person_remember_portal(after, here->ids[i], after->keeper);
+        is_erased_at_keepers = true;
+        person_remember_portal(after, erasing->ids[i], after->keeper);
     }
-    if (!is_theirs || any_holds(after, keeper_serves, keeper_serves))
+    if (!is_erased_at_keepers || any_has_person(after, keeper_serves, keeper_serves))
         return;
     memset(&after->profile, 0, sizeof after->profile); /* only the keeper can have told it */
     if (is_proven)
@@ -299,7 +305,7 @@ static void hand_record_to_held_association(struct person_work *work,
     struct person_state *after = work->after;
     struct person_associations others;
     person_associations_on_record(after, &others);
-    bool is_used = others.count == 0 || any_holds(after, keeper_serves, keeper_serves);
+    bool is_used = others.count == 0 || any_has_person(after, keeper_serves, keeper_serves);
     for (int32_t i = 0; i < others.count; i++)
         is_used |= !person_is_held_at(after, others.ids[i]);
     if (is_used)
@@ -315,25 +321,25 @@ static void hand_record_to_held_association(struct person_work *work,
         person_hand_over(work, others.ids[0]);
 }
 
-/* Erases the person at each association in `here`.  Each must already be in `erasures`. */
+/* Erases the person at each association in `erasing`.  Each must already be in `erasures`. */
 static struct wf_verdict erase_some(struct person_work *work,
-                                    const struct person_associations *here,
+                                    const struct person_associations *erasing,
                                     const struct person_associations *keeper_serves)
 {
-    for (int32_t i = 0; i < here->count; i++)
-        erase_at(work, note(work->after, here->ids[i]));
+    for (int32_t i = 0; i < erasing->count; i++)
+        erase_at(work, find_or_add_erasure(work->after, erasing->ids[i]));
     hand_record_to_held_association(work, keeper_serves);
-    release_keeper(work->after, here, keeper_serves);
+    release_keeper(work->after, erasing, keeper_serves);
     person_send_spans(work);
     return wf_applied();
 }
 
-static struct wf_verdict erase(struct person_work *work, const struct person_associations *here,
+static struct wf_verdict erase(struct person_work *work, const struct person_associations *erasing,
                                const struct person_associations *keeper_serves)
 {
-    return are_last_associations(work->after, here, keeper_serves)
+    return are_last_associations(work->after, erasing, keeper_serves)
                ? person_erase_all(work)
-               : erase_some(work, here, keeper_serves);
+               : erase_some(work, erasing, keeper_serves);
 }
 
 void person_follow_erasures(struct person_work *work, const struct person_state *joined)
@@ -342,7 +348,7 @@ void person_follow_erasures(struct person_work *work, const struct person_state 
         const char *association = one->association;
         if (one->due || person_is_erased_at(work->after, association))
             continue;
-        struct person_erasure *erasure = note(work->after, association);
+        struct person_erasure *erasure = find_or_add_erasure(work->after, association);
         if (erasure)
             erase_at(work, erasure);
     }
@@ -374,16 +380,18 @@ static struct wf_verdict erase_for_portal(struct person_work *work)
     const struct person_event *event = work->event;
     const struct person_associations *serves = &event->sender.serves;
     const char *named = event->is.erasure.association, *actor = event->meta.actor;
-    struct person_associations here = {0};
+    struct person_associations erasing = {0};
     for (int32_t i = 0; i < serves->count; i++) {
         if ((!named[0] || strcmp(named, serves->ids[i]) == 0) &&
             may_erase_at(after, event, serves->ids[i]))
-            person_associations_add(&here, serves->ids[i]);
+            person_associations_add(&erasing, serves->ids[i]);
     }
-    if (here.count == 0 && (strcmp(after->keeper, actor) != 0 || !belongs_to_no_association(work)))
+    /* A portal that may erase at no association is refused, unless it keeps a record that no association has. */
+    if (erasing.count == 0 &&
+        (strcmp(after->keeper, actor) != 0 || !belongs_to_no_association(work)))
         return person_refuse(PERSON_REASON_OTHER_PORTAL);
-    for (int32_t i = 0; i < here.count; i++) {
-        struct person_erasure *erasure = note(after, here.ids[i]);
+    for (int32_t i = 0; i < erasing.count; i++) {
+        struct person_erasure *erasure = find_or_add_erasure(after, erasing.ids[i]);
         if (!erasure)
             return person_refuse(PERSON_REASON_ERASURES_FULL);
         memcpy(erasure->portal, actor, sizeof erasure->portal);
@@ -391,7 +399,7 @@ static struct wf_verdict erase_for_portal(struct person_work *work)
     }
     if (strcmp(after->keeper, actor) == 0)
         memcpy(after->erasure, event->meta.message_id, sizeof after->erasure);
-    return erase(work, &here, &event->sender.keeper_serves);
+    return erase(work, &erasing, &event->sender.keeper_serves);
 }
 
 /* Repeats an erasure after a restore.  An erasure at one association never becomes a full one here,
@@ -399,13 +407,13 @@ static struct wf_verdict erase_for_portal(struct person_work *work)
 static struct wf_verdict repeat_erasure_after_restore(struct person_work *work)
 {
     const char *association = work->event->is.erasure.association;
-    struct person_associations here = {0};
+    struct person_associations erasing = {0};
     if (!association[0])
         return person_erase_all(work);
-    if (!note(work->after, association))
+    if (!find_or_add_erasure(work->after, association))
         return person_refuse(PERSON_REASON_ERASURES_FULL);
-    person_associations_add(&here, association);
-    return erase_some(work, &here, &work->event->sender.keeper_serves);
+    person_associations_add(&erasing, association);
+    return erase_some(work, &erasing, &work->event->sender.keeper_serves);
 }
 
 struct wf_verdict person_rule_erase(struct person_work *work)
@@ -438,7 +446,8 @@ static struct wf_verdict undo(struct person_work *work, const char *association)
 
 /* Stores the keeper's associations, each followed by a space, for when the erasure is due: a
  * deadline has no sender for whom intake would look them up. */
-static void keep_served(struct person_erasure *erasure, const struct person_associations *serves)
+static void save_keeper_serves(struct person_erasure *erasure,
+                               const struct person_associations *serves)
 {
     size_t at = 0;
     for (int32_t i = 0; i < serves->count; i++) {
@@ -451,7 +460,7 @@ static void keep_served(struct person_erasure *erasure, const struct person_asso
     }
 }
 
-static void take_served(struct person_erasure *erasure, struct person_associations *serves)
+static void take_keeper_serves(struct person_erasure *erasure, struct person_associations *serves)
 {
     for (char *at = erasure->keeper_serves, *end; (end = strchr(at, ' ')); at = end + 1) {
         *end = '\0';
@@ -472,12 +481,12 @@ struct wf_verdict person_rule_schedule(struct person_work *work)
     if (!may_erase_at(work->after, event, association) &&
         (wf_is_staff(event->meta.actor) || !belongs_to_no_association(work)))
         return person_refuse(PERSON_REASON_OTHER_ASSOCIATION);
-    struct person_erasure *erasure = note(work->after, association);
+    struct person_erasure *erasure = find_or_add_erasure(work->after, association);
     if (!erasure)
         return person_refuse(PERSON_REASON_ERASURES_FULL);
     if (erasure->due == 0) {
         erasure->due = work->now + PERSON_ERASURE_UNDO_WINDOW;
-        keep_served(erasure, &event->sender.keeper_serves);
+        save_keeper_serves(erasure, &event->sender.keeper_serves);
     }
     return wf_applied();
 }
@@ -489,12 +498,12 @@ struct wf_verdict person_rule_erasure_due(struct person_work *work)
     if (work->now < person_erasure_deadline(after))
         return wf_ignored();
     FOR_EACH (one, erasures, after) {
-        struct person_associations here = {0}, keeper_serves = {0};
+        struct person_associations erasing = {0}, keeper_serves = {0};
         if (one->due == 0 || work->now < one->due)
             continue;
-        person_associations_add(&here, one->association);
-        take_served(one, &keeper_serves);
-        return erase(work, &here, &keeper_serves);
+        person_associations_add(&erasing, one->association);
+        take_keeper_serves(one, &keeper_serves);
+        return erase(work, &erasing, &keeper_serves);
     }
     for (int32_t i = 0; i < after->erasure_count; i++) {
         if (after->erasures[i].key_due)
@@ -507,46 +516,49 @@ struct wf_verdict person_rule_erasure_due(struct person_work *work)
 
 /* ---- when the key is gone ---- */
 
-/* Tells a portal of the erasure, once.  `index` is the index of the erasure it asked for, or -1. */
-static void tell_once(struct person_work *work, const char *portal, int32_t index)
+/* Notifies a portal of the erasure, unless this step has already done so or another erasure that it asked for still
+ * waits for its key to be destroyed.  `index` is the index of the erasure that it asked for, or -1. */
+static void notify_portal_once(struct person_work *work, const char *portal, int32_t index)
 {
     const struct person_state *after = work->after;
-    bool is_notified = !person_is_portal(portal);
+    bool skips = !person_is_portal(portal);
     for (int32_t i = 0; i < work->effects->count; i++)
-        is_notified |= strcmp(work->effects->list[i].portal, portal) == 0;
+        skips |= strcmp(work->effects->list[i].portal, portal) == 0;
     for (int32_t i = 0; i < after->erasure_count; i++) /* wait for the last key */
-        is_notified |= after->erasures[i].key_due && strcmp(after->erasures[i].portal, portal) == 0;
-    if (!is_notified)
+        skips |= after->erasures[i].key_due && strcmp(after->erasures[i].portal, portal) == 0;
+    if (!skips)
         memcpy(person_push(work, PERSON_NOTIFY_ERASED, index)->portal, portal, strlen(portal));
 }
 
-static void tell_erased(struct person_work *work, int32_t index)
+static void notify_portals_of_erasure(struct person_work *work, int32_t index)
 {
     struct person_state *after = work->after;
     struct person_erasure *erasure = &after->erasures[index];
     erasure->is_owed = false;
-    tell_once(work, erasure->portal, index);
+    notify_portal_once(work, erasure->portal, index);
     FOR_EACH (portal, portals, after) {
         if (strcmp(portal->association, erasure->association) == 0)
-            tell_once(work, portal->portal, -1);
+            notify_portal_once(work, portal->portal, -1);
     }
 }
 
+/* Clears the retry time of a key that is now destroyed, and notifies the portals that waited for that.  The event's
+ * association names the key, and "" means the person's own.  The event is ignored if that key was not due. */
 struct wf_verdict person_rule_key_destroyed(struct person_work *work)
 {
     struct person_state *after = work->after;
     const char *association = work->event->is.erasure.association;
-    int32_t index = find(after, association);
+    int32_t index = find_erasure(after, association);
     if (association[0] ? index == after->erasure_count || after->erasures[index].key_due == 0
                        : after->key_due == 0)
         return wf_ignored();
     *(association[0] ? &after->erasures[index].key_due : &after->key_due) = 0;
     for (int32_t i = 0; i < after->erasure_count; i++) {
         if (after->erasures[i].is_owed && (!association[0] || i == index))
-            tell_erased(work, i);
+            notify_portals_of_erasure(work, i);
     }
     if (!association[0])
-        tell_once(work, after->keeper, -1);
+        notify_portal_once(work, after->keeper, -1);
     memset(after->erasure, 0, sizeof after->erasure);
     return wf_applied();
 }

@@ -29,6 +29,8 @@ static void write_row(struct wf_plan *plan, const char *person, int32_t number,
     wf_buffer_fini(&value);
 }
 
+/* Writes a row for each entry that the effects archive.  If `archived_count` fell, as in an erasure, drops the rows
+ * beyond it. */
 void person_archive_plan(struct wf_plan *plan, const struct person_event *event,
                          const struct person_state *before, const struct person_state *after,
                          const struct person_effects *effects)

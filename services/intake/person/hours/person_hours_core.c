@@ -69,33 +69,36 @@ int32_t person_find_activity_by_sent_id(const struct person_state *state, const 
 static int32_t find_activity_of_event(const struct person_state *state,
                                       const struct person_event *event)
 {
-    const struct person_activity *told = &event->is.activity;
-    int32_t index = person_find_activity_by_sent_id(state, event->sent_to, told->id);
+    const struct person_activity *sent = &event->is.activity;
+    int32_t index = person_find_activity_by_sent_id(state, event->sent_to, sent->id);
     if (index >= 0)
         return index;
     char numbered[WF_ID_MAX + 1];
-    wf_id_numbered(told->id, 2, numbered);
-    index = person_find_activity(state, told->id);
+    wf_id_numbered(sent->id, 2, numbered);
+    index = person_find_activity(state, sent->id);
     int32_t renamed = person_find_activity(state, numbered);
     if (index < 0 && renamed >= 0 && wf_former_is_set(state->activities[renamed].former.ids[0]))
         index = renamed;
-    return index >= 0 && person_hours_are_same(&state->activities[index], told) ? index : -1;
+    return index >= 0 && person_hours_are_same(&state->activities[index], sent) ? index : -1;
 }
 
-/* Without `replaces`, only the details can change, and an event without any leaves them. */
+/* True if the event would change an entry on record.  With `replaces`, any difference is an edit.  Without it, the
+ * figures must be equal, and the event must bring details that differ. */
 bool person_edits_hours(const struct person_state *state, const struct person_event *event)
 {
-    const struct person_activity *told = &event->is.activity;
+    const struct person_activity *sent = &event->is.activity;
     int32_t index =
         event->kind == PERSON_EVENT_ACTIVITY ? find_activity_of_event(state, event) : -1;
     if (index < 0)
         return false;
     const struct person_activity *kept = &state->activities[index];
     if (event->is.hours.replaces)
-        return !person_hours_are_same(kept, told) || kept->details != told->details;
-    return person_hours_are_same(kept, told) && told->details && kept->details != told->details;
+        return !person_hours_are_same(kept, sent) || kept->details != sent->details;
+    return person_hours_are_same(kept, sent) && sent->details && kept->details != sent->details;
 }
 
+/* True if the sender may add hours: the record has no other keeper, or the sender is the person or one of the
+ * record's portals. */
 static bool may_add(const struct person_work *work)
 {
     const struct person_state *after = work->after;
@@ -105,6 +108,7 @@ static bool may_add(const struct person_work *work)
     return ANY(portal, portals, after, strcmp(portal->portal, actor) == 0);
 }
 
+/* Records who manages a new entry: the keeper, or else the last of the sender's associations that has the person. */
 static void note_origin(const struct person_work *work, struct person_activity *activity)
 {
     const struct person_event *event = work->event;
@@ -117,9 +121,9 @@ static void note_origin(const struct person_work *work, struct person_activity *
     }
 }
 
-/* True if the sender manages these hours.  Operators and the person serve no association, and
+/* True if the sender may edit or withdraw these hours.  Operators and the person serve no association, and always
  * may. */
-static bool may_withdraw(const struct person_work *work, const struct person_activity *activity)
+static bool sender_manages(const struct person_work *work, const struct person_activity *activity)
 {
     const struct person_sender *sender = &work->event->sender;
     bool may = sender->serves.count == 0;
@@ -172,7 +176,8 @@ bool person_hours_are_closed(const struct person_state *state, wf_date until)
     return state->closed_before != 0 && until < state->closed_before;
 }
 
-static enum person_reason_id implausible(const struct person_work *work,
+/* Returns why the entry cannot be stored, or NONE.  `replaced` is the index of the entry that it replaces, or -1. */
+static enum person_reason_id why_refused(const struct person_work *work,
                                          const struct person_activity *activity, int32_t replaced)
 {
     enum person_reason_id fault =
@@ -227,8 +232,8 @@ static int32_t longest_cycle_months(const struct wf_association *association)
     return 12 * years;
 }
 
-/* The first day whose hours a renewal may still need.  A standing needs those of two cycles, since its last renewal can be
- * audited, corrected, or reopened. */
+/* The first day whose hours a renewal may still need.  A standing needs those of two cycles, since its last renewal
+ * can be audited, corrected, or reopened. */
 static wf_date needed_from(const struct person_work *work)
 {
     wf_date today = wf_time_to_utc_date(work->now);
@@ -243,7 +248,8 @@ static wf_date needed_from(const struct person_work *work)
     return first;
 }
 
-/* Archive from the end of the list to its start, so that `index` is also the index before the step. */
+/* Moves one entry to the archive.  Callers must go from the end of the list to its start, because the plan looks
+ * `index` up in the state before the step. */
 static void archive(struct person_work *work, int32_t index)
 {
     person_push(work, PERSON_ARCHIVE_OWN, index)->details = work->after->activities[index].details;
@@ -251,8 +257,9 @@ static void archive(struct person_work *work, int32_t index)
     cut_activity(work, index);
 }
 
-/* Archives all that no renewal needs, in one step, because each cut rewrites the stored entries behind it.  The new entry's
- * own days stay open, so that a long history can be entered from its start.  Returns why there is no room, or NONE. */
+/* Archives all that no renewal needs, in one step, because each cut rewrites the stored entries behind it.  The new
+ * entry's own days stay open, so that a long history can be entered from its start.  Returns why there is no room,
+ * or NONE. */
 static enum person_reason_id make_room(struct person_work *work, wf_date until)
 {
     struct person_state *after = work->after;
@@ -304,19 +311,19 @@ static bool is_bulk_step(const struct person_work *work)
 /* Edits an entry in place, keeping who entered it.  Renewal is told only if its figures change. */
 static struct wf_verdict edit(struct person_work *work, int32_t index)
 {
-    const struct person_activity *told = &work->event->is.activity;
+    const struct person_activity *sent = &work->event->is.activity;
     struct person_activity *kept = &work->after->activities[index], was = *kept;
-    if (!may_withdraw(work, kept))
+    if (!sender_manages(work, kept))
         return refuse_foreign(work);
-    kept->details = told->details;
-    if (person_hours_are_same(kept, told)) {
+    kept->details = sent->details;
+    if (person_hours_are_same(kept, sent)) {
         kept->is_restated |= !is_bulk_step(work);
         return wf_applied();
     }
-    enum person_reason_id reason = implausible(work, told, index);
+    enum person_reason_id reason = why_refused(work, sent, index);
     if (reason != PERSON_REASON_NONE)
         return person_refuse(reason);
-    *kept = *told;
+    *kept = *sent;
     memcpy(kept->id, was.id, sizeof kept->id);
     kept->former = was.former;
     kept->is_edited = true;
@@ -330,13 +337,13 @@ static struct wf_verdict edit(struct person_work *work, int32_t index)
 /* Appends the entry, with a number after its ID if the ID is taken.  For an entry from a joined
  * record, a withdrawn ID counts as taken, since a resent withdrawal would remove the entry. */
 static struct person_activity *append(struct person_state *state,
-                                      const struct person_activity *activity, bool is_of_other)
+                                      const struct person_activity *activity, bool is_from_join)
 {
     struct person_activity *added = &state->activities[state->activity_count];
     *added = *activity;
     for (unsigned number = 2;
          person_find_activity(state, added->id) >= 0 ||
-         (is_of_other && number == 2 && wf_removed_has(&state->removed_hours, added->id));
+         (is_from_join && number == 2 && wf_removed_has(&state->removed_hours, added->id));
          number++)
         wf_id_numbered(activity->id, number, added->id);
     state->activity_count++;
@@ -358,12 +365,13 @@ struct wf_verdict person_rule_activity(struct person_work *work)
                    : person_refuse(PERSON_REASON_ACTIVITY_DIFFERS);
     if (work->event->is.hours.replaces && person_find_activity(after, activity->id) >= 0)
         return person_refuse(PERSON_REASON_ENTRY_UNCLEAR);
-    enum person_reason_id reason = implausible(work, activity, -1);
+    enum person_reason_id reason = why_refused(work, activity, -1);
     if (reason == PERSON_REASON_NONE && after->activity_count == PERSON_ACTIVITIES)
         reason = make_room(work, activity->until);
     if (reason != PERSON_REASON_NONE)
         return person_refuse(reason);
     person_set_known_and_keeper(work);
+    /* An entry that is sent again after its removal gets back its former IDs, and its ID if that is free. */
     const struct wf_removed_entry *removed =
         wf_removed_joined(&after->removed_hours, work->event->sent_to, activity->id);
     struct person_activity *added = append(after, activity, false);
@@ -394,6 +402,8 @@ static bool is_duplicate_in_join(const struct person_state *state, const struct 
         alike += person_hours_are_same(&state->activities[i], activity);
     if (!event->same_hours)
         return index >= 0 && person_hours_are_same(&state->activities[index], activity);
+    /* Each equal entry earlier in the ending record's list has used up one match.  `activity` points into that
+     * list. */
     for (const struct person_activity *one = event->joined.activities; one < activity; one++)
         alike -= person_hours_are_same(one, activity);
     return alike > 0;
@@ -423,23 +433,24 @@ static void note_former(struct person_work *work, struct person_activity *own,
     wf_former_take(&own->former, work->event->meta.from.id, theirs->id, &theirs->former);
 }
 
-/* Gives each entry that both records have its ID on the ending record as a former ID.  Equal entries with the same ID pair up first.  Those with different IDs pair up only with
- * `same_hours`, or if they are supervision by the same provider. */
+/* Gives each entry that both records have its ID on the ending record as a former ID.  Equal entries with the same
+ * ID pair up first.  Those with different IDs pair up only with `same_hours`, or if they are supervision by the same
+ * provider. */
 static void pair_duplicates(struct person_work *work)
 {
     const struct person_state *joined = &work->event->joined;
-    bool has_twin[PERSON_ACTIVITIES] = {0}, is_twin[PERSON_ACTIVITIES] = {0};
+    bool is_own_paired[PERSON_ACTIVITIES] = {0}, is_theirs_paired[PERSON_ACTIVITIES] = {0};
     for (int round = 0; round < 2; round++) {
         for (int32_t i = 0; i < joined->activity_count; i++) {
             const struct person_activity *theirs = &joined->activities[i];
-            bool may_differ =
+            bool ids_may_differ =
                 round > 0 && (work->event->same_hours || (theirs->rsc > 0 && theirs->provider[0]));
-            for (int32_t k = 0; k < work->after->activity_count && !is_twin[i]; k++) {
+            for (int32_t k = 0; k < work->after->activity_count && !is_theirs_paired[i]; k++) {
                 struct person_activity *own = &work->after->activities[k];
-                if (has_twin[k] || !person_hours_are_same(own, theirs) ||
-                    (!may_differ && strcmp(own->id, theirs->id) != 0))
+                if (is_own_paired[k] || !person_hours_are_same(own, theirs) ||
+                    (!ids_may_differ && strcmp(own->id, theirs->id) != 0))
                     continue;
-                has_twin[k] = is_twin[i] = true;
+                is_own_paired[k] = is_theirs_paired[i] = true;
                 note_former(work, own, theirs);
                 if (strcmp(own->id, theirs->id) != 0)
                     wf_former_add(&own->former, wf_former_id("", theirs->id));
@@ -469,8 +480,8 @@ static int32_t oldest(const struct person_state *state, const bool *stays)
     return first;
 }
 
-/* Archives the `excess` oldest entries of both records.  Of one day, the ending record's go first, since the standings here
- * have not counted them. */
+/* Archives the `excess` oldest entries of both records.  Of one day, the ending record's go first, since the
+ * standings here have not counted them. */
 static void archive_excess(struct person_work *work, struct staying *stays, int32_t excess)
 {
     struct person_state *after = work->after;
@@ -538,13 +549,14 @@ static void withdraw(struct person_work *work, int32_t index)
         person_push(work, PERSON_PASS_WITHDRAWN, index);
 }
 
-/* From the end of the list to its start, so that `index` is also the index before the step. */
+/* Withdraws the entries whose IDs begin with the paper renewal's.  It goes backward, because the plan looks `index`
+ * up in the state before the step. */
 void person_withdraw_paper_hours(struct person_work *work)
 {
     const char *paper = work->event->is.fact.undone_paper;
     for (int32_t index = work->after->activity_count; index-- > 0;) {
         const struct person_activity *one = &work->after->activities[index];
-        if (strncmp(one->id, paper, strlen(paper)) == 0 && may_withdraw(work, one))
+        if (strncmp(one->id, paper, strlen(paper)) == 0 && sender_manages(work, one))
             withdraw(work, index);
     }
 }
@@ -561,7 +573,7 @@ struct wf_verdict person_rule_activity_withdrawn(struct person_work *work)
     /* An import's Undo takes back only what that import brought, whoever made it. */
     if (!may_add(work) && !is_bulk_step(work))
         return person_refuse(PERSON_REASON_OTHER_PORTAL);
-    if (!may_withdraw(work, &after->activities[index]))
+    if (!sender_manages(work, &after->activities[index]))
         return refuse_foreign(work);
     withdraw(work, index);
     return wf_applied();
@@ -603,7 +615,8 @@ struct wf_verdict person_rule_provider_asked(struct person_work *work)
     return wf_applied();
 }
 
-/* A provider's link or vetting counts only for the people of the association that made it. */
+/* Copies the provider's periods that count for this person, and returns their number.  A linked period or a vetting
+ * (category 0) counts only if the person belongs to the association that made it. */
 static int32_t spans_that_count(const struct person_work *work,
                                 struct person_span spans[static PERSON_SPANS])
 {
@@ -617,12 +630,14 @@ static int32_t spans_that_count(const struct person_work *work,
     return count;
 }
 
+/* Applies the periods that a provider's record has sent.  Each entry of supervision by that provider is passed to
+ * renewal if it was waiting for them, or if its `categories` or `unchecked_at` change. */
 struct wf_verdict person_rule_provider_notice(struct person_work *work)
 {
     struct person_state *after = work->after;
     const char *provider = work->event->is.provided.provider;
     const char *unchecked_at = work->event->is.provided.unchecked_at;
-    bool news = false;
+    bool has_changes = false;
     if (!provider[0])
         return wf_ignored();
     if (work->event->is.provided.linked_at[0])
@@ -640,7 +655,7 @@ struct wf_verdict person_rule_provider_notice(struct person_work *work)
         activity->categories = categories;
         memcpy(activity->unchecked_at, unchecked_at, sizeof activity->unchecked_at);
         pass_to_all(work, i);
-        news = true;
+        has_changes = true;
     }
-    return news ? wf_applied() : wf_ignored();
+    return has_changes ? wf_applied() : wf_ignored();
 }

@@ -14,8 +14,9 @@
 
 /* The index is "hours:<person>".  Its members are digests alone, since a join can give an entry another ID. */
 static const char index_name[] = "hours";
-enum { MEMBER = 17 };
+enum { MEMBER_SIZE = 17 }; /* 16 hexadecimal digits and a NUL */
 
+/* The digest is a 1 followed by seven bytes of the hash.  So it is positive and never 0, which means no details. */
 int64_t person_details_digest(const char *sealed)
 {
     uint8_t hash[32];
@@ -26,9 +27,9 @@ int64_t person_details_digest(const char *sealed)
     return digest;
 }
 
-static const char *member_of(int64_t digest, char member[static MEMBER])
+static const char *member_of(int64_t digest, char member[static MEMBER_SIZE])
 {
-    (void)g_snprintf(member, MEMBER, "%" PRIx64, (uint64_t)digest);
+    (void)g_snprintf(member, MEMBER_SIZE, "%" PRIx64, (uint64_t)digest);
     return member;
 }
 
@@ -46,14 +47,14 @@ static bool archives(const struct person_effects *effects, int64_t digest)
     return false;
 }
 
-/* Updates the index of details.  Archived entries keep their rows, and so does a joined record, which the continuing one
- * reads. */
+/* Updates the index of details.  Archived entries keep their rows, and so does a joined record, which the continuing
+ * one reads. */
 void person_details_plan(struct wf_plan *plan, const struct person_event *event,
                          const struct person_state *before, const struct person_state *after,
                          const struct person_effects *effects)
 {
     const char *id = event->meta.self.id;
-    char member[MEMBER];
+    char member[MEMBER_SIZE];
     for (int32_t i = 0; i < before->activity_count && after->state != PERSON_JOINED; i++) {
         int64_t digest = before->activities[i].details;
         bool is_in_place = i < after->activity_count && after->activities[i].details == digest;
@@ -80,7 +81,7 @@ GPtrArray *person_hours_records(const struct intake *intake, const char *id,
     g_autoptr(GPtrArray) records = g_ptr_array_new_with_free_func(g_free);
     g_ptr_array_add(records, g_strdup(id));
     add_others(state, records);
-    /* Others may have ended in the ended records before. */
+    /* A joined record may have had others joined into it, so the list grows.  A damaged one is not followed. */
     for (guint i = 1; i < records->len; i++) {
         g_autofree struct person_state *ended = g_new0(struct person_state, 1);
         if (wf_current_read(intake->worker, &person_machine, records->pdata[i], ended, error) == 0)
@@ -97,16 +98,18 @@ json_t *person_details_open(const struct intake *intake, const char *id,
 {
     g_autoptr(GPtrArray) records = person_hours_records(intake, id, state, error);
     json_auto_t *rows = json_object(), *found = json_object();
-    char member[MEMBER];
-    guint read = 0;
+    char member[MEMBER_SIZE];
+    guint records_read = 0;
     if (!records)
         return NULL;
     for (size_t i = 0; i < count; i++) {
         if (!hours[i].details)
             continue;
         (void)member_of(hours[i].details, member);
-        for (; !json_object_get(rows, member) && read < records->len; read++) {
-            json_auto_t *own = erasure_texts_rows(intake, index_name, records->pdata[read], error);
+        /* Reads the index of one more record until the digest is found. */
+        for (; !json_object_get(rows, member) && records_read < records->len; records_read++) {
+            json_auto_t *own =
+                erasure_texts_rows(intake, index_name, records->pdata[records_read], error);
             if (!own || json_object_update(rows, own))
                 return NULL;
         }

@@ -47,12 +47,14 @@ static wf_time *newest_time(const struct person_work *work)
                : NULL;
 }
 
-/* A time more than a day ahead is a mistake: after a name dated 2099, one dated today counts. */
+/* True if the event is older than the keeper's newest of its kind.  A stored time more than a day ahead is a
+ * mistake, and does not outdate an event with a plausible time: after a name dated 2099, one dated today counts. */
 bool person_is_outdated(const struct person_work *work)
 {
     const wf_time *newest = newest_time(work);
-    wf_time said = work->event->meta.happened, latest = work->now + WF_DAY;
-    return newest && said < *newest && (*newest <= latest || said > latest);
+    wf_time event_time = work->event->meta.happened, latest_plausible = work->now + WF_DAY;
+    return newest && event_time < *newest &&
+           (*newest <= latest_plausible || event_time > latest_plausible);
 }
 
 void person_note_time(struct person_work *work)
@@ -94,11 +96,11 @@ void person_set_name(struct person_work *work, const struct person_sealed *name)
 
 void person_set_address(struct person_work *work, const struct person_sealed *email)
 {
-    bool is_new = !person_is_same_text(&work->after->email, email);
-    if (is_new && work->after->email.length > 0)
+    bool has_changed = !person_is_same_text(&work->after->email, email);
+    if (has_changed && work->after->email.length > 0)
         work->after->addressed_at = work->now;
     work->after->email = *email;
-    if (is_new)
+    if (has_changed)
         person_notify_links(work, PERSON_ADDRESS_MOVED, LINKED_RATER, NULL);
     person_touch_papers(work);
 }

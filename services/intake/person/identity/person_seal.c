@@ -53,9 +53,9 @@ static int person_seal_text(const struct intake *intake, const struct wf_event_m
 }
 
 /* Appends the text, sealed for the label `what` under the person's key, in hexadecimal with a NUL. */
-static int seal_text(const struct intake *intake, const struct wf_event_meta *meta,
-                     const char *what, const char *text, struct wf_buffer *hex,
-                     struct wf_error *error)
+static int seal_as_hex(const struct intake *intake, const struct wf_event_meta *meta,
+                       const char *what, const char *text, struct wf_buffer *hex,
+                       struct wf_error *error)
 {
     struct wf_buffer sealed = {0};
     struct wf_bytes bytes = wf_bytes_of(text);
@@ -81,7 +81,7 @@ static int seal_member(const struct intake *intake, const struct wf_event_meta *
         return wf_fail(error, WF_INVALID, "the payload is not a %s", descriptor->name);
     }
     char **text = (void *)((char *)message + descriptor->fields[0].offset);
-    int result = seal_text(intake, meta, what, *text, &hex, error);
+    int result = seal_as_hex(intake, meta, what, *text, &hex, error);
     *text = (char *)hex.data;
     message->n_unknown_fields = 0; /* they would stay unsealed */
     if (result == 0)
@@ -115,8 +115,8 @@ int person_seal_invited(void *service, const struct wf_event_meta *meta, struct 
     Endorse__V1__ReaderInvited *invited =
         (void *)wf_unpack(&endorse__v1__reader_invited__descriptor, payload, &arena);
     WF_ASSERT(invited); /* the runtime has validated it */
-    bool failed = seal_text(service, meta, "name", invited->name, &name, error) ||
-                  seal_text(service, meta, "email", invited->email, &email, error);
+    bool failed = seal_as_hex(service, meta, "name", invited->name, &name, error) ||
+                  seal_as_hex(service, meta, "email", invited->email, &email, error);
     invited->name = (char *)name.data;
     invited->email = (char *)email.data;
     if (!failed)
@@ -143,14 +143,15 @@ int person_seal_profile(void *service, const struct wf_event_meta *meta, struct 
     return 0;
 }
 
-enum { SAID_ARENA = 512 * 1024 };
+enum { RESEAL_ARENA = 512 * 1024 };
 
 /* ---- resealing for a joined record, so that no plain text reaches a journal ---- */
 
-/* Appends nothing if the other record was erased. */
-static int seal_anew(const struct intake *intake, const struct wf_event_meta *meta,
-                     const char *from, const char *what, struct wf_bytes sealed,
-                     struct wf_buffer *own, struct wf_error *error)
+/* Opens a text with the key of the record `from`, and appends it to `own`, sealed under this record's key.  Appends
+ * nothing if the other record was erased. */
+static int reseal(const struct intake *intake, const struct wf_event_meta *meta, const char *from,
+                  const char *what, struct wf_bytes sealed, struct wf_buffer *own,
+                  struct wf_error *error)
 {
     struct wf_store *store = wf_worker_store(intake->worker);
     struct wf_buffer text = {0};
@@ -176,7 +177,7 @@ int person_seal_from_joined(void *service, const struct wf_event_meta *meta,
     struct wf_buffer own[SEALED] = {0};
     struct wf_arena arena;
     int result = 0;
-    wf_arena_init(&arena, SAID_ARENA);
+    wf_arena_init(&arena, RESEAL_ARENA);
     Endorse__V1__PersonSaid *said = (Endorse__V1__PersonSaid *)wf_unpack(
         &endorse__v1__person_said__descriptor, payload, &arena);
     if (!said) {
@@ -186,10 +187,11 @@ int person_seal_from_joined(void *service, const struct wf_event_meta *meta,
     for (size_t i = 0; !result && i < said->n_fields; i++) {
         Endorse__V1__StoredField *field = said->fields[i];
         for (size_t k = 0; !result && k < SEALED; k++) {
+            /* A value of length PERSON_NOWHERE is a placeholder for no address, and is not sealed. */
             if (!is_named(&field->name, sealed[k][0]) || field->value.len == PERSON_NOWHERE)
                 continue;
             struct wf_bytes value = {.data = field->value.data, .length = field->value.len};
-            result = seal_anew(service, meta, said->person_id, sealed[k][1], value, &own[k], error);
+            result = reseal(service, meta, said->person_id, sealed[k][1], value, &own[k], error);
             field->value = (ProtobufCBinaryData){.data = own[k].data, .len = own[k].length};
         }
     }
@@ -202,16 +204,17 @@ int person_seal_from_joined(void *service, const struct wf_event_meta *meta,
 }
 
 /* Reseals a hexadecimal text field. */
-static int seal_hex(const struct intake *intake, const struct wf_event_meta *meta, const char *from,
-                    const char *what, char **text, struct wf_buffer *hex, struct wf_error *error)
+static int reseal_hex(const struct intake *intake, const struct wf_event_meta *meta,
+                      const char *from, const char *what, char **text, struct wf_buffer *hex,
+                      struct wf_error *error)
 {
     struct person_sealed sealed = {0};
     struct wf_buffer own = {0};
     if (!person_from_hex(*text, &sealed))
         return wf_fail(error, WF_INVALID, "a name or an address came unsealed");
     int result =
-        seal_anew(intake, meta, from, what,
-                  (struct wf_bytes){.data = sealed.bytes, .length = sealed.length}, &own, error);
+        reseal(intake, meta, from, what,
+               (struct wf_bytes){.data = sealed.bytes, .length = sealed.length}, &own, error);
     person_to_hex(wf_buffer_bytes(&own), hex);
     *text = (char *)hex->data;
     wf_buffer_fini(&own);
@@ -219,23 +222,23 @@ static int seal_hex(const struct intake *intake, const struct wf_event_meta *met
 }
 
 /* Reseals an event that was sent to the other record. */
-static int seal_inner(const struct intake *intake, const struct wf_event_meta *meta,
-                      const char *from, ProtobufCMessage *inner, struct wf_buffer *own,
-                      struct wf_error *error)
+static int reseal_forwarded(const struct intake *intake, const struct wf_event_meta *meta,
+                            const char *from, ProtobufCMessage *inner, struct wf_buffer *own,
+                            struct wf_error *error)
 {
     if (inner->descriptor == &endorse__v1__person_name_changed__descriptor)
-        return seal_hex(intake, meta, from, "name",
-                        &((Endorse__V1__PersonNameChanged *)inner)->display_name, own, error);
+        return reseal_hex(intake, meta, from, "name",
+                          &((Endorse__V1__PersonNameChanged *)inner)->display_name, own, error);
     if (inner->descriptor == &endorse__v1__person_address_changed__descriptor)
-        return seal_hex(intake, meta, from, "email",
-                        &((Endorse__V1__PersonAddressChanged *)inner)->email, own, error);
+        return reseal_hex(intake, meta, from, "email",
+                          &((Endorse__V1__PersonAddressChanged *)inner)->email, own, error);
     if (inner->descriptor != &endorse__v1__person_profile_changed__descriptor)
         return 0;
     Endorse__V1__ProfileKept *profile = ((Endorse__V1__PersonProfileChanged *)inner)->kept;
     if (!profile)
         return wf_fail(error, WF_INVALID, "a profile came unsealed");
     struct wf_bytes sealed = {.data = profile->sealed.data, .length = profile->sealed.len};
-    int result = seal_anew(intake, meta, from, "profile", sealed, own, error);
+    int result = reseal(intake, meta, from, "profile", sealed, own, error);
     profile->sealed = (ProtobufCBinaryData){.data = own->data, .len = own->length};
     return result;
 }
@@ -246,7 +249,7 @@ int person_seal_forwarded(void *service, const struct wf_event_meta *meta, struc
     struct wf_buffer own = {0}, packed = {0};
     struct wf_arena arena;
     ProtobufCMessage *inner = NULL;
-    wf_arena_init(&arena, SAID_ARENA);
+    wf_arena_init(&arena, RESEAL_ARENA);
     Endorse__V1__PersonForwarded *from = (Endorse__V1__PersonForwarded *)wf_unpack(
         &endorse__v1__person_forwarded__descriptor, payload, &arena);
     if (!from) {
@@ -258,7 +261,7 @@ int person_seal_forwarded(void *service, const struct wf_event_meta *meta, struc
         inner =
             wf_unpack(row->descriptor,
                       (struct wf_bytes){.data = from->data.data, .length = from->data.len}, &arena);
-    int result = inner ? seal_inner(service, meta, from->person_id, inner, &own, error)
+    int result = inner ? reseal_forwarded(service, meta, from->person_id, inner, &own, error)
                        : wf_fail(error, WF_INVALID, "a forwarded event cannot be read");
     if (!result) {
         wf_pack(inner, &packed);

@@ -18,18 +18,18 @@
 
 enum { NEW_ID_DIGITS = 20 };
 
-struct listed {
+struct import_row {
     const struct intake *intake;
     const struct portal_cards *cards;
     const char *association, *name, *email;
 };
 
-static bool is_own(const struct listed *row, const char *id)
+static bool is_known_here(const struct import_row *row, const char *id)
 {
     return person_entry_is_known_at(person_directory_get(row->intake, id), row->association);
 }
 
-static bool has_address(const struct listed *row, const char *id)
+static bool has_address(const struct import_row *row, const char *id)
 {
     const char *email = person_directory_get(row->intake, id)->email;
     return email[0] && g_ascii_strcasecmp(email, row->email) == 0;
@@ -47,7 +47,8 @@ const char *person_row_name(const json_t *row)
     return wf_text_in(row, wf_text_in(row, "bare")[0] ? "bare" : "name");
 }
 
-static bool may_be(const struct listed *row, const char *id)
+/* True if the record has the row's address, has no name, or has a name that does not contradict the row's. */
+static bool may_be_same_person(const struct import_row *row, const char *id)
 {
     const char *name = person_directory_get(row->intake, id)->name;
     return has_address(row, id) || !name[0] || wf_name_compare(row->name, name) != WF_NAME_OTHER ||
@@ -56,44 +57,50 @@ static bool may_be(const struct listed *row, const char *id)
 
 /* ---- a record that the association does not know ---- */
 
-static bool is_named_only_here(const struct listed *row, const struct person_state *state)
+/* True if every link of the record is from this association, or from a supervised person whom it knows. */
+static bool is_named_only_here(const struct import_row *row, const struct person_state *state)
 {
     return !ANY(link, links, state,
-                link->role == LINKED_SUPERVISED ? !is_own(row, link->application)
+                link->role == LINKED_SUPERVISED ? !is_known_here(row, link->application)
                                                 : strcmp(link->association, row->association) != 0);
 }
 
 /* True if the erased person was this association's.  The row then keeps the ID and is refused, so
  * that an import cannot bring them back under a new one. */
-static bool was_own(const struct listed *row, const struct person_state *state)
+static bool was_known_here(const struct import_row *row, const struct person_state *state)
 {
     return ANY(portal, portals, state, strcmp(portal->association, row->association) == 0);
 }
 
-static bool is_usable(const struct listed *row, const char *id, const struct person_state *state)
+/* True if the row may take the ID of a record that the association does not know.  An erased person's ID counts as
+ * usable where the row is to be refused.  A record that has a portal, a standing, or a membership, or whose ID has
+ * the prefix of another association's portal, is someone else's. */
+static bool is_usable(const struct import_row *row, const char *id,
+                      const struct person_state *state)
 {
     const struct portal_card *owner = portal_prefix_owner(row->cards, id);
     const struct portal_card *keeper = portal_cards_of_actor(row->cards, state->keeper);
     if (state->state == PERSON_ERASED)
-        return was_own(row, state);
+        return was_known_here(row, state);
     if (person_is_erased_at(state, row->association))
         return true; /* The row is refused too if the erasure was only at this association. */
     if (state->state == PERSON_JOINED)
-        return is_own(row, state->joined) && may_be(row, id);
+        return is_known_here(row, state->joined) && may_be_same_person(row, id);
     if ((owner && !portal_card_allows_association(owner, row->association)) ||
         state->portal_count + state->standing_count + state->membership_count > 0)
         return false;
     if (state->keeper[0])
         return keeper && portal_card_allows_association(keeper, row->association) &&
-               may_be(row, id);
-    return has_address(row, id) || (is_named_only_here(row, state) && may_be(row, id));
+               may_be_same_person(row, id);
+    return has_address(row, id) || (is_named_only_here(row, state) && may_be_same_person(row, id));
 }
 
-static int may_use(const struct listed *row, const char *id, bool *may, struct wf_error *error)
+/* Sets `may` to whether the row can have this ID.  The ID of its standing, "<association>~<id>", must fit too. */
+static int may_use(const struct import_row *row, const char *id, bool *may, struct wf_error *error)
 {
     *may = wf_id_is_valid(id) && strlen(id) + 1 + strlen(row->association) <= WF_ID_MAX;
-    if (!*may || is_own(row, id)) {
-        *may = *may && may_be(row, id);
+    if (!*may || is_known_here(row, id)) {
+        *may = *may && may_be_same_person(row, id);
         return 0;
     }
     struct wf_load load = {.kind = "person", .id = id};
@@ -109,7 +116,7 @@ static int may_use(const struct listed *row, const char *id, bool *may, struct w
 /* ---- IDs of our own making ---- */
 
 /* The same text always gives the same ID at one association, and no one without the key can tell whose it is. */
-static void make_id(const struct listed *row, const char *text, char id[static WF_ID_MAX + 1])
+static void make_id(const struct import_row *row, const char *text, char id[static WF_ID_MAX + 1])
 {
     char handle[WF_HANDLE_TEXT];
     wf_people_handle(row->intake->person_key, row->association, text, 0, 0, handle);
@@ -121,30 +128,36 @@ int person_number_of(struct intake *intake, const char *association, const json_
                      struct person_number *number, struct wf_error *error)
 {
     const char *given = wf_text_in(row, "id");
-    struct listed listed = {intake, portal_cards_now(intake, error), association,
-                            person_row_name(row), wf_text_in(row, "email")};
+    struct import_row listed = {intake, portal_cards_now(intake, error), association,
+                                person_row_name(row), wf_text_in(row, "email")};
     g_autofree char *text = g_strdup_printf("%s\n%s", wf_text_in(row, "name"), listed.email);
     g_autofree char *folded = g_utf8_casefold(text, -1);
     char by_name[WF_ID_MAX + 1], by_number[WF_ID_MAX + 1];
     make_id(&listed, folded, by_name);
     make_id(&listed, given, by_number);
-    const char *const candidates[] = {is_own(&listed, by_number) ? by_number : "", given,
-                                      is_own(&listed, by_name) ? by_name : by_number};
-    const char *holder = person_directory_continued(intake, candidates[0][0] ? by_number : given);
+    /* The IDs to try, in order.  may_use() rejects "".
+     *   1. the ID made from the number, if the association already knows it
+     *   2. the number itself
+     *   3. the ID made from the name and address if the association knows it, or else the one made from the number */
+    const char *const candidates[] = {is_known_here(&listed, by_number) ? by_number : "", given,
+                                      is_known_here(&listed, by_name) ? by_name : by_number};
+    const char *number_owner =
+        person_directory_continued(intake, candidates[0][0] ? by_number : given);
     number->is_of_number = false;
-    (void)g_strlcpy(number->owner, given[0] && is_own(&listed, holder) ? holder : "",
+    (void)g_strlcpy(number->owner,
+                    given[0] && is_known_here(&listed, number_owner) ? number_owner : "",
                     sizeof number->owner);
     if (!listed.cards)
         return -1;
-    /* If someone else here has the row's number, do not fall back on the ID made from the name. */
-    bool is_disputed = number->owner[0] && is_own(&listed, by_name) &&
+    /* If someone else here has the row's number, skip the last candidate, the ID made from the name. */
+    bool is_disputed = number->owner[0] && is_known_here(&listed, by_name) &&
                        strcmp(person_directory_continued(intake, by_name), number->owner) != 0;
     for (size_t i = 0; given[0] && i < G_N_ELEMENTS(candidates) - is_disputed; i++) {
         if (may_use(&listed, candidates[i], &number->is_of_number, error))
             return -1;
         if (number->is_of_number) {
             (void)g_strlcpy(number->id, candidates[i], sizeof number->id);
-            if (is_own(&listed, person_directory_continued(intake, number->id)))
+            if (is_known_here(&listed, person_directory_continued(intake, number->id)))
                 number->owner[0] = '\0';
             return 0;
         }
@@ -161,15 +174,15 @@ static json_t *whose_json(const struct intake *intake, const char *association, 
     const struct person_entry *entry = person_directory_get(intake, id);
     bool is_there = entry->name[0] || entry->email[0];
     entry = entry->joined[0] ? person_directory_get(intake, entry->joined) : entry;
-    struct person_associations theirs;
+    struct person_associations associations;
     g_autoptr(GString) names = g_string_new(NULL);
     bool is_erased = state->state == PERSON_ERASED || person_is_erased_at(state, association);
-    person_associations(state, &theirs);
-    if (theirs.count == 0)
-        person_served_by(intake, state->keeper, &theirs);
-    for (int32_t i = 0; i < theirs.count; i++) {
-        if (strcmp(theirs.ids[i], association) != 0)
-            g_string_append_printf(names, "%s%s", names->len ? ", " : "", theirs.ids[i]);
+    person_associations(state, &associations);
+    if (associations.count == 0)
+        person_served_by(intake, state->keeper, &associations);
+    for (int32_t i = 0; i < associations.count; i++) {
+        if (strcmp(associations.ids[i], association) != 0)
+            g_string_append_printf(names, "%s%s", names->len ? ", " : "", associations.ids[i]);
     }
     return json_pack("{s:b s:b s:b s:b s:s}", "isListed", person_entry_is_at(entry, association),
                      "isOwn", person_entry_is_known_at(entry, association), "isThere", is_there,
@@ -177,7 +190,7 @@ static json_t *whose_json(const struct intake *intake, const char *association, 
 }
 
 struct namesake {
-    struct listed row;
+    struct import_row row;
     const struct person_entry *best;
 };
 
@@ -186,7 +199,7 @@ static void take_namesake(void *context, void *found, enum wf_name_match match)
 {
     struct namesake *search = context;
     const struct person_entry *entry = found;
-    if (match == WF_NAME_MATCHES && !entry->joined[0] && !is_own(&search->row, entry->id) &&
+    if (match == WF_NAME_MATCHES && !entry->joined[0] && !is_known_here(&search->row, entry->id) &&
         !person_entry_is_erased_at(entry, search->row.association) &&
         (!search->best || has_address(&search->row, entry->id)) &&
         person_has_name(entry, search->row.name))

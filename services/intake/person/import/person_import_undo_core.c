@@ -15,7 +15,7 @@ static const char digits[] = "0123456789abcdef";
 
 _Static_assert(WF_SEALED_MAX(200) <= 2 * PERSON_SEALED, "a sealed mailing address fits");
 
-static void cut(struct person_state *state, int32_t index)
+static void remove_change(struct person_state *state, int32_t index)
 {
     state->change_count--;
     memmove(&state->changes[index], &state->changes[index + 1],
@@ -31,8 +31,8 @@ static bool is_about(const struct person_change *change, int32_t part, const cha
 }
 
 /* The next change of that part from `index` on, or change_count.  A NULL import means any. */
-static int32_t find(const struct person_state *state, int32_t index, int32_t part,
-                    const char *association, const char *import)
+static int32_t find_change(const struct person_state *state, int32_t index, int32_t part,
+                           const char *association, const char *import)
 {
     while (index < state->change_count &&
            !(is_about(&state->changes[index], part, association) &&
@@ -41,10 +41,10 @@ static int32_t find(const struct person_state *state, int32_t index, int32_t par
     return index;
 }
 
-static bool has(const struct person_state *state, int32_t part, const char *association,
-                const char *import)
+static bool has_change(const struct person_state *state, int32_t part, const char *association,
+                       const char *import)
 {
-    return find(state, 0, part, association, import) < state->change_count;
+    return find_change(state, 0, part, association, import) < state->change_count;
 }
 
 /* ---- keeping what was replaced ---- */
@@ -66,6 +66,8 @@ static struct person_sealed read_hex(const char *text)
     return sealed;
 }
 
+/* Copies the state's value of the part into `change`, which must have no value yet: a text is written without a
+ * NUL. */
 static void read_part(const struct person_state *state, struct person_change *change)
 {
     const struct person_membership *membership = person_membership_at(state, change->association);
@@ -80,18 +82,18 @@ static void read_part(const struct person_state *state, struct person_change *ch
         write_hex(change->former, change->part == PERSON_PART_NAME ? &state->name : &state->email);
 }
 
-static void keep(struct person_work *work, const struct person_change *change)
+static void save_change(struct person_work *work, const struct person_change *change)
 {
     struct person_state *after = work->after;
     if (after->change_count == PERSON_CHANGES)
-        cut(after, 0);
+        remove_change(after, 0);
     after->changes[after->change_count++] = *change;
 }
 
-static void forget(struct person_state *state, int32_t part, const char *association)
+static void forget_changes(struct person_state *state, int32_t part, const char *association)
 {
-    while (has(state, part, association, NULL))
-        cut(state, find(state, 0, part, association, NULL));
+    while (has_change(state, part, association, NULL))
+        remove_change(state, find_change(state, 0, part, association, NULL));
 }
 
 /* True if the event states this part again.  Even the same value then keeps an Undo from it. */
@@ -104,14 +106,16 @@ static bool confirms(const struct person_event *event, int32_t part, const char 
            (event->kind == PERSON_EVENT_NAME && part == PERSON_PART_NAME);
 }
 
+/* True if this step changed the part that `was` names.  It also fills `was` with the value before the step. */
 static bool has_changed(const struct person_work *work, const struct person_state *before,
                         struct person_change *was)
 {
-    struct person_change is = *was;
+    struct person_change current = *was;
     read_part(before, was);
-    read_part(work->after, &is);
-    return strcmp(was->former, is.former) != 0 || was->membership.until != is.membership.until ||
-           was->membership.association[0] != is.membership.association[0];
+    read_part(work->after, &current);
+    return strcmp(was->former, current.former) != 0 ||
+           was->membership.until != current.membership.until ||
+           was->membership.association[0] != current.membership.association[0];
 }
 
 /* Finds the importing association: the acting staff's, or else the one that the event names. */
@@ -134,20 +138,22 @@ static void note_import(struct person_work *work, const struct person_state *bef
     name_association(work->event, change.association);
     memcpy(change.import, import, strlen(import));
     if (before->state == PERSON_NONE)
-        keep(work, &change);
+        save_change(work, &change);
     /* A new person's name and address are not saved: an Undo removes the whole record or keeps
      * both. */
-    bool is_new = has(work->after, PERSON_PART_RECORD, "", import);
+    bool is_created_by_import = has_change(work->after, PERSON_PART_RECORD, "", import);
     for (int32_t part = PERSON_PART_MEMBERSHIP;
-         part < (is_new ? PERSON_PART_EMAIL : PERSON_PART_RECORD); part++) {
+         part < (is_created_by_import ? PERSON_PART_EMAIL : PERSON_PART_RECORD); part++) {
         struct person_change was = change;
         was.part = part;
-        if (has_changed(work, before, &was) && !has(work->after, part, was.association, import))
-            keep(work, &was);
+        if (has_changed(work, before, &was) &&
+            !has_change(work->after, part, was.association, import))
+            save_change(work, &was);
     }
 }
 
-/* Events that do not keep an Undo from removing the record, except through is_needed(). */
+/* True for the events that leave the saved changes alone.  They keep an Undo from removing the record only through
+ * is_needed(). */
 static bool leaves_untouched(enum person_event_id kind)
 {
     return kind == PERSON_EVENT_TICK || kind == PERSON_EVENT_STANDING_FACT ||
@@ -158,7 +164,9 @@ static bool leaves_untouched(enum person_event_id kind)
            kind == PERSON_EVENT_BOUNCED || kind == PERSON_EVENT_IMPORT_UNDONE;
 }
 
-static void note_others(struct person_work *work, const struct person_state *before)
+/* After an event that is no import's, forgets the saved value of each part that it changed or confirmed, and the
+ * mark that an import created the record. */
+static void forget_overwritten(struct person_work *work, const struct person_state *before)
 {
     struct person_state *after = work->after;
     for (int32_t i = 0; i < before->change_count; i++) {
@@ -166,7 +174,7 @@ static void note_others(struct person_work *work, const struct person_state *bef
         memcpy(was.association, before->changes[i].association, sizeof was.association);
         if (was.part == PERSON_PART_RECORD || confirms(work->event, was.part, was.association) ||
             has_changed(work, before, &was))
-            forget(after, was.part, was.association);
+            forget_changes(after, was.part, was.association);
     }
 }
 
@@ -177,12 +185,12 @@ void person_track_import_changes(struct person_work *work, const struct person_s
     if (import[0] && after->state == PERSON_KNOWN)
         note_import(work, before, import);
     else if (!leaves_untouched(work->event->kind))
-        note_others(work, before);
+        forget_overwritten(work, before);
     for (int32_t i = after->change_count; i-- > 0;) {
         const struct person_change *change = &after->changes[i];
         if (after->state != PERSON_KNOWN || work->now > change->at + KEPT_FOR ||
             person_is_erased_at(after, change->association))
-            cut(after, i);
+            remove_change(after, i);
     }
 }
 
@@ -210,12 +218,12 @@ static void restore(struct person_work *work, const struct person_change *change
 
 static bool is_needed(const struct person_state *state, const char *association)
 {
-    bool is = state->keeper[0] || state->link_count || state->pages || state->standing_count ||
-              state->activity_count || state->archived_count || state->span_count ||
-              state->membership_count || state->contact_count;
+    bool is_in_use = state->keeper[0] || state->link_count || state->pages ||
+                     state->standing_count || state->activity_count || state->archived_count ||
+                     state->span_count || state->membership_count || state->contact_count;
     FOR_EACH (portal, portals, state)
-        is |= strcmp(portal->association, association) != 0;
-    return is;
+        is_in_use |= strcmp(portal->association, association) != 0;
+    return is_in_use;
 }
 
 /* Removes a record that the import added.  If it is still in use, as by a later import, it stays
@@ -224,7 +232,7 @@ static struct wf_verdict undo_record(struct person_work *work)
 {
     struct person_state *after = work->after;
     const char *association = work->event->is.fact.association;
-    int32_t index = find(after, 0, PERSON_PART_RECORD, "", NULL);
+    int32_t index = find_change(after, 0, PERSON_PART_RECORD, "", NULL);
     if (index == after->change_count)
         return wf_ignored();
     struct person_change *added = &after->changes[index];
@@ -261,17 +269,18 @@ struct wf_verdict person_rule_import_undone(struct person_work *work)
         return person_refuse(PERSON_REASON_JOINED_STAYS);
     if (part == PERSON_PART_RECORD)
         return undo_record(work);
-    int32_t index = find(after, 0, part, association, work->event->is.fact.import);
+    int32_t index = find_change(after, 0, part, association, work->event->is.fact.import);
+    /* No name or address was saved for a record that this import created, so there is nothing to restore. */
     if (index == after->change_count && part >= PERSON_PART_EMAIL &&
-        has(after, PERSON_PART_RECORD, "", work->event->is.fact.import))
+        has_change(after, PERSON_PART_RECORD, "", work->event->is.fact.import))
         return wf_ignored();
     if (index == after->change_count)
         return person_refuse(stays[part]);
     struct person_change change = after->changes[index];
     if (change.association[0] && strcmp(change.association, association) != 0)
         return person_refuse(PERSON_REASON_OTHER_ASSOCIATION);
-    cut(after, index);
-    index = find(after, index, part, association, NULL);
+    remove_change(after, index);
+    index = find_change(after, index, part, association, NULL);
     if (index == after->change_count) {
         restore(work, &change);
         return wf_applied();

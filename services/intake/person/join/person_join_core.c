@@ -40,6 +40,7 @@ struct wf_verdict person_rule_join(struct person_work *work)
     return wf_applied();
 }
 
+/* Takes the ended record's membership at each association where this record has none, or one that ends earlier. */
 static void take_memberships(struct person_work *work, const struct person_state *joined)
 {
     struct person_state *after = work->after;
@@ -59,6 +60,7 @@ static void take_memberships(struct person_work *work, const struct person_state
     }
 }
 
+/* Adds the ended record's enrollments.  Of two equal ones, the later end date stays, and WF_NO_DATE means no end. */
 static void take_enrolments(struct person_state *after, const struct person_state *joined)
 {
     FOR_EACH (theirs, enrolments, joined) {
@@ -82,19 +84,19 @@ static void take_spans(struct person_state *after, const struct person_state *jo
 {
     for (int32_t i = 0; i < joined->span_count && after->span_count < PERSON_SPANS; i++) {
         const struct person_span *theirs = &joined->spans[i];
-        bool is_known = theirs->linked_at[0]; /* linked periods are not taken over */
-        for (int32_t j = 0; j < after->span_count && !is_known; j++) {
+        bool skips = theirs->linked_at[0]; /* linked periods are not taken over */
+        for (int32_t j = 0; j < after->span_count && !skips; j++) {
             const struct person_span *own = &after->spans[j];
-            is_known = own->category == theirs->category && own->age_line == theirs->age_line &&
-                       own->from == theirs->from && own->is_verified == theirs->is_verified &&
-                       !own->linked_at[0] && strcmp(own->association, theirs->association) == 0;
+            skips = own->category == theirs->category && own->age_line == theirs->age_line &&
+                    own->from == theirs->from && own->is_verified == theirs->is_verified &&
+                    !own->linked_at[0] && strcmp(own->association, theirs->association) == 0;
         }
-        if (!is_known)
+        if (!skips)
             after->spans[after->span_count++] = *theirs;
     }
 }
 
-static void take_sealed(struct person_state *after, const struct person_state *joined)
+static void take_missing_details(struct person_state *after, const struct person_state *joined)
 {
     if (after->name.length == 0)
         after->name = joined->name;
@@ -118,7 +120,8 @@ static void take_opposed(struct person_state *after, const struct person_state *
         (void)person_note_opposed(after, &joined->opposed[i], true);
 }
 
-/* Lists where the ended record's keeper had the person.  Its periods stand in for its standings, which are not sent. */
+/* Lists the associations at which the ended record's keeper had the person.  `sender.serves` are that keeper's
+ * associations here.  The record's periods stand in for its standings, which are not sent. */
 static void list_kept_at(const struct person_work *work, struct person_associations *list)
 {
     const struct person_state *joined = &work->event->joined;
@@ -154,15 +157,15 @@ static void take_proofs(struct person_work *work, const struct person_associatio
 {
     const struct person_sender *sender = &work->event->sender;
     struct person_associations proven = {0};
-    bool is_shared = false;
+    bool has_common_owner = false;
     for (int32_t i = 0; i < kept_at->count; i++) {
         if (person_tie_to(&work->event->joined, kept_at->ids[i], &sender->serves) != PERSON_OWN)
             continue;
         person_associations_add(&proven, kept_at->ids[i]);
-        is_shared |=
+        has_common_owner |=
             person_tie_to(work->after, kept_at->ids[i], &sender->keeper_serves) == PERSON_OWN;
     }
-    for (int32_t i = 0; is_shared && i < proven.count; i++)
+    for (int32_t i = 0; has_common_owner && i < proven.count; i++)
         person_vouch(work, proven.ids[i]);
 }
 
@@ -171,8 +174,8 @@ static void take_proofs(struct person_work *work, const struct person_associatio
 static void take_keeper_and_hours(struct person_work *work, const struct person_state *joined)
 {
     struct person_associations kept_at = {0};
-    bool is_other = strcmp(joined->keeper, work->after->keeper) != 0;
-    if (is_other)
+    bool has_other_keeper = strcmp(joined->keeper, work->after->keeper) != 0;
+    if (has_other_keeper)
         list_kept_at(work, &kept_at);
     for (int32_t i = 0; i < kept_at.count; i++)
         take_keeper(work, kept_at.ids[i]);
@@ -181,14 +184,14 @@ static void take_keeper_and_hours(struct person_work *work, const struct person_
         person_associations(joined, &kept_at);
     for (int32_t i = person_take_activities(work); i < work->after->activity_count; i++) {
         struct person_activity *taken = &work->after->activities[i];
-        if (taken->is_keepers && is_other) {
+        if (taken->is_keepers && has_other_keeper) {
             taken->is_keepers = false;
             memcpy(taken->association, kept_at.ids[0], sizeof taken->association);
         }
     }
 }
 
-static void tell_everybody(struct person_work *work)
+static void notify_followers(struct person_work *work)
 {
     const struct person_state *after = work->after;
     person_send_spans(work);
@@ -212,12 +215,13 @@ struct wf_verdict person_rule_take_over(struct person_work *work)
     if (after->reader[0] && joined->reader[0] && strcmp(after->reader, joined->reader) != 0)
         person_push(work, PERSON_END_READER, 0); /* or they could read one paper twice */
     person_take_claims(after, joined);
-    take_sealed(after, joined);
+    take_missing_details(after, joined);
     person_take_contacts(after, joined);
     take_memberships(work, joined);
     take_enrolments(after, joined);
     take_spans(after, joined);
     take_opposed(after, joined);
+    /* Lists the open applications of both records in `joint`, this record's first. */
     if (joined->joint_count > 0) {
         person_take_applications(after, after);
         person_take_applications(after, joined);
@@ -228,7 +232,7 @@ struct wf_verdict person_rule_take_over(struct person_work *work)
     }
     take_keeper_and_hours(work, joined);
     wf_removed_take(&after->removed_hours, &joined->removed_hours);
-    tell_everybody(work);
+    notify_followers(work);
     return wf_applied();
 }
 
@@ -268,12 +272,12 @@ static bool moves_other_associations_person(const struct person_work *work)
 {
     const struct person_event *event = work->event;
     struct person_associations own;
-    bool does = false;
+    bool moves = false;
     person_associations(work->after, &own);
     for (int32_t i = 0; i < own.count && event->sender.serves.count > 0; i++)
-        does |= !person_associations_have(&event->sender.serves, own.ids[i]) &&
-                !person_associations_have(&event->is.join.own, own.ids[i]);
-    return does;
+        moves |= !person_associations_have(&event->sender.serves, own.ids[i]) &&
+                 !person_associations_have(&event->is.join.own, own.ids[i]);
+    return moves;
 }
 
 struct wf_verdict person_rule_end_in(struct person_work *work)
@@ -310,7 +314,7 @@ const char *person_continues_as(const struct person_state *state)
     return state->joined_last[0] ? state->joined_last : state->joined;
 }
 
-static void copy(struct person_state *after, const struct person_state *joined)
+static void copy_mirrored_data(struct person_state *after, const struct person_state *joined)
 {
     after->name = joined->name;
     after->email = joined->email;
@@ -337,8 +341,9 @@ static void copy(struct person_state *after, const struct person_state *joined)
     take_opposed(after, joined);
 }
 
-/* If two records were joined into each other at the same time, the one with the lower ID continues. */
-static struct wf_verdict undo(struct person_work *work)
+/* Handles two records that were joined into each other at the same time.  The one with the lower ID comes back into
+ * use and takes over the other. */
+static struct wf_verdict resolve_mutual_join(struct person_work *work)
 {
     struct person_state *after = work->after;
     if (strcmp(work->event->meta.self.id, work->event->meta.from.id) > 0)
@@ -357,14 +362,15 @@ struct wf_verdict person_rule_mirror(struct person_work *work)
     if (strcmp(work->event->meta.from.id, after->joined) != 0)
         return wf_ignored();
     if (strcmp(joined->joined, work->event->meta.self.id) == 0)
-        return undo(work);
+        return resolve_mutual_join(work);
     if (joined->state == PERSON_ERASED) {
         memset(after->joined, 0, sizeof after->joined);
         memset(after->joined_last, 0, sizeof after->joined_last);
         return person_erase_all(work);
     }
-    bool moved = after->email.length != joined->email.length ||
-                 memcmp(after->email.bytes, joined->email.bytes, joined->email.length) != 0;
+    bool has_new_address =
+        after->email.length != joined->email.length ||
+        memcmp(after->email.bytes, joined->email.bytes, joined->email.length) != 0;
     person_follow_erasures(work, joined);
     person_follow_deaths(work, joined);
     for (int32_t i = after->known.hold_count - 1; i >= 0; i--) {
@@ -372,11 +378,11 @@ struct wf_verdict person_rule_mirror(struct person_work *work)
         if (!person_is_held_at(joined, hold.association))
             person_end_hold(work, hold.association);
     }
-    copy(after, joined);
+    copy_mirrored_data(after, joined);
     memcpy(after->joined_last, person_continues_as(joined), sizeof after->joined_last);
-    if (moved)
+    if (has_new_address)
         person_notify_links(work, PERSON_ADDRESS_MOVED, LINKED_RATER, NULL);
     person_notify_links(work, PERSON_FACTS, LINKED_APPLICANT, NULL);
-    tell_everybody(work);
+    notify_followers(work);
     return wf_applied();
 }

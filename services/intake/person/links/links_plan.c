@@ -51,22 +51,22 @@ int page_decode(void *service, const ProtobufCMessage *payload, void *event, str
 {
     const Endorse__V1__LinksTold *from = (const Endorse__V1__LinksTold *)payload;
     struct wf_payload_reader reader = {.error = error};
-    struct page_event *told = event;
+    struct page_event *page_event = event;
     size_t size = protobuf_c_message_get_packed_size(payload);
     (void)service;
-    if (size > sizeof told->data)
+    if (size > sizeof page_event->data)
         return wf_fail(error, WF_INVALID, "a message to a page of links is too long: %zu bytes",
                        size);
-    told->size = (uint32_t)protobuf_c_message_pack(payload, told->data);
-    PAYLOAD_TEXT(&reader, told->person, from, person_id);
-    PAYLOAD_TEXT(&reader, told->association, from, association);
-    told->roles = from->roles;
-    told->moved = from->moved;
+    page_event->size = (uint32_t)protobuf_c_message_pack(payload, page_event->data);
+    PAYLOAD_TEXT(&reader, page_event->person, from, person_id);
+    PAYLOAD_TEXT(&reader, page_event->association, from, association);
+    page_event->roles = from->roles;
+    page_event->moved = from->moved;
     if (from->link) {
-        PAYLOAD_TEXT(&reader, told->link.application, from->link, application_id);
-        PAYLOAD_TEXT(&reader, told->link.association, from->link, association);
-        told->link.role = (int32_t)from->link->role;
-        told->ended = from->link->ended;
+        PAYLOAD_TEXT(&reader, page_event->link.application, from->link, application_id);
+        PAYLOAD_TEXT(&reader, page_event->link.association, from->link, association);
+        page_event->link.role = (int32_t)from->link->role;
+        page_event->ended = from->link->ended;
     }
     return reader.bad ? -1 : 0;
 }
@@ -87,10 +87,10 @@ static int plan_page(void *service, const void *before, const void *event,
                      struct wf_verdict verdict, const void *after, const void *effects,
                      struct wf_plan *plan, struct wf_error *error)
 {
-    const struct page_event *told = event;
+    const struct page_event *page_event = event;
     const struct page_state *page = after;
     const struct page_effects *list = effects;
-    struct wf_bytes data = {.data = told->data, .length = told->size};
+    struct wf_bytes data = {.data = page_event->data, .length = page_event->size};
     struct wf_arena arena;
     (void)service, (void)before;
     if (verdict.step != WF_APPLIED || list->count == 0)
@@ -111,7 +111,7 @@ static int plan_page(void *service, const void *before, const void *event,
             person_send_moved(plan, page->person, &page->links[effect->index],
                               message->facts && message->facts->erased);
         if (effect->kind == PAGE_PASS_ON) {
-            next_page(told, next);
+            next_page(page_event, next);
             wf_plan_send(plan, WF_MESSAGE_LINKS_TOLD, next, &message->base);
         }
     }
@@ -121,12 +121,12 @@ static int plan_page(void *service, const void *before, const void *event,
 
 static void format_event(const void *event, const char *locale, struct wf_buffer *out)
 {
-    const struct page_event *told = event;
+    const struct page_event *page_event = event;
     (void)locale;
-    if (told->link.application[0])
-        person_format_link(&told->link, told->ended, out);
+    if (page_event->link.application[0])
+        person_format_link(&page_event->link, page_event->ended, out);
     else
-        wf_format_text(out, TEXT_PAGE_TOLD, {"person", told->person});
+        wf_format_text(out, TEXT_PAGE_TOLD, {"person", page_event->person});
 }
 
 static void format_waiting(const void *policy, const void *state, struct wf_buffer *out)

@@ -8,8 +8,9 @@
 
 #include <string.h>
 
-/* One effect notifies all pages, and covers several roles. */
-static void tell_pages(struct person_work *work, uint32_t roles, const char *association)
+/* Adds the roles to the effect that notifies all pages for this association, and creates that effect if needed.
+ * `roles` has the bit 1 << role for each role that gets the facts.  Bit 0 means that the address has changed. */
+static void notify_pages(struct person_work *work, uint32_t roles, const char *association)
 {
     struct person_effects *effects = work->effects;
     struct person_effect *effect = NULL;
@@ -31,8 +32,8 @@ void person_notify_links(struct person_work *work, enum person_effect_id kind, i
                          const char *association)
 {
     if (role != LINKED_APPLICANT)
-        tell_pages(work, kind == PERSON_ADDRESS_MOVED ? 1 : 1u << role,
-                   association ? association : "");
+        notify_pages(work, kind == PERSON_ADDRESS_MOVED ? 1 : 1u << role,
+                     association ? association : "");
     for (int32_t i = 0; i < work->after->link_count; i++) {
         const struct person_link *link = &work->after->links[i];
         if (link->role == role && (!association || strcmp(link->association, association) == 0))
@@ -90,6 +91,8 @@ int32_t person_keep_link(struct person_work *work, const struct person_link *lin
     int32_t index = person_find_link(after->links, after->link_count, link);
     int32_t page = page_of(link);
     bool is_own = link->role == LINKED_APPLICANT;
+    /* A new link goes to its page if the record has PERSON_OWN_LINKS already, or if that page is in use and so may
+     * have it.  The person's own applications always stay on the record. */
     if (index < 0 && !is_own &&
         (after->pages >> page & 1 || after->link_count >= PERSON_OWN_LINKS)) {
         after->pages |= 1u << page;
@@ -126,6 +129,7 @@ bool person_note_opposed(struct person_state *state, const struct person_link *l
     is_opposed &= !person_is_erased_at(state, link->association);
     if (is_opposed == (index >= 0))
         return false;
+    /* Removes the application from the list, or drops the oldest from a full list to make room for it. */
     if (!is_opposed || state->opposed_count == PERSON_OPPOSED)
         person_cut_link(state->opposed, &state->opposed_count, is_opposed ? 0 : index);
     if (is_opposed)
@@ -164,7 +168,7 @@ void person_take_applications(struct person_state *state, const struct person_st
 }
 
 /* Syncs the list of open applications, which the continuing record keeps for all joined ones. */
-static void tell_joined(struct person_work *work, const struct person_link *link)
+static void sync_joint_applications(struct person_work *work, const struct person_link *link)
 {
     struct person_state *after = work->after;
     int32_t index = person_find_link(after->joint, after->joint_count, link);
@@ -187,7 +191,7 @@ static struct wf_verdict take_passed_link(struct person_work *work, const struct
         add_joint(after, link);
     }
     (void)person_note_opposed(after, link, work->event->is.linked.is_opposed);
-    tell_joined(work, link);
+    sync_joint_applications(work, link);
     person_notify_links(work, PERSON_FACTS, LINKED_APPLICANT, link->association);
     return wf_applied();
 }
@@ -200,24 +204,28 @@ struct wf_verdict person_rule_linked(struct person_work *work)
     bool is_own = link->role == LINKED_APPLICANT;
     if (strcmp(work->event->meta.from.kind, "person") == 0)
         return take_passed_link(work, link);
-    bool is_news = is_own && (work->after->state != PERSON_NONE || !work->event->is.linked.ended) &&
-                   person_note_opposed(work->after, link, work->event->is.linked.is_opposed);
+    /* The person's applications at the association get the facts again if one of them has gained or lost a negative
+     * rating, or has ended.  The end of a link to an unknown person records nothing. */
+    bool affects_applications =
+        is_own && (work->after->state != PERSON_NONE || !work->event->is.linked.ended) &&
+        person_note_opposed(work->after, link, work->event->is.linked.is_opposed);
     struct wf_verdict dropped =
         work->event->is.linked.ended ? person_drop_link(work, link) : wf_ignored();
-    is_news |= is_own && dropped.step == WF_APPLIED; /* a later application may wait for it */
-    if (is_news)
+    affects_applications |=
+        is_own && dropped.step == WF_APPLIED; /* a later application may wait for it */
+    if (affects_applications)
         person_notify_links(work, PERSON_FACTS, LINKED_APPLICANT, link->association);
-    if (is_news && work->event->is.linked.ended)
-        tell_joined(work, link);
+    if (affects_applications && work->event->is.linked.ended)
+        sync_joint_applications(work, link);
     if (work->event->is.linked.ended && dropped.step == WF_APPLIED)
         person_note_closed(work->after, link);
     if (work->event->is.linked.ended)
-        return is_news ? wf_applied() : dropped;
+        return affects_applications ? wf_applied() : dropped;
     int32_t index = person_keep_link(work, link);
     if (index == PERSON_LINKS)
         return person_refuse(PERSON_REASON_LINKS_FULL);
     if (is_own) {
-        tell_joined(work, link);
+        sync_joint_applications(work, link);
         person_remember_portal(work->after, link->association, work->event->is.linked.portal);
         person_note_case(work, work->event->is.linked.portal, link->association);
     }
@@ -227,6 +235,7 @@ struct wf_verdict person_rule_linked(struct person_work *work)
         person_note_helper(work, work->event->is.linked.portal, link->association);
     if (link->role == LINKED_RATER)
         person_note_letter_during_hold(work, link->association);
+    /* Answers the new link.  For a paper, `categories` = 1 marks the message as that answer. */
     if (link->role == LINKED_PAPER)
         person_push(work, PERSON_TOUCHED, index)->categories = 1;
     else

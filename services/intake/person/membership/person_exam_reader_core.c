@@ -56,6 +56,9 @@ bool person_only_reads(const struct person_state *state)
     return wf_is_staff(state->enroller);
 }
 
+/* Handles three acts on an invited reader.  The first invitation brings the reader's terms (`size` > 0) and needs
+ * an unused record.  A later one corrects the name and address, and `erases` erases the reader.  Those two must
+ * come from an office that serves the association of whoever invited the reader. */
 struct wf_verdict person_rule_invited(struct person_work *work)
 {
     struct person_state *after = work->after;
@@ -83,6 +86,8 @@ struct wf_verdict person_rule_invited(struct person_work *work)
 
 /* ---- where sign-in links go ---- */
 
+/* Saves the former address in `sign_in`, unless one is saved already.  If there was none, it saves a placeholder,
+ * so that links do not go to the new address. */
 static void keep_sign_in(struct person_state *after, const struct person_state *before)
 {
     static const struct person_sealed nowhere = {.length = PERSON_NOWHERE, .bytes = "-"};
@@ -97,20 +102,23 @@ static void share_reader(struct person_state *after, const struct person_state *
     memcpy(after->enroller, enroller_of(joined), sizeof after->enroller);
 }
 
+/* Updates `sign_in` after an event.  A record that gets or mirrors another record's reader copies it.  A join or a
+ * new address that does not come from a portal saves the former address.  It is cleared by an erasure, by an
+ * address from a portal, or when the address is the saved one again. */
 void person_follow_sign_in(struct person_work *work, const struct person_state *before)
 {
     const struct person_event *event = work->event;
     struct person_state *after = work->after;
     bool is_portal = person_is_portal(person_actor_of(event));
-    bool is_shared = event->kind == PERSON_EVENT_SAID && after->reader[0] &&
-                     strcmp(after->reader, event->joined.reader) == 0 &&
-                     (!before->reader[0] || after->state == PERSON_JOINED);
-    bool is_moved =
+    bool shares_reader = event->kind == PERSON_EVENT_SAID && after->reader[0] &&
+                         strcmp(after->reader, event->joined.reader) == 0 &&
+                         (!before->reader[0] || after->state == PERSON_JOINED);
+    bool has_new_address =
         event->kind == PERSON_EVENT_JOINING ||
         (after->state == PERSON_KNOWN && !person_is_same_text(&before->email, &after->email));
-    if (is_shared)
+    if (shares_reader)
         share_reader(after, &event->joined);
-    else if (before->reader[0] && is_moved && !is_portal)
+    else if (before->reader[0] && has_new_address && !is_portal)
         keep_sign_in(after, before);
     bool is_confirmed = (event->kind == PERSON_EVENT_ADDRESS && is_portal) ||
                         person_is_same_text(&after->sign_in, &after->email);

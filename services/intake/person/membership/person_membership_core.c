@@ -1,7 +1,7 @@
-/* The rules for a person's memberships in associations, and for their enrollments as a reviewer.  The record keeps one
- * end date of membership for each association.  A change goes to the person's standing and applications there, and to
- * those at any association whose policy accepts a membership elsewhere.  order() decides between dates that conflict or
- * arrive late.  See SPEC.md, "Standing". */
+/* The rules for a person's memberships in associations, and for their enrollments as a reviewer.  The record keeps
+ * one end date of membership for each association.  A change goes to the person's standing and applications there,
+ * and to those at any association whose policy accepts a membership elsewhere.  apply_end_date() decides between
+ * dates that conflict or arrive late.  See SPEC.md, "Standing". */
 #include "person_rules.h"
 
 #include <string.h>
@@ -24,7 +24,7 @@ const struct person_membership *person_membership_at(const struct person_state *
     return index < 0 ? NULL : &state->memberships[index];
 }
 
-static bool takes_others(const struct wf_policy_book *book, const char *id, wf_date on)
+static bool accepts_other_memberships(const struct wf_policy_book *book, const char *id, wf_date on)
 {
     const struct wf_association *association = wf_policy_association(book, id);
     return association && wf_policy_edition(association, on)->membership == WF_MEMBER_OWN_OR_OTHER;
@@ -33,17 +33,18 @@ static bool takes_others(const struct wf_policy_book *book, const char *id, wf_d
 wf_date person_member_until(const struct wf_policy_book *book, const struct person_state *state,
                             const char *association, wf_date on)
 {
-    bool any = takes_others(book, association, on);
+    bool counts_any = accepts_other_memberships(book, association, on);
     wf_date until = WF_NO_DATE; /* before every day */
     FOR_EACH (one, memberships, state) {
-        if ((any || strcmp(one->association, association) == 0) && one->until > until)
+        if ((counts_any || strcmp(one->association, association) == 0) && one->until > until)
             until = one->until;
     }
     return until;
 }
 
-/* Sends the end date that counts.  Renewal keeps the latest date, so `cuts` sends an expiration. */
-static void pass(struct person_work *work, const char *association, bool cuts)
+/* Sends the end date that counts to the standing at the association.  With `cuts`, it goes as an expiration,
+ * because renewal otherwise keeps the latest date that it has seen. */
+static void pass_end_date(struct person_work *work, const char *association, bool cuts)
 {
     wf_date until = person_member_until(work->policy->book, work->after, association,
                                         wf_time_to_utc_date(work->now));
@@ -56,9 +57,9 @@ static void pass(struct person_work *work, const char *association, bool cuts)
 void person_pass_membership(struct person_work *work, const char *association)
 {
     wf_date on = wf_time_to_utc_date(work->now);
-    if (takes_others(work->policy->book, association, on) &&
+    if (accepts_other_memberships(work->policy->book, association, on) &&
         person_member_until(work->policy->book, work->after, association, on) != WF_NO_DATE)
-        pass(work, association, false);
+        pass_end_date(work, association, false);
 }
 
 /* Notifies standings at other associations that accept any membership. */
@@ -68,28 +69,29 @@ static void pass_to_others(struct person_work *work, const char *association, bo
     wf_date on = wf_time_to_utc_date(work->now);
     for (int32_t i = 0; i < after->standing_count; i++) {
         const char *other = after->standings[i].association;
-        bool told = strcmp(other, association) == 0 || !takes_others(work->policy->book, other, on);
-        for (int32_t j = 0; j < i && !told; j++)
-            told = strcmp(after->standings[j].association, other) == 0;
-        if (!told)
-            pass(work, other, cuts);
+        bool skips = strcmp(other, association) == 0 ||
+                     !accepts_other_memberships(work->policy->book, other, on);
+        for (int32_t j = 0; j < i && !skips; j++)
+            skips = strcmp(after->standings[j].association, other) == 0;
+        if (!skips)
+            pass_end_date(work, other, cuts);
     }
 }
 
 void person_pass_memberships(struct person_work *work, const char *association, bool cuts)
 {
-    pass(work, association, cuts);
+    pass_end_date(work, association, cuts);
     pass_to_others(work, association, cuts);
 }
 
-static void tell_applications(struct person_work *work, const char *association)
+static void notify_applications(struct person_work *work, const char *association)
 {
     wf_date on = wf_time_to_utc_date(work->now);
     for (int32_t i = 0; i < work->after->link_count; i++) {
         const struct person_link *link = &work->after->links[i];
         if (link->role == LINKED_APPLICANT &&
             (strcmp(link->association, association) == 0 ||
-             takes_others(work->policy->book, link->association, on)))
+             accepts_other_memberships(work->policy->book, link->association, on)))
             person_push(work, PERSON_FACTS, i);
     }
 }
@@ -112,35 +114,41 @@ static void drop_ended(struct person_work *work)
 /* Applies a membership's end date.  Staff and imports replace it.  A portal's events count in the
  * order of their times: a verification only lengthens, and an expiration only shortens.  So with
  * December 31 on record, a portal's June 30 changes nothing, but June 30 from staff does. */
-static void order(struct person_work *work, struct person_membership *one, wf_date until)
+static void apply_end_date(struct person_work *work, struct person_membership *membership,
+                           wf_date until)
 {
     const struct wf_event_meta *meta = &work->event->meta;
     bool is_expiry = work->event->kind == PERSON_EVENT_MEMBERSHIP_EXPIRED;
     bool is_portal = person_is_portal(meta->actor);
-    wf_time at = is_portal && meta->happened ? meta->happened : work->now;
-    at = at < work->now ? at : work->now;
-    if (is_expiry && at < one->verified_at)
+    wf_time event_time = is_portal && meta->happened ? meta->happened : work->now;
+    event_time = event_time < work->now ? event_time : work->now;
+    /* An expiration that is older than the last verification is ignored.  A verification that is older than the
+     * last expiration or correction cannot reach beyond the date which that one set. */
+    if (is_expiry && event_time < membership->verified_at)
         return;
-    if (!is_expiry && at < one->cut_at && until > one->cut_until)
-        until = one->cut_until;
-    /* Without `verified_at`, renewal may hold a later date, so any date from staff corrects it. */
-    bool corrects =
-        !is_portal && one->until != WF_NO_DATE && (until < one->until || one->verified_at == 0);
-    if (is_expiry ? until < one->until || until != one->cut_until : corrects) {
-        one->cut_at = at;
-        one->cut_until = until;
+    if (!is_expiry && event_time < membership->cut_at && until > membership->cut_until)
+        until = membership->cut_until;
+    /* A date from staff or an import is a correction if it shortens the membership.  Without `verified_at`, any date
+     * of theirs is one, because renewal may have a later date. */
+    bool corrects = !is_portal && membership->until != WF_NO_DATE &&
+                    (until < membership->until || membership->verified_at == 0);
+    /* Remembers a correction, or an expiration that shortens the membership or differs from the last one. */
+    if (is_expiry ? until < membership->until || until != membership->cut_until : corrects) {
+        membership->cut_at = event_time;
+        membership->cut_until = until;
     }
     /* After a lapse, even the same date is news: staff also confirm that it began in time. */
-    bool is_answer =
-        !is_portal && person_has_status_at(work->after, one->association, PERSON_LAPSED);
-    if (!is_expiry && (until > one->until || corrects || is_answer))
-        one->verified_at = at;
-    if (is_expiry ? until < one->until : until > one->until || corrects)
-        one->until = until;
+    bool confirms_after_lapse =
+        !is_portal && person_has_status_at(work->after, membership->association, PERSON_LAPSED);
+    if (!is_expiry && (until > membership->until || corrects || confirms_after_lapse))
+        membership->verified_at = event_time;
+    if (is_expiry ? until < membership->until : until > membership->until || corrects)
+        membership->until = until;
+    /* A correction goes to renewal twice: as an expiration that cuts the old date back, and then as a verification. */
     if (is_expiry || corrects)
-        person_pass_memberships(work, one->association, true);
+        person_pass_memberships(work, membership->association, true);
     if (!is_expiry)
-        person_pass_memberships(work, one->association, false);
+        person_pass_memberships(work, membership->association, false);
 }
 
 static struct wf_verdict set_membership(struct person_work *work, wf_date until)
@@ -162,11 +170,12 @@ static struct wf_verdict set_membership(struct person_work *work, wf_date until)
     }
     memcpy(after->memberships[index].association, association,
            sizeof after->memberships[index].association);
-    tell_applications(work, association);
-    order(work, &after->memberships[index], until);
+    notify_applications(work, association);
+    apply_end_date(work, &after->memberships[index], until);
     return wf_applied();
 }
 
+/* Renewal first gets an expiration, which cuts the replaced date back, and then a verification of any former date. */
 void person_restore_membership(struct person_work *work, const char *association,
                                const struct person_membership *former)
 {
@@ -180,7 +189,7 @@ void person_restore_membership(struct person_work *work, const char *association
         after->memberships[index] = after->memberships[--after->membership_count];
         memset(&after->memberships[after->membership_count], 0, sizeof *former);
     }
-    tell_applications(work, association);
+    notify_applications(work, association);
     person_pass_memberships(work, association, true);
     if (former->association[0] && former->until != WF_NO_DATE)
         person_pass_memberships(work, association, false);

@@ -64,7 +64,8 @@ bool policy_watch_files(struct intake *intake)
     return json_array_size(watch->gone) > 0;
 }
 
-static void note(struct intake *intake, const struct person_state *state, const char *association)
+static void note_in_use(struct intake *intake, const struct person_state *state,
+                        const char *association)
 {
     if (association[0] && !person_is_erased_at(state, association))
         wf_put_flag(watch_of(intake)->of_people, association, true);
@@ -74,20 +75,20 @@ void policy_watch_person(struct intake *intake, const struct person_state *state
 {
     FOR_EACH (one, links, state) {
         if (one->role == LINKED_APPLICANT)
-            note(intake, state, one->association);
+            note_in_use(intake, state, one->association);
     }
     FOR_EACH (standing, standings, state)
-        note(intake, state, standing->association);
+        note_in_use(intake, state, standing->association);
 }
 
 bool policy_watch_is_needed(const struct person_state *state, const char *association)
 {
-    bool is = false;
+    bool is_needed = false;
     FOR_EACH (one, links, state)
-        is |= one->role == LINKED_APPLICANT && strcmp(one->association, association) == 0;
+        is_needed |= one->role == LINKED_APPLICANT && strcmp(one->association, association) == 0;
     FOR_EACH (standing, standings, state)
-        is |= strcmp(standing->association, association) == 0;
-    return is;
+        is_needed |= strcmp(standing->association, association) == 0;
+    return is_needed;
 }
 
 /* "One.conf, Two.conf", or NULL.  The caller frees it. */
@@ -104,7 +105,7 @@ static char *missing_files(const struct intake *intake)
     return g_string_free(names, names->len == 0);
 }
 
-static void tell_condition(struct intake *intake)
+static void report_condition(struct intake *intake)
 {
     g_autofree char *missing = missing_files(intake);
     watch_of(intake)->has_reloaded = false;
@@ -128,7 +129,7 @@ int policy_watch_look(struct intake *intake, struct wf_error *error)
     }
     (void)json_object_del(watch->of_staff, STAFF_OPS);
     (void)json_object_del(watch->of_staff, STAFF_NETWORK);
-    tell_condition(intake);
+    report_condition(intake);
     return 0;
 }
 
@@ -136,7 +137,7 @@ wf_time policy_watch_turn(struct intake *intake, wf_time now)
 {
     (void)now;
     if (watch_of(intake)->has_reloaded && watch_of(intake)->of_staff)
-        tell_condition(intake);
+        report_condition(intake);
     return WF_NEVER;
 }
 

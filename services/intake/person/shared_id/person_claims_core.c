@@ -22,8 +22,9 @@ static void make_room(struct person_known *known)
             (size_t)(known->claim_count - index) * sizeof known->claims[0]);
 }
 
-static struct person_claim *claim_of(struct person_state *state, const char *portal,
-                                     const char *association)
+/* Returns the claim about the association, or with "" about the portal.  A new claim is PERSON_OPEN. */
+static struct person_claim *find_or_add_claim(struct person_state *state, const char *portal,
+                                              const char *association)
 {
     struct person_known *known = &state->known;
     int32_t index = person_find_claim(state, portal, association);
@@ -38,7 +39,7 @@ static struct person_claim *claim_of(struct person_state *state, const char *por
     return claim;
 }
 
-static void tell_applications(struct person_work *work)
+static void notify_applications(struct person_work *work)
 {
     person_notify_links(work, PERSON_FACTS, LINKED_APPLICANT, NULL);
     person_notify_links(work, PERSON_FACTS, LINKED_RATER, NULL);
@@ -59,7 +60,7 @@ static void admit_association(struct person_work *work, const char *portal, cons
 {
     if (person_association_finding(work->after, association) != PERSON_OPEN)
         return;
-    claim_of(work->after, portal, association)->finding = PERSON_SAME;
+    find_or_add_claim(work->after, portal, association)->finding = PERSON_SAME;
     person_end_hold(work, association);
 }
 
@@ -68,7 +69,7 @@ static void recognize(struct person_work *work, const char *portal)
 {
     struct person_state *after = work->after;
     const struct person_sender *sender = &work->event->sender;
-    struct person_claim *claim = claim_of(after, portal, "");
+    struct person_claim *claim = find_or_add_claim(after, portal, "");
     claim->finding = PERSON_SAME;
     claim->name_differs = claim->email_differs = false;
     person_end_holds(work, &sender->serves);
@@ -94,26 +95,29 @@ void person_vouch(struct person_work *work, const char *association)
         admit_association(work, "", association);
 }
 
+/* Adds the association to `named`, once.  A portal's naming counts if the record has no other keeper.  Any other
+ * counts if the record has neither a keeper nor a standing, and belongs to the association. */
 void person_note_helper(struct person_work *work, const char *portal, const char *association)
 {
     struct person_known *known = &work->after->known;
     const char *keeper = work->after->keeper;
-    bool is_theirs = person_is_portal(portal) ? !keeper[0] || strcmp(keeper, portal) == 0
-                                              : !keeper[0] && work->after->standing_count == 0 &&
-                                                    person_belongs_to(work->after, association);
-    bool is_new = is_theirs && known->named_count < PERSON_PORTALS;
-    for (int32_t i = 0; i < known->named_count && is_new; i++)
-        is_new = strcmp(known->named[i].association, association) != 0;
-    if (is_new)
+    bool may_name = person_is_portal(portal) ? !keeper[0] || strcmp(keeper, portal) == 0
+                                             : !keeper[0] && work->after->standing_count == 0 &&
+                                                   person_belongs_to(work->after, association);
+    bool adds = may_name && known->named_count < PERSON_PORTALS;
+    for (int32_t i = 0; i < known->named_count && adds; i++)
+        adds = strcmp(known->named[i].association, association) != 0;
+    if (adds)
         memcpy(known->named[known->named_count++].association, association, strlen(association));
 }
 
-/* This is safe: the name matches what the association's portal sent, and the address is gone. */
+/* Records that the association, and the portal that caused its hold, mean this person.  This is safe, because the
+ * name matches what that portal sent, and the address is gone. */
 void person_hand_over(struct person_work *work, const char *association)
 {
     const char *portal = person_held_by(work->after, association);
     if (portal[0])
-        claim_of(work->after, portal, "")->finding = PERSON_SAME;
+        find_or_add_claim(work->after, portal, "")->finding = PERSON_SAME;
     admit_association(work, "", association);
 }
 
@@ -124,7 +128,7 @@ void person_take_claims(struct person_state *after, const struct person_state *j
         const struct person_claim *theirs = &joined->known.claims[i];
         if (theirs->finding != PERSON_OPEN &&
             person_find_claim(after, theirs->portal, theirs->association) < 0)
-            *claim_of(after, theirs->portal, theirs->association) = *theirs;
+            *find_or_add_claim(after, theirs->portal, theirs->association) = *theirs;
     }
 }
 
@@ -136,28 +140,32 @@ static void mark_different_person(struct person_work *work, const char *portal)
 {
     struct person_state *after = work->after;
     const struct person_sender *sender = &work->event->sender;
-    claim_of(after, portal, "")->finding = PERSON_DIFFERENT;
+    find_or_add_claim(after, portal, "")->finding = PERSON_DIFFERENT;
     for (int32_t i = 0; i < sender->serves.count; i++) {
         const char *association = sender->serves.ids[i];
         int32_t index = person_find_claim(after, "", association);
         if (person_belongs_to(after, association) &&
             !person_is_home(after, association, &sender->keeper_serves) &&
             (index < 0 || strcmp(after->known.claims[index].portal, portal) == 0))
-            claim_of(after, portal, association)->finding = PERSON_DIFFERENT;
+            find_or_add_claim(after, portal, association)->finding = PERSON_DIFFERENT;
         person_hold(work, portal, association, false);
     }
-    tell_applications(work);
+    notify_applications(work);
 }
 
 /* ---- names and addresses ---- */
 
+/* Opens a claim for the new keeper if the record already has a name or an address.  The claim's existence is what
+ * makes person_compared_with() compare the keeper's texts. */
 void person_note_keeper(struct person_work *work)
 {
     struct person_state *after = work->after;
     if (after->name.length > 0 || after->email.length > 0)
-        (void)claim_of(after, after->keeper, "");
+        (void)find_or_add_claim(after, after->keeper, "");
 }
 
+/* Only a portal whose finding is still open is compared, and a keeper only if it has a claim.  If the keeper has
+ * already replaced this text with a different one, the comparison is with the original, which is in `replaced`. */
 const struct person_sealed *person_compared_with(const struct person_state *state,
                                                  const char *actor, bool is_name)
 {
@@ -180,10 +188,11 @@ static struct wf_verdict refuse_and_keep(struct person_work *work, enum person_r
     return wf_applied();
 }
 
-/* Returns true if both the name and the address have now differed. */
+/* Records that the event's name or address differs.  Returns true if both have now differed and the name never
+ * agreed. */
 static bool note_difference(struct person_work *work)
 {
-    struct person_claim *claim = claim_of(work->after, work->event->meta.actor, "");
+    struct person_claim *claim = find_or_add_claim(work->after, work->event->meta.actor, "");
     *(work->event->kind == PERSON_EVENT_NAME ? &claim->name_differs : &claim->email_differs) = true;
     return claim->name_differs && claim->email_differs && !claim->name_agrees;
 }
@@ -195,7 +204,7 @@ struct wf_verdict person_compare_only(struct person_work *work)
     if (!person_compared_with(work->after, event->meta.actor, is_name))
         return person_refuse(PERSON_REASON_OTHER_PORTAL);
     if (event->sender.is_alike && is_name && work->after->email.length > 0) {
-        struct person_claim *claim = claim_of(work->after, event->meta.actor, "");
+        struct person_claim *claim = find_or_add_claim(work->after, event->meta.actor, "");
         claim->name_agrees = true;
         claim->name_differs = false;
     } else if (event->sender.is_alike) {
@@ -223,13 +232,16 @@ static void roll_back_new_keeper(struct person_work *work)
     memset(after->keeper, 0, sizeof after->keeper);
 }
 
+/* A match, or any text more than COMPARED_WITHIN after the first difference, proves the same person.  The first
+ * text that differs is accepted, and the one that it replaces is saved.  If the other differs too, both are
+ * rejected. */
 bool person_compare_keepers_text(struct person_work *work)
 {
     const struct person_event *event = work->event;
     struct person_known *known = &work->after->known;
-    const struct person_sealed *was =
+    const struct person_sealed *compared =
         person_compared_with(work->after, event->meta.actor, event->kind == PERSON_EVENT_NAME);
-    if (!was)
+    if (!compared)
         return true;
     if (event->sender.is_alike ||
         (known->replaced_at && work->now - known->replaced_at > COMPARED_WITHIN)) {
@@ -240,7 +252,7 @@ bool person_compare_keepers_text(struct person_work *work)
         (void)refuse_and_keep(work, PERSON_REASON_DIFFERENT_PERSON);
         return false;
     } else if (!known->replaced_at) {
-        known->replaced = *was;
+        known->replaced = *compared;
         known->replaced_at = work->now;
     }
     return true;
@@ -257,7 +269,7 @@ static struct wf_verdict rule_on_portal(struct person_work *work, const char *po
         memset(work->after->keeper, 0, sizeof work->after->keeper);
         person_forget_replaced(work->after);
     }
-    claim_of(work->after, portal, "")->is_ruled = true;
+    find_or_add_claim(work->after, portal, "")->is_ruled = true;
     if (!is_same) {
         mark_different_person(work, portal);
         return wf_applied();
@@ -267,7 +279,7 @@ static struct wf_verdict rule_on_portal(struct person_work *work, const char *po
             known->claims[i].finding = PERSON_SAME;
     }
     recognize(work, portal);
-    tell_applications(work);
+    notify_applications(work);
     return wf_applied();
 }
 
@@ -286,13 +298,13 @@ struct wf_verdict person_rule_ruled(struct person_work *work)
     if (!is_same && (after->keeper[0] || own.count == 1) &&
         person_is_home(after, ruled->association, &work->event->sender.keeper_serves))
         return person_refuse(PERSON_REASON_OWN_RECORD);
-    struct person_claim *claim = claim_of(after, "", ruled->association);
+    struct person_claim *claim = find_or_add_claim(after, "", ruled->association);
     claim->finding = ruled->finding;
     claim->is_ruled = true;
     if (is_same)
         person_end_hold(work, ruled->association);
     else
         person_hold(work, "", ruled->association, false);
-    tell_applications(work);
+    notify_applications(work);
     return wf_applied();
 }

@@ -60,7 +60,8 @@ void person_note_letter_during_hold(struct person_work *work, const char *associ
         known->holds[find(known, association)].noticed_at = work->now;
 }
 
-/* Asking a rater again drops their draft, so it is done only if a request may have found no address. */
+/* Removes the hold.  Raters are asked again only if `noticed_at` has been reached, so that a request may have found
+ * no address, because asking again drops their drafts. */
 void person_end_hold(struct person_work *work, const char *association)
 {
     struct person_known *known = &work->after->known;

@@ -137,7 +137,7 @@ static struct person_doubts *doubts_of(struct intake *intake)
 }
 
 /* Raises `people-mixed`.  A record whose only rows are "refused" (listed last) mixes no one. */
-static void tell_condition(struct intake *intake)
+static void report_condition(struct intake *intake)
 {
     struct wf_buffer ids = {0};
     int count = 0;
@@ -165,7 +165,7 @@ static int refresh(struct intake *intake, struct wf_error *error)
             : wf_mirror_refresh(own, wf_worker_store(intake->worker), error))
         return -1;
     if (wf_config_number(wf_worker_config(intake->worker), "instance") == 0)
-        tell_condition(intake);
+        report_condition(intake);
     return 0;
 }
 

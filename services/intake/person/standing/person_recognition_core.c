@@ -36,22 +36,26 @@ static void drop_linked_spans(struct person_state *state, const char *associatio
 struct wf_verdict person_rule_recognized(struct person_work *work)
 {
     struct person_state *after = work->after;
-    const struct person_recognition *told = &work->event->is.recognized.entry;
+    const struct person_recognition *recognition = &work->event->is.recognized.entry;
     bool is_undone = work->event->is.recognized.is_undone;
-    int32_t index = find(after, told->association);
-    bool is_new = index == after->recognition_count;
-    if (strcmp(told->as, work->event->meta.self.id) == 0)
+    int32_t index = find(after, recognition->association);
+    bool is_first_answer = index == after->recognition_count;
+    if (strcmp(recognition->as, work->event->meta.self.id) == 0)
         return person_refuse(PERSON_REASON_LINKED_TO_SELF);
-    if (is_new ? is_undone : !is_undone && strcmp(after->recognitions[index].as, told->as) == 0)
+    /* Nothing changes for an Undo of an answer that was never given, or for the same answer again. */
+    if (is_first_answer ? is_undone
+                        : !is_undone && strcmp(after->recognitions[index].as, recognition->as) == 0)
         return wf_applied();
     if (index == PERSON_RECOGNITIONS)
         return person_refuse(PERSON_REASON_RECOGNITIONS_FULL);
-    drop_linked_spans(after, told->association);
-    after->recognition_count += is_new - is_undone;
-    after->recognitions[index] = is_undone ? after->recognitions[after->recognition_count] : *told;
+    drop_linked_spans(after, recognition->association);
+    /* A first answer is appended, and a later one replaces it.  An Undo moves the last answer into the gap. */
+    after->recognition_count += is_first_answer - is_undone;
+    after->recognitions[index] =
+        is_undone ? after->recognitions[after->recognition_count] : *recognition;
     if (is_undone)
-        memset(&after->recognitions[after->recognition_count], 0, sizeof *told);
-    if (is_undone || !told->as[0])
+        memset(&after->recognitions[after->recognition_count], 0, sizeof *recognition);
+    if (is_undone || !recognition->as[0])
         person_send_spans(work);
     return wf_applied();
 }

@@ -51,6 +51,8 @@ struct wf_verdict person_rule_standing_fact(struct person_work *work)
     enum person_reason_id reason = person_may_pass_on(work, work->event->is.fact.association);
     if (reason != PERSON_REASON_NONE)
         return person_refuse(reason);
+    /* An actor that is neither a portal nor staff, such as an operator who imports, ties the person to the
+     * association, unless the event needs an existing case there. */
     if (!person_is_portal(work->event->meta.actor) && !wf_is_staff(work->event->meta.actor) &&
         !person_needs_case(work->event))
         person_remember_portal(work->after, work->event->is.fact.association,
@@ -120,7 +122,7 @@ static void drop_oldest(struct person_state *state)
     person_drop_span(state, oldest);
 }
 
-/* A withdrawn grant or import counts as never held. */
+/* Drops the last period of this endorsement, as if it was never held.  Returns false if there is none. */
 static bool forget_span(struct person_state *state, const struct person_standing *standing)
 {
     for (int32_t i = state->span_count; i-- > 0;) {
@@ -158,7 +160,11 @@ static void begin_span(struct person_state *state, const struct person_standing 
     span->until = WF_NO_DATE;
 }
 
-/* Starts or ends a period when an endorsement becomes active or inactive. */
+/* Updates the periods for a reported standing, and sends them to the links if they changed:
+ *   withdrawn                   its last period is dropped
+ *   imported as already ended   a closed period replaces its last one
+ *   inactive, a period is open  that period ends on the day before `since`
+ *   active, no period is open   a period without a gap is reopened, or else a new one begins */
 static void person_note_span(struct person_work *work, const struct person_standing *standing)
 {
     struct person_state *after = work->after;
@@ -253,7 +259,7 @@ void person_notify_portals(struct person_work *work, enum person_effect_id kind,
                            const char *association)
 {
     struct person_state *after = work->after;
-    bool told = false;
+    bool has_portal = false;
     if (person_association_finding(after, association) == PERSON_DIFFERENT)
         return;
     FOR_EACH (portal, portals, after) {
@@ -262,9 +268,9 @@ void person_notify_portals(struct person_work *work, enum person_effect_id kind,
             continue;
         struct person_effect *effect = person_push(work, kind, index);
         memcpy(effect->portal, portal->portal, sizeof effect->portal);
-        told = true;
+        has_portal = true;
     }
-    if (!told && after->keeper[0] && !work->event->sender.passes_keeper &&
+    if (!has_portal && after->keeper[0] && !work->event->sender.passes_keeper &&
         (after->state == PERSON_ERASED || !person_is_erased_at(after, association)))
         memcpy(person_push(work, kind, index)->portal, after->keeper, sizeof after->keeper);
 }
@@ -346,6 +352,7 @@ keep_standing(struct person_state *after, const struct person_standing *standing
         after->standing_count++;
     struct person_standing was = after->standings[index];
     after->standings[index] = *standing;
+    /* `ended` goes up, which revokes the credential, if an active standing ends or its `since` is corrected. */
     after->standings[index].ended = was.ended + (was.status == STANDING_ACTIVE &&
                                                  (standing->status != STANDING_ACTIVE ||
                                                   (is_corrected && standing->since != was.since)));
@@ -369,7 +376,8 @@ struct wf_verdict person_rule_standing_changed(struct person_work *work)
 {
     struct person_state *after = work->after;
     const struct person_standing *standing = &work->event->is.standing;
-    bool is_new = !person_has_standing_at(after, standing->association, after->standing_count);
+    bool is_first_at_association =
+        !person_has_standing_at(after, standing->association, after->standing_count);
     bool has_new_cause = changes_only_cause(after, standing) && work->event->endorsed_from == 0;
     enum person_reason_id reason =
         keep_standing(after, standing, work->event->mistake.category != 0);
@@ -385,7 +393,8 @@ struct wf_verdict person_rule_standing_changed(struct person_work *work)
     if (has_new_cause && !person_is_erased_at(after, standing->association))
         person_notify_links(work, PERSON_FACTS, LINKED_APPLICANT, NULL);
     person_notify_portals(work, PERSON_NOTIFY_STANDING, 0, standing->association);
-    if (is_new && person_has_standing_at(after, standing->association, after->standing_count)) {
+    if (is_first_at_association &&
+        person_has_standing_at(after, standing->association, after->standing_count)) {
         person_pass_activities(work, standing->association);
         person_pass_membership(work, standing->association);
         if (person_died_on(after, standing->association) != WF_NO_DATE)
