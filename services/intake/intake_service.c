@@ -47,10 +47,9 @@ static int reload(void *service, struct wf_error *error)
     struct intake *intake = service;
     if (intake_read_texts(intake, error))
         return -1;
+    /* If a policy file is gone, the answer to the reload must say whether even the newest records need it. */
     if (policy_watch_files(intake) && intake->owns_door)
-        person_doubts_look(
-            intake); /* If a policy file is gone, the answer to the reload must say whether even the newest
-     * records need it. */
+        person_doubts_look(intake);
     return 0;
 }
 

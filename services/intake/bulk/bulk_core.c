@@ -51,7 +51,9 @@ static struct wf_verdict rule_refuse_incomplete(struct work *work)
     return wf_refused(BULK_REASON_INCOMPLETE);
 }
 
-static bool is_theirs(const struct work *work)
+/* Whether the actor may store or begin this bulk act.  Staff must belong to the event's association, and every event
+ * after the first must come from the same actor and association. */
+static bool may_add_to_bulk(const struct work *work)
 {
     const struct bulk *bulk = work->after;
     const char *actor = work->event->meta.actor, *association = work->event->head.association;
@@ -60,11 +62,12 @@ static bool is_theirs(const struct work *work)
             (strcmp(bulk->actor, actor) == 0 && strcmp(bulk->head.association, association) == 0));
 }
 
-/* A form that is sent again after a crash begins with its first part again. */
+/* Counts a stored part, and forgets any later ones.  A part may repeat an earlier number, because a form that is
+ * sent again after a crash starts over with its first part, but it may not skip one. */
 static struct wf_verdict rule_store(struct work *work)
 {
     struct bulk *after = work->after;
-    if (!is_theirs(work))
+    if (!may_add_to_bulk(work))
         return wf_refused(BULK_REASON_OTHERS);
     if (work->event->number > after->head.parts)
         return wf_refused(BULK_REASON_INCOMPLETE);
@@ -84,7 +87,7 @@ static struct wf_verdict rule_resume(struct work *work)
 
 static struct wf_verdict rule_begin(struct work *work)
 {
-    if (!is_theirs(work))
+    if (!may_add_to_bulk(work))
         return wf_refused(BULK_REASON_OTHERS);
     if (work->event->head.parts != work->after->head.parts)
         return wf_refused(BULK_REASON_INCOMPLETE);
@@ -117,7 +120,7 @@ static struct wf_verdict rule_close(struct work *work)
     if (after->parts_done < after->head.parts)
         return wf_ignored();
     after->state = BULK_DONE;
-    if (after->items_done < after->head.items) /* parts had expired before their turn */
+    if (after->items_done < after->head.items) /* parts expired before they could run */
         after->items_refused += after->head.items - after->items_done;
     after->items_done = after->head.items;
     return wf_applied();

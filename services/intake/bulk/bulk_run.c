@@ -22,8 +22,8 @@
 #define WHEN(name) ENDORSE__V1__BULK_WHEN__BULK_##name
 
 enum {
-    PARTS_AT_ONCE =
-        4, /* so that intake, renewal, and Redis each have work while the others have theirs */
+    /* Several parts run at once, so that intake, renewal, and Redis can all work at the same time. */
+    PARTS_AT_ONCE = 4,
     REFRESH_EVERY = 8, /* parts */
     QUIET_MS = 5,      /* the usual gap between two questions of one page */
     YIELD_MAX_MS = 60,
@@ -67,6 +67,8 @@ static wf_time monotonic(const struct bulk_run *run)
 
 /* ---- one step ---- */
 
+/* Makes the idempotency key of the task's current step, which is the same after a restart.  It names the import
+ * unless the bulk act is an Undo or a release. */
 static void make_key(const struct task *task, char key[static WF_ID_MAX + 1])
 {
     const struct bulk_run *run = task->run;
@@ -77,6 +79,7 @@ static void make_key(const struct task *task, char key[static WF_ID_MAX + 1])
                      brings_rows ? head->import : "");
 }
 
+/* Puts the task into `phase` after a pause, which grows by a quarter each time. */
 static void try_later(struct task *task, int phase)
 {
     task->pause = CLAMP(task->pause + task->pause / 4, PAUSE_MIN_MS, PAUSE_MAX_MS);
@@ -84,7 +87,12 @@ static void try_later(struct task *task, int phase)
     task->phase = phase;
 }
 
-static bool is_due(const struct task *task)
+/* Whether the current step's condition `when` is met:
+ *   ALWAYS         in any case
+ *   AFTER_FIRST    the item's first step was not refused
+ *   AFTER_SUCCESS  the last step that ran was not refused
+ *   AFTER_CHANGE   the step just before it ran and changed something */
+static bool should_run_step(const struct task *task)
 {
     Endorse__V1__BulkWhen when = task->item->steps[task->step]->when;
     if (when == WHEN(AFTER_FIRST))
@@ -93,6 +101,7 @@ static bool is_due(const struct task *task)
            (!task->has_failed && (when == WHEN(AFTER_SUCCESS) || task->has_changed));
 }
 
+/* Appends to the task's text, unless that is a repeat or does not fit.  Only the first reason is kept. */
 static void add_text(struct task *task, const char *reason, const char *text)
 {
     if (!task->reason[0])
@@ -103,6 +112,8 @@ static void add_text(struct task *task, const char *reason, const char *text)
     (void)g_strlcat(task->text, text, sizeof task->text);
 }
 
+/* Records the result of the current step, and moves on to the next step that should run.  Bit n of `result.changed`
+ * says that step n changed something. */
 static void end_step(struct task *task, Endorse__V1__ResultKind kind, const char *reason,
                      const char *text)
 {
@@ -125,13 +136,14 @@ static void end_step(struct task *task, Endorse__V1__ResultKind kind, const char
     /* A pending step counts as a change, so that an Undo covers it.  Only its reason shows it. */
     if (kind == RESULT(PENDING) && !task->result.is_refused)
         (void)g_strlcpy(task->reason, reason, sizeof task->reason);
-    while (++task->step < task->item->n_steps && !is_due(task))
+    while (++task->step < task->item->n_steps && !should_run_step(task))
         task->has_changed = false;
     task->phase = task->step < task->item->n_steps ? TO_SEND : FINISHED;
     task->due = task->pause = task->gives_up_at = 0;
 }
 
-/* `result` is NULL if the owner gave none. */
+/* Ends the step with this result, or schedules another poll while the result is pending and not overdue.  `result`
+ * is NULL if the owner gave none. */
 static void take_result(struct task *task, const Endorse__V1__EventResult *result)
 {
     wf_time now = monotonic(task->run);
@@ -200,7 +212,7 @@ static void take_stored_results(struct bulk_run *run, wf_time now)
     g_autofree struct task **pending = g_new(struct task *, run->count);
     g_autofree char *names = g_malloc_n(run->count, WF_ACT_KEY);
     size_t count = 0;
-    bool is_time = false;
+    bool is_any_due = false;
     for (struct task *task = run->tasks; task < run->tasks + run->count; task++) {
         char key[WF_ID_MAX + 1];
         if (task->phase != PENDING)
@@ -211,10 +223,10 @@ static void take_stored_results(struct bulk_run *run, wf_time now)
         wf_work_act_key(run->bulk.actor, &to, key, name);
         reads[count] = (struct wf_secret_read){wf_partition(to.id), name, {0}};
         pending[count++] = task;
-        is_time |= task->due <= now;
+        is_any_due |= task->due <= now;
     }
-    bool has_read = is_time && !wf_store_values(wf_worker_store(run->intake->worker), reads, count,
-                                                &(struct wf_error){0});
+    bool has_read = is_any_due && !wf_store_values(wf_worker_store(run->intake->worker), reads,
+                                                   count, &(struct wf_error){0});
     for (size_t i = 0; i < count; i++) {
         Endorse__V1__EventResult *result =
             has_read && reads[i].value.length
@@ -228,6 +240,7 @@ static void take_stored_results(struct bulk_run *run, wf_time now)
     }
 }
 
+/* Polls for the result of a pending step.  If the store does not know the step, it is sent again. */
 static void look_for_result(struct task *task)
 {
     const char *kind = kind_of_step(task);
@@ -270,7 +283,8 @@ static void report(struct bulk_run *run)
     run->is_reported = true;
 }
 
-/* Items for one record keep their order, so each waits for the one before it. */
+/* Whether an earlier item of this bulk act, in this part or an earlier one, is about the same record and unfinished.
+ * Items for one record must keep their order. */
 static bool is_behind_another(const struct bulk_run *run, size_t index)
 {
     for (const struct bulk_run *earlier = run->intake->bulk->runs; earlier != run->next;
@@ -287,9 +301,11 @@ static bool is_behind_another(const struct bulk_run *run, size_t index)
     return false;
 }
 
+/* Sends the steps and polls for the results that are due.  Reports the part once its tasks are finished and all
+ * earlier parts are committed as done.  Returns when to call it again. */
 static wf_time advance(struct bulk_run *run, wf_time now)
 {
-    wf_time next = WF_NEVER, results_at = 0;
+    wf_time next = WF_NEVER, next_poll_at = 0;
     size_t open = 0;
     /* Pause briefly for a page's questions, each of which would otherwise wait for a commit. */
     wf_time yields_until = MIN(run->intake->page_asked_at + QUIET_MS, run->sent_at + YIELD_MAX_MS);
@@ -300,12 +316,12 @@ static wf_time advance(struct bulk_run *run, wf_time now)
     for (size_t i = 0; i < run->count; i++) {
         struct task *task = &run->tasks[i];
         /* Results come in order, so while an item has none, it is too early to look for the later ones. */
-        if (task->phase == PENDING && results_at)
-            task->due = MAX(task->due, results_at);
+        if (task->phase == PENDING && next_poll_at)
+            task->due = MAX(task->due, next_poll_at);
         if (task->phase == PENDING && task->due <= now)
             look_for_result(task);
-        if (task->phase == PENDING && task->pause < PAUSE_SHARED_MS && !results_at)
-            results_at = task->due;
+        if (task->phase == PENDING && task->pause < PAUSE_SHARED_MS && !next_poll_at)
+            next_poll_at = task->due;
         while (task->phase == TO_SEND && task->due <= now && !is_behind_another(run, i))
             send_step(task);
         if ((task->phase == TO_SEND || task->phase == PENDING) && task->due > now)
@@ -329,6 +345,8 @@ static void free_run(struct bulk_run **link)
     g_free(run);
 }
 
+/* Reads the part and makes a task for each item.  A part that is gone has no tasks.  If it cannot be decrypted
+ * because its secret is gone (`is_lost`), all its items count as refused. */
 static int load(struct bulk_run *run, struct wf_error *error)
 {
     Endorse__V1__BulkPart *part = NULL;
@@ -369,7 +387,9 @@ static bool start_run(struct intake *intake, struct bulk_run **link, const char 
     return !has_failed;
 }
 
-/* Runs after each commit of a bulk act, also that of its deadline, which is how a lost report or a failed start is repaired. */
+/* Frees the runs whose reports were committed, and starts further parts, up to PARTS_AT_ONCE.  It runs after each
+ * commit of a bulk act, also that of its deadline.  Clearing `is_reported` then repeats a report that was lost, and
+ * a part that failed to start is tried again. */
 void bulk_perform(struct intake *intake, const struct wf_address *aggregate, const void *job)
 {
     const struct bulk *bulk = job;

@@ -50,9 +50,10 @@ static int take_bulks(void *context, const struct wf_load *loads, size_t count,
 const struct wf_mirror_source bulk_list_source = {
     .kind = "bulk", .index = "bulks", .take = take_bulks};
 
-/* NULL unless it is the asker's to see.  A stand-in gets here only with "isOwn".  A registrar sees their own, and
- * the imports of sittings. */
-static const struct bulk *find(const struct viewing *viewing, const json_t *asked, const char *id)
+/* Returns the bulk act with this ID, or NULL if the asker may not see it.  A stand-in gets here only with
+ * "isOwn".  A registrar sees their own, and the imports of sittings. */
+static const struct bulk *find_visible(const struct viewing *viewing, const json_t *asked,
+                                       const char *id)
 {
     const struct bulk *bulk = g_hash_table_lookup(viewing->intake->bulk->bulks->bulks, id);
     if (!bulk || strcmp(bulk->head.association, viewing->question->association) != 0)
@@ -91,7 +92,7 @@ static GPtrArray *oldest_first(const struct viewing *viewing, const json_t *aske
     GHashTableIter all;
     void *id = NULL;
     for (g_hash_table_iter_init(&all, bulks); g_hash_table_iter_next(&all, &id, NULL);) {
-        if (find(viewing, asked, id))
+        if (find_visible(viewing, asked, id))
             g_ptr_array_add(ids, id);
     }
     g_ptr_array_sort_with_data(ids, by_beginning, bulks);
@@ -123,7 +124,7 @@ static json_t *view_layouts(void *context, const json_t *asked, struct wf_error 
     json_t *rows = json_array();
     (void)error;
     for (guint i = ids->len; i-- > 0 && json_array_size(rows) < LAYOUTS_MAX;) {
-        const struct bulk_head *head = &find(viewing, asked, ids->pdata[i])->head;
+        const struct bulk_head *head = &find_visible(viewing, asked, ids->pdata[i])->head;
         if (strcmp(head->kind, "undo") == 0)
             wf_put_flag(undone, head->import, true);
         if (head->layout[0] && strcmp(head->kind, wf_text_in(asked, "kind")) == 0 &&
@@ -136,7 +137,7 @@ static json_t *view_layouts(void *context, const json_t *asked, struct wf_error 
 /* "one" {bulk}: how far it is; empty if there is none */
 static json_t *view_one(void *context, const json_t *asked, struct wf_error *error)
 {
-    const struct bulk *bulk = find(context, asked, wf_text_in(asked, "bulk"));
+    const struct bulk *bulk = find_visible(context, asked, wf_text_in(asked, "bulk"));
     (void)error;
     return bulk ? head_json(wf_text_in(asked, "bulk"), bulk) : json_object();
 }
@@ -152,12 +153,12 @@ static void add_undo(json_t *steps, Endorse__V1__BulkUndo *const *undo, size_t c
     }
 }
 
-/* Last step first. */
-static json_t *undo_json(const Endorse__V1__BulkItem *item, uint32_t wanted)
+/* Returns the acts that undo the item's steps in `step_bits`, last step first. */
+static json_t *undo_json(const Endorse__V1__BulkItem *item, uint32_t step_bits)
 {
     json_t *steps = json_array();
     for (size_t i = item->n_steps; i-- > 0;) {
-        if (wanted >> i & 1)
+        if (step_bits >> i & 1)
             add_undo(steps, item->steps[i]->undo, item->steps[i]->n_undo);
     }
     return steps;
@@ -188,6 +189,7 @@ static json_t *item_json(const Endorse__V1__BulkItem *item, const Endorse__V1__B
     return row;
 }
 
+/* Appends a row for each result of part `number`.  The part itself is read only if a row needs it. */
 static int add_items(const struct viewing *viewing, const json_t *asked, int32_t number,
                      json_t *rows, struct wf_error *error)
 {
@@ -211,7 +213,7 @@ static int add_items(const struct viewing *viewing, const json_t *asked, int32_t
             wf_put(row, "undo", undo_json(part->items[i], ~result->changed));
         if (wf_flag_in(asked, "withUndo") && result->changed) {
             wf_put(row, "undo", undo_json(part->items[i], result->changed));
-            failed = add_letters(viewing, find(viewing, asked, id), row, error);
+            failed = add_letters(viewing, find_visible(viewing, asked, id), row, error);
         }
     }
     wf_arena_fini(&arena);
@@ -251,7 +253,8 @@ static void note_applicant(void *applicants, const char *id, const struct read_b
         wf_put_text(applicants, id, brief->applicant);
 }
 
-/* Each row about an application gets its `applicant`. */
+/* Sets `applicant` in each row about an application.  A shared row has no "isApplication", and is recognized by its
+ * first undo step, which withdraws an application's fee. */
 static int add_applicants(const struct viewing *viewing, const json_t *rows, struct wf_error *error)
 {
     json_auto_t *applicants = json_object();
@@ -273,10 +276,12 @@ static int add_applicants(const struct viewing *viewing, const json_t *rows, str
     return 0;
 }
 
+/* Serves both "items" and "shared".  Reads whole parts from part number `after` on, until it has enough rows or has
+ * read its share of parts.  `next` in the answer is the part with which to go on. */
 static json_t *view_parts(void *context, const json_t *asked, struct wf_error *error)
 {
     bool is_shared = wf_view_asked(WF_MESSAGE_BULKS_READ, asked) == WF_VIEW_BULKS_SHARED;
-    const struct bulk *bulk = find(context, asked, wf_text_in(asked, "bulk"));
+    const struct bulk *bulk = find_visible(context, asked, wf_text_in(asked, "bulk"));
     int32_t number = (int32_t)CLAMP(wf_number_in(asked, "after"), 0, INT16_MAX);
     json_auto_t *rows = json_array();
     if (!bulk) {

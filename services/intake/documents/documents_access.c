@@ -40,19 +40,21 @@ static int refuse(struct wf_error *error)
     return wf_fail(error, WF_NOT_FOUND, "no such documents");
 }
 
+/* Admits the application's portal, the staff of its association, and the applicant if the application has no portal.
+ * A reviewer or an advisor must also be assigned to it.  Fills in the second half of `visit`. */
 static int admit_to_application(struct visit *visit, const struct application_state *state,
                                 struct wf_error *error)
 {
     const struct application_registration *registration = &state->registration;
-    bool is_theirs = visit->portal[0] ? portal_is_actor(visit->portal, state->portal)
-                                      : strcmp(registration->association, visit->staff_of) == 0;
+    bool is_owner = visit->portal[0] ? portal_is_actor(visit->portal, state->portal)
+                                     : strcmp(registration->association, visit->staff_of) == 0;
     bool is_assigned =
         !visit->reviewer ||
         (visit->role != STAFF_ADVISOR && application_reading_reviewer(state, visit->reviewer)) ||
         (visit->role != STAFF_REVIEWER && application_advisor_reads(state, visit->reviewer));
     if (visit->applicant[0])
-        is_theirs &= !state->portal[0] && strcmp(registration->person, visit->applicant) == 0;
-    if (!registration->person[0] || !is_theirs || !is_assigned)
+        is_owner &= !state->portal[0] && strcmp(registration->person, visit->applicant) == 0;
+    if (!registration->person[0] || !is_owner || !is_assigned)
         return refuse(error);
     (void)g_strlcpy(visit->about.application, visit->of.application, WF_ID_MAX + 1);
     (void)g_strlcpy(visit->about.person, registration->person, WF_ID_MAX + 1);
@@ -64,7 +66,9 @@ static int admit_to_application(struct visit *visit, const struct application_st
     return 0;
 }
 
-/* A record that was joined into another keeps its documents, but takes no more. */
+/* Admits the staff of the association, a portal that owns the person's standing there, and the person, but no
+ * reviewer.  Fills in the second half of `visit`.  A record that was joined into another keeps its documents, but
+ * takes no more. */
 static int admit_to_person(struct visit *visit, const struct person_state *state,
                            struct wf_error *error)
 {
@@ -85,6 +89,8 @@ static int admit_to_person(struct visit *visit, const struct person_state *state
     return 0;
 }
 
+/* Checks that `id` is the shelf that the visit names and that exactly one of `portal` and `staff_of` is set, and
+ * then checks the asker against the record of the shelf's owner. */
 static int admit(struct visit *visit, const char *id, struct wf_error *error)
 {
     bool is_person = !visit->of.application[0];
@@ -142,16 +148,17 @@ int documents_seal(void *service, const struct wf_event_meta *meta, struct wf_by
 {
     Endorse__V1__DocumentAct *act =
         endorse__v1__document_act__unpack(NULL, payload.length, payload.data);
-    char place[STAFF_SCOPE_MAX + 1];
+    char scope[STAFF_SCOPE_MAX + 1];
     WF_ASSERT(act); /* it was validated */
     struct visit visit = {
         .intake = service,
         .of = {act->application_id, act->person_id, act->association},
         .portal = g_str_has_prefix(meta->actor, "portal/") ? strchr(meta->actor, '/') + 1 : "",
-        .staff_of = wf_actor_association(meta->actor, place),
+        .staff_of = wf_actor_association(meta->actor, scope),
         .applicant = wf_applicant_person(meta->actor),
         .reviewer = act->reviewer_id[0] ? act->reviewer_id : NULL,
         .entry = act->entry_id};
+    /* A reviewer may only read, and so may an applicant once the shelf takes no more. */
     int result = visit.reviewer && act->act != ENDORSE__V1__DOCUMENT_ACT_KIND__DOCUMENT_ACT_READ
                      ? refuse(error)
                      : admit(&visit, meta->self.id, error);
@@ -170,14 +177,16 @@ int documents_seal(void *service, const struct wf_event_meta *meta, struct wf_by
 
 /* ---- questions ---- */
 
+/* Decrypts `sealed` into the member `name`, without its first `prefix_length` bytes.  Sets nothing if the text was
+ * erased. */
 static int put_opened(const struct visit *visit, json_t *object, const char *name,
-                      const char *sealed, size_t skipped, struct wf_error *error)
+                      const char *sealed, size_t prefix_length, struct wf_error *error)
 {
     struct wf_buffer text = {0};
     int result = wf_personal_open(wf_worker_store(visit->intake->worker), visit->intake->person_key,
                                   sealed, &text, error);
-    if (text.length > skipped)
-        wf_put_text(object, name, wf_buffer_string(&text) + skipped);
+    if (text.length > prefix_length)
+        wf_put_text(object, name, wf_buffer_string(&text) + prefix_length);
     wf_buffer_fini(&text);
     return result;
 }
@@ -250,9 +259,11 @@ static int list_all(const struct visit *visit, const struct documents *documents
     return 0;
 }
 
-/* One document, with its file and key.  A repeated upload needs them to replace a file that is lost. */
-static int tell_one(const struct visit *visit, const struct document *document,
-                    enum document_state_id wanted, json_t *answer, struct wf_error *error)
+/* Answers with one document, its file, and its key.  The document must be in the state `wanted`, or KEPT.  A KEPT
+ * one where COMING was wanted is a repeated upload ("is_repeat"), which needs the file and the key to replace a file
+ * that is lost. */
+static int describe_one(const struct visit *visit, const struct document *document,
+                        enum document_state_id wanted, json_t *answer, struct wf_error *error)
 {
     json_auto_t *rows = json_array();
     if (!document || (document->state != wanted && document->state != DOCUMENT_KEPT))
@@ -280,6 +291,7 @@ int documents_answer(void *service, struct wf_worker *worker, const ProtobufCMes
          is_of_one = is_upload || view == WF_VIEW_DOCUMENTS_OPEN;
     const char *applicant = question->role ? "" : wf_text_in(asked, "applicant");
     unsigned assigned = STAFF_REVIEWER | STAFF_ADVISOR;
+    /* These staff roles may ask.  Any other gets an empty `staff_of`, which admit() refuses. */
     unsigned roles =
         STAFF_COORDINATOR | (is_upload ? 0 : assigned) | (is_of_one ? 0 : STAFF_AUDITOR);
     struct visit visit = {.intake = service,
@@ -294,10 +306,10 @@ int documents_answer(void *service, struct wf_worker *worker, const ProtobufCMes
     (void)worker;
     if (admit(&visit, id, error))
         return -1;
-    if (is_of_one
-            ? tell_one(&visit, state ? documents_find(state, wf_text_in(asked, "document")) : NULL,
-                       is_upload ? DOCUMENT_COMING : DOCUMENT_KEPT, answer, error)
-            : list_all(&visit, state, answer, error))
+    if (is_of_one ? describe_one(
+                        &visit, state ? documents_find(state, wf_text_in(asked, "document")) : NULL,
+                        is_upload ? DOCUMENT_COMING : DOCUMENT_KEPT, answer, error)
+                  : list_all(&visit, state, answer, error))
         return -1;
     wf_put_text(answer, "shelf", id);
     wf_put_flag(answer, "takes_more", visit.takes_more);

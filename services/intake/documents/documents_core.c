@@ -27,7 +27,7 @@ const char *document_state_name(int state)
 
 struct work {
     const struct documents_event *event;
-    const struct document *sent, *known; /* the second is NULL in the state NONE */
+    const struct document *sent, *known; /* the event's; the stored one with its ID, or NULL */
     wf_time now;
     const struct documents *before;
     struct documents *after;
@@ -60,6 +60,8 @@ static struct wf_verdict move(struct work *work, enum document_state_id state, w
     return wf_applied();
 }
 
+/* Drops the document's name and key, and asks for its file to be deleted.  If the deletion is not reported within a
+ * minute, rule_expire() asks again. */
 static void let_go(struct work *work, struct document *document)
 {
     document->state = DOCUMENT_GOING;
@@ -69,6 +71,8 @@ static void let_go(struct work *work, struct document *document)
     work->effects->deletes = true;
 }
 
+/* Whether one more document of `size` bytes fits.  Without `counts_removed`, the documents in use (COMING or KEPT)
+ * are checked against the lower limits.  With it, all documents are checked against the higher ones. */
 static bool has_room(const struct documents *documents, int64_t size, bool counts_removed)
 {
     int32_t count = 1;
@@ -83,7 +87,8 @@ static bool has_room(const struct documents *documents, int64_t size, bool count
                           : count <= DOCUMENTS_IN_USE && size <= DOCUMENTS_BYTES_IN_USE;
 }
 
-/* An ID can be used again, and a slow sender may still mean its earlier file. */
+/* Whether the event is about the stored document's current file.  An ID can be used again, and a slow sender may
+ * still mean its earlier file. */
 static bool is_same_file(const struct work *work)
 {
     return strcmp(work->known->file, work->sent->file) == 0;
@@ -243,6 +248,7 @@ struct wf_verdict documents_step(const void *policy, const void *before, const v
     (void)policy;
     work.sent = &work.event->document;
     work.known = documents_find(before, work.sent->id);
+    /* To an applicant, a document that someone else added does not exist. */
     if (work.known && wf_is_applicant(work.event->meta.actor) &&
         !wf_is_applicant(work.known->added_by))
         return rule_refuse_unknown(&work);
@@ -264,12 +270,12 @@ wf_time documents_next_deadline(const void *policy, const void *state)
 bool documents_is_valid(const void *state, const char **broken)
 {
     const struct documents *documents = state;
-    bool holds = true;
+    bool is_valid = true;
     *broken = "each document has an ID of its own, a file, and a key until it goes";
     for (int32_t i = 0; i < documents->count; i++) {
         const struct document *one = &documents->list[i];
-        holds &= one->id[0] && documents_find(documents, one->id) == one && one->file[0] &&
-                 (one->state == DOCUMENT_GOING) == !one->key[0];
+        is_valid &= one->id[0] && documents_find(documents, one->id) == one && one->file[0] &&
+                    (one->state == DOCUMENT_GOING) == !one->key[0];
     }
-    return holds;
+    return is_valid;
 }

@@ -11,6 +11,7 @@
 
 #include <glib.h>
 
+/* Deletes one file, or all files of the shelf if `file` is "".  Logs a failure. */
 static int delete_files(struct intake *intake, const char *shelf, const char *file,
                         struct wf_error *error)
 {
@@ -28,6 +29,7 @@ int documents_delete(struct intake *intake, struct wf_documents_of of, struct wf
     return delete_files(intake, shelf, "", error);
 }
 
+/* Failures are not reported: the document stays GOING, and its deadline runs this job again. */
 void documents_perform(struct intake *intake, const struct wf_address *shelf, const void *job)
 {
     (void)job;
@@ -63,6 +65,7 @@ static int documents_plan(void *service, const void *before, const void *event,
     (void)service, (void)before, (void)event, (void)after, (void)error;
     if (verdict.step == WF_APPLIED && ((const struct documents_effects *)effects)->deletes) {
         wf_plan_erase(plan);
+        /* The job reads the shelf itself, so its one byte of data means nothing. */
         wf_plan_perform(plan, "", 1);
     }
     return 0;

@@ -14,8 +14,8 @@
 
 #include "endorse/v1/internal.pb-c.h"
 
-#define BY_UPGRADE                                                                                 \
-    "upgrade" /* the ID of an order that completes an erasure of an earlier release */
+/* The ID of an order that completes an erasure of an earlier release. */
+#define BY_UPGRADE "upgrade"
 
 /* The ID of an order that lists other people's applications, which the person may have declined to rate. */
 #define AS_RATER "rater"
@@ -29,30 +29,33 @@ struct erasure_state {
 
 struct erasure_event {
     struct wf_event_meta meta;
-    const Endorse__V1__ErasureOrdered
-        *order; /* borrowed for the step; NULL: one application's own */
+    /* Borrowed for the step.  NULL if a single application is erased, and not a person. */
+    const Endorse__V1__ErasureOrdered *order;
 };
 
 /* ---- finding and destroying ---- */
 
 struct search {
     char *ending; /* of the person's rows in the list of applications */
-    GHashTable
-        *rows; /* by ID: whether the row names them.  Those of the first release say only "1". */
+    /* Maps an application's ID to whether its row names the person.  Rows of the first release say only "1". */
+    GHashTable *rows;
 };
 
-static void take_row(void *context, struct wf_bytes id, struct wf_bytes whose)
+/* Keeps a row that names the person, or that names no one and so could be theirs. */
+static void take_row(void *context, struct wf_bytes id, struct wf_bytes owner_text)
 {
     const struct search *search = context;
     size_t length = strlen(search->ending);
-    bool is_named = whose.length >= length &&
-                    memcmp(whose.data + whose.length - length, search->ending, length) == 0;
-    if (is_named || whose.length == 1)
+    bool is_named =
+        owner_text.length >= length &&
+        memcmp(owner_text.data + owner_text.length - length, search->ending, length) == 0;
+    if (is_named || owner_text.length == 1)
         (void)g_hash_table_insert(search->rows, g_strndup((const char *)id.data, id.length),
                                   GINT_TO_POINTER(is_named));
 }
 
-/* `is_complete` becomes false if one of the person's is damaged, and so does not say whether it is of that association. */
+/* Adds to `ids` the person's applications at the association, or at all if that is "".  Clears `*is_complete` if it
+ * has to skip one of theirs that is too damaged to tell its association. */
 static int find_applications(const struct intake *intake, const char *person,
                              const char *association, GPtrArray *ids, bool *is_complete,
                              struct wf_error *error)
@@ -79,7 +82,8 @@ static int find_applications(const struct intake *intake, const char *person,
     return 0;
 }
 
-/* Reference destroys its key a little later, so the store's log is rewritten once more. */
+/* Destroys the key of an application's texts.  Also schedules another rewrite of the store's log, because the
+ * reference service destroys its own key a little later. */
 static int forget_application(struct intake *intake, const char *id, struct wf_error *error)
 {
     struct wf_about about = {0};
@@ -136,8 +140,8 @@ static int forget_groups(struct intake *intake, struct group_search search, stru
     return 0;
 }
 
-static int order(struct intake *intake, const char *person, const GPtrArray *ids,
-                 const GPtrArray *documents_at, const char *cause, struct wf_error *error)
+static int submit_order(struct intake *intake, const char *person, const GPtrArray *ids,
+                        const GPtrArray *documents_at, const char *cause, struct wf_error *error)
 {
     Endorse__V1__ErasureOrdered message = ENDORSE__V1__ERASURE_ORDERED__INIT;
     message.application_ids = (char **)ids->pdata;
@@ -152,8 +156,8 @@ static int order(struct intake *intake, const char *person, const GPtrArray *ids
 
 /* Finds the applications that the person declined to rate, and orders their reasons hidden.  The
  * record's links would miss ended applications and those that replaced the rater. */
-static int order_as_rater(struct intake *intake, const char *person, const char *association,
-                          struct wf_error *error)
+static int submit_rater_orders(struct intake *intake, const char *person, const char *association,
+                               struct wf_error *error)
 {
     json_auto_t *declined = json_array();
     g_autoptr(GPtrArray) ids = g_ptr_array_new();
@@ -163,11 +167,11 @@ static int order_as_rater(struct intake *intake, const char *person, const char 
         g_ptr_array_add(ids, (char *)wf_text_in(json_array_get(declined, i), "application"));
         if (ids->len < RATED_IN_ORDER)
             continue;
-        if (order(intake, person, ids, NULL, AS_RATER, error))
+        if (submit_order(intake, person, ids, NULL, AS_RATER, error))
             return -1;
         g_ptr_array_set_size(ids, 0);
     }
-    return ids->len ? order(intake, person, ids, NULL, AS_RATER, error) : 0;
+    return ids->len ? submit_order(intake, person, ids, NULL, AS_RATER, error) : 0;
 }
 
 /* Deletes the person's own documents, and lists the associations that have a record of any. */
@@ -211,11 +215,12 @@ static int destroy(struct intake *intake, const char *person, const char *associ
     }
     /* A file that cannot be deleted holds up nothing else, but the erasure is not complete without it. */
     g_autoptr(GPtrArray) documents_at = g_ptr_array_new();
-    int kept = delete_proof(intake, person, association, documents_at, error);
+    int deletion_failed = delete_proof(intake, person, association, documents_at, error);
     for (guint i = 0; i < ids->len; i++)
-        kept |= documents_delete(intake, (struct wf_documents_of){ids->pdata[i], "", ""}, error);
-    if (order(intake, person, ids, documents_at, cause, error) ||
-        order_as_rater(intake, person, association, error) || kept)
+        deletion_failed |=
+            documents_delete(intake, (struct wf_documents_of){ids->pdata[i], "", ""}, error);
+    if (submit_order(intake, person, ids, documents_at, cause, error) ||
+        submit_rater_orders(intake, person, association, error) || deletion_failed)
         return -1;
     return is_complete ? 0 : wf_fail(error, WF_AGAIN, "a damaged application waits for its repair");
 }
@@ -271,42 +276,48 @@ static struct wf_verdict step(const void *policy, const void *before, const void
     return wf_applied();
 }
 
-static void plan_as_rater(const struct erasure_event *told, struct wf_plan *plan)
+static void plan_as_rater(const struct erasure_event *erasure, struct wf_plan *plan)
 {
     Endorse__V1__RaterAddressChanged gone = ENDORSE__V1__RATER_ADDRESS_CHANGED__INIT;
-    gone.rater_id = (char *)told->meta.self.id;
+    gone.rater_id = (char *)erasure->meta.self.id;
     gone.erased = true;
-    for (size_t i = 0; i < told->order->n_application_ids; i++)
-        wf_plan_send(plan, WF_MESSAGE_RATER_ADDRESS_CHANGED, told->order->application_ids[i],
+    for (size_t i = 0; i < erasure->order->n_application_ids; i++)
+        wf_plan_send(plan, WF_MESSAGE_RATER_ADDRESS_CHANGED, erasure->order->application_ids[i],
                      &gone.base);
 }
 
+/* Sends the messages of an erasure.  There are three cases:
+ *   an order with the ID AS_RATER  tells the listed applications that their rater was erased
+ *   no order                       erases the ratings and documents of the application with this aggregate's ID
+ *   any other order                erases the person's documents and emails and their applications' ratings,
+ *                                  and removes those applications unless the ID is BY_UPGRADE */
 static int erasure_plan(void *service, const void *before, const void *event,
                         struct wf_verdict verdict, const void *after, const void *effects,
                         struct wf_plan *plan, struct wf_error *error)
 {
-    const struct erasure_event *told = event;
+    const struct erasure_event *erasure = event;
     Endorse__V1__Empty empty = ENDORSE__V1__EMPTY__INIT;
     Endorse__V1__ApplicationRemoval removal = ENDORSE__V1__APPLICATION_REMOVAL__INIT;
     (void)service, (void)before, (void)verdict, (void)after, (void)effects, (void)error;
-    if (told->order && strcmp(told->meta.message_id, AS_RATER) == 0) {
-        plan_as_rater(told, plan);
+    if (erasure->order && strcmp(erasure->meta.message_id, AS_RATER) == 0) {
+        plan_as_rater(erasure, plan);
         return 0;
     }
-    if (!told->order) {
-        wf_plan_send(plan, WF_MESSAGE_RATINGS_ERASED, told->meta.self.id, &empty.base);
-        documents_plan_erasure(plan, (struct wf_documents_of){told->meta.self.id, "", ""});
+    if (!erasure->order) {
+        wf_plan_send(plan, WF_MESSAGE_RATINGS_ERASED, erasure->meta.self.id, &empty.base);
+        documents_plan_erasure(plan, (struct wf_documents_of){erasure->meta.self.id, "", ""});
     }
-    for (size_t i = 0; told->order && i < told->order->n_documents_at; i++)
-        documents_plan_erasure(
-            plan, (struct wf_documents_of){"", told->meta.self.id, told->order->documents_at[i]});
-    for (size_t i = 0; told->order && i < told->order->n_application_ids; i++) {
-        wf_plan_send(plan, WF_MESSAGE_RATINGS_ERASED, told->order->application_ids[i], &empty.base);
-        if (strcmp(told->meta.message_id, BY_UPGRADE) != 0)
-            wf_plan_send(plan, WF_MESSAGE_APPLICATION_REMOVAL, told->order->application_ids[i],
+    for (size_t i = 0; erasure->order && i < erasure->order->n_documents_at; i++)
+        documents_plan_erasure(plan, (struct wf_documents_of){"", erasure->meta.self.id,
+                                                              erasure->order->documents_at[i]});
+    for (size_t i = 0; erasure->order && i < erasure->order->n_application_ids; i++) {
+        wf_plan_send(plan, WF_MESSAGE_RATINGS_ERASED, erasure->order->application_ids[i],
+                     &empty.base);
+        if (strcmp(erasure->meta.message_id, BY_UPGRADE) != 0)
+            wf_plan_send(plan, WF_MESSAGE_APPLICATION_REMOVAL, erasure->order->application_ids[i],
                          &removal.base);
     }
-    if (told->order)
+    if (erasure->order)
         wf_plan_send(plan, WF_MESSAGE_MAILS_ERASED, "all", &empty.base);
     return 0;
 }

@@ -30,6 +30,7 @@ static void destroy_key(struct intake *intake, const struct wf_address *person,
                         &message.base);
 }
 
+/* `job` is a string: PERSON_REMOVED after an import's Undo, or else the association at which to erase the person. */
 void erasure_person_job(struct intake *intake, const struct wf_address *person, const void *job)
 {
     if (strcmp(job, PERSON_REMOVED) == 0)

@@ -29,18 +29,21 @@ static void take_person(void *context, struct wf_bytes id, struct wf_bytes unuse
         (void)g_hash_table_add(search->people, g_steal_pointer(&person));
 }
 
-static void take_applicant(void *context, struct wf_bytes id, struct wf_bytes whose)
+/* A row of APPLICATION_INDEX ends in "person/<ID>".  The last argument of take_person() is not used. */
+static void take_applicant(void *context, struct wf_bytes id, struct wf_bytes owner_text)
 {
-    const uint8_t *slash = memrchr(whose.data, '/', whose.length);
+    const uint8_t *slash = memrchr(owner_text.data, '/', owner_text.length);
     if (slash)
-        take_person(context,
-                    (struct wf_bytes){slash + 1, (size_t)(whose.data + whose.length - slash - 1)},
-                    id);
+        take_person(
+            context,
+            (struct wf_bytes){slash + 1, (size_t)(owner_text.data + owner_text.length - slash - 1)},
+            id);
 }
 
-/* A damaged record is passed over. */
-static int add_if_left(struct wf_store *store, const char *id, GPtrArray *left,
-                       struct wf_error *error)
+/* Adds the person to `left` if their record is erased but has no erasure aggregate, which only the newer releases
+ * create.  A damaged record is skipped. */
+static int add_if_half_erased(struct wf_store *store, const char *id, GPtrArray *left,
+                              struct wf_error *error)
 {
     struct wf_load loads[] = {{.kind = "person", .id = id},
                               {.kind = erasure_machine.kind, .id = id}};
@@ -84,13 +87,15 @@ static int find_left(struct wf_store *store, struct search *search, GPtrArray *l
     }
     g_hash_table_iter_init(&all, search->people);
     while (g_hash_table_iter_next(&all, &id, NULL)) {
-        if (add_if_left(store, id, left, error))
+        if (add_if_half_erased(store, id, left, error))
             return -1;
     }
     return 0;
 }
 
-static int begin(struct intake *intake, struct wf_error *error)
+/* Fills `sweep->left` with this instance's half-erased people, and stores the mark SWEPT if there are none.  If the
+ * mark is there already, the list stays empty. */
+static int begin_sweep(struct intake *intake, struct wf_error *error)
 {
     const struct wf_config *config = wf_worker_config(intake->worker);
     struct wf_store *store = wf_worker_store(intake->worker);
@@ -112,6 +117,8 @@ static int begin(struct intake *intake, struct wf_error *error)
     return result;
 }
 
+/* Searches in the first call, and completes one person's erasure in each later one.  A failure is retried after a
+ * minute. */
 wf_time erasure_sweep_turn(struct intake *intake, wf_time now)
 {
     struct wf_error error = {0};
@@ -124,7 +131,7 @@ wf_time erasure_sweep_turn(struct intake *intake, wf_time now)
     if (now < sweep->again_at)
         return sweep->again_at;
     if (left ? erasure_destroy(intake, left->pdata[left->len - 1], "", &error)
-             : begin(intake, &error)) {
+             : begin_sweep(intake, &error)) {
         wf_log(WF_LOG_ERASURE, "cause=%s", error.text);
         return sweep->again_at = now + WF_MINUTE;
     }

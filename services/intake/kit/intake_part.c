@@ -7,13 +7,15 @@
 
 #include <string.h>
 
+/* Loops over the array `list` of every floor.  An array may be NULL, and ends at a row whose member `first` is 0. */
 #define EACH_ROW(row, parts, list, first)                                                          \
     for (size_t at = 0; at < INTAKE_FLOORS; at++)                                                  \
         for (__typeof__(*(*(parts))->list) *row = (parts)[at]->list; (row) && (row)->first; (row)++)
 
 enum { MACHINES_MAX = 32 };
 
-/* The runtime gets a copy of the machine, since a higher floor may show its state. */
+/* Copies a machine for the runtime, and gives each of its messages a handler.  It is a copy so that a higher floor
+ * can replace its `show`. */
 static void add_machine(const struct intake_part *const *parts,
                         const struct intake_machine *declared, struct wf_machine *copy,
                         struct wf_handler *by_message)

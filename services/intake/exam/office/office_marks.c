@@ -46,6 +46,8 @@ static void add_as_writer(struct conflict_set *set, const GPtrArray *ids)
     }
 }
 
+/* Sets "own": the tokens that a paper would have if one of the member's records, or one tied to their account, had
+ * written it. */
 static void put_own(json_t *asked, const struct own *member, const GPtrArray *records)
 {
     struct conflict_set written = {.key = member->intake->exam->conflict_key};
@@ -55,6 +57,7 @@ static void put_own(json_t *asked, const struct own *member, const GPtrArray *re
     put_tokens(asked, "own", &written);
 }
 
+/* Sets "office": the token of the office's association, or "" for the network's office. */
 static void put_office(json_t *asked, const struct own *own)
 {
     struct conflict_set office = {.key = own->intake->exam->conflict_key};
@@ -91,7 +94,8 @@ static int mark_as_reader(const struct own *member, GString *marks, struct confl
     return names ? 0 : -1;
 }
 
-/* A member has the conflicts that they would have as a reader.  A record with their name counts as theirs. */
+/* Puts the member's marks under their account's ID in "members", and also sets "own" if they are the asker.  A
+ * member has the conflicts that they would have as a reader.  A record with their name counts as theirs. */
 static int mark_member(struct own *member, json_t *operators, json_t *asked, bool is_asker,
                        struct wf_error *error)
 {

@@ -33,7 +33,8 @@ static void put_seated(const struct own *own, const char *scope, json_t *asked)
     wf_put_text(asked, "seated", seated->str);
 }
 
-/* The asker's own paper is refused like an unknown one; another answer would reveal its writer. */
+/* Refuses a paper of another office, and sets "seated" for the paper's association.  The asker's own paper is
+ * refused like an unknown one, because another answer would reveal its writer. */
 static int check_paper(const struct own *own, const char *handle, json_t *asked,
                        struct wf_error *error)
 {
@@ -75,7 +76,8 @@ static int pass_question(const struct own *own, struct wf_staff_request *request
     return 0;
 }
 
-/* The actor's marks, which `marks` owns, for an act that rests on what the paper says.  NULL: refused. */
+/* Returns the actor's marks, for an act that depends on reading the paper.  The string belongs to `marks`.  Returns
+ * NULL on failure, as when the paper's form is secret from the actor. */
 static char *marks_of_actor(const struct own *own, const struct wf_staff_request *request,
                             json_t *marks, struct wf_error *error)
 {
@@ -124,6 +126,7 @@ int office_pass_on(const struct own *own, struct wf_staff_request *request, stru
         return report_pass_on(own->intake, request, error);
     if (request->message == WF_MESSAGE_PAPERS_READ)
         return pass_question(own, request, error);
+    /* Only acts that have a member "seal" are checked and signed here. */
     if (!protobuf_c_message_descriptor_get_field_by_name(request->payload->descriptor, "seal"))
         return 0;
     const Endorse__V1__SeatDirected *directed = (const void *)request->payload;

@@ -25,6 +25,7 @@ const char *operator_state_name(int state)
     return names[state];
 }
 
+/* These are bit numbers in `roles`, and equal the protocol's OperatorRole. */
 enum { ROLE_IS_COORDINATOR = 1, ROLE_IS_REDACTOR = 2, ROLE_IS_OPERATIONS = 4 };
 
 bool operator_redacts(const struct operator_state *state)
@@ -73,7 +74,7 @@ static bool may_manage(const struct work *work)
     return !work->event->signer.id[0] || (work->event->signer.roles & wanted) != 0;
 }
 
-/* A key that could be replaced would let one person sign as two. */
+/* Refuses to add an operator again.  A key that could be replaced would let one person sign as two. */
 static struct wf_verdict rule_refuse_known(struct work *work)
 {
     return refuse(is_own(work) ? OPERATOR_REASON_OWN : OPERATOR_REASON_KNOWN);

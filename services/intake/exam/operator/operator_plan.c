@@ -17,6 +17,7 @@
 
 #include "operator_texts.def"
 
+/* Operators can have the protocol's OperatorRole 1 to 4.  Each is also a bit number in `roles`. */
 enum { ROLES = 4 };
 
 static size_t list_roles(int32_t bits, Endorse__V1__OperatorRole roles[static ROLES])
@@ -29,7 +30,7 @@ static size_t list_roles(int32_t bits, Endorse__V1__OperatorRole roles[static RO
     return count;
 }
 
-static void tell_exam(struct wf_plan *plan, const char *id, const struct operator_state *after)
+static void send_card(struct wf_plan *plan, const char *id, const struct operator_state *after)
 {
     Endorse__V1__OperatorCard card = ENDORSE__V1__OPERATOR_CARD__INIT;
     Endorse__V1__OperatorRole roles[ROLES];
@@ -40,7 +41,7 @@ static void tell_exam(struct wf_plan *plan, const char *id, const struct operato
     wf_plan_send(plan, WF_MESSAGE_OPERATOR_CARD, id, &card.base);
 }
 
-static void list_it(struct wf_plan *plan, const char *id, const struct operator_state *after)
+static void index_operator(struct wf_plan *plan, const char *id, const struct operator_state *after)
 {
     Endorse__V1__OperatorPage page = ENDORSE__V1__OPERATOR_PAGE__INIT;
     Endorse__V1__OperatorRow row = ENDORSE__V1__OPERATOR_ROW__INIT;
@@ -79,15 +80,15 @@ static int operator_plan(void *service, const void *before, const void *event,
                          struct wf_verdict verdict, const void *after, const void *effects,
                          struct wf_plan *plan, struct wf_error *error)
 {
-    const struct operator_event *told = event;
+    const struct operator_event *operator_event = event;
     (void)before, (void)error;
     if (verdict.step != WF_APPLIED || !((const struct operator_effects *)effects)->publishes)
         return 0;
-    if (strcmp(told->meta.self.id, PAPER_CANARY_REDACTOR) != 0)
-        tell_exam(plan, told->meta.self.id, after);
+    if (strcmp(operator_event->meta.self.id, PAPER_CANARY_REDACTOR) != 0)
+        send_card(plan, operator_event->meta.self.id, after);
     if (operator_checks_at_desk(after))
-        welcome(plan, service, told->meta.self.id, after);
-    list_it(plan, told->meta.self.id, after);
+        welcome(plan, service, operator_event->meta.self.id, after);
+    index_operator(plan, operator_event->meta.self.id, after);
     return 0;
 }
 
@@ -95,11 +96,11 @@ static int operator_plan(void *service, const void *before, const void *event,
 
 static void format_event(const void *event, const char *locale, struct wf_buffer *out)
 {
-    const struct operator_event *told = event;
+    const struct operator_event *operator_event = event;
     (void)locale;
-    wf_buffer_text(out, told->kind == OPERATOR_EVENT_REVOKE    ? TEXT_REVOKED
-                        : told->kind == OPERATOR_EVENT_CONFIRM ? TEXT_CONFIRMED
-                                                               : TEXT_ADDED);
+    wf_buffer_text(out, operator_event->kind == OPERATOR_EVENT_REVOKE    ? TEXT_REVOKED
+                        : operator_event->kind == OPERATOR_EVENT_CONFIRM ? TEXT_CONFIRMED
+                                                                         : TEXT_ADDED);
 }
 
 static void format_waiting(const void *policy, const void *state, struct wf_buffer *out)

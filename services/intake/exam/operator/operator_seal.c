@@ -16,6 +16,7 @@
 #include <glib.h>
 #include <string.h>
 
+/* Operators can have the protocol's OperatorRole 1 to ROLES.  The higher roles are for staff accounts. */
 enum { ACT_ARENA = 128 * 1024, ROLES = 4 };
 
 static int load_operator(const struct intake *intake, const char *id, struct operator_state *state,
@@ -140,8 +141,8 @@ char **operator_ids(const struct intake *intake, struct wf_error *error)
 
 /* Whether the operator may be added without a signature: the first one, or the canary's redactor,
  * which never counts as the first. */
-static int is_first(const struct intake *intake, const char *self,
-                    const Endorse__V1__OperatorPut *put, bool *first, struct wf_error *error)
+static int may_be_unsigned(const struct intake *intake, const char *self,
+                           const Endorse__V1__OperatorPut *put, bool *first, struct wf_error *error)
 {
     g_auto(GStrv) ids = operator_ids(intake, error);
     if (!ids)
@@ -154,10 +155,10 @@ static int is_first(const struct intake *intake, const char *self,
     return 0;
 }
 
-/* A key cannot be reused, even after revocation, because it would count as two operators.  A repeat
- * for the same ID is left to the core. */
-static int check_own_key(const struct intake *intake, const char *self,
-                         const Endorse__V1__OperatorPut *put, struct wf_error *error)
+/* Refuses an ID or a role that is reserved for staff accounts, and another operator's key.  A key cannot be reused,
+ * even after revocation, because it would count as two operators.  A repeat for the same ID is left to the core. */
+static int check_new_operator(const struct intake *intake, const char *self,
+                              const Endorse__V1__OperatorPut *put, struct wf_error *error)
 {
     bool is_for_accounts = wf_is_staff_account(self);
     for (size_t i = 0; i < put->n_roles; i++)
@@ -178,7 +179,8 @@ static int check_own_key(const struct intake *intake, const char *self,
     return 0;
 }
 
-/* A confirmation cannot tie the operator to someone else, who could then check the operator's own paper. */
+/* Requires a confirmation to name the redactor's own record, after following joins.  A confirmation cannot tie the
+ * operator to someone else, who could then check the operator's own paper. */
 static int check_confirmed(const struct intake *intake, const char *self,
                            const Endorse__V1__RedactorConfirmed *act, struct wf_error *error)
 {
@@ -191,8 +193,11 @@ static int check_confirmed(const struct intake *intake, const char *self,
     return 0;
 }
 
-static int fill_in(const struct intake *intake, const struct wf_event_meta *meta,
-                   ProtobufCMessage *act, Endorse__V1__SealChecked *checked, struct wf_error *error)
+/* Verifies the act's seal, and describes the signer in `checked`.  Only an OperatorPut can pass without a seal, if
+ * may_be_unsigned() allows it. */
+static int verify_act(const struct intake *intake, const struct wf_event_meta *meta,
+                      ProtobufCMessage *act, Endorse__V1__SealChecked *checked,
+                      struct wf_error *error)
 {
     const Endorse__V1__OperatorSeal *seal =
         *(Endorse__V1__OperatorSeal **)wf_named_field(act, "seal");
@@ -200,11 +205,11 @@ static int fill_in(const struct intake *intake, const struct wf_event_meta *meta
     struct paper_signer signer;
     bool first = false;
     if (meta->message == WF_MESSAGE_OPERATOR_PUT &&
-        check_own_key(intake, meta->self.id, (const Endorse__V1__OperatorPut *)act, error) < 0)
+        check_new_operator(intake, meta->self.id, (const Endorse__V1__OperatorPut *)act, error) < 0)
         return -1;
     if (!seal && meta->message == WF_MESSAGE_OPERATOR_PUT) {
-        if (is_first(intake, meta->self.id, (const Endorse__V1__OperatorPut *)act, &first, error) <
-            0)
+        if (may_be_unsigned(intake, meta->self.id, (const Endorse__V1__OperatorPut *)act, &first,
+                            error) < 0)
             return -1;
         checked->first = first;
         return first ? 0 : wf_fail(error, WF_DENIED, "this needs an operator's seal");
@@ -238,7 +243,7 @@ int operator_seal_act(void *service, const struct wf_event_meta *meta, struct wf
     if (!act)
         (void)wf_fail(error, WF_INVALID, "the payload is not an operator's act");
     else
-        result = fill_in(service, meta, act, &checked, error);
+        result = verify_act(service, meta, act, &checked, error);
     if (result == 0) {
         *(Endorse__V1__SealChecked **)wf_named_field(act, "checked") = &checked;
         wf_pack(act, kept);

@@ -11,6 +11,7 @@
 
 #include <string.h>
 
+/* These are bit numbers in a signer's `roles`, and equal the protocol's OperatorRole. */
 enum { ROLE_IS_COORDINATOR = 1, ROLE_IS_REDACTOR = 2 };
 
 const struct wf_reason paper_reasons[PAPER_REASON_COUNT] = {
@@ -173,8 +174,8 @@ static int32_t find_prompt(const struct paper_state *state, const char *id)
 }
 
 /* Resolves each hit's prompt name to its index, or -1 if it is not on the form. */
-static void place_hits(const struct paper_state *state, const struct paper_named_hit *named,
-                       int32_t count, struct paper_hit *hits)
+static void resolve_prompts(const struct paper_state *state, const struct paper_named_hit *named,
+                            int32_t count, struct paper_hit *hits)
 {
     for (int32_t i = 0; i < count; i++) {
         hits[i] = named[i].hit;
@@ -205,18 +206,18 @@ static bool merge_hits(struct paper_state *after, const struct paper_event *even
     const struct paper_state *before = after;
     struct paper_hit merged[PAPER_HITS];
     int32_t count = event->is.gathered.hit_count;
-    bool open = false;
-    bool is_out =
+    bool needs_decision = false;
+    bool is_text_unchanged =
         after->text.version > 0 &&
         memcmp(after->text.sha256, event->is.gathered.text.sha256, sizeof after->text.sha256) == 0;
     memset(merged, 0, sizeof merged);
-    place_hits(after, event->is.gathered.hits, count, merged);
+    resolve_prompts(after, event->is.gathered.hits, count, merged);
     for (int32_t i = 0; i < count; i++) {
         const struct paper_hit *known = find_span(before->hits, before->hit_count, &merged[i]);
         merged[i].judgement = known ? known->judgement : HIT_OPEN;
         merged[i].blank = known && known->blank;
-        open |= !merged[i].certain && merged[i].judgement == HIT_OPEN &&
-                !(is_out && redact_is_proposal(merged[i].rule));
+        needs_decision |= !merged[i].certain && merged[i].judgement == HIT_OPEN &&
+                          !(is_text_unchanged && redact_is_proposal(merged[i].rule));
     }
     for (int32_t i = 0; i < before->hit_count && count < PAPER_HITS; i++) {
         if (paper_hit_lasts(&before->hits[i]) && !find_span(merged, count, &before->hits[i]))
@@ -224,9 +225,10 @@ static bool merge_hits(struct paper_state *after, const struct paper_event *even
     }
     memcpy(after->hits, merged, sizeof after->hits);
     after->hit_count = count;
-    return open;
+    return needs_decision;
 }
 
+/* Stores the job's conflict tokens.  Returns whether they changed. */
 static bool take_tokens(struct paper_state *after, const struct paper_event *event)
 {
     if (after->token_count == event->is.gathered.token_count &&
@@ -237,6 +239,8 @@ static bool take_tokens(struct paper_state *after, const struct paper_event *eve
     return true;
 }
 
+/* Stores the job's text and sends it to exam.  An unchanged text is sent again only if a reader's report has pulled
+ * it.  The first text is followed by the operators who were excluded before exam knew the paper. */
 static void take_text(struct work *work)
 {
     struct paper_state *after = work->after;
@@ -262,6 +266,9 @@ enum wf_redaction_check paper_check_policy(const struct wf_policy_book *book, co
     return edition ? edition->redaction_check : WF_CHECK_ALWAYS;
 }
 
+/* Whether a person must read the paper even if no hit is in doubt.  That applies only to a first text that no one
+ * has read: if the policy checks every paper, if there were too many proposals to keep (`crowded`), or if the policy
+ * checks doubts and too little is known about the writer. */
 static bool needs_reading(const struct paper_state *state, const struct paper_event *event)
 {
     if (state->text.version > 0 || state->read)
@@ -282,10 +289,10 @@ static struct wf_verdict rule_gathered(struct work *work)
         after->prompts[i].length = work->event->is.gathered.lengths[i];
     after->check = work->event->is.gathered.check;
     after->unread = needs_reading(after, work->event);
-    bool open = merge_hits(after, work->event) || after->questioned[0] || after->unread;
+    bool needs_decision = merge_hits(after, work->event) || after->questioned[0] || after->unread;
     if (take_tokens(after, work->event) && after->text.version > 0)
         push(work, PAPER_CHANGE_TOKENS, 0);
-    if (open) {
+    if (needs_decision) {
         enter(work, PAPER_CHECKING);
         return wf_applied();
     }
@@ -322,21 +329,25 @@ enum paper_reason_id paper_may_redact(const struct paper_state *state,
     return is_excluded(state, signer->id) ? PAPER_REASON_EXCLUDED : PAPER_REASON_NONE;
 }
 
-static enum paper_reason_id judge_spans(const struct paper_state *state,
+/* Refuses a redactor's spans if one is empty or outside its answer, or if the new ones do not fit among the hits. */
+static enum paper_reason_id check_spans(const struct paper_state *state,
                                         const struct paper_hit *spans, int32_t count)
 {
-    int32_t further = 0;
+    int32_t added_count = 0;
     for (int32_t i = 0; i < count; i++) {
         const struct paper_hit *span = &spans[i];
         if (span->prompt < 0 || span->prompt >= state->prompt_count || span->begin >= span->end ||
             span->end > state->prompts[span->prompt].length)
             return PAPER_REASON_SPAN;
-        further += !find_span(state->hits, state->hit_count, span);
+        added_count += !find_span(state->hits, state->hit_count, span);
     }
-    return state->hit_count + further > PAPER_HITS ? PAPER_REASON_SPANS_FULL : PAPER_REASON_NONE;
+    return state->hit_count + added_count > PAPER_HITS ? PAPER_REASON_SPANS_FULL
+                                                       : PAPER_REASON_NONE;
 }
 
-static void judge_hits(struct paper_state *after, const struct paper_hit *spans, int32_t count)
+/* Applies the spans that a redactor wants removed.  An uncertain hit goes if it is among them, and otherwise stays
+ * unless it was decided before.  A span that matches no hit is added as one. */
+static void apply_decisions(struct paper_state *after, const struct paper_hit *spans, int32_t count)
 {
     FOR_EACH (hit, hits, after) {
         const struct paper_hit *span = find_span(spans, count, hit);
@@ -366,15 +377,16 @@ static struct wf_verdict rule_checked(struct work *work)
         return refuse(reason);
     if (after->due != 0)
         return refuse(PAPER_REASON_JOB_OUT);
+    /* The redactor must have seen the coming version of the text and, if they name a job, the latest job's hits. */
     if (work->event->is.checked.version != after->text.version + 1 ||
         (work->event->is.checked.gathering && work->event->is.checked.gathering != after->gathered))
         return refuse(PAPER_REASON_VERSION);
     memset(spans, 0, sizeof spans);
-    place_hits(after, work->event->is.checked.spans, count, spans);
-    reason = judge_spans(after, spans, count);
+    resolve_prompts(after, work->event->is.checked.spans, count, spans);
+    reason = check_spans(after, spans, count);
     if (reason != PAPER_REASON_NONE)
         return refuse(reason);
-    judge_hits(after, spans, count);
+    apply_decisions(after, spans, count);
     after->read |= after->unread;
     memset(after->questioned, 0, sizeof after->questioned);
     gather(work);
@@ -394,20 +406,20 @@ static struct wf_verdict rule_questioned(struct work *work)
 
 /* ---- results and appeals ---- */
 
-/* The application decides which result stands. */
+/* Passes a newer result on to the application, which decides which result stands. */
 static struct wf_verdict rule_result(struct work *work)
 {
     struct paper_state *after = work->after;
-    struct application_paper_result *told = &work->effects->result;
+    struct application_paper_result *sent_result = &work->effects->result;
     const struct application_paper_result *result = &work->event->is.result;
     if (after->text.version == 0 || result->resolution <= after->resolution)
         return wf_ignored();
-    *told = *result;
-    memcpy(told->handle, work->event->meta.self.id, sizeof told->handle);
+    *sent_result = *result;
+    memcpy(sent_result->handle, work->event->meta.self.id, sizeof sent_result->handle);
     after->resolution = result->resolution;
-    after->passed = told->passed;
-    after->score_hundredths = told->score_hundredths;
-    after->max = told->max;
+    after->passed = sent_result->passed;
+    after->score_hundredths = sent_result->score_hundredths;
+    after->max = sent_result->max;
     push(work, PAPER_SEND_RESULT, 0);
     if (after->state != PAPER_CHECKING)
         enter(work, PAPER_RESOLVED);
@@ -425,7 +437,7 @@ static struct wf_verdict rule_waiting(struct work *work)
     return wf_applied();
 }
 
-/* The application decides when the examinee gets it. */
+/* Passes approved feedback on to the application, which decides when the examinee gets it. */
 static struct wf_verdict rule_feedback(struct work *work)
 {
     push(work, PAPER_SEND_FEEDBACK, 0);

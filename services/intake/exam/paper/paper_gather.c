@@ -104,13 +104,13 @@ static const struct paper_record *record_of(struct gathering *gathering, const c
     return record;
 }
 
-static int gather_person(struct gathering *gathering, const char *id, bool writer,
+static int gather_person(struct gathering *gathering, const char *id, bool is_writer,
                          struct wf_error *error)
 {
     const struct paper_record *record = record_of(gathering, id, error);
     if (!record)
         return -1;
-    if (writer) {
+    if (is_writer) {
         const Endorse__V1__PersonProfileChanged *profile = record->profile;
         gathering->without_profile = !profile->n_employers && !profile->n_places &&
                                      !profile->n_programmes && !profile->n_supervisors;
@@ -168,7 +168,7 @@ static int gather_portfolio(struct gathering *gathering, struct wf_error *error)
 
 /* ---- staff who could read one of the writer's applications ---- */
 
-static int gather_reader(struct gathering *gathering, const char *id, struct wf_error *error)
+static int gather_reviewer(struct gathering *gathering, const char *id, struct wf_error *error)
 {
     if (!id[0])
         return 0;
@@ -183,7 +183,7 @@ static int gather_reader(struct gathering *gathering, const char *id, struct wf_
     return 0;
 }
 
-static int gather_readers_of(struct gathering *gathering, const char *id, struct wf_error *error)
+static int gather_reviewers_of(struct gathering *gathering, const char *id, struct wf_error *error)
 {
     struct wf_worker *worker = gathering->intake->worker;
     g_autofree struct application_state *state = g_malloc0(sizeof *state);
@@ -192,12 +192,12 @@ static int gather_readers_of(struct gathering *gathering, const char *id, struct
         application_log_read(wf_worker_store(worker), id, log, error))
         return -1;
     conflict_of_staff(&gathering->tokens, state->registration.association);
-    int result = gather_reader(gathering, state->advisor, error);
+    int result = gather_reviewer(gathering, state->advisor, error);
     for (int32_t i = 0; result == 0 && i < state->reviewer_count; i++)
-        result = gather_reader(gathering, state->reviewers[i].id, error);
+        result = gather_reviewer(gathering, state->reviewers[i].id, error);
     for (size_t i = 0; result == 0 && i < json_array_size(log); i++)
         result =
-            gather_reader(gathering, wf_text_in(json_array_get(log, i), "former_advisor"), error);
+            gather_reviewer(gathering, wf_text_in(json_array_get(log, i), "former_advisor"), error);
     return result;
 }
 
@@ -214,8 +214,9 @@ static void take_application(void *context, const char *id, const struct read_br
         g_ptr_array_add(search->applications, g_strdup(id));
 }
 
-/* An application that has ended is no longer linked to the writer, so the lists are searched. */
-static int gather_readers(struct gathering *gathering, struct wf_error *error)
+/* Gathers the reviewers and advisors of all the writer's applications.  It searches every association's list,
+ * because an application that has ended is no longer linked to the writer. */
+static int gather_all_reviewers(struct gathering *gathering, struct wf_error *error)
 {
     struct intake *intake = gathering->intake;
     g_autoptr(GPtrArray) applications = g_ptr_array_new_with_free_func(g_free);
@@ -228,7 +229,7 @@ static int gather_readers(struct gathering *gathering, struct wf_error *error)
         result = read_files_each(intake, intake->policy.book->associations[i].id, take_application,
                                  &search, error);
     for (guint i = 0; result == 0 && i < applications->len; i++)
-        result = gather_readers_of(gathering, applications->pdata[i], error);
+        result = gather_reviewers_of(gathering, applications->pdata[i], error);
     return result;
 }
 
@@ -248,7 +249,7 @@ static int gather_people(struct gathering *gathering, struct wf_error *error)
         if (gather_person(gathering, state->people[i].id, false, error) < 0)
             return -1;
     }
-    if (gather_readers(gathering, error) < 0 || gather_portfolio(gathering, error) < 0)
+    if (gather_all_reviewers(gathering, error) < 0 || gather_portfolio(gathering, error) < 0)
         return -1;
     /* Nicknames are guesses, so they come last and get only the room that is left. */
     if (state->has_nickname_tokens)
@@ -273,8 +274,8 @@ int paper_learn(struct intake *intake, const struct paper_state *state,
 
 /* ---- sealing and reporting ---- */
 
-/* The desk's wrapping key is permanent, so the desk gets a derived key that opens only redacted texts.
- * Destroying the paper's key is then enough to destroy the answers. */
+/* Derives the key of the redacted texts from the paper's key.  The desk gets only the derived key, because its
+ * wrapping key is permanent.  Destroying the paper's key is then enough to destroy the answers. */
 int paper_text_key(const struct intake *intake, const char *handle,
                    uint8_t text_key[static PAPER_KEY], struct wf_error *error)
 {
@@ -314,8 +315,9 @@ static int seal_text(const struct gathering *gathering, uint32_t version, struct
     return 0;
 }
 
-static void tell(struct gathering *gathering, const struct wf_address *paper, uint32_t number,
-                 uint32_t version, struct wf_buffer *sealed, struct wf_buffer *sealed_key)
+static void submit_gathered(struct gathering *gathering, const struct wf_address *paper,
+                            uint32_t number, uint32_t version, struct wf_buffer *sealed,
+                            struct wf_buffer *sealed_key)
 {
     Endorse__V1__PaperGathered message = ENDORSE__V1__PAPER_GATHERED__INIT;
     struct paper_token_rows tokens;
@@ -368,7 +370,7 @@ static int gather(struct gathering *gathering, const struct wf_address *paper, u
         result = seal_text(gathering, version, &sealed, &sealed_key, error);
     }
     if (result == 0)
-        tell(gathering, paper, number, version, &sealed, &sealed_key);
+        submit_gathered(gathering, paper, number, version, &sealed, &sealed_key);
     redact_result_fini(&gathering->result);
     wf_arena_clear(&arena);
     wf_arena_fini(&arena);

@@ -151,7 +151,7 @@ static void exclude(struct planning *planning, int32_t index)
 
 /* ---- the application ---- */
 
-static void tell_result(struct planning *planning)
+static void send_result(struct planning *planning)
 {
     const struct application_paper_result *result = &planning->effects->result;
     Endorse__V1__PaperResult message = ENDORSE__V1__PAPER_RESULT__INIT;
@@ -181,7 +181,7 @@ static void tell_result(struct planning *planning)
                  &message.base);
 }
 
-static void tell_doubt(struct planning *planning)
+static void send_doubt(struct planning *planning)
 {
     Endorse__V1__PaperResult message = ENDORSE__V1__PAPER_RESULT__INIT;
     message.handle = (char *)planning->handle;
@@ -261,10 +261,10 @@ static void carry_out(struct planning *planning, const struct paper_effect *effe
         change_tokens(planning);
         break;
     case PAPER_SEND_RESULT:
-        tell_result(planning);
+        send_result(planning);
         break;
     case PAPER_SEND_DOUBT:
-        tell_doubt(planning);
+        send_doubt(planning);
         break;
     case PAPER_SEND_FEEDBACK:
         send_feedback(planning);
@@ -303,19 +303,20 @@ static int paper_plan(void *service, const void *before, const void *event,
                       struct wf_verdict verdict, const void *after, const void *effects,
                       struct wf_plan *plan, struct wf_error *error)
 {
-    const struct paper_event *told = event;
+    const struct paper_event *paper_event = event;
     const struct paper_effects *list = effects;
     struct planning planning = {.intake = service,
                                 .plan = plan,
-                                .event = told,
+                                .event = paper_event,
                                 .before = before,
                                 .after = after,
                                 .effects = effects,
-                                .handle = told->meta.self.id};
+                                .handle = paper_event->meta.self.id};
     (void)error;
     for (int32_t i = 0; verdict.step == WF_APPLIED && i < list->count; i++)
         carry_out(&planning, &list->list[i]);
-    if (verdict.step == WF_APPLIED && told->kind == PAPER_EVENT_RECEIVED && !paper_is_canary(after))
+    if (verdict.step == WF_APPLIED && paper_event->kind == PAPER_EVENT_RECEIVED &&
+        !paper_is_canary(after))
         list_association(&planning);
     return 0;
 }

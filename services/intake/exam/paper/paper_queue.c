@@ -112,8 +112,8 @@ bool paper_has_registrar(GHashTable *members, const char *association)
     return g_hash_table_find(members, is_registrar, (char *)association) != NULL;
 }
 
-/* A redactor whose new address is unconfirmed still counts.  Otherwise a portal could turn off the
- * checks by changing that address. */
+/* Whether a redactor or a registrar is there to check the association's papers.  A redactor whose new address is
+ * unconfirmed still counts.  Otherwise a portal could turn off the checks by changing that address. */
 static bool is_staffed(GHashTable *members, const struct operator_redactors *redactors,
                        const char *association)
 {
@@ -125,10 +125,10 @@ static bool is_staffed(GHashTable *members, const struct operator_redactors *red
  * does not need another check when the association gets its first registrar. */
 static bool is_settled(const struct paper_state *paper)
 {
-    bool is = paper->text.version > 0;
+    bool settled = paper->text.version > 0;
     FOR_EACH (hit, hits, paper)
-        is |= hit->judgement != HIT_OPEN;
-    return is;
+        settled |= hit->judgement != HIT_OPEN;
+    return settled;
 }
 
 int paper_check_now(struct intake *intake, const struct paper_state *paper,
@@ -158,7 +158,7 @@ static void take_association(void *context, struct wf_bytes member, int64_t scor
     (void)g_hash_table_add(context, g_strndup((const char *)member.data, member.length));
 }
 
-static bool waits_for(const GPtrArray *queue, const char *association)
+static bool has_paper_of(const GPtrArray *queue, const char *association)
 {
     for (guint i = 0; i < queue->len; i++) {
         if (strcmp(((const struct paper_queued *)queue->pdata[i])->association, association) == 0)
@@ -180,9 +180,12 @@ int paper_queue_look(struct intake *intake, struct wf_error *error)
         return -1;
     g_autoptr(GString) unstaffed = g_string_new("");
     bool is_stuck = false;
+    /* A redactor with access serves all associations, so neither condition can apply then.  Otherwise an association
+     * is stuck if a paper waits and it has no registrar.  It is unstaffed if it has had papers and no checker, so
+     * that its policy falls back to checking only doubts. */
     for (int32_t i = 0; i < book->count && !redactors.has[OPERATOR_CHECKS]; i++) {
         const char *code = book->associations[i].id;
-        is_stuck |= waits_for(queue, code) && !paper_has_registrar(members, code);
+        is_stuck |= has_paper_of(queue, code) && !paper_has_registrar(members, code);
         if (g_hash_table_contains(examining, code) && !is_staffed(members, &redactors, code) &&
             paper_check_policy(book, code, wf_worker_now(intake->worker)) == WF_CHECK_STAFFED)
             g_string_append_printf(unstaffed, "%s%s", unstaffed->len ? ", " : "", code);

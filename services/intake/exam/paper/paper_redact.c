@@ -84,14 +84,15 @@ struct answer {
     uint32_t length;
 };
 
-static bool is_same_place(const struct paper_hit *a, const struct paper_hit *b)
+static bool is_same_span(const struct paper_hit *a, const struct paper_hit *b)
 {
     return a->prompt == b->prompt && a->begin == b->begin && a->end == b->end;
 }
 
-static const struct paper_hit *judged(const struct paper_state *state, const struct paper_hit *hit)
+static const struct paper_hit *find_stored_hit(const struct paper_state *state,
+                                               const struct paper_hit *hit)
 {
-    return FIRST(known, hits, state, is_same_place(known, hit));
+    return FIRST(known, hits, state, is_same_span(known, hit));
 }
 
 static bool add_hit(struct redact_result *result, const struct paper_hit *hit)
@@ -138,6 +139,8 @@ static void allow_names(struct redact_allowed *allowed, const struct wf_exam_pro
         redact_allow(allowed, prompt->names[i]);
 }
 
+/* Searches one answer.  Matches with the dictionary go into `result`, and proposals into `proposals`.  In `spans`,
+ * the first `found` are the matches, and the rest up to `count` are the proposals. */
 static void find_hits(const struct redact_dictionary *dictionary, const struct wf_exam_form *form,
                       const struct answer *answer, struct redact_result *result,
                       struct proposals *proposals)
@@ -210,7 +213,7 @@ static void keep_removed(const struct paper_state *state, struct redact_result *
             !(old->judgement == HIT_GOES || (old->certain && state->text.version > 0)))
             continue;
         struct paper_hit *hit = result->hits, *end = hit + result->hit_count;
-        while (hit < end && !is_same_place(hit, old))
+        while (hit < end && !is_same_span(hit, old))
             hit++;
         if (hit < end)
             hit->certain |= old->certain;
@@ -221,7 +224,8 @@ static void keep_removed(const struct paper_state *state, struct redact_result *
 
 /* ---- writing the redacted text ---- */
 
-static int by_place(const void *one, const void *other)
+/* Orders hits by where they begin, and the longer one first. */
+static int by_position(const void *one, const void *other)
 {
     const struct paper_hit *a = one;
     const struct paper_hit *b = other;
@@ -236,7 +240,7 @@ static size_t collect_going(const struct paper_state *state, const struct redact
 {
     size_t count = 0;
     FOR_EACH (hit, hits, result) {
-        const struct paper_hit *known = judged(state, hit);
+        const struct paper_hit *known = find_stored_hit(state, hit);
         if (hit->prompt != answer->prompt ||
             !(hit->certain || (known && known->judgement == HIT_GOES)))
             continue;
@@ -247,7 +251,7 @@ static size_t collect_going(const struct paper_state *state, const struct redact
         if (hit->prompt == answer->prompt && paper_hit_lasts(hit) && hit->end <= answer->length)
             going[count++] = *hit;
     }
-    qsort(going, count, sizeof *going, by_place);
+    qsort(going, count, sizeof *going, by_position);
     return count;
 }
 
@@ -274,6 +278,8 @@ static uint32_t letter_end(const struct answer *answer, uint32_t at)
     return at;
 }
 
+/* Writes the redacted answer, with a terminating NUL.  Overlapping passages share the first one's placeholder, and
+ * an answer of which nothing is left becomes a single placeholder. */
 static void write_answer(const struct paper_state *state, const struct redact_result *result,
                          const struct answer *answer, struct wf_buffer *text)
 {

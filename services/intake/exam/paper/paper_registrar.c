@@ -15,7 +15,7 @@
 #include "wf_slice.h"
 #include "wf_views.h"
 
-enum { ROWS_MAX = 100, HELD_OF_ONE_PARTITION = 500 };
+enum { ROWS_MAX = 100, ROWS_OF_ONE_PARTITION = 500 };
 
 static bool may_check(const struct own *own, const char *association, const char *writer)
 {
@@ -41,7 +41,7 @@ static json_t *tally_of(const GPtrArray *papers)
 
 /* Finds the earliest time in an index, among the members of associations in this scope. */
 struct earliest {
-    const char *place;
+    const char *scope;
     wf_time since;
 };
 
@@ -50,23 +50,23 @@ static void take_earliest(void *context, struct wf_bytes member, int64_t score)
     struct earliest *first = context;
     g_autofree char *association = g_strndup((const char *)member.data, member.length);
     association[strcspn(association, "/")] = '\0';
-    if (wf_office_serves(first->place, association) && (!first->since || score < first->since))
+    if (wf_office_serves(first->scope, association) && (!first->since || score < first->since))
         first->since = score;
 }
 
 /* Whether to tell the asker of papers that they cannot check: a registrar at once; a coordinator
  * when the oldest is late, or at once if no one has the role to check it. */
-static int is_stalled(const struct viewing *viewing, bool *is, struct wf_error *error)
+static int is_stalled(const struct viewing *viewing, bool *stalled, struct wf_error *error)
 {
     const struct own *own = &viewing->own;
     const struct paper_queued *oldest = viewing->others->pdata[0];
     struct operator_redactors redactors;
-    *is = account_roles_at(&own->member->state, own->scope) & STAFF_REGISTRAR ||
-          wf_worker_now(own->intake->worker) - oldest->since >= PAPER_CHECK_TIMEOUT;
-    if (*is || paper_has_registrar(own->members, own->scope))
+    *stalled = account_roles_at(&own->member->state, own->scope) & STAFF_REGISTRAR ||
+               wf_worker_now(own->intake->worker) - oldest->since >= PAPER_CHECK_TIMEOUT;
+    if (*stalled || paper_has_registrar(own->members, own->scope))
         return 0;
     int result = operator_find_redactors(own->intake, &redactors, error);
-    *is = !redactors.has_any;
+    *stalled = !redactors.has_any;
     return result;
 }
 
@@ -75,14 +75,14 @@ static int is_stalled(const struct viewing *viewing, bool *is, struct wf_error *
 static json_t *view_summary(void *context, const json_t *asked, struct wf_error *error)
 {
     const struct viewing *viewing = context;
-    struct earliest holds = {.place = viewing->own.scope}, papers = holds;
+    struct earliest holds = {.scope = viewing->own.scope}, papers = holds;
     bool stalled = false;
     (void)asked;
     if ((viewing->others->len && is_stalled(viewing, &stalled, error)) ||
         wf_store_zsets(wf_worker_store(viewing->own.intake->worker), NULL, PAPER_INDEX_HELD, 0,
-                       HELD_OF_ONE_PARTITION, take_earliest, &holds, error) ||
+                       ROWS_OF_ONE_PARTITION, take_earliest, &holds, error) ||
         wf_store_zsets(wf_worker_store(viewing->own.intake->worker), NULL, PAPER_INDEX_EXAMINING, 0,
-                       HELD_OF_ONE_PARTITION, take_earliest, &papers, error))
+                       ROWS_OF_ONE_PARTITION, take_earliest, &papers, error))
         return NULL;
     return json_pack("{s:b,s:b,s:o,s:o,s:I}", "hasSecret", viewing->has_secret, "hasPapers",
                      papers.since != 0, "theirs", tally_of(viewing->theirs), "others",
@@ -134,6 +134,7 @@ static json_t *view_paper(void *context, const json_t *asked, struct wf_error *e
     return json_object();
 }
 
+/* Splits the queue's papers of this scope into `theirs` and `others`. */
 static int sort_papers(struct viewing *viewing, const GPtrArray *queue, struct wf_error *error)
 {
     json_auto_t *secrets = json_object(); /* by form, since each answer reads the store */

@@ -175,6 +175,8 @@ static int waits_for(struct intake *intake, const char *handle, const struct pap
     return error->code == WF_DENIED ? 0 : -1;
 }
 
+/* Appends a page with this paper's row.  With `more`, the page has no row and only says that the list was cut off.
+ * Concatenated pages parse as one. */
 static void append_check(char *handle, struct paper_state *paper, bool more,
                          struct wf_buffer *reply)
 {

@@ -146,8 +146,9 @@ static struct wf_verdict rule_unknown(struct work *work)
     return wf_refused(READER_BECAUSE_UNKNOWN);
 }
 
-/* Applies terms that the reader or a chief reader set.  A portal can no longer change the parts
- * that differ, but keeps the others. */
+/* Applies terms that the reader or a chief reader set, in the parts from `first_part` up.  A reader starts after
+ * READER_PART_QUALIFICATIONS, and so cannot set those.  The parts that differ join `own_parts`, which a portal can
+ * no longer change.  A change that is based on an old revision is refused. */
 static struct wf_verdict set_terms(struct work *work, uint32_t first_part)
 {
     struct reader_state *after = work->after;
@@ -202,6 +203,7 @@ static struct wf_verdict rule_ordered(struct work *work)
     if (order == READER_WRITE)
         return ask_for_details(work);
     if (order == READER_FOLLOW) {
+        /* From now on, a portal can set all parts of the terms again. */
         after->own_parts = 0;
         return wf_applied();
     }
@@ -210,6 +212,7 @@ static struct wf_verdict rule_ordered(struct work *work)
         gather(work);
         return wf_applied();
     }
+    /* What is left is READER_PAUSE, READER_END, or READER_RESUME. */
     after->is_paused = order == READER_PAUSE;
     after->has_ended = order == READER_END;
     after->enrolment.active |= order == READER_RESUME;
@@ -217,6 +220,7 @@ static struct wf_verdict rule_ordered(struct work *work)
     return wf_applied();
 }
 
+/* Notes that an email bounced, unless its link is one that has been ended, as after a change of address. */
 static struct wf_verdict rule_bounced(struct work *work)
 {
     if (work->after->has_bounced || work->event->is.link <= work->after->former_link)

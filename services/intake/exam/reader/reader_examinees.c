@@ -82,21 +82,23 @@ int examinee_person_tokens(struct intake *intake, const char *person, const char
 int examinee_check_redactor(struct intake *intake, const char *operator_id, const char *form,
                             struct wf_error *error)
 {
-    struct conflict_set needed = {.key = intake->exam->conflict_key}, given = needed;
+    struct conflict_set examinee_tokens = {.key = intake->exam->conflict_key},
+                        form_tokens = examinee_tokens;
     struct operator_state redactor;
     struct paper_signer signer;
-    examinee_form_tokens(wf_exam_form_named(intake->materials, form), &given);
-    if (given.count == 0)
+    examinee_form_tokens(wf_exam_form_named(intake->materials, form), &form_tokens);
+    if (form_tokens.count == 0)
         return 0;
     if (operator_load(intake, operator_id, &redactor, &signer, error) ||
         person_directory_refresh(intake, error))
         return -1;
     g_autofree char *email = g_strdup(person_directory_get(intake, redactor.person)->email);
-    if (examinee_person_tokens(intake, redactor.person, email, &needed, error))
+    if (examinee_person_tokens(intake, redactor.person, email, &examinee_tokens, error))
         return -1;
-    for (int32_t i = 0; i < needed.count; i++)
-        for (int32_t j = 0; j < given.count; j++)
-            if (memcmp(needed.tokens[i].bytes, given.tokens[j].bytes, PAPER_TOKEN) == 0)
+    for (int32_t i = 0; i < examinee_tokens.count; i++)
+        for (int32_t j = 0; j < form_tokens.count; j++)
+            if (memcmp(examinee_tokens.tokens[i].bytes, form_tokens.tokens[j].bytes, PAPER_TOKEN) ==
+                0)
                 return wf_fail(error, WF_DENIED, "%s", TEXT_REDACTOR_IS_EXAMINEE);
     return 0;
 }
@@ -123,8 +125,9 @@ static void count_application(void *context, const char *id, const struct read_b
         search->checksum += (uint64_t)g_str_hash(id) * (uint64_t)brief->category;
 }
 
-/* An invited reader applies under another record, which sends no message to the reader.  Renewing all tokens is slow,
- * so the lists in memory first say whether it is needed. */
+/* Rechecks all readers' tokens if their open applications have changed.  This has to be polled, because an invited
+ * reader applies under another record, which sends no message to the reader.  A recheck is slow, so a checksum over
+ * the lists in memory first says whether it is needed. */
 int examinee_recheck_readers(struct intake *intake, struct wf_error *error)
 {
     if (!has_secret_exam(intake))

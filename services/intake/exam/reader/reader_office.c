@@ -22,7 +22,7 @@ enum { ROWS_MAX = 25 /* a row takes up to 3.5 KB */, ANSWER_DAYS = 7 };
 
 struct viewing {
     struct intake *intake;
-    const char *place;
+    const char *scope;
     const GPtrArray *roll;
 };
 
@@ -39,6 +39,8 @@ static bool is_reader(const struct reader_state *state)
     return state->enrolment.window_days && !state->erased;
 }
 
+/* Whether the reader is one of the asker's.  The network's office has all readers.  An association has those whose
+ * enroller serves it; if the enroller serves several, the reader must also belong to the association. */
 static bool is_theirs(const struct viewing *viewing, const struct reader_entry *entry)
 {
     struct person_associations serves;
@@ -46,11 +48,11 @@ static bool is_theirs(const struct viewing *viewing, const struct reader_entry *
         !entry->state.enrolment.active && g_str_has_prefix(entry->state.person, "canary-");
     if (!is_reader(&entry->state) || is_spent_canary)
         return false;
-    if (strcmp(viewing->place, STAFF_NETWORK) == 0)
+    if (strcmp(viewing->scope, STAFF_NETWORK) == 0)
         return true;
     person_served_by(viewing->intake, entry->enroller, &serves);
-    return person_associations_have(&serves, viewing->place) &&
-           (serves.count == 1 || person_associations_have(&entry->belongs_to, viewing->place));
+    return person_associations_have(&serves, viewing->scope) &&
+           (serves.count == 1 || person_associations_have(&entry->belongs_to, viewing->scope));
 }
 
 /* Finds one of this chief reader's readers, by random name or by person ID. */

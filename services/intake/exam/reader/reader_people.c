@@ -61,7 +61,7 @@ int reader_is_unconfirmed(const struct intake *intake, const char *person, bool 
 }
 
 /* Whether a reader's address needs confirming; it does not if their enrollment has ended. */
-static bool waits(const struct reader_state *reader)
+static bool needs_confirmation(const struct reader_state *reader)
 {
     return reader->is_unconfirmed && reader->enrolment.active;
 }
@@ -69,11 +69,12 @@ static bool waits(const struct reader_state *reader)
 void reader_people_plan(struct wf_plan *plan, const char *account,
                         const struct reader_state *before, const struct reader_state *after)
 {
-    struct wf_index index = {.op = waits(after) ? WF_INDEX_ZSET_PUT : WF_INDEX_ZSET_DROP,
+    struct wf_index index = {.op =
+                                 needs_confirmation(after) ? WF_INDEX_ZSET_PUT : WF_INDEX_ZSET_DROP,
                              .name = wf_bytes_of(waiting_index),
                              .member = wf_bytes_of(account),
-                             .score = waits(after)};
-    if (waits(before) != waits(after))
+                             .score = needs_confirmation(after)};
+    if (needs_confirmation(before) != needs_confirmation(after))
         wf_plan_index(plan, &index);
 }
 
@@ -195,8 +196,10 @@ static int close_erased(const struct intake *intake, const json_t *rows, struct 
     return 0;
 }
 
-/* A condition names no one, because the heartbeat that carries it reaches the workspace. */
-static int look(struct intake *intake, json_t *rows, struct wf_error *error)
+/* Adds rows for all redactors and for the readers whose address is unconfirmed.  The instance that owns the door
+ * then updates the conditions and runs the desk's other checks.  A condition names no one, because the heartbeat
+ * that carries it reaches the workspace. */
+static int list_and_check(struct intake *intake, json_t *rows, struct wf_error *error)
 {
     bool address_waits = false;
     wf_store_begin_walk(wf_worker_store(intake->worker));
@@ -224,10 +227,11 @@ wf_time reader_people_turn(struct intake *intake, wf_time now)
     if (!wf_worker_is_busy(intake->worker)) /* preload the roll, and drop erased names */
         (void)reader_roll(intake, &(struct wf_error){0});
     uint64_t mark = wf_current_mark(intake->worker);
-    bool is_current = mark == intake->exam->desk_look_mark &&
-                      wf_config_instances(wf_worker_config(intake->worker), WF_INTAKE) == 1;
-    if (!is_current && !wf_worker_is_busy(intake->worker) &&
-        look(intake, rows, &(struct wf_error){0}) == 0)
+    /* The mark follows only this instance's commits, so the check can be skipped only if there is no other instance. */
+    bool is_unchanged = mark == intake->exam->desk_look_mark &&
+                        wf_config_instances(wf_worker_config(intake->worker), WF_INTAKE) == 1;
+    if (!is_unchanged && !wf_worker_is_busy(intake->worker) &&
+        list_and_check(intake, rows, &(struct wf_error){0}) == 0)
         intake->exam->desk_look_mark = mark;
     return intake->exam->desk_look_at;
 }
@@ -257,7 +261,7 @@ int reader_people_answer(void *service, struct wf_worker *worker, const Protobuf
     json_auto_t *rows = json_array();
     (void)worker, (void)id, (void)state;
     if (person[0] ? add_person(service, person, rows, error)
-                  : look(service, rows, error) || add_addresses(service, rows, error))
+                  : list_and_check(service, rows, error) || add_addresses(service, rows, error))
         return -1;
     wf_json_dump(rows, reply);
     return 0;

@@ -23,6 +23,7 @@
 
 #include "reader_texts.def"
 
+/* A ReaderCard message, with the storage that its members point to. */
 struct card {
     Endorse__V1__ReaderCard message;
     struct paper_token_rows tokens, avoids;
@@ -34,28 +35,28 @@ struct card {
     int32_t day_count;
 };
 
-static char *say_day(struct card *card, wf_date day)
+static char *format_day(struct card *card, wf_date day)
 {
     char *text = card->days[card->day_count++];
     wf_date_format(day, text);
     return text;
 }
 
-static void say_enrolment(struct card *card, const struct reader_enrolment *enrolment)
+static void fill_enrolment(struct card *card, const struct reader_enrolment *enrolment)
 {
     for (int32_t i = 0; i < enrolment->qualification_count; i++) {
         Endorse__V1__ReaderQualification *row = &card->qualifications[i];
         endorse__v1__reader_qualification__init(row);
         row->category = (Endorse__V1__Category)enrolment->qualifications[i].category;
         row->form = (char *)enrolment->qualifications[i].form;
-        row->until_on = say_day(card, enrolment->qualifications[i].until);
+        row->until_on = format_day(card, enrolment->qualifications[i].until);
         card->qualification_list[i] = row;
     }
     for (int32_t i = 0; i < enrolment->span_count; i++) {
         Endorse__V1__DaySpan *row = &card->spans[i];
         endorse__v1__day_span__init(row);
-        row->from_on = say_day(card, enrolment->spans[i].from);
-        row->until_on = say_day(card, enrolment->spans[i].until);
+        row->from_on = format_day(card, enrolment->spans[i].from);
+        row->until_on = format_day(card, enrolment->spans[i].until);
         card->span_list[i] = row;
     }
     for (int32_t i = 0; i < enrolment->language_count; i++)
@@ -75,12 +76,12 @@ static void send_card(struct wf_plan *plan, const char *reader, const struct rea
     struct card card;
     memset(&card, 0, sizeof card);
     endorse__v1__reader_card__init(&card.message);
-    say_enrolment(&card, &after->enrolment);
+    fill_enrolment(&card, &after->enrolment);
     card.message.reader = (char *)reader;
     card.message.has_left = after->erased || after->has_ended || after->is_registrar;
     card.message.active = reader_gets_papers(after);
     if (after->answered_at)
-        card.message.answered_on = say_day(&card, wf_time_to_utc_date(after->answered_at));
+        card.message.answered_on = format_day(&card, wf_time_to_utc_date(after->answered_at));
     card.message.n_avoids = (size_t)after->avoid_count;
     card.message.avoids = paper_pack_tokens(after->avoids, after->avoid_count, &card.avoids);
     card.message.n_tokens = (size_t)after->token_count;
@@ -167,14 +168,14 @@ static int reader_plan(void *service, const void *before, const void *event,
                        struct wf_verdict verdict, const void *after, const void *effects,
                        struct wf_plan *plan, struct wf_error *error)
 {
-    const struct reader_event *told = event;
+    const struct reader_event *reader_event = event;
     const struct reader_state *reader = after;
     const struct reader_effects *list = effects;
     (void)error;
     if (verdict.step == WF_APPLIED) {
-        list_account(plan, told->meta.self.id);
-        reader_roll_touch(plan, told->meta.self.id);
-        reader_people_plan(plan, told->meta.self.id, before, reader);
+        list_account(plan, reader_event->meta.self.id);
+        reader_roll_touch(plan, reader_event->meta.self.id);
+        reader_people_plan(plan, reader_event->meta.self.id, before, reader);
     }
     for (int32_t i = 0; verdict.step == WF_APPLIED && i < list->count; i++) {
         struct reader_job job;
@@ -186,22 +187,22 @@ static int reader_plan(void *service, const void *before, const void *event,
             wf_plan_perform(plan, &job, sizeof job);
             break;
         case READER_SEND_CARD:
-            send_card(plan, told->meta.self.id, reader);
+            send_card(plan, reader_event->meta.self.id, reader);
             job.rechecks = true; /* an erased reader's double may now get papers */
             if (reader->erased)
                 wf_plan_perform(plan, &job, sizeof job);
             break;
         case READER_MAIL:
-            send_mail(plan, service, told->meta.self.id, reader, list);
+            send_mail(plan, service, reader_event->meta.self.id, reader, list);
             job.rechecks = true; /* a crash can lose the notice of a new role */
             if (!reader->redacts)
                 wf_plan_perform(plan, &job, sizeof job);
             break;
         case READER_SEND_DELAY:
-            send_delay(plan, told);
+            send_delay(plan, reader_event);
             break;
         case READER_END_LINKS:
-            end_links(plan, told->meta.self.id, reader);
+            end_links(plan, reader_event->meta.self.id, reader);
             break;
         case READER_EFFECT_NONE:
             break;
@@ -210,6 +211,8 @@ static int reader_plan(void *service, const void *before, const void *event,
     return 0;
 }
 
+/* Runs one of two jobs.  With `rechecks`, it has reader_recheck() look for outdated bars.  Otherwise it computes the
+ * reader's tokens and reports them. */
 void reader_perform(struct intake *intake, const struct wf_address *reader, const void *given)
 {
     const struct reader_job *job = given;

@@ -59,7 +59,7 @@ static int read_entry(const struct intake *intake, const struct wf_load *load,
     return failed ? -1 : 0;
 }
 
-/* A damaged record must not hide everyone else. */
+/* Reloads the entries that changed, and leaves a damaged one empty.  A damaged record must not hide everyone else. */
 static int take(void *context, const struct wf_load *loads, size_t count, struct wf_error *error)
 {
     const struct intake *intake = context;
@@ -148,8 +148,9 @@ bool reader_has_address(const struct reader_entry *entry, const char *email)
                         g_ascii_strcasecmp(entry->card.sign_in, email) == 0);
 }
 
-/* Of two entries with the same address, the one that could read first keeps getting papers, since
- * the pool knows what it has seen.  Two that portals enrolled are left for the portals to join. */
+/* Whether another entry with the same sign-in address is a redactor's or already has tokens, and a chief reader
+ * invited one of the two.  Of two entries with the same address, the one that could read first keeps getting papers,
+ * since the pool knows what it has seen.  Two that portals enrolled are left for the portals to join. */
 bool reader_is_double(const struct intake *intake, const struct reader_entry *reader)
 {
     const GPtrArray *roll = intake->exam->readers->entries;

@@ -74,7 +74,7 @@ int reader_admit_registrar(struct intake *intake, const char *account, const cha
 
 /* ---- who is staff ---- */
 
-static void add_place(struct conflict_set *set, const char *scope)
+static void add_scope(struct conflict_set *set, const char *scope)
 {
     conflict_of_staff(set, strcmp(scope, STAFF_NETWORK) == 0 ? STAFF_OPS : scope);
 }
@@ -83,17 +83,17 @@ static void add_place(struct conflict_set *set, const char *scope)
  * read.  Applications name a reviewer or advisor by the account's ID, or by one tied to it. */
 static void add_account(struct reader_bars *bars, const struct account_member *member)
 {
-    uint32_t naming = STAFF_COORDINATOR | STAFF_STAND_IN | STAFF_AUDITOR |
-                      (bars->is_for_committee ? STAFF_REGISTRAR : 0);
+    uint32_t roles_seeing_names = STAFF_COORDINATOR | STAFF_STAND_IN | STAFF_AUDITOR |
+                                  (bars->is_for_committee ? STAFF_REGISTRAR : 0);
     struct conflict_set *set = &bars->conflicts;
     const struct account_state *account = &member->state;
     FOR_EACH (grant, grants, account) {
-        if (grant->role & (naming | STAFF_OPERATIONS))
-            add_place(set, grant->association);
+        if (grant->role & (roles_seeing_names | STAFF_OPERATIONS))
+            add_scope(set, grant->association);
     }
     FOR_EACH (former, former, account) {
-        if (former->roles & naming)
-            add_place(set, former->association);
+        if (former->roles & roles_seeing_names)
+            add_scope(set, former->association);
     }
     conflict_of_id(set, member->card.id);
     for (int32_t i = 0; i < account->grant_count; i++)
@@ -110,11 +110,12 @@ static void add_offices(struct conflict_set *set, const struct account_state *ac
 {
     FOR_EACH (grant, grants, account) {
         if (grant->role == STAFF_CHIEF_READER)
-            add_place(set, grant->association);
+            add_scope(set, grant->association);
     }
 }
 
-/* The accounts come in the order of their IDs, so that the same tokens compare as equal. */
+/* Adds the conflicts of a person's record and of their staff accounts.  The accounts are taken in the order of their
+ * IDs, so that recheck_one() can compare the tokens with memcmp(). */
 static int add_tokens(struct intake *intake, GHashTable *team, const char *person,
                       struct reader_bars *bars, struct wf_error *error)
 {
@@ -144,7 +145,8 @@ int reader_tokens_among(struct intake *intake, GHashTable *team, const char *per
     return result;
 }
 
-/* An invited reader may be on record already, as an applicant, a rater, or a supervisor. */
+/* Adds the conflicts of every record that has or had this email address.  An invited reader may be on record
+ * already, as an applicant, a rater, or a supervisor. */
 static int add_other_records(struct intake *intake, GHashTable *team, const char *email,
                              struct reader_bars *bars, struct wf_error *error)
 {

@@ -22,7 +22,8 @@ enum {
     PHONE = ENDORSE__V1__TOKEN_KIND__TOKEN_PHONE,
     MAIL_DOMAIN = ENDORSE__V1__TOKEN_KIND__TOKEN_MAIL_DOMAIN,
     AUTHOR = ENDORSE__V1__TOKEN_KIND__TOKEN_AUTHOR,
-    PHONE_DIGITS = 10,
+    PHONE_DIGITS_MIN = 7,
+    PHONE_DIGITS = 10, /* only the last ones count, which leaves out a country code */
     NAME_PAIRS = 4
 };
 
@@ -35,7 +36,8 @@ static bool knows(const struct conflict_set *set, const struct paper_token *toke
     return false;
 }
 
-/* For IDs and text that is already normalized. */
+/* Adds the token of an ID or of a text that is already normalized.  An empty text or a repeat adds nothing, and a
+ * full set silently drops the token, so callers add the most important facts first. */
 static void add_exact(struct conflict_set *set, int32_t kind, const char *text)
 {
     struct wf_buffer keyed = {0};
@@ -97,7 +99,8 @@ static void run_together(struct wf_buffer *normal)
     normal->length = kept;
 }
 
-static void add_normal(struct conflict_set *set, int32_t kind, const char *before, const char *text)
+static void add_normal(struct conflict_set *set, int32_t kind, const char *relation,
+                       const char *text)
 {
     struct wf_buffer normal = {0};
     struct wf_buffer whole = {0};
@@ -106,7 +109,7 @@ static void add_normal(struct conflict_set *set, int32_t kind, const char *befor
         drop_firm_words(&normal);
     run_together(&normal);
     if (normal.length) {
-        wf_buffer_append(&whole, before, strlen(before));
+        wf_buffer_append(&whole, relation, strlen(relation));
         wf_buffer_append(&whole, normal.data, normal.length);
         wf_buffer_append(&whole, "", 1);
         add_exact(set, kind, (const char *)whole.data);
@@ -124,11 +127,12 @@ static void add_phone(struct conflict_set *set, const char *phone)
             digits[count++] = *phone;
     }
     digits[count] = '\0';
-    if (count < 7)
+    if (count < PHONE_DIGITS_MIN)
         return; /* too short for a phone number, such as an extension */
     add_exact(set, PHONE, digits + (count > PHONE_DIGITS ? count - PHONE_DIGITS : 0));
 }
 
+/* Adds the address, and its domain unless that is one of the common ones in conflict_domains.def. */
 static void add_mail(struct conflict_set *set, const char *email)
 {
     static const char *const domains[] = {

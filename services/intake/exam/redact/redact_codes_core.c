@@ -9,11 +9,15 @@ enum { DIGITS_ALONE = 5, DIGITS_ANNOUNCED = 3, ANNOUNCED_WITHIN = 4, CODE_PARTS 
 
 /* Words and numbers without a space between them, as in "LC-40771" or "ann_reads". */
 struct code {
-    uint32_t end, digits;
-    bool is_handle, is_quantity;
+    uint32_t end, digits; /* the index after its last token; how many digits it has */
+    bool is_handle;       /* it looks like a user name or a site */
+    bool
+        is_quantity; /* each of its numbers is under three digits, a year, or a common one such as 911 */
 };
 
-static bool continues(const struct reading *in, uint32_t index)
+/* Whether the token belongs to the same code as the one before it.  On one line, groups of digits may have a space
+ * between them.  Anything else must be joined directly, by a mark such as a hyphen, or by a slash. */
+static bool continues_code(const struct reading *in, uint32_t index)
 {
     const struct redact_token *token = reading_at(in, index), *before = reading_at(in, index - 1);
     if (token->new_line)
@@ -24,6 +28,9 @@ static bool continues(const struct reading *in, uint32_t index)
            (token->sign == '/' && token->begin == before->end + 1);
 }
 
+/* Whether the way in which the token is joined to the one before it suggests a user name or a site: digits right
+ * after a word ("annie84"), an underscore, or a period before a domain ending.  A period before another lowercase
+ * word counts too, unless it looks like a missing space after an ordinary word. */
 static bool makes_handle(const struct reading *in, uint32_t index)
 {
     const struct redact_token *token = reading_at(in, index), *before = reading_at(in, index - 1);
@@ -48,7 +55,7 @@ static struct code read_code(const struct reading *in, uint32_t at)
                 token->word.length <= 2 || reading_is(in, code.end, "#|100|1000|911|988|211");
         }
         code.is_handle |= code.end > at && makes_handle(in, code.end);
-    } while (++code.end < at + CODE_PARTS && continues(in, code.end));
+    } while (++code.end < at + CODE_PARTS && continues_code(in, code.end));
     return code;
 }
 
@@ -61,6 +68,9 @@ static bool is_announced(const struct reading *in, uint32_t at)
     return reading_at(in, at)->sign == '#';
 }
 
+/* Whether the code's digits could identify someone.  An amount of dollars never does.  What looks like a quantity
+ * needs a word such as "ext" before it, or many digits and a further cue.  Any other code needs DIGITS_ALONE digits,
+ * or DIGITS_ANNOUNCED if it begins with a capital or is announced. */
 static bool is_number(const struct reading *in, uint32_t at, const struct code *code)
 {
     const struct redact_token *first = reading_at(in, at);

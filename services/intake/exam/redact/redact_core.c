@@ -134,17 +134,17 @@ static uint32_t match_letters(const struct search *search, const struct redact_e
     uint8_t used = 0; /* letters of the current token */
     for (uint8_t w = 0; w < entry->count; w++) {
         for (uint8_t l = 0; l < entry->words[w].length; l++) {
-            const struct redact_token *in_hand = taken ? token(search, taken - 1) : NULL;
-            if (!in_hand || used == in_hand->word.length) {
-                in_hand = token(search, taken);
+            const struct redact_token *current = taken ? token(search, taken - 1) : NULL;
+            if (!current || used == current->word.length) {
+                current = token(search, taken);
                 bool parted = l == 0; /* the entry has two words here */
-                if (!in_hand || in_hand->kind != REDACT_LETTERS ||
-                    (taken && in_hand->gap > (parted ? REDACT_GAP_SPACE : REDACT_GAP_TIGHT)))
+                if (!current || current->kind != REDACT_LETTERS ||
+                    (taken && current->gap > (parted ? REDACT_GAP_SPACE : REDACT_GAP_TIGHT)))
                     return 0;
                 taken++;
                 used = 0;
             }
-            if (in_hand->word.letters[used++] != entry->words[w].letters[l])
+            if (current->word.letters[used++] != entry->words[w].letters[l])
                 return 0;
         }
     }
@@ -194,6 +194,7 @@ static struct hit judge_word(const struct search *search, struct hit hit)
     bool is_everyday = IS(&in, at, ALSO_NAME) || IS(&in, at, SMALL) || IS(&in, at, GENERIC) ||
                        IS(&in, at, HARMLESS);
     bool is_introduced = reading_is_introduced(&in, at);
+    /* In lowercase, it is at most an uncertain hit, and only if the words around it suggest a name. */
     if (!word->capital) {
         bool is_signature = reading_at(&in, at + 1)->new_line && !reading_goes_on(&in, at);
         bool may_be_name = !IS(&in, at, SMALL) &&
@@ -206,8 +207,10 @@ static struct hit judge_word(const struct search *search, struct hit hit)
                    ? doubt(hit, REDACT_BY_LOWER)
                    : (struct hit){0};
     }
+    /* A capital inside a sentence marks a name, although an everyday word stays in doubt. */
     if (!reading_opens(&in, at))
         return is_everyday && !is_introduced ? doubt(hit, REDACT_BY_ALSO_WORD) : hit;
+    /* At the start of a sentence the capital says nothing, so the words after it decide. */
     bool is_word = reading_goes_on(&in, at + 1) &&
                    (IS(&in, at + 1, BEFORE_WORD) ||
                     redact_is_allowed(search->allowed, &reading_at(&in, at + 1)->word));
@@ -329,6 +332,8 @@ static struct hit match_initials(const struct search *search, const struct redac
 static struct hit match_some_initials(const struct search *search, const struct redact_entry *entry)
 {
     const struct redact_token *first = token(search, 0);
+    /* The initials are the letters of one token if that is all capitals ("AQ"), and otherwise one token each
+     * ("A.Q."). `found` counts those that have matched.  The name's small words, such as titles, are skipped. */
     uint32_t found = 0;
     if (!is_name(entry) || entry->part || !first->capital ||
         redact_is_allowed(search->allowed, &first->word))
@@ -378,7 +383,8 @@ static struct hit match_short_form(const struct search *search, const struct red
                : doubt(hit, REDACT_BY_SHORT);
 }
 
-/* Matches the first two words of a workplace's longer name. */
+/* Matches the first two words of a workplace's longer name.  If both are common words, they count only where the
+ * second has a capital. */
 static struct hit match_beginning(const struct search *search, const struct redact_entry *entry)
 {
     struct redact_entry shorter;
@@ -537,7 +543,8 @@ static uint32_t absorb_initial(const struct redact_text *text, uint32_t at, uint
     return initial ? before->begin : text->tokens[at].begin;
 }
 
-/* A certain span replaces uncertain ones that it overlaps. */
+/* Appends a span, and returns the new count.  A certain span replaces the uncertain ones that it overlaps.  A span
+ * that overlaps an earlier certain one is dropped. */
 static uint32_t put_span(struct redact_span *spans, uint32_t count, struct redact_span span)
 {
     while (span.certain && count > 0 && !spans[count - 1].certain &&

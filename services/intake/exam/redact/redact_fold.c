@@ -192,6 +192,8 @@ static void cut_word(struct cutter *cutter, bool digits)
         token->kind = REDACT_TOO_LONG;
 }
 
+/* Whether the character joins the parts of a word.  The code points are two hyphens, the curly apostrophe, and the
+ * middle dot. */
 static bool is_tight(gunichar c)
 {
     return c == '-' || c == '\'' || c == '.' || c == 0x2010 || c == 0x2011 || c == 0x2019 ||
@@ -204,12 +206,15 @@ static bool is_soft(gunichar c)
     return g_unichar_isspace(c) || c == '(' || c == ')' || c == '+' || c == '/' || c == '&';
 }
 
+/* Whether a sentence may begin after the character.  The code points are opening quotation marks, the inverted
+ * question and exclamation marks, and the ellipsis. */
 static bool comes_before_sentence(gunichar c)
 {
     return c == '.' || c == '?' || c == '!' || c == ':' || c == '\n' || c == '"' || c == 0x201c ||
            c == 0xbf || c == 0xa1 || c == 0xab || c == 0x2018 || c == 0x2026;
 }
 
+/* Maps a mark to ASCII: the curly apostrophe and quotation marks to plain ones, and any other outside ASCII to "-". */
 static char sign_of(gunichar c)
 {
     if (c == 0x2019)
@@ -219,6 +224,7 @@ static char sign_of(gunichar c)
     return c < 0x80 ? (char)c : '-';
 }
 
+/* Skips one character between tokens, and notes what it means for the next token. */
 static void pass_over(struct cutter *cutter)
 {
     gunichar c = g_utf8_get_char(cutter->at);
@@ -243,12 +249,12 @@ void redact_cut(struct wf_bytes text, struct redact_tokens *tokens)
     const char *begin = (const char *)text.data;
     struct cutter cutter = {
         .begin = begin, .at = begin, .end = begin + text.length, .tokens = tokens};
-    bool fresh = true; /* an address cannot start in the middle of a word */
+    bool may_start_address = true; /* an address cannot start in the middle of a word */
     while (cutter.at < cutter.end) {
         gunichar c = g_utf8_get_char(cutter.at);
-        size_t url = fresh ? url_length(cutter.at, cutter.end) : 0;
-        size_t mail = fresh && !url ? mail_length(cutter.at, cutter.end) : 0;
-        fresh = false;
+        size_t url = may_start_address ? url_length(cutter.at, cutter.end) : 0;
+        size_t mail = may_start_address && !url ? mail_length(cutter.at, cutter.end) : 0;
+        may_start_address = false;
         if (url) {
             (void)add_token(&cutter, REDACT_URL, cutter.at + url);
         } else if (mail) {
@@ -259,7 +265,7 @@ void redact_cut(struct wf_bytes text, struct redact_tokens *tokens)
             cut_word(&cutter, false);
         } else {
             pass_over(&cutter);
-            fresh = !is_tight(c);
+            may_start_address = !is_tight(c);
         }
     }
 }

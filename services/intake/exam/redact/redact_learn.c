@@ -47,7 +47,9 @@ static bool is_same(const struct redact_entry *a, const struct redact_entry *b)
     return same;
 }
 
-static bool knows(const struct redact_dictionary *dictionary, const struct redact_entry *entry)
+/* `entry` is the dictionary's last entry, which the loop leaves out. */
+static bool repeats_earlier_entry(const struct redact_dictionary *dictionary,
+                                  const struct redact_entry *entry)
 {
     for (int32_t i = 0; i + 1 < dictionary->count; i++) {
         if (is_same(&dictionary->entries[i], entry))
@@ -69,7 +71,7 @@ static bool add_words(struct redact_dictionary *dictionary, enum redact_kind kin
         entry->small |= (uint16_t)(is_small(&tokens[i].word) << entry->count);
         entry->words[entry->count++] = tokens[i].word;
     }
-    if (entry->count == 0 || knows(dictionary, entry))
+    if (entry->count == 0 || repeats_earlier_entry(dictionary, entry))
         dictionary->count--;
     return true;
 }
@@ -101,6 +103,8 @@ bool redact_learn(struct redact_dictionary *dictionary, enum redact_kind kind, c
     struct redact_tokens cut = {0};
     redact_cut(wf_bytes_of(name), &cut);
     bool fits = add_words(dictionary, kind, cut.tokens, cut.count, false);
+    /* Add each part of the name, except initials and small words.  A compound part also adds its pieces, of which
+     * those with two letters are only short forms. */
     uint32_t from = 0;
     while (parts && fits && cut.count > 1 && from < cut.count) {
         uint32_t to = from + 1; /* a part goes to the next space: "Smith-Jones" is one */

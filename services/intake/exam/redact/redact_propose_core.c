@@ -64,10 +64,10 @@ static uint32_t put_passage(const struct reading *in, struct passage passage,
 {
     uint32_t count = 0;
     for (uint32_t from = passage.from, to = from; from < passage.to; from = ++to) {
-        bool tells = passage.rule != REDACT_BY_SINGLING;
+        bool is_revealing = passage.rule != REDACT_BY_SINGLING;
         for (; to < passage.to && !reading_is_found(in, to); to++)
-            tells |= !IS(in, to, SMALL) || IS(in, to, DIGIT);
-        if (tells && to > from)
+            is_revealing |= !IS(in, to, SMALL) || IS(in, to, DIGIT);
+        if (is_revealing && to > from)
             spans[count++] = (struct redact_span){.begin = reading_at(in, from)->begin -
                                                            reading_at(in, from)->is_tagged,
                                                   .end = reading_at(in, to - 1)->end,

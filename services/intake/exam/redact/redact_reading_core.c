@@ -91,6 +91,8 @@ bool reading_is_found(const struct reading *in, uint32_t index)
 bool reading_opens(const struct reading *in, uint32_t index)
 {
     const struct redact_token *token = reading_at(in, index), *before = reading_at(in, index - 1);
+    /* Only a period within a line is ambiguous.  After a title or an abbreviation, it ends no sentence.  After an
+     * initial, it ends one only if the next word is an ordinary word or a capitalized function word. */
     if (index == 0 || !token->opens || !before->stop || token->new_line)
         return index == 0 || token->opens;
     if (IS(in, index - 1, TITLE) || IS(in, index - 1, SHORTENED))
@@ -139,6 +141,7 @@ struct match {
     struct passage passage;
 };
 
+/* Whether a match may use this token: it is the match's first, or it continues the sentence without a break. */
 static bool has_word(const struct match *match, uint32_t index)
 {
     return index == match->start || reading_goes_on(match->in, index);

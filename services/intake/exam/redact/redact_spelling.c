@@ -84,7 +84,8 @@ static bool is_spelled(int language, const char *word)
     return Hunspell_spell(speller(language), word);
 }
 
-/* A spell checker accepts any word with a capital, so only the stem shows that it lists a name. */
+/* Whether the dictionary has the word as a proper name.  A spell checker accepts any word with a capital, so only
+ * the stem shows that it lists a name. */
 static bool is_listed_name(int language, const char *word)
 {
     g_autofree char *name = g_strdup(word);
@@ -98,22 +99,24 @@ static bool is_listed_name(int language, const char *word)
     return is;
 }
 
-static bool is_with_change(int language, const char *word, size_t at, size_t dropped,
-                           const char *put)
+/* Whether the word is spelled correctly once the `dropped` bytes from `at` on are replaced with `put`. */
+static bool is_spelled_after_edit(int language, const char *word, size_t at, size_t dropped,
+                                  const char *put)
 {
     char changed[REDACT_WORD * 4 + 8];
     (void)g_snprintf(changed, sizeof changed, "%.*s%s%s", (int)at, word, put, word + at + dropped);
     return is_spelled(language, changed);
 }
 
-/* Many people type Spanish without its accents. */
+/* Whether the word is spelled correctly, in Spanish also after adding one accent.  Many people type Spanish without
+ * its accents. */
 static bool is_word(int language, const char *word)
 {
     static const char plain[] = "aeiounu", *const marked[] = {"á", "é", "í", "ó", "ú", "ñ", "ü"};
     bool is = is_spelled(language, word);
     for (size_t at = 0; language == SPANISH && !is && word[at]; at++) {
         for (size_t i = 0; !is && plain[i]; i++)
-            is = word[at] == plain[i] && is_with_change(language, word, at, 1, marked[i]);
+            is = word[at] == plain[i] && is_spelled_after_edit(language, word, at, 1, marked[i]);
     }
     return is;
 }
@@ -123,7 +126,7 @@ static bool is_stem(int language, const char *word, size_t length)
     g_autofree char *stem = g_strndup(word, length);
     return length >= STEM_LETTERS &&
            (is_word(language, stem) ||
-            (language == ENGLISH && is_with_change(language, stem, length, 0, "e")));
+            (language == ENGLISH && is_spelled_after_edit(language, stem, length, 0, "e")));
 }
 
 /* A Spanish diminutive, such as "zapatitos".  Short stems do not count: "Lupita" is a name. */
@@ -132,7 +135,7 @@ static bool is_diminutive(const char *word)
     const char *ending = g_strrstr(word, "it");
     return ending && ending - word >= STEM_LETTERS &&
            g_strv_contains((const char *[]){"ito", "ita", "itos", "itas", NULL}, ending) &&
-           is_with_change(SPANISH, word, (size_t)(ending - word), 2, "");
+           is_spelled_after_edit(SPANISH, word, (size_t)(ending - word), 2, "");
 }
 
 /* "Dysregulated", "unheld", "acompañarla": a word with a common beginning or ending. */
@@ -169,16 +172,17 @@ static bool is_typo(int language, const char *word)
 {
     static const char *const alike[] = {"aeiouy", "csz", "bv", "gj"};
     for (size_t at = 1; word[at - 1]; at++) {
-        if (word[at] && (is_with_change(language, word, at, 1, "") ||
-                         (word[at + 1] && is_with_change(language, word, at, 2,
-                                                         (char[]){word[at + 1], word[at], 0}))))
+        if (word[at] &&
+            (is_spelled_after_edit(language, word, at, 1, "") ||
+             (word[at + 1] &&
+              is_spelled_after_edit(language, word, at, 2, (char[]){word[at + 1], word[at], 0}))))
             return true;
         for (char letter[2] = "a"; letter[0] <= 'z'; letter[0]++) {
             bool sounds_alike = false;
             for (size_t i = 0; word[at] && i < G_N_ELEMENTS(alike); i++)
                 sounds_alike |= strchr(alike[i], letter[0]) && strchr(alike[i], word[at]);
-            if (is_with_change(language, word, at, 0, letter) ||
-                (sounds_alike && is_with_change(language, word, at, 1, letter)))
+            if (is_spelled_after_edit(language, word, at, 0, letter) ||
+                (sounds_alike && is_spelled_after_edit(language, word, at, 1, letter)))
                 return true;
         }
     }
@@ -244,15 +248,17 @@ void redact_look_up(struct wf_bytes text, const char *terms, struct redact_token
 {
     const struct reading in = {.text = &(struct redact_text){cut->tokens, cut->count}};
     struct lookup lookup = {.text = text, .language = language_of(&in)};
-    g_autoptr(GHashTable) firsts = g_hash_table_new(hash_of, is_same);
+    g_autoptr(GHashTable) first_tokens = g_hash_table_new(hash_of, is_same);
+    /* The first loop collects what is known of each word on its first token, and the second copies that to the
+     * others. */
     redact_mark_terms(terms, cut);
     for (uint32_t i = 0; i < cut->count; i++) {
         struct redact_token *token = &cut->tokens[i],
-                            *first = g_hash_table_lookup(firsts, &token->word);
+                            *first = g_hash_table_lookup(first_tokens, &token->word);
         if (!first) {
             first = token;
             look_up_word(&lookup, token);
-            (void)g_hash_table_insert(firsts, &token->word, token);
+            (void)g_hash_table_insert(first_tokens, &token->word, token);
         }
         token->is.first_index = (uint32_t)(first - cut->tokens);
         first->is.seen_lower |= !token->capital;

@@ -26,7 +26,8 @@ static bool is_of_vignette(const struct reading *in, uint32_t index)
     return false;
 }
 
-static bool is_head(const struct reading *in, uint32_t index)
+/* Whether the word says what kind of place or organization a name stands for, as "Street" does in "Main Street". */
+static bool is_head_noun(const struct reading *in, uint32_t index)
 {
     return IS(in, index, OF_PLACE) || IS(in, index, OF_ORGANIZATION);
 }
@@ -44,19 +45,21 @@ static bool is_function_word(const struct reading *in, uint32_t index)
            reading_at(in, index + 1)->sign != ',';
 }
 
-static bool tells_nothing(const struct reading *in, uint32_t index)
+/* Whether the token by itself is no sign of a name: a number, a single letter, a term of the field, a common word or
+ * a title from the lists, a name from the vignette, or a month ("in May"). */
+static bool is_harmless_word(const struct reading *in, uint32_t index)
 {
     const struct redact_token *token = reading_at(in, index);
     return token->kind != REDACT_LETTERS || token->word.length < 2 || token->term_words ||
            is_function_word(in, index) || IS(in, index, HARMLESS) || IS(in, index, TITLE) ||
-           IS(in, index, LONG_TITLE) || is_head(in, index) ||
+           IS(in, index, LONG_TITLE) || is_head_noun(in, index) ||
            (IS(in, index, GENERIC) && (token->is.ordinary || !token->is.proper)) ||
            is_of_vignette(in, index) ||
            reading_match(in, index - 1, "in|since|by|until|last april|may|june|august").to;
 }
 
 /* Whether the word stands where any word may be capitalized, as at the start of a sentence. */
-static bool is_first(const struct reading *in, uint32_t index)
+static bool is_capital_expected(const struct reading *in, uint32_t index)
 {
     const struct redact_token *token = reading_at(in, index);
     return reading_opens(in, index) || token->sign == ')' ||
@@ -64,6 +67,7 @@ static bool is_first(const struct reading *in, uint32_t index)
            (token->gap == REDACT_GAP_SPACE && token->sign == '-');
 }
 
+/* Whether the words from `end` on say that the candidate is a name: "X, my supervisor" or "X is what they call me". */
 static bool is_described(const struct reading *in, uint32_t end)
 {
     char sign = reading_at(in, end)->sign;
@@ -79,6 +83,7 @@ static bool is_described(const struct reading *in, uint32_t end)
            reading_match(in, end, "?como me llaman|dicen !que").to;
 }
 
+/* Whether the words from `end` on treat the candidate as a person: "X and I" or "X, who". */
 static bool acts_as_person(const struct reading *in, uint32_t end)
 {
     return (IS(in, end, AFTER_PERSON) && reading_goes_on(in, end)) ||
@@ -88,6 +93,7 @@ static bool acts_as_person(const struct reading *in, uint32_t end)
            reading_match(in, end, "who|quien").to;
 }
 
+/* Whether the words before `index` treat it as a person: "told X" or "spoke with X". */
 static bool is_spoken_to(const struct reading *in, uint32_t index)
 {
     return reading_is(in, index - 1, "told|asked|texted|don|miss") ||
@@ -153,19 +159,23 @@ static uint32_t end_of_initials(const struct reading *in, uint32_t at)
             (reading_at(in, end - 1)->stop &&
              (reading_at(in, end)->stop || reading_at(in, end)->gap == REDACT_GAP_TIGHT))))
         letters.letters[letters.length++] = reading_at(in, end++)->word.letters[0];
+    /* Letters are no initials if they are joined to the word before them, or belong to a term or an author of the
+     * field. */
     if (end == at || first->term_words || (at > 0 && first->gap <= REDACT_GAP_TIGHT) ||
         (reading_at(in, end)->term_words && reading_at(in, end)->capital))
         return 0;
     bool is_word =
         letters.length == 1 && !first->stop && (!first->capital || reading_is(in, at, "i|a|y"));
     bool is_titled = IS(in, at - 1, TITLE) || (IS(in, at - 1, LONG_TITLE) && first->capital);
+    /* Nor are words of one letter, "e.g.", or "i.e.". */
     if (is_word || (reading_is(in, at, "e|i") && reading_is(in, at + 1, "g|e") &&
                     !reading_at(in, at + 1)->capital))
         return 0;
     if (is_described(in, end) ||
         (reading_is_introduced(in, at) && !reading_is(in, at - 1, "mr|mrs|ms|sr|sra")))
         return end;
-    bool is_signature = first->capital && end == in->text->count && is_first(in, at);
+    /* Without a cue, they must sign the answer, or be several or follow a title and not stand for a vignette's name. */
+    bool is_signature = first->capital && end == in->text->count && is_capital_expected(in, at);
     return is_signature ||
                    ((letters.length > 1 || is_titled) && !abbreviates_vignette(in, &letters))
                ? end
@@ -182,8 +192,8 @@ static bool is_explained(const struct reading *in, uint32_t index)
     for (uint8_t left = letters->length; left > 0; left--) {
         const struct redact_token *word = reading_at(in, --at);
         if (word->word.letters[0] != letters->letters[left - 1] ||
-            (word->capital && is_head(in, at)) || reading_is_found(in, at) ||
-            (word->capital && !tells_nothing(in, at) && !IS(in, first - 1, OF_IDEA)))
+            (word->capital && is_head_noun(in, at)) || reading_is_found(in, at) ||
+            (word->capital && !is_harmless_word(in, at) && !IS(in, first - 1, OF_IDEA)))
             return false;
     }
     return true;
@@ -200,6 +210,8 @@ static bool is_capitalized(const struct reading *in, uint32_t index)
            (is_initial || !is_function_word(in, index)) && !reading_is_found(in, index);
 }
 
+/* Returns the index after the run of capitalized words that begins at `at`.  The run may contain joining words, as
+ * in "de la", but does not end with one. */
 static uint32_t end_of_capitals(const struct reading *in, uint32_t at)
 {
     uint32_t end = at + 1;
@@ -260,9 +272,11 @@ static bool is_own_work(const struct reading *in, uint32_t at)
     return false;
 }
 
+/* Whether the candidate cites an author or a method: it has a year in parentheses, a known coauthor, "et al.", or a
+ * word for an idea next to it.  Cues for a person or a place in the writer's life take precedence. */
 static bool is_cited(const struct reading *in, uint32_t at, uint32_t end)
 {
-    if (reading_is_introduced(in, at) || is_described(in, end) || is_head(in, end - 1) ||
+    if (reading_is_introduced(in, at) || is_described(in, end) || is_head_noun(in, end - 1) ||
         IS(in, at, TITLE) || reading_is(in, at - 1, "at|in|my|our"))
         return false;
     uint32_t last =
@@ -287,7 +301,7 @@ static bool is_unusual_word(const struct reading *in, uint32_t index)
                !abbreviates_vignette(in, &token->word);
     if (token->is.ordinary)
         return false;
-    return token->is.proper || !is_first(in, index) ||
+    return token->is.proper || !is_capital_expected(in, index) ||
            !(token->is.derived || (token->is.slip && token->word.length >= SLIP_LETTERS));
 }
 
@@ -341,13 +355,15 @@ static bool is_used_as_name(const struct reading *in, uint32_t index, uint32_t a
     const struct redact_token *token = reading_at(in, index);
     if (token->capitals)
         return false;
-    if (is_head(in, at) || (is_head(in, end - 1) && is_capitalized(in, index + 1)) ||
+    if (is_head_noun(in, at) || (is_head_noun(in, end - 1) && is_capitalized(in, index + 1)) ||
         reading_is_introduced(in, at) || follows_title(in, index))
         return true;
     if (IS(in, index, ABSTRACT) || IS(in, end - 1, ABSTRACT))
         return reading_is(in, at - 1, "at");
-    if (!is_first(in, index))
+    if (!is_capital_expected(in, index))
         return !is_in_heading(in, at) && stands_as_name(in, index, at, end);
+    /* Any word could have a capital here, so it needs a cue after it, or the answer must capitalize it inside a
+     * sentence too and never write it in lowercase. */
     return is_described(in, end) || (token->is.proper && reading_is(in, index + 1, "said|dijo")) ||
            (IS(in, index, ALSO_NAME) &&
             (acts_as_person(in, end) || end == in->text->count || reading_is(in, end, "s") ||
@@ -362,7 +378,7 @@ static bool is_named_by_context(const struct reading *in, uint32_t at, uint32_t 
     const struct redact_token *last = reading_at(in, end - 1);
     if (is_of_vignette(in, end - 1) || is_of_vignette(in, at) || last->capitals)
         return false;
-    if (!is_head(in, end - 1))
+    if (!is_head_noun(in, end - 1))
         return (last->is.proper && !IS(in, end - 1, HARMLESS) && reading_is_introduced(in, at) &&
                 reading_at(in, at)->sign != ',') ||
                (end - at > 1 && IS(in, at, TITLE) &&
@@ -374,7 +390,7 @@ static bool is_named_by_context(const struct reading *in, uint32_t at, uint32_t 
 static bool is_name(const struct reading *in, uint32_t at, uint32_t end)
 {
     for (uint32_t i = at; i < end; i++) {
-        if (end_of_initials(in, i) || (reading_at(in, i)->capital && !tells_nothing(in, i) &&
+        if (end_of_initials(in, i) || (reading_at(in, i)->capital && !is_harmless_word(in, i) &&
                                        (is_unusual_word(in, i) || is_used_as_name(in, i, at, end))))
             return !is_cited(in, at, end);
     }
@@ -387,9 +403,11 @@ static bool is_unknown(const struct reading *in, uint32_t index)
 {
     const struct redact_token *token = reading_at(in, index);
     return !token->is.ordinary && !token->is.foreign && !token->is.derived &&
-           !tells_nothing(in, index);
+           !is_harmless_word(in, index);
 }
 
+/* Whether a word without a capital is a name.  An ordinary word must also be a known name or follow a title, and
+ * needs a cue.  A word that no dictionary has needs less, except that a likely typo needs a surname after it. */
 static bool is_lowercase_name(const struct reading *in, uint32_t at)
 {
     const struct redact_token *token = reading_at(in, at);
@@ -397,19 +415,19 @@ static bool is_lowercase_name(const struct reading *in, uint32_t at)
         reading_goes_on(in, at + 1) && !reading_at(in, at + 1)->capital && is_unknown(in, at + 1);
     if (token->capital ||
         (token->is.ordinary && !IS(in, at, ALSO_NAME) && !IS(in, at - 1, TITLE)) ||
-        tells_nothing(in, at))
+        is_harmless_word(in, at))
         return false;
     if (reading_is_introduced(in, at) || is_described(in, at + 1) || is_spoken_to(in, at))
         return !token->is.derived;
     if (token->is.ordinary)
         return has_surname ||
                (acts_as_person(in, at + 1) && !IS(in, at - 1, BEFORE_WORD) && token->is_careless);
-    if (is_unknown(in, at) && (acts_as_person(in, at + 1) || is_head(in, at - 1)) &&
+    if (is_unknown(in, at) && (acts_as_person(in, at + 1) || is_head_noun(in, at - 1)) &&
         !IS(in, at - 1, BEFORE_WORD))
         return true;
     if (!is_unknown(in, at) || token->word.length < UNKNOWN_LETTERS - token->is.proper)
         return false;
-    if (token->is.proper || is_head(in, at + 1))
+    if (token->is.proper || is_head_noun(in, at + 1))
         return true;
     bool is_slip = token->is.slip &&
                    (token->word.length >= SLIP_LETTERS || !IS(in, at - 1, BEFORE_NAME)) &&
@@ -427,10 +445,10 @@ static uint32_t end_of_lowercase(const struct reading *in, uint32_t at)
     uint32_t end = at + 1;
     for (; end < at + NAME_WORDS && reading_goes_on(in, end); end++) {
         bool may_be_surname =
-            end == at + 1 && !tells_nothing(in, end) && !IS(in, end, AFTER_PERSON) &&
+            end == at + 1 && !is_harmless_word(in, end) && !IS(in, end, AFTER_PERSON) &&
             (reading_at(in, end)->is.proper ||
              (reading_at(in, at)->sign == ',' && reading_at(in, end + 1)->sign == ','));
-        if (!may_be_surname && !is_unknown(in, end) && !is_head(in, end))
+        if (!may_be_surname && !is_unknown(in, end) && !is_head_noun(in, end))
             break;
     }
     return end;
@@ -441,18 +459,19 @@ static uint32_t end_of_plain_place(const struct reading *in, uint32_t at)
 {
     bool is_workplace =
         reading_match(in, at - 2, "worked|job|years|interned|internship|here at").to;
-    if (!reading_is(in, at - 1, "at|in|from|near|outside|on") || tells_nothing(in, at) ||
+    if (!reading_is(in, at - 1, "at|in|from|near|outside|on") || is_harmless_word(in, at) ||
         !reading_goes_on(in, at))
         return 0;
     uint32_t end = at + 1;
     for (; end < at + 4 && reading_goes_on(in, end) && !IS(in, end, SMALL); end++) {
-        if (is_head(in, end) && (reading_at(in, at)->is_careless || IS(in, end, OF_PLACE)))
+        if (is_head_noun(in, end) && (reading_at(in, at)->is_careless || IS(in, end, OF_PLACE)))
             return end + 1;
     }
     is_workplace |= reading_is(in, at - 1, "at") && reading_is(in, end, "we|where");
     return is_workplace && end > at + 1 && reading_at(in, at)->is_careless ? end : 0;
 }
 
+/* Returns the index after the initials, place, or lowercase name that begins at `at`, or 0 if there is none. */
 static uint32_t end_without_capital(const struct reading *in, uint32_t at)
 {
     uint32_t end = end_of_initials(in, at);
@@ -467,6 +486,7 @@ static uint32_t end_without_capital(const struct reading *in, uint32_t at)
 
 struct passage redact_find_name(const struct reading *in, uint32_t at)
 {
+    /* A number before a capitalized word may be a house number, as in "12 Main Street". */
     bool has_number = reading_at(in, at)->kind == REDACT_DIGITS && reading_goes_on(in, at + 1) &&
                       is_capitalized(in, at + 1);
     uint32_t first = at + has_number;
@@ -478,6 +498,7 @@ struct passage redact_find_name(const struct reading *in, uint32_t at)
     uint32_t end = end_of_capitals(in, first);
     if (has_number && !IS(in, end - 1, OF_PLACE))
         return (struct passage){0};
+    /* A run that is no name gives an empty passage at its end, so that the caller skips the whole run. */
     return (struct passage){is_name(in, first, end) ? at : end, end, kind_of(in, at, end),
                             REDACT_BY_CAPITALS};
 }

@@ -62,26 +62,28 @@ static int mark_of(const struct intake *intake, const char *handle, json_t *mark
     return essay || error->code == WF_NOT_FOUND || error->code == WF_BROKEN ? 0 : -1;
 }
 
-struct finding {
+struct search {
     wf_date on;
     json_t *handles; /* by application */
     json_t *earlier; /* by application: the last essays before that day */
 };
 
+/* For an application that was asked about, notes the paper of the sitting on that day, or else its current paper.
+ * Also notes the last paper from before that day. */
 static void note_handle(void *context, const char *id, const struct read_brief *brief)
 {
-    const struct finding *finding = context;
+    const struct search *search = context;
     const struct read_exam *kept = read_exam_of(brief);
-    if (!kept || !json_object_get(finding->handles, id))
+    if (!kept || !json_object_get(search->handles, id))
         return;
     const char *handle = kept->exam.paper;
     for (int32_t i = 0; i < kept->attempts.count; i++) {
-        if (kept->attempts.list[i].sitting_on == finding->on && kept->attempts.list[i].essays[0])
+        if (kept->attempts.list[i].sitting_on == search->on && kept->attempts.list[i].essays[0])
             handle = kept->attempts.list[i].essays;
-        if (kept->attempts.list[i].sitting_on < finding->on && kept->attempts.list[i].essays[0])
-            wf_put_text(finding->earlier, id, kept->attempts.list[i].essays);
+        if (kept->attempts.list[i].sitting_on < search->on && kept->attempts.list[i].essays[0])
+            wf_put_text(search->earlier, id, kept->attempts.list[i].essays);
     }
-    wf_put_text(finding->handles, id, handle);
+    wf_put_text(search->handles, id, handle);
 }
 
 /* Answers "marks" {on, applications, isBrief} with {application: {essaysMark, essaysLanguage,
@@ -90,8 +92,8 @@ static json_t *view_marks(void *context, const json_t *asked, struct wf_error *e
 {
     const struct report_viewing *viewing = context;
     json_auto_t *handles = json_object(), *earlier = json_object(), *marks = json_object();
-    struct finding finding = {.handles = handles, .earlier = earlier};
-    if (!wf_date_parse(wf_text_in(asked, "on"), &finding.on))
+    struct search search = {.handles = handles, .earlier = earlier};
+    if (!wf_date_parse(wf_text_in(asked, "on"), &search.on))
         return json_object();
     bool is_brief = wf_flag_in(asked, "isBrief");
     const char *id = NULL;
@@ -101,7 +103,7 @@ static json_t *view_marks(void *context, const json_t *asked, struct wf_error *e
          (id = json_string_value(json_array_get(json_object_get(asked, "applications"), i)));
          i++)
         wf_put_text(handles, id, "");
-    if (read_files_each(viewing->intake, viewing->question->association, note_handle, &finding,
+    if (read_files_each(viewing->intake, viewing->question->association, note_handle, &search,
                         error))
         return NULL;
     json_object_foreach(handles, id, handle)

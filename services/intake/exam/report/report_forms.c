@@ -188,7 +188,8 @@ static struct wf_material_need need_of(const struct group *group, wf_time when)
     return (struct wf_material_need){group->association->id, group->category, .now = when};
 }
 
-/* A new array.  For a day that is past, it also has what was on offer when that day ended. */
+/* Returns a new array of the forms on offer to the group, newest first.  For a day that has begun, it also has the
+ * forms that were on offer when that day ended (`then`), or that were retired during it (`last`). */
 static GPtrArray *offers_to(const struct sitting *sitting, const struct group *group)
 {
     const struct wf_materials *book = sitting->intake->materials;
@@ -207,7 +208,8 @@ static GPtrArray *offers_to(const struct sitting *sitting, const struct group *g
     return offers;
 }
 
-/* Whoever joins a sitting most likely gets the form that the others have. */
+/* Returns the form to preselect, or NULL.  If the group has exactly one form and that is on offer, it is that one,
+ * since whoever joins a sitting most likely gets the form that the others have. */
 static const struct wf_material *propose(const struct sitting *sitting, const struct group *group,
                                          GPtrArray *offers)
 {

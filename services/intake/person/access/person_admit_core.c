@@ -67,7 +67,8 @@ static const char *association_of(const struct person_event *event)
     }
 }
 
-/* An association that means someone else by the ID may still withdraw its own entry.  True for such an event. */
+/* Whether the event withdraws an entry of an association that means someone else by this ID.  Such an association
+ * may still do that. */
 static bool takes_back(const struct person_state *state, const struct person_event *event)
 {
     return (event->kind == PERSON_EVENT_VERIFIED_WITHDRAWN ||
@@ -95,10 +96,10 @@ bool person_may_keep(const struct person_state *state, const struct person_event
 static bool speaks_for_any(const struct person_state *state, const struct person_event *event)
 {
     const struct person_associations *serves = &event->sender.serves;
-    bool does = person_is_unclaimed(state) || strcmp(state->keeper, person_actor_of(event)) == 0;
-    for (int32_t i = 0; i < serves->count && !does; i++)
-        does = person_speaks_for(state, event, serves->ids[i]);
-    return does;
+    bool speaks = person_is_unclaimed(state) || strcmp(state->keeper, person_actor_of(event)) == 0;
+    for (int32_t i = 0; i < serves->count && !speaks; i++)
+        speaks = person_speaks_for(state, event, serves->ids[i]);
+    return speaks;
 }
 
 /* True if the sender serves all the record's associations, since a join ends it for them all. */
@@ -113,7 +114,8 @@ static bool may_end(const struct person_state *state, const struct person_event 
     return true;
 }
 
-/* Hours name no association, so any of the sender's will do. */
+/* Why the sender may not add to the person's case, or NONE.  An event without an association, such as hours, passes
+ * if the sender may enter the person at any association that it serves. */
 static enum person_reason_id may_add(const struct person_state *state,
                                      const struct person_event *event)
 {
@@ -131,17 +133,17 @@ static bool is_erased_for(const struct person_state *state, const struct person_
 {
     const struct person_associations *serves = &event->sender.serves;
     const char *association = association_of(event);
-    bool is_erased = false, is_held = false;
+    bool is_erased = false, is_still_known = false;
     if (event->kind == PERSON_EVENT_SAID) /* the other record has already ended */
         return false;
     if (association[0])
         return person_is_erased_at(state, association);
     for (int32_t i = 0; i < serves->count; i++) {
         is_erased |= person_is_erased_at(state, serves->ids[i]);
-        is_held |=
+        is_still_known |=
             person_tie_to(state, serves->ids[i], &event->sender.keeper_serves) > PERSON_STRANGER;
     }
-    return is_erased && !is_held;
+    return is_erased && !is_still_known;
 }
 
 /* An applicant may enter a new rater's or supervisor's name and address, and otherwise change only
@@ -156,6 +158,7 @@ static bool applicant_may(const struct person_state *state, const struct person_
         return true;
     if (state->keeper[0] || state->state == PERSON_JOINED || (is_name && state->standing_count > 0))
         return false;
+    /* In someone else's record, an applicant may only fill in what is missing, and only while it has no name. */
     return is_own || (state->name.length == 0 && (is_name || state->email.length == 0));
 }
 
@@ -180,6 +183,7 @@ enum person_reason_id person_admit(const struct person_state *state,
         return foreign;
     if (event->sender.names_different)
         return PERSON_REASON_DIFFERENT_PERSON;
+    /* The table limits only portals and staff, and only for a record in the state KNOWN. */
     if ((!is_staff && !person_is_portal(actor)) || state->state != PERSON_KNOWN ||
         takes_back(state, event))
         return PERSON_REASON_NONE;

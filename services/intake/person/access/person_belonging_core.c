@@ -160,15 +160,15 @@ static bool helps(const struct person_state *state, const char *association)
 
 bool person_is_only_named(const struct person_state *state, const char *association)
 {
-    bool is = helps(state, association);
+    bool is_named = helps(state, association);
     FOR_EACH (span, spans, state)
-        is |= span->is_verified && strcmp(span->association, association) == 0;
+        is_named |= span->is_verified && strcmp(span->association, association) == 0;
     FOR_EACH (standing, standings, state)
-        is &= strcmp(standing->association, association) != 0;
+        is_named &= strcmp(standing->association, association) != 0;
     const struct person_link *open = NULL;
-    for (int32_t at = 0; is && (open = person_next_application(state, &at));)
-        is = strcmp(open->association, association) != 0;
-    return is && !person_membership_at(state, association) &&
+    for (int32_t at = 0; is_named && (open = person_next_application(state, &at));)
+        is_named = strcmp(open->association, association) != 0;
+    return is_named && !person_membership_at(state, association) &&
            !person_enrolment_at(state, association);
 }
 
@@ -235,6 +235,8 @@ bool person_name_is_in_doubt(const struct person_state *state, const char *assoc
     if (person_is_held_at(state, association))
         return true;
     person_associations(state, &own);
+    /* The name is in doubt if the person is someone else's and has no standing, and nothing shows that this
+     * association means them. */
     return (state->keeper[0] || own.count > 0) && state->standing_count == 0 &&
            person_association_finding(state, association) != PERSON_SAME &&
            !person_associations_have(proven, association) &&
@@ -340,7 +342,9 @@ enum person_doubt person_doubt_at(const struct person_state *state, const char *
         return PERSON_NO_DOUBT;
     if (tie == PERSON_MISTAKEN && has_open_case(state, association))
         return PERSON_DOUBT_LEFT;
-    /* The links of someone who helps with many applications are on pages, which this record cannot see. */
+    /* A stranger is awaited if they help here, their letters are held, and the portal behind that has no finding
+     * yet.  The links of someone who helps with many applications are on `pages`, which this record cannot see, so
+     * having pages counts as helping. */
     bool is_awaited =
         tie == PERSON_STRANGER && person_is_held_at(state, association) &&
         person_portal_finding(state, person_held_by(state, association)) == PERSON_OPEN &&

@@ -41,6 +41,7 @@ static const char *step_of(const struct person_event *event, const struct person
     case PERSON_EVENT_CONTACT:
         return memcmp(before->contacts, after->contacts, sizeof after->contacts) ? "contact" : NULL;
     case PERSON_EVENT_IMPORT_UNDONE:
+        /* This relies on the order of the PERSON_PART constants. */
         return event->is.fact.part > PERSON_PART_MEMBERSHIP &&
                        event->is.fact.part < PERSON_PART_RECORD
                    ? "import-undone"
@@ -68,7 +69,7 @@ void person_log_plan(struct wf_plan *plan, const struct person_event *event,
                      const struct person_state *before, const struct person_state *after,
                      const struct person_effects *effects)
 {
-    /* Only the record that ends hears who joined the two. */
+    /* Only the record that ends learns who joined the two, so it logs that for person_log_answer() to pick up. */
     if (event->kind == PERSON_EVENT_JOINING && after->state == PERSON_JOINED &&
         before->state != PERSON_JOINED) {
         json_auto_t *joiner = json_pack("{s:s}", "joinedBy", event->is.join.portal);
@@ -125,6 +126,8 @@ static void add_row(struct reading *reading, json_t *step)
 {
     const char *association = wf_text_in(step, "association"), *actor = wf_text_in(step, "actor");
     const char *id = wf_text_in(step, "id"), *record = wf_text_in(step, "record");
+    /* A step that names an association is only for that one, and a join only for those that knew the joined record.
+     * Any other step is for the associations to which the person is open. */
     if (association[0] ? strcmp(association, reading->association) != 0
         : record[0]    ? !has_record(reading, record)
                        : !person_entry_is_open_to(reading->entry, reading->association))

@@ -5,6 +5,7 @@
 
 #include <string.h>
 
+/* Returns the index of the association's entry, or `death_count` if it has none. */
 static int32_t find_death(const struct person_state *state, const char *association)
 {
     int32_t index = 0;
@@ -24,7 +25,8 @@ void person_pass_death(struct person_work *work, const char *association)
     memcpy(person_push(work, PERSON_PASS_DEATH, 0)->association, association, strlen(association));
 }
 
-/* An ended application unsubscribes, so the Undo of the death finds it only through `closed`. */
+/* Remembers an application that ends while the death is on record.  It unsubscribes when it ends, so the Undo of the
+ * death can find it only through `closed`. */
 void person_note_closed(struct person_state *state, const struct person_link *link)
 {
     if (link->role == LINKED_APPLICANT && person_died_on(state, link->association) != WF_NO_DATE &&
@@ -46,7 +48,7 @@ void person_drop_death(struct person_state *state, const char *association)
     memset(&state->deaths[state->death_count], 0, sizeof state->deaths[0]);
 }
 
-static void tell_death(struct person_work *work, const char *association)
+static void notify_of_death(struct person_work *work, const char *association)
 {
     const struct person_state *after = work->after;
     if (person_has_standing_at(after, association, after->standing_count))
@@ -62,6 +64,7 @@ static void undo(struct person_work *work, const char *association)
         if (strcmp(after->closed[i].association, association) != 0)
             continue;
         struct person_effect *effect = person_push(work, PERSON_NOTIFY_CLOSED, 0);
+        /* This effect carries the application's ID in `portal`. */
         memcpy(effect->portal, after->closed[i].application, sizeof effect->portal);
         memcpy(effect->association, association, strlen(association));
     }
@@ -105,7 +108,7 @@ struct wf_verdict person_rule_death(struct person_work *work)
         after->death_count += index == after->death_count;
         after->deaths[index] = *death;
     }
-    tell_death(work, death->association);
+    notify_of_death(work, death->association);
     if (work->event->is.death.watcher[0])
         person_push(work, PERSON_NOTIFY_WATCHER, 0);
     return wf_applied();

@@ -67,24 +67,26 @@ static void add_word(struct wf_buffer *words, const char *word)
         wf_buffer_format(words, "%s ", word);
 }
 
+/* Fills in the entry's sets `associations`, `open_to`, `named_at`, `withheld`, and `mistaken`. */
 static void list_associations(const struct intake *intake, const struct person_state *state,
                               struct person_entry *entry)
 {
-    struct person_associations near, keeper_serves;
-    struct wf_buffer listed = {0}, open_to = {0}, held = {0}, mistaken = {0}, named = {0};
+    struct person_associations candidates, keeper_serves;
+    struct wf_buffer listed = {0}, open_to = {0}, withheld_at = {0}, mistaken = {0}, named = {0};
     person_served_by(intake, state->keeper, &keeper_serves);
-    person_associations(state, &near);
+    person_associations(state, &candidates);
     for (int32_t i = 0; i < keeper_serves.count; i++)
-        person_associations_add(&near, keeper_serves.ids[i]);
-    for (int32_t i = 0; i < near.count && state->state == PERSON_KNOWN; i++) {
-        enum person_tie tie = person_tie_to(state, near.ids[i], &keeper_serves);
+        person_associations_add(&candidates, keeper_serves.ids[i]);
+    for (int32_t i = 0; i < candidates.count && state->state == PERSON_KNOWN; i++) {
+        enum person_tie tie = person_tie_to(state, candidates.ids[i], &keeper_serves);
         if (tie >= PERSON_ENTERED)
-            wf_buffer_format(&open_to, "%s ", near.ids[i]);
-        if (tie == PERSON_ENTERED ? person_enrolment_at(state, near.ids[i]) != NULL
+            wf_buffer_format(&open_to, "%s ", candidates.ids[i]);
+        /* Someone who was only entered, such as a rater, is listed only if they are enrolled. */
+        if (tie == PERSON_ENTERED ? person_enrolment_at(state, candidates.ids[i]) != NULL
                                   : tie > PERSON_STRANGER)
-            wf_buffer_format(&listed, "%s ", near.ids[i]);
-        if (person_is_only_named(state, near.ids[i]))
-            add_word(&named, near.ids[i]);
+            wf_buffer_format(&listed, "%s ", candidates.ids[i]);
+        if (person_is_only_named(state, candidates.ids[i]))
+            add_word(&named, candidates.ids[i]);
     }
     entry->named_at = g_strdup(wf_buffer_string(&named));
     wf_buffer_fini(&named);
@@ -92,16 +94,17 @@ static void list_associations(const struct intake *intake, const struct person_s
     entry->open_to = g_strdup(wf_buffer_string(&open_to));
     for (int32_t i = 0; i < state->known.hold_count; i++) {
         const char *association = state->known.holds[i].association;
-        add_word(person_is_mistaken_at(state, association) ? &mistaken : &held, association);
+        add_word(person_is_mistaken_at(state, association) ? &mistaken : &withheld_at, association);
     }
-    entry->withheld = g_strdup(wf_buffer_string(&held));
+    entry->withheld = g_strdup(wf_buffer_string(&withheld_at));
     entry->mistaken = g_strdup(wf_buffer_string(&mistaken));
     wf_buffer_fini(&mistaken);
-    wf_buffer_fini(&held);
+    wf_buffer_fini(&withheld_at);
     wf_buffer_fini(&listed);
     wf_buffer_fini(&open_to);
 }
 
+/* Lists the associations whose erasure is done or, without `is_done`, still to come. */
 static char *list_erasures(const struct person_state *state, bool is_done)
 {
     GString *words = g_string_new(NULL);
@@ -207,7 +210,7 @@ bool person_entry_is_known_at(const struct person_entry *entry, const char *asso
 
 /* ---- who has or had an address ---- */
 
-static void free_address(void *address)
+static void wipe_and_free(void *address)
 {
     explicit_bzero(address, strlen(address));
     g_free(address);
@@ -219,11 +222,12 @@ static void add_address(GPtrArray *addresses, const char *email)
     if (lower[0] && !g_ptr_array_find_with_equal_func(addresses, lower, g_str_equal, NULL))
         g_ptr_array_add(addresses, lower);
     else
-        free_address(lower);
+        wipe_and_free(lower);
 }
 
 typedef GSList *filing_f(GSList *list, void *entry);
 
+/* Applies `change`, which adds or removes the entry, to the list under `key`. */
 static void file_under(GHashTable *table, const char *key, const struct person_entry *entry,
                        filing_f *change)
 {
@@ -362,6 +366,8 @@ static void keep_ended(struct wf_plan *plan, const char *id, const char *what,
                                                .value = {text->bytes, text->length}});
 }
 
+/* `texts` is two buffers, for the name and the address.  The index has only the members "name" and "email", so the
+ * length tells them apart. */
 static void take_ended(void *texts, struct wf_bytes member, struct wf_bytes value)
 {
     bool is_email = member.length == strlen("email");
@@ -387,8 +393,8 @@ static void free_ended(struct person_ended *ended)
 {
     if (!ended)
         return;
-    free_address(ended->name);
-    free_address(ended->email);
+    wipe_and_free(ended->name);
+    wipe_and_free(ended->email);
     g_free(ended->known_at);
     g_free(ended);
 }
@@ -422,6 +428,8 @@ GPtrArray *person_directory_joined(const struct intake *intake, const char *id,
 {
     GPtrArray *all = g_ptr_array_new();
     const struct person_entry *entry = person_directory_get(intake, id);
+    /* Collect the records that were joined into this one, breadth first, and then keep those that the association
+     * knew. */
     for (guint next = 0; entry; entry = next < all->len ? all->pdata[next++] : NULL) {
         for (char **other = entry->others; other && *other && all->len < JOINED_MAX; other++)
             g_ptr_array_add(all, (void *)person_directory_get(intake, *other));
@@ -484,9 +492,9 @@ void person_directory_search_ended(const struct intake *intake, const char *sear
 {
     struct ended_search following = {intake, association, found, context};
     g_autofree char *typed = g_strstrip(g_strdup(search));
-    struct person_entry *numbered = g_hash_table_lookup(intake->person->directory->entries, typed);
-    if (numbered && numbered->ended)
-        follow_ended(&following, numbered, WF_NAME_MATCHES);
+    struct person_entry *by_id = g_hash_table_lookup(intake->person->directory->entries, typed);
+    if (by_id && by_id->ended)
+        follow_ended(&following, by_id, WF_NAME_MATCHES);
     if (!strchr(typed, '@')) {
         (void)wf_names_search(intake->person->directory->ended_names, typed, follow_ended,
                               &following);
@@ -518,7 +526,7 @@ static void free_entry(void *item)
     g_strfreev(entry->others);
     g_strfreev(entry->postals);
     for (char **pair = entry->name_pairs; pair && *pair; pair++)
-        free_address(*pair);
+        wipe_and_free(*pair);
     g_free(entry->name_pairs);
     g_free(entry->endorsed_at);
     g_strfreev(entry->recognized);
@@ -528,7 +536,7 @@ static void free_entry(void *item)
 
 static void clear_former(void *former)
 {
-    free_address(((struct person_former *)former)->name);
+    wipe_and_free(((struct person_former *)former)->name);
 }
 
 static void add_former(struct person_directory *directory, struct person_entry *entry,
@@ -612,6 +620,8 @@ static void keep_sorted(GHashTable *lists, const struct person_entry *old,
     }
 }
 
+/* Adds or replaces the entry of the record that is in `directory->state`, and updates all indexes.  Takes ownership
+ * of `ended`, which is NULL unless the record was joined into another. */
 static void put_entry(const struct intake *intake, const struct wf_person_card *card,
                       struct wf_bytes profile, GPtrArray *addresses, struct person_ended *ended)
 {
@@ -689,7 +699,7 @@ static int take_person(struct intake *intake, const struct wf_load *load,
         person_doubts_note(intake, load->id, state);
         note_unopened(intake, load->id, card->is_damaged && !state->joined[0]);
     }
-    g_autoptr(GPtrArray) addresses = g_ptr_array_new_with_free_func(free_address);
+    g_autoptr(GPtrArray) addresses = g_ptr_array_new_with_free_func(wipe_and_free);
     add_address(addresses, card->email);
     if (card->email[0] && (state->addressed_at || state->joined[0]) &&
         read_earlier_addresses(intake, load->id, addresses, error))
@@ -701,6 +711,7 @@ static int take_person(struct intake *intake, const struct wf_load *load,
     struct person_ended *ended = state->joined[0] ? read_ended(intake, load->id, error) : NULL;
     if (ended)
         add_address(addresses, ended->email);
+    /* For a joined record, a NULL `ended` means that read_ended() failed. */
     if (ended || !state->joined[0])
         put_entry(intake, card, wf_buffer_bytes(&profile), addresses, ended);
     wf_buffer_wipe(&profile);
@@ -750,8 +761,8 @@ int person_directory_refresh(struct intake *intake, struct wf_error *error)
         directory->entries = g_hash_table_new_full(g_str_hash, g_str_equal, NULL, free_entry);
         directory->sorted = g_hash_table_new_full(g_str_hash, g_str_equal, g_free,
                                                   (GDestroyNotify)g_ptr_array_unref);
-        directory->addresses = g_hash_table_new_full(g_str_hash, g_str_equal, free_address, NULL);
-        directory->endorsed = g_hash_table_new_full(g_str_hash, g_str_equal, free_address, NULL);
+        directory->addresses = g_hash_table_new_full(g_str_hash, g_str_equal, wipe_and_free, NULL);
+        directory->endorsed = g_hash_table_new_full(g_str_hash, g_str_equal, wipe_and_free, NULL);
         directory->unopened = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
         directory->names = wf_names_create();
         directory->former_names = wf_names_create();
@@ -836,9 +847,11 @@ void person_directory_close(struct intake *intake)
 void person_directory_plan(struct wf_plan *plan, const char *id, const struct person_state *before,
                            const struct person_state *after)
 {
-    struct wf_buffer were = {0}, are = {0};
-    list_endorsers(before, &were);
-    list_endorsers(after, &are);
+    struct wf_buffer ties_before = {0}, ties_after = {0};
+    list_endorsers(before, &ties_before);
+    list_endorsers(after, &ties_after);
+    /* Mark the record only if something changed that the directory shows.  The fingerprints are appended to the
+     * lists of endorsers, so the last comparison covers both. */
     if (memcmp(before->recognitions, after->recognitions, sizeof after->recognitions) != 0 ||
         memcmp(&before->name, &after->name, sizeof after->name) != 0 ||
         memcmp(&before->email, &after->email, sizeof after->email) != 0 ||
@@ -847,7 +860,7 @@ void person_directory_plan(struct wf_plan *plan, const char *id, const struct pe
         strcmp(before->joined, after->joined) != 0 || before->death_count != after->death_count ||
         memcmp(before->contacts, after->contacts, sizeof after->contacts) != 0 ||
         before->other_count != after->other_count ||
-        strcmp(fingerprint_ties(before, &were), fingerprint_ties(after, &are)) != 0)
+        strcmp(fingerprint_ties(before, &ties_before), fingerprint_ties(after, &ties_after)) != 0)
         wf_mirror_touch(plan, &person_directory_source, id);
     keep_earlier_address(plan, id, before, after);
     if (after->joined[0] && !before->joined[0]) {
@@ -855,8 +868,8 @@ void person_directory_plan(struct wf_plan *plan, const char *id, const struct pe
         keep_ended(plan, id, "email", &before->email);
     }
     person_earlier_names_plan(plan, id, before, after);
-    wf_buffer_fini(&were);
-    wf_buffer_fini(&are);
+    wf_buffer_fini(&ties_before);
+    wf_buffer_fini(&ties_after);
 }
 
 /* ---- looking people up ---- */
@@ -934,9 +947,9 @@ void person_directory_search(const struct intake *intake, const char *search, wf
                              void *context)
 {
     char *typed = g_strstrip(g_strdup(search));
-    struct person_entry *numbered = g_hash_table_lookup(intake->person->directory->entries, typed);
-    if (numbered && wf_name_compare(typed, numbered->name) == WF_NAME_OTHER)
-        found(context, numbered, WF_NAME_MATCHES);
+    struct person_entry *by_id = g_hash_table_lookup(intake->person->directory->entries, typed);
+    if (by_id && wf_name_compare(typed, by_id->name) == WF_NAME_OTHER)
+        found(context, by_id, WF_NAME_MATCHES);
     if (strchr(typed, '@'))
         search_addresses(intake, typed, found, context);
     else
