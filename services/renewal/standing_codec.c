@@ -234,6 +234,7 @@ static void read_granted(struct wf_payload_reader *reader,
     event->grant.is_unlisted = from->is_unlisted;
     event->grant.is_start_assumed = from->endorsed_on_assumed;
     event->grant.is_return = from->is_return;
+    /* A transfer comes from a standing whose ID begins with another "<association>~". */
     event->grant.is_transfer =
         strcmp(event->meta.from.kind, event->meta.self.kind) == 0 &&
         strncmp(event->meta.from.id, event->meta.self.id, strlen(event->association) + 1) != 0;
@@ -292,6 +293,8 @@ int standing_decode(void *service, const ProtobufCMessage *payload, void *event,
     struct standing_event *standing = event;
     struct wf_payload_reader reader = {.error = error};
     read_self(&reader, standing);
+    /* The last `else` reads WF_MESSAGE_PERSON_ERASED, the only other message in
+     * standing_handlers. */
     if (standing->meta.message == WF_MESSAGE_ENDORSEMENT_GRANTED) {
         read_granted(&reader, (const Endorse__V1__EndorsementGranted *)payload, standing);
     } else if (standing->meta.message == WF_MESSAGE_STANDING_FACT) {

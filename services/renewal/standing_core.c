@@ -96,12 +96,12 @@ bool standing_is_unindexed(const struct standing *standing)
 
 /* Completes a renewal or a return that lacks nothing, and returns true if it did. A renewal that is
  * about to open is left to the tick that opens it. A lapse stays once the late period is over. */
-static bool completes(struct standing_work *work)
+static bool try_to_complete(struct standing_work *work)
 {
     const struct standing *after = work->after;
-    bool is_left = (after->phase == STANDING_CURRENT || after->phase == STANDING_LAPSED) &&
-                   standing_owed_due(work) == after->cycle.due;
-    if (is_left)
+    bool is_left_alone = (after->phase == STANDING_CURRENT || after->phase == STANDING_LAPSED) &&
+                         standing_owed_due(work) == after->cycle.due;
+    if (is_left_alone)
         return false;
     uint16_t reported = work->effects->reports;
     work->effects->reports = 0;
@@ -115,7 +115,8 @@ static bool completes(struct standing_work *work)
  * it completes whatever the current rules no longer hold up. */
 static struct wf_verdict standing_index(struct standing_work *work)
 {
-    return standing_is_unindexed(work->after) || completes(work) ? wf_applied() : wf_ignored();
+    return standing_is_unindexed(work->after) || try_to_complete(work) ? wf_applied()
+                                                                       : wf_ignored();
 }
 
 /* ---- the grid ---- */
@@ -191,7 +192,7 @@ static bool needs_policy(standing_rule_f *rule)
     return true;
 }
 
-static void edition_note(struct standing_work *work, const struct standing *before)
+static void note_edition(struct standing_work *work, const struct standing *before)
 {
     bool granted = work->event->kind == STANDING_ON_GRANTED;
     if (work->association == NULL || (!granted && before->cycle.due == 0))
@@ -234,10 +235,10 @@ static struct wf_verdict decide(struct standing_work *work, struct standing_even
         return standing_refuse(refusal);
     if (work->association != NULL)
         standing_price_stored(work);
-    bool is_moved = work->association != NULL && standing_realign_due_dates(work);
+    bool has_moved_due_dates = work->association != NULL && standing_realign_due_dates(work);
     standing_spend_notice(work);
     struct wf_verdict verdict = cells[event->kind][work->after->phase](work);
-    if (verdict.step == WF_IGNORED && is_moved && event->kind == STANDING_ON_TICK)
+    if (verdict.step == WF_IGNORED && has_moved_due_dates && event->kind == STANDING_ON_TICK)
         return wf_applied();
     /* Someone who has transferred or archived everything rests in LAPSED, but nothing of theirs has lapsed. */
     if (verdict.step == WF_REFUSED && verdict.reason == STANDING_BECAUSE_LAPSED &&
@@ -273,25 +274,27 @@ struct wf_verdict standing_step(const void *policy, const void *before, const vo
                                 wf_time now, void *after, void *effects)
 {
     const struct standing *was = before;
-    struct standing_event followed = *(const struct standing_event *)event;
-    const struct standing_event *what = &followed;
+    /* The rules read a copy of the event, because early_refusal() may rewrite it, as after a
+     * join. */
+    struct standing_event event_copy = *(const struct standing_event *)event;
+    const struct standing_event *step_event = &event_copy;
     struct standing next = *was;
     struct standing_effects done = {0};
     struct standing_work work = {.policy = policy,
-                                 .event = what,
+                                 .event = step_event,
                                  .now = now,
                                  .before = was,
                                  .after = &next,
                                  .effects = &done};
     if (was->person[0] == '\0') {
-        memcpy(next.association, what->association, sizeof next.association);
-        memcpy(next.person, what->person, sizeof next.person);
+        memcpy(next.association, step_event->association, sizeof next.association);
+        memcpy(next.person, step_event->person, sizeof next.person);
     }
     work.association = wf_policy_association(work.policy->book, next.association);
     work.today = work.association != NULL
                      ? wf_policy_local_date(work.policy->book, work.association, now)
                      : wf_time_to_utc_date(now);
-    struct wf_verdict verdict = decide(&work, &followed);
+    struct wf_verdict verdict = decide(&work, &event_copy);
     if (notes_refused_fee(&work, verdict))
         verdict = wf_applied();
     if (verdict.step != WF_APPLIED)
@@ -313,16 +316,16 @@ struct wf_verdict standing_step(const void *policy, const void *before, const vo
         next.phase_since = work.today;
     /* An unreleased import mutes letters, except for a transfer: the other association will write
      * to the person in any case. */
-    if (standing_is_unreleased(&next) && what->kind != STANDING_ON_TRANSFERRED)
+    if (standing_is_unreleased(&next) && step_event->kind != STANDING_ON_TRANSFERRED)
         done.mail_count = 0;
-    next.paper.parts |= (int32_t)standing_paper_part(&next, what);
+    next.paper.parts |= (int32_t)standing_paper_part(&next, step_event);
     standing_schedule_late_reminder(&work);
     standing_delay_or_cancel_letters(&work);
     standing_schedule_receipts(&work);
     standing_delay_missing_letter(&work);
     standing_note_letters(&work);
     standing_withdraw_outdated_letters(&work);
-    edition_note(&work, was);
+    note_edition(&work, was);
     note_behind(&work);
     *(struct standing *)after = next;
     *(struct standing_effects *)effects = done;

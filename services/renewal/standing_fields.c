@@ -376,9 +376,9 @@ static const struct record_words format_1[] = {
     RECORD_WORDS("a", activity, activity_words, &collections[2]),
 };
 
-/* Format 1 cleared the payments with each cycle.  Those still stored belong to the current
- * cycle, and earlier ones must not count again. */
-static void note_payments(struct standing *standing)
+/* Fills in the members that format 1 did not store. That format cleared the payments with each cycle, so those
+ * still stored belong to the current cycle, and earlier ones must not count again. */
+static void convert_format_1(struct standing *standing)
 {
     FOR_EACH (one, designations, standing) {
         one->active_since = one->status == STANDING_IS_ACTIVE ? one->since : one->endorsed_on;
@@ -409,7 +409,7 @@ static int read_fields(const struct wf_fields *fields, void *state, struct wf_er
         if (record_read_words(format_1, sizeof format_1 / sizeof format_1[0], fields, state,
                               error) != 0)
             return -1;
-        note_payments(state);
+        convert_format_1(state);
         return 0;
     }
     if (field == NULL)

@@ -83,7 +83,8 @@ static void report(const struct standing_case *at, const struct standing_event *
 
 /* Whether this step changed a designation's last day. Many rules move that day, so comparing it
  * here is safer than having each of them request a report. */
-static bool has_moved(const struct standing_case *at, const struct standing *before, int32_t index)
+static bool has_last_day_changed(const struct standing_case *at, const struct standing *before,
+                                 int32_t index)
 {
     struct standing_case earlier = {at->policy, at->association, before, at->today};
     return before->designations[index].status == STANDING_IS_ACTIVE &&
@@ -101,7 +102,7 @@ static void report_all(const struct standing_case *at, const struct standing *be
         report(at, event, __builtin_ctz(done->corrected), STANDING_LIKE(before, event), plan);
     for (int32_t i = 0; i < at->standing->designation_count; i++) {
         if ((done->corrected >> i & 1) == 0 &&
-            ((done->reports >> i & 1) != 0 || has_moved(at, before, i)))
+            ((done->reports >> i & 1) != 0 || has_last_day_changed(at, before, i)))
             report(at, event, i, NULL, plan);
     }
 }
@@ -116,11 +117,11 @@ bool standing_is_awaited(const struct standing_event *event)
 
 /* The portal hears of a fact that a rule refused, that changed nothing, or that is kept but not enough.  If it
  * awaits an answer, it also hears that the fact was applied. */
-static void tell_reason(const struct standing_case *at, const struct standing_event *event,
-                        uint16_t number, bool is_unchanged, struct wf_plan *plan)
+static void report_reason(const struct standing_case *at, const struct standing_event *event,
+                          uint16_t reason_index, bool is_unchanged, struct wf_plan *plan)
 {
-    const struct wf_reason *reason = &standing_machine.reasons[number];
-    bool is_applied = number == STANDING_BECAUSE_NONE;
+    const struct wf_reason *reason = &standing_machine.reasons[reason_index];
+    bool is_applied = reason_index == STANDING_BECAUSE_NONE;
     if (event->fact_event[0] == '\0' || (is_applied && !standing_is_awaited(event)))
         return;
     Endorse__V1__StandingFactRefused message = ENDORSE__V1__STANDING_FACT_REFUSED__INIT;
@@ -131,7 +132,7 @@ static void tell_reason(const struct standing_case *at, const struct standing_ev
     message.reason = (char *)(is_applied ? "" : reason->code);
     struct wf_buffer text = {0};
     wf_buffer_text(&text, reason->text);
-    if (number == STANDING_BECAUSE_ETHICS_VERSION)
+    if (reason_index == STANDING_BECAUSE_ETHICS_VERSION)
         standing_format_versions(at, &text);
     message.text = (char *)wf_buffer_string(&text);
     message.applied = is_applied;
@@ -149,8 +150,8 @@ static void tell_reason(const struct standing_case *at, const struct standing_ev
 }
 
 /* Sends intake a note about a renewal, and frees the JSON. NULL sends nothing. */
-static void note(const struct standing *standing, const char *about, char *data_json,
-                 struct wf_plan *plan)
+static void send_note(const struct standing *standing, const char *about, char *data_json,
+                      struct wf_plan *plan)
 {
     if (data_json == NULL)
         return;
@@ -164,8 +165,8 @@ static void note(const struct standing *standing, const char *about, char *data_
 }
 
 /* Reports each form that became received or accepted, whichever fact completed it. */
-static void tell_forms(const struct standing_case *at, const struct standing *before,
-                       struct wf_plan *plan)
+static void report_forms(const struct standing_case *at, const struct standing *before,
+                         struct wf_plan *plan)
 {
     const struct standing *after = at->standing;
     for (int32_t i = 0; i < before->designation_count; i++) {
@@ -176,13 +177,13 @@ static void tell_forms(const struct standing_case *at, const struct standing *be
         bool is_received = standing_form_of(at->policy, after, i) == STANDING_FORM_RECEIVED &&
                            standing_form_of(at->policy, before, i) != STANDING_FORM_RECEIVED;
         if (is_accepted || is_received)
-            note(after, "judged", standing_judged_note(*at, i, is_accepted), plan);
+            send_note(after, "judged", standing_judged_note(*at, i, is_accepted), plan);
     }
 }
 
 /* Reports that a renewal opened, also when a correction or an extension reopens it. */
-static void tell_opening(const struct standing_case *at, const struct standing *before,
-                         struct wf_plan *plan)
+static void report_opening(const struct standing_case *at, const struct standing *before,
+                           struct wf_plan *plan)
 {
     const struct standing *after = at->standing;
     bool was_open = before->phase == STANDING_OPEN && before->cycle.due == after->cycle.due;
@@ -191,13 +192,17 @@ static void tell_opening(const struct standing_case *at, const struct standing *
     for (int32_t i = 0; i < after->designation_count; i++) {
         const struct standing_designation *one = &after->designations[i];
         if (standing_is_due(one, after->cycle.due))
-            note(after, "opened", standing_opened_note(at, i), plan);
+            send_note(after, "opened", standing_opened_note(at, i), plan);
     }
 }
 
-/* Grants each moved designation to the other standing, with its original dates. */
-static void move_away(const struct standing_case *at, const struct standing *before,
-                      const struct standing_event *event, uint16_t moves, struct wf_plan *plan)
+/* Sends each designation in `moves` to another standing as a grant, with its original dates. There are three
+ * cases:
+ *   is_joined  this record has ended, and forwards a grant to the record that continues
+ *   is_undo    a transfer goes back; with `keeps_own`, this association's own designation stays active here
+ *   neither    an ordinary transfer to another association */
+static void send_grants(const struct standing_case *at, const struct standing *before,
+                        const struct standing_event *event, uint16_t moves, struct wf_plan *plan)
 {
     static const struct standing_grant no_grant;
     const struct standing *after = at->standing;
@@ -211,13 +216,13 @@ static void move_away(const struct standing_case *at, const struct standing *bef
     for (int32_t i = 0; i < after->designation_count; i++) {
         const struct standing_designation *was = &before->designations[i];
         bool is_undo = standing_goes_back(event, was, at->today);
-        bool stays = is_undo && was->moved.found == STANDING_IS_ACTIVE;
+        bool keeps_own = is_undo && was->moved.found == STANDING_IS_ACTIVE;
         const struct standing_designation *one = is_undo ? was : &after->designations[i];
         if ((moves >> i & 1) == 0)
             continue;
         wf_date due = is_joined ? one->term.due : standing_due_taken_along(at->association, was);
         /* The first association still has its due date. Only a renewal made here replaces it. */
-        if (is_undo && (stays || was->last.renewal_on == 0))
+        if (is_undo && (keeps_own || was->last.renewal_on == 0))
             due = 0;
         Endorse__V1__EndorsementGranted message = ENDORSE__V1__ENDORSEMENT_GRANTED__INIT;
         message.association = (char *)association;
@@ -233,23 +238,24 @@ static void move_away(const struct standing_case *at, const struct standing *bef
         message.undoes_transfer = is_undo;
         message.is_unlisted = before->is_unlisted || grant->is_unlisted;
         message.due_before_on = DATE_TEXT(is_undo && due == 0 ? was->term.brought : 0);
-        wf_date moved = 0, extended = 0;
+        wf_date transferred_on = 0, extended_until = 0;
         if (!is_joined && !is_undo && one->moved.on != 0) {
             message.transferred_from = (char *)after->association;
-            moved = MAX(one->since, one->active_since);
-            extended = standing_valid_until(before, i) > one->left.due
-                           ? standing_valid_until(before, i)
-                           : 0;
+            transferred_on = MAX(one->since, one->active_since);
+            extended_until = standing_valid_until(before, i) > one->left.due
+                                 ? standing_valid_until(before, i)
+                                 : 0;
         }
         /* A joined record forwards what a transfer brought. The receiver tells that from an
          * approval by `transferred_on` or `active_since_on`, so one of them must be set. */
-        bool is_its_event = IS_SAME_KIND(one, event);
-        if (is_joined && grant->active_since == 0 && !(is_its_event && standing_is_approval(event)))
-            moved = at->today;
-        message.transferred_on = DATE_TEXT(moved);
-        message.active_since_on = DATE_TEXT(is_joined ? grant->active_since
-                                            : stays   ? 0
-                                                      : was->since);
+        bool is_named_by_event = IS_SAME_KIND(one, event);
+        if (is_joined && grant->active_since == 0 &&
+            !(is_named_by_event && standing_is_approval(event)))
+            transferred_on = at->today;
+        message.transferred_on = DATE_TEXT(transferred_on);
+        message.active_since_on = DATE_TEXT(is_joined   ? grant->active_since
+                                            : keeps_own ? 0
+                                                        : was->since);
         message.began_earlier = is_joined ? grant->began_earlier : one->began_earlier;
         message.gives_rsc = is_joined ? grant->gives_rsc : before->gives_rsc;
         if (!is_joined && mover_of(event)[0] != '\0') {
@@ -257,9 +263,9 @@ static void move_away(const struct standing_case *at, const struct standing *bef
             message.is_audited = before->audit >= STANDING_AUDIT_ASKED && after->cycle.due == 0;
         }
         if (is_joined && before->cycle.due == due)
-            extended = before->cycle.extended_until;
-        message.extended_until_on = DATE_TEXT(extended);
-        if (is_its_event) {
+            extended_until = before->cycle.extended_until;
+        message.extended_until_on = DATE_TEXT(extended_until);
+        if (is_named_by_event) {
             message.asked = grant->asked;
             message.needs_statement = grant->needs_statement;
             message.is_return = grant->is_return;
@@ -319,7 +325,7 @@ static void pass_on_withdrawal(const struct standing *standing, const struct sta
 
 /* ---- the plan ---- */
 
-static void record(struct wf_plan *plan, Endorse__V1__Judgement *judgement)
+static void journal_judgement(struct wf_plan *plan, Endorse__V1__Judgement *judgement)
 {
     if (judgement != NULL)
         wf_plan_judgement(plan, &judgement->base);
@@ -337,32 +343,32 @@ int standing_plan(void *service, const void *before, const void *event, struct w
     const struct standing *standing = is_applied ? after : before;
     struct standing_case at = standing_case_at(policy, standing, wf_plan_now(plan));
     if (!is_applied || done->reason != STANDING_BECAUSE_UNCHANGED)
-        record(plan, standing_judge_event(policy, before, event, is_applied ? after : NULL,
-                                          wf_plan_now(plan)));
+        journal_judgement(plan, standing_judge_event(policy, before, event,
+                                                     is_applied ? after : NULL, wf_plan_now(plan)));
     /* The grant is parked, so an operator hears of it and can retry it once the policy is there. */
-    const struct standing_event *what = event;
-    if (!is_applied && what->kind == STANDING_ON_GRANTED && what->grant.asked != 0 &&
+    const struct standing_event *step_event = event;
+    if (!is_applied && step_event->kind == STANDING_ON_GRANTED && step_event->grant.asked != 0 &&
         verdict.reason == STANDING_BECAUSE_ASSOCIATION_UNKNOWN)
         return wf_fail(error, WF_BROKEN, "no policy for %s, which grants an endorsement",
-                       what->association);
+                       step_event->association);
     if (!is_applied) {
-        tell_reason(&at, event, verdict.reason, false, plan);
+        report_reason(&at, event, verdict.reason, /* is_unchanged */ false, plan);
         standing_notify_applications(&at, before, event, verdict, plan);
         return 0;
     }
-    if (what->kind == STANDING_ON_ERASED)
+    if (step_event->kind == STANDING_ON_ERASED)
         wf_plan_erase(plan);
     report_all(&at, before, event, done, plan);
-    move_away(&at, before, event, done->moves, plan);
+    send_grants(&at, before, event, done->moves, plan);
     if (done->hands_on)
-        hand_on(before, what, standing, plan);
-    if (standing_passes_on(standing, what))
-        pass_on_withdrawal(standing, what, plan);
-    tell_opening(&at, before, plan);
-    tell_forms(&at, before, plan);
-    tell_reason(&at, event, done->reason, done->reported_unchanged, plan);
+        hand_on(before, step_event, standing, plan);
+    if (standing_passes_on(standing, step_event))
+        pass_on_withdrawal(standing, step_event, plan);
+    report_opening(&at, before, plan);
+    report_forms(&at, before, plan);
+    report_reason(&at, event, done->reason, done->reported_unchanged, plan);
     if (done->audit_changed)
-        note(standing, "audit", standing_audit_note(standing, event, done), plan);
+        send_note(standing, "audit", standing_audit_note(standing, event, done), plan);
     for (int32_t i = 0; i < done->mail_count; i++)
         standing_letter(&at, event, done, i, plan);
     standing_notify_applications(&at, before, event, verdict, plan);
@@ -374,7 +380,7 @@ int standing_plan(void *service, const void *before, const void *event, struct w
     roster_plan(plan, event, before, standing);
     figures_plan(plan, event, before, &at);
     standing_log_plan(&at, before, event, done, plan);
-    standing_mail_facts(&at, before, done, what->meta.self.id, plan);
+    standing_mail_facts(&at, before, done, step_event->meta.self.id, plan);
     if (done->edition[0] != '\0')
         wf_plan_edition(plan, done->edition);
     return 0;

@@ -1,6 +1,6 @@
 /* Adds an endorsement (a designation) to a standing. A grant comes from an approved application, from a transfer or its
  * Undo, or from a record of the same person that was joined into this one. standing_grant(), at the end, tells the
- * cases apart. If the designation is not active here, hold() begins it anew, or undo_move() restores it as it was
+ * cases apart. If the designation is not active here, activate() begins it anew, or undo_move() restores it as it was
  * before a transfer. If it is active, a second approval is noted in `also`, and another standing's grant can bring an
  * earlier start or a later due date. See docs/grants.md, "A grant". */
 #include "standing_rules.h"
@@ -18,7 +18,7 @@ static wf_date first_due(const struct wf_association *association, wf_date appli
     return due;
 }
 
-static void application_note(struct standing_designation *designation,
+static void note_application(struct standing_designation *designation,
                              const struct standing_event *event)
 {
     memcpy(designation->application, event->grant.application, sizeof designation->application);
@@ -35,10 +35,10 @@ static void note_arrival(const struct standing_work *work, struct standing_desig
     one->moved.found = STANDING_IS_NOTHING;
 }
 
-/* A returning person keeps their original dates, so the rules for a first renewal do not apply
- * again. */
-static void come_back(struct standing_work *work, struct standing_designation *one,
-                      const struct standing_designation *was)
+/* Sets the dates of a designation that an application reinstates, and notifies the person unless they are
+ * sanctioned. It keeps the original dates of `was`, so the rules for a first renewal do not apply again. */
+static void apply_return(struct standing_work *work, struct standing_designation *one,
+                         const struct standing_designation *was)
 {
     wf_date on = work->event->grant.endorsed_on;
     wf_date due = standing_return_due(work, on < work->today ? on : work->today);
@@ -57,8 +57,8 @@ static void come_back(struct standing_work *work, struct standing_designation *o
     mail->due = due;
 }
 
-static void begin(struct standing_designation *one, const struct standing_event *event,
-                  wf_date since)
+static void reset_to_grant(struct standing_designation *one, const struct standing_event *event,
+                           wf_date since)
 {
     *one = (struct standing_designation){.category = event->category, .age_line = event->age_line};
     one->status = STANDING_IS_ACTIVE;
@@ -68,15 +68,17 @@ static void begin(struct standing_designation *one, const struct standing_event 
     one->assumed_start = event->grant.is_start_assumed ? event->grant.endorsed_on : 0;
 }
 
-/* Makes the designation active with the dates of the grant, or sanctioned if a sanction is in force. */
-static void hold(struct standing_work *work, struct standing_designation *one)
+/* Overwrites the designation with the dates of the grant, and makes it active, or sanctioned if a sanction is in
+ * force. The due date is the policy's first one, or `renewed_until` if that is later. `due_before`, a transfer
+ * that comes back, and a return can each replace that date, in this order. */
+static void activate(struct standing_work *work, struct standing_designation *one)
 {
     const struct standing_event *event = work->event;
     const struct standing_designation was = *one;
     bool is_sanctioned = work->after->phase == STANDING_SANCTIONED;
     wf_date since =
         event->grant.active_since != 0 ? event->grant.active_since : event->grant.endorsed_on;
-    begin(one, event, since);
+    reset_to_grant(one, event, since);
     one->status_over = was.status;
     one->since_over = was.since;
     one->term.due = first_due(work->association, event->grant.applied_on, event->grant.endorsed_on,
@@ -95,6 +97,7 @@ static void hold(struct standing_work *work, struct standing_designation *one)
     one->term.hours_from = standing_hours_begin(work, one->term.due);
     if (event->grant.from_association[0] != '\0')
         note_arrival(work, one);
+    /* Keep what the designation was here, so that the Undo of a transfer can restore it. */
     if (standing_replaced(work->after, one) != NULL && !standing_is_moving_back(work, &was))
         standing_keep_own(work, one, &was);
     if (was.left.due == one->term.due &&
@@ -110,12 +113,14 @@ static void hold(struct standing_work *work, struct standing_designation *one)
         one->status_over = was.status_over;
         one->since_over = was.since_over;
     }
+    /* A return with no earlier designation on record has only its own dates, so it serves as its
+     * own `was`. */
     one->began_earlier = event->grant.is_return && was.status == STANDING_IS_NOTHING &&
                          work->after->joined_to[0] == '\0';
     if (one->began_earlier)
-        come_back(work, one, one);
+        apply_return(work, one, one);
     else if (event->grant.is_return && was.endorsed_on != 0)
-        come_back(work, one, &was);
+        apply_return(work, one, &was);
     one->began_earlier |= event->grant.began_earlier;
     if (is_sanctioned) {
         one->sanctioned_on = since;
@@ -123,9 +128,10 @@ static void hold(struct standing_work *work, struct standing_designation *one)
         if (was.status != STANDING_IS_SANCTIONED)
             standing_notify_sanctioned(work, one);
     }
-    application_note(one, event);
+    note_application(one, event);
 }
 
+/* Begins a new term with a due date that another standing gave, and forgets the last term. */
 static void bring_due(const struct standing_work *work, struct standing_designation *one,
                       wf_date due)
 {
@@ -158,13 +164,13 @@ static struct wf_verdict keep_older(struct standing_work *work, struct standing_
     if (!is_older && !is_longer)
         return wf_ignored();
     if (is_older) {
-        if (event->grant.active_since ==
-            0) /* a transfer does not change how long it was active here */
+        /* A transfer sets `grant.active_since`, and does not change how long it was active here. */
+        if (event->grant.active_since == 0)
             one->since = one->active_since = event->grant.endorsed_on;
         one->endorsed_on = event->grant.endorsed_on;
         one->applied_on = event->grant.applied_on;
         one->began_earlier = event->grant.began_earlier;
-        application_note(one, event);
+        note_application(one, event);
     }
     (void)take_due(work, one, event->grant.renewed_until);
     standing_report(work, one);
@@ -242,7 +248,7 @@ static void approve_again(struct standing_work *work, struct standing_designatio
     memset(&own.moved, 0, sizeof own.moved);
     own.term = standing_first_term(work, first_due(work->association, event->grant.applied_on,
                                                    event->grant.endorsed_on, work->today));
-    application_note(&own, event);
+    note_application(&own, event);
     standing_keep_own(work, one, &own);
     one->also.on = event->grant.endorsed_on;
     one->also.applied_on = event->grant.applied_on;
@@ -283,23 +289,26 @@ struct wf_verdict standing_grant(struct standing_work *work)
         return wf_ignored();
     after->gives_rsc |= event->grant.gives_rsc;
     if (one != NULL && one->status == STANDING_IS_ACTIVE) {
-        bool audits = take_audit(work);
+        bool has_opened_audit = take_audit(work);
         if (event->grant.from_association[0] != '\0') {
             transfer_in_when_active(work, one);
             return wf_applied();
         }
+        /* The grant is a repeat. It still applies if its application awaits an answer (`asked`). */
         if (strcmp(one->application, event->grant.application) == 0)
-            return event->grant.asked != 0 || audits ? wf_applied() : wf_ignored();
+            return event->grant.asked != 0 || has_opened_audit ? wf_applied() : wf_ignored();
         if (standing_is_approval(event)) {
             approve_again(work, one);
             return wf_applied();
         }
         /* A record that has ended passes on what a transfer brought it. */
         struct wf_verdict verdict = keep_older(work, one);
-        return take_extension(work, one) || audits ? wf_applied() : verdict;
+        return take_extension(work, one) || has_opened_audit ? wf_applied() : verdict;
     }
     if (one == NULL)
         one = &after->designations[after->designation_count++];
+    /* From here on, the designation is new or inactive. `left.due` is set if it once left by a
+     * transfer. */
     bool is_moving_back =
         one->left.due != 0 && (event->is_undone || one->endorsed_on == event->grant.endorsed_on);
     bool is_undo = standing_undoes_move(event, one, work->today);
@@ -308,7 +317,7 @@ struct wf_verdict standing_grant(struct standing_work *work)
     if (is_undo && after->phase != STANDING_SANCTIONED)
         undo_move(work, one);
     else
-        hold(work, one);
+        activate(work, one);
     standing_report(work, one);
     if (after->joined_to[0] != '\0') {
         standing_hand_on(work);
@@ -320,6 +329,7 @@ struct wf_verdict standing_grant(struct standing_work *work)
     standing_cycle_settle(work);
     if (is_moving_back)
         standing_restore_aside(work);
+    /* Give time to renew after a transfer. After a slip, the cycle only resumes. */
     if (event->grant.is_transfer && one->term.due == after->cycle.due)
         (work->is_slip ? standing_resume_cycle : standing_give_time)(work, work->today);
     (void)take_extension(work, one);

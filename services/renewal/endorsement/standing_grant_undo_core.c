@@ -82,6 +82,9 @@ void standing_keep_way_back(struct standing *standing)
                                                 standing->return_on};
 }
 
+/* Restores what `before_grant` saved, if nothing is active and the person is inactive since the same day as
+ * before the grant. If this step ended the cycle, the way back goes to the standing. Otherwise it goes to
+ * `later`, the sanction that came after the grant, whose Undo restores it. `later` may be NULL. */
 void standing_restore_before_grant(struct standing_work *work, struct standing_sanction *later)
 {
     struct standing *after = work->after;
@@ -103,7 +106,8 @@ void standing_restore_before_grant(struct standing_work *work, struct standing_s
     memset(&after->before_grant, 0, sizeof after->before_grant);
 }
 
-/* Withdraws one of two approvals. The designation rests on the other, and keeps its due date. */
+/* Withdraws one of two approvals. If it is the first, the designation takes its start and its application from
+ * the second (`also`). The due date stays in either case. */
 static struct wf_verdict withdraw_one_of_two(struct standing_work *work,
                                              struct standing_designation *one)
 {
@@ -140,9 +144,13 @@ struct wf_verdict standing_withdraw_grant(struct standing_work *work)
         return withdraw_one_of_two(work, one);
     if (one == NULL || one->status == STANDING_IS_NOTHING || one->active_since != endorsed_on)
         return wf_ignored();
+    /* Go back to what the grant replaced: the saved copy if there is one, or else only
+     * `status_over` and `since_over`. */
     struct standing_designation replaced = standing_take_replaced(work->after, one);
-    bool is_kept = replaced.status != STANDING_IS_NOTHING && replaced.status == one->status_over;
-    wf_date sanctioned_on = is_kept || work->after->before_grant.is_kept ? one->sanctioned_on : 0;
+    bool has_saved_copy =
+        replaced.status != STANDING_IS_NOTHING && replaced.status == one->status_over;
+    wf_date sanctioned_on =
+        has_saved_copy || work->after->before_grant.is_kept ? one->sanctioned_on : 0;
     one->status = one->status_over;
     one->since = one->since_over != 0 ? one->since_over : one->since;
     one->status_over = STANDING_IS_NOTHING;
@@ -151,7 +159,7 @@ struct wf_verdict standing_withdraw_grant(struct standing_work *work)
     one->overdue = false;
     memset(&one->ended, 0, sizeof one->ended);
     one->granted = (struct standing_granted){0};
-    if (is_kept)
+    if (has_saved_copy)
         memcpy(one, &replaced, sizeof *one);
     struct standing_sanction *later = standing_sanction_instead(work->after, one, sanctioned_on);
     standing_report(work, one);

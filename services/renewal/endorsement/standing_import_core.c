@@ -30,7 +30,11 @@ bool standing_is_assumed_start(const struct standing_designation *one, wf_date d
     return day != 0 && day == one->assumed_start;
 }
 
-static bool is_same(const struct standing_designation *one, const struct standing_event *event)
+/* Whether the event lists the designation just as it was imported before: with the same start, status, and due
+ * date. A due date that was renewed since still matches. Before the release, another end of a leave is a
+ * correction. */
+static bool repeats_import(const struct standing_designation *one,
+                           const struct standing_event *event)
 {
     bool has_same_due =
         event->import.renewed_until == 0
@@ -60,8 +64,8 @@ static enum standing_reason leave_refusal(const struct standing_work *work)
                                                            : STANDING_BECAUSE_NONE;
 }
 
-static enum standing_reason refusal(const struct standing_work *work,
-                                    const struct standing_designation *one)
+static enum standing_reason import_refusal(const struct standing_work *work,
+                                           const struct standing_designation *one)
 {
     const struct standing_event *event = work->event;
     if (one != NULL && one->status != STANDING_IS_NOTHING && !one->unreleased)
@@ -135,11 +139,11 @@ static uint32_t hash_of_shared_facts(const struct standing *standing)
     const int32_t facts[] = {standing->return_on,       cycle->ethics_on,
                              cycle->no_sanction_on,     cycle->undo.is_possible,
                              standing->exception_count, has_paid ? standing->payment_count : 0};
-    uint32_t mark = 0;
+    uint32_t hash = 0;
     for (size_t i = 0; i < sizeof facts / sizeof facts[0]; i++)
-        mark = mark * 65599 + (uint32_t)facts[i];
+        hash = hash * 65599 + (uint32_t)facts[i];
     /* An audit that staff started inverts the hash, so that hashes already stored stay valid. */
-    return standing->ordered.is_so ? ~mark : mark;
+    return standing->ordered.is_so ? ~hash : hash;
 }
 
 bool standing_is_of_season(const struct wf_association *association, wf_date due,
@@ -159,13 +163,14 @@ static wf_date renewed_before(const struct standing_work *work,
     wf_date due = one->term.hours_from - 1;
     const struct wf_edition *edition = standing_edition(work->association, due);
     bool is_of_season = standing_is_of_season(work->association, due, work->today);
-    unsigned free = wf_policy_first_free(edition, one->applied_on, one->endorsed_on, due);
+    unsigned exemptions = wf_policy_first_free(edition, one->applied_on, one->endorsed_on, due);
     bool was_owed = wf_policy_first_due(edition, one->applied_on, one->endorsed_on) <= due &&
-                    (free & WF_NEED_SUBMISSION) == 0;
+                    (exemptions & WF_NEED_SUBMISSION) == 0;
     return is_of_season && was_owed ? due : 0;
 }
 
-/* The imported "renewed until" date overrides the rules. */
+/* Stores one imported endorsement. Its "renewed until" date becomes the due date, whatever the policy would
+ * give. An `import.status` of 0 (STANDING_IS_NOTHING) means that the endorsement is active. */
 struct wf_verdict standing_import(struct standing_work *work)
 {
     const struct standing_event *event = work->event;
@@ -174,9 +179,9 @@ struct wf_verdict standing_import(struct standing_work *work)
     bool unlists = event->import.is_unlisted && !after->is_unlisted;
     if (unlists)
         standing_unlist(after, true);
-    if (one != NULL && one->status != STANDING_IS_NOTHING && is_same(one, event))
+    if (one != NULL && one->status != STANDING_IS_NOTHING && repeats_import(one, event))
         return unlists ? wf_applied() : wf_ignored();
-    enum standing_reason reason = refusal(work, one);
+    enum standing_reason reason = import_refusal(work, one);
     if (reason != STANDING_BECAUSE_NONE)
         return standing_refuse(reason);
     if (one == NULL)
@@ -231,10 +236,10 @@ static void give_release_time(struct standing_work *work)
 {
     struct standing *after = work->after;
     const struct standing_cycle was = after->cycle;
-    bool is_owed =
+    bool always_gets_time =
         after->phase == STANDING_CURRENT ||
         ANY(one, designations, after, is_of_import(work, one) && standing_is_open(one, was.due));
-    if (was.due == 0 || (!is_owed && work->today <= standing_renew_by(work)))
+    if (was.due == 0 || (!always_gets_time && work->today <= standing_renew_by(work)))
         return;
     standing_give_time(work, work->today);
     const struct standing_released gave = {.due = was.due,
@@ -295,53 +300,54 @@ static void give_leave_time(struct standing_work *work, unsigned released)
 struct wf_verdict standing_release(struct standing_work *work)
 {
     struct standing *after = work->after;
-    unsigned its = THOSE(one, after, is_of_import(work, one));
-    if (its == 0)
+    unsigned imported = THOSE(one, after, is_of_import(work, one));
+    if (imported == 0)
         return standing_refuse(STANDING_BECAUSE_IMPORT_UNKNOWN);
-    if ((its & THOSE(one, after, one->unreleased)) == 0)
+    if ((imported & THOSE(one, after, one->unreleased)) == 0)
         return wf_ignored();
-    FOR_EACH_OF (one, after, its) {
+    FOR_EACH_OF (one, after, imported) {
         if (one->unreleased && after->phase == STANDING_SANCTIONED && !one->imported_as)
             standing_notify_sanctioned(work, one);
         one->unreleased = false;
     }
-    give_leave_time(work, its);
+    give_leave_time(work, imported);
     give_release_time(work);
     standing_try(work);
     return wf_applied();
 }
 
-static bool is_changed(const struct standing *standing, const struct standing_designation *one)
+static bool has_changed_since_import(const struct standing *standing,
+                                     const struct standing_designation *one)
 {
     uint32_t facts = hash_of_shared_facts(standing);
-    bool is_as_it_came =
+    bool has_imported_status =
         one->status == (one->imported_as ? one->imported_as : STANDING_IS_ACTIVE) ||
         (one->status == one->imported_into && one->moved.on == 0);
     if (one->status == STANDING_IS_NOTHING) /* it was removed as a mistake */
         return false;
-    return !is_as_it_came || one->term.renewal_on != 0 || one->last.renewal_on != 0 ||
+    return !has_imported_status || one->term.renewal_on != 0 || one->last.renewal_on != 0 ||
            one->granted.category != 0 || (facts != 0 && facts != one->imported_beside);
 }
 
 struct wf_verdict standing_withdraw_import(struct standing_work *work)
 {
     struct standing *after = work->after;
-    bool is_known = false;
+    bool has_found_import = false;
     FOR_EACH (one, designations, after) {
         if (!is_of_import(work, one))
             continue;
         if (work->today > one->imported_on + STANDING_UNDO_DAYS)
             return standing_refuse(STANDING_BECAUSE_IMPORT_SETTLED);
-        if (!is_known)
+        if (!has_found_import)
             take_release_time(work, &one->released);
         /* A transferred designation would stay on the other association's registry. */
         if (one->also.on != 0 || standing_has_moved(one) ||
-            (work->event->import.spares_changed && is_changed(after, one)))
+            (work->event->import.spares_changed && has_changed_since_import(after, one)))
             return standing_refuse(STANDING_BECAUSE_IMPORT_CHANGED);
-        is_known = true;
+        has_found_import = true;
         standing_vacate(work, one);
     }
-    if (!is_known)
+    if (!has_found_import)
         return standing_refuse(STANDING_BECAUSE_IMPORT_UNKNOWN);
     standing_recompute_phase(work);
     if (after->is_unlisted_by_import && standing_with_status(after, ~STANDING_BIT(NOTHING)) == 0)

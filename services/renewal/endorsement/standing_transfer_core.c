@@ -9,8 +9,9 @@
 
 #include <string.h>
 
-/* The new association sets its own date for a first renewal with exemptions. A later date that came
- * only from moving here stays here, or a move to a longer cycle and back would skip renewals. */
+/* The due date that a transfer sends along, or 0 if the new association is to set its own, as for a first
+ * renewal with exemptions. If the term came with a transfer, this is the date that it brought, and not a later
+ * one that it got here. Otherwise a move to a longer cycle and back would skip renewals. */
 wf_date standing_due_taken_along(const struct wf_association *association,
                                  const struct standing_designation *one)
 {
@@ -46,8 +47,9 @@ static bool is_renamed(const struct standing_designation *one)
     return one->moved.category != 0 && !IS_SAME_KIND(&one->moved, one);
 }
 
-/* If this association had granted the same endorsement itself, only a transfer that is marked as a
- * mistake is an Undo. Any other is a real move, and takes that endorsement along. */
+/* Whether this transfer undoes the designation's recent arrival, by sending it back where it came from. If this
+ * association had the same endorsement active itself, only a transfer that is marked as a mistake is an Undo.
+ * Any other is a real move, and takes that endorsement along. */
 bool standing_goes_back(const struct standing_event *event, const struct standing_designation *one,
                         wf_date today)
 {
@@ -56,7 +58,8 @@ bool standing_goes_back(const struct standing_event *event, const struct standin
            !is_renamed(one) && (event->is_undone || one->moved.found != STANDING_IS_ACTIVE);
 }
 
-/* Allows one more day, because the sender's time zone may be a day behind. */
+/* Whether this grant undoes the designation's recent transfer away. The limit is one day longer than the
+ * sender's, because the sender's time zone may be a day behind. */
 bool standing_undoes_move(const struct standing_event *event,
                           const struct standing_designation *one, wf_date today)
 {
@@ -88,6 +91,8 @@ void standing_join_transfers(struct standing_work *work)
         struct standing_designation *one = &work->after->designations[i];
         const struct standing_designation *both[] = {STANDING_LIKE(records[0], one),
                                                      STANDING_LIKE(records[1], one)};
+        /* `side` indexes the record in which the designation has just arrived: 0 for this one,
+         * or else 1 for the one that ended. */
         bool side = both[0] == NULL || !has_just_arrived(both[0], work->today);
         const struct standing_designation *arrival = both[side], *other = both[!side];
         if (arrival == NULL || !has_just_arrived(arrival, work->today))
@@ -124,6 +129,7 @@ static void resume_local_designation(struct standing_work *work, struct standing
     one->moved = own->moved;
     if (own->moved.found != STANDING_IS_NOTHING)
         memset(&one->moved, 0, sizeof one->moved);
+    /* Take back a later due date, unless a renewal on record here has met the own one. */
     if (one->term.due > own->term.due && one->last.due < own->term.due) {
         one->term = own->term;
         one->last = own->last;
@@ -146,7 +152,7 @@ static void go_back_to(const struct standing_work *work, struct standing_designa
 /* ---- leaving ---- */
 
 /* Sends a designation away. Returns true if an Undo put the association's own one in its place. */
-static bool leave(struct standing_work *work, struct standing_designation *one, wf_date since)
+static bool send_away(struct standing_work *work, struct standing_designation *one, wf_date since)
 {
     bool is_undo = standing_goes_back(work->event, one, work->today);
     if (is_undo && one->moved.found != STANDING_IS_NOTHING &&
@@ -177,7 +183,7 @@ static bool leave(struct standing_work *work, struct standing_designation *one, 
 }
 
 /* Whether any active designation would really move, and not just go back by an Undo. */
-static bool moves_on(const struct standing_work *work)
+static bool has_real_move(const struct standing_work *work)
 {
     return !work->event->is_undone && ANY(one, designations, work->after,
                                           one->status == STANDING_IS_ACTIVE &&
@@ -208,7 +214,7 @@ struct wf_verdict standing_move_away(struct standing_work *work)
         return standing_refuse(STANDING_BECAUSE_DATE_IMPLAUSIBLE);
     /* After the due date, only an Undo is allowed: any other move would skip that renewal. */
     if (work->today > standing_in_time_until(work, after->cycle.due) ||
-        (work->today > after->cycle.due && moves_on(work)))
+        (work->today > after->cycle.due && has_real_move(work)))
         return standing_refuse(STANDING_BECAUSE_OVERDUE);
     /* Staff must settle an audit first. A portal need not, and the audit then moves along. */
     if (after->audit >= STANDING_AUDIT_ASKED && wf_is_staff(event->transfer.mover))
@@ -220,13 +226,15 @@ struct wf_verdict standing_move_away(struct standing_work *work)
     unsigned moves = 0;
     bool is_own_back = false;
     FOR_EACH (one, designations, after) {
+        /* An Undo moves only what goes back. Any other transfer moves each active designation
+         * that the target offers. */
         if (event->is_undone ? !standing_goes_back(event, one, work->today)
                              : one->status != STANDING_IS_ACTIVE ||
                                    !wf_policy_offers(edition, one->category, one->age_line))
             continue;
         if (since < one->endorsed_on && wf_is_staff(event->transfer.mover))
             return standing_refuse(STANDING_BECAUSE_ENDS_BEFORE_START);
-        is_own_back |= leave(work, one, since);
+        is_own_back |= send_away(work, one, since);
         standing_report(work, one);
         moves |= standing_bit(after, one);
     }

@@ -11,39 +11,40 @@
 
 /* ---- what a renewal costs ---- */
 
-/* A renewal keeps the fees of the day it opened.  Where there is no window, a form can open it early. */
+/* The case by which the fees of the renewal due on `due` are looked up. A renewal keeps the fees of the day it
+ * opened (`began`). Where there is no window, an earlier form opens it. */
 static struct wf_fee_case fee_case(const struct standing_work *work, wf_date due)
 {
     const struct wf_edition *edition = standing_edition(work->association, due);
     /* A view may have no date. Use the due date then, or fees set in the workspace are missed. */
-    struct wf_fee_case at = {&work->association->fees, edition, wf_fee_cycle_begins(edition, due),
-                             work->today != 0 ? work->today : due};
+    struct wf_fee_case fees = {&work->association->fees, edition, wf_fee_cycle_begins(edition, due),
+                               work->today != 0 ? work->today : due};
     FOR_EACH (one, designations, work->after) {
         const struct standing_term *term = one->term.due == due ? &one->term : &one->last;
-        if (term->due == due && term->renewal_on != 0 && standing_form_day(term) < at.began)
-            at.began = standing_form_day(term);
+        if (term->due == due && term->renewal_on != 0 && standing_form_day(term) < fees.began)
+            fees.began = standing_form_day(term);
     }
-    return at;
+    return fees;
 }
 
 int64_t standing_late_fee(const struct standing_work *work, wf_date due)
 {
-    struct wf_fee_case at = fee_case(work, due);
-    return wf_fee_of(&at, WF_FEE_LATE, 0).minor;
+    struct wf_fee_case fees = fee_case(work, due);
+    return wf_fee_of(&fees, WF_FEE_LATE, 0).minor;
 }
 
 /* The highest fee of the designations that have completed the renewal due on a day; -1: none has. */
 static int64_t fee_of_renewed(const struct standing_work *work, wf_date due)
 {
-    struct wf_fee_case at = fee_case(work, due);
+    struct wf_fee_case fees = fee_case(work, due);
     int64_t max = -1;
     for (int32_t i = 0; i < work->after->designation_count; i++) {
         struct standing_designation one = work->after->designations[i];
         one.term = standing_has_moved(&one) ? one.left_last : one.last;
         if (one.term.due != due)
             continue;
-        bool is_free = (standing_first_exemptions(&one, at.edition) & WF_NEED_FEE) != 0;
-        int64_t fee = is_free ? 0 : wf_fee_of(&at, WF_FEE_RENEWAL, one.category).minor;
+        bool is_free = (standing_first_exemptions(&one, fees.edition) & WF_NEED_FEE) != 0;
+        int64_t fee = is_free ? 0 : wf_fee_of(&fees, WF_FEE_RENEWAL, one.category).minor;
         max = fee > max ? fee : max;
     }
     return max;
@@ -52,7 +53,8 @@ static int64_t fee_of_renewed(const struct standing_work *work, wf_date due)
 void standing_apply_waivers(const struct standing *standing, wf_date due,
                             struct standing_charge *charge)
 {
-    /* A waiver serves one return. */
+    /* A waiver serves only one return, so the loop skips those that the last return has used. A
+     * return's charge has the due date 0. */
     const struct standing_charge *last = standing_find_charge(standing, 0);
     wf_date used_on = charge->due == 0 && last != NULL ? last->done_on : 0;
     FOR_EACH (one, exceptions, standing) {
@@ -63,6 +65,7 @@ void standing_apply_waivers(const struct standing *standing, wf_date due,
         int64_t unwaived = due == charge->due ? one->unwaived_minor : 0;
         if (charge->waived_on == 0 || unwaived < charge->unwaived_minor)
             charge->unwaived_minor = unwaived;
+        /* The date is at least 1, since 0 means "not waived" and a waiver may have no date. */
         charge->waived_on = standing_later(standing_later(charge->waived_on, one->on), 1);
     }
 }
@@ -71,17 +74,17 @@ static struct standing_charge charge_of(const struct standing_work *work,
                                         const struct standing_designation *one)
 {
     wf_date due = one->term.due;
-    struct wf_fee_case at = fee_case(work, due);
+    struct wf_fee_case fees = fee_case(work, due);
     struct standing_charge charge = {.kind = STANDING_CHARGE_RENEWAL,
                                      .due = due,
-                                     .opens = at.began,
+                                     .opens = fees.began,
                                      .in_time_until = standing_in_time_until(work, due),
                                      .last_day = standing_last_day(work, due),
                                      .done_on = work->today};
-    if ((standing_first_exemptions(one, at.edition) & WF_NEED_FEE) != 0)
+    if ((standing_first_exemptions(one, fees.edition) & WF_NEED_FEE) != 0)
         return charge;
-    charge.fee_minor = wf_fee_of(&at, WF_FEE_RENEWAL, one->category).minor;
-    charge.late_minor = wf_fee_of(&at, WF_FEE_LATE, 0).minor;
+    charge.fee_minor = wf_fee_of(&fees, WF_FEE_RENEWAL, one->category).minor;
+    charge.late_minor = wf_fee_of(&fees, WF_FEE_LATE, 0).minor;
     charge.is_late = one->term.renewal_on != 0
                          ? standing_form_day(&one->term) > charge.in_time_until
                          : standing_is_late(work, due);
@@ -177,7 +180,7 @@ static void add_renewal(const struct standing_work *work, struct standing_accoun
         (void)add_open(work, account, highest);
 }
 
-/* A missed renewal is charged while it can be done late. */
+/* Adds the charge of a missed renewal, as long as that renewal can still be done late. */
 static void add_missed(const struct standing_work *work, struct standing_account *account)
 {
     const struct standing *standing = work->after;
@@ -315,6 +318,8 @@ struct standing_charge *standing_find_charge(const struct standing *standing, wf
     return last;
 }
 
+/* Stores the charge of a designation's complete renewal, unless one at least as high is stored for that due
+ * date. A renewal with neither a fee nor a late fee gets no charge. */
 void standing_charge_renewal(struct standing_work *work, const struct standing_designation *one)
 {
     struct standing_charge charge = charge_of(work, one),

@@ -16,7 +16,7 @@ struct lot {
 struct settling {
     struct standing_account *account;
     int32_t lot_count;
-    struct lot lots[STANDING_PAYMENTS_MAX + 1]; /* oldest first */
+    struct lot lots[STANDING_PAYMENTS_MAX + 1]; /* money brought forward, then payments by date */
 };
 
 static int64_t min(int64_t a, int64_t b)
@@ -65,10 +65,17 @@ static bool is_for_return(const struct standing_payment *payment)
 
 /* Whether a payment may pay any charge. A portal is told to refund what it sent for the wrong
  * thing, so its money pays only what it was sent for, until the coordinator frees it. */
-static bool is_free(const struct standing_payment *payment)
+static bool is_unrestricted(const struct standing_payment *payment)
 {
     return payment->is_by_staff || payment->is_freed;
 }
+
+/* Whether this money may pay the charge. Undecided money pays nothing. Otherwise it depends on the kind of
+ * charge:
+ *   opening line  any money
+ *   return        unrestricted money, or a reinstatement fee that was paid since the charge opened
+ *   renewal       any other fee, or an unrestricted reinstatement fee that was paid by the due date
+ * No payment pays a renewal that was due on or before its `after_due`. */
 static bool may_pay(const struct lot *lot, const struct standing_charge *charge)
 {
     const struct standing_payment *payment = lot->payment;
@@ -77,9 +84,11 @@ static bool may_pay(const struct lot *lot, const struct standing_charge *charge)
     if (charge->kind == STANDING_CHARGE_EARLIER)
         return true;
     if (charge->kind == STANDING_CHARGE_RETURN)
-        return is_free(payment) || (is_for_return(payment) && payment->paid_on >= charge->opens);
+        return is_unrestricted(payment) ||
+               (is_for_return(payment) && payment->paid_on >= charge->opens);
     return charge->due > payment->after_due &&
-           (!is_for_return(payment) || (is_free(payment) && payment->paid_on <= charge->due));
+           (!is_for_return(payment) ||
+            (is_unrestricted(payment) && payment->paid_on <= charge->due));
 }
 
 /* Whether refunded money may still count for this charge. It does only if the renewal was complete
@@ -160,8 +169,8 @@ static void take(struct settling *all, struct standing_line *line, wf_date throu
     }
 }
 
-/* The last day before the next renewal opened. */
-static wf_date before_next(const struct settling *all, const struct standing_line *line)
+/* The last day before the next renewal opened, or INT32_MAX if there is no next one. */
+static wf_date day_before_next_renewal(const struct settling *all, const struct standing_line *line)
 {
     const struct standing_line *end = all->account->lines + all->account->line_count;
     for (const struct standing_line *next = line + 1; next < end; next++) {
@@ -175,20 +184,23 @@ static wf_date before_next(const struct settling *all, const struct standing_lin
  * full before the refund stays paid. */
 static void pay(struct settling *all, struct standing_line *line)
 {
-    bool spares[STANDING_PAYMENTS_MAX + 1] = {false};
+    /* First find the lots whose refunded money counts for this charge, before any is spent. The
+     * second loop spends real money, and then covers the rest from those refunds. */
+    bool counts_refund[STANDING_PAYMENTS_MAX + 1] = {false};
     for (int32_t i = 0; i < all->lot_count; i++) {
         const struct lot *lot = &all->lots[i];
         wf_date on = lot->payment->refunded_on;
-        spares[i] = may_pay(lot, &line->charge) && refund_still_counts(lot, line) &&
-                    (lot->payment->is_refund_undated || available(all, line, on, on) >= line->owed);
+        counts_refund[i] =
+            may_pay(lot, &line->charge) && refund_still_counts(lot, line) &&
+            (lot->payment->is_refund_undated || available(all, line, on, on) >= line->owed);
     }
     for (int32_t i = 0; i < all->lot_count; i++) {
         struct lot *lot = &all->lots[i];
-        if (!spares[i])
+        if (!counts_refund[i])
             continue;
         wf_date on =
             lot->payment->refunded_on != 0 ? lot->payment->refunded_on : line->charge.last_day;
-        take(all, line, (wf_date)min(on, before_next(all, line)));
+        take(all, line, (wf_date)min(on, day_before_next_renewal(all, line)));
         int64_t given_back = min(lot->refunded, line->owed);
         lot->refunded -= given_back;
         lot->use->given_back += given_back;
@@ -211,9 +223,9 @@ static void pay_debts(struct settling *all, const struct standing_line *before, 
     }
 }
 
-/* Holds back what a portal sent beyond the fee of a complete renewal, since the portal is told to
- * refund it. Money dated after the next renewal opened is left for that renewal. */
-static void hold_surplus(struct settling *all, const struct standing_line *line)
+/* Marks as undecided what a portal sent beyond the fee of a complete renewal, since the portal is told to refund
+ * it. Money dated after the next renewal opened is left for that renewal. */
+static void mark_surplus(struct settling *all, const struct standing_line *line)
 {
     bool was_late = line->charge.is_late || line->paid_on > line->charge.in_time_until;
     wf_date until = was_late || line->late > 0 ? line->charge.last_day : line->charge.in_time_until;
@@ -221,15 +233,17 @@ static void hold_surplus(struct settling *all, const struct standing_line *line)
         return;
     if (line->charge.waived_on != 0 && line->charge.waived_on < until)
         until = line->charge.waived_on;
-    until = (wf_date)min(until, before_next(all, line));
+    until = (wf_date)min(until, day_before_next_renewal(all, line));
     FOR_EACH (lot, lots, all) {
         const struct standing_payment *payment = lot->payment;
         lot->use->is_undecided |=
-            !is_free(payment) && !is_for_return(payment) && payment->paid_on <= until &&
+            !is_unrestricted(payment) && !is_for_return(payment) && payment->paid_on <= until &&
             (payment->after_due == 0 || payment->after_due < line->charge.due);
     }
 }
 
+/* Computes the account's totals. A portal's reinstatement fee becomes undecided, and not a credit, if the person
+ * is not inactive (`out_since` is 0) or paid it before becoming inactive. */
 static void add_up(struct settling *all, wf_date out_since)
 {
     struct standing_account *account = all->account;
@@ -241,7 +255,7 @@ static void add_up(struct settling *all, wf_date out_since)
     }
     FOR_EACH (lot, lots, all) {
         const struct standing_payment *payment = lot->payment;
-        lot->use->is_undecided |= !is_free(payment) && is_for_return(payment) &&
+        lot->use->is_undecided |= !is_unrestricted(payment) && is_for_return(payment) &&
                                   (out_since == 0 || payment->paid_on < out_since);
         *(lot->use->is_undecided ? &account->undecided : &account->credit) += lot->use->left;
     }
@@ -276,7 +290,7 @@ void standing_settle(const struct standing *standing, wf_date out_since,
             price(&all, line);
             pay(&all, line);
         }
-        hold_surplus(&all, line);
+        mark_surplus(&all, line);
     }
     pay_debts(&all, NULL, INT32_MAX);
     add_up(&all, out_since);

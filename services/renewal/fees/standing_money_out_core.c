@@ -74,20 +74,23 @@ void standing_after_loss(struct standing_work *work, wf_date heard_on)
         struct standing_charge *charge = &work->after->charges[i];
         struct standing_account is = standing_account(work);
         const struct standing_line *old = &was.lines[i], *line = &is.lines[i];
+        /* Skip an open charge, and one that the loss left no worse off. */
         if (line->is_open || (line->owed <= old->owed && line->unmet <= old->unmet &&
                               line->late <= old->late && line->paid_on <= old->paid_on))
             continue;
-        bool is_last = can_reopen(work->after, charge->due);
+        bool can_be_reopened = can_reopen(work->after, charge->due);
         wf_date used_until = standing_later(charge->due, old->paid_on);
-        if (old->late == 0 && !(is_last && heard_on > charge->in_time_until))
+        /* A charge that had no late fee gets none, unless its renewal can reopen and the lost
+         * money or waiver was entered after the last day on time. */
+        if (old->late == 0 && !(can_be_reopened && heard_on > charge->in_time_until))
             charge->late_minor = 0;
         if (old->owed == 0)
             charge->lost_on = work->today;
-        if (is_last)
+        if (can_be_reopened)
             charge->last_day = standing_later(charge->last_day, work->today + STANDING_FAIR_DAYS);
         else if (charge->due != 0 && used_until < charge->last_day)
             charge->last_day = used_until;
-        if (is_last)
+        if (can_be_reopened)
             extend_running_if_underpaid(work, &was);
     }
 }
@@ -129,12 +132,14 @@ struct wf_verdict standing_bounce(struct standing_work *work)
     wf_date on = standing_change_day(work);
     if (payment == NULL)
         return standing_refuse(STANDING_BECAUSE_PAYMENT_UNKNOWN);
+    /* Ignore a repeat: the return of a check that is returned already, or the Undo for one that
+     * is not. */
     if ((payment->returned_on == 0) == work->event->is_undone)
         return wf_ignored();
     if (work->event->is_undone) {
         payment->returned_on = 0;
-        payment->is_notice_unsent =
-            !payment->is_notice_unsent; /* a receipt corrects a notice already sent */
+        /* Cancel the notice of the return if it is unsent. Otherwise send a receipt to correct it. */
+        payment->is_notice_unsent = !payment->is_notice_unsent;
         standing_schedule_missing_letter(work);
         standing_try(work);
         return wf_applied();
@@ -152,7 +157,8 @@ struct wf_verdict standing_bounce(struct standing_work *work)
     return wf_applied();
 }
 
-/* A payment's refunds are all undone together.  With a day, they were no mistake, and stay in the cash book. */
+/* Undoes all of a payment's refunds together. If the event has a date, the refunds were no mistake: they stay in
+ * the cash book, and are reversed on that date. */
 static struct wf_verdict undo_refunds(struct standing_work *work, struct standing_payment *payment)
 {
     if (payment->refunded_minor == 0)
@@ -221,7 +227,7 @@ static struct wf_verdict undo_decision(struct standing_work *work)
 
 struct wf_verdict standing_decide_credit(struct standing_work *work)
 {
-    bool is_any = false;
+    bool has_money_left = false;
     if (work->event->is_undone)
         return undo_decision(work);
     struct standing_account account = standing_account(work);
@@ -234,9 +240,9 @@ struct wf_verdict standing_decide_credit(struct standing_work *work)
         else
             one->is_freed = true;
         one->decided_on = work->today;
-        is_any = true;
+        has_money_left = true;
     }
-    if (!is_any)
+    if (!has_money_left)
         return standing_refuse(STANDING_BECAUSE_NO_CREDIT);
     standing_try(work);
     return wf_applied();

@@ -12,8 +12,10 @@ static wf_date day_of(const struct standing_payment *payment)
     return payment->counts_on != 0 ? payment->counts_on : payment->paid_on;
 }
 
-static int64_t counted(const struct standing *standing, bool is_for_return, wf_date from,
-                       wf_date until)
+/* The sum of the payments from `from` through `until`: of the reinstatement fees if `is_for_return`, or else of
+ * all other fees. */
+static int64_t paid_between(const struct standing *standing, bool is_for_return, wf_date from,
+                            wf_date until)
 {
     int64_t total = 0;
     FOR_EACH (one, payments, standing) {
@@ -34,7 +36,7 @@ static void add_renewal(struct standing *standing, const struct standing_cycle *
     charge->in_time_until = in_time_until;
     charge->last_day = standing_later(cycle->paid_until, in_time_until);
     charge->is_late = cycle->paid_until > in_time_until;
-    charge->fee_minor = counted(standing, false, cycle->paid_from, cycle->paid_until);
+    charge->fee_minor = paid_between(standing, false, cycle->paid_from, cycle->paid_until);
     charge->is_unpriced = true;
     standing_apply_waivers(standing, cycle->due, charge);
     if (charge->unwaived_minor > charge->fee_minor)
@@ -77,11 +79,13 @@ static wf_date returns_until(const struct standing *standing)
     return latest;
 }
 
+/* Adds one charge for all the reinstatement fees since `from` that returns have used, and for any debt of the
+ * last return. The charge spans the dates of those payments and of that return. */
 static void add_return(struct standing *standing, wf_date from)
 {
     wf_date until = returns_until(standing), on = standing->before_return.on;
     wf_date since = standing->returned_count > 0 ? standing->returned[0].since : INT32_MAX;
-    int64_t fee = counted(standing, true, from, until) + return_debt(standing, since, on);
+    int64_t fee = paid_between(standing, true, from, until) + return_debt(standing, since, on);
     wf_date first = since < on ? since : on;
     FOR_EACH (one, payments, standing) {
         if (one->kind != STANDING_FEE_REINSTATEMENT || one->paid_on < from || one->paid_on > until)
@@ -104,16 +108,18 @@ void standing_convert_money(struct standing *standing)
                           *aside = &standing->aside.last;
     bool has_last = last->due != 0 && (cycle->due == 0 || last->due < cycle->due);
     bool has_aside = cycle->due == 0 && standing->aside.due == last->due && aside->paid_until != 0;
+    /* `from` is the first day of payments for the oldest cycle that is still kept. */
     wf_date from = has_aside                           ? aside->paid_from
                    : has_last && last->paid_until != 0 ? last->paid_from
                                                        : cycle->paid_from;
     FOR_EACH (one, exceptions, standing) {
-        const struct standing_cycle *its =
+        const struct standing_cycle *waived_cycle =
             has_aside && one->due == aside->due ? aside : standing_cycle_of(standing, one->due);
         if (one->due != 0 && strcmp(one->requirement, STANDING_FEE_CODE) == 0)
-            one->unwaived_minor = counted(standing, false, its->paid_from, one->on);
+            one->unwaived_minor = paid_between(standing, false, waived_cycle->paid_from, one->on);
     }
-    int64_t earlier = counted(standing, false, 0, from - 1) + counted(standing, true, 0, from - 1);
+    int64_t earlier =
+        paid_between(standing, false, 0, from - 1) + paid_between(standing, true, 0, from - 1);
     if (earlier > 0) {
         struct standing_charge *opening = standing_opening_line(standing);
         opening->fee_minor = earlier;

@@ -76,6 +76,8 @@ wf_date standing_payment_due(const struct standing_case *at, const struct standi
     if (account->uses[index].due != 0 || payment->is_for_earlier ||
         payment->kind == STANDING_FEE_REINSTATEMENT)
         return account->uses[index].due;
+    /* The payment has paid no charge, so its date decides between the last renewal and the
+     * running one. */
     bool is_of_last = standing_missed_due(at) != 0 || standing->cycle.due == 0
                           ? last != 0 && payment->paid_on <= standing_last_day(VIEW_OF(at), last)
                           : payment->paid_on < running_from(VIEW_OF(at));
@@ -105,9 +107,9 @@ wf_date standing_next_paid_due(const struct standing_case *at)
     return due;
 }
 
-/* The account has no charge for the renewal before an import or a transfer, for one before a grant
- * (which may have replaced an import), or for a free renewal. Money for those would pay a later
- * one. */
+/* The last date of a payment that is taken to be for a renewal without a charge, or 0. The account has no charge
+ * for the renewal before an import or a transfer, for one before a grant (which may have replaced an import), or
+ * for a free renewal. Money for those would otherwise pay a later renewal. */
 wf_date standing_earlier_until(const struct standing_case *at)
 {
     wf_date latest = 0, due = standing_next_paid_due(at);
@@ -117,10 +119,11 @@ wf_date standing_earlier_until(const struct standing_case *at)
             continue;
         bool was_free = one->last.due != 0 && one->last.due < due &&
                         standing_find_charge(at->standing, one->last.due) == NULL;
-        wf_date first = one->last.due != 0 && !was_free ? one->last.due : one->term.due;
-        wf_date before = standing_hours_begin(VIEW_OF(at), first) - 1;
-        wf_date until = standing_last_day(VIEW_OF(at), before) + STANDING_LATE_CHECK_DAYS;
-        wf_date begins = wf_fee_cycle_begins(standing_edition(at->association, first), first);
+        wf_date first_charged_due = one->last.due != 0 && !was_free ? one->last.due : one->term.due;
+        wf_date earlier_due = standing_hours_begin(VIEW_OF(at), first_charged_due) - 1;
+        wf_date until = standing_last_day(VIEW_OF(at), earlier_due) + STANDING_LATE_CHECK_DAYS;
+        wf_date begins = wf_fee_cycle_begins(standing_edition(at->association, first_charged_due),
+                                             first_charged_due);
         until = until < begins ? until : begins - 1;
         if (!has_arrived && !was_free && until >= one->active_since)
             until = one->active_since - 1;

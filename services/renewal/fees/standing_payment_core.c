@@ -32,7 +32,7 @@ int64_t standing_return_debt(const struct standing_work *work)
     return line != NULL && !line->is_open ? line->owed : 0;
 }
 
-/* Why a portal cannot pay such a fee now. */
+/* Why a portal cannot pay such a fee now, or NONE. A payment that staff enter is never refused here. */
 static enum standing_reason portal_refusal(const struct standing_work *work)
 {
     const struct standing *after = work->after;
@@ -119,7 +119,7 @@ static void ask_for_unpaid_fee(struct standing_work *work)
 }
 
 /* Tells the portal that no renewal needs its payment, so that it refunds the money. */
-static void tell_surplus(struct standing_work *work, int32_t index)
+static void report_surplus(struct standing_work *work, int32_t index)
 {
     struct standing_account account = standing_account(work);
     const struct standing_payment *payment = &work->after->payments[index];
@@ -188,7 +188,7 @@ struct wf_verdict standing_pay(struct standing_work *work)
         memset(&after->fee_note, 0, sizeof after->fee_note);
     if (!event->is_by_staff && wf_removed_has(&after->removed_payments, payment.id))
         standing_note_fee(work, STANDING_BECAUSE_NONE);
-    tell_surplus(work, index);
+    report_surplus(work, index);
     if (payment.is_notice_unsent)
         standing_schedule_missing_letter(work);
     standing_try(work);
@@ -210,8 +210,9 @@ static bool is_all_of_renewal(const struct standing_work *work, const struct sta
            (mail->designations & THOSE(one, after, one->last.due == use->due)) != 0;
 }
 
-/* A renewal's confirmation names one amount, so it serves as the receipt only of a payment of just that amount. */
-static void note_told(struct standing_work *work)
+/* If this step confirms a renewal, lets that letter serve as the receipt of the one payment that paid all of it.
+ * The confirmation names one amount, so it cannot serve for a part. `payment` in a letter is the index plus 1. */
+static void use_confirmation_as_receipt(struct standing_work *work)
 {
     struct standing_mail *accepted =
         FIRST(mail, mails, work->effects, mail->template == STANDING_MAIL_ACCEPTED);
@@ -229,14 +230,14 @@ static void note_told(struct standing_work *work)
 /* Schedules unsent receipts again, since an ending or the limit on letters can cancel the timer. */
 void standing_schedule_receipts(struct standing_work *work)
 {
-    note_told(work);
+    use_confirmation_as_receipt(work);
     if (ANY(one, payments, work->after, one->is_notice_unsent))
         standing_schedule_missing_letter(work);
 }
 
 void standing_send_receipts(struct standing_work *work)
 {
-    note_told(work);
+    use_confirmation_as_receipt(work);
     for (int32_t i = 0; i < work->after->payment_count; i++) {
         struct standing_payment *payment = &work->after->payments[i];
         if (!payment->is_notice_unsent || work->effects->mail_count == STANDING_MAILS_MAX)

@@ -13,7 +13,7 @@
 
 #include <string.h>
 
-enum { YEARS_SHOWN = 5, FIRST_YEAR = 1970, NUMBERS_MAX = 9 };
+enum { YEARS_SHOWN = 5, FIRST_YEAR = 1970, LAST_YEAR = 2199, NUMBERS_MAX = 9 };
 
 static const char *const figure_names[STANDING_FIGURE_COUNT] = {
 #define STANDING_X(symbol, name) name,
@@ -31,7 +31,10 @@ static int32_t year_of(wf_date date)
 /* In "year:<association>:<year>".  Lapses are still read there, but no longer written. */
 enum { IS_LAPSE, CATEGORY, AGE_LINE, DATE };
 /* In "history:<association>".  A stored member may lack IMPORTED_ON. */
-enum { VERSION, ORDER, PLACE, STATUS, SINCE, FIGURE, ON, BEGAN, IMPORTED_ON };
+enum { VERSION, ORDER, SLOT, STATUS, SINCE, FIGURE, ON, BEGAN, IMPORTED_ON };
+/* ORDER sorts the points of one step, whose changes of status take 0 and 1. This one marks a corrected category, and
+ * its ON is the old slot. */
+enum { AT_RENAMING = 2 };
 /* The ORDER that marks a record's last point before a join. */
 enum { BEFORE_JOIN = 3 };
 /* The ORDER that marks a join, on the record that continues. SINCE is its date, ON is a hash of the
@@ -61,7 +64,7 @@ uint16_t figures_mark(const char *payment)
     return (uint16_t)(g_str_hash(payment) % UINT16_MAX);
 }
 
-/* The mark, a short hash of the ID, tells equal payments of one day apart without storing an ID. */
+/* What the roster keeps of a payment. Its mark, a short hash of the ID, tells equal payments of one day apart. */
 static struct roster_payment payment_of(const struct standing_payment *payment)
 {
     struct wf_payment money = standing_money(payment);
@@ -81,12 +84,12 @@ static void plan_renaming(struct wf_plan *plan, const char *history, const struc
 {
     int32_t from = -1, to = -1;
     for (int32_t i = 0; i < after->designation_count; i++) {
-        bool was_held = before->designations[i].status != STANDING_IS_NOTHING;
-        if (was_held != (after->designations[i].status != STANDING_IS_NOTHING))
-            *(was_held ? &from : &to) = i;
+        bool was_present = before->designations[i].status != STANDING_IS_NOTHING;
+        if (was_present != (after->designations[i].status != STANDING_IS_NOTHING))
+            *(was_present ? &from : &to) = i;
     }
     if (from >= 0 && to >= 0)
-        KEEP(plan, history, after->person, (int64_t)wf_plan_version(plan), 2, to, 0, 0,
+        KEEP(plan, history, after->person, (int64_t)wf_plan_version(plan), AT_RENAMING, to, 0, 0,
              STANDING_FIGURE_START, from, 0);
 }
 
@@ -128,12 +131,14 @@ static void plan_joined_renewals(struct wf_plan *plan, const struct standing *re
         const struct standing_designation *one = STANDING_LIKE(after, was);
         if (was->status == STANDING_IS_NOTHING || one == NULL)
             continue;
-        wf_date shown = standing_renewed_for(after, (int32_t)(one - after->designations));
+        wf_date shown_due = standing_renewed_for(after, (int32_t)(one - after->designations));
         bool is_lost = standing_has_lost_while_out(at->policy, record, i, at->today);
         bool stays_away = standing_has_moved(was) && one->status != STANDING_IS_ACTIVE;
         const wf_date dues[] = {is_lost ? 0 : standing_renewed_for(record, i), renewed_before(was)};
         for (size_t n = 0; n < G_N_ELEMENTS(dues); n++) {
-            if (dues[n] != 0 && (one->term.due > dues[n] || stays_away) && dues[n] != shown &&
+            /* Index a renewal that still stands after the join, unless the joined designation
+             * shows it itself. */
+            if (dues[n] != 0 && (one->term.due > dues[n] || stays_away) && dues[n] != shown_due &&
                 dues[n] != one->renewed_before)
                 keep_renewal(plan, after, one, dues[n]);
         }
@@ -147,10 +152,10 @@ static void plan_join(struct wf_plan *plan, const char *history, const struct st
     for (int32_t i = 0; i < after->designation_count; i++) {
         const struct standing_designation *was = &before->designations[i],
                                           *one = &after->designations[i];
-        bool came = was->status != STANDING_IS_ACTIVE &&
-                    (was->status != one->status || was->since != one->since);
-        KEEP(plan, history, after->person, (int64_t)wf_plan_version(plan), AT_JOIN, i, came, today,
-             STANDING_FIGURE_END, g_str_hash(event->join.ended_person), 0);
+        bool is_adopted = was->status != STANDING_IS_ACTIVE &&
+                          (was->status != one->status || was->since != one->since);
+        KEEP(plan, history, after->person, (int64_t)wf_plan_version(plan), AT_JOIN, i, is_adopted,
+             today, STANDING_FIGURE_END, g_str_hash(event->join.ended_person), 0);
     }
 }
 
@@ -226,7 +231,7 @@ void figures_note(struct roster_entry *entry, const struct standing *standing)
     for (int32_t i = 0; i < standing->designation_count; i++) {
         const struct standing_designation *one = &standing->designations[i];
         bool is_void = one->status == STANDING_IS_NOTHING && !entry->joined_to;
-        struct roster_designation held = {
+        struct roster_designation designation = {
             .category = one->category,
             .age_line = one->age_line,
             .point = standing_point_of(one),
@@ -239,7 +244,7 @@ void figures_note(struct roster_entry *entry, const struct standing *standing)
             .known_on = one->imported_on != 0 ? one->imported_on
                         : one->edition[0]     ? one->active_since
                                               : 0};
-        g_array_append_val(entry->designations, held);
+        g_array_append_val(entry->designations, designation);
     }
     FOR_EACH (payment, payments, standing) {
         struct roster_payment one = payment_of(payment);
@@ -249,8 +254,8 @@ void figures_note(struct roster_entry *entry, const struct standing *standing)
 
 /* ---- the walk ---- */
 
-#define HELD_AT(entry, place)                                                                      \
-    (&g_array_index((entry)->designations, struct roster_designation, place))
+#define DESIGNATION_AT(entry, slot)                                                                \
+    (&g_array_index((entry)->designations, struct roster_designation, slot))
 
 /* One member of an index, parsed. Its kind says which of the enums of positions applies to `numbers`. */
 struct kept {
@@ -277,10 +282,10 @@ struct walk {
     GHashTable *kept;  /* person -> struct kept, in the order of their steps */
     GHashTable *ended; /* the entry that goes on -> the entries that were joined into it */
     GHashTable *seen;  /* a fact can be in an index and in the state, or in two joined records */
-    enum kept_kind reading;                /* the kind of the index that is being read */
-    struct row row;                        /* the one being made */
-    const struct roster_designation *held; /* whose history is being counted */
-    wf_date first_import;                  /* the earliest import on any record, or today */
+    enum kept_kind reading;                       /* the kind of the index that is being read */
+    struct row row;                               /* the one being made */
+    const struct roster_designation *designation; /* whose history is being counted */
+    wf_date first_import;                         /* the earliest import on any record, or today */
     wf_date known_since; /* the first import, or the first endorsement that was earned here */
 };
 
@@ -331,6 +336,7 @@ static int by_step(const void *left, const void *right)
                                      : (int)(one->numbers[DATE] - other->numbers[DATE]);
 }
 
+/* Passes a row on to `walk->each`, unless it has no date, lies outside the walk's years, or was passed before. */
 static void report_once(struct walk *walk, enum standing_figure figure, wf_date on, int64_t detail,
                         int64_t mark)
 {
@@ -348,12 +354,12 @@ static void report_once(struct walk *walk, enum standing_figure figure, wf_date 
 }
 
 /* Whether this due date needs no form. Such a date counts neither for nor against the rate. */
-static bool needs_no_form(const struct walk *walk, const struct roster_designation *held,
+static bool needs_no_form(const struct walk *walk, const struct roster_designation *designation,
                           wf_date began, wf_date due)
 {
     const struct wf_edition *edition = standing_edition(walk->roster->at.association, due);
-    wf_date applied_on = began == held->endorsed_on ? held->applied_on : began;
-    return !held->began_earlier &&
+    wf_date applied_on = began == designation->endorsed_on ? designation->applied_on : began;
+    return !designation->began_earlier &&
            (wf_policy_first_free(edition, applied_on, began, due) & WF_NEED_SUBMISSION) != 0;
 }
 
@@ -367,7 +373,7 @@ static void report_point(void *context, enum standing_figure figure,
     walk->row.is_missed =
         point->figure == STANDING_FIGURE_LAPSED &&
         standing_is_of_season(walk->roster->at.association, point->on, point->imported_on) &&
-        !needs_no_form(walk, walk->held, point->began, point->on);
+        !needs_no_form(walk, walk->designation, point->began, point->on);
     if (figure < STANDING_FIGURE_COUNT)
         walk->each(walk, &walk->row);
 }
@@ -375,12 +381,12 @@ static void report_point(void *context, enum standing_figure figure,
 /* Makes a point from a lapse in a yearly index, which stored only the lapse's first day. The missed
  * due date is taken to be the one before that day. */
 static struct standing_point old_lapse(const struct walk *walk,
-                                       const struct roster_designation *held, wf_date since)
+                                       const struct roster_designation *designation, wf_date since)
 {
     wf_date due = standing_due_after(walk->roster->at.association, wf_date_add_months(since, -12));
     return (struct standing_point){
-        STANDING_IS_LAPSED, since, STANDING_FIGURE_LAPSED, MIN(due, since - 1),
-        held->point.began,  0,     held->point.imported_on};
+        STANDING_IS_LAPSED,       since, STANDING_FIGURE_LAPSED,        MIN(due, since - 1),
+        designation->point.began, 0,     designation->point.imported_on};
 }
 
 /* Whether a point belongs to the designation that is at `index` after all the points up to `end`. */
@@ -388,11 +394,11 @@ static bool is_point_of(const struct kept *point, const struct kept *end, int64_
 {
     while (--end != point) {
         if (end->kind == KEPT_POINT && end->numbers[FIGURE] == STANDING_FIGURE_START &&
-            end->numbers[PLACE] == index)
+            end->numbers[SLOT] == index)
             index = end->numbers[ON];
     }
     return point->kind == KEPT_POINT && point->numbers[FIGURE] != STANDING_FIGURE_START &&
-           point->numbers[PLACE] == index;
+           point->numbers[SLOT] == index;
 }
 
 static const struct kept *kept_of(const struct walk *walk, const struct roster_entry *entry,
@@ -447,6 +453,9 @@ static void add_joined(const struct walk *walk, const struct roster_entry *entry
     g_array_append_val(joined, one);
 }
 
+/* Applies the numbers of an AT_JOIN point to the joined histories. It dates those that have no date yet, except
+ * any that waits for another join, and lets the history of the record that it names be adopted if STATUS says
+ * so. */
 static void pass_join(GArray *joined, const int64_t *join)
 {
     for (guint i = 0; i < joined->len; i++) {
@@ -489,43 +498,46 @@ static void add_point_or_adopt_history(GArray *history, struct standing_point po
 /* The day of the import that a point belongs to, or 0. A reinstatement or an erasure clears it from
  * the standing. Without it, a history that begins with a lapse is assumed to be from the first
  * import. */
-static wf_date import_day(const struct walk *walk, const struct roster_designation *held,
+static wf_date import_day(const struct walk *walk, const struct roster_designation *designation,
                           const struct kept *point, bool is_first)
 {
     if (point->count > IMPORTED_ON)
         return (wf_date)point->numbers[IMPORTED_ON];
-    if (held->point.imported_on == 0 && is_first && point->numbers[STATUS] == STANDING_IS_LAPSED)
+    if (designation->point.imported_on == 0 && is_first &&
+        point->numbers[STATUS] == STANDING_IS_LAPSED)
         return walk->first_import;
-    return held->point.imported_on;
+    return designation->point.imported_on;
 }
 
 /* Returns the indexed history of one slot. The parts that a join ended go to `joined`. */
 static GArray *kept_history(const struct walk *walk, const struct roster_entry *entry, guint index,
                             GArray *joined)
 {
-    const struct roster_designation *held = HELD_AT(entry, index);
+    const struct roster_designation *designation = DESIGNATION_AT(entry, index);
     GArray *history = new_history();
     guint count = 0;
     const struct kept *kept = kept_of(walk, entry, &count);
     for (const struct kept *one = kept; one != kept + count; one++) {
-        const int64_t *is = one->numbers;
-        if (one->kind == KEPT_YEAR && is[IS_LAPSE] && is[CATEGORY] == held->category &&
-            is[AGE_LINE] == held->age_line)
-            add_point(history, old_lapse(walk, held, (wf_date)is[DATE]));
+        const int64_t *numbers = one->numbers;
+        if (one->kind == KEPT_YEAR && numbers[IS_LAPSE] &&
+            numbers[CATEGORY] == designation->category &&
+            numbers[AGE_LINE] == designation->age_line)
+            add_point(history, old_lapse(walk, designation, (wf_date)numbers[DATE]));
         if (!is_point_of(one, kept + count, index))
             continue;
-        if (is[ORDER] == AT_JOIN) {
-            pass_join(joined, is);
+        if (numbers[ORDER] == AT_JOIN) {
+            pass_join(joined, numbers);
             continue;
         }
         add_point_or_adopt_history(
             history,
-            (struct standing_point){(int32_t)is[STATUS], (wf_date)is[SINCE], (int32_t)is[FIGURE],
-                                    (wf_date)is[ON], (wf_date)is[BEGAN], 0,
-                                    import_day(walk, held, one, history->len == 0)},
+            (struct standing_point){(int32_t)numbers[STATUS], (wf_date)numbers[SINCE],
+                                    (int32_t)numbers[FIGURE], (wf_date)numbers[ON],
+                                    (wf_date)numbers[BEGAN], 0,
+                                    import_day(walk, designation, one, history->len == 0)},
             joined);
         /* An active designation continues through a join. Only its dates may change. */
-        if (is[ORDER] == BEFORE_JOIN && is[STATUS] != STANDING_IS_ACTIVE) {
+        if (numbers[ORDER] == BEFORE_JOIN && numbers[STATUS] != STANDING_IS_ACTIVE) {
             add_joined(walk, entry, history, joined);
             history = new_history();
         }
@@ -533,11 +545,12 @@ static GArray *kept_history(const struct walk *walk, const struct roster_entry *
     return history;
 }
 
-/* The slot in which the entry has the same category and age line as `held`, or -1. */
-static int place_at(const struct roster_entry *entry, const struct roster_designation *held)
+/* The slot in which the entry has the same category and age line as `designation`, or -1. */
+static int slot_of_same_kind(const struct roster_entry *entry,
+                             const struct roster_designation *designation)
 {
     for (guint i = 0; i < entry->designations->len; i++) {
-        if (IS_SAME_KIND(HELD_AT(entry, i), held))
+        if (IS_SAME_KIND(DESIGNATION_AT(entry, i), designation))
             return (int)i;
     }
     return -1;
@@ -559,18 +572,18 @@ static void end_by_lapse(const struct joined *other, const GArray *history)
 /* One history for the person, whichever of their records went on. */
 static GArray *whole_history(const struct walk *walk, const struct roster_entry *entry, guint index)
 {
-    const struct roster_designation *held = HELD_AT(entry, index);
+    const struct roster_designation *designation = DESIGNATION_AT(entry, index);
     const GPtrArray *ended = g_hash_table_lookup(walk->ended, entry);
     g_autoptr(GArray) joined = g_array_new(FALSE, FALSE, sizeof(struct joined));
     g_array_set_clear_func(joined, clear_joined);
     for (guint i = 0; ended && i < ended->len; i++) {
-        int theirs = place_at(ended->pdata[i], held);
+        int theirs = slot_of_same_kind(ended->pdata[i], designation);
         if (theirs >= 0)
             add_joined(walk, ended->pdata[i],
                        kept_history(walk, ended->pdata[i], (guint)theirs, joined), joined);
     }
     GArray *history = kept_history(walk, entry, index, joined);
-    add_point_or_adopt_history(history, held->point, joined);
+    add_point_or_adopt_history(history, designation->point, joined);
     for (guint i = 0; history->len > 0 && i < joined->len; i++) {
         const GArray *other = g_array_index(joined, struct joined, i).history;
         end_by_lapse(&g_array_index(joined, struct joined, i), history);
@@ -586,10 +599,10 @@ static GArray *whole_history(const struct walk *walk, const struct roster_entry 
 
 static void walk_history(struct walk *walk, const struct roster_entry *entry, guint index)
 {
-    const struct roster_designation *held = HELD_AT(entry, index);
+    const struct roster_designation *designation = DESIGNATION_AT(entry, index);
     g_autoptr(GArray) all = whole_history(walk, entry, index);
     const struct standing_point *history = points_of(all);
-    walk->held = held;
+    walk->designation = designation;
     for (walk->row.year = walk->first; walk->row.year <= walk->last; walk->row.year++) {
         const struct standing_point *listed = standing_history_listed(
             history, all->len, wf_date_from_civil((struct wf_civil){walk->row.year, 12, 31}));
@@ -599,8 +612,9 @@ static void walk_history(struct walk *walk, const struct roster_entry *entry, gu
     }
     if (all->len > 0 && history[0].imported_on != 0)
         walk->known_since = MIN(walk->known_since, history[0].imported_on);
-    if (all->len > 0 && (held->known_on != 0 || history[0].figure == STANDING_FIGURE_MOVED_IN))
-        walk->known_since = MIN(walk->known_since, MAX(held->known_on, history[0].on));
+    if (all->len > 0 &&
+        (designation->known_on != 0 || history[0].figure == STANDING_FIGURE_MOVED_IN))
+        walk->known_since = MIN(walk->known_since, MAX(designation->known_on, history[0].on));
 }
 
 /* The record that goes on, after any number of joins. */
@@ -636,7 +650,7 @@ static void prepare_entry(void *person, void *item, void *context)
         g_array_sort(all, by_step);
     for (guint i = 0; i < entry->designations->len; i++)
         walk->first_import =
-            (wf_date)wf_earlier(walk->first_import, HELD_AT(entry, i)->point.imported_on);
+            (wf_date)wf_earlier(walk->first_import, DESIGNATION_AT(entry, i)->point.imported_on);
     if (owner == item)
         return;
     if (!g_hash_table_contains(walk->ended, owner))
@@ -664,32 +678,35 @@ static void walk_entry(void *person, void *item, void *context)
     (void)person;
     walk->row.person = owner->joined_to ? owner->joined_to : owner->person;
     for (guint i = 0; i < entry->designations->len; i++) {
-        const struct roster_designation *held = HELD_AT(entry, i);
-        walk->row.category = held->category;
-        walk->row.age_line = held->age_line;
-        int there = place_at(owner, held);
-        if (owner == entry || there < 0 ||
-            HELD_AT(owner, there)->point.status == STANDING_IS_NOTHING)
+        const struct roster_designation *designation = DESIGNATION_AT(entry, i);
+        walk->row.category = designation->category;
+        walk->row.age_line = designation->age_line;
+        int owner_slot = slot_of_same_kind(owner, designation);
+        /* Count the history once: on the record that goes on, or here if that record lacks the
+         * designation. */
+        if (owner == entry || owner_slot < 0 ||
+            DESIGNATION_AT(owner, owner_slot)->point.status == STANDING_IS_NOTHING)
             walk_history(walk, entry, i);
         if ((entry->summary.unrenewed >> i & 1) == 0)
-            report_once(walk, STANDING_FIGURE_RENEWED, held->renewed_for, 0, 0);
-        report_once(walk, STANDING_FIGURE_RENEWED, held->renewed_before, 0, 0);
-        if (held->due != 0 && held->due == entry->summary.due && entry->summary.is_owing &&
-            !needs_no_form(walk, held, held->endorsed_on, held->due))
-            report_once(walk, STANDING_FIGURE_OPEN, held->due, 0, 0);
+            report_once(walk, STANDING_FIGURE_RENEWED, designation->renewed_for, 0, 0);
+        report_once(walk, STANDING_FIGURE_RENEWED, designation->renewed_before, 0, 0);
+        if (designation->due != 0 && designation->due == entry->summary.due &&
+            entry->summary.is_owing &&
+            !needs_no_form(walk, designation, designation->endorsed_on, designation->due))
+            report_once(walk, STANDING_FIGURE_OPEN, designation->due, 0, 0);
     }
     for (const struct kept *one = kept; one != kept + kept_count; one++) {
-        const int64_t *is = one->numbers;
-        walk->row.category = (int32_t)is[CATEGORY];
-        walk->row.age_line = (int32_t)is[AGE_LINE];
-        if (one->kind == KEPT_YEAR && !is[IS_LAPSE])
-            report_once(walk, STANDING_FIGURE_RENEWED, (wf_date)is[DATE], 0, 0);
+        const int64_t *numbers = one->numbers;
+        walk->row.category = (int32_t)numbers[CATEGORY];
+        walk->row.age_line = (int32_t)numbers[AGE_LINE];
+        if (one->kind == KEPT_YEAR && !numbers[IS_LAPSE])
+            report_once(walk, STANDING_FIGURE_RENEWED, (wf_date)numbers[DATE], 0, 0);
         if (one->kind == KEPT_PAYMENT)
-            report_payment(walk,
-                           (struct roster_payment){.on = (wf_date)is[PAID_ON],
-                                                   .amount_minor = is[PAID_NET],
-                                                   .mark = (uint32_t)is[PAID_MARK],
-                                                   .is_for_return = is[PAID_IS_FOR_RETURN] != 0});
+            report_payment(
+                walk, (struct roster_payment){.on = (wf_date)numbers[PAID_ON],
+                                              .amount_minor = numbers[PAID_NET],
+                                              .mark = (uint32_t)numbers[PAID_MARK],
+                                              .is_for_return = numbers[PAID_IS_FOR_RETURN] != 0});
     }
     for (guint i = 0; i < entry->payments->len; i++)
         report_payment(walk, g_array_index(entry->payments, struct roster_payment, i));
@@ -702,7 +719,7 @@ static int walk_years(struct walk *walk, const json_t *asked, int32_t years, str
     g_autoptr(GHashTable) ended =
         g_hash_table_new_full(NULL, NULL, NULL, (GDestroyNotify)g_ptr_array_unref);
     g_autoptr(GHashTable) seen = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
-    walk->last = (int32_t)CLAMP(wf_number_in(asked, "year"), FIRST_YEAR + YEARS_SHOWN, 2199);
+    walk->last = (int32_t)CLAMP(wf_number_in(asked, "year"), FIRST_YEAR + YEARS_SHOWN, LAST_YEAR);
     walk->first = walk->last - years + 1;
     walk->known_since = walk->first_import = walk->roster->at.today;
     walk->kept = kept;
@@ -735,7 +752,8 @@ static void count_row(struct walk *walk, const struct row *row)
         wf_put_more(counts, name, 1);
 }
 
-/* Whoever has lapsed but can still renew late may yet change the rate. */
+/* Counts a person who is past a due date of the last year shown but can still renew late, and so may yet change
+ * the rate. */
 static void count_late(void *person, void *item, void *context)
 {
     const struct walk *walk = context;

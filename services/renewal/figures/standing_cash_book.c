@@ -59,8 +59,8 @@ void standing_plan_dropped_payments(struct wf_plan *plan, const struct standing_
 
 /* A payment on an account, or a member of the index. */
 struct source {
-    const char *key; /* the person, or the whole member */
-    int place;       /* among the person's payments; -1: it is a member */
+    const char *key;   /* the person, or the whole member */
+    int payment_index; /* among the person's payments; -1: it is a member */
 };
 
 struct book {
@@ -104,28 +104,30 @@ static int by_key(const void *left, const void *right)
 static json_t *member_row(const char *member)
 {
     g_auto(GStrv) words = g_strsplit(member, " ", 0);
-    int64_t is[PAID_NUMBERS] = {0};
+    int64_t numbers[PAID_NUMBERS] = {0};
     for (int i = 0; i < PAID_NUMBERS && words[i + 1] != NULL; i++)
-        is[i] = g_ascii_strtoll(words[i + 1], NULL, 10);
-    if (is[PAID_LINE_KIND] == 0) {
-        is[PAID_LINE_KIND] = WF_CASH_PAYMENT;
-        is[PAID_MINOR] = is[PAID_NET];
-        is[PAID_METHOD] = WF_METHOD_UNKNOWN;
-        is[PAID_FEE_KIND] = is[PAID_IS_FOR_RETURN] ? STANDING_FEE_REINSTATEMENT : 0;
+        numbers[i] = g_ascii_strtoll(words[i + 1], NULL, 10);
+    if (numbers[PAID_LINE_KIND] == 0) {
+        numbers[PAID_LINE_KIND] = WF_CASH_PAYMENT;
+        numbers[PAID_MINOR] = numbers[PAID_NET];
+        numbers[PAID_METHOD] = WF_METHOD_UNKNOWN;
+        numbers[PAID_FEE_KIND] = numbers[PAID_IS_FOR_RETURN] ? STANDING_FEE_REINSTATEMENT : 0;
     }
-    struct wf_cash_line line = {(enum wf_cash_kind)is[PAID_LINE_KIND], (wf_date)is[PAID_ON],
-                                is[PAID_MINOR], is[PAID_SET_ASIDE]};
+    struct wf_cash_line line = {(enum wf_cash_kind)numbers[PAID_LINE_KIND],
+                                (wf_date)numbers[PAID_ON], numbers[PAID_MINOR],
+                                numbers[PAID_SET_ASIDE]};
     return json_pack("{s:s s:i s:i s:b s:[o*]}", "person", words[0], "kind",
-                     (int)MAX(is[PAID_FEE_KIND], STANDING_FEE_RENEWAL), "method",
-                     (int)is[PAID_METHOD], "isForEarlier", is[PAID_IS_FOR_EARLIER] != 0, "lines",
-                     line.minor != 0 ? wf_cash_line_json(line) : NULL);
+                     (int)MAX(numbers[PAID_FEE_KIND], STANDING_FEE_RENEWAL), "method",
+                     (int)numbers[PAID_METHOD], "isForEarlier", numbers[PAID_IS_FOR_EARLIER] != 0,
+                     "lines", line.minor != 0 ? wf_cash_line_json(line) : NULL);
 }
 
 static json_t *payment_row(const struct book *book, const struct source *source)
 {
     if (!roster_open(book->roster, source->key))
         return json_object();
-    const struct standing_payment *payment = &book->roster->at.standing->payments[source->place];
+    const struct standing_payment *payment =
+        &book->roster->at.standing->payments[source->payment_index];
     struct wf_payment money = standing_money(payment);
     json_t *row = wf_cash_row(book->asked, payment->id, standing_method(payment), &money);
     wf_put_text(row, "person", source->key);
@@ -166,7 +168,7 @@ json_t *standing_view_book(void *roster, const json_t *asked, struct wf_error *e
     for (size_t i = slice.from; i < slice.to; i++) {
         const struct source *source = &g_array_index(sources, struct source, i);
         wf_append(slice.rows,
-                  source->place < 0 ? member_row(source->key) : payment_row(&book, source));
+                  source->payment_index < 0 ? member_row(source->key) : payment_row(&book, source));
     }
     if (book.roster->is_incomplete)
         wf_put_flag(slice.answer, "isIncomplete", true);

@@ -116,6 +116,8 @@ static wf_date entered_on(const struct standing_point *point)
     return point->began > point->on ? point->began : point->on;
 }
 
+/* Appends a point, and returns the new count. A point dated before the last one is raised to that date, and
+ * keeps its own in `moved`. */
 static size_t push(struct standing_point *history, size_t count, struct standing_point point)
 {
     if (count > 0 && point.on < history[count - 1].on) {
@@ -131,6 +133,8 @@ size_t standing_history_add(struct standing_point *history, size_t count,
 {
     if (point.status == STANDING_IS_NOTHING)
         return 0;
+    /* This is the Undo of a transfer. Cut the history back to before that arrival. If there is
+     * no recent arrival, the point counts as leaving. */
     if (point.figure == STANDING_FIGURE_MOVED_IN && !is_active(&point)) {
         for (size_t i = count; i-- > 0;) {
             if (history[i].figure == STANDING_FIGURE_MOVED_IN &&
@@ -143,6 +147,7 @@ size_t standing_history_add(struct standing_point *history, size_t count,
     if (point.figure == STANDING_FIGURE_MOVED_IN && count > 0 &&
         entered_on(&point) - history[count - 1].on > STANDING_UNDO_DAYS)
         return push(history, count, point);
+    /* A point that is in the history already was restored by an Undo, so drop all after it. */
     for (size_t i = count; i-- > 0;) {
         if (history[i].status == point.status && history[i].since == point.since)
             return i + 1;
@@ -156,11 +161,13 @@ size_t standing_history_add(struct standing_point *history, size_t count,
     if (count > 0 && history[count - 1].status == STANDING_IS_ARCHIVED && !is_active(&point) &&
         point.status != STANDING_IS_ERASED)
         count--;
+    /* Drop the points that began after this one. An inactive point never drops an active one. */
     while (count > 0 && history[count - 1].since > point.since &&
            (is_active(&point) || !is_active(&history[count - 1])))
         count--;
     if (count > 0 && history[count - 1].status == point.status)
         count--; /* its date was corrected */
+    /* A history that would begin inactive gets the endorsement as its first point. */
     if (count == 0 && !is_active(&point) && point.began != 0)
         history[count++] = (struct standing_point){
             STANDING_IS_ACTIVE, point.began, STANDING_FIGURE_ENDORSED, point.began, 0, 0,
@@ -172,9 +179,9 @@ size_t standing_history_join(const struct standing_point *own, size_t own_count,
                              const struct standing_point *joined, size_t joined_count,
                              struct standing_point *both)
 {
-    const struct standing_point *const next[] = {own, joined};
-    size_t count = 0, at[] = {0, 0};
-    bool holds[] = {false, false};
+    const struct standing_point *const histories[] = {own, joined};
+    size_t count = 0, cursor[] = {0, 0};
+    bool is_active_in[] = {false, false};
     size_t whole_count = joined_count;
     while (joined_count > 0 && is_active(&joined[joined_count - 1]))
         joined_count--;
@@ -185,15 +192,17 @@ size_t standing_history_join(const struct standing_point *own, size_t own_count,
         memcpy(both + joined_count + 1, own + 1, (own_count - 1) * sizeof *both);
         return joined_count + own_count;
     }
-    while (at[0] < own_count || at[1] < joined_count) {
-        /* On one day, an arrival comes first, so that it makes no break. */
-        bool side = at[0] == own_count ||
-                    (at[1] < joined_count &&
-                     (joined[at[1]].on != own[at[0]].on ? joined[at[1]].on < own[at[0]].on
-                                                        : !is_active(&own[at[0]])));
-        const struct standing_point *point = &next[side][at[side]++];
-        holds[side] = is_active(point);
-        if (!holds[!side])
+    while (cursor[0] < own_count || cursor[1] < joined_count) {
+        /* Merge by date: `side` is 0 for `own` and 1 for `joined`. On one day, an arrival comes
+         * first, so that it makes no break. A point is kept only while the other record is not
+         * active. */
+        bool side = cursor[0] == own_count ||
+                    (cursor[1] < joined_count && (joined[cursor[1]].on != own[cursor[0]].on
+                                                      ? joined[cursor[1]].on < own[cursor[0]].on
+                                                      : !is_active(&own[cursor[0]])));
+        const struct standing_point *point = &histories[side][cursor[side]++];
+        is_active_in[side] = is_active(point);
+        if (!is_active_in[!side])
             both[count++] = *point;
     }
     return count;
@@ -211,18 +220,18 @@ static enum standing_figure figure_of(const struct standing_point *history, size
     return (enum standing_figure)history[index].figure;
 }
 
-/* Returns the point to count at `*place`. If a short leave spans a due date and that renewal is
+/* Returns the point to count at `*index`. If a short leave spans a due date and that renewal is
  * then missed, skips the leave and the return, so that only the lapse counts, in its own year. */
 static struct standing_point counted_at(const struct standing_point *history, size_t count,
-                                        size_t *place)
+                                        size_t *index)
 {
-    const struct standing_point *at = &history[*place];
-    if (*place == 0 || *place + 2 >= count || at->status != STANDING_IS_ON_LEAVE ||
-        !is_active(&at[1]) || at[2].figure != STANDING_FIGURE_LAPSED || at[2].moved == 0)
-        return *at;
-    struct standing_point lapse = at[2];
-    lapse.on = lapse.moved > at[-1].on ? lapse.moved : at[-1].on;
-    *place += 2;
+    const struct standing_point *point = &history[*index];
+    if (*index == 0 || *index + 2 >= count || point->status != STANDING_IS_ON_LEAVE ||
+        !is_active(&point[1]) || point[2].figure != STANDING_FIGURE_LAPSED || point[2].moved == 0)
+        return *point;
+    struct standing_point lapse = point[2];
+    lapse.on = lapse.moved > point[-1].on ? lapse.moved : point[-1].on;
+    *index += 2;
     return lapse;
 }
 
@@ -232,6 +241,8 @@ void standing_history_count(const struct standing_point *history, size_t count, 
     wf_date first = wf_date_from_civil((struct wf_civil){year, 1, 1}),
             next = wf_date_from_civil((struct wf_civil){year + 1, 1, 1});
     struct standing_point last = {0};
+    /* The first loop finds the status with which the year began, and the second counts the
+     * year's changes. */
     size_t index = 0;
     for (size_t i = 0; i < count; index = ++i) {
         struct standing_point point = counted_at(history, count, &i);

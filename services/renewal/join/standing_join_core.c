@@ -15,7 +15,7 @@ static wf_date earlier(wf_date a, wf_date b)
 
 /* Whether a designation moves in a join. One on leave or under a sanction does not: intake refuses
  * such joins, but either can begin while the join is in flight. */
-static bool moves(const struct standing_designation *one)
+static bool can_move(const struct standing_designation *one)
 {
     return one->status != STANDING_IS_NOTHING && one->status != STANDING_IS_ON_LEAVE &&
            one->status != STANDING_IS_SANCTIONED;
@@ -26,7 +26,7 @@ static void give_up(struct standing_work *work)
 {
     struct standing *after = work->after;
     FOR_EACH (one, designations, after) {
-        if (moves(one))
+        if (can_move(one))
             standing_vacate(work, one);
     }
     standing_recompute_phase(work);
@@ -81,6 +81,8 @@ static void unite(struct standing_designation *own, const struct standing_design
 {
     if (own->also.on == 0)
         own->also = theirs->also;
+    /* The older designation is the origin, unless this record's was imported. The other one
+     * becomes the second approval, unless it was imported. */
     if (own->imported_on == 0 && theirs->endorsed_on < own->endorsed_on) {
         keep_approval(own, own);
         own->imported_on = theirs->imported_on;
@@ -125,11 +127,11 @@ static bool unite_active(struct standing_work *work, struct standing_designation
 {
     struct standing_designation theirs = *handed;
     const struct standing_designation was = *own;
-    bool is_back = reopen_if_not_first(work, work->before, own, handed);
+    bool has_reopened = reopen_if_not_first(work, work->before, own, handed);
     if (reopen_if_not_first(work, work->event->join.ended, &theirs, own) &&
         theirs.term.due >= own->term.due) {
         own->reopened = theirs.reopened;
-        is_back = true;
+        has_reopened = true;
     }
     /* Prefer the released designation, so that the other's unreleased import does not block it. */
     if (own->unreleased && !theirs.unreleased) {
@@ -140,11 +142,11 @@ static bool unite_active(struct standing_work *work, struct standing_designation
             own->reopened = waiting.reopened;
     }
     unite(own, &theirs);
-    if (is_back && !standing_is_reopened(own)) { /* the other record has renewed */
+    if (has_reopened && !standing_is_reopened(own)) { /* the other record has renewed */
         own->reopened = was.reopened;
         return false;
     }
-    return is_back;
+    return has_reopened;
 }
 
 /* Replaces `own` with the other record's designation. An import still waits for its release. */
@@ -182,7 +184,8 @@ static bool take_first_date(const struct standing_work *work, const struct stand
     return reopens;
 }
 
-/* A leave, a sanction, a transfer, or an ending does not cancel the renewal or the form that came before it. */
+/* Gives `active` the renewal or the form that the inactive `other` has on record for its due date. A leave, a
+ * sanction, a transfer, or an ending cancels neither of them. */
 static void take_renewal(struct standing_designation *active,
                          const struct standing_designation *other)
 {
@@ -218,27 +221,27 @@ static void unite_inactive(struct standing_designation *one,
 {
     if (other->status == STANDING_IS_NOTHING)
         return;
-    struct standing_designation back = as_active(one), theirs = as_active(other);
+    struct standing_designation merged = as_active(one), theirs = as_active(other);
     bool has_lapsed = one->status == STANDING_IS_LAPSED || one->overdue || one->ended.was_overdue;
     bool ran_together =
-        theirs.since != 0 && other->since >= back.since && !standing_was_sent_back(other);
-    if (back.term.due != 0 && !has_lapsed)
-        take_renewal(&back, other);
-    if (ran_together && (back.term.due == theirs.term.due ||
+        theirs.since != 0 && other->since >= merged.since && !standing_was_sent_back(other);
+    if (merged.term.due != 0 && !has_lapsed)
+        take_renewal(&merged, other);
+    if (ran_together && (merged.term.due == theirs.term.due ||
                          (standing_has_moved(one) && standing_has_moved(other))))
-        unite(&back, &theirs);
-    if (is_older(other, &back))
-        take_dates(&back, other);
-    if (back.ended.status == STANDING_IS_ACTIVE && back.active_since != one->active_since)
-        back.ended.since = back.active_since;
-    back.since = one->since;
+        unite(&merged, &theirs);
+    if (is_older(other, &merged))
+        take_dates(&merged, other);
+    if (merged.ended.status == STANDING_IS_ACTIVE && merged.active_since != one->active_since)
+        merged.ended.since = merged.active_since;
+    merged.since = one->since;
     if (standing_has_moved(one)) {
-        back.left = back.term;
-        back.left_last = back.last;
-        back.term = back.last = (struct standing_term){0};
-        back.lost_on = standing_later(one->lost_on, other->lost_on);
+        merged.left = merged.term;
+        merged.left_last = merged.last;
+        merged.term = merged.last = (struct standing_term){0};
+        merged.lost_on = standing_later(one->lost_on, other->lost_on);
     }
-    *one = back;
+    *one = merged;
 }
 
 struct wf_verdict standing_take_start(struct standing_work *work, struct standing_designation *one)
@@ -293,7 +296,7 @@ static bool is_replaced_by_theirs(const struct standing_work *work,
     /* A designation whose transfer here was undone never belonged here, so it loses. */
     if (standing_was_sent_back(own) != standing_was_sent_back(theirs))
         return standing_was_sent_back(own);
-    return moves(own) && !stays_for_return(work, work->before, own, theirs) &&
+    return can_move(own) && !stays_for_return(work, work->before, own, theirs) &&
            (theirs->since > own->since ||
             stays_for_return(work, work->event->join.ended, theirs, own));
 }
@@ -338,6 +341,8 @@ static bool take_designation(struct standing_work *work, const struct standing_d
 static void add_facts(struct standing_cycle *sum, const struct standing_cycle *one)
 {
     wf_date (*keep)(wf_date, wf_date) = sum->due != 0 ? earlier : standing_later;
+    /* Take `doubted` from the first cycle whose signature counts, or else from the first that
+     * has a doubted one. */
     if (one->ethics_on != 0 ? sum->ethics_on == 0 : sum->ethics_on == 0 && sum->doubted.on == 0)
         sum->doubted = one->doubted;
     sum->had_check_time |= one->had_check_time;
@@ -345,6 +350,8 @@ static void add_facts(struct standing_cycle *sum, const struct standing_cycle *o
     for (int topic = 0; topic < STANDING_NOTICE_COUNT; topic++) {
         struct standing_notice *kept = &sum->notices[topic];
         const struct standing_notice *other = &one->notices[topic];
+        /* Any notice wins over none. One that is unanswered wins over all but an unanswered one
+         * that pauses the deadline. */
         if (kept->state == STANDING_NOTICE_NONE ||
             (other->state == STANDING_NOTICE_GIVEN &&
              (kept->state != other->state || !kept->pauses_deadline)))
@@ -428,6 +435,8 @@ static wf_date due_before(const struct standing_cycle *const all[static CYCLES],
     return latest;
 }
 
+/* Rebuilds the running cycle, the previous one, and the one set aside from what both records know of each due
+ * date. */
 static void take_cycles(struct standing_work *work, const struct standing *theirs)
 {
     struct standing *after = work->after;
@@ -447,6 +456,8 @@ static void take_cycles(struct standing_work *work, const struct standing *their
         after->aside.due = last_due;
         gather(all, due_before(all, last_due), &after->aside.last);
     }
+    /* The other record's phase applies if it has the running cycle, unless this record has
+     * opened the same renewal with at least as much time. */
     if (due != 0 && due == theirs->cycle.due &&
         (due != own->cycle.due || after->phase == STANDING_CURRENT || has_longer)) {
         after->phase = theirs->phase;
@@ -520,7 +531,8 @@ static void take_audit(struct standing *after, const struct standing *theirs)
         standing_audit_put_off(after);
 }
 
-/* Without anything active, a request to return goes on, whichever record it was made for. */
+/* Sets the phase after the designations are merged. A sanction stays. If nothing is active, a request to return
+ * goes on, whichever record it was made for. */
 static void take_state(struct standing_work *work, const struct standing *theirs)
 {
     struct standing *after = work->after;
@@ -542,7 +554,7 @@ static void take_state(struct standing_work *work, const struct standing *theirs
 }
 
 /* Tells the person that the join ended their leave, whose letter said that no renewal is needed. */
-static void tell_leave_over(struct standing_work *work)
+static void notify_leave_over(struct standing_work *work)
 {
     unsigned back = standing_with_status(work->before, STANDING_BIT(ON_LEAVE)) &
                     standing_with_status(work->after, STANDING_BIT(ACTIVE));
@@ -560,7 +572,7 @@ static bool lapsed_by_mistake(const struct standing_designation *is, const struc
 
 /* Tells the person that the join ended a lapse, whose letter said that they are off the
  * registry. */
-static void tell_lapse_over(struct standing_work *work, const struct standing *theirs)
+static void notify_lapse_over(struct standing_work *work, const struct standing *theirs)
 {
     unsigned back = THOSE(one, work->after,
                           lapsed_by_mistake(one, work->before) || lapsed_by_mistake(one, theirs));
@@ -582,7 +594,7 @@ static struct wf_verdict take_over(struct standing_work *work)
     }
     bool reopens = false;
     FOR_EACH (one, designations, theirs)
-        reopens |= moves(one) && take_designation(work, one);
+        reopens |= can_move(one) && take_designation(work, one);
     take_state(work, theirs);
     take_cycles(work, theirs);
     standing_take_entries(work, theirs);
@@ -611,8 +623,8 @@ static struct wf_verdict take_over(struct standing_work *work)
     }
     if (after->phase == STANDING_OPEN) /* the other record's reminders were for its own deadline */
         standing_cycle_open(work);
-    tell_leave_over(work);
-    tell_lapse_over(work, theirs);
+    notify_leave_over(work);
+    notify_lapse_over(work, theirs);
     standing_try(work);
     return wf_applied();
 }
@@ -636,6 +648,7 @@ struct wf_verdict standing_join(struct standing_work *work)
         standing_join_transfers(work);
         return verdict;
     }
+    /* This is the record that ends. */
     if (strcmp(after->joined_to, work->event->join.continues_as) == 0)
         return wf_ignored();
     memcpy(after->joined_to, work->event->join.continues_as, sizeof after->joined_to);

@@ -61,6 +61,9 @@ struct twins {
     bool own[STANDING_PAYMENTS_MAX], theirs[STANDING_PAYMENTS_MAX];
 };
 
+/* Pairs each payment of `theirs` with an unpaired one here that is alike, and merges its details into that one.
+ * With `needs_same_id`, they must also share an ID. Without it, the merged payment also answers to the other's
+ * ID. */
 static void find_twins(struct standing_work *work, const struct standing *theirs,
                        bool needs_same_id, struct twins *twins)
 {
@@ -129,9 +132,9 @@ static void take_payments(struct standing_work *work, const struct standing *the
 {
     struct standing *after = work->after;
     struct twins twins = {0};
-    find_twins(work, theirs, true, &twins);
+    find_twins(work, theirs, /* needs_same_id */ true, &twins);
     if (work->event->join.same_payments)
-        find_twins(work, theirs, false, &twins);
+        find_twins(work, theirs, /* needs_same_id */ false, &twins);
     dedupe_opening_line(work, theirs, &twins);
     for (int32_t i = 0; i < theirs->payment_count; i++) {
         struct standing_payment payment = theirs->payments[i];
@@ -234,6 +237,8 @@ static bool repeats_payment(const struct standing_payment *one, const char *id,
     return strcmp(one->id, id) == 0 && standing_is_alike(one, &sent);
 }
 
+/* Points an exception that was sent to the ended `record` at the ID that its entry of hours has here. If the
+ * entry has not come over yet, the exception awaits it, unless another entry has that ID. */
 static enum standing_reason follow_hours(const struct standing *standing, const char *record,
                                          struct standing_exception *exception)
 {
@@ -263,6 +268,8 @@ void standing_note_joined_forms(struct standing_work *work)
     bool is_form = event->kind == STANDING_ON_SUBMITTED;
     bool takes_over = event->kind == STANDING_ON_JOINED && event->join.ended != NULL;
     FOR_EACH (one, designations, work->after) {
+        /* A form concerns its own designation, and a join concerns all. No other event concerns
+         * any. */
         if (is_form ? !IS_SAME_KIND(one, event) : !takes_over)
             continue;
         if (is_form && event->sent_to[0] == '\0')
@@ -294,7 +301,9 @@ static void follow_payment(const struct standing *standing, const struct standin
         memcpy(id, find_payment(standing, NULL, here), WF_ID_MAX + 1);
 }
 
-static bool restores_payment(const struct standing *standing, struct standing_event *event)
+/* If the event enters a payment again that came with a join and was removed, gives it the ID and the former IDs
+ * of the removed one, and returns true. It does not if a stored payment has that ID or answers to the event's. */
+static bool reuse_removed_id(const struct standing *standing, struct standing_event *event)
 {
     const struct wf_removed_entry *removed =
         wf_removed_joined(&standing->removed_payments, event->sent_to, event->payment.id);
@@ -310,16 +319,17 @@ static bool restores_payment(const struct standing *standing, struct standing_ev
 enum standing_reason standing_follow_join(const struct standing *standing,
                                           struct standing_event *event)
 {
-    bool grants = event->kind == STANDING_ON_EXCEPTION, pays = event->kind == STANDING_ON_FEE;
-    bool is_money = pays || event->kind == STANDING_ON_FEE_WITHDRAWN ||
+    bool is_new_exception = event->kind == STANDING_ON_EXCEPTION,
+         is_new_payment = event->kind == STANDING_ON_FEE;
+    bool is_money = is_new_payment || event->kind == STANDING_ON_FEE_WITHDRAWN ||
                     event->kind == STANDING_ON_FEE_RETURNED ||
                     event->kind == STANDING_ON_FEE_REFUNDED;
     if (event->sent_to[0] != '\0' && event->kind == STANDING_ON_FORM_WITHDRAWN &&
         may_be_others_form(standing, event))
         return STANDING_BECAUSE_ENTRY_UNCLEAR;
-    if (pays && restores_payment(standing, event))
+    if (is_new_payment && reuse_removed_id(standing, event))
         return STANDING_BECAUSE_NONE;
-    if (!is_money && !grants && event->kind != STANDING_ON_EXCEPTION_WITHDRAWN)
+    if (!is_money && !is_new_exception && event->kind != STANDING_ON_EXCEPTION_WITHDRAWN)
         return STANDING_BECAUSE_NONE;
     char *id = is_money ? (char *)standing_payment_named(event) : event->exception.id;
     if (event->sent_to[0] == '\0') {
@@ -328,22 +338,25 @@ enum standing_reason standing_follow_join(const struct standing *standing,
         return STANDING_BECAUSE_NONE;
     }
     find_f *find = is_money ? find_payment : find_exception;
-    char told[WF_ID_MAX + 1];
-    memcpy(told, id, sizeof told);
-    const char *here = find(standing, event->sent_to, told);
-    if (here != NULL) {
-        memcpy(id, here, sizeof told);
+    char sent_id[WF_ID_MAX + 1];
+    memcpy(sent_id, id, sizeof sent_id);
+    const char *local_id = find(standing, event->sent_to, sent_id);
+    if (local_id != NULL) {
+        memcpy(id, local_id, sizeof sent_id);
         return STANDING_BECAUSE_NONE;
     }
-    if (!pays && !grants)
-        return find(standing, NULL, told) ? STANDING_BECAUSE_ENTRY_UNCLEAR : STANDING_BECAUSE_NONE;
+    /* The ended record had no such entry. An event that changes one must not hit an entry that
+     * only shares its ID. A new entry gets a free ID below. */
+    if (!is_new_payment && !is_new_exception)
+        return find(standing, NULL, sent_id) ? STANDING_BECAUSE_ENTRY_UNCLEAR
+                                             : STANDING_BECAUSE_NONE;
     /* The same ID, date, and amount mean the same payment on either record, as in a join. */
     if (ANY(one, payments, standing, repeats_payment(one, id, event)))
         return STANDING_BECAUSE_NONE;
     for (unsigned number = 2; find(standing, NULL, id); number++)
-        wf_id_numbered(told, number, id);
-    wf_former_add(grants ? &event->exception.former : &event->payment.former,
-                  wf_former_id(event->sent_to, told));
-    return grants ? follow_hours(standing, event->sent_to, &event->exception)
-                  : STANDING_BECAUSE_NONE;
+        wf_id_numbered(sent_id, number, id);
+    wf_former_add(is_new_exception ? &event->exception.former : &event->payment.former,
+                  wf_former_id(event->sent_to, sent_id));
+    return is_new_exception ? follow_hours(standing, event->sent_to, &event->exception)
+                            : STANDING_BECAUSE_NONE;
 }

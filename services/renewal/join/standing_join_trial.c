@@ -11,7 +11,8 @@
 
 #include <string.h>
 
-/* Adds the other record's hours as intake would, so that exceptions find their entries. */
+/* Adds the other record's hours as intake would, so that exceptions find their entries. `doubles` has the IDs of
+ * the duplicates, separated by spaces. Those are not added, but only named in their twin's `former`. */
 static void add_hours(struct standing *sum, const struct standing *theirs, const char *doubles)
 {
     g_auto(GStrv) ids = g_strsplit(doubles, " ", 0);
@@ -55,14 +56,18 @@ static wf_date removed_from_other(const struct standing *record, const struct st
 /* Whether the join overrides a leave, a retirement, a transfer, or an ending of this record. */
 static bool makes_active(const struct standing *record, const struct standing *sum)
 {
-    bool does = false;
+    bool is_overridden = false;
     FOR_EACH (was, designations, record) {
         const struct standing_designation *one = STANDING_LIKE(sum, was);
-        does |= was->status > STANDING_IS_LAPSED && !standing_was_sent_back(was) &&
-                (record->cycle.due == 0 ? sum->cycle.due != 0
-                                        : one != NULL && one->status == STANDING_IS_ACTIVE);
+        /* The statuses above LAPSED are leave, sanction, archived, emeritus, and erased. A
+         * record with nothing active is overridden by any active designation, and another only
+         * by one of the same kind. */
+        is_overridden |=
+            was->status > STANDING_IS_LAPSED && !standing_was_sent_back(was) &&
+            (record->cycle.due == 0 ? sum->cycle.due != 0
+                                    : one != NULL && one->status == STANDING_IS_ACTIVE);
     }
-    return does;
+    return is_overridden;
 }
 
 json_t *standing_view_joined(void *context, const json_t *asked, struct wf_error *error)

@@ -7,7 +7,7 @@
 
 #include <string.h>
 
-/* Which deadline a letter announces. */
+/* Which deadline a letter announces. Each macro expands to the three members of a row of `letters`. */
 #define ANNOUNCES_NONE STANDING_END_RENEWAL, false, false
 #define ANNOUNCES_RENEWAL STANDING_END_RENEWAL, true, false
 #define ANNOUNCES_MISSED STANDING_END_RENEWAL, true, true
@@ -93,7 +93,8 @@ int32_t standing_restart_wait(struct standing_work *work, enum standing_end end)
     return days;
 }
 
-/* The newest letter takes over the wait, because the courier may drop the older one as outdated. */
+/* Pauses the deadline that a delayed letter announces, if that deadline is running. The newest letter takes over
+ * the wait, because the courier may drop the older one as outdated. */
 static struct wf_verdict wait_for_letter(struct standing_work *work)
 {
     struct standing *after = work->after;
@@ -101,13 +102,13 @@ static struct wf_verdict wait_for_letter(struct standing_work *work)
     enum standing_end end = letters[event->mail.letter].end;
     struct standing_late *late = &after->late[end];
     wf_date due = letters[event->mail.letter].is_missed ? after->last.due : after->cycle.due;
-    bool runs = end == STANDING_END_AUDIT   ? after->audit == STANDING_AUDIT_ASKED
-                : end == STANDING_END_LEAVE ? after->leave_until != 0
-                                            : due != 0;
-    bool waits = late->letter[0] != '\0';
-    if (!runs || (waits && strcmp(late->letter, event->mail.id) == 0))
+    bool has_deadline = end == STANDING_END_AUDIT   ? after->audit == STANDING_AUDIT_ASKED
+                        : end == STANDING_END_LEAVE ? after->leave_until != 0
+                                                    : due != 0;
+    bool was_waiting = late->letter[0] != '\0';
+    if (!has_deadline || (was_waiting && strcmp(late->letter, event->mail.id) == 0))
         return wf_ignored();
-    if (waits && work->today > late->since)
+    if (was_waiting && work->today > late->since)
         give_days_so_far(work, late, work->today - late->since);
     memcpy(late->letter, event->mail.id, sizeof late->letter);
     late->since = work->today;
@@ -115,7 +116,11 @@ static struct wf_verdict wait_for_letter(struct standing_work *work)
     return wf_applied();
 }
 
-/* If two letters were delayed over the same days, those days are given back once. */
+/* Starts the wait for a letter that is delayed. Any other report ends a delay, and gives back its days:
+ *   the awaited letter                 ends the wait, and gives its days
+ *   another letter, during a wait      gives its days or those waited so far, whichever is more; the wait goes on
+ *   another letter, and nothing waits  gives its days
+ * A letter's days are capped at those since `given_on`, so two letters that were delayed together count once. */
 static struct wf_verdict hear_delay(struct standing_work *work)
 {
     const struct standing_event *event = work->event;
@@ -185,15 +190,15 @@ static bool honor_dates_in_letter(struct standing_work *work)
     enum standing_end end = letters[event->mail.letter].end;
     struct standing_late *late = &after->late[end];
     /* Settle a running delay first, since its final report may count fewer days. */
-    bool waits = late->letter[0] != '\0' && work->today > late->since;
-    if (waits)
+    bool has_running_delay = late->letter[0] != '\0' && work->today > late->since;
+    if (has_running_delay)
         give_days_so_far(work, late, work->today - late->since);
     wf_date due = after->cycle.due;
     if (letters[event->mail.letter].is_missed || due == 0 || named < due)
         due = has_missed(work) ? after->last.due : 0;
     int32_t days = days_short(work, end, due);
     if (days == 0)
-        return waits;
+        return has_running_delay;
     late->given_on = work->today;
     give_days(work, &(struct standing_late){.due = due}, days);
     return true;

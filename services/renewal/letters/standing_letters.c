@@ -44,7 +44,7 @@ static void put_text(struct letter *letter, const char *name, const char *text)
     wf_buffer_text(argument(letter, name), text);
 }
 
-/* 0 gives an empty value, which drops its sentence. */
+/* Adds a date. The date 0 gives an empty value, which drops its sentence. */
 static void put_date(struct letter *letter, const char *name, wf_date date)
 {
     put_text(letter, name, DATE_TEXT(date));
@@ -72,8 +72,9 @@ static void put_lines(struct letter *letter, const char *name, struct standing_i
     wf_buffer_fini(&sentence);
 }
 
-/* A template can use either form: `needs` within a sentence, or `missing-items` with one item on each line.  Only the
- * courier knows the reader's language, so every list goes along in Spanish too. */
+/* Adds the missing items in two forms: `needs` for use within a sentence, and `missing-items` with one on each
+ * line. Only the courier knows the reader's language, so the lines go along in Spanish too. `renewal` is NULL
+ * for a return. */
 static void put_items(struct letter *letter, const struct standing_mail *renewal)
 {
     struct standing_items items = items_of(letter, renewal, NULL);
@@ -86,7 +87,8 @@ static void put_items(struct letter *letter, const struct standing_mail *renewal
     put_lines(letter, "missing-items-es", items_of(letter, renewal, "es"));
 }
 
-/* The courier links this endorsement's entry on the registry, which leads to the person's others. */
+/* Names the first designation, whose entry on the registry the courier links. That entry leads to the person's
+ * others. */
 static void put_designation(struct letter *letter)
 {
     wf_buffer_format(argument(letter, "designation"), "%s-%s",
@@ -100,12 +102,12 @@ static void put_categories(struct letter *letter, const char *name, unsigned des
     standing_items_format(&categories, argument(letter, name), NULL);
 }
 
-/* A lapse of one endorsement must not read as the loss of all. */
+/* Names the endorsements that are still active, so that the loss of one does not read as the loss of all. */
 static void put_still_held(struct letter *letter)
 {
-    unsigned held = standing_with_status(letter->at->standing, STANDING_BIT(ACTIVE));
-    if (held != 0)
-        put_categories(letter, "still-held", held);
+    unsigned active = standing_with_status(letter->at->standing, STANDING_BIT(ACTIVE));
+    if (active != 0)
+        put_categories(letter, "still-held", active);
 }
 
 /* Names the money that is left over. If nothing is active, the letter calls it unused and promises
@@ -159,7 +161,8 @@ static void fill_open(struct letter *letter)
         put_late_fee(letter); /* not owed once form and fee are in */
 }
 
-/* Hours count at every association, so the letter does not say who removed them. */
+/* Fills the letter as for an open renewal, and adds why it reopened. Hours count at every association, so the
+ * letter does not say who removed them. */
 static void fill_reopened(struct letter *letter)
 {
     static const char *const causes[] = {[STANDING_LOST_HOURS] = TEXT_CAUSE_NO_HOURS,
@@ -198,8 +201,8 @@ static bool was_confirmed(const struct letter *letter)
            ANY(one, designations, standing, one->reopened.due == due);
 }
 
-/* Supervision cannot be made up once the renewal opens, so people hear of its hours a whole cycle ahead.  An entry counts for
- * all designations, so the largest need of each kind is what they must have. */
+/* Lists the hours that the next renewal needs, since supervision cannot be made up once it opens. An entry
+ * counts for all designations, so the list has the largest need of each kind. */
 static void put_next_hours(struct letter *letter)
 {
     const struct standing_case *at = letter->at;
@@ -250,7 +253,8 @@ static void fill_accepted(struct letter *letter)
     int64_t paid = line->paid;
     for (int32_t i = 0; i < at->standing->payment_count; i++)
         paid += account.uses[i].due == line->charge.due ? account.uses[i].surcharge : 0;
-    /* "paid" makes the letter a receipt, and no money may have two. */
+    /* The value "paid" makes the letter a receipt. Money that may have one already is named as
+     * "paid-in-all" instead, unless this letter is to be the receipt of `payment`. */
     const struct standing_payment *payment = payment_of(letter);
     bool has_receipt =
         line->paid_on < line->charge.opens || was_confirmed(letter) ||
@@ -282,7 +286,7 @@ static void fill_payment(struct letter *letter)
         put_date(letter, "next_due_on", due);
 }
 
-/* An employer who reimburses the payment needs to read what it was for. */
+/* Says what a payment was for, and how it was made. An employer who reimburses it needs to read that. */
 static void put_purpose(struct letter *letter)
 {
     const struct standing_case *at = letter->at;
@@ -300,7 +304,8 @@ static void put_purpose(struct letter *letter)
     put_method(letter, payment);
 }
 
-/* Someone who has paid may take the receipt for their renewal, so it says what else is missing. */
+/* Fills a receipt, and lists what the renewal still lacks, because someone who has paid may take the receipt for
+ * their renewal. */
 static void fill_receipt(struct letter *letter)
 {
     const struct standing_case *at = letter->at;
@@ -435,15 +440,16 @@ static void put_way_back(struct letter *letter)
 
 static void fill_lapsed(struct letter *letter)
 {
-    const char *cause = letter->effects->audit_changed ? TEXT_CAUSE_AUDIT : TEXT_CAUSE_LEAVE;
+    const char *audit_or_leave_cause =
+        letter->effects->audit_changed ? TEXT_CAUSE_AUDIT : TEXT_CAUSE_LEAVE;
     put_date(letter, "lapsed_on", letter->mail->due);
-    bool is_again = letter->first->last_lapsed_on == letter->mail->due;
-    const char *again = letter->first->reopened.lost == STANDING_LOST_PAYMENT
-                            ? TEXT_CAUSE_NOT_PAID
-                            : TEXT_CAUSE_NOT_RENEWED;
+    bool has_lapsed_again = letter->first->last_lapsed_on == letter->mail->due;
+    const char *repeated_cause = letter->first->reopened.lost == STANDING_LOST_PAYMENT
+                                     ? TEXT_CAUSE_NOT_PAID
+                                     : TEXT_CAUSE_NOT_RENEWED;
     put_text(letter, "cause",
-             !letter->first->overdue ? cause
-             : is_again              ? again
+             !letter->first->overdue ? audit_or_leave_cause
+             : has_lapsed_again      ? repeated_cause
              : (standing_lacks(VIEW_OF(letter->at), letter->first, NULL) & WF_NEED_AUDIT) != 0
                  ? TEXT_CAUSE_BLOCKED
                  : TEXT_CAUSE_RENEWAL);

@@ -6,6 +6,8 @@
 
 #include <string.h>
 
+/* Adds an empty letter to the step's effects. If the list is full, the letter is not counted, and so is never
+ * sent. */
 struct standing_mail *standing_mail_add(struct standing_work *work, enum standing_template template)
 {
     struct standing_effects *effects = work->effects;
@@ -17,7 +19,7 @@ struct standing_mail *standing_mail_add(struct standing_work *work, enum standin
     return mail;
 }
 
-/* A letter asks only for what the designations that it names lack. */
+/* Makes the letter about the open designations in `among`, so that it asks only for what those lack. */
 static void make_about(const struct standing_work *work, struct standing_mail *mail, unsigned among)
 {
     mail->designations =
@@ -64,22 +66,22 @@ struct standing_mail *standing_cycle_mail(struct standing_work *work,
 
 bool standing_notify_reopened(struct standing_work *work, wf_date due)
 {
-    unsigned untold = THOSE(one, work->after,
-                            standing_is_reopened(one) && one->term.due == due &&
-                                !one->reopened.is_notified && standing_owes(work, one) != 0);
+    unsigned unnotified = THOSE(one, work->after,
+                                standing_is_reopened(one) && one->term.due == due &&
+                                    !one->reopened.is_notified && standing_owes(work, one) != 0);
     struct standing_mail *mail =
-        untold != 0 ? standing_cycle_mail(work, STANDING_MAIL_REOPENED, due) : NULL;
+        unnotified != 0 ? standing_cycle_mail(work, STANDING_MAIL_REOPENED, due) : NULL;
     if (mail == NULL)
         return false;
-    FOR_EACH_OF (one, work->after, untold)
+    FOR_EACH_OF (one, work->after, unnotified)
         one->reopened.is_notified = true;
-    make_about(work, mail, untold); /* the other open ones were never confirmed as renewed */
+    make_about(work, mail, unnotified); /* the other open ones were never confirmed as renewed */
     return true;
 }
 
 /* Tells the person once that nothing is missing but the office's answer. If they were told that the
  * renewal was complete, the letter corrects that. */
-static void tell_waiting(struct standing_work *work)
+static void notify_waiting(struct standing_work *work)
 {
     struct standing *after = work->after;
     if (after->cycle.due == 0 || after->is_wait_notified ||
@@ -125,7 +127,7 @@ struct wf_verdict standing_ask(struct standing_work *work)
     if (due != 0 && after->phase != STANDING_SANCTIONED && !standing_notify_reopened(work, due) &&
         !is_replaced)
         (void)standing_cycle_mail(work, STANDING_MAIL_RECEIVED, due);
-    tell_waiting(work);
+    notify_waiting(work);
     standing_send_receipts(work);
     return wf_applied();
 }
@@ -147,14 +149,15 @@ struct wf_verdict standing_notify_former(struct standing_work *work)
     return wf_applied();
 }
 
-/* A letter that names the deadline is a promise, so an import's Undo can no longer take that time
- * back. Also, the first letter after an extension was undone corrects the date that was given. */
+/* Clears `released` if the letter names the deadline: that is a promise, so an import's Undo can no longer take
+ * the time back. Also makes the first letter after an undone extension correct the date that was given
+ * (`withdrawn_until`), if it is a reminder or about a late renewal or a lapse. */
 static void note_deadline(struct standing *after, struct standing_mail *mail)
 {
     enum standing_template letter = mail->template;
-    bool names_it =
+    bool names_deadline =
         mail->cycle_due != 0 || letter == STANDING_MAIL_RESTORED || letter == STANDING_MAIL_REDATED;
-    for (int32_t i = 0; names_it && i < after->designation_count; i++)
+    for (int32_t i = 0; names_deadline && i < after->designation_count; i++)
         memset(&after->designations[i].released, 0, sizeof after->designations[i].released);
     if (letter == STANDING_MAIL_REMINDER || letter == STANDING_MAIL_OVERDUE ||
         letter == STANDING_MAIL_LATE || letter == STANDING_MAIL_LAPSED)

@@ -1,6 +1,6 @@
 /* Says in words what a renewal or a return (reinstatement) still lacks, for letters and pages. The two main functions,
  * standing_renewal_items() and standing_return_items(), get a judgement, which has a needed and an actual amount for
- * each requirement, and turn each gap into one item of a struct standing_items. A list has a language, and in()
+ * each requirement, and turn each gap into one item of a struct standing_items. A list has a language, and translate()
  * translates a text into it. standing_items_format() makes a sentence or lines of the list, and frees it. The last
  * section words a single requirement. No text here has a person's name, since the courier adds those. */
 #include "standing_rules.h"
@@ -19,13 +19,13 @@
 
 /* ---- lists ---- */
 
-static struct wf_buffer *item(struct standing_items *items)
+static struct wf_buffer *add_item(struct standing_items *items)
 {
     WF_ASSERT(items->count < STANDING_ITEMS_MAX);
     return &items->rows[items->count++];
 }
 
-static const char *in(const struct standing_items *items, const char *english)
+static const char *translate(const struct standing_items *items, const char *english)
 {
     return wf_in(items->language, english);
 }
@@ -52,17 +52,18 @@ struct standing_items standing_category_items(const struct standing_case *at, ui
     FOR_EACH_OF (one, at->standing, designations) {
         const char *name = wf_category_title(edition, one->category, one->age_line);
         if (strcmp(name, wf_category_name(one->category, one->age_line)) == 0)
-            wf_format_text(item(&items), TEXT_CATEGORY, {"name", name},
+            wf_format_text(add_item(&items), TEXT_CATEGORY, {"name", name},
                            {"abbreviation", wf_category_short(one->category, one->age_line)});
         else
-            wf_buffer_text(item(&items), name);
+            wf_buffer_text(add_item(&items), name);
     }
     return items;
 }
 
 /* ---- what is missing ---- */
 
-/* Hours and fees serve all designations at once, so the largest gap is what is missing.  NULL: no gap. */
+/* The rule for `need` that falls short by the most, or NULL if none does. Hours and fees serve all designations
+ * at once, so the largest gap is what is missing. */
 static const Endorse__V1__JudgedRule *gap_of(const Endorse__V1__Judgement *judgement,
                                              enum standing_need need)
 {
@@ -79,7 +80,7 @@ static const Endorse__V1__JudgedRule *gap_of(const Endorse__V1__Judgement *judge
 static void list_text(struct standing_items *items, bool is_missing, const char *text)
 {
     if (is_missing)
-        wf_buffer_text(item(items), in(items, text));
+        wf_buffer_text(add_item(items), translate(items, text));
 }
 
 static const char *locale_of(const struct standing_items *items, const struct standing_case *at)
@@ -91,7 +92,8 @@ static const char *locale_of(const struct standing_items *items, const struct st
 static void list_day(struct standing_items *items, const struct standing_case *at, const char *text,
                      wf_date date)
 {
-    wf_format_text(item(items), in(items, text), {"date", wf_day(locale_of(items, at), date)});
+    wf_format_text(add_item(items), translate(items, text),
+                   {"date", wf_day(locale_of(items, at), date)});
 }
 
 static void list_hours(struct standing_items *items, const Endorse__V1__JudgedRule *gap,
@@ -100,16 +102,17 @@ static void list_hours(struct standing_items *items, const Endorse__V1__JudgedRu
     if (gap == NULL)
         return;
     if (gap->have == 0)
-        wf_format_text(
-            item(items), in(items, TEXT_ALL_HOURS),
-            {"hours", wf_hundredths(gap->needed, in(items, TEXT_HOUR), in(items, TEXT_HOURS))},
-            {"subject", in(items, subject)});
+        wf_format_text(add_item(items), translate(items, TEXT_ALL_HOURS),
+                       {"hours", wf_hundredths(gap->needed, translate(items, TEXT_HOUR),
+                                               translate(items, TEXT_HOURS))},
+                       {"subject", translate(items, subject)});
     else
-        wf_format_text(item(items), in(items, TEXT_SOME_HOURS),
-                       {"hours", wf_hundredths(wf_judged_short(gap), in(items, TEXT_MORE_HOUR),
-                                               in(items, TEXT_MORE_HOURS))},
-                       {"subject", in(items, subject)}, {"have", wf_hundredths(gap->have, "", "")},
-                       {"needed", wf_hundredths(gap->needed, "", "")});
+        wf_format_text(
+            add_item(items), translate(items, TEXT_SOME_HOURS),
+            {"hours", wf_hundredths(wf_judged_short(gap), translate(items, TEXT_MORE_HOUR),
+                                    translate(items, TEXT_MORE_HOURS))},
+            {"subject", translate(items, subject)}, {"have", wf_hundredths(gap->have, "", "")},
+            {"needed", wf_hundredths(gap->needed, "", "")});
 }
 
 static void list_renewal_hours(struct standing_items *items,
@@ -121,13 +124,13 @@ static void list_renewal_hours(struct standing_items *items,
     list_hours(items, gap_of(judgement, STANDING_NEED_RSC_TRAINING), TEXT_RSC_TRAINING);
     list_hours(items, gap_of(judgement, STANDING_NEED_RSC), supervision);
     if (months != NULL)
-        wf_format_text(
-            item(items), in(items, TEXT_RSC_MONTHS),
-            {"months", wf_counted(months->needed, in(items, TEXT_MONTH), in(items, TEXT_MONTHS))});
+        wf_format_text(add_item(items), translate(items, TEXT_RSC_MONTHS),
+                       {"months", wf_counted(months->needed, translate(items, TEXT_MONTH),
+                                             translate(items, TEXT_MONTHS))});
 }
 
-static void say_providers(const struct standing_case *at, const struct standing_designation *one,
-                          wf_date given, const char *language, struct wf_buffer *out)
+static void format_providers(const struct standing_case *at, const struct standing_designation *one,
+                             wf_date given, const char *language, struct wf_buffer *out)
 {
     const struct wf_edition *edition =
         wf_policy_rsc_rule(at->association, one->applied_on, given).edition;
@@ -163,7 +166,7 @@ void standing_format_would_count(const struct standing_case *at, const struct st
                            {"hours", wf_hundredths(credit, wf_in(language, TEXT_HOUR),
                                                    wf_in(language, TEXT_HOURS))});
         else if (why == STANDING_DOUBT_PEER || why == STANDING_DOUBT_PROVIDER)
-            say_providers(at, one, named->from, language, out);
+            format_providers(at, one, named->from, language, out);
     }
 }
 
@@ -198,10 +201,10 @@ static void add_would_count(struct standing_items *items, struct wf_buffer *row,
             continue;
         if (is_rsc && one->provider_named && one->provider_categories == 0 &&
             strcmp(doubt->why, "provider") == 0)
-            (void)add_remark(row, in(items, TEXT_UNCONFIRMED), "");
+            (void)add_remark(row, translate(items, TEXT_UNCONFIRMED), "");
         standing_format_would_count(at, about, one->id, items->language, &hours);
         if (hours.length > 0)
-            count += add_remark(row, in(items, TEXT_WE_COUNT), wf_buffer_string(&hours));
+            count += add_remark(row, translate(items, TEXT_WE_COUNT), wf_buffer_string(&hours));
         wf_buffer_fini(&hours);
     }
 }
@@ -211,13 +214,13 @@ static void add_would_count(struct standing_items *items, struct wf_buffer *row,
 static void list_entered_hours(struct standing_items *items, const struct standing_case *at,
                                const struct standing_mail *about)
 {
-    struct standing again = *at->standing;
+    struct standing with_new_form = *at->standing;
     struct standing_case then = *at;
     wf_date form_on = 0, new_on = at->today < about->until ? at->today : about->until;
-    then.standing = &again;
-    standing_trust_providers(&again);
-    for (int32_t i = 0; i < again.designation_count; i++) {
-        struct standing_term *term = &again.designations[i].term;
+    then.standing = &with_new_form;
+    standing_trust_providers(&with_new_form);
+    for (int32_t i = 0; i < with_new_form.designation_count; i++) {
+        struct standing_term *term = &with_new_form.designations[i].term;
         if ((about->designations >> i & 1) == 0 ||
             standing_form_of(at->policy, at->standing, i) != STANDING_FORM_SHORT ||
             term->renewal_on >= standing_valid_until(at->standing, i))
@@ -226,15 +229,17 @@ static void list_entered_hours(struct standing_items *items, const struct standi
         term->renewal_on = new_on > term->renewal_on ? new_on : term->renewal_on;
     }
     Endorse__V1__Judgement *judgement = standing_judge_cycle(&then, about);
-    size_t first = items->count;
+    size_t first_row = items->count;
     list_renewal_hours(items, judgement,
                        standing_has_unchecked(at->standing) ? TEXT_RSC_BESIDES : TEXT_RSC);
-    size_t of_rsc = items->count - (gap_of(judgement, STANDING_NEED_RSC) != NULL) -
-                    (gap_of(judgement, STANDING_NEED_RSC_MONTHS) != NULL);
-    if (first < of_rsc)
-        add_would_count(items, &items->rows[first], &then, about, judgement, false);
-    if (of_rsc < items->count)
-        add_would_count(items, &items->rows[of_rsc], &then, about, judgement, true);
+    /* The rows about training come first, and up to two about supervision last. The first row of
+     * each group gets the remark. */
+    size_t first_rsc_row = items->count - (gap_of(judgement, STANDING_NEED_RSC) != NULL) -
+                           (gap_of(judgement, STANDING_NEED_RSC_MONTHS) != NULL);
+    if (first_row < first_rsc_row)
+        add_would_count(items, &items->rows[first_row], &then, about, judgement, false);
+    if (first_rsc_row < items->count)
+        add_would_count(items, &items->rows[first_rsc_row], &then, about, judgement, true);
     wf_judgement_free(judgement);
     if (form_on != 0)
         list_day(items, at, TEXT_FORM_AGAIN, form_on);
@@ -261,7 +266,7 @@ static void list_form(struct standing_items *items, const struct standing_case *
         standing_items_format(&some, &categories, NULL);
         text = words.length > 0 ? TEXT_FORM_FOR_ATTESTING : TEXT_FORM_FOR;
     }
-    wf_format_text(item(items), in(items, text), {"hours", wf_buffer_string(&words)},
+    wf_format_text(add_item(items), translate(items, text), {"hours", wf_buffer_string(&words)},
                    {"categories", wf_buffer_string(&categories)});
     wf_buffer_fini(&words);
     wf_buffer_fini(&categories);
@@ -274,7 +279,7 @@ static void list_fee(struct standing_items *items, const struct standing_case *a
     items->has_fee |= gap != NULL;
     if (gap != NULL)
         wf_format_text(
-            item(items), in(items, gap->have > 0 ? TEXT_FEE_REST : text),
+            add_item(items), translate(items, gap->have > 0 ? TEXT_FEE_REST : text),
             {"amount", wf_money(at->association->locale, edition->currency, wf_judged_short(gap))});
 }
 
@@ -306,24 +311,27 @@ static void list_membership(struct standing_items *items, const struct standing_
     if (is_missing)
         list_day(items, at, is_undated ? TEXT_MEMBERSHIP_NOW : TEXT_MEMBERSHIP,
                  about->member_through);
+    /* Warn if the membership would not cover a form that is sent on the deadline. */
     if (lacks_form && deadline > due && !(is_missing && is_undated) &&
         (standing_needs_by(at->policy, at->standing, due, deadline).missing & WF_NEED_MEMBERSHIP) !=
             0)
         list_day(items, at, TEXT_MEMBERSHIP_FOR_FORM, is_missing ? due : member_until);
 }
 
-/* Someone who has said that they paid or joined is told why we still ask. */
+/* Tells someone who has said that they paid or joined why we still ask. The remark goes on the item at `row`, if
+ * one was added there. */
 static void remark_on_notice(struct standing_items *items, size_t row,
                              const struct standing_notice *notice)
 {
     if (row < items->count && notice->state != STANDING_NOTICE_NONE)
         wf_buffer_format(&items->rows[row], " (%s)",
-                         in(items, notice->state == STANDING_NOTICE_REFUSED ? TEXT_NOT_FOUND
-                                                                            : TEXT_NOT_YET_FOUND));
+                         translate(items, notice->state == STANDING_NOTICE_REFUSED
+                                              ? TEXT_NOT_FOUND
+                                              : TEXT_NOT_YET_FOUND));
 }
 
-/* A judgement shows the form and the hours even where they are not required, so the core's `missing` says
- * whether to ask for them. */
+/* Lists what a renewal lacks. A judgement shows the form and the hours even where they are not required, so the
+ * core's `missing` says whether to ask for them. */
 struct standing_items standing_renewal_items(const struct standing_case *at,
                                              const struct standing_mail *about,
                                              const char *language)
@@ -342,14 +350,14 @@ struct standing_items standing_renewal_items(const struct standing_case *at,
     list_text(&items, gap_of(judgement, STANDING_NEED_NO_SANCTION), TEXT_NO_SANCTION);
     list_text(&items, gap_of(judgement, STANDING_NEED_AUDIT), TEXT_AUDIT);
     const struct standing_cycle *cycle = standing_cycle_of(at->standing, about->cycle_due);
-    unsigned held = standing_noticed_needs(cycle);
+    unsigned noticed = standing_noticed_needs(cycle);
     size_t first = items.count;
-    if ((held & WF_NEED_FEE) == 0)
+    if ((noticed & WF_NEED_FEE) == 0)
         list_fee(&items, at, edition, gap_of(judgement, STANDING_NEED_FEE),
                  costs_more ? TEXT_FEE_LATE : TEXT_FEE);
     remark_on_notice(&items, first, &cycle->notices[STANDING_NOTICE_FEE]);
     first = items.count;
-    if ((held & WF_NEED_MEMBERSHIP) == 0)
+    if ((noticed & WF_NEED_MEMBERSHIP) == 0)
         list_membership(&items, at, about, gap_of(judgement, STANDING_NEED_MEMBERSHIP) != NULL);
     remark_on_notice(&items, first, &cycle->notices[STANDING_NOTICE_MEMBERSHIP]);
     wf_judgement_free(judgement);
@@ -387,7 +395,7 @@ static void list_not_offered(struct standing_items *items, const struct standing
         wf_buffer_format(&names, "%s%s", *wf_buffer_string(&names) != 0 ? "; " : "",
                          wf_category_title(edition, one->category, one->age_line));
     if (designations != 0)
-        wf_format_text(item(items), in(items, TEXT_RETURN_NOT_OFFERED),
+        wf_format_text(add_item(items), translate(items, TEXT_RETURN_NOT_OFFERED),
                        {"categories", wf_buffer_string(&names)});
     wf_buffer_fini(&names);
 }
@@ -420,11 +428,11 @@ static void list_application_fees(struct standing_items *items, const struct sta
     int64_t owed = application_fees_on(at, at->today, &each);
     items->has_fee |= owed > 0;
     if (owed > 0)
-        wf_format_text(
-            item(items),
-            in(items, standing_return_paid(at->standing) > 0 ? TEXT_FEE_REST : TEXT_RETURN_FEES),
-            {"amount", wf_money(at->association->locale, edition->currency, owed)},
-            {"fees", wf_buffer_string(&each)});
+        wf_format_text(add_item(items),
+                       translate(items, standing_return_paid(at->standing) > 0 ? TEXT_FEE_REST
+                                                                               : TEXT_RETURN_FEES),
+                       {"amount", wf_money(at->association->locale, edition->currency, owed)},
+                       {"fees", wf_buffer_string(&each)});
     wf_buffer_fini(&each);
 }
 
@@ -476,9 +484,9 @@ static void list_fee_change(struct standing_items *items, const struct standing_
         if (from <= at->today || (until != 0 && from > until) ||
             return_fees_on(at, from, is_each) == owed)
             continue;
-        struct wf_buffer *row = items->has_fee ? &items->rows[items->count - 1] : item(items);
+        struct wf_buffer *row = items->has_fee ? &items->rows[items->count - 1] : add_item(items);
         wf_buffer_text(row, items->has_fee ? " " : "");
-        wf_format_text(row, in(items, items->has_fee ? TEXT_FEES_CHANGE : TEXT_FEES_BEGIN),
+        wf_format_text(row, translate(items, items->has_fee ? TEXT_FEES_CHANGE : TEXT_FEES_BEGIN),
                        {"amount", wf_money(at->association->locale, edition->currency,
                                            return_fees_on(at, from, is_each))},
                        {"date", wf_day(locale_of(items, at), from)});
@@ -486,16 +494,17 @@ static void list_fee_change(struct standing_items *items, const struct standing_
     }
 }
 
-/* An application has signatures of its own, whatever the standing has on record. */
+/* Lists what a return lacks. For one by application, it lists the signatures that the policy asks of an
+ * application, whatever the standing has on record. */
 struct standing_items standing_return_items(const struct standing_case *at, const char *language)
 {
     struct standing_return needs = return_needs_on(at, at->today);
     const struct wf_edition *edition = needs.edition;
     struct standing_items items = {.language = language};
-    unsigned closed = needs.is_by_application ? returning(at, false) : 0;
+    unsigned not_offered = needs.is_by_application ? returning(at, false) : 0;
     bool are_several = needs.is_by_application && __builtin_popcount(returning(at, true)) > 1;
     if (standing_cannot_apply(at)) {
-        list_not_offered(&items, at, closed);
+        list_not_offered(&items, at, not_offered);
         return items;
     }
     if (at->standing->return_on == 0) {
@@ -504,8 +513,8 @@ struct standing_items standing_return_items(const struct standing_case *at, cons
     }
     if (needs.is_by_application) {
         list_text(&items, edition->reinstate_ratings > 0,
-                  wf_counted(edition->reinstate_ratings, in(&items, TEXT_RATING),
-                             in(&items, TEXT_RATINGS)));
+                  wf_counted(edition->reinstate_ratings, translate(&items, TEXT_RATING),
+                             translate(&items, TEXT_RATINGS)));
         list_text(&items, edition->reinstate_review, TEXT_RETURN_REVIEW);
         list_text(&items, edition->reinstate_exam, TEXT_RETURN_EXAM);
     }
@@ -519,13 +528,13 @@ struct standing_items standing_return_items(const struct standing_case *at, cons
         list_ethics(&items, at, judgement, 0);
     }
     list_text(&items, gap_of(judgement, STANDING_NEED_NO_SANCTION), TEXT_NO_SANCTION);
-    if (are_several || closed != 0)
+    if (are_several || not_offered != 0)
         list_application_fees(&items, at, edition);
     else
         list_fee(&items, at, edition, gap_of(judgement, STANDING_NEED_FEE), TEXT_RETURN_FEE);
-    list_fee_change(&items, at, edition, are_several || closed != 0);
+    list_fee_change(&items, at, edition, are_several || not_offered != 0);
     list_return_membership(&items, at, &needs);
-    list_not_offered(&items, at, closed);
+    list_not_offered(&items, at, not_offered);
     wf_judgement_free(judgement);
     return items;
 }
@@ -550,12 +559,12 @@ static void list_lack(struct standing_items *items, const Endorse__V1__JudgedRul
     if (need == STANDING_NEED_FEE)
         list_fee(items, how.at, how.edition, rule, TEXT_RETURN_FEE); /* it may include a late fee */
     else if (need == STANDING_NEED_RSC_MONTHS)
-        wf_format_text(item(items), TEXT_RSC_MONTHS,
+        wf_format_text(add_item(items), TEXT_RSC_MONTHS,
                        {"months", wf_counted(rule->needed, TEXT_MONTH, TEXT_MONTHS)});
     else if (need == STANDING_NEED_RSC && how.is_return)
-        wf_buffer_text(item(items), TEXT_RETURN_PROVIDER);
+        wf_buffer_text(add_item(items), TEXT_RETURN_PROVIDER);
     else if (strcmp(rule->unit, "yes") == 0)
-        wf_buffer_text(item(items), texts[need]);
+        wf_buffer_text(add_item(items), texts[need]);
     else
         list_hours(items, rule, texts[need]);
 }

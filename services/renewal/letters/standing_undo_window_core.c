@@ -17,7 +17,7 @@ enum { SEED_OFFSET = 16 };
 
 /* ---- digests ---- */
 
-/* Digests of list entries are added up, so that their order does not matter. */
+/* Hashes a few values. Callers add up the digests of list entries, so that their order does not matter. */
 static uint32_t digest_of(const int64_t *values, size_t count)
 {
     uint64_t digest = 0;
@@ -127,7 +127,8 @@ static const struct standing_recent_act *cause_of_tick(const struct standing_wor
                : NULL;
 }
 
-/* A reminder waits before it is written. The others have no Undo, or are a person's first link. */
+/* Whether a coordinator's act of this kind sends its letters at once. A reminder waits before it is written. The
+ * others have no Undo, or are a person's first link. */
 static bool is_exempt(enum standing_kind kind)
 {
     return kind == STANDING_ON_REMINDED || kind == STANDING_ON_REMINDER_WITHDRAWN ||
@@ -186,14 +187,15 @@ static struct standing_recent_act act_of_step(const struct standing_work *work)
 
 /* ---- an Undo ---- */
 
+/* Whether all topics of the act are among the `restored` ones. */
 static bool covers(unsigned restored, const struct standing_recent_act *act)
 {
     return ((unsigned)act->topics & ~restored) == 0;
 }
 
 /* Forgets what the canceled letters told, so that later letters neither repeat nor correct it. */
-static void restore_what_was_told(struct standing_work *work, const struct standing_recent_act *act,
-                                  unsigned restored)
+static void restore_letter_state(struct standing_work *work, const struct standing_recent_act *act,
+                                 unsigned restored)
 {
     struct standing *after = work->after;
     if (restored == ALL_TOPICS)
@@ -250,7 +252,7 @@ static bool cancel_undone(struct standing_work *work, const struct standing_rece
         }
         if (covers(restored, step)) {
             is_silent = true;
-            restore_what_was_told(work, undone, restored);
+            restore_letter_state(work, undone, restored);
         }
     }
     return is_silent;
@@ -271,9 +273,10 @@ static void drop_acts(struct standing *after, unsigned dropped)
     after->recent_act_count = kept;
 }
 
-/* One answer about a provider is a step for each entry of hours, and may fill the list. The first
- * act knows the standing before them all, and those with letters are there to be canceled. */
-static int32_t min_needed(const struct standing *standing)
+/* The index of the act to drop from a full list: the latest one without letters, or else the first. One answer
+ * about a provider is a step for each entry of hours, and may fill the list. The first act is spared if
+ * possible, since it knows the standing before them all, and an act with letters is needed to cancel them. */
+static int32_t least_needed_act(const struct standing *standing)
 {
     int32_t index = standing->recent_act_count - 1;
     while (index > 0 && standing->recent_acts[index].letter_count > 0)
@@ -288,7 +291,7 @@ static void keep_act(struct standing_work *work, struct standing_recent_act *act
     if (act->letter_count > 0)
         memcpy(act->letter_seed, work->event->meta.entropy + SEED_OFFSET, sizeof act->letter_seed);
     if (after->recent_act_count == STANDING_RECENT_ACTS_MAX)
-        drop_acts(after, 1u << min_needed(after));
+        drop_acts(after, 1u << least_needed_act(after));
     memcpy(&after->recent_acts[after->recent_act_count++], act, sizeof *act);
     work->effects->not_before = act->letters_at;
 }
@@ -304,11 +307,12 @@ void standing_delay_or_cancel_letters(struct standing_work *work)
         work->effects->mail_count = 0;
         after->asks_at = after->asks_at != 0 ? act.letters_at : 0;
     }
-    /* A letter that leaves now may name what a recent act changed, so an Undo must correct it. */
-    bool has_told = act.letters_at == 0 && ANY(mail, mails, work->effects,
-                                               mail->template != STANDING_MAIL_LINK &&
-                                                   mail->template != STANDING_MAIL_FORMER);
-    unsigned dropped = has_told ? ~0u : work->effects->canceled;
+    /* A letter that leaves now may name what a recent act changed. All acts are then forgotten,
+     * so that an Undo sends a correction and cancels nothing. */
+    bool sends_letter_now = act.letters_at == 0 && ANY(mail, mails, work->effects,
+                                                       mail->template != STANDING_MAIL_LINK &&
+                                                           mail->template != STANDING_MAIL_FORMER);
+    unsigned dropped = sends_letter_now ? ~0u : work->effects->canceled;
     FOR_EACH (one, recent_acts, after)
         dropped |= (can_cancel(one, work->now) ? 0u : 1u) << INDEX_OF(one, recent_acts, after);
     drop_acts(after, dropped);

@@ -28,6 +28,8 @@ static void add_title(const struct standing_case *at, unsigned bits, struct wf_b
     standing_items_format(&items, out, NULL);
 }
 
+/* Sets the fact about each designation in `bits` to `value`. An empty value removes the fact. For a designation
+ * that is gone, the value is the time, followed by the title under which it goes on, if any. */
 static void note_titles(const struct standing_case *at, unsigned bits, const char *value,
                         const char *id, struct wf_plan *plan)
 {
@@ -84,6 +86,7 @@ static void note_days(const struct standing_case *was, const struct standing_cas
                       const char *id, struct wf_plan *plan)
 {
     static const char *const names[DEADLINES] = {"due", "late", "listed", "audit", "leave"};
+    /* 0 is the running cycle, and 1 is the last one. */
     for (int cycle = 0; cycle < 2; cycle++) {
         struct days old = days_of(was, cycle), new = days_of(at, cycle);
         for (int i = 0; i < DEADLINES; i++) {
@@ -130,10 +133,10 @@ void standing_mail_facts(const struct standing_case *at, const struct standing *
         wf_plan_mail_fact(plan, id, WF_FACT_CANCELED, "");
         return;
     }
-    unsigned gone = only_in(before, at->standing), come = only_in(at->standing, before);
-    note_titles(at, come, "", id, plan);
+    unsigned gone = only_in(before, at->standing), arrived = only_in(at->standing, before);
+    note_titles(at, arrived, "", id, plan);
     g_autofree char *now = g_strdup_printf("%" PRId64, wf_plan_now(plan));
-    if ((come & THOSE(one, before, standing_has_moved(one))) != 0)
+    if ((arrived & THOSE(one, before, standing_has_moved(one))) != 0)
         wf_plan_mail_fact(plan, id, WF_FACT_RETURNED, now);
     for (; gone != 0; gone &= gone - 1) {
         struct wf_buffer value = {0};
@@ -141,7 +144,7 @@ void standing_mail_facts(const struct standing_case *at, const struct standing *
         if (effects->hands_on) /* it goes on in the person's other record */
             add_title(&was, gone & -gone, &value);
         else if (effects->corrected != 0)
-            add_title(at, come, &value);
+            add_title(at, arrived, &value);
         note_titles(&was, gone & -gone, wf_buffer_string(&value), id, plan);
         wf_buffer_fini(&value);
     }

@@ -72,6 +72,8 @@ bool standing_registry_ending(const struct standing *before, const struct standi
         (void)snprintf(value, STANDING_VALUE_TEXT, "ended|||joined:%s", after->joined_to);
         return designation < before->designation_count && old->status != STANDING_IS_NOTHING;
     }
+    /* These statuses have no ending. Return true with the empty value if the old status may have
+     * had one. */
     if (fresh->status == STANDING_IS_ACTIVE || fresh->status == STANDING_IS_ERASED ||
         fresh->status == STANDING_IS_NOTHING)
         return designation < before->designation_count && old->status != fresh->status &&

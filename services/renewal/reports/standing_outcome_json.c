@@ -69,7 +69,8 @@ static json_t *rule_json(const struct standing_case *at, const Endorse__V1__Judg
     return object;
 }
 
-/* Divided entries come first, or those of earlier years would fill the list. */
+/* Appends the doubts about divided entries if `are_divided`, or else all the others. The caller lists the
+ * divided ones first, or entries of earlier years would fill the list. */
 static void list_doubts(json_t *list, const struct standing_case *at, int32_t index,
                         const Endorse__V1__Judgement *judgement, bool are_divided)
 {
@@ -93,8 +94,8 @@ struct standing_lists standing_lists_with_form(const struct standing_case *at, i
     struct standing_lists lists = {json_array(), json_array()};
     for (size_t i = 0; i < judgement->n_rules; i++)
         wf_append(lists.requirements, rule_json(at, judgement->rules[i], due));
-    list_doubts(lists.not_counted, at, index, judgement, true);
-    list_doubts(lists.not_counted, at, index, judgement, false);
+    list_doubts(lists.not_counted, at, index, judgement, /* are_divided */ true);
+    list_doubts(lists.not_counted, at, index, judgement, /* are_divided */ false);
     wf_judgement_free(judgement);
     return lists;
 }

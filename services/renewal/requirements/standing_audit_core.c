@@ -81,7 +81,8 @@ static wf_date audited_from(const struct standing_work *work,
     return from > began ? from : began;
 }
 
-/* The designations that were renewed last decide, since the others may not be renewed yet. */
+/* The first day whose hours an audit covers: the earliest among the designations that were renewed last. The
+ * others do not count, since they may not be renewed yet. */
 wf_date standing_audit_from(const struct standing_work *work, unsigned designations)
 {
     wf_date from = 0, due = 0;
@@ -129,7 +130,7 @@ static unsigned blocked_designations(const struct standing *standing)
     return THOSE(one, standing, one->overdue && standing_audit_blocks(standing, one));
 }
 
-static void tell(struct standing_work *work, enum standing_template letter)
+static void send_audit_letter(struct standing_work *work, enum standing_template letter)
 {
     unsigned active = active_designations(work->after);
     standing_mail_add(work, letter)->designations =
@@ -137,7 +138,7 @@ static void tell(struct standing_work *work, enum standing_template letter)
 }
 
 /* Resumes an audit that was set aside while nothing was active. */
-static void take_up(struct standing_work *work, unsigned designations)
+static void resume_set_aside(struct standing_work *work, unsigned designations)
 {
     struct standing *after = work->after;
     int32_t days = after->aside.audit_days;
@@ -148,7 +149,7 @@ static void take_up(struct standing_work *work, unsigned designations)
     if (after->audit == STANDING_AUDIT_ASKED)
         ask_for_records(work, designations, standing_fair_days(work, days));
     else
-        tell(work, STANDING_MAIL_AUDIT_FAILED);
+        send_audit_letter(work, STANDING_MAIL_AUDIT_FAILED);
 }
 
 bool standing_audit_has_failed(const struct standing *standing)
@@ -162,7 +163,9 @@ static bool precedes_failure(const struct standing_designation *one, wf_date due
     return one->reopened.precedes_failure && one->reopened.due == due;
 }
 
-/* An association that draws no audits still audits short hours, also after a postponement. */
+/* Opens an audit of the `renewed` designations if the lot falls on them, if one is owed (NEXT), or if their
+ * attested hours fall short. An association that draws no audits still audits short hours, also after a
+ * postponement. */
 void standing_audit_draw(struct standing_work *work, const struct wf_edition *edition,
                          unsigned renewed)
 {
@@ -173,7 +176,7 @@ void standing_audit_draw(struct standing_work *work, const struct wf_edition *ed
     if (standing_audit_has_failed(after) && precedes_failure(first, first->last.due))
         return;
     if (after->aside.audit == STANDING_AUDIT_ASKED && after->ordered.is_so)
-        take_up(work, renewed);
+        resume_set_aside(work, renewed);
     if (after->audit == STANDING_AUDIT_ASKED && !after->ordered.is_so)
         return;
     if (draws)
@@ -198,7 +201,8 @@ void standing_audit_draw(struct standing_work *work, const struct wf_edition *ed
     after->ordered.was_short = is_short;
 }
 
-/* A portal may send the hours after the form, one by one, so the count waits for the rest. */
+/* Schedules a recount if the entry ends within the period of an attested renewal. The recount runs with the
+ * letter about missing items, since a portal may send the hours after the form, one by one. */
 void standing_audit_schedule_recount(struct standing_work *work,
                                      const struct standing_activity *activity)
 {
@@ -237,7 +241,7 @@ void standing_audit_postpone(struct standing_work *work)
 {
     if (work->after->audit != STANDING_AUDIT_ASKED)
         return;
-    tell(work, STANDING_MAIL_AUDIT_POSTPONED);
+    send_audit_letter(work, STANDING_MAIL_AUDIT_POSTPONED);
     standing_audit_put_off(work->after);
 }
 
@@ -248,7 +252,7 @@ void standing_audit_ask_again(struct standing_work *work)
 
 /* Reactivates the failed audit that blocks a late renewal, so that staff can settle or undo it.
  * False: there is none. */
-static bool take_up_failed(struct standing_work *work)
+static bool resume_failed(struct standing_work *work)
 {
     if (!standing_audit_outlasts_lapse(work->after))
         return false;
@@ -268,7 +272,7 @@ static void fail(struct standing_work *work)
     if (wf_policy_edition(work->association, work->today)->audit_lapses)
         standing_lapse_all(work, STANDING_BIT(ACTIVE), work->today);
     else
-        tell(work, STANDING_MAIL_AUDIT_FAILED);
+        send_audit_letter(work, STANDING_MAIL_AUDIT_FAILED);
 }
 
 static void keep_for_undo(struct standing_work *work)
@@ -289,7 +293,7 @@ static void keep_for_undo(struct standing_work *work)
 struct wf_verdict standing_audit_answer(struct standing_work *work)
 {
     struct standing *after = work->after;
-    if (after->phase == STANDING_LAPSED && !take_up_failed(work))
+    if (after->phase == STANDING_LAPSED && !resume_failed(work))
         return standing_refuse(STANDING_BECAUSE_LAPSED);
     if (after->audit != STANDING_AUDIT_ASKED && after->audit != STANDING_AUDIT_FAILED)
         return standing_refuse(STANDING_BECAUSE_NO_AUDIT);
@@ -304,7 +308,7 @@ struct wf_verdict standing_audit_answer(struct standing_work *work)
         fail(work);
         return wf_applied();
     }
-    tell(work, STANDING_MAIL_AUDIT_CLEARED);
+    send_audit_letter(work, STANDING_MAIL_AUDIT_CLEARED);
     after->audit = STANDING_AUDIT_NONE;
     memset(&after->ordered, 0, sizeof after->ordered);
     standing_cycle_try(work);
@@ -330,7 +334,7 @@ static bool was_unblocked(const struct standing *standing, const struct standing
 
 bool standing_audit_can_undo_result(const struct standing *standing)
 {
-    bool is_held = false, has_renewed = false;
+    bool has_active = false, has_renewed = false;
     if (standing->result.on == 0)
         return false;
     FOR_EACH (one, designations, standing) {
@@ -340,11 +344,13 @@ bool standing_audit_can_undo_result(const struct standing *standing)
             continue;
         if (one->last.due > one->due_at_result)
             return false; /* only the last renewal can reopen */
-        is_held = true;
+        has_active = true;
         has_renewed |= one->last.due == one->due_at_result;
     }
-    if (!is_held || !standing->result.is_satisfied)
-        return is_held && standing->audit == STANDING_AUDIT_FAILED;
+    /* Something must be active. A failure can then be undone as long as the audit is still
+     * FAILED. */
+    if (!has_active || !standing->result.is_satisfied)
+        return has_active && standing->audit == STANDING_AUDIT_FAILED;
     /* An open audit blocks the Undo, unless it belongs to the renewal that the Undo reopens. */
     return standing->audit < STANDING_AUDIT_ASKED ||
            (standing->audit == STANDING_AUDIT_ASKED && !standing->ordered.is_so && has_renewed &&
@@ -369,7 +375,7 @@ static void fail_again(struct standing_work *work)
 {
     struct standing *after = work->after;
     if (after->cycle.due != 0)
-        tell(work, STANDING_MAIL_AUDIT_FAILED);
+        send_audit_letter(work, STANDING_MAIL_AUDIT_FAILED);
     FOR_EACH (one, designations, after)
         one->reopened.precedes_failure |=
             standing_is_reopened(one) && one->term.due < one->due_at_result;
@@ -452,11 +458,11 @@ bool standing_audit_can_withdraw(const struct standing_work *work)
 struct wf_verdict standing_audit_withdraw(struct standing_work *work)
 {
     struct standing *after = work->after;
-    if (after->phase == STANDING_LAPSED && !take_up_failed(work))
+    if (after->phase == STANDING_LAPSED && !resume_failed(work))
         return standing_refuse(STANDING_BECAUSE_NO_ACTIVE);
     if (after->audit < STANDING_AUDIT_ASKED || !standing_audit_can_withdraw(work))
         return standing_refuse(STANDING_BECAUSE_AUDIT_DRAWN);
-    tell(work, STANDING_MAIL_AUDIT_WITHDRAWN);
+    send_audit_letter(work, STANDING_MAIL_AUDIT_WITHDRAWN);
     if (!after->ordered.is_so)
         after->audited_due = 0; /* so that short hours can open an audit again */
     after->audit = after->ordered.was_owed ? STANDING_AUDIT_NEXT : STANDING_AUDIT_NONE;
@@ -517,8 +523,9 @@ void standing_audit_keep(struct standing_work *work)
         before->audit_until != 0 ? before->audit_until - work->today : 0;
 }
 
-/* An audit that staff started may be about other hours than the next renewal's. So it is kept
- * through a lapse, and not replaced by an audit of that renewal. */
+/* Puts off the audit. If staff started it and a designation has just missed its renewal, it is also set aside
+ * and the person is told. Such an audit may be about other hours, so an audit of the next renewal cannot replace
+ * it. */
 void standing_audit_suspend(struct standing_work *work)
 {
     struct standing *after = work->after;
@@ -532,7 +539,7 @@ void standing_audit_suspend(struct standing_work *work)
 
 void standing_audit_resume(struct standing_work *work, unsigned designations)
 {
-    take_up(work, designations);
+    resume_set_aside(work, designations);
     if (work->after->asks_at == 0)
         standing_audit_recount(work);
 }
@@ -545,7 +552,7 @@ void standing_audit_come_back(struct standing_work *work)
     if (after->cycle.due == 0 || after->aside.audit < STANDING_AUDIT_ASKED)
         return;
     if (standing_other_association(work->event)[0] == '\0')
-        take_up(work, active_designations(after));
+        resume_set_aside(work, active_designations(after));
     after->aside.audit = STANDING_AUDIT_NONE;
     after->aside.audit_days = 0;
 }

@@ -58,16 +58,17 @@ struct wf_verdict standing_doubt_signature(struct standing_work *work, struct st
 {
     const struct standing_event *event = work->event;
     struct standing_doubted *doubted = &cycle->doubted;
-    bool is_same =
+    bool is_same_signature =
         doubted->on == event->dated_on && strcmp(doubted->version, event->signature.version) == 0;
-    bool is_later = doubted->state == STANDING_DOUBTED_WAITS && doubted->on <= event->dated_on;
+    bool has_earlier_waiting =
+        doubted->state == STANDING_DOUBTED_WAITS && doubted->on <= event->dated_on;
     if (cycle->ethics_on != 0)
         return wf_ignored();
-    if (is_same && doubted->state == STANDING_DOUBTED_REFUSED)
+    if (is_same_signature && doubted->state == STANDING_DOUBTED_REFUSED)
         return standing_refuse(STANDING_BECAUSE_SIGNATURE_REFUSED);
     work->effects->reason = STANDING_BECAUSE_ETHICS_VERSION;
     work->effects->reported_unchanged = true;
-    if (is_later)
+    if (has_earlier_waiting)
         return wf_applied();
     *doubted = (struct standing_doubted){
         .state = STANDING_DOUBTED_WAITS, .on = event->dated_on, .heard_on = work->today};

@@ -56,18 +56,19 @@ static bool is_of_debt(const struct standing_exception *exception)
 /* Waives the debts that the exception covers. False: nothing is owed that it could forgive. */
 static bool forgive_debts(struct standing_work *work, const struct standing_exception *exception)
 {
-    bool is_any = false, is_all = strcmp(exception->requirement, STANDING_DEBT_CODE) == 0;
+    bool has_forgiven = false,
+         covers_all_debts = strcmp(exception->requirement, STANDING_DEBT_CODE) == 0;
     struct standing_account account = standing_account(work);
     for (int32_t i = 0; i < work->after->charge_count; i++) {
         const struct standing_line *line = &account.lines[i];
         if (line->is_open || line->owed == 0 ||
-            !(is_all || line->charge.kind == STANDING_CHARGE_RETURN))
+            !(covers_all_debts || line->charge.kind == STANDING_CHARGE_RETURN))
             continue;
         work->after->charges[i].waived_on = work->today;
         work->after->charges[i].unwaived_minor = line->paid + line->given_back;
-        is_any = true;
+        has_forgiven = true;
     }
-    return is_any;
+    return has_forgiven;
 }
 
 /* What has been paid toward the renewal due on a day, or with 0 toward a return. */
@@ -87,8 +88,11 @@ static int64_t paid_toward(const struct standing_work *work, wf_date due)
 static void take_back_waiver(struct standing *standing, const struct standing_exception *gone)
 {
     FOR_EACH (charge, charges, standing) {
-        bool is_its = is_of_debt(gone) ? charge->waived_on == gone->on : charge->due == gone->due;
-        if (!is_its || (charge->due == 0 && charge->waived_on != gone->on))
+        /* The waiver of a debt is matched by its date, and that of a fee by its due date. All
+         * returns have the due date 0, so there the date must match too. */
+        bool is_covered =
+            is_of_debt(gone) ? charge->waived_on == gone->on : charge->due == gone->due;
+        if (!is_covered || (charge->due == 0 && charge->waived_on != gone->on))
             continue;
         charge->waived_on = 0;
         charge->unwaived_minor = 0;
@@ -102,6 +106,8 @@ struct wf_verdict standing_except(struct standing_work *work)
     struct standing *after = work->after;
     const struct standing_exception *exception = &work->event->exception;
     const struct standing_exception *same = WITH_ID(exceptions, after, exception->id);
+    /* A repeat is ignored. If it was sent to a joined record, its entry may have another ID
+     * here. */
     if (same != NULL)
         return strcmp(same->requirement, exception->requirement) == 0 &&
                        (work->event->sent_to[0] != '\0' ||
@@ -116,6 +122,8 @@ struct wf_verdict standing_except(struct standing_work *work)
                                                              : STANDING_BECAUSE_EMERITUS);
     if (exception->entry[0] == '\0' && !forgives && !is_requirement(exception->requirement))
         return standing_refuse(STANDING_BECAUSE_REQUIREMENT_UNKNOWN);
+    /* If the list is full, drop the newest exception that belongs to neither the running nor the
+     * last cycle. */
     for (int32_t i = after->exception_count - 1; i >= 0; i--) {
         wf_date due = after->exceptions[i].due;
         if (after->exception_count == STANDING_EXCEPTIONS_MAX && due != after->cycle.due &&

@@ -22,8 +22,8 @@ static bool is_before_return(const struct standing_work *work,
 }
 
 /* Checks that the form is dated within its renewal. */
-static enum standing_reason day_of_form(const struct standing_work *work,
-                                        const struct standing_designation *one)
+static enum standing_reason form_date_refusal(const struct standing_work *work,
+                                              const struct standing_designation *one)
 {
     wf_date on = work->event->dated_on;
     wf_date due = one->term.due;
@@ -51,14 +51,16 @@ void standing_date_form(struct standing_term *term, const struct standing_event 
     term->renewal_on = event->dated_on;
 }
 
+/* Stores the form in its designation. Unless the policy wants a form for each category, it also covers the other
+ * open designations of that due date that have none. */
 static void note_form(struct standing_work *work, struct standing_designation *designation)
 {
     struct standing *after = work->after;
     wf_date due = designation->term.due;
-    bool each = standing_edition(work->association, due)->renewal_each_category;
+    bool needs_own_form = standing_edition(work->association, due)->renewal_each_category;
     after->gives_rsc = work->event->form.gives_rsc;
     FOR_EACH (one, designations, after) {
-        bool is_meant = one == designation || (!each && one->term.renewal_on == 0);
+        bool is_meant = one == designation || (!needs_own_form && one->term.renewal_on == 0);
         if (!is_meant || !standing_is_open(one, due))
             continue;
         standing_date_form(&one->term, work->event);
@@ -86,7 +88,7 @@ struct wf_verdict standing_submit(struct standing_work *work)
     if (one == NULL || (one->status != STANDING_IS_ACTIVE && !one->overdue))
         return standing_refuse(after->phase == STANDING_LAPSED ? STANDING_BECAUSE_LAPSED
                                                                : STANDING_BECAUSE_NOT_HELD);
-    enum standing_reason reason = day_of_form(work, one);
+    enum standing_reason reason = form_date_refusal(work, one);
     wf_date on = work->event->dated_on;
     if (reason == STANDING_BECAUSE_ALREADY_RENEWED && work->event->is_by_staff &&
         on < standing_form_day(&one->last) && on >= standing_opens(work, one->last.due))

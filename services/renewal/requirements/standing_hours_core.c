@@ -84,7 +84,8 @@ static struct wf_verdict replace(struct standing_work *work, struct standing_act
     return wf_applied();
 }
 
-/* The coordinator answers on the provider's record, so the event that comes here names no one. */
+/* Marks an entry of hours as a coordinator's act if it has no sender and changes whether its provider is
+ * unchecked. The coordinator answers on the provider's record, so the event itself names no one. */
 void standing_follow_provider_answer(const struct standing *standing, struct standing_event *event)
 {
     if (event->kind != STANDING_ON_ACTIVITY || event->fact_portal[0] != '\0')
@@ -96,7 +97,8 @@ void standing_follow_provider_answer(const struct standing *standing, struct sta
     event->is_undone = standing_is_unchecked(&event->hours.entry);
 }
 
-/* Intake sends an entry again when it is edited, when it learns more about the provider, and when a join finds its twin. */
+/* Stores a new entry, or updates a known one. Intake sends an entry again when it is edited, when it learns more
+ * about the provider, and when a join finds its twin. */
 struct wf_verdict standing_activity_keep(struct standing_work *work)
 {
     struct standing *after = work->after;
@@ -219,11 +221,11 @@ static wf_date excepted_for(const struct counting *counting,
 }
 
 static void count_training(struct counting *counting, const struct standing_activity *activity,
-                           int32_t index, bool is_whole)
+                           int32_t index, bool is_excepted)
 {
     struct standing_hours *hours = counting->hours;
     int32_t counted = activity->training_hundredths;
-    if (activity->reviewing && !is_whole) {
+    if (activity->reviewing && !is_excepted) {
         int32_t left = counting->edition->reviewer_credit_hundredths -
                        (int32_t)wf_hours_total(counting->reviewing);
         counted = counted < left ? counted : left;
@@ -254,11 +256,11 @@ static bool rsc_counts(const struct counting *counting, const struct standing_ac
 }
 
 static void count_rsc(struct counting *counting, const struct standing_activity *activity,
-                      int32_t index, bool is_whole)
+                      int32_t index, bool is_excepted)
 {
     if (activity->rsc_hundredths == 0)
         return;
-    if (!is_whole && !rsc_counts(counting, &counting->standing->activities[index])) {
+    if (!is_excepted && !rsc_counts(counting, &counting->standing->activities[index])) {
         counting->hours->doubts[index] = activity->peer ? STANDING_DOUBT_PEER
                                          : standing_is_unchecked(activity)
                                              ? STANDING_DOUBT_UNCHECKED
@@ -300,7 +302,7 @@ static struct wf_renewal_hours required(const struct counting *counting, bool gi
 }
 
 /* Sets the required hours.  They are zero if waived, or if a first renewal is exempt. */
-static void owe(struct counting *counting, bool gives_rsc)
+static void set_needed_hours(struct counting *counting, bool gives_rsc)
 {
     const struct standing_designation *one = counting->designation;
     struct standing_hours *hours = counting->hours;
@@ -331,7 +333,8 @@ static enum standing_reason first_lack(const struct standing_hours *hours)
     return STANDING_BECAUSE_NONE;
 }
 
-/* `part` is what falls within the period.  Like any entry, it must end by the date of the form. */
+/* Why an entry does not count in full because of its dates, or NONE. `part` is what falls within the period.
+ * Like any entry, it must end by the date of the form. */
 static enum standing_doubt day_doubt(const struct counting *counting,
                                      const struct standing_activity *whole,
                                      const struct standing_activity *part)
@@ -351,16 +354,17 @@ static void count_entry(struct counting *counting, int32_t index)
 {
     const struct standing_term *term = &counting->designation->term;
     const struct standing_activity *whole = &counting->standing->activities[index];
-    bool is_whole = term->due != 0 && excepted_for(counting, whole) == term->due;
+    bool is_excepted = term->due != 0 && excepted_for(counting, whole) == term->due;
     struct standing_activity part =
-        is_whole ? *whole : part_of(whole, counting->hours->first, counting->hours->last);
-    enum standing_doubt doubt = is_whole ? STANDING_DOUBT_NONE : day_doubt(counting, whole, &part);
+        is_excepted ? *whole : part_of(whole, counting->hours->first, counting->hours->last);
+    enum standing_doubt doubt =
+        is_excepted ? STANDING_DOUBT_NONE : day_doubt(counting, whole, &part);
     counting->hours->doubts[index] = (uint8_t)doubt;
     if (doubt != STANDING_DOUBT_NONE && doubt != STANDING_DOUBT_DIVIDED)
         return;
     counting->hours->is_entered |= part.until == whole->until;
-    count_training(counting, &part, index, is_whole);
-    count_rsc(counting, &part, index, is_whole);
+    count_training(counting, &part, index, is_excepted);
+    count_rsc(counting, &part, index, is_excepted);
 }
 
 static struct standing_hours count_days(const struct standing_policy *policy,
@@ -374,7 +378,7 @@ static struct standing_hours count_days(const struct standing_policy *policy,
     if (counting.association == NULL)
         return hours;
     counting.edition = standing_edition(counting.association, one->term.due);
-    owe(&counting, gives_rsc);
+    set_needed_hours(&counting, gives_rsc);
     for (int32_t i = 0; i < standing->activity_count; i++)
         count_entry(&counting, i);
     if (counting.first_rsc != 0)
@@ -388,19 +392,21 @@ static struct standing_hours count_days(const struct standing_policy *policy,
 static wf_date first_day(const struct standing_policy *policy, const struct standing *standing,
                          const struct standing_designation *one)
 {
-    wf_date due = one->last.due, taken = one->last_hours_until;
-    if (taken == 0 || one->term.hours_from != due + 1)
+    wf_date due = one->last.due, last_used_day = one->last_hours_until;
+    if (last_used_day == 0 || one->term.hours_from != due + 1)
         return one->term.hours_from;
     struct standing_designation was = *one;
     was.term = one->last;
+    /* Find the earliest day by which the last renewal had enough hours. The candidates are its
+     * due date (`i` is -1) and the last day of each entry. */
     for (int32_t i = -1; i < standing->activity_count; i++) {
         wf_date day = i < 0 ? due : standing->activities[i].until;
-        if (day >= due && day < taken &&
+        if (day >= due && day < last_used_day &&
             count_days(policy, standing, &was, was.term.gives_rsc, was.term.hours_from, day)
                     .lacks == STANDING_BECAUSE_NONE)
-            taken = day;
+            last_used_day = day;
     }
-    return taken + 1;
+    return last_used_day + 1;
 }
 
 struct standing_hours standing_hours_for(const struct standing_policy *policy,

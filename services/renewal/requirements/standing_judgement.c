@@ -76,9 +76,9 @@ bool standing_is_of_last_period(const struct standing_case *at, int32_t index,
 int32_t standing_index_of_form(const struct standing *standing, const struct standing_event *event)
 {
     const struct standing_designation *one = STANDING_LIKE(standing, event);
-    bool is_so =
+    bool is_form_of_active =
         event->kind == STANDING_ON_SUBMITTED && one != NULL && one->status == STANDING_IS_ACTIVE;
-    return is_so ? INDEX_OF(one, designations, standing) : -1;
+    return is_form_of_active ? INDEX_OF(one, designations, standing) : -1;
 }
 
 /* ---- the requirements of one designation ---- */
@@ -90,7 +90,7 @@ enum { JOURNALED_ENTRIES_MAX = 768 };
 struct judging {
     Endorse__V1__Judgement *judgement;
     const struct standing_case *at;
-    int32_t place;
+    int32_t slot;
     bool gives_rsc;
     bool needs_no_form;       /* for views, never for the journal */
     int64_t last_payment;     /* minor units, if a payment completed the renewal */
@@ -99,14 +99,14 @@ struct judging {
     int32_t *room;            /* how many more entries it may name; NULL: all */
 };
 
-static bool names_entry(const struct judging *judging)
+static bool take_room_for_entry(const struct judging *judging)
 {
     return judging->room == NULL || (*judging->room)-- > 0;
 }
 
 static const struct standing_designation *judged(const struct judging *judging)
 {
-    return &judging->at->standing->designations[judging->place];
+    return &judging->at->standing->designations[judging->slot];
 }
 
 /* Hours and fees are set for each category, so their rules carry it: "FS.renewal_fee". */
@@ -122,8 +122,8 @@ static Endorse__V1__JudgedRule *add_rule(const struct judging *judging, enum sta
                              have, have >= needed);
 }
 
-/* `entries` has a bit for each activity that counts, or is NULL.  A renewal is judged as it stood before its
- * last event, so that event gets the credit for whatever was still missing. */
+/* Adds a rule, and names what met it. `entries` has a bit for each activity that counts, or is NULL. A renewal
+ * is judged as it stood before its last event, so that event gets the credit for whatever was still missing. */
 static void add_need(const struct judging *judging, enum standing_need need, int64_t needed,
                      int64_t have, const uint32_t *entries)
 {
@@ -138,7 +138,7 @@ static void add_need(const struct judging *judging, enum standing_need need, int
     if (entries == NULL && waiver != NULL)
         wf_judgement_by(rule, waiver->id);
     for (int32_t i = 0; entries != NULL && i < standing->activity_count; i++) {
-        if ((entries[i / 32] >> (i % 32) & 1) != 0 && names_entry(judging))
+        if ((entries[i / 32] >> (i % 32) & 1) != 0 && take_room_for_entry(judging))
             wf_judgement_by(rule, standing->activities[i].id);
     }
 }
@@ -157,7 +157,7 @@ static void add_hours(const struct judging *judging)
     const struct standing_case *at = judging->at;
     const char *edition = standing_edition(at->association, judged(judging)->term.due)->name;
     struct standing_hours hours =
-        standing_hours_of(at->policy, at->standing, judging->place, judging->gives_rsc);
+        standing_hours_of(at->policy, at->standing, judging->slot, judging->gives_rsc);
     add_need(judging, STANDING_NEED_TRAINING, hours.needed.training, hours.training,
              hours.counted_training);
     add_need(judging, STANDING_NEED_DEI, hours.needed.dei, hours.dei, NULL);
@@ -169,12 +169,13 @@ static void add_hours(const struct judging *judging)
                  NULL);
     for (int32_t i = 0; i < at->standing->activity_count; i++) {
         uint8_t why = hours.doubts[i];
-        if (why != STANDING_DOUBT_NONE && names_entry(judging))
+        if (why != STANDING_DOUBT_NONE && take_room_for_entry(judging))
             wf_judgement_doubt(judging->judgement, at->standing->activities[i].id, doubts[why].code,
                                doubts[why].rule, edition);
     }
 }
 
+/* Adds a yes-or-no rule. A fact that is neither missing nor there was not required, and is shown as 0 needed. */
 static void add_fact(const struct judging *judging, enum standing_need need, bool is_missing,
                      bool is_there)
 {
@@ -189,7 +190,7 @@ static void judge(const struct judging *judging)
     int64_t fee = 0;
     struct standing_line line = standing_fee_line(VIEW_OF(at), judged(judging), false);
     int64_t paid = line.paid + line.given_back;
-    unsigned missing = standing_missing(at->policy, at->standing, judging->place, at->today, &fee);
+    unsigned missing = standing_missing(at->policy, at->standing, judging->slot, at->today, &fee);
     add_form(judging);
     add_hours(judging);
     /* A payment dated in time avoids the late fee, although that counted as owed until now. */
@@ -218,7 +219,7 @@ static struct wf_judgement_head head_of(const struct standing_case *at, wf_date 
 Endorse__V1__Judgement *standing_judge_one(const struct standing_case *at, int32_t index,
                                            bool gives_rsc)
 {
-    struct judging judging = {.at = at, .place = index, .gives_rsc = gives_rsc};
+    struct judging judging = {.at = at, .slot = index, .gives_rsc = gives_rsc};
     int64_t fee = 0;
     unsigned missing = standing_missing(at->policy, at->standing, index, at->today, &fee);
     judging.needs_no_form = (missing & WF_NEED_SUBMISSION) == 0;
@@ -232,11 +233,11 @@ Endorse__V1__Judgement *standing_judge_cycle(const struct standing_case *at,
 {
     struct judging judging = {.judgement = wf_judgement_new(head_of(at, about->cycle_due)),
                               .at = at};
-    for (; judging.place < at->standing->designation_count; judging.place++) {
+    for (; judging.slot < at->standing->designation_count; judging.slot++) {
         const struct standing_term *term = &judged(&judging)->term;
         judging.gives_rsc =
             term->renewal_on != 0 ? term->gives_rsc : standing_gives_rsc(at->standing, NULL);
-        if ((about->designations >> judging.place & 1) != 0 && term->due == about->cycle_due)
+        if ((about->designations >> judging.slot & 1) != 0 && term->due == about->cycle_due)
             judge(&judging);
     }
     return judging.judgement;
@@ -327,7 +328,7 @@ static void add_grounds(struct deciding *deciding, int32_t index, bool is_renewe
     struct standing with_form = *at.standing;
     struct judging judging = {.judgement = deciding->judgement,
                               .at = &at,
-                              .place = index,
+                              .slot = index,
                               .gives_rsc = standing_gives_rsc(&with_form, NULL),
                               .renewed_by = is_renewed ? event->meta.message_id : NULL,
                               .room = &deciding->room};

@@ -9,13 +9,13 @@ static const unsigned needs[STANDING_NOTICE_COUNT] = {
 
 unsigned standing_noticed_needs(const struct standing_cycle *cycle)
 {
-    unsigned held = 0;
+    unsigned noticed = 0;
     for (int topic = 0; topic < STANDING_NOTICE_COUNT; topic++) {
         if (cycle->notices[topic].state == STANDING_NOTICE_GIVEN &&
             cycle->notices[topic].pauses_deadline)
-            held |= needs[topic];
+            noticed |= needs[topic];
     }
-    return held;
+    return noticed;
 }
 
 /* Whether the renewal due on `due` lacks this, and can still be completed. */
@@ -64,11 +64,11 @@ struct wf_verdict standing_keep_notice(struct standing_work *work)
     struct standing *after = work->after;
     wf_date due = standing_owed_due(work);
     struct standing_cycle *cycle = due == after->cycle.due ? &after->cycle : &after->last;
-    bool is_new = false, is_known = false;
+    bool has_stored_notice = false, was_given_before = false;
     for (int topic = 0; topic < STANDING_NOTICE_COUNT; topic++) {
         if ((work->event->notice.needs & needs[topic]) == 0)
             continue;
-        is_known |= standing_noticed_cycle(work, topic, STANDING_NOTICE_GIVEN) != NULL;
+        was_given_before |= standing_noticed_cycle(work, topic, STANDING_NOTICE_GIVEN) != NULL;
         if (!standing_takes_notice(work, topic))
             continue;
         cycle->notices[topic] = (struct standing_notice){
@@ -76,32 +76,32 @@ struct wf_verdict standing_keep_notice(struct standing_work *work)
             .on = work->today,
             .pauses_deadline =
                 !cycle->had_notice_time && work->today <= standing_last_day(work, due)};
-        is_new = true;
+        has_stored_notice = true;
     }
-    if (!is_new)
-        return is_known ? wf_ignored() : standing_refuse(STANDING_BECAUSE_NOTICE_NEEDLESS);
+    if (!has_stored_notice)
+        return was_given_before ? wf_ignored() : standing_refuse(STANDING_BECAUSE_NOTICE_NEEDLESS);
     standing_try(work);
     return wf_applied();
 }
 
-/* The letter waits a little, so a "no" that is undone at once emails no one. An Undo leaves the
- * time that the "no" gave, since a letter may have named it. */
+/* Records the coordinator's "no" to a notice, or undoes it. The letter waits a little, so a "no" that is undone
+ * at once emails no one. An Undo leaves the time that the "no" gave, since a letter may have named it. */
 struct wf_verdict standing_answer_notice(struct standing_work *work)
 {
-    bool is_undone = work->event->is_undone, is_new = false, is_known = false;
+    bool is_undone = work->event->is_undone, has_changed_notice = false, is_repeat = false;
     enum standing_notice_state from = is_undone ? STANDING_NOTICE_REFUSED : STANDING_NOTICE_GIVEN,
                                to = is_undone ? STANDING_NOTICE_GIVEN : STANDING_NOTICE_REFUSED;
     for (int topic = 0; topic < STANDING_NOTICE_COUNT; topic++) {
         if ((work->event->notice.needs & needs[topic]) == 0)
             continue;
         struct standing_cycle *cycle = standing_noticed_cycle(work, topic, from);
-        is_known |= standing_noticed_cycle(work, topic, to) != NULL;
+        is_repeat |= standing_noticed_cycle(work, topic, to) != NULL;
         if (cycle != NULL)
             cycle->notices[topic].state = to;
-        is_new |= cycle != NULL;
+        has_changed_notice |= cycle != NULL;
     }
-    if (!is_new)
-        return is_known ? wf_ignored() : standing_refuse(STANDING_BECAUSE_NOTICE_UNKNOWN);
+    if (!has_changed_notice)
+        return is_repeat ? wf_ignored() : standing_refuse(STANDING_BECAUSE_NOTICE_UNKNOWN);
     if (is_undone)
         standing_try(work);
     else

@@ -75,18 +75,20 @@ void standing_give_time_after_wait(struct standing_work *work, bool is_only_toda
     standing_report_open(work, cycle->due);
 }
 
-/* Whether the pause that this step ended was for a notice. */
+/* Whether the pause that this step ended was for a notice. It was if a notice paused the same cycle, and either
+ * a notice has stopped doing so, or neither a signature nor a provider was waiting. */
 static bool was_for_notice(const struct standing_work *work)
 {
     const struct standing *before = work->before;
-    unsigned held = standing_noticed_needs(&before->cycle);
-    return held != 0 && before->cycle.due == work->after->cycle.due &&
-           ((held & ~standing_noticed_needs(&work->after->cycle)) != 0 ||
+    unsigned noticed = standing_noticed_needs(&before->cycle);
+    return noticed != 0 && before->cycle.due == work->after->cycle.due &&
+           ((noticed & ~standing_noticed_needs(&work->after->cycle)) != 0 ||
             (!standing_signature_waits(before, before->cycle.due) &&
              !standing_has_unchecked(before)));
 }
 
-/* Anyone can say that they have paid, so the time after a notice forgives no late fee. */
+/* Gives time to renew after a pause for a notice. Anyone can say that they have paid, so this time forgives no
+ * late fee. */
 static void give_time_after_notice(struct standing_work *work)
 {
     work->after->cycle.had_notice_time = true;
@@ -103,8 +105,9 @@ void standing_begin_pause(struct standing_work *work)
         standing_schedule_missing_letter(work);
 }
 
-/* Anyone can pause a deadline by typing a provider's name, so only the first such pause in a cycle
- * earns an extension. */
+/* If this step ended a pause and the deadline has passed meanwhile, gives time and schedules a letter. Anyone
+ * can pause a deadline by typing a provider's name, so after the first such pause in a cycle, the time ends
+ * today. */
 void standing_end_pause(struct standing_work *work)
 {
     struct standing *after = work->after;
@@ -113,12 +116,12 @@ void standing_end_pause(struct standing_work *work)
     wf_date ends = after->cycle.due != 0 ? standing_renew_by(work) : after->leave_until;
     if (ends == 0 || ends >= work->today)
         return;
-    bool is_check = !standing_signature_waits(work->before, work->before->cycle.due);
+    bool was_provider_check = !standing_signature_waits(work->before, work->before->cycle.due);
     if (was_for_notice(work)) {
         give_time_after_notice(work);
     } else {
-        standing_give_time_after_wait(work, is_check && after->cycle.had_check_time);
-        after->cycle.had_check_time |= is_check;
+        standing_give_time_after_wait(work, was_provider_check && after->cycle.had_check_time);
+        after->cycle.had_check_time |= was_provider_check;
     }
     standing_schedule_missing_letter(work);
 }

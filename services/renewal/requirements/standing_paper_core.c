@@ -1,8 +1,7 @@
 /* Tracks a renewal that a coordinator enters from paper, so that one step can undo all of it. An event first announces
  * the paper, and begin() saves what was on record. The parts then arrive as ordinary facts, and standing_paper_part()
  * recognizes each by its ID or date. undo() removes the signatures, forms, hours, membership, and check, and reopens
- * the renewal if they had completed it. Only the last paper is kept. See docs/undo.md, "A paper renewal". Its parts
- * arrive as ordinary facts, after an event that announces the paper. */
+ * the renewal if they had completed it. Only the last paper is kept. See docs/undo.md, "A paper renewal". */
 #include "standing_rules.h"
 
 #include <string.h>
@@ -46,7 +45,8 @@ unsigned standing_paper_part(const struct standing *standing, const struct stand
     }
 }
 
-/* A second try of the same paper keeps what the first found, since it may have saved some parts. */
+/* Starts to track a paper, and saves in `former` what was on record. A second try of the same paper keeps what
+ * the first found, since the first may have stored some parts. */
 static struct wf_verdict begin(struct standing_work *work)
 {
     const struct standing_event *event = work->event;
@@ -123,6 +123,7 @@ static struct wf_verdict undo(struct standing_work *work)
     if (work->event->paper.member_until != 0 &&
         work->event->paper.member_until == after->member_until)
         after->member_until = paper.former.member_until;
+    /* A paper's check has the paper's ID. If there is none, the refusal is ignored. */
     bool had_check = standing_withdraw_fee(work).step == WF_APPLIED;
     unsigned complete = lost & THOSE(one, after, one->last.due != 0);
     if (complete != 0)

@@ -45,7 +45,7 @@ wf_date standing_member_through(const struct standing_work *work,
 /* The statement on sanctions is part of the form, so a renewal that needs no form needs no
  * statement.  One that is done late after a lifted sanction needs a new one. */
 static bool lacks_attestation(const struct standing_work *work,
-                              const struct standing_designation *one, unsigned free)
+                              const struct standing_designation *one, unsigned exemptions)
 {
     wf_date from = standing_edition(work->association, one->term.due)->no_sanction_from;
     const struct standing *after = work->after;
@@ -53,7 +53,7 @@ static bool lacks_attestation(const struct standing_work *work,
     bool is_void = one->overdue && signed_on < after->lifted_on &&
                    after->cycle.no_sanction_on == 0 &&
                    after->lifted_on <= standing_last_day(work, one->term.due);
-    return from != WF_NO_DATE && one->term.due >= from && (free & WF_NEED_SUBMISSION) == 0 &&
+    return from != WF_NO_DATE && one->term.due >= from && (exemptions & WF_NEED_SUBMISSION) == 0 &&
            (signed_on == 0 || is_void);
 }
 
@@ -62,14 +62,14 @@ uint16_t standing_lacks(const struct standing_work *work, const struct standing_
 {
     wf_date due = one->term.due;
     const struct wf_edition *edition = standing_edition(work->association, due);
-    unsigned free = standing_first_exemptions(one, edition);
+    unsigned exemptions = standing_first_exemptions(one, edition);
     /* A waiver of hours lowers only its own figure, in standing_hours_for(). */
     unsigned waived =
         standing_waived(work->after, due) & ~(unsigned)(WF_NEED_TRAINING | WF_NEED_RSC);
     unsigned needs = form_lacks(work, one);
     if (edition->renewal_ethics && standing_cycle_of(work->after, due)->ethics_on == 0)
         needs |= WF_NEED_ETHICS;
-    if (lacks_attestation(work, one, free))
+    if (lacks_attestation(work, one, exemptions))
         needs |= WF_NEED_NO_SANCTION;
     if (standing_audit_blocks(work->after, one))
         needs |= WF_NEED_AUDIT;
@@ -77,8 +77,9 @@ uint16_t standing_lacks(const struct standing_work *work, const struct standing_
         (work->after->member_until < standing_member_through(work, one) ||
          standing_cycle_of(work->after, due)->member_from > standing_last_day(work, due)))
         needs |= WF_NEED_MEMBERSHIP;
-    needs &= ~(free | waived);
-    int64_t owed = (free & WF_NEED_FEE) != 0 ? 0 : standing_fee_line(work, one, needs == 0).owed;
+    needs &= ~(exemptions | waived);
+    int64_t owed =
+        (exemptions & WF_NEED_FEE) != 0 ? 0 : standing_fee_line(work, one, needs == 0).owed;
     if (fee_owed_minor != NULL)
         *fee_owed_minor = owed;
     return (uint16_t)(needs | (owed > 0 ? WF_NEED_FEE : 0));

@@ -109,8 +109,9 @@ void standing_apply_death(struct standing_work *work)
     work->effects->mail_count = 0;
 }
 
-/* Without this check, the rules would answer as for a lapse, and offer an impossible
- * reinstatement. */
+/* Refuses an event that needs an endorsement, if all of them have ended. Without this check, the rules would
+ * answer as for a lapse, and offer an impossible reinstatement. It also refuses the Undo of a change while an
+ * ending covers a sanctioned designation. */
 enum standing_reason standing_ended_refusal(const struct standing_work *work)
 {
     const struct standing *standing = work->after;
@@ -152,7 +153,7 @@ static wf_date bring_back(struct standing_work *work, struct standing_designatio
 
 /* Tells the person that an ending was undone. If they were never told of it, as after a death
  * recorded by mistake, they only get a reminder of an open renewal. */
-static void tell_back(struct standing_work *work, unsigned back, bool was_silent)
+static void notify_ending_undone(struct standing_work *work, unsigned back, bool was_silent)
 {
     unsigned active = standing_with_status(work->after, STANDING_BIT(ACTIVE));
     if (was_silent) {
@@ -166,12 +167,15 @@ static void tell_back(struct standing_work *work, unsigned back, bool was_silent
         standing_notify(work, STANDING_MAIL_RESTORED, back & active, standing_renew_by(work));
 }
 
-static void go_on(struct standing_work *work, wf_date from, unsigned back, bool was_silent)
+/* Resumes the renewal after the Undo of an ending or a removal that was entered on `from`, and sends the letters
+ * about the designations in `back`. `was_silent` says that no letter announced what is undone. */
+static void resume_after_undo(struct standing_work *work, wf_date from, unsigned back,
+                              bool was_silent)
 {
     struct standing *after = work->after;
     if (after->cycle.due != work->before->cycle.due)
         standing_resume_cycle(work, from);
-    tell_back(work, back, was_silent);
+    notify_ending_undone(work, back, was_silent);
     if (ANY(one, designations, after,
             one->leave_until !=
                 work->before->designations[INDEX_OF(one, designations, after)].leave_until))
@@ -181,7 +185,7 @@ static void go_on(struct standing_work *work, wf_date from, unsigned back, bool 
 }
 
 /* No letter is sent while a death is on record, so after its Undo, tell of any sanction. */
-static void tell_sanction_again(struct standing_work *work, unsigned back)
+static void notify_sanction_again(struct standing_work *work, unsigned back)
 {
     const struct standing *after = work->after;
     if (after->phase != STANDING_SANCTIONED)
@@ -208,6 +212,8 @@ struct wf_verdict standing_undo_end(struct standing_work *work)
     unsigned back = 0;
     after->died_on = 0;
     FOR_EACH (one, designations, after) {
+        /* The Undo of a death brings back all that it ended. Any other brings back the latest
+         * ending. */
         if (is_death ? one->ended.by != STANDING_ENDED_BY_DEATH : one->ended.number != number)
             continue;
         from = one->ended.recorded_on < from ? one->ended.recorded_on : from;
@@ -226,8 +232,8 @@ struct wf_verdict standing_undo_end(struct standing_work *work)
         standing_restore_way_back(after,
                                   &(struct standing_way_back){after->lifted_on, 0, return_on});
     if (is_death && !standing_is_unreleased(after))
-        tell_sanction_again(work, back);
-    go_on(work, from, back, is_death);
+        notify_sanction_again(work, back);
+    resume_after_undo(work, from, back, is_death);
     return wf_applied();
 }
 
@@ -279,7 +285,7 @@ struct wf_verdict standing_repair(struct standing_work *work)
     (void)bring_back(work, one);
     standing_recompute_phase(work);
     if (one->status == STANDING_IS_ACTIVE)
-        go_on(work, from, 0, true);
+        resume_after_undo(work, from, 0, /* was_silent */ true);
     else
         standing_try(work);
     return wf_applied();

@@ -9,8 +9,8 @@ struct wf_verdict standing_take_leave(struct standing_work *work)
     if (standing_has_lapsed_before(work))
         return standing_refuse(STANDING_BECAUSE_LAPSED);
     wf_date due = work->after->cycle.due != 0 ? work->after->cycle.due : work->after->last.due;
-    int32_t max = standing_edition(work->association, due)->leave_months_max;
-    if (max == 0)
+    int32_t months_max = standing_edition(work->association, due)->leave_months_max;
+    if (months_max == 0)
         return standing_refuse(STANDING_BECAUSE_LEAVE_NOT_OFFERED);
     if (standing_is_future(work))
         return standing_refuse(STANDING_BECAUSE_DATE_IMPLAUSIBLE);
@@ -19,7 +19,8 @@ struct wf_verdict standing_take_leave(struct standing_work *work)
         return standing_refuse(STANDING_BECAUSE_LAPSED);
     if (event->leave.until > since && event->leave.until <= work->today)
         return standing_refuse(STANDING_BECAUSE_LEAVE_OVER);
-    if (event->leave.until <= work->today || event->leave.until > wf_date_add_months(since, max))
+    if (event->leave.until <= work->today ||
+        event->leave.until > wf_date_add_months(since, months_max))
         return standing_refuse(STANDING_BECAUSE_LEAVE_TOO_LONG);
     unsigned moved = standing_change_all(work, STANDING_BIT(ACTIVE), STANDING_IS_ON_LEAVE, since);
     standing_rest_in(work, STANDING_LEAVE);
@@ -71,6 +72,7 @@ bool standing_resume_leave(struct standing_work *work)
         standing_notify_leave(work);
         return true;
     }
+    /* The end of the leave had cut off a request to return, so that request goes on. */
     after->phase = STANDING_RETURNING;
     after->return_on = after->before_return.cut_off_on;
     after->before_return.cut_off_on = 0;

@@ -83,15 +83,16 @@ struct standing_charge standing_return_charge(const struct standing_work *work)
     return charge;
 }
 
-/* For a year after a request, the twelve months count back from its date. Otherwise hours could
- * expire while the request waits for something else, such as a check in the mail. */
+/* The first day of the twelve months whose hours count for a return. For a year after a request, they count back
+ * from its date. Otherwise hours could expire while the request waits for something else, such as a check in the
+ * mail. */
 wf_date standing_return_hours_from(const struct standing *standing, wf_date today)
 {
     enum { YEAR = 12 };
     wf_date asked_on = standing->return_on;
-    bool holds = asked_on != 0 && standing->before_return.is_kept &&
-                 today <= wf_date_add_months(asked_on, YEAR);
-    return wf_date_add_months(holds ? asked_on : today, -YEAR);
+    bool counts_from_request = asked_on != 0 && standing->before_return.is_kept &&
+                               today <= wf_date_add_months(asked_on, YEAR);
+    return wf_date_add_months(counts_from_request ? asked_on : today, -YEAR);
 }
 
 /* With `reinstate_provider` (Nebraska), anyone who needs RSC to renew must name a provider. */
@@ -213,7 +214,8 @@ static void keep_for_undo(struct standing_work *work, wf_date on, wf_date due)
     }
 }
 
-/* Whether `one` still has the term that the return gave it, or kept through a leave. */
+/* Whether `one` still has the term that the return gave it, or kept through a leave. A later due date counts too
+ * if no renewal is on record, and the return was from a leave or resumed the earlier cycle. */
 static bool has_term_of_return(const struct standing_before_return *kept,
                                const struct standing_designation *was,
                                const struct standing_designation *one)
@@ -234,8 +236,8 @@ static bool is_as_returned(const struct standing *standing, const struct standin
            has_term_of_return(&standing->before_return, was, one);
 }
 
-/* A return can be undone only while the active designations are exactly those that it brought back.
- * Otherwise the Undo would also end something that was decided since. */
+/* The date of the last return if it can still be undone, or else 0. It can only while the active designations
+ * are exactly those that it brought back. Otherwise the Undo would also end something that was decided since. */
 wf_date standing_returned_on(const struct standing *standing)
 {
     const struct standing_before_return *kept = &standing->before_return;
@@ -343,6 +345,8 @@ void standing_return_try(struct standing_work *work)
     /* The return is backdated, and the person could not renew until it was entered. */
     if (on < work->today && (left_on == 0 || work->today > standing_listed_until(work, due)))
         standing_give_time(work, work->today);
+    /* After a resumed renewal or a backdated return, the letter names the last day on time. If
+     * that has passed, it names the last day on the registry. */
     if (left_on != 0 || on < work->today) {
         due = work->today <= standing_in_time_until(work, due) ? standing_in_time_until(work, due)
                                                                : standing_listed_until(work, due);

@@ -1,14 +1,18 @@
 /* Records sanctions and their lifts. A sanction suspends each endorsement of the person that is active, on leave, or
  * emeritus. Several can be in force, and the standing stays SANCTIONED until the last is lifted. A lift makes nothing
  * active: the person must still be reinstated. Each entry of `sanctions` keeps what its own Undo needs. Its `spared`
- * has the bits of the designations that an earlier sanction accounts for, or is UINT16_MAX if another sanction was in
+ * has the bits of the designations that an earlier sanction accounts for, or is ALL_SPARED if another sanction was in
  * force when it came. See docs/leaving.md. */
 #include "standing_rules.h"
 
 #include <string.h>
 
+/* A sanction's `spared` if another one was in force when it came. */
+enum { ALL_SPARED = UINT16_MAX };
+
 /* Tells someone who is inactive already about a sanction, although no status changes. */
-static void tell_inactive(struct standing_work *work, enum standing_template template, wf_date day)
+static void notify_inactive(struct standing_work *work, enum standing_template template,
+                            wf_date day)
 {
     if (work->after->cycle.due == 0)
         standing_notify(
@@ -33,7 +37,8 @@ void standing_list_old_sanction(struct standing *standing)
             (struct standing_sanction){.on = on, .lifted_on = is_in_force ? 0 : lifted_on};
 }
 
-/* A sanction is identified by its date. Only one dated today and already lifted can be repeated. */
+/* Whether a sanction dated `on` would be a repeat. A sanction is identified by its date. Only one that is lifted
+ * already, and is not dated before today, can be entered again. */
 static bool is_on_record(const struct standing_work *work, wf_date on)
 {
     return ANY(one, sanctions, work->after,
@@ -71,7 +76,7 @@ struct wf_verdict standing_sanction(struct standing_work *work)
         .on = day_of(work),
         .heard_on = work->today,
         .spared = after->phase == STANDING_SANCTIONED
-                      ? UINT16_MAX
+                      ? ALL_SPARED
                       : (int32_t)standing_with_status(after, STANDING_BIT(SANCTIONED)),
         .found = {after->lifted_on, after->cycle.no_sanction_on, after->return_on},
         .dates_arrivals = true};
@@ -82,7 +87,7 @@ struct wf_verdict standing_sanction(struct standing_work *work)
     standing_rest_in(work, STANDING_SANCTIONED);
     standing_notify(work, STANDING_MAIL_INACTIVE, moved, since);
     if (moved == 0)
-        tell_inactive(work, STANDING_MAIL_SANCTION, since);
+        notify_inactive(work, STANDING_MAIL_SANCTION, since);
     return wf_applied();
 }
 
@@ -147,11 +152,12 @@ struct standing_sanction *standing_sanction_instead(struct standing *standing,
 /* Called when the last sanction in force is lifted. */
 static void end_sanctions(struct standing_work *work, wf_date on)
 {
-    bool is_held = standing_with_status(work->after, STANDING_BIT(SANCTIONED));
-    standing_rest_in(work, is_held ? STANDING_LIFTED : standing_resting(work->after));
+    bool has_sanctioned_designation = standing_with_status(work->after, STANDING_BIT(SANCTIONED));
+    standing_rest_in(work,
+                     has_sanctioned_designation ? STANDING_LIFTED : standing_resting(work->after));
     work->after->lifted_on = on;
     work->after->cycle.no_sanction_on = 0; /* a statement from before this sanction is void */
-    tell_inactive(work, STANDING_MAIL_LIFTED, on);
+    notify_inactive(work, STANDING_MAIL_LIFTED, on);
 }
 
 /* A sanction that the last reported lift ended; zeros if none is lifted. */
@@ -177,7 +183,7 @@ int32_t standing_last_lifted(const struct standing *standing)
     for (int32_t i = standing->sanction_count; i-- > 0;) {
         if (is_lifted_with(&standing->sanctions[i], &last))
             return i;
-        if (standing->sanctions[i].spared != UINT16_MAX) /* none was in force when it came */
+        if (standing->sanctions[i].spared != ALL_SPARED) /* none was in force when it came */
             break;
     }
     return -1;
@@ -188,23 +194,23 @@ struct wf_verdict standing_lift(struct standing_work *work)
 {
     struct standing *after = work->after;
     wf_date on = day_of(work);
-    bool lifts = false, is_known = false;
+    bool has_lifted = false, is_repeat = false;
     if (standing_is_future(work))
         return standing_refuse(STANDING_BECAUSE_DATE_IMPLAUSIBLE);
     standing_list_old_sanction(after);
     int32_t number = last_lift(after).lift + 1;
     FOR_EACH (one, sanctions, after) {
-        is_known |= one->lifted_on == on;
+        is_repeat |= one->lifted_on == on;
         if (one->lifted_on != 0 || one->on > on)
             continue;
         one->lifted_on = on;
         one->lift = number;
-        lifts = true;
+        has_lifted = true;
     }
     if (!is_any_in_force(after))
         end_sanctions(work, standing_change_day(work));
-    else if (!lifts)
-        return is_known ? wf_ignored() : standing_refuse(STANDING_BECAUSE_LIFT_TOO_EARLY);
+    else if (!has_lifted)
+        return is_repeat ? wf_ignored() : standing_refuse(STANDING_BECAUSE_LIFT_TOO_EARLY);
     return wf_applied();
 }
 
@@ -229,7 +235,7 @@ struct wf_verdict standing_undo_lift(struct standing_work *work)
     standing_rest_in(work, STANDING_SANCTIONED);
     after->lifted_on = last.found.lifted_on;
     after->cycle.no_sanction_on = 0;
-    tell_inactive(work, STANDING_MAIL_UNLIFTED, last.lifted_on);
+    notify_inactive(work, STANDING_MAIL_UNLIFTED, last.lifted_on);
     return wf_applied();
 }
 
@@ -251,7 +257,7 @@ void standing_notify_unsanctioned(struct standing_work *work, wf_date on)
             work, STANDING_MAIL_UNSANCTIONED,
             standing_with_status(work->after, STANDING_BIT(ON_LEAVE) | STANDING_BIT(EMERITUS)), on);
     if (work->effects->mail_count == 0)
-        tell_inactive(work, STANDING_MAIL_UNSANCTIONED, on);
+        notify_inactive(work, STANDING_MAIL_UNSANCTIONED, on);
     if (work->effects->mail_count == 0)
         standing_mail_add(work, STANDING_MAIL_CLEARED)->due = on;
 }

@@ -78,8 +78,8 @@ void standing_take_term_back(struct standing_designation *one,
     one->last = was->last;
 }
 
-/* A designation that is already active again regains its original start.
- * A sanction still in force applies to whatever is restored. */
+/* Gives a designation the status that follows from its remaining changes. One that is already active again
+ * regains its original start. A sanction still in force applies to whatever is restored. */
 static void restore(struct standing_work *work, struct standing_designation *one)
 {
     wf_date since = 0;
@@ -102,9 +102,9 @@ static void restore(struct standing_work *work, struct standing_designation *one
         status = STANDING_IS_ACTIVE, since = one->active_since;
         standing_settle_return(work->after); /* there was nothing to return from */
     }
-    bool goes_on = work->after->phase == STANDING_SANCTIONED &&
-                   !standing_withdraws(work->event, STANDING_CHANGE_SANCTION);
-    if (goes_on && status != STANDING_IS_SANCTIONED) {
+    bool is_sanction_in_force = work->after->phase == STANDING_SANCTIONED &&
+                                !standing_withdraws(work->event, STANDING_CHANGE_SANCTION);
+    if (is_sanction_in_force && status != STANDING_IS_SANCTIONED) {
         status = STANDING_IS_SANCTIONED;
         one->sanctioned_on = since = work->today;
     }
@@ -130,7 +130,7 @@ static wf_date day_of_change(const struct standing_designation *one, enum standi
 }
 
 /* Sends one letter for each restored status. */
-static void tell_restored(struct standing_work *work)
+static void notify_restored(struct standing_work *work)
 {
     static const struct {
         enum standing_status status;
@@ -308,6 +308,7 @@ void standing_reopen_return(struct standing_work *work)
     if (!standing_is_slip(work, return_entered_on(work->after)) ||
         standing_returned_on(work->after) == 0)
         return;
+    /* Take the return back on copies, and keep them only if the request then stays open. */
     struct standing without = *work->after;
     struct standing_effects effects = *work->effects;
     struct standing_work trial = *work;
@@ -322,7 +323,7 @@ void standing_reopen_return(struct standing_work *work)
 
 /* Tells someone who stays inactive that their retirement was a mistake. The letter to someone who
  * is active again already says so. */
-static void tell_unretired(struct standing_work *work)
+static void notify_unretired(struct standing_work *work)
 {
     unsigned inactive =
         standing_with_status(work->after, STANDING_BIT(ON_LEAVE) | STANDING_BIT(LAPSED));
@@ -331,7 +332,7 @@ static void tell_unretired(struct standing_work *work)
                         standing_with_status(work->before, STANDING_BIT(EMERITUS)) & inactive, 0);
 }
 
-static void tell_lapsed_again(struct standing_work *work)
+static void notify_lapsed_again(struct standing_work *work)
 {
     unsigned again =
         THOSE(one, work->after, one->overdue) & THOSE(one, work->before, one->lapsed_since != 0);
@@ -357,8 +358,8 @@ struct wf_verdict standing_undo_change(struct standing_work *work)
 {
     struct standing *after = work->after;
     bool is_sanction = work->event->withdrawn_change == STANDING_CHANGE_SANCTION;
-    bool is_held = after->phase == STANDING_SANCTIONED || after->phase == STANDING_LIFTED ||
-                   after->lifted_on != 0;
+    bool has_sanction_state = after->phase == STANDING_SANCTIONED ||
+                              after->phase == STANDING_LIFTED || after->lifted_on != 0;
     struct standing_sanction last = {0};
     if (work->event->withdrawn_change == STANDING_CHANGE_LIFT)
         return standing_undo_lift(work);
@@ -374,6 +375,8 @@ struct wf_verdict standing_undo_change(struct standing_work *work)
                               : &after->entered.retirement;
     standing_note_slip(work, *entered_on);
     *entered_on = 0;
+    /* UINT16_MAX marks a sanction that came while another was in force, and so changed no
+     * status. */
     if (last.spared == UINT16_MAX) {
         standing_undo_further_sanction(work, &last);
         return wf_applied();
@@ -381,7 +384,10 @@ struct wf_verdict standing_undo_change(struct standing_work *work)
     remove_sanction_from_replaced(work, &last);
     wf_date from = forget_all(
         work, is_sanction ? last.spared : left_earlier(after, work->event->withdrawn_change));
-    if (from == WF_NO_DATE && !(is_sanction && (is_held || last.on != 0 || last.spared != 0)))
+    /* Refuse if no designation had the change. A sanction can be undone even then, if anything
+     * shows that there was one. */
+    if (from == WF_NO_DATE &&
+        !(is_sanction && (has_sanction_state || last.on != 0 || last.spared != 0)))
         return standing_refuse(STANDING_BECAUSE_CHANGE_UNKNOWN);
     standing_recompute_phase(work);
     if (is_sanction)
@@ -389,10 +395,10 @@ struct wf_verdict standing_undo_change(struct standing_work *work)
     if (after->cycle.due != work->before->cycle.due && after->cycle.due != 0)
         standing_resume_cycle(work, from != WF_NO_DATE ? from : last.on);
     take_up_waivers(work, work->is_slip ? work->today : from);
-    tell_unretired(work);
+    notify_unretired(work);
     if (work->event->withdrawn_change == STANDING_CHANGE_LEAVE)
-        tell_lapsed_again(work);
-    tell_restored(work);
+        notify_lapsed_again(work);
+    notify_restored(work);
     standing_restore_aside(work);
     standing_try(work);
     if (is_sanction)
