@@ -27,7 +27,7 @@ static const struct command {
 #include "ctl_commands.def"
                 {0}};
 
-static const struct command *find(const char *words)
+static const struct command *find_command(const char *words)
 {
     for (const struct command *each = commands; each->words; each++)
         if (!each->is_note && strcmp(each->words, words) == 0)
@@ -99,7 +99,7 @@ static void print_help(FILE *out, const struct command *command)
 
 int ctl_usage(const struct ctl *ctl)
 {
-    print_help(stderr, find(ctl->command));
+    print_help(stderr, find_command(ctl->command));
     return CTL_USAGE;
 }
 
@@ -113,7 +113,7 @@ static int name_length(const char *option)
 }
 
 /* `option` points to its dashes in a usage. */
-static enum option_kind kind_at(const char *option)
+static enum option_kind kind_in_usage(const char *option)
 {
     const char *rest = option + name_length(option);
     if (rest[0] != ' ' || !g_ascii_isalnum(rest[1]))
@@ -122,7 +122,9 @@ static enum option_kind kind_at(const char *option)
     return g_str_has_prefix(rest, " ...") ? OPTION_REPEATED : OPTION_ONCE;
 }
 
-/* What the option is to a command, or with NULL, to the first command that has it. */
+/* Looks up the option `name` in the usage texts that apply to `command`: its own, those of its notes, and those of
+ * endorsectl itself (empty `words`), which has the global options such as --json.  If `command` is NULL, all rows
+ * apply, and the first that has the option decides. */
 static enum option_kind kind_of(const struct command *command, const char *name)
 {
     for (const struct command *each = commands; each->words; each++) {
@@ -130,7 +132,7 @@ static enum option_kind kind_of(const struct command *command, const char *name)
             continue;
         for (const char *at = each->usage; (at = strstr(at, "--")); at += 2)
             if (name_length(at) == (int)strlen(name) && g_str_has_prefix(at, name))
-                return kind_at(at);
+                return kind_in_usage(at);
     }
     return OPTION_UNKNOWN;
 }
@@ -160,18 +162,18 @@ bool ctl_flag(const struct ctl *ctl, const char *name)
 
 /* ---- the command line ---- */
 
-struct reading {
+struct parser {
     struct ctl *ctl;
     char **arguments;
     size_t option_count;
-    const char *fault; /* the first one; reading goes on, to learn whose usage to show */
+    const char *fault; /* the first one; parsing goes on, to learn whose usage to show */
     bool wants_help;
 };
 
-static void note_fault(struct reading *reading, const char *text, const char *name)
+static void note_fault(struct parser *parser, const char *text, const char *name)
 {
-    if (!reading->fault)
-        reading->fault = ctl_fill(text, {"name", name});
+    if (!parser->fault)
+        parser->fault = ctl_fill(text, {"name", name});
 }
 
 static bool is_help(const char *word)
@@ -181,98 +183,100 @@ static bool is_help(const char *word)
 
 /* Takes one option or word. It rechecks the raw arguments, because GOption would read "--yes=no" as
  * "--yes", and the "--dry-run" in "--reason --dry-run" as the reason. */
-static gboolean take(const char *name, const char *value, gpointer data, GError **error)
+static gboolean take_argument(const char *name, const char *value, gpointer data, GError **error)
 {
-    struct reading *reading = data;
-    struct ctl *ctl = reading->ctl;
+    struct parser *parser = data;
+    struct ctl *ctl = parser->ctl;
     (void)error;
+    /* GOption passes a word that is no option with an empty name (G_OPTION_REMAINING). */
     if (!*name) {
         ctl->words[ctl->word_count++] = (char *)g_intern_string(value);
         return TRUE;
     }
-    for (char **word = reading->arguments; *word; word++) {
+    for (char **word = parser->arguments; *word; word++) {
         if (!value && g_str_has_prefix(*word, name) && (*word)[strlen(name)] == '=')
-            note_fault(reading, TEXT_TAKES_NO_VALUE, name);
+            note_fault(parser, TEXT_TAKES_NO_VALUE, name);
         if (value && strcmp(*word, value) == 0 && (is_help(value) || kind_of(NULL, value))) {
-            note_fault(reading, TEXT_NEEDS_VALUE, name);
-            reading->wants_help |= is_help(value);
+            note_fault(parser, TEXT_NEEDS_VALUE, name);
+            parser->wants_help |= is_help(value);
         }
     }
-    ctl->options[reading->option_count++] =
+    ctl->options[parser->option_count++] =
         (struct ctl_given){g_intern_string(name), g_intern_string(value)};
     return TRUE;
 }
 
 /* Values are read as file names, which GOption passes on byte for byte in any locale. */
-static void declare(GOptionGroup *group, const char *name, bool is_flag)
+static void declare_option(GOptionGroup *group, const char *name, bool is_flag)
 {
     GOptionEntry entries[] = {{.long_name = name,
                                .flags = is_flag ? G_OPTION_FLAG_NO_ARG : G_OPTION_FLAG_FILENAME,
                                .arg = G_OPTION_ARG_CALLBACK,
-                               .arg_data = G_GNUC_EXTENSION(gpointer) take},
+                               .arg_data = G_GNUC_EXTENSION(gpointer) take_argument},
                               {0}};
     g_option_group_add_entries(group, entries);
 }
 
 /* Options may stand before the words that name their command, so this knows the options of all commands. */
-static void read_line(struct reading *reading)
+static void parse_line(struct parser *parser)
 {
     g_autoptr(GOptionContext) context = g_option_context_new(NULL);
     g_autoptr(GHashTable) known = g_hash_table_new(g_str_hash, g_str_equal);
-    g_auto(GStrv) unknown = g_strdupv(reading->arguments);
-    GOptionGroup *group = g_option_group_new("", "", "", reading, NULL);
+    g_auto(GStrv) unknown = g_strdupv(parser->arguments);
+    GOptionGroup *group = g_option_group_new("", "", "", parser, NULL);
     for (const struct command *each = commands; each->words; each++) {
         for (const char *at = each->usage; (at = strstr(at, "--")); at += 2) {
             const char *name = ctl_format("%.*s", name_length(at + 2), at + 2);
             if (g_hash_table_add(known, (gpointer)name))
-                declare(group, name, kind_at(at) == OPTION_FLAG);
+                declare_option(group, name, kind_in_usage(at) == OPTION_FLAG);
         }
     }
-    declare(group, G_OPTION_REMAINING, false);
+    declare_option(group, G_OPTION_REMAINING, false);
     g_option_context_set_main_group(context, group);
     g_option_context_set_help_enabled(context, FALSE);
     g_option_context_set_ignore_unknown_options(context, TRUE);
     if (!g_option_context_parse_strv(context, &unknown, NULL))
-        note_fault(reading, TEXT_NEEDS_VALUE, unknown[g_strv_length(unknown) - 1]);
+        note_fault(parser, TEXT_NEEDS_VALUE, unknown[g_strv_length(unknown) - 1]);
     for (char **word = unknown + 1; *word; word++) {
-        note_fault(reading, TEXT_NO_OPTION, *word);
-        reading->wants_help |= is_help(*word);
+        note_fault(parser, TEXT_NO_OPTION, *word);
+        parser->wants_help |= is_help(*word);
     }
-    reading->wants_help |= ctl_flag(reading->ctl, "--help");
+    parser->wants_help |= ctl_flag(parser->ctl, "--help");
 }
 
-/* Takes the words that name the command from the others. */
-static const struct command *take_command(struct reading *reading)
+/* Removes the leading words that name a command from ctl->words, and returns that command.  A group that is named
+ * with no further word stands for its `usual` command, unless help is wanted. */
+static const struct command *take_command(struct parser *parser)
 {
-    struct ctl *ctl = reading->ctl;
+    struct ctl *ctl = parser->ctl;
     const struct command *named = commands;
     for (; ctl->word_count && *children_of(named); ctl->words++, ctl->word_count--) {
-        const struct command *child = find(joined(named->words, ctl->words[0]));
+        const struct command *child = find_command(joined(named->words, ctl->words[0]));
         if (strcmp(ctl->words[0], "help") == 0)
-            reading->wants_help = true;
+            parser->wants_help = true;
         else if (child && child != named)
             named = child;
         else
             break;
     }
-    return ctl->word_count || reading->wants_help ? named
-                                                  : find(joined(named->words, named->usual));
+    return ctl->word_count || parser->wants_help ? named
+                                                 : find_command(joined(named->words, named->usual));
 }
 
-static void check_line(struct reading *reading, const struct command *command)
+static void check_line(struct parser *parser, const struct command *command)
 {
-    const struct ctl *ctl = reading->ctl;
+    const struct ctl *ctl = parser->ctl;
     if (!command->run && ctl->word_count)
-        note_fault(reading, TEXT_EXTRA_WORD, ctl->words[0]);
+        note_fault(parser, TEXT_EXTRA_WORD, ctl->words[0]);
     for (const struct ctl_given *each = ctl->options; each->name; each++) {
         enum option_kind kind = kind_of(command, each->name);
         if (kind == OPTION_UNKNOWN)
-            note_fault(reading, TEXT_NO_OPTION, each->name);
+            note_fault(parser, TEXT_NO_OPTION, each->name);
         if (kind == OPTION_ONCE && ctl_value_at(ctl, each->name, 1))
-            note_fault(reading, TEXT_ONLY_ONCE, each->name);
+            note_fault(parser, TEXT_ONLY_ONCE, each->name);
     }
     if (ctl->word_count > command->max)
-        note_fault(reading, TEXT_EXTRA_WORD, ctl->words[command->max]);
+        note_fault(parser, TEXT_EXTRA_WORD, ctl->words[command->max]);
 }
 
 static int run(struct ctl *ctl, const struct command *command)
@@ -290,14 +294,14 @@ static int run(struct ctl *ctl, const struct command *command)
 
 int ctl_run(struct ctl *ctl, char **arguments)
 {
-    struct reading reading = {.ctl = ctl, .arguments = arguments};
+    struct parser parser = {.ctl = ctl, .arguments = arguments};
     g_autofree char **words = ctl->words = g_new0(char *, g_strv_length(arguments));
     g_autofree struct ctl_given *options = ctl->options =
         g_new0(struct ctl_given, g_strv_length(arguments));
-    read_line(&reading);
-    const struct command *command = take_command(&reading);
+    parse_line(&parser);
+    const struct command *command = take_command(&parser);
     ctl->command = command->words;
-    if (reading.wants_help) {
+    if (parser.wants_help) {
         print_help(stdout, command);
         return CTL_OK;
     }
@@ -305,11 +309,13 @@ int ctl_run(struct ctl *ctl, char **arguments)
         (void)puts("endorsectl " WF_VERSION);
         return CTL_OK;
     }
+    /* The first row of `commands` is endorsectl itself, so here the first word named no command. */
     if (command == commands && ctl->word_count)
         return ctl_refuse(CTL_USAGE, ctl_fill(TEXT_NO_COMMAND, {"name", ctl->words[0]}));
-    check_line(&reading, command);
-    if (reading.fault)
-        (void)ctl_refuse(CTL_USAGE, reading.fault);
-    return reading.fault || !command->run || ctl->word_count < command->min ? ctl_usage(ctl)
-                                                                            : run(ctl, command);
+    check_line(&parser, command);
+    if (parser.fault)
+        (void)ctl_refuse(CTL_USAGE, parser.fault);
+    /* The usage is shown after a fault, for a group (which has no `run`), and if there are too few words. */
+    return parser.fault || !command->run || ctl->word_count < command->min ? ctl_usage(ctl)
+                                                                           : run(ctl, command);
 }

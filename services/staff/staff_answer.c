@@ -42,7 +42,7 @@ static json_t *menu_of(struct page *page)
     return menu;
 }
 
-static void add_place(struct page *page, json_t *frame)
+static void add_scope(struct page *page, json_t *frame)
 {
     struct staff_run *run = &visit_of(page)->run;
     for (const struct staff_area *const *area = staff_areas; *area; area++) {
@@ -69,7 +69,7 @@ void staff_frame(struct page *page, json_t *frame, const json_t *model)
     const json_t *narrow = json_object_get(model, "narrow");
     wf_put_text(frame, "home", "/staff");
     if (page->role)
-        add_place(page, frame);
+        add_scope(page, frame);
     wf_put_flag(frame, "narrow", narrow && !json_is_false(narrow));
     wf_put_flag(frame, "is_signed_in", page->me != NULL);
     wf_put_text(frame, "me", wf_text_in(page->me, "name"));
@@ -92,7 +92,8 @@ void staff_download(struct page *page, const char *file_name, const char *type,
 
 /* ---- failures ---- */
 
-/* What reads like a person's words, as opposed to a choice or a number. */
+/* The values of the form's fields that have a space, and so are probably a person's words and not a choice or a
+ * number. */
 static json_t *typed_words(const struct page *page)
 {
     json_t *words = json_array();

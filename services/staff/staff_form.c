@@ -15,6 +15,7 @@
 
 enum { DATE_MAX = 64, NEW_ID_DIGITS = 12 };
 
+/* True for a row that belongs to the FORM row before it. */
 static bool is_inside(const struct staff_row *row)
 {
     return row->kind == STAFF_ACT || row->kind == STAFF_FIELD;
@@ -94,6 +95,8 @@ bool staff_form_open(struct staff_form *form, const struct staff_row *rows, cons
         return false;
     form->row = rows;
     form->done = rows->done;
+    /* The last member is the flag "is_<form name>", with underscores for hyphens, such as "is_assign" or
+     * "is_undo_hours".  Pages and templates tell their forms apart by it. */
     (void)json_object_update_new(
         form->facts,
         json_pack("{s:s s:s s:s s:s s:s s:s s:b s:b}", "code", page->association, "account",
@@ -193,8 +196,9 @@ bool staff_form_send(struct staff_form *form)
     return true;
 }
 
-/* What a portal sent may be none of our choices, and an edit must not lose it. */
-static void choose(json_t *choices, const char *value)
+/* Marks `value` as chosen, and adds it if it is not among the choices.  What a portal sent may be none of ours, and
+ * an edit must not lose it. */
+static void select_stored_choice(json_t *choices, const char *value)
 {
     json_t *chosen = wf_list_find(choices, "value", value);
     wf_put_flag(chosen ? chosen : staff_add_choice(choices, value, TEXT_AS_IT_IS), "is_as_entered",
@@ -217,7 +221,7 @@ static json_t *field_model(const struct staff_form *form, const struct staff_row
                 : edited          ? wf_text_in(edited, row->name)
                                   : wf_text_in(form->facts, row->source));
     if (choices && !type->section && wf_text_in(edited, row->name)[0])
-        choose(choices, wf_text_in(edited, row->name));
+        select_stored_choice(choices, wf_text_in(edited, row->name));
     wf_put_text(field, "problem", page_error_of(page, key));
     wf_put_text(field, "marks", page_invalid_of(page, key));
     wf_put_flag(field, "needs_email", strcmp(row->source, "emailed") == 0);
@@ -331,6 +335,7 @@ json_t *staff_bulk_send(struct staff_bulk *bulk, bool is_dry)
     form->id = wf_text_in(json_array_get(bulk->in, 0), "id");
     if (!is_dry)
         record(form, is_alone ? NULL : bulk->in);
+    /* Several real acts go as one bulk act.  A single act, and all dry runs, are sent one by one below. */
     if (!is_dry && json_array_size(bulk->in) > 1) {
         send_as_bulk(bulk, done);
         return done;

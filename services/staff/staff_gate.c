@@ -30,7 +30,8 @@ const struct page_answer *staff_account_act(struct page *page, const char *accou
                                               .number = (unsigned)act->kind});
 }
 
-/* Operations must be able to see that intake is down, so their roles are remembered for reading. */
+/* Asks intake for the session's account, and remembers its roles.  If intake then fails to answer properly, the
+ * remembered roles are returned, because operations must be able to see that intake is down.  Only a GET uses this. */
 static json_t *ask_for_operations(struct page *page, const char *session)
 {
     struct staff_visit *visit = visit_of(page);
@@ -165,13 +166,13 @@ static bool choose_role(struct page *page)
 static void serve_signed_in(struct page *page)
 {
     struct staff_visit *visit = visit_of(page);
-    const char *led_to = wf_text_in(visit->server->sent_forms, page->web.form_id);
+    const char *earlier_redirect = wf_text_in(visit->server->sent_forms, page->web.form_id);
     if (!visit->route || (page->association[0] && !choose_role(page)))
         page_not_found(page);
     else if (changes_something(visit->route) && !page_has_token(page, &visit->drawn))
         staff_show_again(page, 403, TEXT_TITLE_STALE, TEXT_STALE);
-    else if (led_to[0])
-        page_done(page, led_to, TEXT_SENT_BEFORE);
+    else if (earlier_redirect[0])
+        page_done(page, earlier_redirect, TEXT_SENT_BEFORE);
     else
         visit->route->serve(page);
 }
@@ -179,15 +180,16 @@ static void serve_signed_in(struct page *page)
 void staff_gate(struct page *page)
 {
     struct staff_visit *visit = visit_of(page);
-    bool is_open = visit->route && !visit->route->roles;
-    if (!is_open && page->association[0] && !page->policy && !staff_is_at_ops(page) &&
+    bool is_public = visit->route && !visit->route->roles;
+    /* A scope that is no association, nor operations, nor the network is treated as an address without a route. */
+    if (!is_public && page->association[0] && !page->policy && !staff_is_at_ops(page) &&
         strcmp(page->association, STAFF_NETWORK) != 0) {
         visit->association[0] = '\0';
         visit->route = NULL;
     }
     if (page->web.is_post && page->web.is_from_elsewhere)
         staff_show_again(page, 403, TEXT_TITLE_STALE, TEXT_STALE);
-    else if (is_open)
+    else if (is_public)
         visit->route->serve(page);
     else if (staff_is_signed_in(page))
         serve_signed_in(page);

@@ -19,7 +19,7 @@ const char *staff_actor_name(struct page *page, const char *actor)
     return strchr(actor, '/') ? strchr(actor, '/') + 1 : actor;
 }
 
-static void tell_changes(struct page *page, const char *about)
+static void report_changes(struct page *page, const char *about)
 {
     json_t *arguments = json_pack("{s:s, s:I, s:i}", "about", about, "afterWall",
                                   (json_int_t)visit_of(page)->drawn + 1, "limit", CHANGES_SHOWN);
@@ -64,13 +64,14 @@ void staff_record(struct page *page, const struct staff_record_entry *logged)
                                     .undoes = cut(page, logged->undoes, WORDS_MAX),
                                     .people = logged->people,
                                     .association = logged->association};
-    /* Reviewers work side by side and must not hear of each other.  An import is judged anew when it is sent.
-     * The exam office does not read the Record. */
+    /* Report what other staff have changed since the form was drawn, except in these cases.  Reviewers work side by
+     * side and must not hear of each other.  An import is judged anew when it is sent.  The exam office does not
+     * read the Record. */
     if (logged->about && logged->about[0] && !g_str_has_prefix(logged->about, STAFF_IMPORT) &&
         page->web.is_post && page->role &&
         !(page->role & (STAFF_REVIEWER | STAFF_ADVISOR | STAFF_EXAM_OFFICE)) &&
         !logged->is_independent)
-        tell_changes(page, logged->about);
+        report_changes(page, logged->about);
 }
 
 void staff_record_result(struct page *page, const char *sentence)
@@ -183,6 +184,8 @@ void staff_record_end(struct page *page)
     struct staff_visit *visit = visit_of(page);
     const struct staff_run *run = &visit->run;
     unsigned acts = page->web.acts_ok + page->web.acts_failed;
+    /* A request that only reads gets an entry if it succeeded, and either described an entry or came from an
+     * auditor. */
     if (!page->web.is_post || (run->is_download && !acts) ||
         (visit->route && visit->route->method == STAFF_SEARCH)) {
         if (!page->web.run.failure && page->web.run.response.status == 200 &&
@@ -190,7 +193,8 @@ void staff_record_end(struct page *page)
             enter_look(page);
         return;
     }
-    /* If no act was answered, the entry keeps the state "begun", since its result is unknown. */
+    /* Nothing is written if the page described no entry, or sent no act and did not end in a redirect.  If an act
+     * went unanswered and none succeeded, the entry keeps the state "begun", since its result is unknown. */
     if (!run->logged.what || (page->web.acts_unsure && !page->web.acts_ok) ||
         (!acts && (page->web.run.failure || !page->web.run.leads_to)))
         return;

@@ -46,9 +46,9 @@ const struct staff_route *staff_route_find(bool is_post, const char *path,
     association[0] = '\0';
     if (!g_str_has_prefix(path, "/staff"))
         return NULL;
-    const struct staff_route *placeless = find(is_post, path, params);
-    if (placeless || !g_str_has_prefix(path, "/staff/"))
-        return placeless;
+    const struct staff_route *unscoped = find(is_post, path, params);
+    if (unscoped || !g_str_has_prefix(path, "/staff/"))
+        return unscoped;
     const char *scope = path + strlen("/staff/");
     size_t length = strcspn(scope, "/");
     if (!length || length > STAFF_SCOPE_MAX)

@@ -14,9 +14,9 @@
 
 enum { SHARE_PAGES, SHARE_UPLOADS, SHARE_DOCUMENTS };
 enum {
-    PLACES = 128,
-    UPLOAD_PLACES = 4,
-    DOCUMENT_PLACES = 16,
+    PAGE_SLOTS = 128,
+    UPLOAD_SLOTS = 4,
+    DOCUMENT_SLOTS = 16,
     VISITS_MAX = 256,
     FORM_MAX = 512 * 1024,
     UPLOAD_MAX = 8 * 1024 * 1024,
@@ -129,6 +129,13 @@ static bool may_take_long(enum staff_method method)
     return method == STAFF_DOCUMENT || method == STAFF_FILES;
 }
 
+/* Sets a request's limits before its body is read.  A document or files may be slow only for someone signed in.
+ *   method                     share      longest body
+ *   STAFF_FILES, signed in     uploads    as the server set it
+ *   STAFF_DOCUMENT, signed in  documents  at most HTTP_UPLOAD_MAX
+ *   either, not signed in      uploads    at most HTTP_UPLOAD_MAX
+ *   STAFF_UPLOAD               uploads    UPLOAD_MAX
+ *   any other                  pages      FORM_MAX */
 static void admit(void *context, const struct wf_http_request *request, struct wf_http_slot *slot)
 {
     enum staff_method method = method_of(request);
@@ -141,7 +148,8 @@ static void admit(void *context, const struct wf_http_request *request, struct w
         slot->longest_body = MIN(slot->longest_body, HTTP_UPLOAD_MAX);
 }
 
-/* A route has matched the path, so it is one of our own. */
+/* Answers a request that the server refuses.  A document or files that are too large lead back to their page, which
+ * says so.  That redirect is safe: a route has matched the path, so it is one of our own. */
 static void refuse(void *context, const struct wf_http_request *request,
                    struct wf_http_response *response, struct wf_buffer *body)
 {
@@ -164,9 +172,9 @@ int staff_listen(struct staff_server *server, struct wf_error *error)
                                         .context = server,
                                         .longest_body = UPLOAD_MAX,
                                         .longest_upload = FILES_MAX,
-                                        .slots = {[SHARE_PAGES] = PLACES,
-                                                  [SHARE_UPLOADS] = UPLOAD_PLACES,
-                                                  [SHARE_DOCUMENTS] = DOCUMENT_PLACES}};
+                                        .slots = {[SHARE_PAGES] = PAGE_SLOTS,
+                                                  [SHARE_UPLOADS] = UPLOAD_SLOTS,
+                                                  [SHARE_DOCUMENTS] = DOCUMENT_SLOTS}};
     return page_site_listen(&server->site, "staff_port", front, error);
 }
 

@@ -3,7 +3,10 @@
  * is refused.  One who only has the name of someone in it (a "namesake") is asked about on that file's own page.
  *
  * files_chosen() serves every step for many files.  It asks for the reviewer or the scholarship if the act needs one,
- * shows a check page made from dry runs, and sends the acts once the form comes back "confirmed". */
+ * shows a check page made from dry runs, and sends the acts once the form comes back "confirmed".
+ *
+ * The field "act" names a form of files_bulk_forms.def.  staff_form_open() sets the fact "is_<form name>", which is
+ * where "is_assign", "is_remind", "is_waive" (give a scholarship), and "is_unwaive" come from. */
 #include "files.h"
 
 #include "people/person_payment.h"
@@ -68,7 +71,8 @@ void files_reviewers(struct page *page)
     files_show(page, "files_reviewers.html", TEXT_REVIEWERS, file);
 }
 
-/* The answer names the reviewer, so one answer does not pass another. */
+/* If someone in the file has the reviewer's name, refuses the form until the coordinator confirms that they are two
+ * people.  The field for that is "other-<reviewer's ID>", so each chosen reviewer needs a confirmation of their own. */
 static void ask_about_namesake(struct page *page, const json_t *file, const json_t *colleague)
 {
     const char *namesake = namesake_of(page, file, colleague),
@@ -90,25 +94,25 @@ void files_assign(struct page *page)
     bool is_done = true;
     if (!file)
         return;
-    bool is_fit = json_array_size(chosen) > 0 && json_array_size(chosen) <= CHOSEN_MAX;
-    for (size_t i = 0; is_fit && i < json_array_size(chosen); i++) {
+    bool are_assignable = json_array_size(chosen) > 0 && json_array_size(chosen) <= CHOSEN_MAX;
+    for (size_t i = 0; are_assignable && i < json_array_size(chosen); i++) {
         const json_t *colleague =
             colleague_named(page, json_string_value(json_array_get(chosen, i)));
-        is_fit = colleague && !is_involved(page, file, colleague);
-        if (is_fit)
+        are_assignable = colleague && !is_involved(page, file, colleague);
+        if (are_assignable)
             ask_about_namesake(page, file, colleague);
     }
-    if (!is_fit)
+    if (!are_assignable)
         page_problem(page, "reviewer", TEXT_CHOOSE_REVIEWER);
     files_log(page, (struct staff_record_entry){.what = TEXT_DID_ASSIGN});
-    for (size_t i = 0; is_fit && i < json_array_size(chosen); i++)
+    for (size_t i = 0; are_assignable && i < json_array_size(chosen); i++)
         is_done &= page_act(page, &(struct page_call){.message = WF_MESSAGE_REVIEWER_ASSIGNED,
                                                       .to = files_address(page, page->id),
                                                       .data = json_pack("{s:O}", "reviewerId",
                                                                         json_array_get(chosen, i)),
                                                       .number = (unsigned)i})
                        ->is_ok;
-    if (is_fit && is_done)
+    if (are_assignable && is_done)
         page_done(page, files_url(page, "/reviewers"), TEXT_ASSIGNED);
     else
         files_reviewers(page);
@@ -126,7 +130,7 @@ static const struct page_answer *send_act(struct staff_form *form, struct page_c
     return page_act(form->page, &call);
 }
 
-static const char *why_not(struct page *page, const json_t *file, const json_t *reviewer)
+static const char *why_not_assignable(struct page *page, const json_t *file, const json_t *reviewer)
 {
     if (reviewer && is_involved(page, file, reviewer))
         return TEXT_INVOLVED;
@@ -150,18 +154,20 @@ static json_t *row_of(struct page *page, const json_t *file)
                                       staff_email(page, json_string_value(person))[0] != '\0'));
     json_t *row = json_pack("{s:s s:s s:o}", "id", wf_text_in(file, "id"), "applicant_id",
                             wf_text_in(file, "applicant_id"), "reminded", reminded);
+    /* "at_once": the file's last day ends within the time for an Undo, so intake sends a reminder without waiting. */
     wf_put_flag(row, "at_once",
                 last && staff_date_of(page, page->web.now + FILES_UNDO_WINDOW) > last);
     files_dress(page, row);
     return page_keep(page, row);
 }
 
-/* `chosen` is a file's ID, and to take a scholarship back, a slash and the scholarship's. */
-static void choose(struct staff_bulk *bulk, const char *chosen, const json_t *reviewer)
+/* Adds one file to the bulk act, with the reason if it is left out.  `chosen` is "<file ID>", or for the form
+ * "unwaive", "<file ID>/<scholarship ID>".  `reviewer` is NULL unless the form assigns one. */
+static void add_chosen_file(struct staff_bulk *bulk, const char *chosen, const json_t *reviewer)
 {
     struct page *page = bulk->form.page;
     const char *id = page_format(page, "%.*s", (int)strcspn(chosen, "/"), chosen),
-               *item = strchr(chosen, '/');
+               *slash = strchr(chosen, '/');
     if (!wf_id_is_valid(id))
         return;
     const struct page_answer *answer = files_try(page, id, NULL, 0);
@@ -175,24 +181,32 @@ static void choose(struct staff_bulk *bulk, const char *chosen, const json_t *re
     if (!file)
         return;
     json_t *row = row_of(page, file);
-    if (item && wf_flag_in(bulk->form.facts, "is_unwaive")) {
-        wf_put_text(row, "scholarship", item + 1);
-        wf_put(row, "act_data", json_pack("{s:s}", "itemId", item + 1));
+    /* staff_bulk_send() adds a row's "act_data" to the act for that row. */
+    if (slash && wf_flag_in(bulk->form.facts, "is_unwaive")) {
+        wf_put_text(row, "scholarship", slash + 1);
+        wf_put(row, "act_data", json_pack("{s:s}", "itemId", slash + 1));
     }
-    bool is_in_vain = wf_flag_in(bulk->form.facts, "is_remind") && reaches_no_one(row);
-    staff_bulk_add(bulk, row, is_in_vain ? TEXT_NO_ONE_REACHED : why_not(page, file, reviewer));
+    bool is_futile_reminder = wf_flag_in(bulk->form.facts, "is_remind") && reaches_no_one(row);
+    staff_bulk_add(bulk, row,
+                   is_futile_reminder ? TEXT_NO_ONE_REACHED
+                                      : why_not_assignable(page, file, reviewer));
 }
 
-/* A form that is sent again after its Undo is answered as the first time, and does nothing. */
-static bool has_effect(const struct staff_form *form, const json_t *row)
+/* Reads the file again to see whether an act that was answered as done is in effect.  A form that is sent again
+ * after its Undo gets the same answer as the first time, but does nothing.  The sign of each act is:
+ *   waive   the file has the exception that this form made ("new_id")
+ *   remind  a reminder waits to be sent ("nudge_at"); this is the only other form that sends a FILE_ACT
+ *   assign  the reviewer has a review of the file
+ * An Undo is not checked.  In an "at_once" row only a scholarship is, since a reminder has left by now. */
+static bool is_act_in_effect(const struct staff_form *form, const json_t *row)
 {
-    bool waives = wf_flag_in(form->facts, "is_waive");
-    if (form->row->undoes || (wf_flag_in(row, "at_once") && !waives))
+    bool gives_scholarship = wf_flag_in(form->facts, "is_waive");
+    if (form->row->undoes || (wf_flag_in(row, "at_once") && !gives_scholarship))
         return true;
     const json_t *file = page_ask(form->page, WF_MESSAGE_FILE_ASKED,
                                   files_address(form->page, wf_text_in(row, "id")),
                                   json_pack("{s:s}", "part", "after"));
-    if (waives)
+    if (gives_scholarship)
         return wf_list_find(json_object_get(file, "exceptions"), "exception",
                             wf_text_in(form->facts, "new_id"));
     return form->act->message == WF_MESSAGE_FILE_ACT
@@ -212,6 +226,7 @@ static size_t count_emails(const struct staff_bulk *bulk)
     return count;
 }
 
+/* Sends the act for each file, as a dry run until the form is "confirmed", and fills the model with the results. */
 static void act_on_all(struct staff_bulk *bulk)
 {
     struct page *page = bulk->form.page;
@@ -221,7 +236,7 @@ static void act_on_all(struct staff_bulk *bulk)
     FOR_EACH_IN (row, bulk->in) {
         if (!wf_flag_in(row, "is_done") && !json_object_get(row, "refusal"))
             wf_put_text(row, "refusal", TEXT_NO_ANSWER);
-        else if (wf_flag_in(row, "is_done") && !is_dry && !has_effect(&bulk->form, row))
+        else if (wf_flag_in(row, "is_done") && !is_dry && !is_act_in_effect(&bulk->form, row))
             wf_put_text(row, "refusal", TEXT_FORM_USED);
         else if (wf_flag_in(row, "is_done") && wf_flag_in(row, "at_once"))
             wf_put_flag(model, "any_at_once", true);
@@ -236,7 +251,7 @@ static void act_on_all(struct staff_bulk *bulk)
     wf_put_text(model, "clock", staff_clock(page, page->web.now + FILES_UNDO_WINDOW));
 }
 
-/* False: the form for its amount and its fund is shown. */
+/* Reads the scholarship's amount and fund.  False: they are not given yet or are invalid, and their form is shown. */
 static bool read_scholarship(struct staff_bulk *bulk)
 {
     struct staff_form *form = &bulk->form;
@@ -267,10 +282,10 @@ void files_chosen(struct page *page)
         files_list(page);
         return;
     }
-    bool assigns = wf_flag_in(model, "is_assign");
+    bool assigns = wf_flag_in(model, "is_assign"); /* set by staff_form_open() */
     const json_t *reviewer = colleague_named(page, page_field(page, "reviewer"));
     FOR_EACH_IN (id, ids)
-        choose(&bulk, json_string_value(id), assigns ? reviewer : NULL);
+        add_chosen_file(&bulk, json_string_value(id), assigns ? reviewer : NULL);
     if (page_is_waiting(page))
         return;
     if (assigns && !reviewer) {

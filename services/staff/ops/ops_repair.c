@@ -24,7 +24,8 @@ static const struct page_answer *send_step(struct page *page, struct page_call c
     return step == STEP(TRIAL) ? page_query(page, &call) : page_act(page, &call);
 }
 
-/* `key` is "<program>.<id>", and an id begins with its partition. */
+/* Sends one step for the dead letter `key` to the instance that holds it.  `key` is "<program>.<id>", and the first
+ * two hex digits of an ID are its partition.  A malformed key is answered as not found. */
 static const struct page_answer *repair(struct page *page, const char *key,
                                         Endorse__V1__MendStep step, size_t number)
 {
@@ -44,7 +45,8 @@ static const struct page_answer *repair(struct page *page, const char *key,
     return send_step(page, call, parts[1], step);
 }
 
-/* All programs are asked alike, so nothing shows which of them has such a letter. */
+/* Sends the step for all confidential letters (the empty ID), and returns a sentence about the result.  Every
+ * instance of every program is asked, so that nothing shows which of them has such a letter. */
 static const char *repair_confidential(struct page *page, Endorse__V1__MendStep step)
 {
     bool is_any_done = false, is_any_left = false, is_trial = step == STEP(TRIAL);
@@ -160,7 +162,8 @@ static const char *retry_checked(struct page *page)
         {"gone", ops_unless_zero(page, gone)}, {"unanswered", ops_unless_zero(page, unanswered)});
 }
 
-/* The reason may name the person whose record it is.  The form says which, because the letters are gone afterward. */
+/* The people whom the form names in its fields "record", for the entry in the Record, whose reason may name them.
+ * They come from the form because the letters are gone after the act. */
 static const json_t *records_of(struct page *page)
 {
     const json_t *sent = page_fields(page, "record");

@@ -35,7 +35,8 @@ static void save_history(struct wf_worker *worker, wf_time monotonic)
     wf_json_dump(history, &json);
     bool has_failed = wf_store_set_history(wf_worker_store(worker), wf_buffer_bytes(&json),
                                            &(struct wf_error){0});
-    unsaved = has_failed ? WF_NEWS_FIGURES : WF_NEWS_NONE; /* so that a retry waits its turn */
+    unsaved =
+        has_failed ? WF_NEWS_FIGURES : WF_NEWS_NONE; /* so that a retry waits for `next_save` */
     next_save = monotonic + save_figures_every;
     wf_buffer_fini(&json);
 }
@@ -49,16 +50,17 @@ static void look(struct wf_worker *worker, json_t *rows, struct wf_health *healt
 {
     const struct wf_config *config = wf_worker_config(worker);
     struct wf_clock *clock = wf_worker_clock(worker);
-    bool is_heard =
+    bool has_snapshot =
         wf_worker_has_store(worker) && wf_snapshot_read(wf_worker_store(worker), config, rows);
-    if (!is_heard)
+    if (!has_snapshot)
         (void)json_array_clear(rows);
-    wf_health_look(
-        (struct wf_snapshot){.now = clock->wall(clock), .rows = rows, .is_store_silent = !is_heard},
-        wf_config_text(config, "run_dir"), wf_config_text(config, "state_dir"), health);
-    if (is_heard)
+    wf_health_look((struct wf_snapshot){.now = clock->wall(clock),
+                                        .rows = rows,
+                                        .is_store_silent = !has_snapshot},
+                   wf_config_text(config, "run_dir"), wf_config_text(config, "state_dir"), health);
+    if (has_snapshot)
         ops_alerts_note(&alerts, health);
-    if (is_heard && !history)
+    if (has_snapshot && !history)
         load_history(worker);
     enum wf_history_news news = history ? wf_history_note(history, health) : WF_NEWS_NONE;
     unsaved = MAX(unsaved, news);
@@ -92,6 +94,7 @@ wf_time ops_sample(struct wf_worker *worker, wf_time monotonic)
         next_sample = monotonic + sample_every;
         had_store = has_store;
     }
+    /* An incident is saved at once.  Other changes wait for `next_save`, unless the program is stopping. */
     if (has_store && unsaved &&
         (unsaved == WF_NEWS_INCIDENT || monotonic >= next_save || wf_worker_is_draining(worker)))
         save_history(worker, monotonic);

@@ -161,6 +161,8 @@ static const json_t *find_colleague(struct page *page)
     return colleague;
 }
 
+/* Unties the record in the field "untie" from a colleague's account.  Without that field, ties the one that was
+ * typed. */
 static bool correct(struct page *page, const json_t *model)
 {
     const char *id = page_field(page, "untie");
@@ -228,7 +230,7 @@ static void namesakes(struct page *page)
 
 /* Asks staff which records are their own.  The question appears on the first page after a sign-in
  * and on the home page, and blocks nothing. */
-static void ask(struct page *page)
+static void ask_about_own_records(struct page *page)
 {
     bool is_first = page_cookie(page, "new")[0];
     const char *url = staff_url(page, "/my-records");
@@ -268,7 +270,7 @@ static bool waits_for_coordinator(struct page *page, const char *person)
     return waits;
 }
 
-static void add_served(struct page *page, const char *person)
+static void add_stand_in_case(struct page *page, const char *person)
 {
     const char *url = staff_url(page, "/people/%s", person), *name = staff_name(page, person);
     staff_beside(page, &(struct staff_beside){
@@ -314,7 +316,7 @@ static void add_lines(struct page *page)
     FOR_EACH_IN (person_id, cases) {
         const char *person = json_string_value(person_id);
         if (page->is_stand_in)
-            add_served(page, person);
+            add_stand_in_case(page, person);
         else if (!wf_flag_in(own, "hasColleague") && waits_for_coordinator(page, person))
             staff_todo(page,
                        &(struct staff_todo){.key = page_format(page, "own/%s", person),
@@ -340,4 +342,4 @@ static const struct staff_route routes[] = {
 };
 
 const struct staff_area own_area = {
-    .routes = routes, .today = add_lines, .is_for_stand_ins = true, .frame = ask};
+    .routes = routes, .today = add_lines, .is_for_stand_ins = true, .frame = ask_about_own_records};

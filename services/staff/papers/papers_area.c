@@ -31,6 +31,8 @@ json_t *papers_tabs(struct page *page, const json_t *list, const char *current)
 {
     json_t *tabs = json_array();
     const char *reader = page_field(page, "reader");
+    /* Tab 0 has all open papers, and tab i is kinds[i - 1].  An empty tab is left out, unless it is the first or the
+     * current one. */
     for (size_t i = 0; i <= G_N_ELEMENTS(kinds); i++) {
         const char *word = i ? kinds[i - 1].word : "open";
         bool is_current = strcmp(word, current) == 0;
@@ -43,7 +45,8 @@ json_t *papers_tabs(struct page *page, const json_t *list, const char *current)
     return tabs;
 }
 
-/* A line has no age, which would give the order of arrival away.  Its key changes with what is new. */
+/* Adds a line to Today if papers of this kind wait.  It has no age, which would give the order of arrival away.  Its
+ * key has the kind's "news", so a line that was set aside comes back when that number changes. */
 static void add_line(struct page *page, const json_t *list, const struct kind *kind,
                      const char *url)
 {
@@ -66,6 +69,7 @@ static void today(struct page *page)
     add_line(page, list, &vote, staff_url(page, "/committee"));
     if (page->role != STAFF_CHIEF_READER)
         return;
+    /* The line for "committee" is left out unless it counts more papers than the line for "vote" above. */
     for (size_t i = 0; i < G_N_ELEMENTS(kinds); i++)
         if (strcmp(kinds[i].word, "committee") != 0 ||
             count_of(list, "committee") > count_of(list, "vote"))

@@ -97,7 +97,8 @@ static void add_text(struct page *page, json_t *paper)
     wf_put(paper, "prompts", answered);
 }
 
-/* This must come before the sheets are sorted, since intake answers in their first order. */
+/* Adds each reader's feedback and note to their sheet.  This must come before add_scores() sorts the sheets, since
+ * intake answers in their first order. */
 static void add_words(struct page *page, json_t *paper)
 {
     const json_t *opened = json_object_get(papers_ask_words(page, paper, false), "sheets");

@@ -40,14 +40,14 @@ static enum import_kind kind_of(struct page *page)
     return people_list_kind(page_field(page, "kind"));
 }
 
-static const char *said_of(struct page *page, int64_t count, const char *one, const char *many)
+static const char *format_count(struct page *page, int64_t count, const char *one, const char *many)
 {
     return count > 0 ? page_format(page, "%s", wf_counted(count, one, many)) : "";
 }
 
 static const char *rows_counted(struct page *page, size_t count)
 {
-    return said_of(page, (int64_t)count, TEXT_ROW, TEXT_ROWS);
+    return format_count(page, (int64_t)count, TEXT_ROW, TEXT_ROWS);
 }
 
 /* ---- choosing a file ---- */
@@ -199,21 +199,24 @@ static void show_trial(struct page *page, struct trial *trial, json_t *model,
                                   wf_flag_in(model, "has_file_questions") ? TEXT_SHARE_WAITING
                                                                           : TEXT_SHARE_UNCLEAR,
                                   TEXT_SHARE_OUT};
-    json_t *ready = json_array(), *out = json_array(), *back = json_array(), *here = json_array();
-    enum { READY, UNCLEAR, OUT, HERE };
-    int64_t shares[HERE] = {0}, shown[HERE + 1] = {0};
+    json_t *ready = json_array(), *out = json_array(), *back = json_array(),
+           *on_record = json_array();
+    /* `shares` counts the rows that are ready, unclear, or left out.  `shown` counts the candidates for each list,
+     * of which ROWS_SHOWN are listed; it counts the rows that are left out as already on record apart from OUT. */
+    enum { READY, UNCLEAR, OUT, ON_RECORD };
+    int64_t shares[ON_RECORD] = {0}, shown[ON_RECORD + 1] = {0};
     size_t without_email = 0;
     for (size_t i = 0; i < trial->list.rows->len; i++) {
         const struct import_row *row = trial_row(trial, i);
         int share = row->is_left_out ? OUT : row->questions ? UNCLEAR : READY;
         without_email += share == READY && !row->is_known && !row->email[0];
         /* Rows that are on record already must not crowd out those that need a look. */
-        bool is_here = strcmp(row->why, TEXT_OUT_HERE) == 0;
+        bool is_on_record = strcmp(row->why, TEXT_OUT_HERE) == 0;
         bool goes_back = row->fate >= IMPORT_RETURNED || row->whose.account || row->paid_back_in;
         shares[share]++;
-        if (share != UNCLEAR && shown[is_here ? HERE : share]++ < ROWS_SHOWN)
+        if (share != UNCLEAR && shown[is_on_record ? ON_RECORD : share]++ < ROWS_SHOWN)
             wf_append(share == READY ? ready
-                      : is_here      ? here
+                      : is_on_record ? on_record
                       : goes_back    ? back
                                      : out,
                       row_model(trial, row));
@@ -227,24 +230,25 @@ static void show_trial(struct page *page, struct trial *trial, json_t *model,
     wf_put_text(model, "unclear_rows", rows_counted(page, (size_t)shares[UNCLEAR]));
     wf_put_text(model, "out_rows", rows_counted(page, (size_t)shares[OUT]));
     wf_put_text(model, "held_back",
-                said_of(page, shares[UNCLEAR], TEXT_ROW_HELD_BACK, TEXT_ROWS_HELD_BACK));
-    wf_put_text(model, "kept_out",
-                said_of(page, shown[OUT] ? shares[OUT] : 0, TEXT_ROW_KEPT_OUT, TEXT_ROWS_KEPT_OUT));
-    wf_put_text(model, "on_record", shown[HERE] ? wf_number(shown[HERE]) : "");
+                format_count(page, shares[UNCLEAR], TEXT_ROW_HELD_BACK, TEXT_ROWS_HELD_BACK));
+    wf_put_text(
+        model, "kept_out",
+        format_count(page, shown[OUT] ? shares[OUT] : 0, TEXT_ROW_KEPT_OUT, TEXT_ROWS_KEPT_OUT));
+    wf_put_text(model, "on_record", shown[ON_RECORD] ? wf_number(shown[ON_RECORD]) : "");
     wf_put_flag(model, "is_partial", is_imported && shares[UNCLEAR] + shown[OUT] > 0);
     wf_put_text(model, "without_email", rows_counted(page, without_email));
     wf_put_flag(model, "has_more_ready", shares[READY] > ROWS_SHOWN);
-    wf_put_flag(model, "has_more_out", MAX(shown[OUT], shown[HERE]) > ROWS_SHOWN);
+    wf_put_flag(model, "has_more_out", MAX(shown[OUT], shown[ON_RECORD]) > ROWS_SHOWN);
     wf_put_flag(model, "has_few_ready", shares[READY] <= ROWS_UNFOLDED);
     wf_put_flag(model, "has_leftovers", shares[UNCLEAR] + shares[OUT] > 0);
     (void)json_object_update_new(model, json_pack("{s:o s:o s:o s:o}", "ready", ready, "out", out,
-                                                  "back", back, "known", here));
+                                                  "back", back, "known", on_record));
     page_show(page, "people_trial.html", is_imported ? TEXT_IMPORTED : TEXT_TRIAL_TITLE, model);
 }
 
 /* ---- importing ---- */
 
-static void lead_to_first(struct page *page)
+static void redirect_to_first_sending(struct page *page)
 {
     page_done(page, staff_progress_url(page, page->web.form_id), TEXT_IMPORT_SENT_BEFORE);
 }
@@ -258,7 +262,7 @@ static void show_imported(struct page *page, struct trial *trial, const char *un
         imported += import_has_part(trial_row(trial, i), IMPORT_PART_FACT);
     if (trial->is_sent_before && imported > 0) {
         /* These rows were refused when the form was first sent, or have been undone since. */
-        lead_to_first(page);
+        redirect_to_first_sending(page);
         return;
     }
     if (trial->work.results)
@@ -277,7 +281,7 @@ void import_page(struct page *page)
     bool is_import = page->web.is_post && strcmp(page_field(page, "step"), "import") == 0;
     enum staff_sent sent = is_import ? staff_bulk_sent(page) : STAFF_UNSENT;
     if (sent == STAFF_RUNNING)
-        lead_to_first(page);
+        redirect_to_first_sending(page);
     if (page_is_waiting(page) || sent == STAFF_RUNNING)
         return;
     if (page->web.is_post && !(trial = trial_run(page, kind_of(page), sent == STAFF_FINISHED)))

@@ -9,7 +9,8 @@
 
 enum { QUESTIONS_MAX = 100, LOOKED_AT_MAX = 2000 }; /* the others follow once these are answered */
 
-struct asking {
+/* One question while its field is being made. */
+struct question_draft {
     struct page *page;
     const struct trial *trial;
     const struct import_question *question;
@@ -17,69 +18,71 @@ struct asking {
     json_t *options; /* stays empty for a field to type in */
 };
 
-static void offer(const struct asking *asking, const char *value, const char *label)
+static void offer(const struct question_draft *draft, const char *value, const char *label)
 {
-    wf_append(asking->options, json_pack("{s:s s:s}", "value", value, "label", label));
+    wf_append(draft->options, json_pack("{s:s s:s}", "value", value, "label", label));
 }
 
-static bool is_offered(const struct asking *asking, const char *value)
+static bool is_offered(const struct question_draft *draft, const char *value)
 {
-    return ANY_IN(one, asking->options, strcmp(wf_text_in(one, "value"), value) == 0);
+    return ANY_IN(one, draft->options, strcmp(wf_text_in(one, "value"), value) == 0);
 }
 
-static void offer_endorsements(const struct asking *asking)
+static void offer_endorsements(const struct question_draft *draft)
 {
-    const struct wf_edition *edition = wf_policy_edition(asking->page->policy, asking->page->today);
+    const struct wf_edition *edition = wf_policy_edition(draft->page->policy, draft->page->today);
     int32_t first =
-        asking->row->category < 0 ? ENDORSE__V1__CATEGORY__MHM_C : ENDORSE__V1__CATEGORY__FA;
+        draft->row->category < 0 ? ENDORSE__V1__CATEGORY__MHM_C : ENDORSE__V1__CATEGORY__FA;
     for (int32_t line = ENDORSE__V1__AGE_LINE__IMH; line <= ENDORSE__V1__AGE_LINE__ECMH; line++) {
-        if (asking->row->age_line != 0 && asking->row->age_line != line)
+        if (draft->row->age_line != 0 && draft->row->age_line != line)
             continue;
         for (int32_t category = first; category < WF_CATEGORIES; category++) {
-            if (!is_offered(asking, wf_category_name(category, line)))
-                offer(asking, wf_category_name(category, line),
+            if (!is_offered(draft, wf_category_name(category, line)))
+                offer(draft, wf_category_name(category, line),
                       wf_category_title(edition, category, line));
         }
     }
 }
 
 /* Offers the choices of a question about the records, which struct import_whose has as values and labels. */
-static void offer_choices(const struct asking *asking)
+static void offer_choices(const struct question_draft *draft)
 {
-    g_auto(GStrv) words = g_strsplit_set(asking->row->whose.choices, "\t\n", 0);
+    g_auto(GStrv) words = g_strsplit_set(draft->row->whose.choices, "\t\n", 0);
     for (char **word = words; word[0] && word[1]; word += 2)
-        offer(asking, word[0], word[1]);
+        offer(draft, word[0], word[1]);
 }
 
-/* An unknown word means the same in every row, but each "Mentor" can be of another kind. */
-static const char *ask_cell(const struct asking *asking)
+/* Fills the options of a question about a cell, and returns its key.  The key "read ..." serves all rows, since an
+ * unknown word means the same in each.  The key "cell <row> <column>" serves one, since each "Mentor" can be of
+ * another kind.  All rows that lack an end date share the key "until". */
+static const char *offer_cell_options(const struct question_draft *draft)
 {
-    const struct import_question *question = asking->question;
+    const struct import_question *question = draft->question;
     for (size_t i = 0; i < IMPORT_CHOICES_MAX && question->choices[i].name; i++)
-        offer(asking, question->choices[i].name, question->choices[i].value);
+        offer(draft, question->choices[i].name, question->choices[i].value);
     if (question->column == IMPORT_CATEGORY || question->column == IMPORT_CATEGORY_2)
-        offer_endorsements(asking);
+        offer_endorsements(draft);
     for (enum import_topic topic = IMPORT_TRAINING;
          question->column == IMPORT_TOPIC && topic < IMPORT_TOPIC_COUNT; topic++)
-        offer(asking, import_topic_name(topic), import_topic_name(topic));
+        offer(draft, import_topic_name(topic), import_topic_name(topic));
     if (question->column == IMPORT_AGE_LINE) {
-        offer(asking, TEXT_INFANT, TEXT_INFANT);
-        offer(asking, TEXT_EARLY_CHILDHOOD, TEXT_EARLY_CHILDHOOD);
+        offer(draft, TEXT_INFANT, TEXT_INFANT);
+        offer(draft, TEXT_EARLY_CHILDHOOD, TEXT_EARLY_CHILDHOOD);
     }
-    if (question->about && json_array_size(asking->options) > 0)
-        offer(asking, IMPORT_LEAVE_OUT, TEXT_LEAVE_OUT);
+    if (question->about && json_array_size(draft->options) > 0)
+        offer(draft, IMPORT_LEAVE_OUT, TEXT_LEAVE_OUT);
     if (question->about)
-        return page_format(asking->page, "read %s",
-                           import_question_key(&asking->trial->list, question));
+        return page_format(draft->page, "read %s",
+                           import_question_key(&draft->trial->list, question));
     if (strcmp(question->code, "day-missing") == 0 &&
         (question->column == IMPORT_UNTIL || question->column == IMPORT_UNTIL_2))
         return "until";
-    return page_format(asking->page, "cell %u %s", question->row,
+    return page_format(draft->page, "cell %u %s", question->row,
                        import_column_meaning(question->column));
 }
 
 /* Fills the options, and returns what the answer is about. */
-static const char *ask(const struct asking *asking)
+static const char *offer_options(const struct question_draft *draft)
 {
     static const struct {
         const char *code, *about;
@@ -94,48 +97,51 @@ static const char *ask(const struct asking *asking)
         {"day-passed", "passed", {{"import", TEXT_IMPORT_LATE}, {"leave-out", TEXT_LEAVE_OUT}}},
         {"address-shared", "shared {{row}}", {{"one", TEXT_ONE_PERSON}, {"two", TEXT_TWO_PEOPLE}}},
     };
-    const char *code = asking->question->code,
-               *number = page_format(asking->page, "%u", asking->row->number);
-    if (asking->question->cell || asking->question->about)
-        return ask_cell(asking);
+    const char *code = draft->question->code,
+               *number = page_format(draft->page, "%u", draft->row->number);
+    if (draft->question->cell || draft->question->about)
+        return offer_cell_options(draft);
     for (size_t i = 0; i < G_N_ELEMENTS(choices); i++) {
         if (strcmp(choices[i].code, code) != 0)
             continue;
         for (size_t k = 0; k < G_N_ELEMENTS(choices[i].options); k++)
-            offer(asking, choices[i].options[k].name, choices[i].options[k].value);
-        return page_format_text(asking->page, choices[i].about, {"row", number});
+            offer(draft, choices[i].options[k].name, choices[i].options[k].value);
+        return page_format_text(draft->page, choices[i].about, {"row", number});
     }
     const char *about = g_str_has_prefix(code, "person-") ? "person"
                         : strcmp(code, "which-fee") == 0  ? "fee"
                         : strcmp(code, "on-record") == 0  ? code
                                                           : NULL;
     if (about) {
-        offer_choices(asking);
-        return page_format(asking->page, "%s %s", about, number);
+        offer_choices(draft);
+        return page_format(draft->page, "%s %s", about, number);
     }
-    offer(asking, page_format(asking->page, "%u", asking->row->same_as), TEXT_USE_THIS_ROW);
-    offer(asking, number, TEXT_USE_OTHER_ROW);
-    return page_format(asking->page, "out %u", MAX(asking->row->number, asking->row->same_as));
+    /* Any other question is about two rows that repeat each other.  The answer is the number of the one to leave
+     * out. */
+    offer(draft, page_format(draft->page, "%u", draft->row->same_as), TEXT_USE_THIS_ROW);
+    offer(draft, number, TEXT_USE_OTHER_ROW);
+    return page_format(draft->page, "out %u", MAX(draft->row->number, draft->row->same_as));
 }
 
 /* What the file itself has in the cell that the question is about. */
-static const char *listed_cell(const struct asking *asking)
+static const char *listed_cell(const struct question_draft *draft)
 {
-    int32_t index = asking->trial->list.columns[asking->question->column];
-    return index < 0 ? "" : wf_table_cell(asking->trial->table, asking->row->index, (size_t)index);
+    int32_t index = draft->trial->list.columns[draft->question->column];
+    return index < 0 ? "" : wf_table_cell(draft->trial->table, draft->row->index, (size_t)index);
 }
 
 /* Why a question that has an answer is still open, or "".  A question about a cell says itself what is wrong with the
  * new text. */
-static const char *why_not_taken(const struct asking *asking, const char *about, const char *answer)
+static const char *why_not_taken(const struct question_draft *draft, const char *about,
+                                 const char *answer)
 {
     bool is_cell = g_str_has_prefix(about, "cell ");
-    const char *code = asking->question->code;
+    const char *code = draft->question->code;
     wf_date day = 0, other = 0;
     if (!answer[0] || strcmp(answer, IMPORT_ASK) == 0 ||
-        (is_cell && strcmp(answer, listed_cell(asking)) == 0))
+        (is_cell && strcmp(answer, listed_cell(draft)) == 0))
         return "";
-    if (json_array_size(asking->options) > 0)
+    if (json_array_size(draft->options) > 0)
         return TEXT_ANSWER_UNFIT;
     if (strchr(answer, '='))
         return TEXT_ANSWER_EQUALS;
@@ -143,9 +149,9 @@ static const char *why_not_taken(const struct asking *asking, const char *about,
         return TEXT_ANSWER_REFUSED;
     if (import_day_read(answer, IMPORT_DATES_UNKNOWN, &day, &other) != IMPORT_DAY_EITHER)
         return TEXT_ANSWER_NO_DAY;
-    return page_format_text(asking->page, TEXT_ANSWER_TWO_DAYS,
-                            {"first", staff_day(asking->page, day)},
-                            {"second", staff_day(asking->page, other)});
+    return page_format_text(draft->page, TEXT_ANSWER_TWO_DAYS,
+                            {"first", staff_day(draft->page, day)},
+                            {"second", staff_day(draft->page, other)});
 }
 
 static bool was_asked(struct page *page, const char *about)
@@ -154,32 +160,33 @@ static bool was_asked(struct page *page, const char *about)
     return ANY_IN(one, asked, strcmp(json_string_value(one), about) == 0);
 }
 
-static void add_question(struct asking *asking, json_t *questions)
+static void add_question(struct question_draft *draft, json_t *questions)
 {
-    struct page *page = asking->page;
-    asking->options = page_keep(page, json_array());
-    const char *about = ask(asking), *cell = asking->question->cell ? asking->question->cell : "";
+    struct page *page = draft->page;
+    draft->options = page_keep(page, json_array());
+    const char *about = offer_options(draft),
+               *cell = draft->question->cell ? draft->question->cell : "";
     json_t *known = json_object_get(questions, about);
-    if (known && people_int(known, "row") != (int32_t)asking->row->number)
+    if (known && people_int(known, "row") != (int32_t)draft->row->number)
         wf_put_flag(known, "is_shared", true);
     if (known || json_object_size(questions) == QUESTIONS_MAX)
         return;
-    bool is_choice = json_array_size(asking->options) > 0;
-    const char *answer = wf_text_in(asking->trial->given, about);
+    bool is_choice = json_array_size(draft->options) > 0;
+    const char *answer = wf_text_in(draft->trial->given, about);
     const char *typed = is_choice && strcmp(answer, IMPORT_ASK) != 0 ? "" : answer;
     wf_put(questions, about,
            json_pack("{s:s s:s s:i s:s s:s s:s s:O s:b s:s s:b}", "about", about, "field",
-                     trial_field(page, about), "row", (int)asking->row->number, "name",
-                     asking->row->name[0] ? asking->row->name : asking->row->email, "text",
-                     asking->question->text, "value",
+                     trial_field(page, about), "row", (int)draft->row->number, "name",
+                     draft->row->name[0] ? draft->row->name : draft->row->email, "text",
+                     draft->question->text, "value",
                      g_str_has_prefix(about, "cell ") && !typed[0] ? cell : typed, "options",
-                     asking->options, "is_choice", is_choice, "not_taken",
-                     why_not_taken(asking, about, answer), "is_new",
-                     asking->trial->step == TRIAL_IMPORT && !was_asked(page, about)));
+                     draft->options, "is_choice", is_choice, "not_taken",
+                     why_not_taken(draft, about, answer), "is_new",
+                     draft->trial->step == TRIAL_IMPORT && !was_asked(page, about)));
     json_t *added = json_object_get(questions, about);
-    const char *out = page_format(page, "out %u", asking->row->number);
-    wf_put_flag(added, "is_of_file", import_question_is_of_file(asking->question));
-    if (strcmp(asking->question->code, IMPORT_PAYMENT_FOR) == 0)
+    const char *out = page_format(page, "out %u", draft->row->number);
+    wf_put_flag(added, "is_of_file", import_question_is_of_file(draft->question));
+    if (strcmp(draft->question->code, IMPORT_PAYMENT_FOR) == 0)
         wf_put(added, "skip",
                json_pack("{s:s s:s}", "about", out, "field", trial_field(page, out)));
 }
@@ -193,12 +200,12 @@ void trial_add_questions(struct page *page, const struct trial *trial, json_t *m
     size_t looked_at = 0;
     for (guint i = 0; list->questions && i < list->questions->len && looked_at < LOOKED_AT_MAX;
          i++) {
-        struct asking asking = {
+        struct question_draft draft = {
             page, trial, .question = &g_array_index(list->questions, struct import_question, i)};
-        asking.row = import_question_row(list, asking.question);
-        looked_at += asking.row != NULL;
-        if (asking.row)
-            add_question(&asking, open);
+        draft.row = import_question_row(list, draft.question);
+        looked_at += draft.row != NULL;
+        if (draft.row)
+            add_question(&draft, open);
     }
     json_object_foreach(open, about, value)
     {

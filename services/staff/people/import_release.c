@@ -4,7 +4,7 @@
  *
  * The second part is the page for both acts.  A thread (staff_work.h) makes a plan of whom the act touches and what
  * must stay, such as a payment that has been refunded since.  A GET shows the plan; a POST plans again and sends it as
- * a bulk act.  struct taking holds this work while the page function is run again for each answer.  Sets of IDs are
+ * a bulk act.  struct act_state holds this work while the page function is run again for each answer.  Sets of IDs are
  * JSON objects with the IDs as keys. */
 #include "import_bulk.h"
 #include "mail_titles.h"
@@ -40,38 +40,40 @@ static json_t *histories_of(struct page *page)
     return import_pass_on_waiting(&port, histories) ? histories : NULL;
 }
 
-/* The model of what can be done with one import.  `held` is what renewal has of it, and `history` what
+/* The model of what can be done with one import.  `at_renewal` is what renewal has of it, and `history` what
  * intake has.  Either may be NULL. */
-static json_t *offers_of(struct page *page, const char *id, const json_t *held,
+static json_t *offers_of(struct page *page, const char *id, const json_t *at_renewal,
                          const json_t *history)
 {
     bool has_runs = import_can_undo(history);
     bool is_running = wf_flag_in(history, "isRunning");
     wf_date on =
-        has_runs ? staff_date_of(page, wf_number_in(history, "at")) : people_int(held, "on");
-    wf_date until = has_runs ? on + IMPORT_UNDO_DAYS : people_int(held, "undoUntil");
-    int64_t left = people_int(held, "endorsements"), rows = wf_number_in(history, "rows");
+        has_runs ? staff_date_of(page, wf_number_in(history, "at")) : people_int(at_renewal, "on");
+    wf_date until = has_runs ? on + IMPORT_UNDO_DAYS : people_int(at_renewal, "undoUntil");
+    int64_t left = people_int(at_renewal, "endorsements"), rows = wf_number_in(history, "rows");
     const char *kind = has_runs ? wf_text_in(history, "kind") : "";
-    if (!held && !has_runs && !is_running)
+    if (!at_renewal && !has_runs && !is_running)
         return NULL;
-    return json_pack(
-        "{s:s s:b s:s s:i s:s s:s s:s s:b s:b s:b s:s s:s s:s}", "id", id, "is_partly_undone",
-        wf_flag_in(history, "isUndone"), "left",
-        rows != left && people_list_kind(kind) == IMPORT_ENDORSEMENTS
-            ? wf_counted(left, TEXT_ONE_ENDORSEMENT, TEXT_ENDORSEMENTS)
-            : "",
-        "on", on, "day", on ? staff_day(page, on) : "", "kind", people_list_label(kind), "rows",
-        rows ? wf_counted(rows, TEXT_ROW, TEXT_ROWS) : "", "is_held", held != NULL, "is_running",
-        is_running, "is_unreleased", !is_running && import_waiting(held, history) > 0, "undo_until",
-        !is_running && until >= page->today ? staff_day(page, until) : "", "result",
-        history ? staff_progress_url(page, wf_text_in(history, "last")) : "", "how_far",
-        staff_how_far(page, history));
+    return json_pack("{s:s s:b s:s s:i s:s s:s s:s s:b s:b s:b s:s s:s s:s}", "id", id,
+                     "is_partly_undone", wf_flag_in(history, "isUndone"), "left",
+                     rows != left && people_list_kind(kind) == IMPORT_ENDORSEMENTS
+                         ? wf_counted(left, TEXT_ONE_ENDORSEMENT, TEXT_ENDORSEMENTS)
+                         : "",
+                     "on", on, "day", on ? staff_day(page, on) : "", "kind",
+                     people_list_label(kind), "rows",
+                     rows ? wf_counted(rows, TEXT_ROW, TEXT_ROWS) : "", "is_held",
+                     at_renewal != NULL, "is_running", is_running, "is_unreleased",
+                     !is_running && import_waiting(at_renewal, history) > 0, "undo_until",
+                     !is_running && until >= page->today ? staff_day(page, until) : "", "result",
+                     history ? staff_progress_url(page, wf_text_in(history, "last")) : "",
+                     "how_far", staff_how_far(page, history));
 }
 
 json_t *people_import_offers(struct page *page, const char *id)
 {
-    const json_t *held = json_object_get(people_summary(page), "imports");
-    return offers_of(page, id, json_object_get(held, id), json_object_get(histories_of(page), id));
+    const json_t *at_renewal = json_object_get(people_summary(page), "imports");
+    return offers_of(page, id, json_object_get(at_renewal, id),
+                     json_object_get(histories_of(page), id));
 }
 
 const char *people_undo_until(struct page *page, const char *id)
@@ -82,18 +84,18 @@ const char *people_undo_until(struct page *page, const char *id)
 
 json_t *people_imports(struct page *page)
 {
-    json_t *held = json_object_get(people_summary(page), "imports"),
+    json_t *at_renewal = json_object_get(people_summary(page), "imports"),
            *histories = histories_of(page);
     json_t *ids = page_keep(page, json_object()), *all = page_keep(page, json_array()),
            *value = NULL;
     json_t *newest_first = json_array();
     const char *id = NULL;
     (void)json_object_update(ids, histories);
-    (void)json_object_update(ids, held);
+    (void)json_object_update(ids, at_renewal);
     json_object_foreach(ids, id, value)
     {
-        wf_append(all,
-                  offers_of(page, id, json_object_get(held, id), json_object_get(histories, id)));
+        wf_append(all, offers_of(page, id, json_object_get(at_renewal, id),
+                                 json_object_get(histories, id)));
     }
     const json_t *sorted = staff_sorted(page, all, "on");
     for (size_t i = json_array_size(sorted); i-- > 0;)
@@ -181,7 +183,7 @@ void people_imports_today(struct page *page, json_t *standings)
 
 /* ---- release and Undo ---- */
 
-struct taking {
+struct act_state {
     struct staff_work work;
     char import[WF_ID_MAX + 1];
     bool is_undo, is_sent;
@@ -190,91 +192,92 @@ struct taking {
     struct import_undo plan;
 };
 
-static void free_taking(void *thing)
+static void free_act_state(void *thing)
 {
-    struct taking *taking = thing;
-    staff_work_close(&taking->work);
-    json_decref(taking->histories);
-    json_decref(taking->barred);
-    json_decref(taking->left_out);
-    import_undo_free(&taking->plan);
-    g_free(taking);
+    struct act_state *act = thing;
+    staff_work_close(&act->work);
+    json_decref(act->histories);
+    json_decref(act->barred);
+    json_decref(act->left_out);
+    import_undo_free(&act->plan);
+    g_free(act);
 }
 
-static const char *title_of(const struct taking *taking)
+static const char *title_of(const struct act_state *act)
 {
-    return taking->is_undo ? TEXT_UNDID_IMPORT : TEXT_RELEASED_IMPORT;
+    return act->is_undo ? TEXT_UNDID_IMPORT : TEXT_RELEASED_IMPORT;
 }
 
 static void record(struct page *page, void *context)
 {
-    const struct taking *taking = context;
+    const struct act_state *act = context;
     /* Names are fetched before the act: the result page shows them, and the Undo erases some. */
-    for (size_t i = 0; i < MIN(json_array_size(taking->plan.items), (size_t)NAMES_SHOWN); i++)
-        (void)staff_name(page, wf_text_in(json_array_get(taking->plan.items, i), "id"));
+    for (size_t i = 0; i < MIN(json_array_size(act->plan.items), (size_t)NAMES_SHOWN); i++)
+        (void)staff_name(page, wf_text_in(json_array_get(act->plan.items, i), "id"));
     staff_record(page, &(struct staff_record_entry){
-                           .what = title_of(taking),
-                           .about = page_format(page, STAFF_IMPORT "%s", taking->import),
-                           .reason = taking->is_undo ? staff_reason(page) : NULL,
-                           .people = taking->plan.items,
-                           .undoes = taking->is_undo ? import_kind_title(people_list_kind(
-                                                           wf_text_in(taking->history, "kind")))
-                                                     : NULL});
+                           .what = title_of(act),
+                           .about = page_format(page, STAFF_IMPORT "%s", act->import),
+                           .reason = act->is_undo ? staff_reason(page) : NULL,
+                           .people = act->plan.items,
+                           .undoes = act->is_undo ? import_kind_title(people_list_kind(
+                                                        wf_text_in(act->history, "kind")))
+                                                  : NULL});
 }
 
-static void take(struct page_work *thread, void *context)
+/* Runs in the thread.  It makes the plan, and sends it as a bulk act if the form was posted without a problem. */
+static void plan_and_send(struct page_work *thread, void *context)
 {
-    struct taking *taking = context;
-    struct wf_bulk_port port = staff_work_port(&taking->work, thread);
-    const char *association = taking->work.association;
-    bool is_planned = taking->is_undo ? import_plan_undo(&port, association, taking->import,
-                                                         taking->histories, &taking->plan)
-                                      : import_plan_release(&port, association, taking->import,
-                                                            taking->histories, &taking->plan);
-    FOR_EACH_IN (item, taking->plan.items) {
+    struct act_state *act = context;
+    struct wf_bulk_port port = staff_work_port(&act->work, thread);
+    const char *association = act->work.association;
+    bool is_planned =
+        act->is_undo
+            ? import_plan_undo(&port, association, act->import, act->histories, &act->plan)
+            : import_plan_release(&port, association, act->import, act->histories, &act->plan);
+    FOR_EACH_IN (item, act->plan.items) {
         if (!wf_flag_in(item, "isApplication") &&
-            json_object_get(taking->barred, wf_text_in(item, "id")))
-            (void)json_array_append(taking->left_out, json_object_get(item, "id"));
+            json_object_get(act->barred, wf_text_in(item, "id")))
+            (void)json_array_append(act->left_out, json_object_get(item, "id"));
     }
-    FOR_EACH_IN (left, taking->left_out)
-        (void)json_object_del(taking->plan.lapsing, json_string_value(left));
+    FOR_EACH_IN (left, act->left_out)
+        (void)json_object_del(act->plan.lapsing, json_string_value(left));
     /* If the plan includes the asker's own record among others, it is sent anyway.  Intake refuses
      * that item, and the result lists the refusal. */
-    if (is_planned && taking->is_sent &&
-        json_array_size(taking->left_out) < MAX(json_array_size(taking->plan.items), 1))
-        staff_work_do(&taking->work, taking->plan.bulk,
-                      (struct wf_bulk_head){.kind = taking->is_undo ? IMPORT_UNDO : IMPORT_RELEASE,
-                                            .title = title_of(taking),
-                                            .import = taking->import,
-                                            .unanswered = taking->plan.left_out,
-                                            .needs_no_item = taking->plan.ends_import});
-    wf_bulk_free(&taking->plan.bulk);
-    staff_work_end(&taking->work);
+    if (is_planned && act->is_sent &&
+        json_array_size(act->left_out) < MAX(json_array_size(act->plan.items), 1))
+        staff_work_do(&act->work, act->plan.bulk,
+                      (struct wf_bulk_head){.kind = act->is_undo ? IMPORT_UNDO : IMPORT_RELEASE,
+                                            .title = title_of(act),
+                                            .import = act->import,
+                                            .unanswered = act->plan.left_out,
+                                            .needs_no_item = act->plan.ends_import});
+    wf_bulk_free(&act->plan.bulk);
+    staff_work_end(&act->work);
 }
 
-static struct taking *open_taking(struct page *page, json_t *histories, json_t *barred)
+static struct act_state *open_act_state(struct page *page, json_t *histories, json_t *barred)
 {
     if (page_stashed(page))
         return page_stashed(page);
-    struct taking *taking = g_new0(struct taking, 1);
-    staff_work_open(&taking->work, page);
-    taking->work.record = record;
-    taking->work.context = taking;
-    (void)g_strlcpy(taking->import, page->id, sizeof taking->import);
-    taking->is_undo = g_str_has_suffix(page->web.path, "/undo");
-    taking->is_sent = page->web.is_post && !page_has_problems(page);
-    taking->histories = json_deep_copy(histories);
-    taking->history = json_object_get(taking->histories, taking->import);
-    taking->barred = json_deep_copy(barred);
-    taking->left_out = json_array();
-    page_stash(page, taking, free_taking);
-    return taking;
+    struct act_state *act = g_new0(struct act_state, 1);
+    staff_work_open(&act->work, page);
+    act->work.record = record;
+    act->work.context = act;
+    (void)g_strlcpy(act->import, page->id, sizeof act->import);
+    act->is_undo = g_str_has_suffix(page->web.path, "/undo");
+    act->is_sent = page->web.is_post && !page_has_problems(page);
+    act->histories = json_deep_copy(histories);
+    act->history = json_object_get(act->histories, act->import);
+    act->barred = json_deep_copy(barred);
+    act->left_out = json_array();
+    page_stash(page, act, free_act_state);
+    return act;
 }
 
-static const char *name_of(struct page *page, const struct taking *taking, const char *id)
+static const char *name_of(struct page *page, const struct act_state *act, const char *id)
 {
-    const char *applicant = wf_text_in(taking->plan.applicants, id);
-    if (json_object_get(taking->plan.applications, id)) {
+    const char *applicant = wf_text_in(act->plan.applicants, id);
+    if (json_object_get(act->plan.applications, id)) {
         const char *whose = applicant[0] ? staff_name(page, applicant) : "";
         return page_format_text(page, whose[0] ? TEXT_APPLICANT : TEXT_APPLICATION_NUMBER,
                                 {"id", id}, {"name", whose});
@@ -284,13 +287,13 @@ static const char *name_of(struct page *page, const struct taking *taking, const
 }
 
 /* `ids` has people and applications as its keys, at least one. */
-static const char *counted(struct page *page, const struct taking *taking, json_t *ids)
+static const char *counted(struct page *page, const struct act_state *act, json_t *ids)
 {
     int64_t all = (int64_t)json_object_size(ids), files = 0;
     if (all == 1)
-        return name_of(page, taking, json_object_iter_key(json_object_iter(ids)));
+        return name_of(page, act, json_object_iter_key(json_object_iter(ids)));
     for (void *at = json_object_iter(ids); at; at = json_object_iter_next(ids, at))
-        files += json_object_get(taking->plan.applications, json_object_iter_key(at)) != NULL;
+        files += json_object_get(act->plan.applications, json_object_iter_key(at)) != NULL;
     if (files == 0)
         return people_counted(page, all);
     return page_format_text(
@@ -300,7 +303,7 @@ static const char *counted(struct page *page, const struct taking *taking, json_
 }
 
 /* The model of people_named.html, or false. */
-static json_t *named_in(struct page *page, const struct taking *taking, json_t *ids)
+static json_t *named_in(struct page *page, const struct act_state *act, json_t *ids)
 {
     size_t count = json_object_size(ids);
     if (count == 0)
@@ -308,23 +311,22 @@ static json_t *named_in(struct page *page, const struct taking *taking, json_t *
     json_t *rows = page_keep(page, json_array()), *names = json_array();
     for (void *at = json_object_iter(ids); at && json_array_size(rows) < NAMES_SHOWN;
          at = json_object_iter_next(ids, at))
-        wf_append(rows,
-                  json_pack("{s:s}", "name", name_of(page, taking, json_object_iter_key(at))));
+        wf_append(rows, json_pack("{s:s}", "name", name_of(page, act, json_object_iter_key(at))));
     const json_t *sorted = staff_sorted(page, rows, "name");
     FOR_EACH_IN (row, sorted)
         (void)json_array_append(names, json_object_get(row, "name"));
     return json_pack("{s:o s:b s:s s:s}", "names", names, "are_many", count > 1, "counted",
-                     counted(page, taking, ids), "more",
+                     counted(page, act, ids), "more",
                      count > NAMES_SHOWN ? wf_number(count - NAMES_SHOWN) : "");
 }
 
 /* The set of IDs for which the plan leaves at least part of the import in place. */
-static json_t *staying(struct page *page, const struct taking *taking)
+static json_t *staying(struct page *page, const struct act_state *act)
 {
-    json_t *all = page_keep(page, json_copy(taking->plan.spared)), *kept = taking->plan.kept;
-    (void)json_object_update(all, taking->plan.returned);
-    (void)json_object_update(all, taking->plan.moved);
-    FOR_EACH_IN (item, taking->plan.built_on)
+    json_t *all = page_keep(page, json_copy(act->plan.spared)), *kept = act->plan.kept;
+    (void)json_object_update(all, act->plan.returned);
+    (void)json_object_update(all, act->plan.moved);
+    FOR_EACH_IN (item, act->plan.built_on)
         wf_put_flag(all, wf_text_in(item, "id"), true);
     for (void *at = json_object_iter(kept); at; at = json_object_iter_next(kept, at))
         (void)json_object_update(all, json_object_iter_value(at));
@@ -332,19 +334,19 @@ static json_t *staying(struct page *page, const struct taking *taking)
 }
 
 /* The set of IDs for which the plan changes nothing. */
-static json_t *untouched(struct page *page, const struct taking *taking)
+static json_t *untouched(struct page *page, const struct act_state *act)
 {
-    json_t *all = staying(page, taking), *losing = taking->plan.losing;
+    json_t *all = staying(page, act), *losing = act->plan.losing;
     for (void *at = json_object_iter(losing); at; at = json_object_iter_next(losing, at))
         (void)json_object_del(all, json_object_iter_key(at));
     return all;
 }
 
 /* The set of the IDs of the plan's items, without those in `except`. */
-static json_t *whom(struct page *page, const struct taking *taking, const json_t *except)
+static json_t *item_ids_except(struct page *page, const struct act_state *act, const json_t *except)
 {
     json_t *ids = page_keep(page, json_object());
-    FOR_EACH_IN (item, taking->plan.items) {
+    FOR_EACH_IN (item, act->plan.items) {
         const char *id = wf_text_in(item, "id");
         if (!json_object_get(except, id))
             wf_put_flag(ids, id, true);
@@ -352,27 +354,27 @@ static json_t *whom(struct page *page, const struct taking *taking, const json_t
     return ids;
 }
 
-static json_t *letters_of(struct page *page, const struct taking *taking)
+static json_t *letters_of(struct page *page, const struct act_state *act)
 {
     json_t *all = json_array(), *got = NULL;
     const char *letter = NULL;
-    json_object_foreach(taking->plan.letters, letter, got)
+    json_object_foreach(act->plan.letters, letter, got)
     {
-        json_t *row = named_in(page, taking, got);
+        json_t *row = named_in(page, act, got);
         wf_put_text(row, "letter", mail_letter_title(letter));
         wf_append(all, row);
     }
     return all;
 }
 
-static json_t *kept_of(struct page *page, const struct taking *taking)
+static json_t *kept_of(struct page *page, const struct act_state *act)
 {
     json_t *all = json_array(), *people = NULL;
     const char *import = NULL;
-    json_object_foreach(taking->plan.kept, import, people)
+    json_object_foreach(act->plan.kept, import, people)
     {
-        const json_t *later = json_object_get(taking->histories, import);
-        json_t *row = named_in(page, taking, people);
+        const json_t *later = json_object_get(act->histories, import);
+        json_t *row = named_in(page, act, people);
         wf_put_text(row, "import", import);
         wf_put_text(row, "kind", people_list_label(wf_text_in(later, "kind")));
         wf_put_text(row, "day", staff_day(page, staff_date_of(page, wf_number_in(later, "at"))));
@@ -382,11 +384,11 @@ static json_t *kept_of(struct page *page, const struct taking *taking)
     return all;
 }
 
-static json_t *built_on_of(struct page *page, const struct taking *taking)
+static json_t *built_on_of(struct page *page, const struct act_state *act)
 {
     json_t *all = json_array();
-    for (size_t i = 0; i < MIN(json_array_size(taking->plan.built_on), (size_t)NAMES_SHOWN); i++) {
-        const json_t *one = json_array_get(taking->plan.built_on, i);
+    for (size_t i = 0; i < MIN(json_array_size(act->plan.built_on), (size_t)NAMES_SHOWN); i++) {
+        const json_t *one = json_array_get(act->plan.built_on, i);
         bool is_hours = wf_flag_in(one, "isHours");
         const char *why = wf_flag_in(one, "isEdited")         ? TEXT_STAYS_EDITED
                           : is_hours                          ? TEXT_STAYS_EXCEPTED
@@ -395,104 +397,104 @@ static json_t *built_on_of(struct page *page, const struct taking *taking)
                                                               : TEXT_STAYS_REFUNDED;
         wf_append(all,
                   json_pack("{s:s s:s s:s s:s}", "why", why, "name",
-                            name_of(page, taking, wf_text_in(one, "id")), "day",
+                            name_of(page, act, wf_text_in(one, "id")), "day",
                             staff_day(page, people_int(one, "on")), "paid",
                             is_hours ? "" : staff_money(page, wf_required_number(one, "amount"))));
     }
     return all;
 }
 
-static void show_check(struct page *page, const struct taking *taking)
+static void show_check(struct page *page, const struct act_state *act)
 {
-    enum import_kind kind = people_list_kind(wf_text_in(taking->history, "kind"));
-    const json_t *stays = staying(page, taking);
-    json_t *model = json_pack(
-        "{s:b s:b s:o s:o s:b s:b}", "narrow", true, "is_undo", taking->is_undo, "whom",
-        named_in(page, taking, whom(page, taking, untouched(page, taking))), "letters",
-        letters_of(page, taking), "has_letters", json_object_size(taking->plan.letters) > 0,
-        page_format(page, "is_%s", import_kind_name(kind)), true);
+    enum import_kind kind = people_list_kind(wf_text_in(act->history, "kind"));
+    const json_t *stays = staying(page, act);
+    json_t *model =
+        json_pack("{s:b s:b s:o s:o s:b s:b}", "narrow", true, "is_undo", act->is_undo, "whom",
+                  named_in(page, act, item_ids_except(page, act, untouched(page, act))), "letters",
+                  letters_of(page, act), "has_letters", json_object_size(act->plan.letters) > 0,
+                  page_format(page, "is_%s", import_kind_name(kind)), true);
     json_t *out = json_array();
-    FOR_EACH_IN (left, taking->left_out) {
+    FOR_EACH_IN (left, act->left_out) {
         const char *id = json_string_value(left);
-        wf_append(out, json_pack("{s:s s:s}", "name", name_of(page, taking, id), "refusal",
-                                 wf_text_in(taking->barred, id)));
-        if (taking->is_sent)
-            page_problem(page, NULL, wf_text_in(taking->barred, id));
+        wf_append(out, json_pack("{s:s s:s}", "name", name_of(page, act, id), "refusal",
+                                 wf_text_in(act->barred, id)));
+        if (act->is_sent)
+            page_problem(page, NULL, wf_text_in(act->barred, id));
     }
     wf_put(model, "out", out);
-    wf_put(model, "kept", kept_of(page, taking));
-    wf_put(model, "asked", named_in(page, taking, taking->plan.asked));
-    wf_put(model, "lapsing", named_in(page, taking, taking->plan.lapsing));
-    wf_put(model, "spared", named_in(page, taking, taking->plan.spared));
-    wf_put(model, "returned", named_in(page, taking, taking->plan.returned));
-    wf_put(model, "moved", named_in(page, taking, taking->plan.moved));
-    wf_put(model, "built_on", built_on_of(page, taking));
+    wf_put(model, "kept", kept_of(page, act));
+    wf_put(model, "asked", named_in(page, act, act->plan.asked));
+    wf_put(model, "lapsing", named_in(page, act, act->plan.lapsing));
+    wf_put(model, "spared", named_in(page, act, act->plan.spared));
+    wf_put(model, "returned", named_in(page, act, act->plan.returned));
+    wf_put(model, "moved", named_in(page, act, act->plan.moved));
+    wf_put(model, "built_on", built_on_of(page, act));
     wf_put_flag(model, "has_kept", json_object_size(stays) > 0);
-    wf_put_flag(model, "has_items", json_array_size(taking->plan.items) > 0);
+    wf_put_flag(model, "has_items", json_array_size(act->plan.items) > 0);
     wf_put_flag(model, "tells_letters",
-                wf_flag_in(model, "has_items") || json_object_size(taking->plan.returned) > 0 ||
-                    json_object_size(taking->plan.moved) > 0);
-    wf_put_flag(model, "is_again", wf_flag_in(taking->history, "isUndone"));
-    wf_put_flag(model, "can_send",
-                json_array_size(taking->plan.items) > 0 || taking->plan.ends_import);
-    if (!taking->is_undo)
-        staff_put_mail_pace(page, model, "renewal-opened", json_array_size(taking->plan.items));
-    page_show(page, "people_import_act.html",
-              taking->is_undo ? TEXT_UNDO_TITLE : TEXT_RELEASE_TITLE, model);
+                wf_flag_in(model, "has_items") || json_object_size(act->plan.returned) > 0 ||
+                    json_object_size(act->plan.moved) > 0);
+    wf_put_flag(model, "is_again", wf_flag_in(act->history, "isUndone"));
+    wf_put_flag(model, "can_send", json_array_size(act->plan.items) > 0 || act->plan.ends_import);
+    if (!act->is_undo)
+        staff_put_mail_pace(page, model, "renewal-opened", json_array_size(act->plan.items));
+    page_show(page, "people_import_act.html", act->is_undo ? TEXT_UNDO_TITLE : TEXT_RELEASE_TITLE,
+              model);
 }
 
-/* `said`, and who has lapsed by the Undo.  It must fit a message, so it names only the first few. */
-static const char *with_lapses(struct page *page, const struct taking *taking, const char *said)
+/* Returns `sentence`, followed by who has lapsed by the Undo.  It must fit a message, so it names only the first
+ * few. */
+static const char *with_lapses(struct page *page, const struct act_state *act, const char *sentence)
 {
     enum { NAMED = 5 };
     g_autoptr(GString) names = g_string_new(NULL);
-    json_t *ids = taking->plan.lapsing;
+    json_t *ids = act->plan.lapsing;
     size_t count = 0;
     for (void *at = json_object_iter(ids); at; at = json_object_iter_next(ids, at)) {
         if (count++ < NAMED)
             g_string_append_printf(names, "%s%s", names->len ? "; " : "",
-                                   name_of(page, taking, json_object_iter_key(at)));
+                                   name_of(page, act, json_object_iter_key(at)));
     }
-    return count == 0 ? said
+    return count == 0 ? sentence
                       : page_format_text(page, count > NAMED ? TEXT_MANY_LAPSED : TEXT_SOME_LAPSED,
-                                         {"said", said}, {"names", names->str},
+                                         {"said", sentence}, {"names", names->str},
                                          {"count", wf_number(count)});
 }
 
-static void show_result(struct page *page, const struct taking *taking)
+static void show_result(struct page *page, const struct act_state *act)
 {
-    json_t *stays = staying(page, taking), *not_done = untouched(page, taking);
-    const char *kept = TEXT_NOTHING_UNDONE;
-    FOR_EACH_IN (item, taking->work.results) {
-        kept = wf_number_in(item, "changed") ? TEXT_UNDONE_FOR_NONE : kept;
+    json_t *stays = staying(page, act), *not_done = untouched(page, act);
+    const char *if_none_undone = TEXT_NOTHING_UNDONE;
+    FOR_EACH_IN (item, act->work.results) {
+        if_none_undone = wf_number_in(item, "changed") ? TEXT_UNDONE_FOR_NONE : if_none_undone;
         if (wf_text_in(item, "text")[0])
-            wf_put_flag(not_done, import_whom(&taking->plan, wf_text_in(item, "id")), true);
+            wf_put_flag(not_done, import_whom(&act->plan, wf_text_in(item, "id")), true);
     }
     (void)json_object_update(stays, not_done);
-    json_t *done = whom(page, taking, not_done);
+    json_t *done = item_ids_except(page, act, not_done);
     /* If someone lost only part of their import, no one is listed as undone.  A list without that
      * person would suggest that nothing was taken from them. */
-    for (size_t i = 0; taking->is_undo && i < json_array_size(taking->work.results); i++) {
-        const json_t *item = json_array_get(taking->work.results, i);
+    for (size_t i = 0; act->is_undo && i < json_array_size(act->work.results); i++) {
+        const json_t *item = json_array_get(act->work.results, i);
         if (wf_number_in(item, "changed") &&
-            json_object_get(stays, import_whom(&taking->plan, wf_text_in(item, "id"))))
+            json_object_get(stays, import_whom(&act->plan, wf_text_in(item, "id"))))
             (void)json_object_clear(done);
     }
-    const char *said = json_object_size(stays) ? kept : TEXT_IS_ENDED;
+    const char *sentence = json_object_size(stays) ? if_none_undone : TEXT_IS_ENDED;
     if (json_object_size(done))
-        said = page_format_text(page, taking->is_undo ? TEXT_IS_UNDONE : TEXT_IS_RELEASED,
-                                {"people", counted(page, taking, done)});
-    else if (!taking->is_undo)
-        said = TEXT_RELEASED_FOR_NONE;
-    if (!taking->is_undo && json_object_size(taking->plan.kept)) {
-        const char *rest = page_format_text(
-            page, TEXT_OTHERS_WAIT, {"people", counted(page, taking, staying(page, taking))});
-        said = json_object_size(done) ? page_format(page, "%s %s", said, rest) : rest;
+        sentence = page_format_text(page, act->is_undo ? TEXT_IS_UNDONE : TEXT_IS_RELEASED,
+                                    {"people", counted(page, act, done)});
+    else if (!act->is_undo)
+        sentence = TEXT_RELEASED_FOR_NONE;
+    if (!act->is_undo && json_object_size(act->plan.kept)) {
+        const char *rest = page_format_text(page, TEXT_OTHERS_WAIT,
+                                            {"people", counted(page, act, staying(page, act))});
+        sentence = json_object_size(done) ? page_format(page, "%s %s", sentence, rest) : rest;
     }
     page_done(page,
-              json_object_size(stays) ? staff_progress_url(page, taking->work.id)
+              json_object_size(stays) ? staff_progress_url(page, act->work.id)
                                       : staff_url(page, "/import"),
-              with_lapses(page, taking, said));
+              with_lapses(page, act, sentence));
 }
 
 void import_act_page(struct page *page)
@@ -515,11 +517,11 @@ void import_act_page(struct page *page)
     }
     if (page->web.is_post && g_str_has_suffix(page->web.path, "/undo"))
         (void)staff_reason(page);
-    struct taking *taking = open_taking(page, histories, barred);
-    if (!page_await_work(page, take, taking) || !staff_work_settle(page, &taking->work))
+    struct act_state *act = open_act_state(page, histories, barred);
+    if (!page_await_work(page, plan_and_send, act) || !staff_work_settle(page, &act->work))
         return;
-    if (taking->work.results)
-        show_result(page, taking);
+    if (act->work.results)
+        show_result(page, act);
     else
-        show_check(page, taking);
+        show_check(page, act);
 }

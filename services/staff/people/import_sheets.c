@@ -94,10 +94,13 @@ void trial_write_sheet(struct trial *trial)
         has_comments |= *wf_table_comment(trial->table, trial_row(trial, i)->index) != '\0';
     copy_cells(sheet, trial, trial->list.header, has_comments);
     people_sheet_row(sheet, is_report ? TEXT_REPORT_HEADINGS : TEXT_LEFTOVER_HEADING);
-    for (size_t i = 0, copied = 0; i < trial->list.rows->len; i++) {
+    for (size_t i = 0, last_copied_number = 0; i < trial->list.rows->len; i++) {
         const struct import_row *row = trial_row(trial, i);
         const char *why = why_not(trial, row, questions);
-        if (!is_report && (!why || strcmp(row->why, TEXT_OUT_HERE) == 0 || row->number == copied))
+        /* The leftovers skip a row that is ready, one that is on record already, and a row number that was just
+         * copied. */
+        if (!is_report &&
+            (!why || strcmp(row->why, TEXT_OUT_HERE) == 0 || row->number == last_copied_number))
             continue;
         copy_cells(sheet, trial, row->index, has_comments);
         if (is_report)
@@ -105,7 +108,7 @@ void trial_write_sheet(struct trial *trial)
         else
             wf_sheet_text(sheet, why);
         wf_sheet_end_row(sheet);
-        copied = row->number;
+        last_copied_number = row->number;
     }
     if (wf_sheet_write(sheet, trial->format, &trial->download, &trial->error))
         wf_buffer_clear(&trial->download);

@@ -82,11 +82,11 @@ static void read_answers(struct page *page, struct trial *trial)
     for (enum import_column column = 0; column < IMPORT_COLUMN_COUNT; column++) {
         const char *typed =
             page_field(page, page_format(page, "column-%s", import_column_meaning(column)));
-        gint64 place = -1;
+        gint64 position = -1;
         if (import_column_is_of(column, trial->answers.kind) &&
-            g_ascii_string_to_signed(typed, 10, -1, WF_TABLE_COLUMNS_MAX - 1, &place, NULL))
+            g_ascii_string_to_signed(typed, 10, -1, WF_TABLE_COLUMNS_MAX - 1, &position, NULL))
             trial->answers.positions = trial->positions;
-        trial->positions[column] = (int32_t)place;
+        trial->positions[column] = (int32_t)position;
     }
 }
 
@@ -222,7 +222,8 @@ static void judge_dry_runs(struct page *page, void *argument)
     }
 }
 
-/* An ID of our own making has no record yet, so only the form of its events can be wrong. */
+/* Returns the ready rows that need a dry run.  A row whose ID we made has no record yet, so only the form of its
+ * events can be wrong.  Such a row is validated here instead, and is left out if it fails. */
 static GPtrArray *rows_to_try(struct trial *trial)
 {
     g_autoptr(GPtrArray) ready = import_ready_rows(&trial->list);

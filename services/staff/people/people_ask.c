@@ -116,8 +116,9 @@ json_t *people_rows(struct page *page, const GPtrArray *ids, size_t from, size_t
     return have_come ? rows : NULL;
 }
 
-/* Hours, their removal, and a death reach renewal a moment after the person's record has taken them. */
-static bool lags(const json_t *person, const json_t *standing)
+/* True if renewal's standing does not yet show what the person's record has.  Hours, their removal, and a death
+ * reach renewal a moment after the record has taken them. */
+static bool is_standing_behind(const json_t *person, const json_t *standing)
 {
     const json_t *hours = json_object_get(person, "hours"),
                  *known = json_object_get(standing, "hoursKnown");
@@ -144,8 +145,8 @@ static bool open_texts(struct page *page, json_t *whole, const char *id)
            json_object_set(whole, "payments", json_object_get(opened, "payments")) == 0;
 }
 
-/* A copy of the person with all their hours, if one answer had no room for them.  Takes the question for the list.  NULL: it
- * has not come. */
+/* A copy of the person with all their hours, if one answer had no room for them.  Takes the question for the list.
+ * NULL: it has not come. */
 static json_t *with_hours(struct page *page, json_t *person, json_t *asked)
 {
     const json_t *list = staff_ask_list(page, WF_MESSAGE_PEOPLE_READ, "intake", asked);
@@ -166,7 +167,9 @@ json_t *people_one(struct page *page, const char *id)
     if (!person || !wf_id_is_valid(standing_id))
         return person;
     json_t *standing = page_query(page, &call)->json;
-    for (call.delay = CATCH_UP_MS; standing && lags(person, standing) && ++call.number < TRIES;)
+    /* While the standing is behind, ask again after a delay, up to TRIES questions in all.  The last answer is used. */
+    for (call.delay = CATCH_UP_MS;
+         standing && is_standing_behind(person, standing) && ++call.number < TRIES;)
         standing = page_query(page, &call)->json;
     json_t *whole =
         standing ? page_keep(page, json_copy(page_keep(page, merged(person, standing)))) : NULL;

@@ -1,7 +1,7 @@
 /* The coordinator's acts on the renewals of one or many people, such as reminding them, giving more time, or waiving a
  * requirement.  The forms are rows of people_bulk_forms.def, and the last word of the path names one.  A GET is the
  * check page: it shows who is in, and who is left out by the form's why_*() function, which returns a reason or "".  A
- * POST sends the act for all who were shown. */
+  * POST sends the act for all who were shown.  staff_form_open() sets the fact "is_<form name>", such as "is_waive". */
 #include "lines/people_lines.h"
 
 #include "people_form.h"
@@ -93,6 +93,7 @@ static bool choose(struct page *page, struct staff_bulk *bulk)
     FOR_EACH_IN (row, rows) {
         json_auto_t *person = json_copy(row);
         const char *why = wf_text_in(barred, wf_text_in(person, "id"));
+        /* The form's why_*() function applies only on the check page, and never to the waiver of a debt. */
         if (!why[0] && form->why_not && !page->web.is_post && !waives_debt(bulk->form.facts))
             why = form->why_not(person);
         if (!why[0] && json_array_size(bulk->in) == PEOPLE_BULK_MAX)

@@ -149,7 +149,8 @@ static const char *table_of(struct page *page, const struct year *year, const ch
                                                  totals, "rows", rows)));
 }
 
-/* "" until a renewal has come in or lapsed.  100% means everyone, and 0% no one. */
+/* The share of the year's renewals that came in, rounded to the nearest percent; "" until one has come in or lapsed.
+ * Rounding never gives 100% unless everyone renewed, or 0% unless no one did. */
 static const char *rate_of(struct page *page, const struct year *year)
 {
     int64_t renewed = count_of(page, year, RENEWED, NULL),
@@ -311,9 +312,9 @@ static json_t *rows_of(struct page *page, const GPtrArray *lines, const GPtrArra
     for (guint i = 0; i < lines->len; i++) {
         static const char *const names[] = {"category", "ageLine", "on", "detail"};
         g_auto(GStrv) words = g_strsplit(lines->pdata[i], " ", 0);
-        void **place = g_hash_table_lookup(ranks, words[0]);
-        json_t *row = json_pack("{s:s}", "id", place ? words[0] : "");
-        wf_put_number(row, "rank", place ? place - people->pdata : (int64_t)people->len);
+        void **slot = g_hash_table_lookup(ranks, words[0]);
+        json_t *row = json_pack("{s:s}", "id", slot ? words[0] : "");
+        wf_put_number(row, "rank", slot ? slot - people->pdata : (int64_t)people->len);
         for (size_t n = 0; n < G_N_ELEMENTS(names) && words[n + 1]; n++)
             wf_put_number(row, names[n], g_ascii_strtoll(words[n + 1], NULL, 10));
         wf_append(rows, row);

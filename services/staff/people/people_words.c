@@ -27,6 +27,7 @@ const char *people_day(struct page *page, const json_t *object, const char *name
     return people_int(object, name) != 0 ? staff_day(page, people_int(object, name)) : "";
 }
 
+/* Like staff_day(), but with the month's name cut to three letters. */
 const char *people_short_day(struct page *page, wf_date date)
 {
     const char *day = staff_day(page, date), *month = day + strspn(day, "0123456789 ");

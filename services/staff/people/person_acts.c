@@ -208,8 +208,8 @@ static bool send_renewals(struct staff_form *form, struct page_call call)
 
 static bool holds_endorsement(const json_t *person)
 {
-    const json_t *held = json_object_get(person, "endorsements");
-    return ANY_IN(one, held, people_int(one, "status") != PEOPLE_STATUS(ARCHIVED));
+    const json_t *endorsements = json_object_get(person, "endorsements");
+    return ANY_IN(one, endorsements, people_int(one, "status") != PEOPLE_STATUS(ARCHIVED));
 }
 
 /* A sanction is identified by its date, so entering the same date again does not reinstate a
@@ -263,18 +263,19 @@ static const struct staff_row rows[] = {
  * covers all endorsements, only the first of each renewal is offered. */
 static json_t *forms_model(struct page *page, const json_t *person)
 {
-    const json_t *held = json_object_get(person, "endorsements");
+    const json_t *endorsements = json_object_get(person, "endorsements");
     json_t *forms = json_array();
-    bool is_each = wf_flag_in(person, "hasFormEach"), is_owing = wf_flag_in(person, "isOwing");
-    bool has_missed = staff_find(held, "isMissed", json_true()) != NULL;
-    FOR_EACH_IN (one, held) {
+    bool has_form_each = wf_flag_in(person, "hasFormEach"),
+         is_owing = wf_flag_in(person, "isOwing");
+    bool has_missed = staff_find(endorsements, "isMissed", json_true()) != NULL;
+    FOR_EACH_IN (one, endorsements) {
         json_t *due = page_keep(page, json_integer(people_int(one, "dueOn")));
         bool is_missed = wf_flag_in(one, "isMissed");
         bool is_likely = has_missed && !is_owing ? is_missed : wf_flag_in(one, "isDue");
-        if ((is_likely || is_missed) && (is_each || !staff_find(forms, "due", due)))
+        if ((is_likely || is_missed) && (has_form_each || !staff_find(forms, "due", due)))
             wf_append(forms, json_pack("{s:s s:s s:O s:b}", "kind", people_kind_of(page, one),
                                        "endorsement",
-                                       is_each || (is_missed && !wf_flag_in(one, "isDue"))
+                                       has_form_each || (is_missed && !wf_flag_in(one, "isDue"))
                                            ? people_title(page, one)
                                            : "",
                                        "due", due, "is_likely", is_likely));
@@ -392,7 +393,8 @@ static bool start_hours(const struct staff_form *form, json_t *person)
     return true;
 }
 
-/* One form undoes every waiver, and the Record pairs an Undo with its act by their words. */
+/* Describes the form's entry in the Record.  The Record pairs an Undo with its act by their words, and one form
+ * undoes every waiver, so the Undo of a waived debt gets other words here.  `form` is a copy for that reason. */
 static void record(struct staff_form form)
 {
     static const struct staff_row of_debt = {.did = TEXT_RECORD_UNDO_DEBT,
@@ -419,7 +421,8 @@ static bool carry_out(struct staff_form *form)
     return !page_has_problems(form->page);
 }
 
-/* Notes and endorsements held elsewhere are no acts on a standing. */
+/* True if a letter of the standing has a time to leave ("lettersAt") and this form is an Undo that may cancel it.
+ * The Undo of a note or of an endorsement held elsewhere cannot, since those are no acts on a standing. */
 static bool may_cancel_email(const struct staff_form *form)
 {
     const char *name = form->row->name;
@@ -441,6 +444,7 @@ void person_act_page(struct page *page)
         return;
     struct staff_form form = {page, facts_of(page, person), "person", page->id,
                               .send = people_send};
+    /* form.row[1] is the form's first act, so start_hours() runs only for the forms that enter or edit hours. */
     if (!staff_form_open(&form, rows, page->second_id) ||
         (form.row[1].send == send_hours && !start_hours(&form, person))) {
         page_not_found(page);

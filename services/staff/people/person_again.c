@@ -11,7 +11,7 @@
 
 #include "again_texts.def"
 
-/* An application's form names its fee, and a person's form gives its number. */
+/* The kind of fee in the act's data.  An application's form gives it by name, and a person's form by number. */
 static int64_t fee_in(const json_t *data)
 {
     const ProtobufCEnumValue *named = protobuf_c_enum_descriptor_get_value_by_name(
@@ -24,18 +24,18 @@ static const char *describe_payment(struct page *page, const struct import_row *
 {
     const char *application = wf_text_in(one, "application");
     int64_t amount = wf_required_number(one, "amount"), kind = wf_number_in(one, "kind");
-    const char *said = page_format_text(
+    const char *description = page_format_text(
         page, application[0] ? TEXT_ALIKE_FEE : TEXT_ALIKE_PAYMENT,
         {"amount", staff_money(page, amount)}, {"date", people_day(page, one, "on")},
         {"fee", import_fee_name(kind)}, {"application", application});
     if (wf_flag_in(one, "isClose"))
-        return page_format(page, "%s. %s", said, TEXT_ALIKE_CLOSE);
+        return page_format(page, "%s. %s", description, TEXT_ALIKE_CLOSE);
     if (amount != row->hundredths)
-        return page_format(page, "%s. %s", said,
+        return page_format(page, "%s. %s", description,
                            amount < row->hundredths ? TEXT_ALIKE_PART : TEXT_ALIKE_WHOLE);
     if (!kind || !row->whose.fee_kind || kind == row->whose.fee_kind)
-        return said;
-    return page_format(page, "%s. %s", said,
+        return description;
+    return page_format(page, "%s. %s", description,
                        page_format_text(page, TEXT_ALIKE_OTHER_FEE, {"kept", import_fee_name(kind)},
                                         {"entered", import_fee_name(row->whose.fee_kind)}));
 }
@@ -146,12 +146,13 @@ static void read_in_time(struct staff_form *form, const struct staff_row *field)
 
 const struct staff_field in_time_field = {.read = read_in_time};
 
-/* It is a question and no refusal, since an endorsement can be granted before anyone hears of the death. */
+/* Asks for a confirmation if the day of death is before the latest endorsement.  It does not refuse that day, since
+ * an endorsement can be granted before anyone hears of the death. */
 static void read_died_early(struct staff_form *form, const struct staff_row *field)
 {
-    const json_t *held = json_object_get(person_of(form), "endorsements");
+    const json_t *endorsements = json_object_get(person_of(form), "endorsements");
     const char *answer = wf_text_in(form->data, field->name);
-    wf_date endorsed = (wf_date)MAX_IN(one, held, people_int(one, "endorsedOn"));
+    wf_date endorsed = (wf_date)MAX_IN(one, endorsements, people_int(one, "endorsedOn"));
     if (endorsed && staff_date_in(form->data, field->name, endorsed) < endorsed)
         people_ask_sure(form, "died_early", "early", answer,
                         page_format_text(form->page, TEXT_DIED_EARLY,

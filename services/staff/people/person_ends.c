@@ -16,6 +16,7 @@ enum { CODE_MAX = 64 };
 
 /* ---- fields ---- */
 
+/* Splits a code such as "FS-IMH" into the members of `data` that `category` and `age_line` name. */
 static void put_kind(json_t *data, const char *code, const char *category, const char *age_line)
 {
     const char *line = strchr(code, '-');
@@ -25,7 +26,8 @@ static void put_kind(json_t *data, const char *code, const char *category, const
     wf_put_text(data, age_line, line + 1);
 }
 
-/* The source is the member for the age line. */
+/* Reads a code such as "FS-IMH".  The row's `name` is the member for the category, and its `source` that for the age
+ * line. */
 static void read_category(struct staff_form *form, const struct staff_row *row)
 {
     put_kind(form->data, staff_typed(form, row, CODE_MAX), row->name, row->source);
@@ -129,7 +131,8 @@ static const char *association_name(const struct page *page, const char *id)
     return association ? association->name : "";
 }
 
-/* The endorsement is now the other association's, so only its staff can send it back. */
+/* Sets the model's member `name` to the name, email address, and phone number of the association `id`.  A
+ * transferred endorsement is that association's, so only its staff can send it back. */
 static void add_contact(struct page *page, json_t *model, const char *name, const char *id)
 {
     const struct wf_association *association = wf_policy_association(page->book, id);

@@ -430,15 +430,16 @@ static const char *const kinds[KINDS] = {"payments", "hours"};
 
 static const char *line_of(struct page *page, int kind, const json_t *person, const json_t *entry)
 {
-    const json_t *is =
+    const json_t *entry_model =
         page_keep(page, (kind == HOURS ? people_hours_model : payment_model)(page, person, entry));
-    return page_format_text(page,
-                            kind == PAYMENTS             ? TEXT_JOIN_PAYMENT
-                            : wf_text_in(is, "until")[0] ? TEXT_JOIN_SPAN
-                                                         : TEXT_JOIN_HOURS,
-                            {"amount", wf_text_in(is, "amount")}, {"day", wf_text_in(is, "day")},
-                            {"label", wf_text_in(is, "label")}, {"from", wf_text_in(is, "from")},
-                            {"until", wf_text_in(is, "until")});
+    return page_format_text(
+        page,
+        kind == PAYMENTS                      ? TEXT_JOIN_PAYMENT
+        : wf_text_in(entry_model, "until")[0] ? TEXT_JOIN_SPAN
+                                              : TEXT_JOIN_HOURS,
+        {"amount", wf_text_in(entry_model, "amount")}, {"day", wf_text_in(entry_model, "day")},
+        {"label", wf_text_in(entry_model, "label")}, {"from", wf_text_in(entry_model, "from")},
+        {"until", wf_text_in(entry_model, "until")});
 }
 
 /* The entries of `one` and `other` (may be NULL) that `joined` lacks.  A join can change IDs, so words are compared. */
@@ -446,13 +447,15 @@ static json_t *lacking(struct page *page, int kind, const json_t *one, const jso
                        const json_t *joined)
 {
     const json_t *const all[] = {joined, one, other};
-    json_t *kept = page_keep(page, json_object()), *lines = json_array();
+    json_t *unmatched = page_keep(page, json_object()), *lines = json_array();
     for (size_t i = 0; i < G_N_ELEMENTS(all); i++) {
         const json_t *entries = json_object_get(all[i], kinds[kind]);
         FOR_EACH_IN (entry, entries) {
             const char *line = line_of(page, kind, all[i], entry);
-            wf_put_more(kept, line, i == 0 ? 1 : -1);
-            if (wf_number_in(kept, line) < 0)
+            /* Each entry of `joined` counts its line up, and each of the others down.  Below zero, an entry has no
+             * match. */
+            wf_put_more(unmatched, line, i == 0 ? 1 : -1);
+            if (wf_number_in(unmatched, line) < 0)
                 wf_append(lines, json_pack("{s:s}", "line", line));
         }
     }
@@ -461,9 +464,10 @@ static json_t *lacking(struct page *page, int kind, const json_t *one, const jso
 
 /* Asks whether entries that are on both records are duplicates.  The answer includes their count,
  * so it does not cover an entry that was added since.  NULL: no entries are alike. */
-static json_t *question_of(struct page *page, int kind, const json_t *apart, const json_t *once)
+static json_t *question_of(struct page *page, int kind, const json_t *keeping_both,
+                           const json_t *merging_alike)
 {
-    json_t *alike = page_keep(page, lacking(page, kind, apart, NULL, once));
+    json_t *alike = page_keep(page, lacking(page, kind, keeping_both, NULL, merging_alike));
     const char *answer = page_field(page, kinds[kind]),
                *same = page_format(page, "once-%zu", json_array_size(alike)),
                *two = page_format(page, "both-%zu", json_array_size(alike));
@@ -474,8 +478,8 @@ static json_t *question_of(struct page *page, int kind, const json_t *apart, con
                            strcmp(answer, two) == 0);
 }
 
-/* `like` is an endorsement, or NULL for any. */
-static bool holds(const json_t *person, const json_t *like)
+/* True if the person has an active endorsement of the category and age line of `like`, or of any if `like` is NULL. */
+static bool has_active(const json_t *person, const json_t *like)
 {
     const json_t *held = json_object_get(person, "endorsements");
     return ANY_IN(one, held,
@@ -492,7 +496,7 @@ static void add_overridden(struct page *page, const json_t *person, const json_t
     FOR_EACH_IN (one, held) {
         int status = people_int(one, "status");
         if (status != PEOPLE_STATUS(ACTIVE) && status != PEOPLE_STATUS(LAPSED) &&
-            holds(joined, holds(person, NULL) ? one : NULL))
+            has_active(joined, has_active(person, NULL) ? one : NULL))
             wf_append(lines,
                       json_pack("{s:s s:s s:s}", "endorsement", people_title(page, one), "status",
                                 people_status(one), "since", people_since(page, one)));
@@ -503,23 +507,23 @@ static bool ends_lapse(const json_t *person, const json_t *joined)
 {
     const json_t *held = json_object_get(person, "endorsements");
     return ANY_IN(one, held,
-                  people_int(one, "status") == PEOPLE_STATUS(LAPSED) && holds(joined, one));
+                  people_int(one, "status") == PEOPLE_STATUS(LAPSED) && has_active(joined, one));
 }
 
 /* The owners try the join on copies.  Returns the result with its questions, or NULL until they have answered. */
 static json_t *try_join(struct page *page, const json_t *stays, const json_t *ends)
 {
     const char *id = wf_text_in(stays, "id"), *other = wf_text_in(ends, "id");
-    const json_t *apart = people_joined(page, id, other, false, false),
-                 *once = people_joined(page, id, other, true, true);
-    if (!apart || !once)
+    const json_t *keeping_both = people_joined(page, id, other, false, false),
+                 *merging_alike = people_joined(page, id, other, true, true);
+    if (!keeping_both || !merging_alike)
         return NULL;
     json_t *asked = page_keep(page, json_object());
     bool is_same[KINDS];
     for (int kind = 0; kind < KINDS; kind++) {
-        json_t *question = question_of(page, kind, apart, once);
+        json_t *question = question_of(page, kind, keeping_both, merging_alike);
         is_same[kind] = wf_flag_in(question, "is_same");
-        json_t *left = lacking(page, kind, stays, ends, apart);
+        json_t *left = lacking(page, kind, stays, ends, keeping_both);
         wf_put_flag(asked, page_format(page, "has_%s_left", kinds[kind]),
                     json_array_size(left) > 0);
         wf_put(asked, page_format(page, "%s_left", kinds[kind]), left);
@@ -547,7 +551,7 @@ static json_t *try_join(struct page *page, const json_t *stays, const json_t *en
     return result;
 }
 
-static bool is_said_same(struct page *page, const json_t *result, int kind)
+static bool read_duplicate_answer(struct page *page, const json_t *result, int kind)
 {
     const json_t *question = json_object_get(result, page_format(page, "ask_%s", kinds[kind]));
     if (question && !wf_flag_in(question, "is_same") && !wf_flag_in(question, "is_two"))
@@ -563,8 +567,8 @@ static bool join(struct page *page, const char *other, const json_t *result)
     bool is_chosen = strcmp(stays, other) == 0 || strcmp(stays, page->id) == 0;
     if (!is_chosen)
         page_problem(page, "stays", TEXT_CHOOSE_RECORD);
-    bool same_payments = is_said_same(page, result, PAYMENTS),
-         same_hours = is_said_same(page, result, HOURS);
+    bool same_payments = read_duplicate_answer(page, result, PAYMENTS),
+         same_hours = read_duplicate_answer(page, result, HOURS);
     if (json_object_get(result, "ask_active") && !page_field(page, "active")[0])
         page_problem(page, "active", TEXT_CONFIRM_ACTIVE);
     const char *reason = staff_reason(page);
@@ -586,6 +590,8 @@ static void compare(struct page *page, const json_t *person, const json_t *other
 {
     const json_t *both[] = {person, other};
     const char *other_id = wf_text_in(other, "id"), *chosen = page_field(page, "stays");
+    /* `stays` is the index in `both` of the record that stays: one that must stay, else the chosen one, else
+     * `person`. */
     size_t stays = wf_flag_in(other, "mustStay") ||
                    (!wf_flag_in(person, "mustStay") && strcmp(chosen, other_id) == 0);
     json_t *result = try_join(page, both[stays], both[!stays]);

@@ -59,7 +59,8 @@ static const char *purpose(struct page *page, const json_t *payment)
 }
 
 /* Tells apart payments of one day and amount; "" if there is no other. */
-static const char *place_among_alike(struct page *page, const json_t *person, const json_t *payment)
+static const char *format_index_among_alike(struct page *page, const json_t *person,
+                                            const json_t *payment)
 {
     const json_t *payments = json_object_get(person, "payments");
     int count = 0, index = 0;
@@ -82,8 +83,8 @@ json_t *payment_model(struct page *page, const json_t *person, const json_t *pay
         "{s:b s:b s:b s:s s:s s:s s:s s:s s:s s:s s:s}", "is_by_card", method == WF_METHOD_CHECKOUT,
         "can_return", wf_method_can_bounce(method), "can_refund",
         refunded < amount && people_int(payment, "returnedOn") == 0, "place",
-        place_among_alike(page, person, payment), "entry", wf_text_in(payment, "id"), "amount",
-        staff_money(page, amount), "refunded", payment_money(page, refunded), "day",
+        format_index_among_alike(page, person, payment), "entry", wf_text_in(payment, "id"),
+        "amount", staff_money(page, amount), "refunded", payment_money(page, refunded), "day",
         people_day(page, payment, "on"), "purpose", purpose(page, payment), "reference",
         wf_text_in(payment, "reference"), "returned", people_day(page, payment, "returnedOn"));
 }
@@ -135,7 +136,8 @@ static bool returns_on_file(const json_t *person)
     return wf_flag_in(return_of(person), "isByApplication") || payment_return_file(person)[0];
 }
 
-/* What a payment is for if no one says otherwise. */
+/* True if a payment is taken to be for a return unless someone says otherwise.  The return must have a fee that is
+ * owed and is paid here.  Either a request is open, or no just-missed renewal or debt could be meant instead. */
 static bool is_likely_return(const struct page *page, const json_t *person)
 {
     return wf_required_number(return_of(person), "owed") > 0 && !returns_on_file(person) &&
@@ -143,8 +145,10 @@ static bool is_likely_return(const struct page *page, const json_t *person)
             (!is_just_missed(page, person) && payment_sum(person, "debtMinor") == 0));
 }
 
-/* The account charges neither a renewal whose last day has passed, nor one that has not opened. */
-static int64_t expected(const struct page *page, const json_t *person, bool is_for_return)
+/* The amount that a payment is expected to have: the cost of the return, or the fee of a missed renewal plus any
+ * debt, or what the account owes, or else the coming fee.  The account alone is not enough, because it charges
+ * neither a renewal whose last day has passed, nor one that has not opened. */
+static int64_t expected_amount(const struct page *page, const json_t *person, bool is_for_return)
 {
     int64_t missed = wf_number_in(person, "missedOwed"), owed = payment_sum(person, "owedMinor");
     if (is_for_return && return_of(person))
@@ -184,13 +188,14 @@ static json_t *choices_of(struct page *page, const json_t *person)
         add_choice(choices, "before", TEXT_FOR_OTHER,
                    page_format_text(page, TEXT_IS_OTHER, {"debt", payment_money(page, debt)}),
                    !is_return);
-    add_choice(choices, "reinstatement", TEXT_FOR_RETURN,
-               returns_on_file(person)
-                   ? TEXT_IS_ON_FILE
-                   : page_format_text(page, TEXT_IS_OWED,
-                                      {"amount", staff_money(page, expected(page, person, true))},
-                                      {"until", ""}),
-               is_return);
+    add_choice(
+        choices, "reinstatement", TEXT_FOR_RETURN,
+        returns_on_file(person)
+            ? TEXT_IS_ON_FILE
+            : page_format_text(page, TEXT_IS_OWED,
+                               {"amount", staff_money(page, expected_amount(page, person, true))},
+                               {"until", ""}),
+        is_return);
     return choices;
 }
 
@@ -209,7 +214,8 @@ static const char *outlook(struct page *page, const json_t *person, int64_t owed
                             {"due", people_day(page, person, "due")});
 }
 
-/* A transfer takes no payments along, so whoever records it must know of those for the next renewal. */
+/* The sum that is paid toward the next renewal or left over from earlier ones.  A transfer takes no payments along,
+ * so whoever records one must know of it. */
 static int64_t paid_ahead(const json_t *person)
 {
     const json_t *payments = json_object_get(person, "payments"),
@@ -232,7 +238,7 @@ static int64_t paid_ahead(const json_t *person)
 
 void payment_add_facts(struct page *page, const json_t *person, json_t *facts)
 {
-    int64_t owed = expected(page, person, is_likely_return(page, person));
+    int64_t owed = expected_amount(page, person, is_likely_return(page, person));
     json_t *choices = choices_of(page, person);
     payment_add_return_files(page, person, facts);
     wf_put_text(facts, "outlook", json_array_size(choices) > 0 ? "" : outlook(page, person, owed));
@@ -299,7 +305,7 @@ static void read_purpose(struct staff_form *form, const struct staff_row *field)
     if (is_return && returns_on_file(person))
         page_problem(page, field->field,
                      payment_return_file(person)[0] ? TEXT_PAY_ON_FILE : TEXT_ONLY_BY_FILE);
-    ask_amount(form, expected(page, person, is_return));
+    ask_amount(form, expected_amount(page, person, is_return));
     if (!is_return && wf_date_parse(wf_text_in(form->data, "paidOn"), &on) &&
         on <= people_int(person, "earlierUntil"))
         ask_meant(form, person, on);
@@ -340,6 +346,7 @@ static void read_set_aside(struct staff_form *form, const struct staff_row *row)
 {
     const char *typed = page_field(form->page, row->field);
     int32_t minor = import_hundredths(typed);
+    /* An empty field, or a zero such as "$0.00", sets nothing aside. */
     if (!typed[strspn(typed, "$0.")])
         return;
     if (minor == 0 || minor >= wf_number_in(form->data, "amountMinor"))

@@ -21,9 +21,9 @@ static const json_t *gather(struct page *page, const json_t **person, bool is_co
         page_done(page, staff_url(page, "/people/%s", wf_text_in(*person, "joinedTo")), NULL);
     if (!*person || json_object_get(*person, "joinedTo"))
         return NULL;
-    json_t *held = wf_own_data_gather(&(struct wf_own_data_source){
+    json_t *own_data = wf_own_data_gather(&(struct wf_own_data_source){
         ask, page, page->book, page->policy, page->id, is_copy ? wf_own_data_read_rating : NULL});
-    return held ? page_keep(page, held) : NULL;
+    return own_data ? page_keep(page, own_data) : NULL;
 }
 
 static const char *about(struct page *page)
@@ -45,10 +45,10 @@ void person_copy_page(struct page *page)
 
 void person_copy_download(struct page *page)
 {
-    const json_t *person = NULL, *held = gather(page, &person, true);
-    if (!held)
+    const json_t *person = NULL, *own_data = gather(page, &person, true);
+    if (!own_data)
         return;
-    struct wf_own_data_file file = wf_own_data_file(page, held, people_name(page, person));
+    struct wf_own_data_file file = wf_own_data_file(page, own_data, people_name(page, person));
     staff_record(page,
                  &(struct staff_record_entry){.what = TEXT_RECORD_COPY, .about = about(page)});
     staff_download(page, file.name, file.type, wf_bytes_of(file.text));
@@ -56,7 +56,7 @@ void person_copy_download(struct page *page)
 
 /* ---- erasure ---- */
 
-static const struct page_answer *order(struct page *page, bool is_undone)
+static const struct page_answer *send_erasure(struct page *page, bool is_undone)
 {
     struct page_call call = {.message = WF_MESSAGE_ERASURE_SCHEDULED,
                              .data = json_pack("{s:b}", "isUndone", is_undone)};
@@ -70,14 +70,15 @@ static bool erase(struct page *page)
     staff_record(page, &(struct staff_record_entry){.what = TEXT_RECORD_ERASE,
                                                     .about = about(page),
                                                     .reason = staff_reason(page)});
-    return order(page, false)->is_ok;
+    return send_erasure(page, /* is_undone */ false)->is_ok;
 }
 
 void person_erase_page(struct page *page)
 {
-    const json_t *person = NULL, *held = gather(page, &person, false);
-    if (!held)
+    const json_t *person = NULL, *own_data = gather(page, &person, false);
+    if (!own_data)
         return;
+    /* Go to the person's page once an erasure is scheduled, whether by this POST or before this GET. */
     if (page->web.is_post ? erase(page) : json_object_get(person, "erasesAt") != NULL) {
         page_done(page, staff_url(page, "/people/%s", page->id), NULL);
         return;
@@ -89,7 +90,7 @@ void person_erase_page(struct page *page)
     if (!others)
         return;
     json_t *model = people_row_model(page, person);
-    (void)json_object_update_new(model, wf_own_data_erasure(held));
+    (void)json_object_update_new(model, wf_own_data_erasure(own_data));
     wf_put(model, "others", people_row_models(page, others));
     wf_put_flag(model, "is_incomplete", is_incomplete);
     int64_t left = payment_sum(person, "creditMinor") + payment_sum(person, "surplusMinor");
@@ -105,7 +106,7 @@ void person_undo_erasure(struct page *page)
     staff_record(page, &(struct staff_record_entry){.what = TEXT_RECORD_KEEP,
                                                     .about = about(page),
                                                     .undoes = TEXT_RECORD_ERASE});
-    const struct page_answer *answer = order(page, true);
+    const struct page_answer *answer = send_erasure(page, /* is_undone */ true);
     if (answer->is_ok)
         page_done(page, staff_url(page, "/people/%s", page->id),
                   answer->is_unchanged ? TEXT_NONE_WAITED : TEXT_KEPT);

@@ -96,8 +96,9 @@ static bool offer_paper_undo(const struct story *story, const json_t *step, json
     return json_object_get(line, "undo_form") != NULL;
 }
 
-/* Steps come newest first.  A form that names no entry undoes the latest act of its kind, and after an Undo we cannot
- * tell which step that is.  "More" still offers it. */
+/* Gives the line a link to the form that undoes its step, if this is the newest step of that act; steps come newest
+ * first.  A form that names no entry undoes the latest act of its kind.  Once a newer Undo has been seen, we cannot
+ * tell which step that is, so the line gets no link.  "More" still offers the form. */
 static void offer_undo(const struct story *story, const json_t *step, json_t *line)
 {
     const char *did = wf_text_in(step, "did"), *id = wf_text_in(step, "id");
@@ -109,14 +110,14 @@ static void offer_undo(const struct story *story, const json_t *step, json_t *li
     for (const struct undo *undo = undos; undo < undos + G_N_ELEMENTS(undos); undo++) {
         if (strcmp(undo->did, did) != 0)
             continue;
-        const json_t *it = undo->list ? staff_find(json_object_get(story->model, undo->list),
-                                                   undo->key, json_object_get(step, "id"))
-                                      : story->model;
-        const char *check = wf_text_in(it, "check_name"), *by = wf_text_in(line, "by");
+        const json_t *subject = undo->list ? staff_find(json_object_get(story->model, undo->list),
+                                                        undo->key, json_object_get(step, "id"))
+                                           : story->model;
+        const char *check = wf_text_in(subject, "check_name"), *by = wf_text_in(line, "by");
         if (check[0])
             wf_put_text(line, "by",
                         page_format(story->page, "%s%s%s", check, by[0] ? ". " : "", by));
-        if (is_set(json_object_get(it, undo->needs)) && !wf_flag_in(it, "is_others"))
+        if (is_set(json_object_get(subject, undo->needs)) && !wf_flag_in(subject, "is_others"))
             put_undo(story->page, line, undo->form, id, undo->what);
     }
 }
@@ -159,10 +160,11 @@ static json_t *add_email(const struct story *story, wf_time at, const char *lett
 static void add_step(const struct story *story, const json_t *step)
 {
     struct page *page = story->page;
-    const json_t *said = json_object_get(step, "said"), *letters = json_object_get(step, "letters");
+    const json_t *sentences = json_object_get(step, "said"),
+                 *letters = json_object_get(step, "letters");
     const char *text = did_text(wf_text_in(step, "did")), *note = wf_text_in(step, "note");
     wf_time at = wf_number_in(step, "at");
-    FOR_EACH_IN (sentence, said)
+    FOR_EACH_IN (sentence, sentences)
         text = page_format(page, "%s%s%s", text, text[0] ? " " : "", json_string_value(sentence));
     FOR_EACH_IN (one, letters) {
         const char *letter = json_string_value(one);

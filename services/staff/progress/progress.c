@@ -10,7 +10,7 @@
 #include "people/people_texts.def"
 #include "progress_texts.def"
 
-enum { NOTED_SHOWN = 500, WATCHED_ITEMS = 500, TOLD_DAYS = 14 };
+enum { NOTED_SHOWN = 500, WATCHED_ITEMS = 500, REFUSALS_SHOWN_DAYS = 14 };
 static const wf_time watched_for = 10 * WF_SECOND, stalls_after = WF_MINUTE;
 
 static bool is_import(const json_t *bulk)
@@ -157,9 +157,9 @@ void progress_today(struct page *page)
         wf_time begun = wf_number_in(bulk, "begunAt");
         bool is_done = wf_flag_in(bulk, "isDone");
         if (is_done && (!wf_number_in(bulk, "refused") || !may_be_unseen(bulk) ||
-                        page->web.now - begun > TOLD_DAYS * WF_DAY))
+                        page->web.now - begun > REFUSALS_SHOWN_DAYS * WF_DAY))
             continue;
-        const char *said =
+        const char *status =
             is_done ? page_format_text(page, TEXT_SOME_FAILED,
                                        {"count", wf_number(wf_number_in(bulk, "refused"))},
                                        {"all", wf_number(wf_number_in(bulk, "items"))})
@@ -167,7 +167,7 @@ void progress_today(struct page *page)
         staff_todo(page,
                    &(struct staff_todo){
                        .key = page_format(page, "bulk/%s/%d", wf_text_in(bulk, "id"), is_done),
-                       .title = page_format(page, "%s: %s", wf_text_in(bulk, "title"), said),
+                       .title = page_format(page, "%s: %s", wf_text_in(bulk, "title"), status),
                        .detail = is_done ? TEXT_SEE_WHY : TEXT_GOES_ON,
                        .url = staff_progress_url(page, wf_text_in(bulk, "id")),
                        .button = is_done ? TEXT_SEE_RESULT : TEXT_SEE_PROGRESS,

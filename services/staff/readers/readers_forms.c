@@ -64,11 +64,11 @@ static void show_terms(struct page *page, const char *title, json_t *model, json
         const json_t *choice = json_object_iter_value(at);
         const char *key = json_object_iter_key(at), *until = wf_text_in(choice, "untilOn");
         const char *field = page_format(page, "through-%s", key);
-        const char *held = strcmp(until, READERS_NO_END) == 0 ? "" : until;
+        const char *stored_until = strcmp(until, READERS_NO_END) == 0 ? "" : until;
         wf_append(rows,
                   json_pack("{s:s s:s s:b s:s s:s s:s}", "key", key, "label",
                             readers_qualification(page, choice), "is_chosen", until[0], "value",
-                            page->web.is_post ? page_field(page, field) : held, "error",
+                            page->web.is_post ? page_field(page, field) : stored_until, "error",
                             page_error_of(page, field), "invalid", page_invalid_of(page, field)));
     }
     wf_put(model, "choices", rows);
@@ -86,8 +86,8 @@ static json_t *read_who(struct page *page)
     return json_pack("{s:s s:s}", "name", name, "email", page_field(page, "email"));
 }
 
-static bool tell_record(struct page *page, enum wf_message message, const char *record,
-                        json_t *data)
+static bool send_to_record(struct page *page, enum wf_message message, const char *record,
+                           json_t *data)
 {
     return page_act(page, &(struct page_call){.message = message,
                                               .to = page_format(page, "intake/person/%s", record),
@@ -108,7 +108,7 @@ void readers_invite(struct page *page)
         json_t *data = read_who(page);
         wf_put(data, "terms", read_terms(page, choices));
         page_mac(page, page_format(page, "reader/%s", page->web.form_id), record);
-        if (tell_record(page, WF_MESSAGE_READER_INVITED, record, data))
+        if (send_to_record(page, WF_MESSAGE_READER_INVITED, record, data))
             page_done(
                 page, staff_url(page, "/readers"),
                 page_format_text(page, TEXT_DONE_INVITED, {"name", page_field(page, "name")}));
@@ -135,8 +135,8 @@ void readers_correct(struct page *page)
     wf_put_text(reader, "seen_fields",
                 page_merge(page, json_pack("{s:s s:s}", "name", wf_text_in(reader, "name"), "email",
                                            wf_text_in(reader, "email"))));
-    if (page->web.is_post &&
-        tell_record(page, WF_MESSAGE_READER_INVITED, wf_text_in(reader, "record"), read_who(page)))
+    if (page->web.is_post && send_to_record(page, WF_MESSAGE_READER_INVITED,
+                                            wf_text_in(reader, "record"), read_who(page)))
         page_done(page, wf_text_in(reader, "url"), TEXT_DONE_SAVED);
     wf_put_text(reader, "typed_name", wf_text_in(reader, "name"));
     wf_put_text(reader, "typed_email", wf_text_in(reader, "email"));
@@ -153,7 +153,7 @@ void readers_erase(struct page *page)
     if (page->web.is_post && wf_number_in(json_object_get(reader, "load"), "holds"))
         page_problem(page, NULL, TEXT_STILL_HOLDS);
     if (page->web.is_post &&
-        tell_record(page, WF_MESSAGE_READER_ERASED, wf_text_in(reader, "record"), json_object()))
+        send_to_record(page, WF_MESSAGE_READER_ERASED, wf_text_in(reader, "record"), json_object()))
         page_done(page, staff_url(page, "/readers"), TEXT_DONE_ERASED);
     page_show(page, "readers_erase.html", TEXT_ERASE, json_incref(reader));
 }

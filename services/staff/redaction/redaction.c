@@ -143,6 +143,7 @@ static void serve_paper(struct page *page)
 
 /* ---- Today ---- */
 
+/* Adds the line to Today, unless its `since` is 0, which means that nothing waits. */
 static void add_line(struct page *page, struct staff_todo line, const char *path)
 {
     line.url = line.button_url = staff_url(page, "%s", path);

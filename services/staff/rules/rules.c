@@ -124,7 +124,7 @@ static const json_t *figure_in(struct reading *reading, const struct rules_perio
     return json_object_get(*figures, name);
 }
 
-/* "Expires after 0 days" would say the opposite of what it means. */
+/* True for a value that turns a rule off.  Shown as it is, "Expires after 0 days" would say the opposite. */
 static bool is_unused(const char *value)
 {
     static const char *const nothing[] = {"", "none", "0", "0%", TEXT_NO_FEE, TEXT_UNUSED, NULL};

@@ -1,7 +1,9 @@
 /* The registrar's forms for many examinees at once: scheduling, moving, choosing exam forms, and holding and releasing
  * results.  They are rows of sittings_bulk_forms.def, where a form's `source` names the flag that an examinee needs to
  * be offered.  serve() lists those examinees with checkboxes, and sends the act for the checked ones.  A release goes
- * only to those whose result is still the one that the page showed. */
+ * only to those whose result is still the one that the page showed.
+ *
+ * staff_form_open() sets the fact "is_<form name>", such as "is_release". */
 #include "sittings.h"
 
 #include "sittings_texts.def"
@@ -10,8 +12,8 @@ static const struct staff_row forms[] = {
 #include "sittings_bulk_forms.def"
     {0}};
 
-/* "Check all" and "Check none" post the form too, so that it comes back with what was typed.  A hidden button
- * stands before them, since Enter presses the first one. */
+/* True if the form was posted to act.  "Check all" and "Check none" (the field "all") post it too, so that it comes
+ * back with what was typed.  A hidden button stands before them, since Enter presses the first one. */
 static bool is_sent(struct page *page)
 {
     return page->web.is_post && !page_field(page, "all")[0];

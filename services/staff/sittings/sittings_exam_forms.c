@@ -23,17 +23,19 @@ static json_t *add_menu(const struct staff_form *form, const json_t *examinee, c
                        json_pack("{s:s s:s s:i s:s}", "view", "offers", "association",
                                  wf_text_in(examinee, "association"), "categoryNumber",
                                  (int)wf_number_in(examinee, "categoryNumber"), "on", on));
-    bool is_new = wf_flag_in(form->facts, "is_schedule") && !wf_flag_in(examinee, "canMove");
+    /* staff_form_open() sets "is_schedule" and "is_choose" from the name of the web form. */
+    bool is_first_scheduling =
+        wf_flag_in(form->facts, "is_schedule") && !wf_flag_in(examinee, "canMove");
     json_t *choices = json_array();
     FOR_EACH_IN (offer, json_object_get(offers, "rows")) {
         const char *name = wf_text_in(offer, "name");
         wf_put_flag(staff_add_choice(choices, name, wf_text_in(offer, "label")), "is_proposed",
-                    is_new && strcmp(name, wf_text_in(offers, "proposed")) == 0);
+                    is_first_scheduling && strcmp(name, wf_text_in(offers, "proposed")) == 0);
     }
-    json_t *menu =
-        json_pack("{s:s s:s s:s s:o s:b}", "key", key_of(form->page, examinee), "endorsement",
-                  wf_text_in(examinee, "endorsement"), "belongs_to",
-                  wf_text_in(examinee, "belongs_to"), "choices", choices, "is_new", is_new);
+    json_t *menu = json_pack("{s:s s:s s:s s:o s:b}", "key", key_of(form->page, examinee),
+                             "endorsement", wf_text_in(examinee, "endorsement"), "belongs_to",
+                             wf_text_in(examinee, "belongs_to"), "choices", choices, "is_new",
+                             is_first_scheduling);
     wf_append(json_object_get(form->facts, "menus"), menu);
     return menu;
 }

@@ -12,15 +12,15 @@ enum { WORD_MAX = 64 };
 
 const char *sittings_refusal(struct page *page, const char *text)
 {
-    GString *said = g_string_new(text);
-    (void)g_string_replace(said, "`sittingOn`", TEXT_THE_SITTING, 0);
-    (void)g_string_replace(said, "`requestedOn`", TEXT_THE_REQUEST, 0);
+    GString *sentence = g_string_new(text);
+    (void)g_string_replace(sentence, "`sittingOn`", TEXT_THE_SITTING, 0);
+    (void)g_string_replace(sentence, "`requestedOn`", TEXT_THE_REQUEST, 0);
     g_auto(GStrv) words = g_strsplit_set(text, " .,;()", 0);
     for (char **word = words; *word; word++) {
         if (sittings_date(*word))
-            (void)g_string_replace(said, *word, staff_day(page, sittings_date(*word)), 0);
+            (void)g_string_replace(sentence, *word, staff_day(page, sittings_date(*word)), 0);
     }
-    return page_own(page, g_string_free(said, false));
+    return page_own(page, g_string_free(sentence, false));
 }
 
 const struct page_answer *sittings_send(struct staff_form *form, struct page_call call)
@@ -108,17 +108,18 @@ static const struct staff_field label_field = {read_label, .choices = labels_of}
 
 /* ---- acts that take more than sending ---- */
 
-static bool turns_verdict(const struct staff_form *form)
+static bool changes_verdict(const struct staff_form *form)
 {
     return wf_flag_in(form->facts, "hasOne") &&
            (wf_number_in(form->facts, "new_score") >= wf_number_in(form->facts, "passMark")) !=
                (strcmp(wf_text_in(form->facts, "partOne"), "passed") == 0);
 }
 
-/* A form that was left open must not turn a verdict without a warning and a reason. */
+/* Sends the score, but refuses it if one is on record by now and the verdict would change.  A form that was left
+ * open must not change a verdict without a warning and a reason. */
 static bool enter_first_score(struct staff_form *form, struct page_call call)
 {
-    if (!turns_verdict(form))
+    if (!changes_verdict(form))
         return staff_form_act(form, call)->is_ok;
     json_decref(call.data);
     page_problem(form->page, NULL, TEXT_HAS_SCORE);
@@ -129,12 +130,13 @@ static bool enter_first_score(struct staff_form *form, struct page_call call)
  * Otherwise a mere correction would revoke the endorsement for a moment. */
 static bool withdraw_other_score(struct staff_form *form, struct page_call call)
 {
-    if (turns_verdict(form) && !wf_flag_in(form->facts, "isEarlier"))
+    if (changes_verdict(form) && !wf_flag_in(form->facts, "isEarlier"))
         return staff_form_act(form, call)->is_ok;
     json_decref(call.data);
     return true;
 }
 
+/* Sends one act for each part that is not passed, or for part 2 if both are.  `call.number` is the part. */
 static bool retake_failed_parts(struct staff_form *form, struct page_call call)
 {
     json_t *data = page_keep(form->page, call.data);

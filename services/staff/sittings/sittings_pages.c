@@ -27,20 +27,20 @@ static void add_stages(json_t *counted)
     wf_put(counted, "tally", tally);
 }
 
-static const char *part_words(struct page *page, const json_t *row, bool is_one)
+static const char *part_words(struct page *page, const json_t *row, bool is_part_one)
 {
-    const char *result = wf_text_in(row, is_one ? "partOne" : "partTwo");
-    int64_t max = wf_number_in(row, is_one ? "items" : "most");
+    const char *result = wf_text_in(row, is_part_one ? "partOne" : "partTwo");
+    int64_t max = wf_number_in(row, is_part_one ? "items" : "most");
     int64_t score =
-        is_one ? 100 * wf_number_in(row, "correct") : wf_number_in(row, "scoreHundredths");
+        is_part_one ? 100 * wf_number_in(row, "correct") : wf_number_in(row, "scoreHundredths");
     if (strcmp(result, "open") == 0 && strcmp(wf_text_in(row, "stage"), "absent") == 0)
         return wf_label("examinee", "absent", "");
     if (strcmp(result, "open") == 0)
-        return !is_one && wf_flag_in(row, "hasEssays") ? TEXT_ESSAYS_IN : TEXT_NOT_IN;
-    const char *text = wf_flag_in(row, "isElsewhere")                   ? TEXT_PART_PLAIN
-                       : !wf_flag_in(row, is_one ? "satOne" : "satTwo") ? TEXT_PART_EARLIER
-                       : max                                            ? TEXT_PART_SCORED
-                                                                        : TEXT_PART_UNSAT;
+        return !is_part_one && wf_flag_in(row, "hasEssays") ? TEXT_ESSAYS_IN : TEXT_NOT_IN;
+    const char *text = wf_flag_in(row, "isElsewhere")                        ? TEXT_PART_PLAIN
+                       : !wf_flag_in(row, is_part_one ? "satOne" : "satTwo") ? TEXT_PART_EARLIER
+                       : max                                                 ? TEXT_PART_SCORED
+                                                                             : TEXT_PART_UNSAT;
     return page_format_text(page, text, {"result", wf_label("examinee", result, "")},
                             {"score", wf_hundredths(score, "", "")}, {"most", wf_number(max)});
 }
@@ -80,8 +80,8 @@ static void dress(struct page *page, json_t *row)
     wf_put_text(row, "endorsement", wf_label("category", wf_text_in(row, "category"), ""));
     wf_put_text(row, "belongs_to", page->policy ? "" : wf_text_in(row, "association"));
     if (json_object_get(row, "partOne")) {
-        wf_put_text(row, "first_part", part_words(page, row, true));
-        wf_put_text(row, "second_part", part_words(page, row, false));
+        wf_put_text(row, "first_part", part_words(page, row, /* is_part_one */ true));
+        wf_put_text(row, "second_part", part_words(page, row, /* is_part_one */ false));
     }
     if (wf_flag_in(row, "isInDoubt"))
         add_doubt(page, row);
@@ -171,7 +171,8 @@ json_t *sittings_open_examinee(struct page *page)
         page_not_found(page);
     if (json_array_size(rows) == 0)
         return NULL;
-    /* The page would fill an earlier attempt's gaps from the current one. */
+    /* Each row gets these flags even if they are false.  Otherwise the template would take a flag that an earlier
+     * attempt lacks from the current attempt. */
     static const char *const flags[] = {"isElsewhere",   "satTwo",       "canAppeal",
                                         "askedClerical", "askedRescore", "askedFree"};
     FOR_EACH_IN (row, rows) {

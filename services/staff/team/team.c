@@ -25,7 +25,7 @@ static unsigned roles_offered(const struct page *page)
 }
 
 /* Where a role that this page gives or ends is held. */
-static const char *place_of(const struct page *page, unsigned role)
+static const char *scope_of(const struct page *page, unsigned role)
 {
     return staff_is_at_ops(page) && role & STAFF_EXAM_OFFICE ? STAFF_NETWORK : page->association;
 }
@@ -50,7 +50,7 @@ static json_t *member_model(struct page *page, json_t *member)
                     ? staff_url(page, "/records-of/%s", account)
                     : "");
     wf_put_text(row, "change",
-                strcmp(association, place_of(page, role)) == 0 &&
+                strcmp(association, scope_of(page, role)) == 0 &&
                         (!is_me || role == STAFF_REGISTRAR)
                     ? staff_url(page, "/staff/%s/%s", account, wf_role_code(role))
                     : "");
@@ -161,7 +161,7 @@ static void invite(struct page *page)
         page_problem(page, "email", TEXT_BAD_EMAIL);
     wf_account_id(visit_of(page)->server->link_key, act.email, account);
     act.role = role_field(page, roles_offered(page));
-    act.association = (char *)place_of(page, act.role);
+    act.association = (char *)scope_of(page, act.role);
     if (act.role == STAFF_COORDINATOR && staff_is_at_ops(page))
         act.association = (char *)association_without_coordinator(page, account);
     act.person = (char *)person_field(page, account, act.role);
@@ -175,6 +175,8 @@ static void invite(struct page *page)
     const char *has_role = act.person[0] ? TEXT_HAS_ROLE_TIED : TEXT_HAS_ROLE;
     if (answer->is_unchanged)
         staff_record_result(page, has_role);
+    /* If the account had the role already, the grant changed nothing, so a record that the form names is tied by an
+     * act of its own. */
     if (answer->is_ok &&
         (!answer->is_unchanged || !act.person[0] ||
          staff_send_account_act(page, account, ACCOUNT_ACT(TIE), act.person, ACCOUNT_ACT(TIE))))
@@ -193,7 +195,7 @@ static json_t *find_member(struct page *page)
     const json_t *team = staff_team(page, role, true);
     FOR_EACH_IN (member, team) {
         if (staff_is(member, "account", page->id) &&
-            staff_is(member, "association", place_of(page, role)))
+            staff_is(member, "association", scope_of(page, role)))
             return member;
     }
     if (page->web.is_post)
@@ -220,7 +222,7 @@ static bool act_on_role(struct page *page, Endorse__V1__AccountActKind kind, uns
 {
     Endorse__V1__AccountAct act = ENDORSE__V1__ACCOUNT_ACT__INIT;
     act.kind = kind;
-    act.association = (char *)place_of(page, role);
+    act.association = (char *)scope_of(page, role);
     act.role = role;
     return staff_account_act(page, page->id, &act)->is_ok;
 }

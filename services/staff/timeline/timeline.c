@@ -64,7 +64,8 @@ static void find_event(struct timeline *timeline, char *portal, char *event)
     }
 }
 
-/* Without any event, the first kind stays, since emails and dead letters may still be found under it. */
+/* Adds the events of the record <kind>/<id>, and makes it the timeline's record if it has any.  If no kind has
+ * events, the first that was tried stays, since emails and dead letters may still be found under it. */
 static void find_id(struct timeline *timeline, const char *kind, const char *id)
 {
     if (!wf_id_is_valid(id))

@@ -43,8 +43,8 @@ void staff_todo(struct page *page, const struct staff_todo *todo)
     wf_put_text(line, "url", todo->url ? todo->url : todo->button_url);
     wf_put_text(line, "button", todo->button);
     wf_put_text(line, "button_url", todo->button_url ? todo->button_url : todo->url);
-    /* A date is a smaller number than any time, so near deadlines come before the longest wait.  A line of unknown age comes
-     * last, even behind a wait that began after this page read the clock. */
+    /* A date is a smaller number than any time, so near deadlines come before the longest wait.  A line of unknown
+     * age comes last, even behind a wait that began after this page read the clock. */
     wf_time began = todo->since ? todo->since : WF_NEVER;
     wf_put_number(line, "rank", todo->has_ended ? 0 : is_soon ? todo->due : began);
     wf_put_flag(line, "is_due", !todo->has_ended && (!has_due || todo->due < page->today));
@@ -161,7 +161,8 @@ void staff_deadline(struct page *page, const struct staff_deadline *deadline, co
                                          .url = span_url(page, url, span.visit)});
 }
 
-/* An area that cannot be read does not take the others with it. */
+/* Has one area add its lines.  If it fails, this clears the failure, raises an alarm unless there is one, and
+ * returns false, so that the other areas are still shown. */
 static bool read_area(struct page *page, size_t area)
 {
     struct staff_visit *visit = visit_of(page);
@@ -201,11 +202,11 @@ static wf_date aside_until(const struct page *page, const json_t *line)
 /* The role in which the person gets the area's lines; 0: they get none. */
 static unsigned role_for(const struct page *page, const struct staff_area *area)
 {
-    unsigned held = staff_roles_here(page) & area->exam_roles;
+    unsigned exam_roles = staff_roles_here(page) & area->exam_roles;
     if (area->is_for_everyone)
         return page->role;
     if (area->exam_roles)
-        return held & -held;
+        return exam_roles & -exam_roles; /* the lowest bit */
     if (page->role & STAFF_EXAM_OFFICE || (page->is_stand_in && !area->is_for_stand_ins))
         return 0;
     return page->role;

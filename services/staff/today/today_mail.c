@@ -22,7 +22,7 @@ static wf_time hour_of(const struct page *page, wf_date day, int hour)
 }
 
 /* The last working day that has begun; WF_NO_DATE if it is over and its last hour had a round. */
-static wf_date day_to_tell(struct page *page)
+static wf_date day_to_notify(struct page *page)
 {
     wf_date day = page->today;
     while ((day + EPOCH_WEEKDAY) % 7 >= WORKING_DAYS ||
@@ -32,13 +32,13 @@ static wf_date day_to_tell(struct page *page)
     return was_missed || page->web.now < hour_of(page, day, LAST_HOUR + 1) ? day : WF_NO_DATE;
 }
 
-static void tell_member(struct page *page)
+static void notify_member(struct page *page)
 {
     Endorse__V1__AccountAct act = ENDORSE__V1__ACCOUNT_ACT__INIT;
     uint32_t numbers[LINES_MAX];
     if (!page->policy && strcmp(page->association, STAFF_NETWORK) != 0)
         return;
-    wf_date due = day_to_tell(page);
+    wf_date due = day_to_notify(page);
     if (due == WF_NO_DATE)
         return;
     page->role = STAFF_COORDINATOR;
@@ -49,7 +49,7 @@ static void tell_member(struct page *page)
     unsigned roles = staff_roles_here(page) & STAFF_WITH_TODAY;
     page->is_stand_in = roles & STAFF_STAND_IN;
     if (!page->is_stand_in)
-        page->role = roles & -roles;
+        page->role = roles & -roles; /* the lowest bit */
     struct today_lines lines = today_gather(page);
     /* The newest lines are last. */
     for (size_t i = json_array_size(lines.open); i-- > 0 && act.n_lines < LINES_MAX;)
@@ -67,7 +67,7 @@ static void tell_member(struct page *page)
 }
 
 /* An account that was told of something also hears that it has ended. */
-static void tell_operations(struct page *page)
+static void notify_operations(struct page *page)
 {
     Endorse__V1__AccountAct act = ENDORSE__V1__ACCOUNT_ACT__INIT;
     uint32_t numbers[WF_CONDITION_COUNT];
@@ -109,11 +109,11 @@ static void list_operations(struct page *page)
     list_team(page, STAFF_OPERATIONS);
 }
 
-static bool is_at_it(const struct staff_server *server)
+static bool is_round_running(const struct staff_server *server)
 {
     for (const GList *link = server->site.pages.head; link; link = link->next) {
         page_f *work = ((const struct staff_visit *)link->data)->page.web.serve;
-        if (work == tell_member || work == list_members || work == tell_operations ||
+        if (work == notify_member || work == list_members || work == notify_operations ||
             work == list_operations)
             return true;
     }
@@ -133,27 +133,29 @@ static void begin(struct staff_server *server, page_f *work, const char *associa
 void staff_daily_turn(struct staff_server *server)
 {
     wf_time now = wf_worker_now(server->site.worker);
-    while (json_array_size(server->to_notify) && !is_at_it(server)) {
+    while (json_array_size(server->to_notify) && !is_round_running(server)) {
         const json_t *next = json_array_get(server->to_notify, 0);
         const char *scope = wf_text_in(next, "association");
-        begin(server, strcmp(scope, STAFF_OPS) == 0 ? tell_operations : tell_member, scope,
+        begin(server, strcmp(scope, STAFF_OPS) == 0 ? notify_operations : notify_member, scope,
               wf_text_in(next, "account"));
         json_array_remove(server->to_notify, 0);
     }
     if (!server->notified_at) /* at the start, the owners may not be there yet */
         server->notified_at = server->alerted_at = now;
-    if (ABS(now - server->alerted_at) >= alert_every && !is_at_it(server)) {
+    if (ABS(now - server->alerted_at) >= alert_every && !is_round_running(server)) {
         server->alerted_at = now;
         begin(server, list_operations, STAFF_OPS, "");
     }
+    /* A round for members begins when the hour has changed, or when a repeat is due (`retell_at`; 0: none is). */
     wf_time hours = now / WF_HOUR - server->notified_at / WF_HOUR;
-    if ((!hours && (!server->retell_at || now < server->retell_at)) || is_at_it(server))
+    if ((!hours && (!server->retell_at || now < server->retell_at)) || is_round_running(server))
         return;
     if (hours) {
         server->notified_before = server->retell_at ? server->notified_before : server->notified_at;
         server->notified_at = now;
     }
-    /* After a gap, the owners' timers may still be catching up. */
+    /* After a gap of more than an hour, the round is repeated soon, since the owners' timers may still be catching
+     * up. */
     server->retell_at = hours > 1 ? now + 10 * WF_SECOND : 0;
     begin(server, list_members, STAFF_OPS, "");
 }

@@ -17,29 +17,32 @@
 
 #include "endorse/v1/exam.pb-c.h"
 
-struct opening {
-    const uint8_t *key;
-    bool hides_names;
-    struct redact_dictionary readers, writer;
-    struct redact_allowed vignettes;
+/* What is needed to unseal the feedback on one paper, and to find the names in it. */
+struct feedback_context {
+    const uint8_t *key; /* the paper's text key */
+    bool hides_names;   /* readers' names become a placeholder; otherwise they are marked */
+    struct redact_dictionary readers; /* the names of the paper's readers */
+    struct redact_dictionary writer;  /* the details of the examinee who wrote the paper */
+    struct redact_allowed vignettes;  /* the names that occur in the exam's prompts */
 };
 
-static int learn_readers(struct intake *intake, const json_t *sheets, struct opening *opening,
-                         struct wf_error *error)
+static int learn_readers(struct intake *intake, const json_t *sheets,
+                         struct feedback_context *context, struct wf_error *error)
 {
     FOR_EACH_IN (sheet, sheets) {
         const struct reader_entry *reader =
             reader_roll_find(intake, wf_text_in(sheet, "reader"), error);
         if (reader)
-            (void)redact_learn(&opening->readers, REDACT_PERSON, reader->card.name, true);
+            (void)redact_learn(&context->readers, REDACT_PERSON, reader->card.name, true);
         else if (error->code != WF_NOT_FOUND)
             return -1;
     }
     return 0;
 }
 
-/* In an essay, a person would notice "Harborlight" for the Harborlight Family Center.  No one checks
- * readers' words, so here each name's first word counts as a part of it. */
+/* Fills `writer` with the examinee's details, and adds the first word of each employer and program as an entry of
+ * its own, unless that word is a title or a particle (bit 0 of `small`).  In an essay, a person would notice
+ * "Harborlight" for the Harborlight Family Center, but no one checks readers' words. */
 static int learn_writer(struct intake *intake, const struct paper_state *paper,
                         struct redact_dictionary *writer, struct wf_error *error)
 {
@@ -47,8 +50,8 @@ static int learn_writer(struct intake *intake, const struct paper_state *paper,
         return -1;
     for (int32_t i = 0, count = writer->count; i < count && writer->count < REDACT_ENTRIES; i++) {
         const struct redact_entry *whole = &writer->entries[i];
-        bool is_place = whole->kind == REDACT_EMPLOYER || whole->kind == REDACT_PROGRAMME;
-        if (is_place && whole->count > 1 && !(whole->small & 1))
+        bool is_organization = whole->kind == REDACT_EMPLOYER || whole->kind == REDACT_PROGRAMME;
+        if (is_organization && whole->count > 1 && !(whole->small & 1))
             writer->entries[writer->count++] = (struct redact_entry){
                 .kind = whole->kind, .count = 1, .part = true, .words = {whole->words[0]}};
     }
@@ -56,15 +59,15 @@ static int learn_writer(struct intake *intake, const struct paper_state *paper,
 }
 
 /* Returns `count` spans, which the caller frees. */
-static struct redact_span *find(const struct opening *opening,
-                                const struct redact_dictionary *dictionary, const char *text,
-                                uint32_t *count)
+static struct redact_span *find_spans(const struct feedback_context *context,
+                                      const struct redact_dictionary *dictionary, const char *text,
+                                      uint32_t *count)
 {
     struct redact_tokens cut = {0};
     redact_cut(wf_bytes_of(text), &cut);
     redact_look_up(wf_bytes_of(text), NULL, &cut);
     struct redact_span *spans = g_new0(struct redact_span, cut.count + 1);
-    *count = redact(dictionary, &opening->vignettes, &(struct redact_text){cut.tokens, cut.count},
+    *count = redact(dictionary, &context->vignettes, &(struct redact_text){cut.tokens, cut.count},
                     spans);
     redact_tokens_fini(&cut);
     return spans;
@@ -78,10 +81,11 @@ static bool can_be_guessed(const struct redact_span *span)
            span->rule == REDACT_BY_LOWER || span->rule == REDACT_BY_LONG;
 }
 
-static void remove_writer(const struct opening *opening, GString *text)
+/* Replaces the writer's details in `text` with placeholders, from the end, so that earlier offsets stay valid. */
+static void remove_writer(const struct feedback_context *context, GString *text)
 {
     uint32_t count = 0;
-    g_autofree struct redact_span *spans = find(opening, &opening->writer, text->str, &count);
+    g_autofree struct redact_span *spans = find_spans(context, &context->writer, text->str, &count);
     while (count > 0) {
         const struct redact_span *span = &spans[--count];
         if (can_be_guessed(span))
@@ -91,12 +95,14 @@ static void remove_writer(const struct opening *opening, GString *text)
     }
 }
 
-/* Hiding a name that the vignette has too would tell the committee that a reader has it. */
-static bool is_name(const struct opening *opening, const struct redact_span *span)
+/* True if the span is to be marked or hidden as a reader's name or contact detail.  A name that is used as an
+ * ordinary word is not.  When names are hidden, a name that the vignette has too (REDACT_BY_ALLOWED) also stays as
+ * it is, because hiding it would tell the committee that a reader has that name. */
+static bool is_reader_name(const struct feedback_context *context, const struct redact_span *span)
 {
     return (span->kind == REDACT_PERSON || span->kind == REDACT_CONTACT) &&
            span->rule != REDACT_BY_AS_WORD &&
-           !(opening->hides_names && span->rule == REDACT_BY_ALLOWED);
+           !(context->hides_names && span->rule == REDACT_BY_ALLOWED);
 }
 
 static void add_piece(json_t *pieces, const char *text, size_t length, bool is_marked)
@@ -105,42 +111,48 @@ static void add_piece(json_t *pieces, const char *text, size_t length, bool is_m
         wf_append(pieces, json_pack("{s:s% s:b}", "text", text, length, "isName", is_marked));
 }
 
-static void add_unmarked(const struct opening *opening, json_t *pieces, const char *text,
-                         size_t length, bool is_by_reader)
+static void add_plain_piece(const struct feedback_context *context, json_t *pieces,
+                            const char *text, size_t length, bool is_by_reader)
 {
     g_autoptr(GString) piece = g_string_new_len(text, (gssize)length);
     if (is_by_reader)
-        remove_writer(opening, piece);
+        remove_writer(context, piece);
     add_piece(pieces, piece->str, piece->len, false);
 }
 
-static json_t *pieces_of(const struct opening *opening, const char *text, bool is_by_reader)
+/* Returns `text` as a list of {text, isName}, in which each reader's name is a piece of its own.  If a reader wrote
+ * the text, the writer's details are removed from the other pieces. */
+static json_t *split_into_pieces(const struct feedback_context *context, const char *text,
+                                 bool is_by_reader)
 {
     const char *placeholder = redact_placeholder(REDACT_PERSON);
     json_t *pieces = json_array();
     uint32_t count = 0;
-    g_autofree struct redact_span *spans = find(opening, &opening->readers, text, &count);
+    g_autofree struct redact_span *spans = find_spans(context, &context->readers, text, &count);
     size_t at = 0;
     for (const struct redact_span *span = spans; span < spans + count; span++) {
-        if (!is_name(opening, span))
+        if (!is_reader_name(context, span))
             continue;
-        add_unmarked(opening, pieces, text + at, span->begin - at, is_by_reader);
-        if (opening->hides_names)
+        add_plain_piece(context, pieces, text + at, span->begin - at, is_by_reader);
+        if (context->hides_names)
             add_piece(pieces, placeholder, strlen(placeholder), false);
         else
             add_piece(pieces, text + span->begin, span->end - span->begin, true);
         at = span->end;
     }
-    add_unmarked(opening, pieces, text + at, strlen(text + at), is_by_reader);
+    add_plain_piece(context, pieces, text + at, strlen(text + at), is_by_reader);
     return pieces;
 }
 
-static json_t *open_words(const struct opening *opening, const char *label, const char *sealed)
+/* Returns the pieces of a sealed text, or an empty list if it is empty or does not unseal.  The chief reader writes
+ * the text with WF_EDITED_FEEDBACK_LABEL, and readers write all others. */
+static json_t *unseal_pieces(const struct feedback_context *context, const char *label,
+                             const char *sealed)
 {
     struct wf_buffer text = {0};
-    json_t *pieces = sealed[0] && wf_unseal_text(opening->key, label, sealed, &text)
-                         ? pieces_of(opening, wf_buffer_string(&text),
-                                     strcmp(label, WF_EDITED_FEEDBACK_LABEL) != 0)
+    json_t *pieces = sealed[0] && wf_unseal_text(context->key, label, sealed, &text)
+                         ? split_into_pieces(context, wf_buffer_string(&text),
+                                             strcmp(label, WF_EDITED_FEEDBACK_LABEL) != 0)
                          : json_array();
     wf_buffer_wipe(&text);
     return pieces;
@@ -152,25 +164,25 @@ json_t *office_open_feedback(struct intake *intake, const struct paper_state *pa
 {
     const struct wf_exam_form *exam = wf_exam_form_named(intake->materials, paper->form);
     const json_t *sealed = json_object_get(asked, "sheets");
-    g_autofree struct opening *opening = g_new0(struct opening, 1);
-    opening->key = text_key;
-    opening->hides_names = hides_names;
+    g_autofree struct feedback_context *context = g_new0(struct feedback_context, 1);
+    context->key = text_key;
+    context->hides_names = hides_names;
     for (int32_t i = 0; exam && i < exam->prompt_count; i++)
         for (int32_t n = 0; n < exam->prompts[i].name_count; n++)
-            redact_allow(&opening->vignettes, exam->prompts[i].names[n]);
-    if (learn_readers(intake, sealed, opening, error) ||
-        learn_writer(intake, paper, &opening->writer, error))
+            redact_allow(&context->vignettes, exam->prompts[i].names[n]);
+    if (learn_readers(intake, sealed, context, error) ||
+        learn_writer(intake, paper, &context->writer, error))
         return NULL;
     json_t *sheets = json_array();
     FOR_EACH_IN (sheet, sealed)
-        wf_append(
-            sheets,
-            json_pack("{s:o s:o}", "feedback",
-                      open_words(opening, WF_READER_FEEDBACK_LABEL, wf_text_in(sheet, "feedback")),
-                      "note",
-                      open_words(opening, WF_COMMITTEE_NOTE_LABEL, wf_text_in(sheet, "note"))));
+        wf_append(sheets, json_pack("{s:o s:o}", "feedback",
+                                    unseal_pieces(context, WF_READER_FEEDBACK_LABEL,
+                                                  wf_text_in(sheet, "feedback")),
+                                    "note",
+                                    unseal_pieces(context, WF_COMMITTEE_NOTE_LABEL,
+                                                  wf_text_in(sheet, "note"))));
     return json_pack("{s:o s:o}", "sheets", sheets, "edited",
-                     open_words(opening, WF_EDITED_FEEDBACK_LABEL, wf_text_in(asked, "edited")));
+                     unseal_pieces(context, WF_EDITED_FEEDBACK_LABEL, wf_text_in(asked, "edited")));
 }
 
 int office_seal_feedback(const struct intake *intake, const char *handle, const char *text,

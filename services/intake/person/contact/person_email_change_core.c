@@ -25,6 +25,7 @@ struct wf_verdict person_rule_bounced(struct person_work *work)
 
 /* ---- the letter to the former address ---- */
 
+/* Returns `association`, or "" if the person is erased there or its letters to them are held. */
 static const char *association_if_may_write(const struct person_state *state,
                                             const char *association)
 {
@@ -33,10 +34,11 @@ static const char *association_if_may_write(const struct person_state *state,
                : association;
 }
 
-/* Picks the association in whose name the former address is emailed: that of the staff who acted,
- * or else the first in `record` that may write to the person; "" if there is none. */
-static void name_sender(const struct person_work *work, const struct person_state *record,
-                        char association[static 32])
+/* Writes to `association` the one in whose name the former address is emailed: that of whoever acted, or else the
+ * first in `record` that may write to the person.  It stays "" if there is none.  The buffer must be zeroed, as that
+ * of a new effect is, because no terminator is copied. */
+static void choose_sender(const struct person_work *work, const struct person_state *record,
+                          char association[static 32])
 {
     const struct person_state *state = work->after;
     const char *found = "";
@@ -50,7 +52,8 @@ static void name_sender(const struct person_work *work, const struct person_stat
         found = association_if_may_write(state, record->enrolments[i].association);
     for (int32_t i = 0; !found[0] && i < record->link_count; i++)
         found = association_if_may_write(state, record->links[i].association);
-    /* Someone who was imported may have only endorsements.  Their periods come with a join, and the standings later. */
+    /* Last come the periods in which the person was endorsed (`spans`), since someone who was imported may have
+     * nothing else.  Standings would not do: a join brings the periods at once, and the standings only later. */
     for (int32_t i = 0; !found[0] && i < record->span_count; i++)
         found = person_span_is_own(&record->spans[i])
                     ? association_if_may_write(state, record->spans[i].association)
@@ -58,8 +61,12 @@ static void name_sender(const struct person_work *work, const struct person_stat
     memcpy(association, found, strlen(found));
 }
 
-/* Picks the standing that decides on the letter to the former address.  It prefers one whose import
- * is released, and then the acting staff's.  NULL: no standing's association may write. */
+/* Picks the standing that decides on the letter to the former address, among those whose association may write.
+ * NULL: there is none.  `state->unreleased` names the association, if any, that has not released its import of this
+ * person.  The order of preference is:
+ *   1. the standing at the acting staff's association, unless that is the unreleased one
+ *   2. the first standing that is not at the unreleased association
+ *   3. the standing at the unreleased association */
 static const struct person_standing *standing_to_ask(const struct person_work *work)
 {
     const struct person_state *state = work->after;
@@ -75,55 +82,63 @@ static const struct person_standing *standing_to_ask(const struct person_work *w
     return chosen;
 }
 
+/* True if the record has an address that has not bounced.  While an import of the person is unreleased, they must
+ * also have an application (a link). */
 static bool may_be_written_to(const struct person_state *state)
 {
     return state->email.length > 0 && !state->has_bounced &&
            (!state->unreleased[0] || state->link_count > 0);
 }
 
-/* Emails the replaced address.  If there is a standing, renewal decides on the letter, because it
- * knows of unreleased imports and bounces that an older record lacks. */
-static void tell_replaced(struct person_work *work, const struct person_state *before)
+/* Has the replaced address emailed, in one of two ways:
+ *   PERSON_PASS_FORMER    Renewal decides on the letter, because a standing knows of unreleased imports and
+ *                         bounces that an older record lacks.  This is the usual way if there is a standing.
+ *   PERSON_NOTIFY_FORMER  Intake has the letter sent, if the former address may be written to. */
+static void notify_replaced_address(struct person_work *work, const struct person_state *before)
 {
     const struct person_standing *standing = standing_to_ask(work);
     const char *actor = work->event->meta.actor;
-    /* The letter should come from the acting staff's association, so that replies reach them. */
+    /* A standing is bypassed only if staff of another association acted and the former address may be written to.
+     * The letter then comes from their association, so that replies reach them. */
     if (standing && (!wf_is_staff(actor) || wf_is_staff_of(actor, standing->association) ||
                      !may_be_written_to(before)))
         memcpy(person_push(work, PERSON_PASS_FORMER, 0)->association, standing->association,
                sizeof standing->association);
     else if (may_be_written_to(before))
-        name_sender(work, work->after, person_push(work, PERSON_NOTIFY_FORMER, 0)->association);
+        choose_sender(work, work->after, person_push(work, PERSON_NOTIFY_FORMER, 0)->association);
 }
 
-/* An association that endorsed `ended` and also has `stays`, preferably still active; or "". */
-static const char *association_of_both(const struct person_state *stays,
+/* For a join: returns an association that endorsed the `ended` record, also knows the `surviving` one, and may write
+ * to it; or "".  One whose endorsement has no end date is preferred. */
+static const char *association_of_both(const struct person_state *surviving,
                                        const struct person_state *ended)
 {
     const char *found = "";
     FOR_EACH (span, spans, ended) {
-        if (person_span_is_own(span) && person_belongs_to(stays, span->association) &&
-            association_if_may_write(stays, span->association)[0] &&
+        if (person_span_is_own(span) && person_belongs_to(surviving, span->association) &&
+            association_if_may_write(surviving, span->association)[0] &&
             (!found[0] || span->until == WF_NO_DATE))
             found = span->association;
     }
     return found;
 }
 
-/* After a join, emails the ended record's address if it differs, since it is no longer used. */
-static void tell_joined(struct person_work *work, const struct person_state *before)
+/* After a join, emails the ended record's address if it differs, since it is no longer used.  `before` is the
+ * surviving record before the join, and `joined` is the record that ended. */
+static void notify_joined_address(struct person_work *work, const struct person_state *before)
 {
     const struct person_state *joined = &work->event->joined;
     if (!may_be_written_to(joined) || person_is_same_text(&joined->email, &work->after->email))
         return;
     char *association = person_push(work, PERSON_NOTIFY_FORMER, 0)->association;
-    /* Either record may have begun at an association that never had the other. */
-    const char *both = association_of_both(before, joined);
-    memcpy(association, both, strlen(both));
+    /* An association that knows both records is tried first, since either record may have begun at one that never
+     * had the other.  After that, choose_sender() tries the ended record, and then the result of the join. */
+    const char *common_association = association_of_both(before, joined);
+    memcpy(association, common_association, strlen(common_association));
     if (!association[0])
-        name_sender(work, joined, association);
+        choose_sender(work, joined, association);
     if (!association[0])
-        name_sender(work, work->after, association);
+        choose_sender(work, work->after, association);
 }
 
 void person_follow_address(struct person_work *work, const struct person_state *before)
@@ -131,13 +146,13 @@ void person_follow_address(struct person_work *work, const struct person_state *
     struct person_state *after = work->after;
     person_follow_sign_in(work, before);
     if (after->state == PERSON_KNOWN && work->event->kind == PERSON_EVENT_SAID)
-        tell_joined(work, before);
+        notify_joined_address(work, before);
     if (person_is_same_text(&before->email, &after->email))
         return;
     after->has_bounced = false;
     if (after->state != PERSON_KNOWN || before->email.length == 0 || after->email.length == 0)
         return;
     if (work->event->kind == PERSON_EVENT_ADDRESS) /* not when a wrong address is rolled back */
-        tell_replaced(work, before);
+        notify_replaced_address(work, before);
     person_push(work, PERSON_END_LISTING_LINKS, 0);
 }

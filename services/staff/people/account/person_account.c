@@ -77,32 +77,36 @@ static void add_entry(json_t *rows, json_t *model, const json_t *entry)
         (void)json_object_set(row, "newest", payment);
 }
 
-/* Returns how much of the application's `cost` the payment covers. */
+/* Adds the rows of one payment on an application, and returns how much of the application's `cost` it covers.
+ * `given_back` is what was refunded, or all of a returned check.  `set_aside_back` is the part of that which came
+ * out of the money that was set aside. */
 static int64_t add_fee(struct page *page, json_t *rows, const json_t *fee, int64_t cost)
 {
     wf_date on = staff_date_in(fee, "paidOn", 0), returned_on = staff_date_in(fee, "returnedOn", 0);
     int64_t paid = wf_required_number(fee, "amountMinor"),
-            aside = wf_number_in(fee, "setAsideMinor"),
-            back = returned_on ? paid : wf_required_number(fee, "refundedMinor"),
-            kept = wf_required_number(fee, "heldMinor"), aside_back = back - (paid - aside - kept),
-            over = MAX(0, kept - cost);
-    wf_date back_on = returned_on ? returned_on : MAX(on, staff_date_in(fee, "refundedOn", on));
+            set_aside = wf_number_in(fee, "setAsideMinor"),
+            given_back = returned_on ? paid : wf_required_number(fee, "refundedMinor"),
+            kept = wf_required_number(fee, "heldMinor"),
+            set_aside_back = given_back - (paid - set_aside - kept), overpaid = MAX(0, kept - cost);
+    wf_date given_back_on =
+        returned_on ? returned_on : MAX(on, staff_date_in(fee, "refundedOn", on));
     (void)add_row(
         rows, on,
         page_format_text(page, TEXT_ROW_FILE_FEE,
                          {"fee", wf_label("fee", wf_text_in(fee, "kind"), TEXT_ROW_PAYMENT)}),
-        paid - over - aside, paid);
-    if (aside > 0)
-        (void)add_row(rows, on, TEXT_ROW_SET_ASIDE, aside, 0);
-    if (over > 0)
-        (void)add_row(rows, on, TEXT_ROW_FILE_OVERPAID, over, 0);
-    if (back > 0)
-        wf_put_flag(add_row(rows, back_on, returned_on ? TEXT_ROW_FILE_CHECK : TEXT_ROW_FILE_REFUND,
-                            aside_back - back, -back),
+        paid - overpaid - set_aside, paid);
+    if (set_aside > 0)
+        (void)add_row(rows, on, TEXT_ROW_SET_ASIDE, set_aside, 0);
+    if (overpaid > 0)
+        (void)add_row(rows, on, TEXT_ROW_FILE_OVERPAID, overpaid, 0);
+    if (given_back > 0)
+        wf_put_flag(add_row(rows, given_back_on,
+                            returned_on ? TEXT_ROW_FILE_CHECK : TEXT_ROW_FILE_REFUND,
+                            set_aside_back - given_back, -given_back),
                     "is_bounce", returned_on != 0);
-    if (aside_back > 0)
-        (void)add_row(rows, back_on, TEXT_ROW_SET_ASIDE, -aside_back, 0);
-    return kept - over;
+    if (set_aside_back > 0)
+        (void)add_row(rows, given_back_on, TEXT_ROW_SET_ASIDE, -set_aside_back, 0);
+    return kept - overpaid;
 }
 
 /* Adds the rows of an application's fees.  That money pays no renewal, so the rows sum to zero,
@@ -138,20 +142,24 @@ static const char *balance_words(struct page *page, int64_t balance)
                    : amount;
 }
 
-/* The date of a payment that alone makes a late fee owed; "" if there is none. */
+/* The date of the newest payment, if that date alone makes a late fee owed: the form came in time, the payment came
+ * after the due date and was not returned, and money is still owed.  Otherwise "". */
 static const char *late_payment(struct page *page, const json_t *person)
 {
     const json_t *account = json_object_get(person, "account"),
                  *entries = json_object_get(account, "entries"),
-                 *held = staff_find(json_object_get(person, "endorsements"), "isDue", json_true()),
-                 *last = json_array_get(json_object_get(person, "payments"), 0);
+                 *due_endorsement =
+                     staff_find(json_object_get(person, "endorsements"), "isDue", json_true()),
+                 *newest_payment = json_array_get(json_object_get(person, "payments"), 0);
     wf_date due = people_int(person, "due"), opens = people_int(person, "opensOn");
-    bool is_charged =
+    bool has_late_fee =
         ANY_IN(one, entries, staff_is(one, "item", "late-fee") && people_int(one, "due") >= opens);
-    return is_charged && wf_required_number(account, "owedMinor") > 0 &&
-                   people_int(held, "formOn") >= opens && people_int(held, "formOn") <= due &&
-                   due != 0 && people_int(last, "on") > due && people_int(last, "returnedOn") == 0
-               ? people_day(page, last, "on")
+    return has_late_fee && wf_required_number(account, "owedMinor") > 0 &&
+                   people_int(due_endorsement, "formOn") >= opens &&
+                   people_int(due_endorsement, "formOn") <= due && due != 0 &&
+                   people_int(newest_payment, "on") > due &&
+                   people_int(newest_payment, "returnedOn") == 0
+               ? people_day(page, newest_payment, "on")
                : "";
 }
 

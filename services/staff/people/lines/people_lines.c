@@ -55,7 +55,7 @@ static const char *first_of(json_t *set)
     return json_object_iter_key(json_object_iter(set));
 }
 
-static json_t *both(struct page *page, json_t *one, json_t *two)
+static json_t *intersection(struct page *page, json_t *one, json_t *two)
 {
     json_t *set = json_object_size(one) < json_object_size(two) ? one : two,
            *other = set == one ? two : one;
@@ -116,7 +116,8 @@ static void add_list(struct sorting *sorting, const char *list, json_t *set)
     wf_put(sorting->lines, list, line);
 }
 
-/* Leaves out everyone whom the check page of the reminders would leave out. */
+/* The set of people who can be reminded.  Like the reminders' check page, it leaves out the dead, the unreachable,
+ * and the coordinator's own records. */
 static json_t *remindable_of(struct page *page, const json_t *summary, const json_t *lists)
 {
     json_t *set = set_of(page, ids_on(page, summary, "remindable"));
@@ -181,7 +182,7 @@ static struct line line_of(struct page *page, const struct sorting *sorting, con
 
 static json_t *those_on(const struct line *line, const char *list)
 {
-    return both(line->page, line->people, json_object_get(line->sorting->lists, list));
+    return intersection(line->page, line->people, json_object_get(line->sorting->lists, list));
 }
 
 static const json_t *rows_of(const struct line *line)
@@ -199,7 +200,8 @@ static const json_t *the_one(const struct line *line)
     return json_object_size(line->people) == 1 ? json_array_get(rows_of(line), 0) : NULL;
 }
 
-static bool is_whole(const struct line *line, const char *list)
+/* True if the line counts everyone who is on `list`. */
+static bool counts_all_of(const struct line *line, const char *list)
 {
     return json_object_size(those_on(line, list)) ==
            json_object_size(json_object_get(line->sorting->lists, list));
@@ -209,7 +211,8 @@ static bool is_whole(const struct line *line, const char *list)
 static const char *url_of(const struct line *line, const char *path, const char *list)
 {
     return staff_url(line->page, "%s?list=%s%s", path, list,
-                     is_whole(line, list) ? "" : page_format(line->page, "&line=%s", line->list));
+                     counts_all_of(line, list) ? ""
+                                               : page_format(line->page, "&line=%s", line->list));
 }
 
 /* The list of a deadline also needs its first day. */
@@ -253,7 +256,7 @@ static void add_links(const struct line *line)
         if (count > 0)
             add_also(line, one->name, is_one ? one->one : wf_counted(count, one->one, one->many));
     }
-    size_t count = json_object_size(both(page, line->people, line->sorting->remindable));
+    size_t count = json_object_size(intersection(page, line->people, line->sorting->remindable));
     if (count > 0 && page->role != STAFF_AUDITOR)
         today_add_link(page, NULL,
                        is_one ? TEXT_REMIND_ONE
@@ -378,8 +381,9 @@ static void todo_task(const struct line *line, const struct task *task)
 {
     struct page *page = line->page;
     bool is_unreachable = strcmp(task->list, "unreachable") == 0;
-    const json_t *summary =
-        is_whole(line, line->list) ? people_summary(page) : view_of(page, "summary", line->people);
+    const json_t *summary = counts_all_of(line, line->list)
+                                ? people_summary(page)
+                                : view_of(page, "summary", line->people);
     wf_date day = task->since ? people_int(summary, task->since) : 0;
     struct staff_todo todo = {.key = task->is_each_news ? page_format(page, "/%d", (int)day) : "",
                               .title = task->title,
@@ -408,8 +412,9 @@ static void todo_deadline(const struct line *line, const struct staff_deadline *
 {
     struct page *page = line->page;
     const json_t *person = the_one(line);
-    const json_t *days = found_in(
-        view_of(page, "deadlines", is_whole(line, line->list) ? NULL : line->people), deadline);
+    const json_t *days =
+        found_in(view_of(page, "deadlines", counts_all_of(line, line->list) ? NULL : line->people),
+                 deadline);
     json_t *found =
         json_pack("{s:I s:i s:i s:s s:s}", "count", (json_int_t)json_object_size(line->people),
                   "first", people_int(days, "first"), "last", people_int(days, "last"), "person",
@@ -435,7 +440,7 @@ static void todo_owing(const struct line *line)
     wf_date due = people_int(cycle, people_int(cycle, "due") < page->today ? "lastDay" : "due");
     if (due < page->today)
         due = 0; /* only people with more time are left, each with their own date */
-    if (json_object_size(both(page, line->people, line->sorting->remindable)) == 0)
+    if (json_object_size(intersection(page, line->people, line->sorting->remindable)) == 0)
         return;
     todo_list(line, (struct staff_todo){.title = TEXT_TODO_OWING,
                                         .detail = page_format_text(

@@ -307,6 +307,8 @@ static bool add_all(struct page_work *thread, struct batch batch, size_t count)
 static void write_workbook(struct page_work *thread, void *context)
 {
     struct workbook *book = context;
+    /* `book->file` stays empty if a step fails.  wf_sheet_write_book() returns nonzero on failure, unlike the
+     * others. */
     if (page_work_call(thread, list_records, book) &&
         add_all(thread, (struct batch){book, add_people}, json_array_size(book->people)) &&
         add_all(thread, (struct batch){book, add_files}, json_array_size(book->files)) &&
