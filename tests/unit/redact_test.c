@@ -85,6 +85,7 @@ static const struct {
      "[NAME]"},
     {"A. Quillington wrote", "[NAME] wrote"},
     {"A. Z. E. Q.", "[NAME]."},
+    {"A. Z. E. Q. Quillington wrote", "[NAME]. [NAME] wrote"},
     {"avery", "<avery:lower-case>"},
     /* slips */
     {"Quilington", "<Quilington:near>"},

@@ -575,6 +575,9 @@ uint32_t redact(const struct redact_dictionary *dictionary, const struct redact_
                                    .kind = hit.kind,
                                    .rule = hit.rule,
                                    .certain = hit.certain};
+        /* The initial may already belong to a certain span, as in "A. Q. Example". */
+        if (count > 0 && spans[count - 1].certain && spans[count - 1].end > span.begin)
+            span.begin = text->tokens[search.at].begin;
         count = put_span(spans, count, span);
         search.at += hit.certain ? hit.tokens : 1;
     }
