@@ -27,6 +27,7 @@ CORRECTED = [
     ("afterwards/7 */two-designations/portal/renewals/0/categories/0/missing/(added)", "renewal-fee", TWICE),
     ("afterwards/7 */two-designations/portal/renewals/0/categories/0/requirements/(added)",
      {"requirement": "renewal-fee", "met": False, "needed": 5000, "have": 1000, "short": 4000, "unit": "minor-units"}, TWICE),
+    *((f"afterwards/{step} */letters/(added)", "renewal-reminder", "That release sent no reminder before a late deadline.") for step in (3, 4, 7)),
 ]
 
 
