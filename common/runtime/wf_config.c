@@ -369,12 +369,13 @@ static int read_flags(struct wf_config *config, int argc, char **argv, bool only
         bool is_yes_no = setting_at(config, index)->type == WF_SETTING_FLAG;
         bool takes_next_argument =
             !value && i + 1 < argc && (!is_yes_no || strncmp(argv[i + 1], "--", 2) != 0);
+        const char *written = argv[i];
         if (takes_next_argument)
             value = argv[++i];
         if (!value && !is_yes_no)
             return wf_fail(error, WF_CONFIG, "%s needs a value; see --help", argv[i]);
         if (only_config == (index == CONFIG_ROW) &&
-            set_from(config, index, value ? value : "yes", argv[i], error) < 0)
+            set_from(config, index, value ? value : "yes", written, error) < 0)
             return -1;
     }
     return 0;

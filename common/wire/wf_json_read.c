@@ -141,7 +141,8 @@ static bool read_choice(struct reader *reader, const json_t *json,
     const ProtobufCEnumValue *value = NULL;
     if (json_is_string(json))
         value = protobuf_c_enum_descriptor_get_value_by_name(type, json_string_value(json));
-    else if (json_is_integer(json) && llabs(json_integer_value(json)) <= INT32_MAX)
+    else if (json_is_integer(json) && json_integer_value(json) >= -INT32_MAX &&
+             json_integer_value(json) <= INT32_MAX)
         value = protobuf_c_enum_descriptor_get_value(type, (int)json_integer_value(json));
     if (value) {
         *number = value->value;

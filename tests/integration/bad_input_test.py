@@ -115,7 +115,8 @@ def check_tokens(system, portal):
 
 def check_what_a_portal_may(system):
     """Types and associations that are not the portal's, at both doors alike."""
-    system.doors.ctl("portals", "add", "narrow", "--associations", "MassAIMH", "--allow", "org.endorse.application.")
+    many = "".join(f"org.endorse.invented-type-{number:02}-of-a-long-list.," for number in range(20))  # none may be cut off
+    system.doors.ctl("portals", "add", "narrow", "--associations", "MassAIMH", "--allow", many + "org.endorse.application.")
     http, zmq = HttpPortal(system, "narrow"), ZmqPortal(system, "narrow")
     name = cloud_event("may-1", "person.name.changed", "person/P-1", displayName="Zoe")
     foreign = registration("may-2", "may", association="VAIMH")

@@ -174,6 +174,7 @@ def check_redaction(system, case):
     assert not any("Edda" in text or "Maud" in text for text in spans), "the vignette's people are hidden"
     number = str(spans["Zebulonja"]["number"])
     assert doors.run("exam", "redact", "check", handle, "--accept", number, "--as", "ann") != 0
+    assert doors.run("exam", "redact", "check", handle, "--accept", number.zfill(599) + ",999", "--as", "rob") != 0, "a long list is cut"
     assert doors.run("exam", "redact", "check", handle, "--accept", number, "--as", "rob") == 0
     wait_until("nothing waits", lambda: not doors.ctl("exam", "redact", "list"))
     return handle

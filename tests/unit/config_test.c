@@ -99,6 +99,15 @@ START_TEST(mistakes_are_named_with_their_line)
 }
 END_TEST
 
+START_TEST(a_bad_value_is_named_with_its_flag)
+{
+    struct wf_config *config = NULL;
+    struct wf_error error;
+    ck_assert_int_eq(read_with("\n", (char *)"--credit", (char *)"0", &config, &error), -1);
+    ck_assert_msg(strstr(error.text, "--credit: "), "%s", error.text);
+}
+END_TEST
+
 START_TEST(another_programs_setting_is_no_mistake)
 {
     struct wf_config *config = NULL;

@@ -135,9 +135,8 @@ static int put_span(struct spans *spans, const char *prompt, unsigned begin, uns
 static int accept_numbers(const Endorse__V1__RedactionShown *shown, const char *numbers,
                           struct spans *spans, struct wf_error *error)
 {
-    char text[600];
+    g_autofree char *text = g_strdup(numbers);
     char *rest = NULL;
-    (void)snprintf(text, sizeof text, "%s", numbers);
     for (char *one = strtok_r(text, ",", &rest); one; one = strtok_r(NULL, ",", &rest)) {
         char *end = NULL;
         unsigned long number = strtoul(one, &end, 10);

@@ -197,7 +197,8 @@ static int portals_show(struct ctl *ctl, const char *portal, struct wf_error *er
 
 /* ---- keys and tokens ---- */
 
-enum { TOKEN_BYTES = 32, LIST_MAX = 40, TOKEN_TEXT = WF_ID_MAX + 48 };
+/* LIST_MAX is above what intake takes, so that it refuses a list that split() has cut. */
+enum { TOKEN_BYTES = 32, LIST_MAX = 100, TOKEN_TEXT = WF_ID_MAX + 48 };
 
 struct fresh_keys {
     char public_key[ZMQ_PORTAL_KEY];
@@ -300,11 +301,9 @@ static int send_to_portal(struct ctl *ctl, enum wf_message message, const char *
 static int set_part(struct ctl *ctl, const char *portal, Endorse__V1__PortalPart part,
                     const char *value, struct wf_error *error)
 {
-    char text[600];
     char *parts[LIST_MAX];
-    bool is_none = strcmp(value, "none") == 0;
+    g_autofree char *text = g_strdup(strcmp(value, "none") == 0 ? "" : value);
     Endorse__V1__PortalSet set = ENDORSE__V1__PORTAL_SET__INIT;
-    (void)snprintf(text, sizeof text, "%s", is_none ? "" : value);
     set.part = part;
     if (part == ENDORSE__V1__PORTAL_PART__PORTAL_ASSOCIATIONS) {
         set.n_associations = split(text, parts);
@@ -530,14 +529,13 @@ static int advise_on_prefix(struct ctl *ctl, const char *portal, const char *pre
 static int put_new(struct ctl *ctl, const char *portal, const struct changes *asked,
                    const char *public_key, struct wf_error *error)
 {
-    char associations[600], types[600];
+    g_autofree char *associations = g_strdup(asked->associations);
+    g_autofree char *types = g_strdup(asked->types ? asked->types : "");
     char *association_parts[LIST_MAX], *type_parts[LIST_MAX];
     struct fresh_keys keys;
     json_auto_t *row = NULL;
     Endorse__V1__PortalPut put = ENDORSE__V1__PORTAL_PUT__INIT;
     make_keys(portal, public_key, &keys);
-    (void)snprintf(associations, sizeof associations, "%s", asked->associations);
-    (void)snprintf(types, sizeof types, "%s", asked->types ? asked->types : "");
     put.n_associations = split(associations, association_parts);
     put.associations = association_parts;
     put.n_allowed_types = split(types, type_parts);
