@@ -49,14 +49,13 @@ static const struct wf_material *material_of(const struct application_showing *a
 
 static json_t *list_of(const struct application_showing *at)
 {
-    const struct application_registration *registration = &at->state->registration;
+    const struct application_registration *known = &at->state->registration;
     const struct wf_material *material = material_of(at);
-    json_t *list =
-        wf_competencies_in(material, at->locale, registration->category, registration->age_line);
+    json_t *list = wf_competencies_in(material, at->locale, known->category, known->age_line);
     if (at->audience == TO_SELF && material && material->is_marked)
         wf_put_flag(list, "is_sample", true);
     if (at->audience != TO_PORTAL && read_list_is_lost(at))
-        wf_put_text(list, "lost_list", registration->competencies);
+        wf_put_text(list, "lost_list", known->competencies);
     return list;
 }
 

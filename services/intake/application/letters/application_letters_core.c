@@ -528,12 +528,12 @@ static bool extend_changed_deadline(struct application_work *work)
     bool is_draft = strcmp(name, "application-registered") == 0;
     bool is_first_letter = is_draft || strcmp(name, "application-exam-eligible") == 0;
     wf_date last = ends ? application_day(work->policy, after, ends - 1) : after->eligible_until;
-    bool predates_extension =
+    bool is_older =
         is_first_letter || (after->extended_at != 0 && strcmp(name, "application-extended") != 0 &&
                             mail->days >= wf_days_lost(after->extended_at, work->now));
     /* A letter from before an extension names no deadline, so it gives no days.
      * See courier/SPEC-delays.md, "Outdated letters". */
-    if (mail->state == MAIL_IS_WITHDRAWN || (predates_extension && last == after->extension.until))
+    if (mail->state == MAIL_IS_WITHDRAWN || (is_older && last == after->extension.until))
         return false;
     if (ends != 0) {
         extend_by_lost_days(work, ends, mail->days);
