@@ -84,6 +84,12 @@ def open_paper(exams, visitor, reader):
     assert "Do you know who wrote this?" not in visitor.text()
 
 
+def turn_to(visitor, words):
+    """On a phone, the scores cover the essay."""
+    if visitor.variant.width < 1024:
+        visitor.toggle(words)
+
+
 def use_comforts(visitor):
     paragraph = visitor.part(".paragraph > p", "Fraiberg")
     before = float(paragraph.value_of_css_property("font-size")[:-2])
@@ -92,6 +98,7 @@ def use_comforts(visitor):
     visitor.toggle("Smaller text")
     visitor.toggle("Thinking", visitor.part(".overview", "to do"))
     visitor.keys("4")
+    turn_to(visitor, "Back to the essay")
     select_and(visitor, "listen first", "Mark this passage")
 
 
@@ -107,6 +114,7 @@ def lose_connection(visitor, proxy):
     assert not visitor.driver.execute_script(ASKS_BEFORE_LEAVING) and not texts(visitor, ".autosave-trouble")
     address = visitor.driver.current_url
     proxy.is_cut = True
+    turn_to(visitor, "Go to your scores")
     visitor.fill("Notes on the whole paper", "Typed in a tunnel.")
     visitor.waits_for("there is no connection")
     visitor.toggle("Save the draft")
@@ -122,6 +130,7 @@ def lose_connection(visitor, proxy):
 def work_without_script(visitor):
     visitor.toggle("Note on paragraph 2")
     visitor.fill("Your note on paragraph 2", "Worth 5")
+    turn_to(visitor, "Go to your scores")
     visitor.choose("4", visitor.part("fieldset", "Thinking"))
     visitor.fill("Notes on the whole paper", "Typed in a tunnel.")
     with visitor.offline():

@@ -78,7 +78,7 @@ def act_by_hand(office, robin, name, other):
             ("Enter hours", {"Number": "3", "First day": f"{office.year}-03-02"}, "Save", "hours are saved"),
             ("Edit the hours", {"Title": "Sleep in the first year", "Presenter": "Example Institute"}, "Save", "changes are saved"),
             ("Enter a renewal", {}, "Save", "renewal is saved"),
-            ("Remove the renewal form", reason, "Remove", "form is removed"),
+            ("Remove the renewal form", reason, "Remove", "paper renewal is removed"),
             ("Remove the hours", reason, "Remove", "We removed 3 hours"),
             ("Give more time", reason, "Give more time", "You gave"),
             ("Waive: Fee", reason, "Waive it", "It is waived"),
