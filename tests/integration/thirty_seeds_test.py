@@ -7,10 +7,11 @@ import os
 
 from arguments import positive
 from random_years import tables
-from random_years.plan import plan
+from random_years.plan import plan, rehearsal
 from random_years.run import play
 
 SEEDS = range(1, 31)
+IN_NO_SEED = ["scholarship-undone"]
 
 
 def live(seed):
@@ -25,8 +26,9 @@ def main():
         runs = {pool.submit(live, seed): seed for seed in SEEDS}
         for run in concurrent.futures.as_completed(runs):
             print(f"Seed {runs[run]}", f"failed: {run.exception()}" if run.exception() else "passed.", flush=True)
+    rehearsed = collections.Counter(play(rehearsal(IN_NO_SEED, 1), "rehearsal"))
     failed = [seed for run, seed in runs.items() if run.exception()]
-    unused = tables.unused(sum((run.result() for run in runs if not run.exception()), collections.Counter()))
+    unused = tables.unused(sum((run.result() for run in runs if not run.exception()), rehearsed))
     assert not failed, f"These seeds failed: {failed}. In the others, these never took effect: {unused}"
     assert not unused, f"These never took effect. Give each a scene in random_years/scenes.txt: {unused}"
 

@@ -110,13 +110,16 @@ def restored(world, what, before, after, answer):
 def untrue_letters(world, letters):
     """Several may come while the clock moves, and only the last is of today."""
     last = {owner_of(letter): letter for letter in letters if letter.template in SAYS_LISTED | SAYS_UNLISTED | TAKES_BACK}
-    last = {person: letter for person, letter in last.items() if letter.template not in TAKES_BACK}
+    # A confirmation that was overtaken leaves as a mere receipt (courier SPEC 2.17).
+    last = {person: letter for person, letter in last.items()
+            if letter.template not in TAKES_BACK and (letter.template != "renewal-accepted" or "is renewed through" in letter.text)}
     entries = [entry for association in ASSOCIATIONS for entry in world.registry(association)] if last else []
     for person, letter in last.items():
         about = letter.text.partition("You are still endorsed")[0]
         names = {person} | people_in(about)  # After a join, the name and the address may be of different records.
         listed = [entry for entry in entries if names & people_in(entry["name"]) and entry["label"] in about]
-        if bool(listed) != (letter.template in SAYS_LISTED) and record(world, person).get("/person/state") == "known":
+        says_listed = letter.template in SAYS_LISTED and "in none of our public lists" not in letter.text
+        if bool(listed) != says_listed and record(world, person).get("/person/state") == "known":
             yield f"the registry has {listed or 'no entry'} for {letter}"
 
 
@@ -153,10 +156,16 @@ def new_letters(world, acted_on=None):
 
 # ---- all places agree ----
 
+def unlisted(world, association):
+    """They stay endorsed, and keep their credentials, but are in no public list."""
+    return world.rows(association, "/lists/unlisted?format=csv")
+
+
 def disagreements(world, association):
     entries, rows = world.registry(association), world.rows(association, "/lists/endorsed?format=csv")
     public = sorted((entry["name"], entry["label"]) for entry in entries)
-    if public != (inside := sorted((row["Name"], row["Endorsement"]) for row in rows)):
+    hidden = {row["Person ID"] for row in unlisted(world, association)}
+    if public != (inside := sorted((row["Name"], row["Endorsement"]) for row in rows if row["Person ID"] not in hidden)):
         yield f"the registry has {public}, the workspace {inside}"
     read = sorted(person["id"] for person in world.listed(association, "people") for standing in person["standings"]
                   if standing["status"] == "STANDING_ACTIVE" and standing["association"] == association)
@@ -174,8 +183,8 @@ def disagreements(world, association):
             yield f"the portal reads {case}, the workspace {shown!r}"
     totals = re.search(r"All endorsements</th>(.*?)</tr>", world.page(association, f"/figures?year={world.on[:4]}"), re.DOTALL)
     figures = [int(count) for count in re.findall(r'data-label="[^"]+">(?:<a[^>]*>)?(\d+)', totals[1])] if totals else [0] * 7
-    if not sum(figures[:4]) - sum(figures[4:6]) == figures[6] == len(entries):
-        yield f"the figures of {association} are {figures}, and the registry has {len(entries)}"
+    if not sum(figures[:4]) - sum(figures[4:6]) == figures[6] == len(rows):
+        yield f"the figures of {association} are {figures}, and the workspace lists {len(rows)}"
 
 
 def claims_of(world, url):
@@ -191,7 +200,10 @@ def wrong_credentials(world):
         claims = world.credentials[url] = claims_of(world, url)
         if claims["validUntil"][:10] <= world.on or entry["name"] not in str(claims) or entry["label"] not in str(claims):
             yield f"the credential of {entry} is valid until {claims['validUntil']}, for {claims['credentialSubject']}"
+    hidden = people_in(str([unlisted(world, association) for association in ASSOCIATIONS]))
     for url, claims in list(world.credentials.items()):
+        if people_in(str(claims)) & hidden:
+            continue
         status = claims["credentialStatus"]
         packed = claims_of(world, status["statusListCredential"])["credentialSubject"]["encodedList"]
         byte, bit = divmod(int(status["statusListIndex"]), 8)
