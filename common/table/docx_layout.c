@@ -100,8 +100,8 @@ static void read_format(struct format *format, const char *name, const char **at
     format->is_title = g_ascii_strcasecmp(value, "title") == 0;
     if (g_ascii_strncasecmp(value, "heading", strlen("heading")) == 0)
         format->outline_level = 1;
-    if (g_regex_match_simple("^list ?(bullet|number) ?[2-5]$", value,
-                             G_REGEX_CASELESS | G_REGEX_RAW, 0))
+    if (value[0] && g_regex_match_simple("^list ?(bullet|number) ?[2-5]$", value,
+                                         G_REGEX_CASELESS | G_REGEX_RAW, 0))
         format->style_level = value[strlen(value) - 1] - '0';
 }
 

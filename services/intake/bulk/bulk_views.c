@@ -124,7 +124,9 @@ static json_t *view_layouts(void *context, const json_t *asked, struct wf_error 
     json_t *rows = json_array();
     (void)error;
     for (guint i = ids->len; i-- > 0 && json_array_size(rows) < LAYOUTS_MAX;) {
-        const struct bulk_head *head = &find_visible(viewing, asked, ids->pdata[i])->head;
+        const struct bulk *bulk = find_visible(viewing, asked, ids->pdata[i]);
+        WF_ASSERT(bulk); /* oldest_first() lists only those */
+        const struct bulk_head *head = &bulk->head;
         if (strcmp(head->kind, "undo") == 0)
             wf_put_flag(undone, head->import, true);
         if (head->layout[0] && strcmp(head->kind, wf_text_in(asked, "kind")) == 0 &&

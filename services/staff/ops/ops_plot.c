@@ -20,7 +20,7 @@ static void add_tick(struct page *page, const struct wf_history_span *span, int6
                      json_t *plot)
 {
     wf_time time = slot * span->step;
-    if (slot % (span->slots / 3))
+    if (slot % MAX(span->slots / 3, 1))
         return;
     bool is_days = span->step * span->slots > WF_DAY;
     const char *label = is_days ? staff_day_of(page, time) : staff_clock(page, time);
