@@ -11,7 +11,7 @@ from random_years.plan import plan, rehearsal
 from random_years.run import play
 
 SEEDS = range(1, 31)
-IN_NO_SEED = ["scholarship-undone"]
+IN_NO_SEED = ["scholarship-undone", "returns-after-a-sanction"]
 
 
 def live(seed):

@@ -188,9 +188,8 @@ static void live_standing(const struct wf_association *association, int outage, 
             continue;
         struct standing_event report = event;
         report.kind = STANDING_ON_MAIL;
-        report.mail.letter = (int32_t)effects.mails[0].template;
-        strcpy(report.mail.id, "m");
-        report.mail.is_late = true;
+        report.mail = (struct standing_mail_report){
+            .id = "m", .letter = (int32_t)effects.mails[0].template, .is_late = true};
         (void)stand(&report, now);
         ck_assert(standing_next_deadline(standing_policy(), &standing) == WF_NEVER);
         report.mail.is_late = false;
