@@ -6,6 +6,7 @@
 
 #include "endorse/v1/exam.pb-c.h"
 
+#include <glib.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
