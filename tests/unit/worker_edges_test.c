@@ -327,6 +327,64 @@ START_TEST(many_dead_letters_of_one_partition_are_counted_and_listed_after_a_sta
 }
 END_TEST
 
+/* ---- a personal text that cannot be sealed ---- */
+
+static bool is_key_damaged;
+
+static int seal_text(void *service, const struct wf_event_meta *meta,
+                     const ProtobufCMessage *message, const char *text, struct wf_buffer *sealed,
+                     struct wf_error *error)
+{
+    (void)service, (void)meta, (void)message, (void)text;
+    wf_buffer_text(sealed, "sealed:");
+    return is_key_damaged ? wf_fail(error, WF_BROKEN, "the key does not open") : 0;
+}
+
+static void take_reply(void *context, const struct wf_outcome *outcome)
+{
+    *(enum wf_reply *)context = outcome->reply;
+}
+
+static enum wf_reply pay_with_a_reference(void)
+{
+    Endorse__V1__FeePaid fee = ENDORSE__V1__FEE_PAID__INIT;
+    enum wf_reply reply = 0;
+    fee.payment_id = (char *)"payment-1";
+    fee.kind = ENDORSE__V1__FEE_KIND__FEE_PROCESSING;
+    fee.amount_minor = 100;
+    fee.currency = (char *)"USD";
+    fee.paid_on = (char *)"2026-01-01";
+    fee.reference = (char *)"check of Ann Example";
+    wf_buffer_clear(&told);
+    wf_pack(&fee.base, &told);
+    struct wf_act act = {.message = WF_MESSAGE_FEE_PAID,
+                         .to = wf_address_make(WF_INTAKE, "application", "MA-1"),
+                         .actor = "portal/P1",
+                         .key = "k",
+                         .message_id = "k",
+                         .payload = wf_buffer_bytes(&told),
+                         .done = take_reply,
+                         .context = &reply};
+    ck_assert(wf_worker_submit(intake->worker, &act));
+    for (unsigned i = 0; i < 1000 && !reply; i++)
+        toy_world_turn(&world, 1);
+    return reply;
+}
+
+START_TEST(a_text_that_cannot_be_sealed_stays_with_its_sender)
+{
+    domain.seal_text = seal_text;
+    is_key_damaged = true;
+    forget_log();
+    ck_assert_int_eq(pay_with_a_reference(), WF_REPLY_BUSY);
+    ck_assert_uint_eq(intake->worker->dead_count + intake->worker->parked_count, 0);
+    ck_assert_int_ne(intake->worker->conditions[WF_CONDITION_RECORD_LOST].since, 0);
+    assert_logged("PARKED aggregate=application/MA-1 cause=the key does not open;*");
+    is_key_damaged = false;
+    ck_assert_int_eq(pay_with_a_reference(), WF_REPLY_OK);
+}
+END_TEST
+
 /* ---- frames of other programs ---- */
 
 static void send_frame(enum wf_frame_kind kind, const ProtobufCMessage *message)

@@ -10,19 +10,6 @@
 
 #include <stdlib.h>
 
-/* Raises record-lost for an aggregate whose runtime fields are unreadable. Nothing can be committed
- * to it, not even a dead letter. The condition does not name it, since it may be an exam's paper or
- * reader. */
-static void report_lost(struct wf_worker *worker, struct wf_entity *entity, const char *cause)
-{
-    wf_entity_forget(entity);
-    wf_log(WF_LOG_PARKED, "aggregate=%s/%s cause=%s; it has no dead letter: see endorsectl status",
-           entity->kind, entity->id, cause);
-    wf_worker_condition(worker, WF_CONDITION_RECORD_LOST,
-                        wf_pool_format(&worker->pool, "see PARKED in the log of %s",
-                                       wf_service_name(worker->domain->service)));
-}
-
 static int load(struct wf_worker *worker, struct wf_entity **entities, size_t count,
                 struct wf_error *error)
 {
@@ -32,8 +19,10 @@ static int load(struct wf_worker *worker, struct wf_entity **entities, size_t co
     int result = wf_store_load(worker->store, loads, count, error);
     for (size_t i = 0; i < count; i++) {
         struct wf_error broken = {0};
-        if (!result && wf_entity_fill(entities[i], &loads[i].fields, &broken))
-            report_lost(worker, entities[i], broken.text);
+        if (!result && wf_entity_fill(entities[i], &loads[i].fields, &broken)) {
+            wf_entity_forget(entities[i]);
+            wf_step_report_lost(worker, entities[i], broken.text);
+        }
         wf_fields_fini(&loads[i].fields);
         wf_count(&worker->metrics, WF_METRIC_LOADS);
     }

@@ -88,6 +88,10 @@ bool wf_step_return_to_sender(struct wf_worker *worker, struct wf_work *work, co
                               const struct wf_error *error);
 /* Gives an unreadable record a deadline, which becomes a dead letter: so operators see it and can repair it. */
 void wf_step_expose_damage(struct wf_worker *worker, const struct wf_entity *entity);
+/* Raises record-lost for damage that no dead letter can show: unreadable runtime fields, or a key that does not open.
+ * The condition does not name the aggregate, since it may be an exam's paper or reader. */
+void wf_step_report_lost(struct wf_worker *worker, const struct wf_entity *entity,
+                         const char *cause);
 /* Reads the entity's fields into worker->before. */
 int wf_step_read(struct wf_worker *worker, const struct wf_machine *machine,
                  const struct wf_entity *entity, struct wf_error *error) WF_MUST_CHECK;

@@ -9,6 +9,7 @@
 #include "wf_config.h"
 #include "wf_format_text.h"
 #include "wf_loading.h"
+#include "wf_sealed_fields.h"
 
 #include "endorse/v1/door.pb-c.h"
 
@@ -40,6 +41,16 @@ void wf_step_expose_damage(struct wf_worker *worker, const struct wf_entity *ent
 {
     if (!entity->is_parked)
         wf_timers_set(&worker->timers, entity->kind, entity->id, worker->business);
+}
+
+void wf_step_report_lost(struct wf_worker *worker, const struct wf_entity *entity,
+                         const char *cause)
+{
+    wf_log(WF_LOG_PARKED, "aggregate=%s/%s cause=%s; it has no dead letter: see endorsectl status",
+           entity->kind, entity->id, cause);
+    wf_worker_condition(worker, WF_CONDITION_RECORD_LOST,
+                        wf_pool_format(&worker->pool, "see PARKED in the log of %s",
+                                       wf_service_name(worker->domain->service)));
 }
 
 /* ---- verdicts ---- */
@@ -393,16 +404,24 @@ static void upgrade(struct wf_worker *worker, struct wf_work *work)
                                 .member = wf_bytes_of(member)});
 }
 
-/* Whether a message must stay with its sender until a damaged aggregate is repaired. Sealing may
- * need the aggregate's state, and a message that was parked without its payload would be lost. */
+/* Whether a message that could not be sealed must stay with its sender until its aggregate or its key is repaired.
+ * If it were parked, it would either lose its payload or put a personal text into the store unsealed. */
 static bool waits_for_repair(struct wf_worker *worker, struct wf_work *work,
                              const struct wf_error *error)
 {
     struct wf_error damage = {0};
-    if (error->code != WF_BROKEN || work->is_from_parked || !work->handler ||
-        !work->handler->seal || wf_step_read(worker, work->machine, work->entity, &damage) == 0)
+    if (error->code != WF_BROKEN || work->is_from_parked || !work->handler)
         return false;
-    wf_step_expose_damage(worker, work->entity);
+    bool has_sealed_fields =
+        wf_has_sealed_fields(wf_message_row(work->handler->message)->descriptor);
+    if (!work->handler->seal && !has_sealed_fields)
+        return false;
+    if (wf_step_read(worker, work->machine, work->entity, &damage))
+        wf_step_expose_damage(worker, work->entity);
+    else if (has_sealed_fields)
+        wf_step_report_lost(worker, work->entity, error->text);
+    else
+        return false;
     wf_work_busy(worker, work, WF_FULL_MS);
     work->reason = WF_REASON_DAMAGED;
     work->text = TEXT_RESULT_DAMAGED;
