@@ -93,6 +93,23 @@ START_TEST(spec_3_2_papers_that_are_all_alike)
 }
 END_TEST
 
+START_TEST(spec_3_4_those_without_a_score_do_not_widen_an_interval)
+{
+    enum { SCORES = 60, EXAMS = 30, READERS = 3, ABSENT = 40 };
+    struct stats_observation observations[SCORES];
+    struct stats_severity alone[READERS], among_others[READERS + ABSENT];
+    for (uint32_t i = 0; i < SCORES; i++)
+        observations[i] = (struct stats_observation){i / 2, (i / 2 + i % 2) % READERS, i * 7 % 5};
+    stats_severity(observations, SCORES, EXAMS, READERS, alone);
+    stats_severity(observations, SCORES, EXAMS + ABSENT, READERS + ABSENT, among_others);
+    for (int i = 0; i < READERS; i++) {
+        ck_assert_double_lt(alone[i].min, alone[i].max);
+        ck_assert_double_eq_tol(among_others[i].min, alone[i].min, 1e-9);
+        ck_assert_double_eq_tol(among_others[i].max, alone[i].max, 1e-9);
+    }
+}
+END_TEST
+
 START_TEST(spec_3_4_severity_of_an_incomplete_table)
 {
     struct stats_observation observations[60];

@@ -47,11 +47,21 @@ static double improve(struct fit *fit)
     return change;
 }
 
+/* How many of these exams or readers have an observation.  A form is not read by every reader. */
+static uint32_t count_observed(const double *observations_of, uint32_t count)
+{
+    uint32_t observed = 0;
+    for (uint32_t i = 0; i < count; i++)
+        observed += observations_of[i] > 0;
+    return observed;
+}
+
 /* The residuals' spread, with the degrees of freedom that the fit has used taken off. */
 static double residual_deviation(const struct fit *fit)
 {
     double sum = 0;
-    double free_count = (double)fit->count - fit->exams - fit->readers + 1;
+    double free_count = (double)fit->count - count_observed(fit->exam_n, fit->exams) -
+                        count_observed(fit->reader_n, fit->readers) + 1;
     for (size_t i = 0; i < fit->count; i++) {
         const struct stats_observation *seen = &fit->observations[i];
         double rest = seen->score - fit->exam[seen->exam] - fit->reader[seen->reader];
