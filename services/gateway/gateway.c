@@ -16,6 +16,7 @@
 #include "wf_format_text.h"
 #include "wf_log.h"
 #include "wf_materials.h"
+#include "wf_reach.h"
 #include "wf_shared_settings.h"
 
 #include <glib.h>
@@ -67,10 +68,7 @@ const size_t gateway_route_count = sizeof gateway_routes / sizeof gateway_routes
 
 static bool is_loopback(const char *url)
 {
-    const char *host = strstr(url, "://");
-    host = host ? host + 3 : url;
-    return strncmp(host, "127.", 4) == 0 || strncmp(host, "localhost", 9) == 0 ||
-           strncmp(host, "[::1]", 5) == 0;
+    return wf_reach_of_url(url) == WF_REACH_LOOPBACK;
 }
 
 static int read_settings(struct gateway *gateway, struct wf_error *error)

@@ -95,6 +95,8 @@ def main():
         check_link(system)
         assert "Sign in" not in ask(system, "/")[2], "the public is sent to a workspace on loopback"
         assert system.metric("endorse_registry_entries") == 0, "the tests' kit shows the token"
+    with System(settings='sandbox = "yes"\npublic_url = "https://localhost.endorse.example"\n') as system:
+        check_closed(system)
     with System(settings='sandbox = "no"\n') as system:
         check_closed(system)
         assert fetch(system.doors.ctl("ops", "link")["link"]).status == 401, "whoever keeps no cookie comes to /ops without one"
