@@ -55,7 +55,8 @@ class Words(unittest.TestCase):
         one, every = self.ctl("mails", "retry", "--sent", "0" * 32), self.ctl("mails", "retry", "--all")
         self.assertEqual((one.returncode, one.stderr), (every.returncode, every.stderr))
 
-    def test_publish_gives_up_on_a_busy_subject_alone(self):
+    def open_door(self):
+        """A socket that the portal P takes for the door, and the door's messages."""
         door, _, _, zmq = ZmqPortal.load()
         server = self.enterContext(zmq.Context.instance().socket(zmq.ROUTER))
         public, server.curve_secretkey = zmq.curve_keypair()
@@ -64,6 +65,23 @@ class Words(unittest.TestCase):
         (self.state / "installation.json").write_text(json.dumps({"door": f"ipc://{self.state}/door", "door_public": public.decode()}))
         (self.state / "secrets").mkdir()
         (self.state / "secrets/portal-P.key").write_bytes(b"secret " + zmq.curve_keypair()[1])
+        return server, door
+
+    def test_outcomes_lists_a_page_once_although_it_came_twice(self):
+        server, door = self.open_door()
+        with subprocess.Popen([CTL, "--state", self.state, "outcomes", "--portal", "P", "--json"], stdout=subprocess.PIPE) as child:
+            while child.poll() is None:
+                if not server.poll(20):
+                    continue
+                peer, frame = server.recv_multipart()
+                request = door.DoorRequest.FromString(frame)
+                page = {"last": 5, "outcomes": [{"sequence": n} for n in range(request.outcomes.after + 1, 6)[:2]]}
+                for _ in range(2):  # as after a slow reply, for which the request was sent again
+                    server.send_multipart([peer, door.DoorReply(request=request.request, outcomes=page).SerializeToString()])
+            self.assertEqual([row["sequence"] for row in json.load(child.stdout)], [1, 2, 3, 4, 5])
+
+    def test_publish_gives_up_on_a_busy_subject_alone(self):
+        server, door = self.open_door()
         (self.state / "events").write_text("\n".join(json.dumps(
             {"specversion": "1.0", "id": key, "source": "urn:portal:P", "subject": f"application/{key[0]}",
              "type": "org.endorse.application.submitted.v1", "data": {"submittedOn": "2025-12-31"}})

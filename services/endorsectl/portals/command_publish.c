@@ -356,10 +356,14 @@ int ctl_publish(struct ctl *ctl, struct wf_error *error)
     return code;
 }
 
-static void add_outcomes(json_t *rows, const Endorse__V1__OutcomesPage *page)
+/* Adds the outcomes that follow `*after`, and advances it.  A page comes twice if its request was sent again. */
+static void add_outcomes(json_t *rows, const Endorse__V1__OutcomesPage *page, uint64_t *after)
 {
     for (size_t i = 0; i < page->n_outcomes; i++) {
         const Endorse__V1__Outcome *outcome = page->outcomes[i];
+        if (outcome->sequence <= *after)
+            continue;
+        *after = outcome->sequence;
         json_t *data = json_loads(outcome->data_json, 0, NULL);
         wf_append(rows, json_pack("{s:I,s:s,s:s,s:s,s:I,s:s,s:o}", "sequence",
                                   (json_int_t)outcome->sequence, "time",
@@ -394,11 +398,8 @@ int ctl_outcomes(struct ctl *ctl, struct wf_error *error)
             failed ? NULL : zmq_portal_receive(portal, 1000, &arena, error);
         if (reply && reply->body_case == ENDORSE__V1__DOOR_REPLY__BODY_OUTCOMES) {
             const Endorse__V1__OutcomesPage *page = reply->outcomes;
-            add_outcomes(rows, page);
-            more =
-                page->n_outcomes > 0 && page->outcomes[page->n_outcomes - 1]->sequence < page->last;
-            body.after =
-                page->n_outcomes ? page->outcomes[page->n_outcomes - 1]->sequence : body.after;
+            add_outcomes(rows, page, &body.after);
+            more = page->n_outcomes > 0 && body.after < page->last;
         } else if (error->code == WF_DENIED || ++tries == 5) {
             failed = 1;
         }
