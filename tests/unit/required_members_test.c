@@ -1,6 +1,9 @@
-/* links: wf_base wf_mirror */
-/* A required member that is absent is noted, and only a view of the table is known. */
+/* links: wf_base wf_mirror wf_page wf_toy wf_kit */
+/* A required member that is absent is noted and fails its page, and only a view of the table is known. */
 #include "check_main.h"
+#include "heard_log.h"
+#include "page_site.h"
+#include "toy_world.h"
 #include "wf_views.h"
 
 START_TEST(an_absent_member_is_noted_and_a_zero_is_not)
@@ -20,6 +23,43 @@ START_TEST(an_absent_member_is_noted_and_a_zero_is_not)
     wf_forget_missing();
     (void)wf_required_flag(fee, "owed");
     ck_assert_str_eq(wf_missing_member(), "owed");
+}
+END_TEST
+
+static const char *member_to_read;
+
+static void read_then_act(struct page *page)
+{
+    static const Endorse__V1__StaffQuestion payload = ENDORSE__V1__STAFF_QUESTION__INIT;
+    json_auto_t *fee = json_pack("{s:i}", "owed", 100);
+    (void)wf_required_number(fee, member_to_read);
+    (void)page_act(page, &(struct page_call){.message = WF_MESSAGE_FEE_PAID,
+                                             .to = "intake/application/MA-1",
+                                             .payload = &payload.base,
+                                             .delay = WF_MINUTE});
+}
+
+START_TEST(a_page_that_lacks_a_member_fails_and_does_not_act)
+{
+    static const struct page_style style = {.size = sizeof(struct page_base)};
+    static struct toy_world world;
+    toy_world_open(&world, 1);
+    struct page_site site = {.style = &style,
+                             .worker = toy_world_add(&world, &toy_intake, NULL, 0)->worker};
+    forget_log();
+
+    member_to_read = "due";
+    page_run(page_create(&site, read_then_act));
+    ck_assert_msg(site.pages.length == 0, "the page waits for an act");
+    assert_logged("PAGE-BROKEN missing=due;");
+
+    member_to_read = "owed";
+    struct page *page = page_create(&site, read_then_act);
+    page_run(page);
+    ck_assert(site.pages.length == 1 && page_is_waiting(page));
+    assert_logged("");
+    page_free(page);
+    toy_world_close(&world);
 }
 END_TEST
 
