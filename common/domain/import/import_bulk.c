@@ -1,6 +1,6 @@
 /* Turns the ready rows of a list into a bulk act: many acts that intake stores as one and then carries out by itself.
  * Each part of a row (name, email address, contact details, listing, membership, and the "fact" that the list is about)
- * becomes a step.  Where import_undo.c will need them, the steps that take it back are stored with it.
+ * becomes a step.  Where an Undo will need them, the steps that take it back are stored with it.
  *
  * Afterward, import_take_results() walks the rows in the same order, and gives each the result of its steps. */
 #include "import_bulk.h"
@@ -41,7 +41,7 @@ static void add_restoring(struct wf_bulk *bulk, const struct import_terms *terms
 }
 
 /* If the row corrects an earlier list's endorsement, stores that one for the Undo. Renewal knows
- * which endorsements an import brought (import_undo.c), but not what they replaced. */
+ * which endorsements an import brought (undo/undo_facts.c), but not what they replaced. */
 static void add_replaced(struct wf_bulk *bulk, const struct import_row *row,
                          const struct import_terms *terms)
 {

@@ -34,7 +34,7 @@ struct wf_bulk *import_bulk_of(const struct import_list *list, const struct impo
 void import_take_results(struct import_list *list, const struct import_terms *terms,
                          const json_t *items, const char *way_back);
 
-/* ---- import_undo.c ---- */
+/* ---- undo/ ---- */
 /* Groups the association's "list" of bulk acts by import, in a new object.  A run is one bulk act
  * that imports rows.  For each import it has:
  *   kind, at, rows   of its runs since the last Undo; the latest began `lastAt`

@@ -261,7 +261,7 @@ static void append_move_time(const struct standing_case *at, json_t *moves)
  *   "moves"     the time that append_move_time() finds, if any
  *   "returns"   the times of their returns
  *   neither     their letters
- * ask_log() in import_undo.c sets these flags. */
+ * ask_log() in undo_facts.c sets these flags. */
 json_t *standing_view_letters(void *context, const json_t *asked, struct wf_error *error)
 {
     const struct roster *roster = context;
