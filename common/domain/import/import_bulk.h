@@ -37,7 +37,8 @@ void import_take_results(struct import_list *list, const struct import_terms *te
 /* ---- undo/ ---- */
 /* Groups the association's "list" of bulk acts by import, in a new object.  A run is one bulk act
  * that imports rows.  For each import it has:
- *   kind, at, rows   of its runs since the last Undo; the latest began `lastAt`
+ *   kind, at, rows   of its runs since the last Undo, or of those before it if none has followed
+ *   lastAt           when its latest run began
  *   runs             the IDs of those that began from `since` on and have not been undone
  *   unanswered       how many rows its last run left with a question; 0 after an Undo
  *   undos            [{id, at}]
@@ -76,11 +77,11 @@ struct import_undo {
     json_t *asked;        /* a set of IDs: a later list has an open question about what they lose */
     json_t *losing;       /* a set of IDs: they lose at least one thing */
     json_t *lapsing;      /* a set of IDs: they lapse again when their payment is removed */
-    json_t *spared;       /* a set of IDs: they keep everything, since their records were joined */
+    json_t *joined_since; /* a set of IDs: they keep everything, since their records were joined */
     json_t *joined;       /* for import_whom() */
     json_t *applications; /* a set: which IDs in these members are of applications */
     json_t *applicants;   /* by application: the person's ID */
-    json_t *returned;     /* IDs of people reinstated since, who keep their hours or membership */
+    json_t *reinstated;   /* a set of IDs: they keep their hours or membership */
     json_t *moved; /* a set of IDs: they keep their entries, since a transfer used a renewal */
     /* The entries that stay, as [{id, on, amount, isHours}]. Hours stay if an exception rests on
      * them. A payment stays if it `isRefunded`, `isApprovedWith`, or `isReturnedWith` (it paid for
@@ -89,7 +90,8 @@ struct import_undo {
     size_t left_out;  /* how many things it stores for a repeated Undo; sent as `unanswered` */
     bool ends_import; /* the bulk act must be sent even if it has no items */
 };
-/* The ID of the record that `id` was joined into, or else `id`. The members above use these IDs. */
+/* The ID of the record that `id` was joined into, or else `id`. The members above use these IDs, except
+ * `reinstated` and `moved`, which have the imported ones. */
 const char *import_whom(const struct import_undo *undo, const char *id);
 /* Whether a stored step, which may be NULL, withdraws the fee of an application. */
 bool import_is_for_application(const json_t *step);

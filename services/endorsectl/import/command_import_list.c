@@ -299,8 +299,8 @@ static void print_exceptions(const struct import_run *run, const struct import_u
 {
     const char *import = NULL;
     json_t *people = NULL;
-    print_each_person(run, undo->spared, TEXT_JOINED_SINCE);
-    print_each_person(run, undo->returned, TEXT_RETURNED_SINCE);
+    print_each_person(run, undo->joined_since, TEXT_JOINED_SINCE);
+    print_each_person(run, undo->reinstated, TEXT_RETURNED_SINCE);
     print_each_person(run, undo->moved, TEXT_MOVED_SINCE);
     print_each_person(run, undo->asked, TEXT_LATER_ASKED);
     print_each_person(run, undo->lapsing, TEXT_LAPSED_AGAIN);

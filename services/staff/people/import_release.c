@@ -323,8 +323,8 @@ static json_t *named_in(struct page *page, const struct act_state *act, json_t *
 /* The set of IDs for which the plan leaves at least part of the import in place. */
 static json_t *staying(struct page *page, const struct act_state *act)
 {
-    json_t *all = page_keep(page, json_copy(act->plan.spared)), *kept = act->plan.kept;
-    (void)json_object_update(all, act->plan.returned);
+    json_t *all = page_keep(page, json_copy(act->plan.joined_since)), *kept = act->plan.kept;
+    (void)json_object_update(all, act->plan.reinstated);
     (void)json_object_update(all, act->plan.moved);
     FOR_EACH_IN (item, act->plan.built_on)
         wf_put_flag(all, wf_text_in(item, "id"), true);
@@ -425,14 +425,14 @@ static void show_check(struct page *page, const struct act_state *act)
     wf_put(model, "kept", kept_of(page, act));
     wf_put(model, "asked", named_in(page, act, act->plan.asked));
     wf_put(model, "lapsing", named_in(page, act, act->plan.lapsing));
-    wf_put(model, "spared", named_in(page, act, act->plan.spared));
-    wf_put(model, "returned", named_in(page, act, act->plan.returned));
+    wf_put(model, "spared", named_in(page, act, act->plan.joined_since));
+    wf_put(model, "returned", named_in(page, act, act->plan.reinstated));
     wf_put(model, "moved", named_in(page, act, act->plan.moved));
     wf_put(model, "built_on", built_on_of(page, act));
     wf_put_flag(model, "has_kept", json_object_size(stays) > 0);
     wf_put_flag(model, "has_items", json_array_size(act->plan.items) > 0);
     wf_put_flag(model, "tells_letters",
-                wf_flag_in(model, "has_items") || json_object_size(act->plan.returned) > 0 ||
+                wf_flag_in(model, "has_items") || json_object_size(act->plan.reinstated) > 0 ||
                     json_object_size(act->plan.moved) > 0);
     wf_put_flag(model, "is_again", wf_flag_in(act->history, "isUndone"));
     wf_put_flag(model, "can_send", json_array_size(act->plan.items) > 0 || act->plan.ends_import);

@@ -9,6 +9,7 @@
 
 static void add_undo(json_t *history, const json_t *bulk)
 {
+    /* An Undo counts what it has left out as "unanswered". */
     bool has_left_something = wf_number_in(bulk, "refused") || wf_number_in(bulk, "unanswered");
     wf_put_flag(history, "isUndone", true);
     wf_put_number(history, "unanswered", 0);

@@ -1,7 +1,7 @@
 /* Finds the imported payments and hours that an Undo cannot remove, because something was built on them since.
  *
  * Each entry that a step would remove becomes a question to its owners.  If the entry will stay, the same JSON object
- * gets a flag that says why, and is later shown to the coordinator as a row of import_undo.built_on. */
+ * is later shown to the coordinator as a row of import_undo.built_on, which describes the flags that it gets here. */
 #include "undo_facts.h"
 
 #include "import_entries_on_record.h"
@@ -50,7 +50,11 @@ static void add_questions(json_t *questions, const struct import_undo *undo,
     }
 }
 
-/* What the owners know of one entry. */
+/* What the owners know of one entry.  These members of their answers are read:
+ *   alike         the payments of that day, and the one with the entry's ID
+ *   firstAmount   what a payment with that ID came to before it was withdrawn, if it was
+ *   editedFrom    intake: the first day of hours that were edited since
+ *   inFull        renewal: the IDs of the hours that an exception rests on */
 struct answer {
     const json_t *of_intake, *of_renewal;
     const json_t *payer; /* the payer's row at renewal, with their endorsements; NULL for hours */
@@ -88,7 +92,6 @@ static void judge_entry(const struct undo_facts *facts, json_t *entry, const str
     const char *entry_id = wf_text_in(entry, "entry");
     g_autofree char *key = undo_entry_key(wf_text_in(entry, "id"), entry_id);
     json_auto_t *payments_of_that_day = import_both_alike(answer->of_intake, answer->of_renewal);
-    /* "inFull" has the hours that an exception counts. */
     bool stays = wf_flag_in(json_object_get(answer->of_renewal, "inFull"), entry_id);
     FOR_EACH_IN (payment, payments_of_that_day) {
         if (strcmp(wf_text_in(payment, "id"), entry_id) != 0)
@@ -125,6 +128,7 @@ bool undo_find_entries_in_use(const struct undo_facts *facts)
             (void)json_array_append(payer_ids, json_object_get(entry, "person"));
     }
     json_auto_t *payers = import_ask_by_id(&source, WF_MESSAGE_RENEWALS_READ, payer_ids);
+    /* The question about payments also answers for hours, by the ID of their entry. */
     json_auto_t *from_intake = NULL, *from_renewal = NULL;
     if (!payers ||
         !import_ask_entries(&source, IMPORT_PAYMENTS, entries, &from_intake, &from_renewal))

@@ -107,7 +107,7 @@ static bool add_left_out(struct undo_facts *facts, const char *last_undo)
             continue;
         add_row_again(facts, row, wf_number_in(row, "since"));
         if (strcmp(why_left_out(row), IMPORT_RETURNED_SINCE) == 0)
-            wf_put_flag(facts->undo->returned, wf_text_in(row, "id"), true);
+            wf_put_flag(facts->undo->reinstated, wf_text_in(row, "id"), true);
     }
     return rows != NULL;
 }
@@ -244,7 +244,8 @@ static bool find_reinstated(const struct undo_facts *facts)
     json_auto_t *returns = ask_log(facts, people, "returns");
     for (size_t i = 0; i < json_array_size(returns); i++) {
         if (json_array_size(json_array_get(returns, i)) > 0)
-            wf_put_flag(facts->undo->returned, json_string_value(json_array_get(people, i)), true);
+            wf_put_flag(facts->undo->reinstated, json_string_value(json_array_get(people, i)),
+                        true);
     }
     return returns != NULL;
 }
@@ -271,7 +272,7 @@ bool undo_facts_add_renewals_letters(const struct undo_facts *facts)
                                 wf_flag_in(item, "isApplication")
                                     ? json_object_get(undo->applicants, wf_text_in(item, "id"))
                                     : json_object_get(item, "id"));
-    json_object_foreach(undo->returned, id, flag) wf_append(people, json_string(id));
+    json_object_foreach(undo->reinstated, id, flag) wf_append(people, json_string(id));
     json_object_foreach(undo->moved, id, flag) wf_append(people, json_string(id));
     FOR_EACH_IN (entry, undo->built_on) {
         if (!ANY_IN(person, people, json_equal(person, json_object_get(entry, "person"))))

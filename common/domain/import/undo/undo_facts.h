@@ -1,7 +1,17 @@
 /* undo_facts.h - all that the Undo of an import must know before it decides anything.
  *
  * An Undo "hands on" what a later list has too: it leaves the thing in place, and stores its steps for that list's
- * own Undo.  So the facts include what earlier Undos have handed on to this import. */
+ * own Undo.  So the facts include what earlier Undos have handed on to this import.
+ *
+ * Say that list A brings Ann's endorsement, and list B corrects its date.  B's row stores the word "A", and the step
+ * that restores A's endorsement.  The Undo of A finds that word, sends nothing for Ann, and stores A's withdrawal.  The
+ * Undo of B then withdraws its own endorsement, restores A's, and sends the withdrawal that it has inherited.
+ *
+ * An Undo stores three kinds of BulkShared row, and its result page lists them all:
+ *                what         since   undo
+ *   handed on    empty        set     the steps; the first is what a later list has too
+ *   left out     the reason   set     the steps, for a repeated Undo
+ *   replaced     empty        0       none: a later list has overwritten the value, so the row is only listed */
 #ifndef UNDO_FACTS_H
 #define UNDO_FACTS_H
 
@@ -14,7 +24,7 @@ struct undo_facts {
     const char *association, *import;
     json_t *histories; /* of all the association's imports, from import_histories() */
     wf_time since;     /* when this import began */
-    /* The result.  Gathering already fills its `joined`, `applicants`, `returned`, and `letters`. */
+    /* The result.  Gathering already fills its `joined`, `applicants`, `reinstated`, and `letters`. */
     struct import_undo *undo;
 
     struct undo_step_pool pool;

@@ -1,7 +1,7 @@
 /* Plans the Undo of an import, as a bulk act for the caller to send.  It decides from the facts of undo_facts.h.
  *
- * plan_record() takes one person or application.  Each of its steps is
- *   sent;
+ * plan_record() takes one person or application.  What the import brought to it is
+ *   removed, by sending its step;
  *   left out, because something has been built on it since, and stored for a repeated Undo; or
  *   handed on to a later import that has the same thing.  That import is its "heir", whose own Undo removes it. */
 #include "undo_facts.h"
@@ -98,7 +98,8 @@ static void store_step(const struct plan *plan, const struct undo_step *step)
     wf_bulk_add_shared_undo(plan->facts.undo->bulk, &stored);
 }
 
-/* Stores a row for the heir.  Its first step says what is handed on, and the caller may add more. */
+/* Stores a row whose first step says what is handed on; the caller may add more.  The row does not name the heir: the
+ * Undo of any later list that has the same thing takes it up. */
 static void hand_on(const struct plan *plan, const struct undo_record *record, const char *heir,
                     const struct undo_step *first)
 {
@@ -161,7 +162,7 @@ static bool note_replaced(const struct plan *plan, const struct undo_record *rec
             !undo_overlap_has(&facts->overlap, import, id, UNDO_ROW_IMPORTED, word))
             continue;
         import_undo_add_to_group(facts->undo->kept, import, id);
-        wf_bulk_add_shared(facts->undo->bulk, id, 0, "", 0);
+        wf_bulk_add_shared(facts->undo->bulk, id, 0, "", 0); /* for the result page */
         is_replaced = true;
     }
     return is_replaced;
@@ -174,12 +175,12 @@ static bool note_replaced(const struct plan *plan, const struct undo_record *rec
 static const char *note_spared(const struct plan *plan, const struct undo_record *record)
 {
     const struct undo_facts *facts = &plan->facts;
-    if (json_object_get(facts->undo->returned, record->id))
+    if (json_object_get(facts->undo->reinstated, record->id))
         return IMPORT_RETURNED_SINCE;
     if (record->is_application)
         return NULL;
     if (wf_number_in(facts->joined_at, whose(plan, record)) > record->since) {
-        wf_put_flag(facts->undo->spared, whose(plan, record), true);
+        wf_put_flag(facts->undo->joined_since, whose(plan, record), true);
         return IMPORT_SPARED;
     }
     if (wf_number_in(facts->moved_at, record->id) > record->since) {
@@ -193,17 +194,19 @@ static const char *note_spared(const struct plan *plan, const struct undo_record
 
 /* Sends the step as an item of its own, and returns whether its entry will stay.
  *
- * The step is left out if its entry was edited, or an exception rests on its hours, which the person's record does not
- * know.  For a payment that stays for another reason it is still sent: its owner's refusal lets the Undo be repeated. */
+ * The owner would remove an entry that was edited, or hours that an exception rests on, so those steps are left out.
+ * For a payment that stays for another reason the step is sent: its owner refuses it, and the Undo can be repeated. */
 static bool plan_single_step(struct plan *plan, const struct undo_record *record,
                              const struct undo_step *step)
 {
     struct import_undo *undo = plan->facts.undo;
     g_autofree char *key = undo_entry_key(whose(plan, record), step->what);
     json_t *in_use = json_object_get(plan->facts.entries_in_use, key);
+    bool is_edited = wf_flag_in(in_use, "isEdited");
+    bool is_excepted = !is_edited && wf_flag_in(in_use, "isHours");
     if (in_use)
         (void)json_array_append(undo->built_on, in_use);
-    if (!wf_flag_in(in_use, "isEdited") && !wf_flag_in(in_use, "isHours")) {
+    if (!is_edited && !is_excepted) {
         begin_item(plan, record, undo_step_is_for_application(step));
         send_step(plan, step, WF_BULK_WHEN(ALWAYS));
         return in_use != NULL;
@@ -212,8 +215,7 @@ static bool plan_single_step(struct plan *plan, const struct undo_record *record
     g_ptr_array_add(alone, (void *)step);
     if (undo_step_is_for_application(step))
         wf_put_flag(undo->applications, whose(plan, record), true);
-    leave_out(plan, record, wf_flag_in(in_use, "isEdited") ? IMPORT_EDITED : IMPORT_EXCEPTED,
-              alone);
+    leave_out(plan, record, is_edited ? IMPORT_EDITED : IMPORT_EXCEPTED, alone);
     return true;
 }
 
@@ -227,8 +229,9 @@ static bool restores_endorsement(const struct undo_step *step)
 
 /* A restored endorsement is unreleased.  It is released again only if both lists had been released, so that an Undo
  * never starts anyone's emails. */
-static void release_again(struct plan *plan, const char *earlier_import)
+static void release_again(struct plan *plan, const struct undo_step *restoration)
 {
+    const char *earlier_import = restoration->what;
     struct undo_facts *facts = &plan->facts;
     const json_t *earlier = json_object_get(facts->histories, earlier_import);
     if (wf_flag_in(earlier, "isReleased") && !wf_flag_in(earlier, "isUndone") &&
@@ -237,8 +240,11 @@ static void release_again(struct plan *plan, const char *earlier_import)
                   WF_BULK_WHEN(AFTER_FIRST));
 }
 
-/* Sends all steps as one item.  The endorsement is withdrawn first.  If that is refused, the other steps are skipped,
- * so everything that came with it stays.  A person whom the import added is removed last. */
+/* Sends all steps as one item, in this order: withdraw the endorsement, restore the one that it had corrected, take
+ * back the rest, release the restored one, and remove a person whom the import added.
+ *
+ * AFTER_FIRST skips a step if the withdrawal was refused, so everything that came with the endorsement stays.
+ * AFTER_SUCCESS skips it if the step just before was refused. */
 static void send_together(struct plan *plan, const struct undo_record *record,
                           const struct sorted_steps *steps)
 {
@@ -246,28 +252,32 @@ static void send_together(struct plan *plan, const struct undo_record *record,
         steps->withdrawal ? WF_BULK_WHEN(AFTER_FIRST) : WF_BULK_WHEN(ALWAYS);
     const GPtrArray *others = steps->others;
     begin_item(plan, record, false);
-    if (steps->withdrawal)
+    g_autoptr(GPtrArray) restorations = g_ptr_array_new();
+    if (steps->withdrawal) {
         send_step(plan, steps->withdrawal, WF_BULK_WHEN(ALWAYS));
-    for (guint i = 0; steps->withdrawal && i < others->len; i++) {
-        if (restores_endorsement(others->pdata[i]))
-            send_step(plan, others->pdata[i], WF_BULK_WHEN(AFTER_SUCCESS));
+        for (guint i = 0; i < others->len; i++) {
+            if (restores_endorsement(others->pdata[i]))
+                g_ptr_array_add(restorations, others->pdata[i]);
+        }
     }
+    for (guint i = 0; i < restorations->len; i++)
+        send_step(plan, restorations->pdata[i], WF_BULK_WHEN(AFTER_SUCCESS));
     for (guint i = 0; i < others->len; i++) {
         if (!restores_endorsement(others->pdata[i]))
             send_step(plan, others->pdata[i], when);
     }
-    for (guint i = 0; steps->withdrawal && i < others->len; i++) {
-        const struct undo_step *step = others->pdata[i];
-        if (restores_endorsement(step))
-            release_again(plan, step->what);
-    }
+    for (guint i = 0; i < restorations->len; i++)
+        release_again(plan, restorations->pdata[i]);
     if (steps->removal)
         send_step(plan, steps->removal, when);
 }
 
 /* ---- one record ---- */
 
-/* Hands on each step that a later import has too, and sends the rest. */
+/* Hands on each step that a later import has too, and sends the rest.
+ *
+ * The person's removal is both sent and handed on.  Intake keeps a record that is still in use, so the person goes with
+ * the Undo that takes the last thing from them. */
 static void plan_steps(struct plan *plan, const struct undo_record *record,
                        struct sorted_steps *steps)
 {
@@ -282,7 +292,9 @@ static void plan_steps(struct plan *plan, const struct undo_record *record,
             continue;
         }
         bool is_replaced = note_replaced(plan, record, step);
-        bool stays = !go_together && plan_single_step(plan, record, step);
+        bool stays = false;
+        if (!go_together)
+            stays = plan_single_step(plan, record, step);
         if (!is_replaced && !stays)
             note_loss(plan, record, step);
     }
@@ -292,7 +304,8 @@ static void plan_steps(struct plan *plan, const struct undo_record *record,
         send_together(plan, record, steps);
 }
 
-/* `withdrawal` and `removal` may be NULL, and replace any such step among the record's own. */
+/* The caller chooses the `withdrawal`, or none, so one among the record's own steps is not used.  Without a `removal`,
+ * the record's own is used. */
 static void plan_record(struct plan *plan, const struct undo_record *record,
                         const struct undo_step *withdrawal, const struct undo_step *removal)
 {

@@ -9,11 +9,11 @@ struct import_undo import_undo_new(void)
                                 .asked = json_object(),
                                 .losing = json_object(),
                                 .lapsing = json_object(),
-                                .spared = json_object(),
+                                .joined_since = json_object(),
                                 .joined = json_object(),
                                 .applications = json_object(),
                                 .applicants = json_object(),
-                                .returned = json_object(),
+                                .reinstated = json_object(),
                                 .moved = json_object(),
                                 .built_on = json_array()};
 }
@@ -27,11 +27,11 @@ void import_undo_free(struct import_undo *undo)
     json_decref(undo->asked);
     json_decref(undo->losing);
     json_decref(undo->lapsing);
-    json_decref(undo->spared);
+    json_decref(undo->joined_since);
     json_decref(undo->joined);
     json_decref(undo->applications);
     json_decref(undo->applicants);
-    json_decref(undo->returned);
+    json_decref(undo->reinstated);
     json_decref(undo->moved);
     json_decref(undo->built_on);
     *undo = (struct import_undo){0};

@@ -6,6 +6,8 @@
 
 #include <string.h>
 
+#define PART(name) ENDORSE__V1__IMPORTED_PART__IMPORTED_##name
+
 /* Intake gives a stored step as an array of three texts.  The payload is in base64. */
 enum { STORED_TYPE, STORED_PAYLOAD, STORED_TOLERATES };
 
@@ -16,8 +18,11 @@ static const char *stored_text(const json_t *stored, size_t index)
 
 static const char *what_is_taken_back(enum wf_message message, const ProtobufCMessage *act)
 {
-    static const char *const parts[] = {"", IMPORT_SHARES_MEMBERSHIP, IMPORT_SHARES_PHONE,
-                                        IMPORT_SHARES_POSTAL, IMPORT_SHARES_EMAIL};
+    static const char *const parts[] = {[PART(PART_UNSPECIFIED)] = "",
+                                        [PART(MEMBERSHIP)] = IMPORT_SHARES_MEMBERSHIP,
+                                        [PART(PHONE)] = IMPORT_SHARES_PHONE,
+                                        [PART(POSTAL)] = IMPORT_SHARES_POSTAL,
+                                        [PART(EMAIL)] = IMPORT_SHARES_EMAIL};
     if (act->descriptor == &endorse__v1__fee_withdrawn__descriptor)
         return ((const Endorse__V1__FeeWithdrawn *)act)->payment_id;
     if (message == WF_MESSAGE_ACTIVITY_WITHDRAWN)
@@ -46,9 +51,8 @@ static struct undo_step *new_step(enum wf_message message, const char *base64,
     if (!act)
         return step;
     (void)g_strlcpy(step->what, what_is_taken_back(message, act), sizeof step->what);
-    step->removes_person =
-        message == WF_MESSAGE_IMPORT_UNDONE &&
-        ((Endorse__V1__ImportUndone *)act)->part == ENDORSE__V1__IMPORTED_PART__IMPORTED_RECORD;
+    step->removes_person = message == WF_MESSAGE_IMPORT_UNDONE &&
+                           ((Endorse__V1__ImportUndone *)act)->part == PART(RECORD);
     protobuf_c_message_free_unpacked(act, NULL);
     return step;
 }
