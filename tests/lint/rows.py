@@ -112,6 +112,16 @@ def event_fields():
             yield f"fields.def: nothing reads {event}.{field}"
 
 
+def details_for_portals():
+    """A portal reads every detail back, whatever the audiences of its row."""
+    requests = pathlib.Path("proto/docs/requests.yaml").read_text()
+    described = re.search(r"(?m)^  DetailedEntry: \|\n((?:    .*\n)+)", requests)
+    names = re.findall(r"(?m)^ +(\w+)", described[1] if described else "")
+    for name, _ in rows(".*/application_details.def", "APPLICATION_DETAIL"):
+        if name not in names:
+            yield f"proto/docs/requests.yaml: DetailedEntry lacks the detail {name}, which portals get"
+
+
 def stored_fields():
     users = code(r"services/intake/(application|read)/.*((?<!_events)\.c|_members\.def)")
     for content, _, _, _, field, *_ in rows(APPLICATION + "_fields.def", "FIELD(?:_TEXT|_SENT)?"):
@@ -331,6 +341,6 @@ def remedies():
 
 
 if __name__ == "__main__":
-    checks = (policy_keys, requirements, event_fields, stored_fields, stored_numbers, views, asked_views, facts, members_read,
-              people_read, values, metrics, messages, personal_texts, machines, commands, remedies)
+    checks = (policy_keys, requirements, event_fields, details_for_portals, stored_fields, stored_numbers, views, asked_views,
+              facts, members_read, people_read, values, metrics, messages, personal_texts, machines, commands, remedies)
     sys.exit("\n".join(finding for check in checks for finding in check()) or 0)
