@@ -115,7 +115,8 @@ def uncalled(files, defined, used):
                       for name in re.findall(r'#include "(\w+\.def)"', files[path])]
             # A table may name it without its prefix.
             in_table = any(f"_{function}".endswith(f"_{word}") for word in re.findall(r"\w+", "".join(beside)))
-            if len(re.findall(rf"\b{function}\b", files[path])) == 1 and not in_table:
+            # A page's template often has the name of its function.
+            if len(re.findall(rf"\b{function}\b(?!\.html)", files[path])) == 1 and not in_table:
                 yield f"{path}: no program calls {function}"
 
 
