@@ -20,7 +20,7 @@
     X(WF_AGAIN, "again", "tries later; nothing was done")                                          \
     X(WF_UNKNOWN, "unknown", "does the same again: it may have been done")                         \
     X(WF_LIMIT, "limit", "tries later, or with less")                                              \
-    X(WF_CONFIG, "config", "stops: only a person can mend it")                                     \
+    X(WF_CONFIG, "config", "stops: only a person can repair it")                                   \
     X(WF_BROKEN, "broken", "parks the aggregate: stored data or code is wrong")
 
 enum wf_error_code {
