@@ -149,9 +149,43 @@ def check_crashes(office):
     assert not system.redis("keys", "*:s:texts:application/bulk-*").strip(), "a finished bulk act keeps no secret"
 
 
+def check_slips_email_no_one(office):
+    """Whichever list completed a renewal, its Undo within 30 minutes cancels the confirmation and sends no correction."""
+    day = f"{office.year}-10-01"
+    lists = {"hours": [["Name", "Kind", "Hours", "Date"], ["Diversity training", "15", day]],
+             "payments": [["Name", "Amount", "Paid on", "Purpose"], ["25", day, "Renewal"]],
+             "memberships": [["Name", "Member through"], [f"{office.year + 2}-06-30"]]}
+    last_of = {"Hollis Slipwell": "hours", "Payton Slipton": "payments", "Merritt Slipper": "memberships",
+               "Marlow Slipway": "memberships"}
+
+    def bring_for(name, kind):
+        headings, cells = lists[kind]
+        return bring(office, False, kind, [headings, [name, *cells]])
+
+    office.endorse(*map(office.row, last_of))
+    bring(office, False, "memberships", [["Name", "Member through"], ["Marlow Slipway", f"{office.year}-10-31"]])
+    for name, last in last_of.items():
+        for kind in lists:
+            if kind != last:
+                bring_for(name, kind)
+        office.robin.get(office.person(name).path + "/renewal").submit("Save", ethics="yes", statement="yes")
+    office.advance("2h")
+    before = {name: len(office.relay.accepted(email_of(name))) for name in last_of}
+    for name, last in last_of.items():
+        number = bring_for(name, last)
+        office.system.wait_quiet()
+        sees(office.person(name), f"renewed through December 31, {office.year + 1}")
+        undo(office, number)
+    office.system.wait_quiet()
+    office.advance("2h")
+    after = {name: len(office.relay.accepted(email_of(name))) for name in last_of}
+    assert after == before, (before, after)
+
+
 if __name__ == "__main__":
     with open_office() as opened:
         check_random_lists(opened)
         check_random_workbooks(opened)
         check_crashes(opened)
         check_ordinary_lists(opened)
+        check_slips_email_no_one(opened)

@@ -524,7 +524,7 @@ def check_renewal_on_a_wrong_membership(office):
     office.robin.get(page.path + "/renewal").submit("Save", ethics="yes", statement="yes")
     number = bring(office, False, "memberships", [["Name", "Member through"], [name, f"{office.year + 2}-06-30"]])
     sees(office.robin.get(page.path), f"through December 31, {office.year + 1}")
-    office.system.wait_quiet()  # or the Undo may withdraw the confirmation before it leaves
+    office.advance("1h")  # The confirmation leaves, so the Undo must correct it.
     undo(office, number)
     sees(office.robin.get(page.path), "the date of the membership was corrected")
 

@@ -158,6 +158,15 @@ static bool is_undo(const struct standing_event *event)
     }
 }
 
+/* The Undo of an import does not always name its sender, as when it restores a membership. So it counts as a
+ * coordinator's act while the letters of one still wait. */
+static bool is_coordinators_act(const struct standing_work *work)
+{
+    return work->event->is_by_coordinator ||
+           (work->event->undoes_import &&
+            standing_letters_wait_until(work->before, work->now) != 0);
+}
+
 /* The record of this step. Its `letters_at` is 0 if its letters leave at once. */
 static struct standing_recent_act act_of_step(const struct standing_work *work)
 {
@@ -165,7 +174,7 @@ static struct standing_recent_act act_of_step(const struct standing_work *work)
     const struct standing *before = work->before;
     struct standing_recent_act act;
     memset(&act, 0, sizeof act);
-    if (cause == NULL && (!work->event->is_by_coordinator || is_exempt(work->event->kind)))
+    if (cause == NULL && (!is_coordinators_act(work) || is_exempt(work->event->kind)))
         return act;
     act.at = work->now;
     act.letters_at = cause != NULL ? cause->letters_at : act.at + STANDING_UNDO_MINUTES * WF_MINUTE;
