@@ -150,13 +150,15 @@ def check_crashes(office):
 
 
 def check_slips_email_no_one(office):
-    """Whichever list completed a renewal, its Undo within 30 minutes cancels the confirmation and sends no correction."""
+    """Whichever list completed a renewal, its Undo within 30 minutes cancels the confirmation and sends no correction.
+    After that time, both leave."""
     day = f"{office.year}-10-01"
     lists = {"hours": [["Name", "Kind", "Hours", "Date"], ["Diversity training", "15", day]],
              "payments": [["Name", "Amount", "Paid on", "Purpose"], ["25", day, "Renewal"]],
              "memberships": [["Name", "Member through"], [f"{office.year + 2}-06-30"]]}
     last_of = {"Hollis Slipwell": "hours", "Payton Slipton": "payments", "Merritt Slipper": "memberships",
-               "Marlow Slipway": "memberships"}
+               "Marlow Slipway": "memberships", "Lennox Lateley": "memberships"}
+    undone_late = "Lennox Lateley"
 
     def bring_for(name, kind):
         headings, cells = lists[kind]
@@ -175,11 +177,18 @@ def check_slips_email_no_one(office):
         number = bring_for(name, last)
         office.system.wait_quiet()
         sees(office.person(name), f"renewed through December 31, {office.year + 1}")
-        undo(office, number)
+        if name == undone_late:
+            late_import = number
+        else:
+            undo(office, number)
     office.system.wait_quiet()
     office.advance("2h")
     after = {name: len(office.relay.accepted(email_of(name))) for name in last_of}
-    assert after == before, (before, after)
+    assert after == before | {undone_late: before[undone_late] + 1}, (before, after)
+    undo(office, late_import)
+    office.system.wait_quiet()
+    office.advance("2h")
+    assert len(office.letters(undone_late, "A correction")) == 1
 
 
 if __name__ == "__main__":
