@@ -5,6 +5,7 @@
 #include "zmq_bus.h"
 #include "zmq_portal.h"
 
+#include <fcntl.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -182,4 +183,154 @@ START_TEST(a_wrong_door_key_is_a_configuration_error)
 }
 END_TEST
 
-TEST_MAIN("ZAP and CURVE", .before_each = open_door, .after_each = close_door, .timeout = 60);
+TEST_CASE("ZAP and CURVE", .before_each = open_door, .after_each = close_door, .timeout = 60);
+
+/* ---- clients that choose their routing ID ---- */
+
+static void *clients;
+
+static void open_door_for_named_clients(void)
+{
+    open_door();
+    clients = zmq_ctx_new();
+}
+
+static void close_door_for_named_clients(void)
+{
+    ck_assert_int_eq(zmq_ctx_term(clients), 0);
+    close_door();
+}
+
+/* Returns once the door has admitted the client, without reading any frame. */
+static void *connect_named(const char *name)
+{
+    void *client = zmq_socket(clients, ZMQ_DEALER);
+    int on = 1;
+    ck_assert_int_eq(zmq_setsockopt(client, ZMQ_ROUTING_ID, name, strlen(name)), 0);
+    ck_assert_int_eq(zmq_setsockopt(client, ZMQ_IMMEDIATE, &on, sizeof on), 0);
+    ck_assert_int_eq(zmq_setsockopt(client, ZMQ_CURVE_SERVERKEY, door_public, ZMQ_PORTAL_KEY), 0);
+    ck_assert_int_eq(zmq_setsockopt(client, ZMQ_CURVE_PUBLICKEY, portal_public, ZMQ_PORTAL_KEY), 0);
+    ck_assert_int_eq(zmq_setsockopt(client, ZMQ_CURVE_SECRETKEY, portal_secret, ZMQ_PORTAL_KEY), 0);
+    ck_assert_int_eq(zmq_connect(client, endpoint), 0);
+    /* With ZMQ_IMMEDIATE, a socket is writable only after its handshake. */
+    while (zmq_poll(&(zmq_pollitem_t){.socket = client, .events = ZMQ_POLLOUT}, 1, 1) == 0)
+        ck_assert_int_eq(wf_bus_wait(bus, 1, &error), 0);
+    return client;
+}
+
+static struct wf_peer ask(void *client)
+{
+    struct wf_frame frame;
+    ck_assert_int_eq(zmq_send(client, "?", 1, 0), 1);
+    ck_assert(receive(&frame, TIMEOUT));
+    return frame.peer;
+}
+
+static int answer(const struct wf_peer *peer, const char *words)
+{
+    return wf_bus_answer(bus, WF_FRAME_DOOR, peer, wf_bytes_of(words), &error);
+}
+
+static void must_hear(void *client, const char *words)
+{
+    char heard[32] = "";
+    ck_assert_int_eq(
+        zmq_poll(&(zmq_pollitem_t){.socket = client, .events = ZMQ_POLLIN}, 1, TIMEOUT), 1);
+    ck_assert_int_gt(zmq_recv(client, heard, sizeof heard - 1, 0), 0);
+    ck_assert_str_eq(heard, words);
+}
+
+static unsigned open_descriptors(void)
+{
+    unsigned count = 0;
+    for (int fd = 0; fd < 256; fd++)
+        count += fcntl(fd, F_GETFD) >= 0;
+    return count;
+}
+
+/* Returns when the client's socket and both ends of its connection are closed, so that the next connection gets the
+ * same descriptors.  The door reads nothing meanwhile. */
+static void leave(void *client)
+{
+    unsigned left = open_descriptors() - 3;
+    ck_assert_int_eq(zmq_close(client), 0);
+    while (open_descriptors() > left)
+        ck_assert_int_eq(wf_bus_wait(bus, 1, &error), 0);
+}
+
+/* Loop 0: the second client has sent nothing.  Loop 1: it has a request open too. */
+START_LOOP_TEST(an_answer_does_not_reach_the_next_client_of_that_name, 0, 2)
+{
+    struct wf_frame frame;
+    void *first = connect_named("portal");
+    struct wf_peer gone = ask(first);
+    /* The positive control: this peer can be answered while its connection is open. */
+    ck_assert_int_eq(answer(&gone, "for the first"), 0);
+    must_hear(first, "for the first");
+    leave(first);
+    ck_assert(!receive(&frame, 100)); /* libzmq frees the name in these turns */
+
+    void *second = connect_named("portal");
+    struct wf_peer present = _i ? ask(second) : (struct wf_peer){0};
+    ck_assert(!receive(&frame, 100));
+    ck_assert_int_eq(answer(&gone, "for the first"), -1);
+    ck_assert_int_eq(error.code, WF_NOT_FOUND);
+    if (!_i)
+        present = ask(second);
+    ck_assert_int_eq(answer(&present, "for the second"), 0);
+    must_hear(second, "for the second");
+    leave(second);
+}
+END_TEST
+
+START_TEST(a_frame_that_is_read_late_is_not_answered_to_the_next_on_its_descriptor)
+{
+    enum { LEFT_BEHIND = 20 };
+    struct wf_frame frame;
+    void *first = connect_named("first");
+    for (int i = 0; i < LEFT_BEHIND; i++)
+        ck_assert_int_eq(zmq_send(first, "1", 1, 0), 1);
+    leave(first);
+    void *second = connect_named("second");
+    ck_assert_int_eq(zmq_send(second, "?", 1, 0), 1);
+    ck_assert_int_eq(zmq_poll(&(zmq_pollitem_t){.socket = second, .events = ZMQ_POLLIN}, 1, 100),
+                     0);
+    /* The door takes its connections in turn, so frames of the first client come after the second's. */
+    struct wf_peer gone = {0}, present = {0};
+    for (int i = 0; i < LEFT_BEHIND + 1; i++) {
+        ck_assert(receive(&frame, TIMEOUT));
+        *(frame.bytes.data[0] == '?' ? &present : &gone) = frame.peer;
+    }
+    ck_assert_int_eq(answer(&gone, "for the first"), -1);
+    ck_assert_int_eq(answer(&present, "for the second"), 0);
+    must_hear(second, "for the second");
+    leave(second);
+}
+END_TEST
+
+START_TEST(a_client_is_answered_after_another_has_left)
+{
+    void *staying = connect_named("staying");
+    struct wf_peer peer = ask(staying);
+    leave(connect_named("leaving"));
+    ck_assert_int_eq(answer(&peer, "still here"), 0);
+    must_hear(staying, "still here");
+    leave(staying);
+}
+END_TEST
+
+START_LOOP_TEST(a_name_of_any_length_is_answered, 0, 4)
+{
+    static const size_t lengths[] = {1, 16, 17, 255};
+    char name[256] = "";
+    memset(name, 'n', lengths[_i]);
+    void *client = connect_named(name);
+    struct wf_peer peer = ask(client);
+    ck_assert_int_eq(answer(&peer, "heard"), 0);
+    must_hear(client, "heard");
+    leave(client);
+}
+END_TEST
+
+TEST_MAIN("routing IDs", .before_each = open_door_for_named_clients,
+          .after_each = close_door_for_named_clients, .timeout = 60);

@@ -1,7 +1,7 @@
 """A portal on the stock ZeroMQ and protobuf libraries needs no HTTP and no polling.  See proto/SPEC-doors.md, "Waiting for outcomes"."""
 import json
 
-from portals import HttpPortal, ZmqPortal, cloud_event
+from portals import HttpPortal, ZmqPortal, cloud_event, registration
 from story import application, go_to_renewal_season
 from system import System
 
@@ -152,6 +152,35 @@ def a_new_key_works_at_once(system):
         assert ZmqPortal(system, name).ask(hello={}).HasField("welcome"), name
 
 
+def connect_named(system, name):
+    """The door ignores a socket whose routing ID is not free yet, so this tries until one is answered."""
+    for _ in range(40):
+        portal = ZmqPortal(system, name, routing_id=b"portal")
+        portal.knock()
+        if portal.receive(500):
+            return portal
+        portal.close()
+    raise AssertionError("no socket of that routing ID is answered")
+
+
+def outcomes_reach_only_the_connection_that_asked(system, names):
+    for name in names:
+        system.add_portal(name, ASSOCIATION)
+    for name, other in names, reversed(names):
+        last = len(HttpPortal(system, name).outcomes())
+        left, stayed = connect_named(system, name), ZmqPortal(system, name)
+        for portal in left, stayed:
+            portal.send(outcomes={"after": last, "wait_ms": WAIT_MS})
+            portal.ask(ping={})
+        left.close()
+        successor = connect_named(system, other)
+        assert HttpPortal(system, name).post(registration("asked", f"of-{name}", f"person-of-{name}")).status == 202
+        assert f"of-{name}" in str(stayed.receive()), "the control: the request that is still open gets the outcome"
+        system.wait_quiet()
+        assert successor.ask(hello={}).welcome.portal == other, "its first reply is its own"
+        successor.close()
+
+
 def main():
     with System("--workers", "intake=2") as system:
         a_new_key_works_at_once(system)
@@ -174,6 +203,7 @@ def main():
                 pass
             a_wait_ends_and_has_a_limit(system, name, len(portal.outcomes))
             a_revoked_portal_hears_no_more(system, portal, name)
+        outcomes_reach_only_the_connection_that_asked(system, ("named-a", "named-b"))
 
 
 if __name__ == "__main__":

@@ -158,7 +158,7 @@ class ZmqPortal:
             cls.modules = door_pb2, events_pb2, json_format, zmq
         return cls.modules
 
-    def __init__(self, system, portal, keys=None):
+    def __init__(self, system, portal, keys=None, routing_id=None):
         self.door, self.events, self.json_format, zmq = self.load()
         with open(os.path.join(system.state, "installation.json"), encoding="utf-8") as file:
             installation = json.load(file)
@@ -171,6 +171,8 @@ class ZmqPortal:
         self.socket.setsockopt(zmq.SNDTIMEO, REPLY_MS)  # a socket whose key was refused would wait forever
         self.socket.curve_serverkey = installation["door_public"].encode()
         self.socket.curve_publickey, self.socket.curve_secretkey = keys
+        if routing_id:
+            self.socket.routing_id = routing_id
         self.socket.connect(installation["door"])
         self.count = 0
 

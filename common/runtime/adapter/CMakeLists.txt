@@ -2,6 +2,7 @@
 file(GLOB redis_sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/redis_*.c)
 wf_library(wf_redis_store SOURCES ${redis_sources} DEPENDS wf_port PRIVATE PkgConfig::HIREDIS PkgConfig::GLIB)
 wf_library(wf_zmq_bus SOURCES ${CMAKE_CURRENT_SOURCE_DIR}/zmq_bus.c ${CMAKE_CURRENT_SOURCE_DIR}/zmq_door.c
+           ${CMAKE_CURRENT_SOURCE_DIR}/zmq_connections.c
            DEPENDS wf_port PRIVATE PkgConfig::ZMQ)
 wf_library(wf_zmq_portal SOURCES ${CMAKE_CURRENT_SOURCE_DIR}/zmq_portal.c DEPENDS wf_wire PRIVATE PkgConfig::ZMQ)
 wf_library(wf_curl SOURCES curl_engine.c curl_http_client.c DEPENDS wf_port PRIVATE PkgConfig::CURL Threads::Threads)

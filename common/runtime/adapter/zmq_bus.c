@@ -94,18 +94,29 @@ static int bus_send(struct wf_bus *base, enum wf_service service, unsigned insta
                       wf_service_name(service), error);
 }
 
+static int send_routed(void *socket, const uint8_t *id, size_t id_length, struct wf_bytes bytes,
+                       struct wf_error *error)
+{
+    /* With ROUTER_MANDATORY, an unknown or full peer fails the first part, so the second never fails. */
+    if (check_send(zmq_send(socket, id, id_length, ZMQ_SNDMORE | ZMQ_DONTWAIT),
+                   "the asking program", error) < 0)
+        return -1;
+    return check_send(zmq_send(socket, bytes.data, bytes.length, ZMQ_DONTWAIT),
+                      "the asking program", error);
+}
+
 static int bus_answer(struct wf_bus *base, enum wf_frame_source source, const struct wf_peer *peer,
                       struct wf_bytes bytes, struct wf_error *error)
 {
     struct zmq_bus *bus = (struct zmq_bus *)base;
     void *socket = source == WF_FRAME_DOOR ? bus->door.socket : bus->local.socket;
     WF_ASSERT(source != WF_FRAME_ANSWER && socket);
-    /* With ROUTER_MANDATORY, an unknown or full peer fails the first part, so the second never fails. */
-    if (check_send(zmq_send(socket, peer->bytes, peer->length, ZMQ_SNDMORE | ZMQ_DONTWAIT),
-                   "the asking program", error) < 0)
-        return -1;
-    return check_send(zmq_send(socket, bytes.data, bytes.length, ZMQ_DONTWAIT),
-                      "the asking program", error);
+    if (source == WF_FRAME_LOCAL)
+        return send_routed(socket, peer->bytes, peer->length, bytes, error);
+    const struct zmq_routing_id *id = zmq_connections_route(&bus->connections, peer);
+    if (!id)
+        return wf_fail(error, WF_NOT_FOUND, "the asking portal has gone");
+    return send_routed(socket, id->bytes, id->length, bytes, error);
 }
 
 /* ---- receiving ---- */
@@ -134,29 +145,50 @@ static bool take_part(struct zmq_bus *bus, void *socket)
 
 /* From a ROUTER: routing id, body.  A frame of any other number of parts is dropped: no client of ours sends
  * one. */
-static bool take_routed(struct zmq_bus *bus, struct zmq_end *end, enum wf_frame_source source,
-                        struct wf_frame *frame)
+static bool take_routed(struct zmq_bus *bus, struct zmq_end *end, struct zmq_routing_id *id)
 {
     while (take_part(bus, end->socket)) {
         size_t length = zmq_msg_size(&bus->current);
-        bool fits = length <= sizeof frame->peer.bytes;
+        bool fits = length <= sizeof id->bytes;
         if (!zmq_msg_more(&bus->current))
             continue;
         if (fits) {
-            memcpy(frame->peer.bytes, zmq_msg_data(&bus->current), length);
-            frame->peer.length = (uint8_t)length;
+            memcpy(id->bytes, zmq_msg_data(&bus->current), length);
+            id->length = (uint8_t)length;
         }
         bool body = take_part(bus, end->socket);
-        if (body && zmq_msg_more(&bus->current)) {
+        if (body && zmq_msg_more(&bus->current))
             drop_rest(end->socket);
-            continue;
-        }
-        if (!body || !fits)
-            continue;
-        frame->source = source;
-        return true;
+        else if (body && fits)
+            return true;
     }
     end->maybe = false;
+    return false;
+}
+
+/* Our own programs choose no routing id, and libzmq gives each a new one of five bytes.  So here it is the peer. */
+static bool take_local(struct zmq_bus *bus, struct wf_frame *frame)
+{
+    struct zmq_routing_id id;
+    while (bus->local.maybe && take_routed(bus, &bus->local, &id)) {
+        if (id.length > sizeof frame->peer.bytes)
+            continue;
+        frame->source = WF_FRAME_LOCAL;
+        memcpy(frame->peer.bytes, id.bytes, id.length);
+        frame->peer.length = id.length;
+        return true;
+    }
+    return false;
+}
+
+static bool take_from_door(struct zmq_bus *bus, struct wf_frame *frame)
+{
+    struct zmq_routing_id id;
+    while (bus->door.maybe && !bus->is_door_paused && take_routed(bus, &bus->door, &id)) {
+        frame->source = WF_FRAME_DOOR;
+        if (zmq_door_identify(bus, &id, frame))
+            return true;
+    }
     return false;
 }
 
@@ -179,31 +211,13 @@ static bool take_answer(struct zmq_bus *bus, struct wf_frame *frame)
     return false;
 }
 
-/* Sets the frame's identity to the portal's key, as the CURVE handshake proved it. The key is read
- * from the body's metadata, because libzmq 4.3.4 loses it from the first part on prefetch. */
-static bool identify(struct zmq_bus *bus, struct wf_frame *frame)
-{
-    const char *user = zmq_msg_gets(&bus->current, "User-Id");
-    if (!user || strlen(user) != sizeof frame->identity - 1)
-        return false;
-    memcpy(frame->identity, user, sizeof frame->identity);
-    return true;
-}
-
 static bool bus_receive(struct wf_bus *base, struct wf_frame *frame)
 {
     struct zmq_bus *bus = (struct zmq_bus *)base;
     *frame = (struct wf_frame){0};
     /* Answers come first, because they free credit and memory.  The door comes last, because new work
      * can wait. */
-    bool found = take_answer(bus, frame);
-    if (!found && bus->local.maybe)
-        found = take_routed(bus, &bus->local, WF_FRAME_LOCAL, frame);
-    while (!found && bus->door.maybe && !bus->is_door_paused) {
-        if (!take_routed(bus, &bus->door, WF_FRAME_DOOR, frame))
-            break;
-        found = identify(bus, frame);
-    }
+    bool found = take_answer(bus, frame) || take_local(bus, frame) || take_from_door(bus, frame);
     if (found)
         frame->bytes = (struct wf_bytes){.data = zmq_msg_data(&bus->current),
                                          .length = zmq_msg_size(&bus->current)};
@@ -212,9 +226,12 @@ static bool bus_receive(struct wf_bus *base, struct wf_frame *frame)
 
 /* ---- waiting ---- */
 
+/* The peers, the local socket, and the door with its ZAP handler and its monitor. */
+enum { SOCKETS_MAX = WF_SERVICE_COUNT * ZMQ_BUS_INSTANCES + 4 };
+
 struct poll_set {
-    zmq_pollitem_t items[ZMQ_BUS_WATCHES + WF_SERVICE_COUNT * ZMQ_BUS_INSTANCES + 3];
-    struct zmq_end *ends[WF_SERVICE_COUNT * ZMQ_BUS_INSTANCES + 3];
+    zmq_pollitem_t items[SOCKETS_MAX + ZMQ_BUS_WATCHES];
+    struct zmq_end *ends[SOCKETS_MAX];
     int sockets; /* the first items; descriptors follow */
     int count;
 };
@@ -227,12 +244,13 @@ static void poll_end(struct poll_set *set, struct zmq_end *end)
     set->items[set->count++] = (zmq_pollitem_t){.socket = end->socket, .events = ZMQ_POLLIN};
 }
 
-static void fill_poll_set(struct zmq_bus *bus, struct poll_set *set, struct zmq_end *zap)
+static void fill_poll_set(struct zmq_bus *bus, struct poll_set *set, struct zmq_end *zap,
+                          struct zmq_end *monitor)
 {
     set->sockets = 0;
     set->count = 0;
-    zap->socket = bus->zap;
     poll_end(set, zap);
+    poll_end(set, monitor);
     poll_end(set, &bus->local);
     if (!bus->is_door_paused)
         poll_end(set, &bus->door);
@@ -273,8 +291,9 @@ static int bus_wait(struct wf_bus *base, wf_time timeout, struct wf_error *error
 {
     struct zmq_bus *bus = (struct zmq_bus *)base;
     struct poll_set set;
-    struct zmq_end zap = {0};
-    fill_poll_set(bus, &set, &zap);
+    struct zmq_end zap = {.socket = bus->zap};
+    struct zmq_end monitor = {.socket = bus->connections.monitor};
+    fill_poll_set(bus, &set, &zap, &monitor);
     if (zmq_poll(set.items, set.count, (long)timeout) < 0) {
         if (zmq_errno() == EINTR)
             return 0;
@@ -284,6 +303,8 @@ static int bus_wait(struct wf_bus *base, wf_time timeout, struct wf_error *error
         if (set.items[i].revents & ZMQ_POLLIN)
             set.ends[i]->maybe = true;
     }
+    if (monitor.maybe)
+        zmq_connections_update(&bus->connections);
     if (zap.maybe)
         zmq_door_admit(bus);
     call_watches(bus, &set);

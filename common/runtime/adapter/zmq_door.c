@@ -1,19 +1,22 @@
 /* The "door" of the bus (zmq_bus.c), where portals' events come in: a ROUTER socket that is encrypted with CURVE.  In
  * each handshake, libzmq asks a handler whether the client's public key may enter, by its authentication protocol, ZAP.
- * zmq_door_admit is that handler.  It asks the service, and names an admitted connection by its key.
+ * zmq_door_admit is that handler.  It asks the service, and names an admitted connection by its key and a number.
  * ZAP is answered inside the loop and not by a thread of its own: the list of keys then needs no lock, and a
  * handshake waits no longer than a turn.  The handler is bound before the door, and the door has a ZAP domain:
  * without either, libzmq lets every key in. */
 #include "zmq_parts.h"
 
 #include <errno.h>
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 /* libzmq closes the connection on a longer frame, and the receipts that are still due are lost.  So this is far
  * above what the door accepts.  The queue is short, so that one connection holds at most 256 MiB here; the rest
  * of a portal's credit waits in TCP and in its own queue. */
 enum { DOOR_FRAME_MAX = 4 * 1024 * 1024, DOOR_QUEUE_FRAMES = 64 };
-enum { HANDSHAKE_MS = 5000, KEY_BYTES = 32, ZAP_PARTS = 7, ZAP_REQUEST_ID_PART = 2 };
+enum { HANDSHAKE_MS = 5000, KEY_BYTES = 32, KEY_Z85 = 40, ZAP_PARTS = 7, ZAP_REQUEST_ID_PART = 2 };
 
 static const char zap_endpoint[] = "inproc://zeromq.zap.01"; /* fixed by ZeroMQ RFC 27 */
 static const char zap_domain[] = "portals";
@@ -40,7 +43,8 @@ static bool bind_door(struct zmq_bus *bus, const char *endpoint, const char *sec
     zmq_end_option(door, ZMQ_HANDSHAKE_IVL, HANDSHAKE_MS);
     zmq_end_option(door, ZMQ_TCP_KEEPALIVE, 1);
     zmq_end_option(door, ZMQ_TCP_KEEPALIVE_IDLE, 30);
-    return zmq_setsockopt(door, ZMQ_ZAP_DOMAIN, zap_domain, sizeof zap_domain - 1) == 0 &&
+    return zmq_connections_open(&bus->connections, bus->context, door) &&
+           zmq_setsockopt(door, ZMQ_ZAP_DOMAIN, zap_domain, sizeof zap_domain - 1) == 0 &&
            zmq_setsockopt(door, ZMQ_CURVE_SECRETKEY, secret_key_z85, strlen(secret_key_z85) + 1) ==
                0 &&
            zmq_bind(door, endpoint) == 0;
@@ -64,6 +68,7 @@ int zmq_door_open(struct wf_bus *base, const char *endpoint, const char *secret_
 
 void zmq_door_close(struct zmq_bus *bus)
 {
+    zmq_connections_close(&bus->connections, bus->door.socket);
     if (bus->door.socket)
         (void)zmq_close(bus->door.socket);
     if (bus->zap)
@@ -110,7 +115,8 @@ void zmq_door_admit(struct zmq_bus *bus)
     for (;;) {
         uint8_t key[KEY_BYTES];
         size_t key_length = 0;
-        char name[41] = "";
+        char name[KEY_Z85 + 1] = "";
+        char user[KEY_Z85 + sizeof "18446744073709551615"] = "";
         zmq_msg_t request_id;
         (void)zmq_msg_init(&request_id);
         int parts = read_request(bus, &request_id, key, &key_length);
@@ -121,13 +127,30 @@ void zmq_door_admit(struct zmq_bus *bus)
         bool is_admitted = parts == ZAP_PARTS && key_length == KEY_BYTES &&
                            zmq_z85_encode(name, key, KEY_BYTES) &&
                            bus->allowed(bus->allowed_context, name);
+        if (is_admitted)
+            (void)snprintf(user, sizeof user, "%s%" PRIu64, name,
+                           zmq_connections_admit(&bus->connections));
         /* A ZAP reply: version, request id, status code, status text, user id, metadata. */
         reply_text(bus, "1.0", ZMQ_SNDMORE);
         (void)zmq_msg_send(&request_id, bus->zap, ZMQ_SNDMORE | ZMQ_DONTWAIT);
         reply_text(bus, is_admitted ? "200" : "400", ZMQ_SNDMORE);
         reply_text(bus, is_admitted ? "OK" : "this key is not a portal's", ZMQ_SNDMORE);
-        reply_text(bus, is_admitted ? name : "", ZMQ_SNDMORE);
+        reply_text(bus, user, ZMQ_SNDMORE);
         reply_text(bus, "", 0);
         (void)zmq_msg_close(&request_id);
     }
+}
+
+/* The user ID that zmq_door_admit gave is read from the body's metadata, because libzmq 4.3.4 loses it from the first
+ * part on prefetch. */
+bool zmq_door_identify(struct zmq_bus *bus, const struct zmq_routing_id *id, struct wf_frame *frame)
+{
+    const char *user = zmq_msg_gets(&bus->current, "User-Id");
+    int fd = zmq_msg_get(&bus->current, ZMQ_SRCFD);
+    if (!user || strlen(user) <= KEY_Z85 || fd < 0)
+        return false;
+    memcpy(frame->identity, user, KEY_Z85);
+    frame->peer =
+        zmq_connections_peer(&bus->connections, strtoull(user + KEY_Z85, NULL, 10), fd, id);
+    return true;
 }

@@ -1,8 +1,9 @@
-/* zmq_parts.h - private to zmq_bus.c and zmq_door.c. */
+/* zmq_parts.h - private to zmq_bus.c, zmq_door.c, and zmq_connections.c. */
 #ifndef ZMQ_PARTS_H
 #define ZMQ_PARTS_H
 
 #include "wf_bus.h"
+#include "zmq_connections.h"
 
 #include <zmq.h>
 
@@ -27,6 +28,7 @@ struct zmq_bus {
     char run_dir[96]; /* a socket path must fit into 107 bytes */
     struct zmq_end local;
     struct zmq_end door;
+    struct zmq_connections connections; /* the door's */
     bool is_door_paused;
     void *zap; /* answers "may this key in?" inside the loop, see zmq_door.c */
     wf_door_allowed_f *allowed;
@@ -46,6 +48,9 @@ int zmq_door_open(struct wf_bus *base, const char *endpoint, const char *secret_
                   wf_door_allowed_f *allowed, void *context, struct wf_error *error);
 /* Answers pending handshakes. */
 void zmq_door_admit(struct zmq_bus *bus);
+/* Says who sent the door's frame in `current`.  False if its handshake does not tell. */
+bool zmq_door_identify(struct zmq_bus *bus, const struct zmq_routing_id *id,
+                       struct wf_frame *frame);
 void zmq_door_close(struct zmq_bus *bus);
 
 #endif

@@ -17,8 +17,8 @@
 
 struct wf_bus;
 
-/* The adapter's opaque routing id, for answering a frame.  Answering a peer that has left fails with
- * WF_NOT_FOUND. */
+/* The connection that a frame came on, in the adapter's own terms.  Answering one that has closed fails with
+ * WF_NOT_FOUND, whoever has connected since. */
 struct wf_peer {
     uint8_t bytes[16];
     uint8_t length;
