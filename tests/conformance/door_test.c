@@ -295,6 +295,7 @@ START_TEST(a_frame_that_is_read_late_is_not_answered_to_the_next_on_its_descript
     ck_assert_int_eq(zmq_send(second, "?", 1, 0), 1);
     ck_assert_int_eq(zmq_poll(&(zmq_pollitem_t){.socket = second, .events = ZMQ_POLLIN}, 1, 100),
                      0);
+    ck_assert_int_eq(wf_bus_wait(bus, 0, &error), 0);
     /* The door takes its connections in turn, so frames of the first client come after the second's. */
     struct wf_peer gone = {0}, present = {0};
     for (int i = 0; i < LEFT_BEHIND + 1; i++) {
