@@ -281,6 +281,11 @@ class House:
         self.tell("membership.verified", f"person/{person}", association=HOME, untilOn=f"{YEAR + 1}-12-31")
         assert self.staff["auditor"].post(f"/staff/{HOME}/my-records", answer="other", record=person).status == 200
 
+    def step_twin(self, twin, person):
+        """A member with another's name, and no address."""
+        self.tell("person.name.changed", f"person/{twin}", displayName=f"{person} {NAME}")
+        self.tell("membership.verified", f"person/{twin}", association=HOME, untilOn=f"{YEAR + 1}-12-31")
+
     def step_complete(self, application):
         for code in set(self.portals["portal"].get(f"/v1/applications/{application}").json["missing"]):
             self.tell("application.exception.granted", f"application/{application}", exceptionId=code, requirement=code,

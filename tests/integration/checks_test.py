@@ -164,6 +164,7 @@ def fill(office):
     for person, name, email in ("iris", "Iris Standin", "iris"), ("twin", "Sam Twin", "second"), ("ray", "Ray Rater", "ray"):
         office.tell("person.name.changed", f"person/{person}", displayName=name)
         office.tell("person.address.changed", f"person/{person}", email=f"{email}@home.example")
+    office.tell("person.name.changed", "person/third", displayName="Sam Twin")  # This one has no address.
     for application, person, category in ("APP-1", "iris", "FA"), ("APP-2", office.id_of("Bo Both"), "FS"):
         answer = office.tell("application.registered", f"application/{application}", association=ASSOCIATION, personId=person,
                              category=category, ageLine="IMH", registeredOn=f"{office.year}-10-01")

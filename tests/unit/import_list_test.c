@@ -401,7 +401,7 @@ START_TEST(a_form_for_hours_names_each_fault)
         for (int fault = 0; fault < IMPORT_HOURS_FAULTS; fault++)
             ck_assert_msg(typed.faults[fault] == (fault == forms[i].fault), "form %zu, fault %d", i,
                           fault);
-        ck_assert((row.provider != NULL) == (row.topic == IMPORT_SUPERVISION));
+        ck_assert((row.provider[0] != '\0') == (row.topic == IMPORT_SUPERVISION));
         ck_assert(forms[i].until[0] || row.until == row.on);
     }
 }

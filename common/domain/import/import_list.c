@@ -348,11 +348,8 @@ static bool is_card_payment(const struct import_reading *reading, size_t row)
 static void read_row(struct import_reading *reading, size_t index)
 {
     bool is_endorsed = reading->answers->kind == IMPORT_ENDORSEMENTS;
-    struct import_row row = {.number = wf_table_row_number(reading->table, index),
-                             .index = index,
-                             .title = "",
-                             .provider = "",
-                             .why = ""};
+    struct import_row row = import_row_new(wf_table_row_number(reading->table, index));
+    row.index = index;
     reading->addition = import_name_read(reading, &row);
     if (take_other_row(reading, &row))
         return;

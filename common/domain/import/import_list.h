@@ -245,6 +245,20 @@ struct import_row { /* texts live as long as the list and its table */
     const char *note; /* about a row that comes in, or NULL */
     unsigned questions;
 };
+/* Every row begins as this one, or as a copy of another, so that no text above is NULL unless it says so. */
+static inline struct import_row import_row_new(unsigned number)
+{
+    return (struct import_row){.number = number,
+                               .name = "",
+                               .email = "",
+                               .given_id = "",
+                               .phone = "",
+                               .postal = "",
+                               .title = "",
+                               .provider = "",
+                               .why = ""};
+}
+
 enum { IMPORT_CHOICES_MAX = 7 };
 #define IMPORT_LEAVE_OUT "leave-out"
 #define IMPORT_COMMENT "Cell comment" /* the heading under which cell comments count as notes */

@@ -340,7 +340,7 @@ static void save_form(struct renewal *renewal)
     const json_t *who = NULL;
     read_figures(renewal, &hours);
     json_t *data = read_details(page);
-    if (hours.provider ||
+    if (hours.provider[0] ||
         (hours.topic >= IMPORT_SUPERVISION &&
          (page_field(page, "supervisor_email")[0] || page_field(page, "supervisor_pick")[0]))) {
         who = renew_read_supervisor(renewal, "");

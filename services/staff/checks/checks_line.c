@@ -71,8 +71,9 @@ static const char *find_payer(const struct check *check)
     struct page *page = check->page;
     const char *words = typed(check, "person"), *id = NULL;
     bool is_address = strchr(words, '@');
-    struct import_row row = {
-        .name = is_address ? "" : words, .email = is_address ? words : "", .given_id = ""};
+    struct import_row row = import_row_new(0);
+    row.name = is_address ? "" : words;
+    row.email = is_address ? words : "";
     struct import_source source = people_source(page);
     g_autoptr(GArray) rows = g_array_append_val(g_array_new(false, false, sizeof row), row);
     const json_t *one = NULL,
@@ -450,7 +451,7 @@ void checks_add_line(struct page *page, json_t *lines, int number)
 {
     static const char *const fields[] = {"person", "amount", "date", "number"};
     struct check check = {page, json_pack("{s:i s:[] s:[]}", "line", number, "notes", "questions"),
-                          .earlier = lines};
+                          .earlier = lines, .row = import_row_new(0)};
     for (size_t i = 0; i < G_N_ELEMENTS(fields); i++)
         wf_put_text(check.line, fields[i], typed(&check, fields[i]));
     wf_put_text(check.line, "key", checks_key(page, checks_field(page, "key", check.line)));

@@ -76,14 +76,14 @@ static bool read_line(struct page *page, int line, struct import_row *row)
             page_problem(page, field(page, problems[i].name, line), problems[i].value);
         is_good &= !hours.faults[i];
     }
-    const char *id = row->provider ? people_supervisor(page, row->provider, &problem) : NULL;
+    const char *id = row->provider[0] ? people_supervisor(page, row->provider, &problem) : NULL;
     if (id && !id[0])
         page_problem(page, field(page, "what", line), problem);
     (void)g_strlcpy(row->provider_id, id ? id : "", sizeof row->provider_id);
     if (row->topic < IMPORT_SUPERVISION && what[0])
         row->title =
             page_required(page, field(page, "what", line), WF_MAX_activity_added_title, "");
-    return is_good && (!row->provider || row->provider_id[0]);
+    return is_good && (!row->provider[0] || row->provider_id[0]);
 }
 
 static void read_hours(struct staff_form *form, const struct staff_row *field_row)
@@ -127,7 +127,7 @@ static void add_check(struct staff_form *form, json_t *doubts)
 {
     struct page *page = form->page;
     const char *key = checks_key(page, "paper");
-    struct import_row row = {0};
+    struct import_row row = import_row_new(0);
     struct wf_value fault =
         checks_read(page,
                     (struct checks_fields){

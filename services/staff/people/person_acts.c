@@ -159,7 +159,7 @@ static bool send_hours(struct staff_form *form, struct page_call call)
         if (typed.faults[i] && problems[i].name)
             page_problem(page, problems[i].name, problems[i].value);
     }
-    const char *id = row.provider ? people_supervisor(page, row.provider, &problem) : NULL;
+    const char *id = row.provider[0] ? people_supervisor(page, row.provider, &problem) : NULL;
     if (id && !id[0])
         page_problem(page, "supervisor", problem);
     if (page_has_problems(page) || page_is_waiting(page))

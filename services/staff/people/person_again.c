@@ -98,16 +98,12 @@ static void read_again(struct staff_form *form, const struct staff_row *field)
 {
     const json_t *data = form->data;
     bool is_payment = json_object_get(data, "paidOn"), is_period = json_object_get(data, "fromOn");
-    struct import_row row = {
-        .on = staff_date_in(data,
-                            is_payment  ? "paidOn"
-                            : is_period ? "fromOn"
-                                        : "completedOn",
-                            0),
-        .hundredths = people_int(data, is_payment ? "amountMinor" : "hoursHundredths"),
-        .topic = is_period ? IMPORT_SUPERVISION : IMPORT_TRAINING,
-        .whose.fee_kind = is_payment ? (int32_t)fee_in(data) : 0,
-        .whose.application = strcmp(form->kind, "application") == 0 ? form->id : NULL};
+    struct import_row row = import_row_new(0);
+    row.on = staff_date_in(data, is_payment ? "paidOn" : is_period ? "fromOn" : "completedOn", 0);
+    row.hundredths = people_int(data, is_payment ? "amountMinor" : "hoursHundredths");
+    row.topic = is_period ? IMPORT_SUPERVISION : IMPORT_TRAINING;
+    row.whose.fee_kind = is_payment ? (int32_t)fee_in(data) : 0;
+    row.whose.application = strcmp(form->kind, "application") == 0 ? form->id : NULL;
     row.until = staff_date_in(data, "untilOn", row.on);
     (void)g_strlcpy(row.id, wf_text_in(form->facts, field->source), sizeof row.id);
     (void)g_strlcpy(row.whose.entry, wf_text_in(data, field->name), sizeof row.whose.entry);

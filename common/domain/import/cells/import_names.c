@@ -531,8 +531,8 @@ void import_ids_survey(struct import_reading *reading)
 {
     int numbered_surplus = 0; /* IDs with a digit, minus IDs without */
     for (size_t index = reading->list->header + 1; index < wf_table_rows(reading->table); index++) {
-        struct import_row row = {.index = index,
-                                 .number = wf_table_row_number(reading->table, index)};
+        struct import_row row = import_row_new(wf_table_row_number(reading->table, index));
+        row.index = index;
         const char *id = import_cell(reading, index, IMPORT_ID);
         if (!*id || import_is_left_out(reading, row.number))
             continue;

@@ -366,8 +366,9 @@ static wf_date judge_day(wf_date day, wf_date earliest, wf_date today, bool faul
 
 void import_hours_read(struct import_hours *typed, struct import_row *row)
 {
-    *row = (struct import_row){.topic = import_topic_read(typed->topic),
-                               .hundredths = import_typed_hours(typed->amount)};
+    *row = import_row_new(0);
+    row->topic = import_topic_read(typed->topic);
+    row->hundredths = import_typed_hours(typed->amount);
     bool is_month = false;
     wf_date until = WF_NO_DATE;
     typed->faults[IMPORT_NO_KIND] = row->topic == IMPORT_NO_TOPIC;

@@ -103,8 +103,8 @@ static bool is_sure_refund(const struct import_reading *reading, size_t row)
         g_autofree char *words = import_words(wf_table_cell(reading->table, row, index));
         names_refund |= import_has_any(words, "refund");
     }
-    return names_refund &&
-           (!*status || import_status_agrees(status, &(struct import_row){0}, IMPORT_PAYMENTS));
+    const struct import_row blank = import_row_new(0);
+    return names_refund && (!*status || import_status_agrees(status, &blank, IMPORT_PAYMENTS));
 }
 
 static struct import_payback *payback_of(const struct import_reading *reading, const char *id)

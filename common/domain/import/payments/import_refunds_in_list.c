@@ -213,10 +213,9 @@ static void judge_footnote(const struct import_reading *reading, GHashTable *ind
     for (size_t i = 0; i < wf_table_cells(reading->table, position); i++)
         add_words(keys, wf_table_cell(reading->table, position, i));
     g_autoptr(GPtrArray) rows = find_payments(index, keys);
+    const struct import_row back = import_row_new(wf_table_row_number(reading->table, position));
     for (guint i = 0; i < rows->len; i++)
-        ask_if_returned(
-            reading, rows->pdata[i],
-            &(struct import_row){.number = wf_table_row_number(reading->table, position)});
+        ask_if_returned(reading, rows->pdata[i], &back);
 }
 
 /* Finds the payments that `back` may take back, and asks about them or leaves them out.

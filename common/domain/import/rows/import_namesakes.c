@@ -386,7 +386,7 @@ void import_namesakes_judge(const struct import_reading *reading)
 
 void import_ask_namesakes(struct import_list *list, struct import_row *row)
 {
-    const struct import_row asked = {.number = row->asked_with ? row->asked_with : row->number};
+    const struct import_row asked = import_row_new(row->asked_with ? row->asked_with : row->number);
     struct import_question question = {
         .code = "name-shared",
         .about = about_row(list, &asked),
