@@ -612,6 +612,7 @@ struct standing_import {
     bool is_renewing, is_unlisted;
     bool is_start_assumed; /* no one knows the day `endorsed_on` */
     bool spares_changed;   /* an Undo leaves the endorsement if it has changed since */
+    bool is_restored;      /* an Undo puts it back, after withdrawing the list that corrected it */
 };
 
 /* Money has arrived.  Its removal, and a bank's return of it, have only `id`. */

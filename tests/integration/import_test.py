@@ -110,6 +110,32 @@ def check_undo(system, words, number):
     wait_until("the registry", lambda: len(entries(system)) == 3)
 
 
+def check_undone_correction(system):
+    """The version before comes back, although a list could no longer bring it in.  Once its own list is too old to give
+    back what it replaced, no Undo takes it away."""
+    today, numbers = datetime.date.today(), []
+    for days, pause in (5, "1d"), (10, "20d"), (60, "1d"):
+        path = write(system, "leave.csv", "Name,Email,Endorsement,Endorsed on,Renewed until,Status,Leave until\n"
+                     f"Lou Leave,lou@leave.example,IFA,2015-02-03,{today.year + 1}-12-31,On leave,{today + datetime.timedelta(days)}")
+        code, told = run(system, "endorsed", path, "--association", "VAIMH")
+        assert code == 0 and told["imported"], dump(told)
+        numbers.append(told["import"])
+        system.doors.ctl("clock", "advance", pause)
+    standing = f"VAIMH~{told['people'][0]['person']}"
+
+    def on_record():
+        system.wait_quiet()
+        return [(one["status"], one["application"]) for one in system.story(standing)["stories"][0]["state"]["designations"]]
+
+    assert run(system, "undo", numbers[2], "--reason", "the wrong list")[0] == 0
+    assert on_record() == [("on leave", numbers[1])]
+    system.doors.ctl("clock", "advance", "14d")
+    assert run(system, "undo", numbers[1], "--reason", "too late")[0] == 1
+    page = Workspace(system).add("coordinator", "VAIMH", "Vi Coordinator").get(f"/staff/VAIMH/import/{numbers[1]}/undo")
+    assert "Lou Leave" not in sees(page, "more than 30 days old").text
+    assert on_record() == [("on leave", numbers[1])]
+
+
 def check_one_list(system):
     """Wherever an import is made, released, or undone, both places say the same of it, and find the same people."""
     cora, start = Workspace(system).add("coordinator", "MassAIMH"), "/staff/MassAIMH/import"
@@ -312,6 +338,7 @@ def main():
         check_one_list(system)
         check_whose_rows(system)
         check_many(system)
+        check_undone_correction(system)
 
 
 if __name__ == "__main__":

@@ -181,7 +181,12 @@ struct wf_verdict standing_import(struct standing_work *work)
         standing_unlist(after, true);
     if (one != NULL && one->status != STANDING_IS_NOTHING && repeats_import(one, event))
         return unlists ? wf_applied() : wf_ignored();
-    enum standing_reason reason = import_refusal(work, one);
+    /* What an Undo puts back was judged when it first came.  Its correction is withdrawn by now, so a refusal would
+     * leave the person with neither.  It only yields to a version that has come since. */
+    if (event->import.is_restored && one != NULL && one->status != STANDING_IS_NOTHING)
+        return wf_ignored();
+    enum standing_reason reason =
+        event->import.is_restored ? STANDING_BECAUSE_NONE : import_refusal(work, one);
     if (reason != STANDING_BECAUSE_NONE)
         return standing_refuse(reason);
     if (one == NULL)

@@ -295,7 +295,7 @@ static void plan_import(struct wf_plan *plan, const struct standing_event *event
                         const struct standing *before, const struct standing *after)
 {
     g_autofree char *name = g_strconcat(IMPORTS_INDEX, after->association, NULL);
-    if (event->kind == STANDING_ON_IMPORTED)
+    if (event->kind == STANDING_ON_IMPORTED && !event->import.is_restored)
         roster_index_put(plan, name, event->import.id, wf_plan_now(plan));
     for (int32_t i = 0;
          event->kind == STANDING_ON_IMPORT_WITHDRAWN && i < before->designation_count; i++) {
@@ -327,8 +327,8 @@ int roster_index_read(const struct roster *roster, const char *name,
     return wf_store_hashes(roster->store, has_any, name, take, context, error);
 }
 
-/* Adds one member of the index that plan_import() writes to `imports`, as {<import>: {at, on, undone, people}}.
- * Several partitions can have a time for one import, and the earliest is kept. */
+/* Adds one member of the index that plan_import() writes to `imports`, as {<import>: {at, lastAt, on, undone, people}}.
+ * Several partitions can have a time for one import, and the earliest and the latest are kept. */
 static void take_import(void *imports, struct wf_bytes member, struct wf_bytes value)
 {
     g_autofree char *text = g_strndup((const char *)member.data, member.length);
@@ -342,9 +342,11 @@ static void take_import(void *imports, struct wf_bytes member, struct wf_bytes v
         wf_put_number(import, "on", number);
         wf_put_number(import, "undone", wf_number_in(import, "undone") + 1);
         wf_put_flag(json_object_get(import, "people"), words[1], true);
-    } else if (!wf_number_in(import, "at") || number < wf_number_in(import, "at")) {
-        wf_put_number(import, "at", number);
+        return;
     }
+    if (!wf_number_in(import, "at") || number < wf_number_in(import, "at"))
+        wf_put_number(import, "at", number);
+    wf_put_number(import, "lastAt", MAX(number, wf_number_in(import, "lastAt")));
 }
 
 int roster_past_imports(const struct roster *roster, json_t *imports, struct wf_error *error)

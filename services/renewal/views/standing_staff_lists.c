@@ -220,6 +220,14 @@ static json_t *view_imports(void *context, const json_t *asked, struct wf_error 
     json_t *listed = wanted[0] ? json_object_get(import, "people") : imports;
     json_object_foreach(listed, id, value) g_ptr_array_add(ids, (char *)id);
     json_t *answer = wf_view_ids(asked, (const char *const *)ids->pdata, ids->len);
+    /* What an Undo has put back counts as imported that day.  That gives its list no more time to be undone, since
+     * the steps that restore what this list replaced are gone by then. */
+    wf_time last_at = wf_number_in(import, "lastAt");
+    if (last_at && wf_policy_local_date(roster->at.policy->book, roster->at.association, last_at) +
+                           STANDING_UNDO_DAYS <
+                       roster->at.today)
+        (void)json_object_del(import, "undoable");
+    (void)json_object_del(import, "lastAt");
     (void)json_object_del(import, "people");
     (void)json_object_update(answer, import);
     if (import && !wf_number_in(import, "at")) /* a stored row may have only the day */

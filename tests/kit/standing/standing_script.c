@@ -18,7 +18,7 @@
  *   no-hours ID      no-fee ID      refund ID renewal AMOUNT | refund ID undone      no-form CAT LINE      no-grant CAT LINE on DATE      join PERSON
  *   no-change sanction|lift|leave|retirement|return      extend DATE
  *   except ID waive REQUIREMENT | except ID count HOURS-ID      no-exception ID
- *   import CAT LINE ID endorsed DATE until DATE [lapsed|emeritus]      release ID      no-import ID [spare]
+ *   import CAT LINE ID endorsed DATE until DATE [lapsed|emeritus] [restored]      release ID      no-import ID [spare]
  *   bounce ID [on DATE] [undone]      keep [gift] [undone]
  *   remind      no-remind      no-extend      link
  * "wrong" makes member-ended a correction, and "undone-import" makes a withdrawal the Undo of an import.
@@ -324,6 +324,8 @@ static void read_own(struct reading *reading, char *word)
             event->import.is_renewing = true;
         else if (strcmp(word, "spare") == 0)
             event->import.spares_changed = true;
+        else if (strcmp(word, "restored") == 0)
+            event->import.spares_changed = event->import.is_restored = true;
         else
             strcpy(event->import.id, word);
         break;

@@ -18,11 +18,11 @@ static void add_letters(struct import_undo *undo, const char *id, const json_t *
 }
 
 /* Adds the steps of a stored row to the record of its person or application. */
-static void add_row(struct undo_facts *facts, struct undo_records *records, const json_t *row,
-                    wf_time since, const GPtrArray *steps)
+static struct undo_record *add_row(struct undo_facts *facts, struct undo_records *records,
+                                   const json_t *row, wf_time since, const GPtrArray *steps)
 {
     wf_put_optional(facts->undo->applicants, wf_text_in(row, "id"), wf_text_in(row, "applicant"));
-    (void)undo_records_add(records, wf_text_in(row, "id"), since, steps);
+    return undo_records_add(records, wf_text_in(row, "id"), since, steps);
 }
 
 /* ---- what the import has brought ---- */
@@ -36,6 +36,8 @@ json_t *undo_ask_endorsed(const struct wf_bulk_port *port, const char *import, b
 
 static bool add_endorsed(struct undo_facts *facts)
 {
+    if (facts->is_settled)
+        return true;
     json_auto_t *ids = undo_ask_endorsed(facts->port, facts->import, false);
     FOR_EACH_IN (id, ids)
         undo_records_add(&facts->own, json_string_value(id), facts->since, NULL)->is_endorsed =
@@ -69,12 +71,14 @@ static bool add_runs(struct undo_facts *facts)
 /* ---- what its last Undo left ---- */
 
 /* The row counts as inherited if it withdraws another import's endorsement. */
-static void add_row_again(struct undo_facts *facts, const json_t *row, wf_time since)
+static void add_row_again(struct undo_facts *facts, const json_t *row, wf_time since, bool was_sent)
 {
     g_autoptr(GPtrArray) steps = undo_steps_read(&facts->pool, row);
     const struct undo_step *withdrawal = undo_steps_find(steps, WF_MESSAGE_IMPORT_WITHDRAWN);
     bool is_inherited = withdrawal && withdrawal != facts->withdrawal;
-    add_row(facts, is_inherited ? &facts->inherited : &facts->own, row, since, steps);
+    struct undo_record *record =
+        add_row(facts, is_inherited ? &facts->inherited : &facts->own, row, since, steps);
+    record->is_withdrawn |= was_sent && !withdrawal;
 }
 
 /* Takes up the steps that an owner refused.  Only those are retried, since another list may have imported the other
@@ -86,7 +90,7 @@ static bool add_refused(struct undo_facts *facts, const char *last_undo)
         json_pack("{s:s s:b s:b}", "bulk", last_undo, "onlyNoted", true, "withRest", true));
     FOR_EACH_IN (item, items) {
         if (json_array_size(json_object_get(item, "undo")) > 0)
-            add_row_again(facts, item, facts->since);
+            add_row_again(facts, item, facts->since, true);
     }
     return items != NULL;
 }
@@ -105,7 +109,7 @@ static bool add_left_out(struct undo_facts *facts, const char *last_undo)
     FOR_EACH_IN (row, rows) {
         if (!why_left_out(row) || !wf_number_in(row, "since"))
             continue;
-        add_row_again(facts, row, wf_number_in(row, "since"));
+        add_row_again(facts, row, wf_number_in(row, "since"), false);
         if (strcmp(why_left_out(row), IMPORT_RETURNED_SINCE) == 0)
             wf_put_flag(facts->undo->reinstated, wf_text_in(row, "id"), true);
     }
@@ -307,6 +311,8 @@ static bool find_beginning(struct undo_facts *facts)
     facts->since = wf_number_in(history_of(facts, facts->import), "at");
     if (!facts->since)
         facts->since = wf_number_in(at_renewal, "at");
+    facts->is_settled =
+        !import_can_undo(history_of(facts, facts->import)) && !wf_number_in(at_renewal, "undoable");
     return at_renewal != NULL;
 }
 

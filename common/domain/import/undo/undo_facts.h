@@ -24,6 +24,7 @@ struct undo_facts {
     const char *association, *import;
     json_t *histories; /* of all the association's imports, from import_histories() */
     wf_time since;     /* when this import began */
+    bool is_settled;   /* its time to be undone is over */
     /* The result.  Gathering already fills its `joined`, `applicants`, `reinstated`, and `letters`. */
     struct import_undo *undo;
 

@@ -227,6 +227,15 @@ static bool restores_endorsement(const struct undo_step *step)
     return step->message == WF_MESSAGE_STANDING_IMPORTED;
 }
 
+/* A restoration follows its withdrawal.  If it was refused then, a repeated Undo sends it alone, unless the earlier
+ * list has been undone meanwhile. */
+static bool is_owed(const struct plan *plan, const struct undo_record *record,
+                    const struct undo_step *restoration)
+{
+    return record->is_withdrawn &&
+           !wf_flag_in(json_object_get(plan->facts.histories, restoration->what), "isUndone");
+}
+
 /* A restored endorsement is unreleased.  It is released again only if both lists had been released, so that an Undo
  * never starts anyone's emails. */
 static void release_again(struct plan *plan, const struct undo_step *restoration)
@@ -244,7 +253,7 @@ static void release_again(struct plan *plan, const struct undo_step *restoration
  * back the rest, release the restored one, and remove a person whom the import added.
  *
  * AFTER_FIRST skips a step if the withdrawal was refused, so everything that came with the endorsement stays.
- * AFTER_SUCCESS skips it if the step just before was refused. */
+ * Renewal keeps the first version that it gets back, so the latest restoration goes first. */
 static void send_together(struct plan *plan, const struct undo_record *record,
                           const struct sorted_steps *steps)
 {
@@ -253,15 +262,15 @@ static void send_together(struct plan *plan, const struct undo_record *record,
     const GPtrArray *others = steps->others;
     begin_item(plan, record, false);
     g_autoptr(GPtrArray) restorations = g_ptr_array_new();
-    if (steps->withdrawal) {
+    if (steps->withdrawal)
         send_step(plan, steps->withdrawal, WF_BULK_WHEN(ALWAYS));
-        for (guint i = 0; i < others->len; i++) {
-            if (restores_endorsement(others->pdata[i]))
-                g_ptr_array_add(restorations, others->pdata[i]);
-        }
+    for (guint i = others->len; i-- > 0;) {
+        if (restores_endorsement(others->pdata[i]) &&
+            (steps->withdrawal || is_owed(plan, record, others->pdata[i])))
+            g_ptr_array_add(restorations, others->pdata[i]);
     }
     for (guint i = 0; i < restorations->len; i++)
-        send_step(plan, restorations->pdata[i], WF_BULK_WHEN(AFTER_SUCCESS));
+        send_step(plan, restorations->pdata[i], when);
     for (guint i = 0; i < others->len; i++) {
         if (!restores_endorsement(others->pdata[i]))
             send_step(plan, others->pdata[i], when);

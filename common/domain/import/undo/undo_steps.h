@@ -43,7 +43,8 @@ struct undo_record {
     char *id;
     wf_time since;
     bool is_application;
-    bool is_endorsed; /* the import brought an endorsement; no step is stored for that */
+    bool is_endorsed;  /* the import brought an endorsement; no step is stored for that */
+    bool is_withdrawn; /* an earlier Undo withdrew that, and was refused a later step */
     GPtrArray *steps;
 };
 
