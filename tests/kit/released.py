@@ -4,6 +4,7 @@
     with released.restored("2b462e5a") as system: ...   its backup, restored into an empty folder
 
 Both give a System that has not started yet.  Its business clock is back where it stood, and runs on from the call."""
+import os
 import pathlib
 import subprocess
 import sys
@@ -16,8 +17,12 @@ sys.dont_write_bytecode = True
 sys.path.append(str(KEPT))  # also for the tests, which import the scripts that read the facts
 from unpack import expected, set_clock, unpack  # noqa: E402
 
-STATES = "1f67f0d", "8aa86a1", "2b462e5a", "43bc138e"
-BACKUPS = "8aa86a1", "2b462e5a", "43bc138e"
+STATES = "1f67f0d", "8aa86a1", "2b462e5a", "43bc138e", "b073f319"
+BACKUPS = {commit: KEPT / f"backup-{commit}.age" for commit in ("8aa86a1", "2b462e5a", "43bc138e")}
+# This backup is too large for the repository, so it is checked only where the data sets are.
+SHARED = pathlib.Path(os.environ.get("ENDORSE_SHARED_DATA") or pathlib.Path(ROOT).parent / "shared" / "data").absolute()
+if SHARED.exists():
+    BACKUPS["b073f319"] = SHARED / "released" / "format-6" / "backup-b073f319.age"
 
 
 def empty_system(recorded, options, environment=None, **more):
@@ -39,7 +44,7 @@ def restored(commit, *options, **more):
     system = empty_system(recorded, options, **more)
     with tempfile.NamedTemporaryFile(prefix="endorse-key-") as key:
         subprocess.run(["tar", "xJOf", KEPT / f"state-{commit}.tar.xz", "state/own/backup.key"], stdout=key, check=True)
-        done = subprocess.run([system.doors.endorsectl, "--state", system.state, "backup", "restore", KEPT / f"backup-{commit}.age",
+        done = subprocess.run([system.doors.endorsectl, "--state", system.state, "backup", "restore", BACKUPS[commit],
                                "--key", key.name], capture_output=True, text=True, check=False, env=system.environment, timeout=PATIENCE)
     assert done.returncode == 0, done
     set_clock(pathlib.Path(system.state), recorded["stored_ms"])

@@ -2,10 +2,14 @@
 import fnmatch
 import hashlib
 import os
+import pathlib
 
+import records
 import released
 from portals import HttpPortal, fetch
-from released_checks import assert_only_corrected, check_credential, check_typed, differences, shows, visitor
+from released_checks import assert_only_corrected, check_credential, check_typed, differences, letter_files, shows, visitor
+
+from facts_2b462e5a import House, letters_had
 
 GAIN_ROWS_AT_THE_END = "facts/season/*/lines", "facts/portals/*/outcomes"
 GAIN_ROWS_ANYWHERE = "facts/*/requirements", "facts/season/*/staffActs"
@@ -55,7 +59,10 @@ def check_typed_and_issued(system, house, expected):
 
 
 def check_backup(system, commit):
-    told = system.doors.ctl("backup", "check", str(released.KEPT / f"backup-{commit}.age"), "--key", f"{system.state}/own/backup.key")
+    if commit not in released.BACKUPS:
+        print(f"note: there is no {released.SHARED}, so the backup of {commit} is not checked")
+        return
+    told = system.doors.ctl("backup", "check", str(released.BACKUPS[commit]), "--key", f"{system.state}/own/backup.key")
     assert told["good"] and told["lines"], told
 
 
@@ -63,3 +70,38 @@ def new_recipients(house, expected, before):
     """One address for each letter since `before`, without those whom `check_typed_and_issued` signs in."""
     signed_in = {*expected["typed"], expected["issued"]["applicant"]["email"]}
     return sorted(to for file, (to, _) in house.letters().items() if file not in before and to not in signed_in)
+
+
+def check_own_files(system):
+    """The facts show that they are in use.  They must serve as they are, since an operator's files may be read-only."""
+    own = released.KEPT / "own-43bc138e"
+    files = [path.relative_to(own) for path in own.rglob("*.*")]
+    changed = [file for file in files if pathlib.Path(system.state, "own", file).read_bytes() != (own / file).read_bytes()]
+    assert len(files) == 6 and not changed, (files, changed)
+
+
+def check_opening(commit, facts, corrected, recipients):
+    """For the states from 0.5 on, in which letters wait.  `recipients` has one address for each of those letters, and for each
+    link that `facts` asks for."""
+    expected, system = released.expected(commit), released.opened(commit)
+    house, letters = House(pathlib.Path(system.state), system.port), letter_files(system)
+    with system:
+        house.settle()
+        assert letters_had(house, expected["cast"]) == expected["letters"]
+        check_facts(expected, facts(house, expected["cast"], expected["names"]), corrected)  # This comes before a waiting letter leaves.
+        records.wait_for_checkpoints(system)
+        house.advance(40)  # No letter waits longer than 30 minutes.
+        check_typed_and_issued(system, house, expected)
+        check_backup(system, commit)
+        check_own_files(system)
+        found = new_recipients(house, expected, letters)
+        assert found == sorted(recipients), found
+
+
+def check_work_goes_on(commit, afterwards, corrected):
+    """The first step needs the letters that wait, so it starts from the stored state again."""
+    expected = released.expected(commit)
+    with released.opened(commit) as system:
+        house = House(pathlib.Path(system.state), system.port)
+        house.settle()
+        check_afterwards(system, expected, afterwards(house, expected["cast"], expected["names"]), corrected)
