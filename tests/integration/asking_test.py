@@ -91,6 +91,12 @@ def complete(scene, one):
         scene.robin.post(one.staff_url + "/do/waive", requirement=codes[0], reason="Secret fee" if "fee" in codes[0] else "Secret waiver")
 
 
+def read_by_an_auditor(scene):
+    """Una's file, and one page or download of each kind that its links lead to."""
+    auditor = scene.house.workspace.add("auditor", VIRGINIA, name="Aldo Auditor")
+    return " ".join(page.text for page in auditor.tour(scene.una.staff_url))
+
+
 def check_words_reach_only_their_readers(scene):
     house, robin, una = scene.house, scene.robin, scene.applicant("Una Example")
     val, other = (house.workspace.add("reviewer", VIRGINIA, name=name) for name in ("Val Volunteer", "Otto Other"))
@@ -124,6 +130,7 @@ def check_words_reach_only_their_readers(scene):
     other.get(review_url).submit("Send my review", decision="more", words="Please add a training.", why="Secret reasons")
     read["reviewer"] = val.get(review_url).text
     read["coordinator"] = robin.get(una.staff_url).text
+    audited = read_by_an_auditor(scene)
     house.pass_time()
     house.letter(una.email, "Secret request")
     read["applicant"] = " ".join([*(una.get(una.url + path).text for path in ("", "/questions", "/check", "/fees")), *house.letters(una.email)])
@@ -133,6 +140,7 @@ def check_words_reach_only_their_readers(scene):
     for secret, readers in promises.items():
         found = {who for who, text in read.items() if re.search(rf"Secret {secret}\b", text)}
         assert found == {"coordinator", *readers.split()}, (secret, found)
+        assert (f"Secret {secret}" in audited) == (secret not in ("private", "money", "rater")), secret
     assert not re.search(r"\$|\bfee\b", read["reviewer"] + read["advisor"]), read
     assert "Secret removal" not in read["reviewer"] and "Dropped" in read["reviewer"]
     sheets = openpyxl.load_workbook(io.BytesIO(robin.get(BASE + "/lists").follow("Download everything").body))
@@ -152,6 +160,8 @@ def check_a_question_outlasts_the_approval(scene):
     wait_until("the second answer's letter", lambda: len(house.letters(una.email, "An answer to your question")) == 2)
     sees(una.get(una.url + "/questions"), "A late answer.")
     assert not scene.is_on_today("Una Example")
+    read = read_by_an_auditor(scene)
+    assert "Secret shared" in read and not re.search("Secret (private|money|rater)|A late answer", read)
 
 
 def check_no_one_waits_for_a_transcript_that_was_never_sent(scene):

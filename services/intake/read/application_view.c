@@ -334,17 +334,15 @@ static json_t *name_of_staff(SHOWING *at, const char *account)
     return name ? name : json_string(TEXT_FORMER_STAFF);
 }
 
-static bool is_message(const SHOWING *at, const json_t *step)
+/* read_file.c has taken out the words that this reader may not see. */
+static bool is_message(const json_t *step)
 {
-    int64_t topic = wf_number_in(step, "topic");
-    return json_object_get(step, "note") &&
-           (topic == NOTICE_FOR_ADVISOR ||
-            (topic == NOTICE_FOR_COORDINATOR && at->audience != TO_ADVISOR));
+    return json_object_get(step, "note") && wf_number_in(step, "topic") > NOTICE_ANSWER;
 }
 
 static const json_t *last_message(const SHOWING *at)
 {
-    return FIRST_IN(step, at->log, is_message(at, step));
+    return FIRST_IN(step, at->log, is_message(step));
 }
 
 /* The newest questions and answers that fit a frame, with the oldest of them first. */

@@ -168,6 +168,9 @@ static json_t *part_json(struct application_showing *file)
                                                           file->id, file->log, file->error) < 0) ||
         (is_copy && person_directory_refresh(file->intake, file->error) < 0))
         return NULL;
+    /* Every part is made from this log, so none can show those words to an auditor or an advisor. */
+    if (file->asked->question->role != STAFF_COORDINATOR)
+        application_log_drop_private(file->log);
     g_autofree struct read_brief *brief = read_brief_new(file->policy, file->state, file->now);
     struct application_showing at = *file;
     at.audience = is_copy      ? TO_APPLICANT

@@ -195,3 +195,11 @@ int application_log_read(struct wf_store *store, const char *id, json_t *entries
 {
     return wf_steps_read(store, "file", id, entries, error);
 }
+
+void application_log_drop_private(json_t *entries)
+{
+    FOR_EACH_IN (entry, entries) {
+        if (wf_number_in(entry, "topic") == NOTICE_FOR_COORDINATOR)
+            (void)json_object_del(entry, "note");
+    }
+}

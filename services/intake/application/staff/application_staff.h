@@ -30,6 +30,8 @@ void application_log_fold(struct wf_plan *plan, struct wf_store *store, const ch
 /* Appends the entries to the array, newest first.  `why` and `words` are still sealed. */
 int application_log_read(struct wf_store *store, const char *id, json_t *entries,
                          struct wf_error *error) WF_MUST_CHECK;
+/* Takes out the words of the questions that are only for the coordinator, and of their answers. */
+void application_log_drop_private(json_t *entries);
 
 /* A reviewer reads a file only while it is in review with them.  NULL: it is not. */
 const struct application_reviewer *
