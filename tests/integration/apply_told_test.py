@@ -360,10 +360,11 @@ def an_exam_needs_no_portal(house, robin):
     refused(enter("2199-01-01", "both"))
     sees(enter("2035-01-05", "part-one"), "part one is passed, and part two is not passed")
     assert "did not receive" not in house.letter(mia.email, "not passed the exam")
-    page = sees(mia.get(mia.url + "/exam"), "did not pass this time").submit("Send", note="I need a ramp.")
+    page = sees(mia.get(mia.url + "/exam"), "did not pass this time").submit("Send", note="I need a lift.", sitting="2035-01-06")
+    assert page.fields("Send")["sitting"] == ["2035-01-06"], "her message has not emptied the other box"
     for sitting in "soon", "2035-01-06":
         refused(page.submit("Ask for a retake", sitting=sitting))
-    page.submit("Ask for a retake", sitting=house.office.day(400))
+    page.submit("Ask for a retake", sitting=house.office.day(400), note="I need a ramp.")
     sees(robin.get(mia.staff_url), "writes about the exam", "I need a ramp. I would like to retake")
     refused(enter("2035-01-05", "both"), "take it back first")
     file = enter("2035-02-05", "part-two")

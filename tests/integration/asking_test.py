@@ -77,6 +77,52 @@ def check_questions_find_someone(scene):
     ava.sign_in()
 
 
+def check_saving_one_box_empties_no_other(scene):
+    ava, zoe = scene.ava, scene.applicant("Zoe Typist")
+    scene.give_advisor(zoe)
+    for button in "Send the answer", "Save my comments":
+        ask(zoe, "/entries?of=work", "Does it count?")
+        page = ava.get(zoe.draft_url)
+        for _ in range(2):  # a double click
+            page.submit(button, answer=f"Answer by {button}", on_work=f"Comment by {button}")
+        page = sees(ava.get(zoe.draft_url), f"Comment by {button}")
+        assert page.text.count(f"Answer by {button}") == 1 and "Waits for your answer" not in page.text, page
+    sees(page.submit("Send the answer", on_rsc="Still typed"), "Please write your answer.", "Still typed", status=422)
+    sees(ava.post(zoe.draft_url + "/answer", answer="From a released page"), "From a released page", "Comment by Save my comments")
+    for button, name in ("Save", "Zoe Saved"), ("Email a link", "Zoe Mailed"):
+        address = name.split()[1].lower() + "@home.example"
+        page = sees(zoe.get(zoe.home + "/details").submit(button, name=name, email=address), "We are emailing a link")
+        scene.house.letter(address, "/enter")
+        wait_until("her new name", lambda: zoe.get(page.path).fields("Save")["name"] == [name])
+    scene.zoe = zoe
+
+
+def check_an_answer_settles_no_unread_question(scene):
+    zoe, robin = scene.zoe, scene.robin
+    for who, path, readers, button, typed in (
+            (scene.ava, zoe.draft_url, "advisor", "Send the answer", {"answer": "Typed 1", "on_rsc": "Typed 2"}),
+            (robin, zoe.staff_url + "/do/answer?item=NOTICE_FOR_ADVISOR", "advisor", "Send the answer", {"note": "Typed 3"}),
+            (robin, zoe.staff_url + "/confirm", "coordinator", "Save", {"about_private": "answer", "about_private-answer-note": "Typed 4"})):
+        def waits():
+            return "has your question" in zoe.get(zoe.url + "/questions").text
+
+        ask(zoe, "/entries?of=work", "The first?", readers=readers)
+        page = who.get(path)
+        for question in "The second?", "The third?":
+            ask(zoe, "/entries?of=work", question, readers=readers)
+        page = sees(page.submit(button, **typed), "while you were writing: “The second? The third?”", status=422)
+        assert waits() and all(page.fields(button)[name] == [words] for name, words in typed.items()), page
+        sees(page.submit(button))
+        assert not waits()
+    page = scene.ava.get(zoe.draft_url)
+    ask(zoe, "/entries?of=work", "Not for the advisor", readers="coordinator")
+    sees(page.submit("Send the answer", answer="One more thing."), "Your answer is saved")
+    page = scene.ava.get(zoe.draft_url)
+    ask(zoe, "/entries?of=work", "The last?")
+    sees(page.submit("Save my comments", on_rsc="Only a comment"), "Saved.", "Waits for your answer")
+    sees(zoe.get(zoe.url + "/withdraw").submit("Withdraw my"))
+
+
 def complete(scene, one):
     """Leaves the last rating out, and waives all that is not about raters."""
     raters = application(900, "portal").raters
@@ -245,7 +291,8 @@ def main():
     with files_house(editions={MASS: [], VIRGINIA: ["reviewers = 2", "consensus = true", "review_windows = rolling", "review_mode = parallel"]}) as house:
         scene = Scene(house)
         for check in (check_the_best_period_is_named, check_a_degree_is_no_dead_end, check_a_transcript_is_confirmed_once,
-                      check_an_area_shows_only_what_was_picked, check_questions_find_someone, check_words_reach_only_their_readers,
+                      check_an_area_shows_only_what_was_picked, check_questions_find_someone, check_saving_one_box_empties_no_other,
+                      check_an_answer_settles_no_unread_question, check_words_reach_only_their_readers,
                       check_a_question_outlasts_the_approval, check_no_one_waits_for_a_transcript_that_was_never_sent):
             check(scene)
 

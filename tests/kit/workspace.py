@@ -93,6 +93,16 @@ class Page(html.parser.HTMLParser):
         wanted = element.attributes.get("form")
         return next(form for form in self.all("form") if form.attributes.get("id") == wanted) if wanted else element.form
 
+    def check_one_form_has_the_text_boxes(self):
+        """Sending one form empties the boxes of any other.  A search, or a form that opens a new tab, stores nothing."""
+        boxes = {}
+        for box in self.all("input", "textarea"):
+            form = self.form_of(box)
+            if form and form.attributes.get("method") == "post" and "target" not in form.attributes \
+                    and box.attributes.get("type") not in ("hidden", "checkbox", "radio", "file", "search") and "readonly" not in box.attributes:
+                boxes.setdefault(id(form), []).append(box.attributes.get("name"))
+        assert len(boxes) < 2, f"{self.path} has text boxes in several forms: {list(boxes.values())}"
+
     def fields(self, words):
         """What the button would send: a list of values for each name."""
         button, sent = self.named("button", words), {}
@@ -164,6 +174,7 @@ class Member:
         response = connection.getresponse()
         page = Page(self, path, response, response.read())
         connection.close()
+        page.check_one_form_has_the_text_boxes()
         self.cookies.update(line.split(";")[0].split("=", 1) for line in page.headers.get_all("Set-Cookie", []))
         if self.witness:
             self.witness.saw(method, page)

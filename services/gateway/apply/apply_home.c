@@ -123,10 +123,20 @@ static void add_details(struct visit *visit)
     wf_put_flag(visit->model, "needs_region", visit->edition->residents_only);
 }
 
+static bool is_changed(struct visit *visit, const char *field, const char *stored)
+{
+    return json_array_size(page_fields(visit->page, field)) > 0 &&
+           strcmp(page_field(visit->page, field), wf_text_in(visit->model, stored)) != 0;
+}
+
+/* The address shares its form with the other details, so it first saves what has changed of those. */
 static void move_address(struct visit *visit)
 {
     struct page *page = visit->page;
     const char *email = apply_email_field(page, "email");
+    if ((is_changed(visit, "name", "typed_name") || is_changed(visit, "region", "typed_region")) &&
+        !save_details(visit, wf_text_in(visit->person, "id")))
+        return;
     char move[WF_MOVE_TEXT];
     wf_sign_in_move(page->gateway->person_key, wf_text_in(visit->person, "id"),
                     wf_text_in(visit->person, "email"), move);
@@ -143,7 +153,8 @@ void apply_details(struct page *page)
     add_details(&visit);
     if (!visit.person)
         apply_done(&visit, "/start", NULL);
-    else if (page->web.is_post && page_field(page, "move")[0] && may_move)
+    else if (page->web.is_post && may_move &&
+             (page_field(page, "move")[0] || page_field(page, "email")[0]))
         move_address(&visit);
     else if (page->web.is_post && save_details(&visit, wf_text_in(visit.person, "id")))
         apply_done(&visit, "", TEXT_DETAILS_SAVED);

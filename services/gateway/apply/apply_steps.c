@@ -313,12 +313,22 @@ void apply_withdraw(struct page *page)
 }
 
 /* Requests a retake of each part of the exam that is owed.  It then sends the coordinator a message with the day,
- * because no portal books the sitting. */
+ * because no portal books the sitting.  What is in the box stays above the day, since it may ask for an accommodation. */
 static bool ask_for_retake(struct visit *visit, const json_t *exam)
 {
     static const char *const owed[] = {[1] = "owes_one", [2] = "owes_two"};
     struct page *page = visit->page;
     wf_date sitting = page_date_field(page, "sitting");
+    if (page_has_problems(page))
+        return false;
+    const char *wish = page_format_text(page, apply_in(visit, TEXT_RETAKE_NOTE),
+                                        {"date", wf_day(page->web.locale, sitting)});
+    /* An earlier release's form lacks the box. */
+    apply_fill(page, "note", wf_text_in(visit->model, "typed_note"));
+    const char *note =
+        page_field(page, "note")[0]
+            ? page_required(page, "note", NOTE_MAX - strlen(wish) - 1, TEXT_WRITE_NOTE)
+            : "";
     for (unsigned part = 1; part < G_N_ELEMENTS(owed); part++) {
         if (page_has_problems(page) ||
             (wf_flag_in(exam, owed[part]) &&
@@ -330,15 +340,19 @@ static bool ask_for_retake(struct visit *visit, const json_t *exam)
                                    .number = part})))
             return false;
     }
-    const json_t *last =
-        wf_list_find(json_object_get(visit->model, "notices"), "topic", "NOTICE_EXAM");
-    const char *waiting_note = wf_flag_in(last, "answered") ? "" : wf_text_in(last, "note");
-    const char *wish = page_format_text(page, apply_in(visit, TEXT_RETAKE_NOTE),
-                                        {"date", wf_day(page->web.locale, sitting)});
-    /* An unanswered message is kept above the new text if both fit, because it may ask for an accommodation. */
-    bool keeps = waiting_note[0] && strlen(waiting_note) + strlen(wish) < NOTE_MAX;
-    return give_notice(visit, "NOTICE_EXAM",
-                       keeps ? page_format(page, "%s\n%s", waiting_note, wish) : wish, false);
+    return give_notice(visit, "NOTICE_EXAM", page_join(page, note, "\n", wish), false);
+}
+
+/* Also sends the message in the box, if it is new. */
+static bool appeal_result(struct visit *visit, const json_t *exam, const char *kind)
+{
+    const char *note = read_note(visit->page, false);
+    const char *id = wf_text_in(exam, json_object_get(exam, "appealId") ? "appealId" : "examId");
+    return apply_send(visit, APPEAL_REQUESTED,
+                      json_pack("{s:s s:s s:s}", "examId", id, "kind", kind, "requestedOn",
+                                apply_iso(visit, visit->today))) &&
+           (!note[0] || strcmp(note, wf_text_in(visit->model, "typed_note")) == 0 ||
+            give_notice(visit, "NOTICE_EXAM", note, false));
 }
 
 void apply_exam(struct page *page)
@@ -347,25 +361,24 @@ void apply_exam(struct page *page)
     if (!apply_open_file(page, &visit))
         return;
     json_t *exam = json_object_get(visit.model, "exam");
-    const char *appeal = page_field(page, "appeal");
+    const char *appeal = page_field(page, "appeal"), *sitting = page_field(page, "sitting");
+    bool retakes = page_field(page, "retake")[0];
+    /* Only its own button asks for a retake.  After the others, the day stays in its box. */
+    const char *back = !retakes && wf_date_parse(sitting, &(wf_date){0})
+                           ? page_format(page, "/exam?sitting=%s", sitting)
+                           : "/exam";
     wf_put(
         visit.model, "notice",
         json_incref(wf_list_find(json_object_get(visit.model, "notices"), "topic", "NOTICE_EXAM")));
     offer_waiting_note(&visit);
     if (!exam || wf_required_flag(visit.model, "is_portals"))
         apply_done(&visit, "", NULL);
-    else if (page->web.is_post && appeal[0] &&
-             apply_send(&visit, APPEAL_REQUESTED,
-                        json_pack("{s:s s:s s:s}", "examId",
-                                  wf_text_in(exam, json_object_get(exam, "appealId") ? "appealId"
-                                                                                     : "examId"),
-                                  "kind", appeal, "requestedOn", apply_iso(&visit, visit.today))))
-        apply_done(&visit, "/exam", TEXT_APPEAL_SENT);
+    else if (page->web.is_post && appeal[0] && appeal_result(&visit, exam, appeal))
+        apply_done(&visit, back, TEXT_APPEAL_SENT);
     else if (page->web.is_post && !appeal[0] &&
-             (page_field(page, "retake")[0]
-                  ? ask_for_retake(&visit, exam)
-                  : give_notice(&visit, "NOTICE_EXAM", read_note(page, true), false)))
-        apply_done(&visit, "/exam", TEXT_NOTICE_SENT);
+             (retakes ? ask_for_retake(&visit, exam)
+                      : give_notice(&visit, "NOTICE_EXAM", read_note(page, true), false)))
+        apply_done(&visit, back, TEXT_NOTICE_SENT);
     wf_put_flag(visit.model, page_format(page, "step_%s", wf_text_in(exam, "step")), true);
     apply_show(&visit, "apply_exam.html", TEXT_EXAM);
 }

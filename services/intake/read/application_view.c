@@ -345,6 +345,13 @@ static const json_t *last_message(const SHOWING *at)
     return FIRST_IN(step, at->log, is_message(step));
 }
 
+/* When it was asked, or 0. */
+static wf_time newest_question(const SHOWING *at)
+{
+    return wf_number_in(FIRST_IN(step, at->log, is_message(step) && !wf_flag_in(step, "ends")),
+                        "at");
+}
+
 /* The newest questions and answers that fit a frame, with the oldest of them first. */
 static json_t *newest_messages(SHOWING *at, wf_show_f *view, bool *is_cut)
 {

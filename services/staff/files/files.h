@@ -99,6 +99,8 @@ void files_add_link_outlook(struct page *page, json_t *facts, const json_t *peri
 json_t *files_sum_waiting(struct page *page, const json_t *entries);
 /* The last row of a form that confirms, vets, or links a provider.  It asks before hours that wait are left out. */
 extern const struct staff_field waiting_field;
+/* An answer to the notice "item".  Its form has {{>files_seen.html}}. */
+extern const struct staff_field answer_field;
 
 /* people/provider/provider_rule.c.  What the coordinator says of the provider.  Category 0 is a vetting. */
 struct provider_answer {

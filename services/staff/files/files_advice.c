@@ -1,5 +1,5 @@
 /* An advisor helps an applicant with a draft, and decides nothing.  These are their pages: the list of their
- * applicants, and one draft with a comment for each section and a form that answers the applicant.  files_add_advice()
+ * applicants, and one draft, whose one form has a comment for each section and an answer.  files_add_advice()
  * shows the comments and messages on the coordinator's page of the application (the "file").
  * See services/intake/application/SPEC-applicant.md, "An advisor's comments". */
 #include "files.h"
@@ -95,8 +95,44 @@ static json_t *open_draft(struct page *page)
     return NULL;
 }
 
-/* Sends an act for each comment that has changed.  True: all went through. */
-static bool save(struct page *page, json_t *sections)
+/* One answer settles all questions of its topic, so it must not leave if one arrived after the form was drawn.  The
+ * form comes back and quotes those.  A form without files_seen.html is taken as it is. */
+static void check_questions(struct page *page, const json_t *file, const char *topic,
+                            const char *field)
+{
+    const char *seen_text = page_field(page, "seen-questions");
+    int64_t seen = g_ascii_strtoll(seen_text, NULL, 10);
+    if (!seen_text[0] || wf_number_in(file, "newest_question") <= seen)
+        return;
+    const json_t *messages =
+        json_object_get(files_part(page, json_pack("{s:s}", "part", "advice")), "messages");
+    const char *questions = "";
+    FOR_EACH_IN (message, messages) {
+        if (staff_is(message, "topic", topic) && wf_number_in(message, "asked") > seen)
+            questions = page_join(page, questions, " ", wf_text_in(message, "words"));
+    }
+    if (questions[0])
+        page_problem(page, field,
+                     page_format_text(page, TEXT_ASKED_MEANWHILE, {"words", questions}));
+}
+
+static void read_answer(struct staff_form *form, const struct staff_row *row)
+{
+    staff_read_text(form, row);
+    check_questions(form->page, form->facts, wf_text_in(form->facts, "item"),
+                    row->field ? row->field : row->name);
+}
+
+const struct staff_field answer_field = {read_answer, .section = "is_prose"};
+
+static json_t *advice_act(struct page *page, const char *item, const char *words)
+{
+    return json_pack("{s:s s:s s:s s:s*}", "kind", "FILE_ADVISE", "reviewerId", page->person,
+                     "itemId", item, "words", words[0] ? words : NULL);
+}
+
+/* An act for each comment that has changed.  The sections then hold what was typed. */
+static json_t *read_comments(struct page *page, json_t *sections)
 {
     json_t *acts = page_keep(page, json_array());
     FOR_EACH_IN (section, sections) {
@@ -105,13 +141,29 @@ static bool save(struct page *page, json_t *sections)
             continue;
         const char *words = files_prose(page, name, FILES_WORDS_MAX, NULL);
         if (!staff_is(section, "comment", words))
-            wf_append(acts, json_pack("{s:s s:s s:s s:s*}", "kind", "FILE_ADVISE", "reviewerId",
-                                      page->person, "itemId", wf_text_in(section, "value"), "words",
-                                      words[0] ? words : NULL));
+            wf_append(acts, advice_act(page, wf_text_in(section, "value"), words));
         wf_put_text(section, "comment", words);
     }
-    if (json_array_size(acts) > 0)
-        files_log(page, (struct staff_record_entry){.what = TEXT_DID_ADVISE});
+    return acts;
+}
+
+/* Saves all that was typed, whichever button was chosen.  The answer goes last, so that a form that comes back has not
+ * sent it.  True: all went through. */
+static bool save(struct page *page, const json_t *file, json_t *sections, const char *if_no_answer)
+{
+    json_t *acts = read_comments(page, sections);
+    const char *answer = files_prose(page, "answer", FILES_WORDS_MAX, if_no_answer);
+    bool comments = json_array_size(acts) > 0;
+    if (answer[0]) {
+        check_questions(page, file, "NOTICE_FOR_ADVISOR", "answer");
+        wf_append(acts, advice_act(page, "answer", answer));
+    }
+    if (page_has_problems(page))
+        return false;
+    const char *did =
+        page_join(page, comments ? TEXT_DID_ADVISE : "", "; ", answer[0] ? TEXT_DID_ANSWER : "");
+    if (did[0])
+        files_log(page, (struct staff_record_entry){.what = did});
     FOR_EACH_IN (act, acts) {
         if (!page_act(page, &(struct page_call){.message = WF_MESSAGE_FILE_ACT,
                                                 .to = files_address(page, page->id),
@@ -121,13 +173,15 @@ static bool save(struct page *page, json_t *sections)
             return false;
     }
     page_done(page, files_url(page, ""),
-              json_array_size(acts) > 0 ? TEXT_ADVICE_SAVED : TEXT_NOTHING_CHANGED);
+              answer[0]  ? comments ? TEXT_ANSWER_AND_ADVICE_SAVED : TEXT_ANSWER_SENT
+              : comments ? TEXT_ADVICE_SAVED
+                         : TEXT_NOTHING_CHANGED);
     return true;
 }
 
-static void serve_draft(struct page *page, json_t *file, bool saves_comments)
+static void serve_draft(struct page *page, const char *if_no_answer)
 {
-    json_t *sections = sections_of(page);
+    json_t *file = open_draft(page), *sections = file ? sections_of(page) : NULL;
     if (!sections)
         return;
     json_t *stored = json_object();
@@ -135,7 +189,7 @@ static void serve_draft(struct page *page, json_t *file, bool saves_comments)
         wf_put_text(stored, wf_text_in(section, "field"), wf_text_in(section, "comment"));
     }
     wf_put_text(file, "seen_fields", page_merge(page, stored));
-    if ((saves_comments && save(page, sections)) || page_is_waiting(page))
+    if ((page->web.is_post && save(page, file, sections, if_no_answer)) || page_is_waiting(page))
         return;
     wf_put_flag(file, "is_advisor", true);
     add_messages(page, file);
@@ -152,21 +206,10 @@ static void serve_draft(struct page *page, json_t *file, bool saves_comments)
 
 void files_advise(struct page *page)
 {
-    json_t *file = open_draft(page);
-    if (file)
-        serve_draft(page, file, page->web.is_post);
+    serve_draft(page, NULL);
 }
 
 void files_answer_question(struct page *page)
 {
-    json_t *file = open_draft(page);
-    if (!file)
-        return;
-    const char *words = files_prose(page, "answer", FILES_WORDS_MAX, TEXT_WRITE_ANSWER);
-    files_log(page, (struct staff_record_entry){.what = TEXT_DID_ANSWER});
-    if (files_act(page, json_pack("{s:s s:s s:s s:s}", "kind", "FILE_ADVISE", "reviewerId",
-                                  page->person, "itemId", "answer", "words", words)))
-        page_done(page, files_url(page, ""), TEXT_ANSWER_SENT);
-    else if (!page_is_waiting(page))
-        serve_draft(page, file, false);
+    serve_draft(page, TEXT_WRITE_ANSWER);
 }
