@@ -2,9 +2,9 @@
 """A second application starts with what the first one has, and letters follow the page's language."""
 from applicant import Applicant
 from apply_told_test import people_in, waive_all_and_approve
-from files_house import MASS, files_house
+from files_house import MASS, RULES, files_house
 from own_pages import switch_on_own_pages
-from renewal_office import sees
+from renewal_office import HEADINGS, as_csv, sees
 
 TYPED = {
     "education": {"fieldOfStudy": "Naps", "licenseState": "MA", "licenseNumber": "X-1", "description": "Two courses",
@@ -90,8 +90,37 @@ def a_renewal_has_their_language(mia):
     sees(Applicant(mia.house, "laptop").get(link + "?lang=en"), "we will write to you in English")
 
 
+def more_time_reopens_with_every_guard(house, robin):
+    """An expired application meets what a withdrawn one meets: a second application, and a request for reinstatement."""
+    base, day = f"/staff/{MASS}", house.office.day
+    lapsed = as_csv([*HEADINGS, "Status"], ["Odo Twoways", "odo@home.example", "IFS", "2019-05-20", f"{house.office.today().year - 2}-12-31", "Lapsed"])
+    robin.get(base + "/import").submit("Start", file=("list.csv", lapsed)).submit("Import").follow("Release").submit("Release")
+    person = robin.get(base + "/people").follow("Odo Twoways").path
+
+    def open_file(**fields):
+        return sees(robin.get(f"{base}/paper?person={person.split('/')[-1]}").submit("Open the file", **fields)).path.removesuffix("/enter")
+
+    def extend(file, days=30, **fields):
+        return robin.get(file + "/do/extend").submit("Give more time", untilOn=day(days), reason="Was ill.", **fields)
+
+    first, a_return = open_file(category="FA-IMH"), open_file(category="FS-IMH", returning="yes")
+    house.pass_time("380d")
+    robin.sign_in()
+    for file in first, a_return:
+        sees(robin.get(file), "Reopen with more time")
+    sees(robin.get(person).follow("Enter a reinstatement").submit("Save", ethics="yes"))
+    sees(extend(a_return), "so they need no application", status=422)
+    second = open_file(category="FA-IMH")
+    sees(extend(first), "already have an open application", second.split("/")[-1], "Keep both open", status=422)
+    for file in first, a_return:
+        sees(robin.get(file), "This application expired")
+    sees(extend(first, second="yes"), "Gave more time")
+    sees(extend(first, days=60), "Gave more time")  # It is open now, so this reopens nothing.
+
+
 def main():
-    with files_house() as house:
+    by_request = ["reinstate_ratings = 0", "reinstate_processing_fee = false"]
+    with files_house(editions=RULES | {MASS: RULES[MASS] + by_request}) as house:
         robin = switch_on_own_pages(house.workspace, MASS)
         bea, mia = (Applicant(house, f"{name}@home.example").sign_in() for name in ("bea", "mia"))
         mia.start("Mia Example", "FS-IMH")
@@ -101,6 +130,7 @@ def main():
         nothing_comes_from_others(house, bea)
         letters_follow_the_page(house, bea)
         a_renewal_has_their_language(mia)
+        more_time_reopens_with_every_guard(house, robin)
 
 
 main()

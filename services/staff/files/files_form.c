@@ -540,7 +540,7 @@ static const char *other_open_file(const struct staff_form *form, const char *ap
 static bool reopens(const json_t *facts)
 {
     return wf_flag_in(facts, "is_reopen") ||
-           (wf_flag_in(facts, "is_extend") && wf_flag_in(facts, "is_expired"));
+           (wf_flag_in(facts, "is_extend") && staff_is(facts, "state", "expired"));
 }
 
 /* When a file is reopened or its endorsement is corrected, asks for a confirmation ("second") if the applicant has
