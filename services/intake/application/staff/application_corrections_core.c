@@ -369,6 +369,7 @@ struct wf_verdict application_rule_extension_late(struct application_work *work)
         return application_refuse(APPLICATION_REASON_NOT_LONGER);
     reopen(work);
     extend(work, application_last_day(work->policy, work->after));
+    application_resume_exam(work);
     return wf_applied();
 }
 
