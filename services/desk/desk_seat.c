@@ -4,7 +4,6 @@
 #include "desk.h"
 
 #include "page_merge.h"
-#include "wf_log.h"
 #include "wf_seal.h"
 
 #include <string.h>
@@ -37,7 +36,7 @@ static int check_paper(const struct seat_paper *wanted, const struct wf_buffer *
     wf_sha256(wf_buffer_bytes(found), sha256);
     if (found->length == wanted->length && memcmp(sha256, wanted->sha256, sizeof sha256) == 0)
         return 0;
-    return wf_fail(error, WF_AGAIN, "this seat is just being changed");
+    return wf_fail(error, WF_CONFLICT, "the text or sheet of this seat does not fit its state");
 }
 
 static int open_text(struct desk *desk, const char *code, const struct wf_buffer *sealed,
@@ -132,14 +131,20 @@ static int load(struct desk *desk, const char *code, struct desk_seat *seat, str
 bool desk_seat_load(struct page *page, struct desk_seat *seat)
 {
     struct wf_error error = {0};
-    if (load(page->desk, page->id, seat, &error) == 0)
+    int result = load(page->desk, page->id, seat, &error);
+    if (result && error.code == WF_CONFLICT) { /* A second reading tells a commit from damage. */
+        desk_seat_free(seat);
+        result = load(page->desk, page->id, seat, &error);
+    }
+    if (result == 0)
         return true;
     if (error.code == WF_NOT_FOUND) {
         desk_show_gone(page);
-    } else {
-        wf_log(WF_LOG_PAGE_BROKEN, "why=%s", error.text);
-        desk_show_again(page);
+        return false;
     }
+    if (error.code != WF_AGAIN && error.code != WF_UNKNOWN) /* Redis has answered. */
+        page_report_failure(page, "why=%s", error.text);
+    desk_show_again(page);
     return false;
 }
 

@@ -76,9 +76,10 @@ static void show_failure(struct page *page, enum page_failure failure)
             page_format_text(page, wf_in(page->frame.locale, TEXT_PAGE_LOADING),
                              {"percent", wf_number(wf_loading_percent(page->web.run.loading))}),
             TEXT_PAGE_AWAY_HELP);
+    else if (failure == PAGE_UNAVAILABLE)
+        gateway_show_message(page, 503, TEXT_PAGE_AWAY, TEXT_PAGE_AWAY_HELP, NULL);
     else
-        gateway_show_message(page, failure == PAGE_UNAVAILABLE ? 503 : 500, TEXT_PAGE_AWAY,
-                             TEXT_PAGE_AWAY_HELP, NULL);
+        gateway_show_message(page, 500, TEXT_PAGE_AWAY, TEXT_PAGE_BROKEN, NULL);
 }
 
 static void before_answer(struct page *page)

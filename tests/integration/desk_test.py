@@ -266,6 +266,27 @@ def check_restart(house):
     assert "before the fall" in reader.get(f"/seat/{code}").text
 
 
+def check_failed_page(house):
+    """A seat that cannot be shown reaches operations by its route, without its code.  A restart ends the condition."""
+    def failed():
+        row = json.loads(house.redis("HGET", "wf:workers", "endorse-desk.0").stdout)
+        return [condition["detail"] for condition in row["conditions"] if condition["id"] == "page-failed"]
+
+    name = random_name(26)
+    code, reader = house.offer(name), house.signed_in(name)
+    wait_listed(reader, code)
+    reader.open(code)
+    assert not failed()
+    index, = (key for key in house.redis("KEYS", f"*seat:{code}").stdout.split() if house.redis("HEXISTS", key, "text").stdout.strip() == "1")
+    house.redis("HSET", index, "text", "damaged")
+    assert reader.get(f"/seat/{code}").status == 503
+    assert wait_until("the condition", failed) == ["desk GET /seat/{}"]
+    house.desk.kill()
+    house.desk.wait()
+    house.start_desk()
+    wait_until("the end of the condition", lambda: not failed())
+
+
 def check_full_store(house):
     """An offer and a new text are accepted work: they get through, with their keys, while Redis is full.  A reader's form
     does not, and comes back to be sent again."""
@@ -294,7 +315,7 @@ def check_full_store(house):
 def main():
     with House() as house:
         for check in (check_links, check_way, check_leaving, check_question, check_bad_offers, check_script, check_two_tabs,
-                      check_demo_reader, check_restart, check_full_store):
+                      check_demo_reader, check_restart, check_failed_page, check_full_store):
             check(house)
             print(f"{check.__name__}: ok", flush=True)
 

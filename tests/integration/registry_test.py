@@ -15,6 +15,7 @@ import urllib.parse
 from own_pages import switch_on_own_pages
 from portals import HttpPortal
 from registry_house import BY_NUMBER, BY_PLACE, COPYRIGHT, SPANISH, TRADEMARK, registry_house
+from remedy import remedy
 from system import wait_until
 from workspace import Workspace
 
@@ -82,7 +83,7 @@ def one_page_may_be_framed(house, person):
     assert house.get("/assets/layout.html").status == 404
 
 
-def papers_show_any_name(house, person, unprintable):
+def papers_show_any_name(house, person):
     certificate = house.get(person.path + "/certificate.pdf?lang=es").body
     text, code = house.read_pdf(certificate)
     assert all(words in text for words in (*WORLDLY.split()[:-1], person.number, "de marzo de 2020", TRADEMARK)), text
@@ -90,7 +91,18 @@ def papers_show_any_name(house, person, unprintable):
     assert code == house.system.http + person.path
     for file in (certificate, house.get(person.path + "/badge.png").body):
         upload(house, file).says(VALID, WORLDLY, "make sure that the name")
+
+
+def a_page_that_fails_reaches_operations(house, unprintable):
+    system, route = house.system, "/registry/{}/entry/{}/certificate.pdf"
+    operator = Workspace(system).add("operations")
+    assert "page-failed" not in system.conditions()
     house.get(unprintable.path + "/certificate.pdf").says("We do not have a font", status=500)
+    with remedy("page-failed", system) as shown:
+        assert (shown["detail"], shown["kind"]) == (f"gateway GET {route}", "watch"), shown
+        assert f'"route":"GET {route}","why":"a font is missing"' in system.log("gateway.0")
+        wait_until("Health", lambda: all(words in operator.get("/staff/ops").text for words in ("Do all pages open?", route)))
+        system.doors.ctl("clock", "advance", "1d")
 
 
 def colors_of(png, *points):
@@ -358,7 +370,7 @@ def main():
         addresses_work_as_browsers_send_them(house, marta)
         language_is_chosen_in_order(house)
         one_page_may_be_framed(house, maria)
-        papers_show_any_name(house, worldly, unprintable)
+        papers_show_any_name(house, worldly)
         pages_wear_the_face(house, punctual)
         an_ending_is_told_without_its_reason(house, maria, namesake, credentials_are_checked(house, maria))
         letters_are_limited(house, maria)
@@ -368,6 +380,7 @@ def main():
         house.post(link, do="save", place="Late").says("This link has expired", status=410)
         wait_until("one watcher's key to be left", lambda: len(house.system.redis("KEYS", "*:s:watcher:*").split()) == 1)
         an_erasure_leaves_no_page(house, marta)
+        a_page_that_fails_reaches_operations(house, unprintable)
         house.system.doors.ctl("clock", "advance", "1096d")
         house.letter("told@employer.example", "Your request has now ended")
         assert not house.system.doors.ctl("dead", "list")

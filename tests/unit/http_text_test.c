@@ -86,7 +86,7 @@ static int route(enum wf_http_method method, const char *path, struct http_param
 
 START_TEST(routes_are_found)
 {
-    struct http_params params = {{"stale", "stale"}};
+    struct http_params params = {{"stale", "stale"}, "stale"};
     char path[300];
     ck_assert_int_eq(route(WF_HTTP_GET, "/", &params), 0);
     ck_assert_int_eq(route(WF_HTTP_HEAD, "/rate/abc", &params), 1);

@@ -160,11 +160,14 @@ const struct http_route *http_route_find(const struct http_route *routes, size_t
                                          struct http_params *params, unsigned *status)
 {
     *status = 404;
+    params->pattern = NULL;
     for (size_t i = 0; i < count; i++) {
         if (!path_matches(routes[i].pattern, path, params))
             continue;
-        if (routes[i].post == (method == WF_HTTP_POST))
+        if (routes[i].post == (method == WF_HTTP_POST)) {
+            params->pattern = routes[i].pattern;
             return &routes[i];
+        }
         *status = 405;
     }
     return NULL;

@@ -33,6 +33,7 @@ const char *http_status_phrase(unsigned status);
 enum { HTTP_PARAMS_MAX = 2, HTTP_PARAM_MAX = 200 };
 struct http_params {
     char values[HTTP_PARAMS_MAX][HTTP_PARAM_MAX + 1]; /* of the {} segments, in order */
+    const char *pattern;                              /* of the route that was found, or NULL */
 };
 typedef void http_route_f(void *context, const struct wf_http_request *request,
                           const struct http_params *params);

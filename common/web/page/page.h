@@ -217,6 +217,12 @@ void page_done(struct page *page, const char *url, const char *sentence);
 /* The same with an Undo button, which posts to `undo_url`. */
 void page_done_undo(struct page *page, const char *url, const char *sentence, const char *undo_url);
 void page_not_found(struct page *page);
+/* Reports an error on our side to operations: it logs the cause, as "key=value" pairs, and raises `page-failed` with
+ * the page's route.  The page still has to answer.  Do not report an outage, which has a condition of its own. */
+void page_report_failure(struct page *page, const char *format, ...) PAGE_PRINTF(2);
+/* The same for a question that failed, unless its owner is busy or has found a damaged record. */
+void page_report_refusal(struct page *page, enum wf_message message,
+                         const struct page_answer *answer);
 /* False while the page waits, has failed, or has answered. */
 bool page_may_answer(const struct page *page);
 

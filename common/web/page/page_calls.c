@@ -449,6 +449,16 @@ static const char *loading_text(struct page *page, const struct call *call)
     return text;
 }
 
+void page_report_refusal(struct page *page, enum wf_message message,
+                         const struct page_answer *answer)
+{
+    const char *type = wf_message_row(message)->type;
+    if (strcmp(answer->reason, wf_error_name(WF_BROKEN)) == 0)
+        wf_log(WF_LOG_PAGE_BROKEN, "type=%s why=%s", type, answer->text);
+    else if (answer->reply != WF_REPLY_BUSY)
+        page_report_failure(page, "type=%s why=%s", type, answer->text);
+}
+
 const struct page_answer *page_query(struct page *page, const struct page_call *call)
 {
     struct page_run *run = &page_base(page)->run;
@@ -460,9 +470,8 @@ const struct page_answer *page_query(struct page *page, const struct page_call *
                        : PAGE_UNAVAILABLE;
     run->failure_reason = answer->reason;
     run->loading = loading_text(page, (const struct call *)answer); /* its first member */
-    if (run->failure == PAGE_UNAVAILABLE && answer->reply != WF_REPLY_BUSY)
-        wf_log(WF_LOG_PAGE_BROKEN, "type=%s why=%s", wf_message_row(call->message)->type,
-               answer->text);
+    if (run->failure == PAGE_UNAVAILABLE)
+        page_report_refusal(page, call->message, answer);
     return answer;
 }
 

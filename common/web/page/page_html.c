@@ -6,7 +6,6 @@
 
 #include "wf_language.h"
 #include "wf_list.h"
-#include "wf_log.h"
 #include "wf_template.h"
 
 const char *page_escape(struct page *page, const char *text)
@@ -122,7 +121,7 @@ const char *page_render(struct page *page, const char *name, json_t *model)
     assemble(web->site->style->assets, name, web->locale, &text);
     add_names(page, wf_buffer_string(&text), whole);
     if (wf_template_render(wf_buffer_bytes(&text), whole, &html, &error) && !web->run.failure) {
-        wf_log(WF_LOG_PAGE_BROKEN, "template=%s why=%s", name, error.text);
+        page_report_failure(page, "template=%s why=%s", name, error.text);
         web->run.failure = PAGE_BROKEN;
     }
     wf_buffer_fini(&text);

@@ -5,8 +5,6 @@
  * Memory that is given to page_keep or page_own lasts until the end of the run.  A stash lasts across runs. */
 #include "page_site.h"
 
-#include "wf_log.h"
-
 #include <malloc.h>
 #include <sodium.h>
 
@@ -81,6 +79,8 @@ static void answer(struct page *page)
     const struct page_style *style = web->site->style;
     enum page_failure failure = web->run.failure;
     if (failure || !web->run.response.status) {
+        if (!failure)
+            page_report_failure(page, "why=%s", "the page gave no answer");
         web->run.failure = PAGE_NO_FAILURE;
         web->run.response = (struct wf_http_response){0};
         web->run.leads_to = NULL;
@@ -129,12 +129,12 @@ void page_run(struct page *page)
     if (web->runs++ < RUNS_MAX)
         web->serve(page);
     else
-        wf_log(WF_LOG_PAGE_BROKEN, "why=%s", "the page never stops asking");
+        page_report_failure(page, "why=%s", "the page never stops asking");
     if (style->end_run)
         style->end_run(page);
     bool is_over = !page_is_waiting(page);
     if (is_over && !web->run.failure && wf_missing_member()) {
-        wf_log(WF_LOG_PAGE_BROKEN, "missing=%s", wf_missing_member());
+        page_report_failure(page, "missing=%s", wf_missing_member());
         web->run.failure = PAGE_BROKEN;
     }
     if (is_over && web->ticket_count)

@@ -5,6 +5,7 @@
 
 #include "wf_config.h"
 #include "wf_format_text.h"
+#include "wf_log.h"
 
 #include "page_kit_texts.def"
 
@@ -51,7 +52,39 @@ int page_site_listen(struct page_site *site, const char *port_setting, struct wf
         return -1;
     wf_bus_watch(wf_worker_bus(site->worker), wf_http_fd(site->http), WF_WATCH_READ, on_ready,
                  site);
+    site->failed = json_object();
     return 0;
+}
+
+/* Only the route's pattern names the page, because its path may hold a token, a person, or a paper's code. */
+void page_report_failure(struct page *page, const char *format, ...)
+{
+    const struct page_base *web = page_base(page);
+    const char *program = wf_service_name(wf_worker_domain(web->worker)->service);
+    const char *route =
+        web->params.pattern
+            ? page_format(page, "%s %s", web->is_post ? "POST" : "GET", web->params.pattern)
+            : "(no route)";
+    va_list arguments;
+    va_start(arguments, format);
+    g_autofree char *cause = g_strdup_vprintf(format, arguments);
+    va_end(arguments);
+    wf_log(WF_LOG_PAGE_BROKEN, "route=%s %s", route, cause);
+    wf_put_number(web->site->failed, page_format(page, "%s %s", program, route),
+                  wf_worker_now(web->worker));
+}
+
+/* A page that opens again may not be fixed, since it may fail for only one record.  So only time ends this. */
+static void judge_failures(struct page_site *site)
+{
+    g_autoptr(GString) routes = g_string_new("");
+    for (void *at = json_object_iter(site->failed); at;
+         at = json_object_iter_next(site->failed, at)) {
+        if (wf_worker_now(site->worker) - json_integer_value(json_object_iter_value(at)) < WF_DAY)
+            g_string_append_printf(routes, "%s%s", routes->len ? ", " : "",
+                                   json_object_iter_key(at));
+    }
+    wf_worker_condition(site->worker, WF_CONDITION_PAGE_FAILED, routes->len ? routes->str : NULL);
 }
 
 wf_time page_site_turn(struct page_site *site, wf_time monotonic)
@@ -60,6 +93,7 @@ wf_time page_site_turn(struct page_site *site, wf_time monotonic)
         wf_http_quiesce(site->http); /* kept connections end with their answers */
     wf_time next = wf_http_turn(site->http, monotonic);
     wf_time pages = page_site_turn_pages(site, monotonic);
+    judge_failures(site);
     return MIN(next, pages);
 }
 
@@ -85,6 +119,7 @@ void page_site_close(struct page_site *site)
     while (site->pages.head)
         page_give_up(site->pages.head->data);
     wf_http_close(&site->http);
+    g_clear_pointer(&site->failed, json_decref);
     explicit_bzero(site->key, sizeof site->key);
 }
 

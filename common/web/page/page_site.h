@@ -38,6 +38,7 @@ struct page_site {
     uint8_t key[32]; /* of form tokens and of the sentence after an act */
     bool is_secure;  /* behind TLS */
     GQueue pages;
+    json_t *failed; /* when each route last failed; a site that borrows a server borrows this too */
 };
 
 static inline struct page_base *page_base(const struct page *page)

@@ -61,6 +61,7 @@ void apply_start(struct gateway *gateway)
     gateway->own_site = (struct page_site){.style = &style,
                                            .worker = gateway->worker,
                                            .http = gateway->site.http,
+                                           .failed = gateway->site.failed,
                                            .is_secure = gateway->is_https};
     wf_hmac(gateway->person_key, wf_bytes_of("own-pages"), gateway->own_site.key);
 }

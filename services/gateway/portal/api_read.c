@@ -122,14 +122,16 @@ static json_t *ask(struct read_request *request, enum wf_message message, const 
         *whole = read;
     if (json || !answer->has_come)
         return json;
-    if (read && read->wrong_parameter[0])
+    if (read && read->wrong_parameter[0]) {
         (void)api_refuse(page, 400, read->text, read->wrong_parameter, "invalid");
-    else if (answer->reply == WF_REPLY_NOT_FOUND)
+    } else if (answer->reply == WF_REPLY_NOT_FOUND) {
         send_not_found(request);
-    else if (answer->reply == WF_REPLY_BUSY)
+    } else if (answer->reply == WF_REPLY_BUSY) {
         (void)api_busy(page, 503, answer->retry_after_ms, TEXT_READ_BUSY);
-    else
+    } else {
+        page_report_refusal(page, message, answer);
         (void)api_refuse(page, 500, TEXT_READ_BROKEN, NULL, NULL);
+    }
     return NULL;
 }
 

@@ -179,6 +179,9 @@ static void serve_drawing(struct page *page, const char *kind, const char *type,
     } else if (!drawn || drawn->result == DRAW_BUSY) {
         gateway_show_message(page, 503, TEXT_NOT_NOW, TEXT_NOT_DONE, NULL);
     } else if (drawn->result != DRAW_DONE) {
+        page_report_failure(page, "why=%s",
+                            drawn->result == DRAW_NO_FONT ? "a font is missing"
+                                                          : "the drawing failed");
         gateway_show_message(page, 500, TEXT_NOT_DRAWN,
                              drawn->result == DRAW_NO_FONT ? TEXT_NO_FONT : TEXT_PAGE_BROKEN, NULL);
     } else if (page_send(page, 200, type, (struct wf_bytes){drawn->file, drawn->length})) {

@@ -32,6 +32,7 @@ void renew_start(struct gateway *gateway)
     gateway->renew_site = (struct page_site){.style = &style,
                                              .worker = gateway->worker,
                                              .http = gateway->site.http,
+                                             .failed = gateway->site.failed,
                                              .is_secure = gateway->is_https};
     /* The IDs of supervisors' records come from this key. */
     memcpy(gateway->renew_site.key, gateway->site.key, sizeof gateway->site.key);

@@ -171,6 +171,7 @@ static const struct question {
     {TEXT_ASK_BACKUP, {"backup"}, backup_fact, TEXT_HELP_BACKUP, NULL, NULL},
     {TEXT_ASK_AUDIT, {"audit-"}, audit_fact, TEXT_NOT_CHECKED, NULL, NULL},
     {TEXT_ASK_FILES, {"files-", "folder-", "secrets-", "active-damaged"}, NULL, NULL, NULL, NULL},
+    {TEXT_ASK_PAGES, {"page-"}, NULL, NULL, NULL, NULL},
     {TEXT_ASK_LINKS, {"public-url-"}, NULL, NULL, NULL, NULL},
     {TEXT_ASK_CARDS, {"stripe-"}, NULL, NULL, NULL, NULL},
     {TEXT_ASK_MACHINES,

@@ -278,6 +278,7 @@ void people_download_file(struct page *page, const char *name, enum wf_sheet_for
                           struct wf_bytes file)
 {
     if (file.length == 0) {
+        page_report_failure(page, "why=%s", "the spreadsheet could not be made");
         page_problem(page, NULL, TEXT_NO_SHEET);
         page_show(page, "people_lists.html", TEXT_LISTS, json_object());
         return;
