@@ -13,6 +13,8 @@
 /* The members, and their values: */
 #define WF_FACT_TITLE                                                                              \
     "title " /* + a category's title: "<since, in ms> <its title now; none if it is gone>" */
+#define WF_FACT_INACTIVE "inactive " /* + the title of one that is not active: "<since, in ms> " */
+#define WF_FACT_LISTING "listing"    /* "listed" or "unlisted", once the person has changed that */
 #define WF_FACT_LINK                                                                               \
     "link %u" /* of a request: the first generation that still asks for an answer */
 #define WF_FACT_DAY                                                                                \

@@ -372,6 +372,25 @@ def a_correction_minds_what_came_since(house, robin, raters):
     assert [acted.count(f"application/{name}") for name in ("freed", "gone", "back", "still")] == [0, 0, 1, 1], acted
 
 
+def a_delayed_approval_follows_the_standing(house, robin):
+    """The application hears nothing of these changes."""
+    barred, hidden = cases = [house.submitted(f"{name} Belated") for name in ("Bo", "Hal")]
+    house.pass_time()
+    house.relay.refuse_all("550 5.7.1 Not from you")
+    for case in cases:
+        approve(robin, case)
+    house.pass_time()
+    assert [house.read(case)["state"] for case in cases] == ["endorsed"] * 2
+    house.office.tell(sanction(house, barred), about(house, hidden, "standing.listing.chosen", choice="REGISTRY_UNLISTED"))
+    house.relay.mend()
+    for _ in range(3):
+        house.pass_time()
+    house.letter(barred.email, "A change to your endorsement")
+    assert not house.letters(barred.email, "Congratulations")
+    letter = house.letter(hidden.email, "Congratulations")
+    assert "in none of our public lists" in letter and "now on the public registry" not in letter, letter
+
+
 def main():
     with files_house() as house:
         robin = house.workspace.add("coordinator", MASS, name="Pat Example")
@@ -384,6 +403,7 @@ def main():
         a_transfer_escapes_no_sanction(house, robin)
         a_correction_minds_what_came_since(house, robin, endorsed.raters)
         endorsed_professionals.run(house, robin)
+        a_delayed_approval_follows_the_standing(house, robin)
         assert not house.system.doors.ctl("dead", "list")
 
 

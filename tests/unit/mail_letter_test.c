@@ -220,6 +220,8 @@ static const char *const unlinked[] = {
     "audit-started", "renewal-audit", "audit-failed", "audit-withdrawn", "audit-cleared",
     /* No page shows a sanction, and only the coordinator can change one. */
     "standing-inactive", "sanction-recorded", "sanction-in-force", "sanction-removed",
+    /* It is only a receipt, and the person may have no endorsement here any more. */
+    "renewal-paid",
     /* The person has no entry and nothing to renew here. */
     "standing-emeritus", "retirement-withdrawn", "standing-transferred", NULL};
 

@@ -1,6 +1,7 @@
 /* links: wf_courier PkgConfig::GLIB */
 /* services/courier/SPEC-mail.md 2.17: what an asker's facts make of a delayed letter. */
 #include "check_main.h"
+#include "mail_template.h"
 #include "news_dates.h"
 #include "news_facts.h"
 
@@ -14,7 +15,7 @@ static const struct {
 } rows[] = {
     {"renewal-redated", "categories=A", "title A=6 ", NULL, 0, 0},
     {"standing-ended", "categories=A", "title A=5 ", "A", 0, 0},
-    {"renewal-accepted", "categories=A", "title A=6 ", "A", 0, 0},
+    {"renewal-accepted", "categories=A", "title A=6 ", NULL, 0, 0},
     {"renewal-opened", "categories=A and AB", "title A=6 ", "AB", 0, 0},
     {"audit-started", "categories=D and A", "title A=6 B;title B=7 C", "D and C", 0, 0},
     {"audit-started", "categories=A", "title A=6 B;title B=7 ", NULL, 0, 0},
@@ -59,6 +60,112 @@ START_LOOP_TEST(a_letter_follows_the_facts, 0, G_N_ELEMENTS(rows))
     struct news_verdict verdict = {.is_changed = news_facts_rename(&facts, 5, &mail)};
     news_facts_apply(&facts, 5, &mail, &verdict);
     ck_assert_pstr_eq(verdict.is_dropped ? NULL : mail.arguments[0].value, rows[_i].expected);
+}
+END_TEST
+
+/* Letters of 5 ms again, but with the facts of the recipient's standing. */
+static const struct {
+    const char *name, *argument, *value, *since, *expected; /* NULL: the letter is dropped */
+} inactive[] = {
+    {"renewal-accepted", "categories", "A", "6 ", NULL}, /* it names no money */
+    {"renewal-accepted", "categories", "A and B", "6 ", "B"},
+    {"standing-reinstated", "categories", "B", "6 ", "B"},
+    {"application-endorsed", "category", "an A", "4 ", NULL},
+    {"application-receipt", "category", "an A", "6 ", "an A"},
+    {"application-extended", "category", "an A", "6 ", "an A"},
+    {"renewal-reminder", "categories", "A", "6 ", NULL},
+    {"renewal-received", "categories", "A", "4 ", "A"},
+    {"standing-inactive", "categories", "A", "6 ", "A"},
+};
+
+static struct effect_mail *while_inactive(const char *name, const char *argument, const char *value,
+                                          const char *since, struct news_verdict *verdict)
+{
+    static struct effect_mail mail;
+    mail = (struct effect_mail){.argument_count = 1};
+    (void)g_strlcpy(mail.template_name, name, sizeof mail.template_name);
+    (void)g_strlcpy(mail.arguments[0].name, argument, EFFECT_NAME_MAX);
+    (void)g_strlcpy(mail.arguments[0].value, value, EFFECT_VALUE_MAX);
+    g_autoptr(GHashTable) noted = g_hash_table_new(g_str_hash, g_str_equal);
+    (void)g_hash_table_insert(noted, (char *)"inactive A", (char *)since);
+    news_facts_follow_standing(noted, 5, false, &mail, verdict);
+    return &mail;
+}
+
+START_LOOP_TEST(a_letter_follows_the_standing, 0, G_N_ELEMENTS(inactive))
+{
+    struct news_verdict verdict = {0};
+    const struct effect_mail *mail = while_inactive(
+        inactive[_i].name, inactive[_i].argument, inactive[_i].value, inactive[_i].since, &verdict);
+    ck_assert_pstr_eq(verdict.is_dropped ? NULL : mail->arguments[0].value, inactive[_i].expected);
+}
+END_TEST
+
+/* This reads the shipped words, so a new letter that makes such a claim fails until the courier checks it. */
+START_TEST(no_template_calls_an_inactive_person_endorsed)
+{
+    static const char *const names[] = {
+#define TEMPLATE(name, ...) name,
+#include "templates.def"
+#undef TEMPLATE
+    };
+    static const char claim[] =
+        "you are endorsed|you (already )?hold (this|your) endorsement|is (now )?(renewed|active)|"
+        "are reinstated|your (name|entry|endorsement) (is now )?on the|back on the \\W*registry|"
+        "lapses and comes off|registry-link";
+    struct mail_templates *templates = NULL;
+    struct wf_error error = {0};
+    ck_assert_msg(!mail_templates_load(&templates, WF_SOURCE_DIR "/deploy/mail", &error), "%s",
+                  error.text);
+    g_autoptr(GString) unchecked = g_string_new(NULL);
+    for (size_t i = 0; i < G_N_ELEMENTS(names); i++) {
+        const struct mail_template *which = mail_template_find(templates, names[i]);
+        struct news_verdict verdict = {0};
+        if (mail_template_allows(which, "still-held", false))
+            ck_assert_str_eq(
+                while_inactive(names[i], "still-held", "A", "6 ", &verdict)->arguments[0].value,
+                "");
+        if (!g_regex_match_simple(claim, which->body, G_REGEX_CASELESS, 0))
+            continue;
+        bool has_one = mail_template_allows(which, "category", false);
+        (void)while_inactive(names[i], has_one ? "category" : "categories", has_one ? "an A" : "A",
+                             "6 ", &verdict);
+        if (!verdict.is_dropped)
+            g_string_append_printf(unchecked, "%s ", names[i]);
+        ck_assert_msg(!strstr(which->body, "registry") ||
+                          mail_template_allows(which, "unlisted", false),
+                      "%s names the registry, and must take the argument `unlisted`", names[i]);
+    }
+    /* This one says what a late renewal would bring. */
+    ck_assert_str_eq(unchecked->str, "renewal-late ");
+    mail_templates_free(&templates);
+}
+END_TEST
+
+START_TEST(a_confirmation_of_what_is_gone_is_a_mere_receipt)
+{
+    static struct effect_mail mail = {.template_name = "renewal-accepted",
+                                      .argument_count = 2,
+                                      .arguments = {{"categories", "A"}, {"paid-in-all", "$25"}}};
+    g_autoptr(GHashTable) noted = g_hash_table_new(g_str_hash, g_str_equal);
+    (void)g_hash_table_insert(noted, (char *)"title A", (char *)"6 ");
+    struct news_verdict verdict = {0};
+    news_facts_apply(&(struct news_facts){.noted = noted}, 5, &mail, &verdict);
+    ck_assert(!verdict.is_dropped);
+    ck_assert_str_eq(mail.template_name, "renewal-paid");
+}
+END_TEST
+
+START_LOOP_TEST(a_follower_hears_only_the_newest_status_of_an_entry, 0, 2)
+{
+    static struct effect_mail mail = {
+        .template_name = "registry-changed", .argument_count = 1, .arguments = {{"entry", "a"}}};
+    mail.arguments[0].value[0] = 'a';
+    struct news older = news_of(&mail);
+    mail.arguments[0].value[0] = "ab"[_i];
+    struct news newer = news_of(&mail);
+    newer.written = 1;
+    ck_assert_int_eq(news_judge(&older, &newer, 1).is_dropped, _i == 0);
 }
 END_TEST
 

@@ -14,7 +14,6 @@
 #include "news_facts.h"
 #include "news_other_letters.h"
 #include "pace_queue.h"
-#include "record.h"
 #include "relay_refusals.h"
 #include "relay_settings.h"
 #include "wf_clock.h"
@@ -278,31 +277,6 @@ static int open_words(struct courier *courier, const struct effect_mail *mail,
     return result;
 }
 
-/* Follows joins to the recipient's surviving record, whose ID the registry's link needs. */
-static int read_joined(struct courier *courier, const struct effect_mail *mail,
-                       struct wf_person_card *joined, struct wf_error *error)
-{
-    /* This is `joined` of person_codec.c.  A stored member keeps its number. */
-    static const struct record_member head[] = {RECORD(9, TEXT, wf_person_card, id)};
-    enum { JOINS_IN_A_ROW = 16 };
-    if (!effect_value(mail, "designation") || strcmp(mail->asker.kind, "application") != 0)
-        return 0;
-    int result = 0;
-    for (int hop = 0; !result && hop < JOINS_IN_A_ROW; hop++) {
-        struct wf_person_card next = {0};
-        struct wf_load load = {.kind = "person", .id = hop ? joined->id : mail->to_person};
-        result = wf_store_load(courier->people, &load, 1, error);
-        const struct wf_field *field = result ? NULL : wf_fields_find(&load.fields, "head");
-        if (field)
-            result = record_read(RECORD_TABLE(head), field->value, &next, error);
-        wf_fields_fini(&load.fields);
-        if (!next.id[0])
-            break;
-        *joined = next;
-    }
-    return result;
-}
-
 /* False if the letter cannot be written.  The failed attempt is then already reported. */
 static bool write_letter(const struct job *job, struct mail_letter letter,
                          struct wf_buffer *message)
@@ -312,8 +286,12 @@ static bool write_letter(const struct job *job, struct mail_letter letter,
     struct wf_buffer words = {0};
     struct wf_person_card joined = {0};
     letter.look = mail_look_of(courier, &job->effect.mail, &error);
-    bool is_read = letter.look && !open_words(courier, &job->effect.mail, &words, &error) &&
-                   !read_joined(courier, &job->effect.mail, &joined, &error);
+    /* The registry's link needs the ID of the surviving record. */
+    bool needs_entry = effect_value(&job->effect.mail, "designation") &&
+                       strcmp(job->effect.mail.asker.kind, "application") == 0;
+    bool is_read =
+        letter.look && !open_words(courier, &job->effect.mail, &words, &error) &&
+        (!needs_entry || !effect_news_joined(courier, &job->effect.mail, &joined, &error));
     letter.joined = joined.id[0] ? joined.id : NULL;
     letter.words = wf_buffer_string(&words);
     bool is_written = is_read && mail_letter_write(courier, &letter, message);

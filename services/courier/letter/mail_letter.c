@@ -282,6 +282,12 @@ static void write_code(const struct courier *courier, const struct mail_letter *
         wf_buffer_format(&out[VALUE_CODE_LINK], "?lang=%.2s", locale);
 }
 
+static bool is_unlisted(const struct effect_mail *mail)
+{
+    const char *value = effect_value(mail, "unlisted");
+    return value && value[0];
+}
+
 static void write_values(const struct courier *courier, const struct mail_letter *letter,
                          struct wf_buffer out[static VALUE_COUNT])
 {
@@ -312,9 +318,9 @@ static void write_values(const struct courier *courier, const struct mail_letter
     bool shows_inactive = look->branding.inactive_list == WF_INACTIVE_LIST_SHOWN;
     wf_buffer_text(&out[VALUE_REGISTRY],
                    wf_in(look->locale, shows_inactive ? TEXT_ACTIVE_REGISTRY : TEXT_REGISTRY));
-    if (!effect_value(mail, "unlisted"))
+    if (!is_unlisted(mail))
         wf_buffer_text(&out[VALUE_PUBLIC_REGISTRY], wf_in(look->locale, TEXT_PUBLIC_REGISTRY));
-    if (shows_inactive && !effect_value(mail, "unlisted"))
+    if (shows_inactive && !is_unlisted(mail))
         wf_buffer_text(&out[VALUE_INACTIVE_REGISTRY], wf_in(look->locale, TEXT_INACTIVE_REGISTRY));
     write_entry_link(courier, mail, effect_value(mail, "entry"), &out[VALUE_ENTRY_LINK]);
     if (effect_value(mail, "reads-draft"))
@@ -530,7 +536,7 @@ struct mail_filled *mail_letter_fill(const struct courier *courier,
     write_notes(courier, letter, filled->values[VALUE_CONTACT].value, &filled->body);
     /* Tell an unlisted person so in a note before the text, where they read it before any mention of the registry.
      * As a note, it also keeps an association's own wording true. */
-    if (effect_value(&filled->mail, "unlisted"))
+    if (is_unlisted(&filled->mail))
         wf_buffer_format(&filled->body, "%s\n\n", wf_in(look->locale, TEXT_UNLISTED));
     mail_template_render(template_of(look), filled->values, filled->count, &filled->subject,
                          &filled->body);

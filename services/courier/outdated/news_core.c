@@ -78,7 +78,7 @@ struct news news_of(const struct effect_mail *mail)
         const struct effect_argument *argument = &mail->arguments[i];
         if (strcmp(argument->name, "categories") == 0)
             news.categories = argument->value;
-        if (strcmp(argument->name, "case") == 0)
+        if (strcmp(argument->name, "case") == 0 || strcmp(argument->name, "entry") == 0)
             memcpy(news.matter, argument->value, WF_ID_MAX);
         if (strcmp(argument->name, "opened-on") == 0 && argument->value[0])
             news.announces_opening = true;
@@ -104,6 +104,24 @@ bool news_needs_endorsement(const struct effect_mail *mail)
     return (news_of(mail).row.announces & (IN | OUT | AUDIT)) != 0;
 }
 
+bool news_says_endorsed(const struct effect_mail *mail)
+{
+    static const char *const names[] = {
+        "application-endorsed",   "application-held",  "application-emerging",
+        "application-not-needed", "renewal-accepted",  "renewal-extended",
+        "standing-reinstated",    "standing-restored", "audit-failed"};
+    for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) {
+        if (strcmp(names[i], mail->template_name) == 0)
+            return true;
+    }
+    return false;
+}
+
+bool news_is_about_renewing(const struct effect_mail *mail)
+{
+    return (news_of(mail).row.announces & DATES) && effect_value(mail, "categories");
+}
+
 bool news_needs_application(const struct effect_mail *mail)
 {
     return (news_of(mail).row.announces & OPEN) != 0;
@@ -122,7 +140,7 @@ static bool contains(const char *text, const char *part)
     return *text != '\0';
 }
 
-/* Whether the two letters are about different raters, reviews, or payments. */
+/* Whether the two letters are about different raters, reviews, payments, or entries of the registry. */
 static bool are_apart(const struct news *one, const struct news *other)
 {
     return one->matter[0] && other->matter[0] && strcmp(one->matter, other->matter) != 0;

@@ -18,7 +18,7 @@ struct news {
     bool may_have_left;
     bool announces_opening;     /* a correction that also says that the renewal is open */
     const char *categories;     /* the endorsements that it is about; "" for all */
-    char matter[WF_ID_MAX + 1]; /* the one rater, review, or payment that it is about, or "" */
+    char matter[WF_ID_MAX + 1]; /* the one rater, review, payment, or entry, or "" */
 };
 
 struct news_verdict {
@@ -38,6 +38,10 @@ const struct news_row *news_row_of(const char *template_name);
 struct news news_of(const struct effect_mail *mail);
 /* Whether the letter is pointless once its endorsements are gone. */
 bool news_needs_endorsement(const struct effect_mail *mail);
+/* Whether the letter says that its recipient is endorsed, renewed, or on the registry. */
+bool news_says_endorsed(const struct effect_mail *mail);
+/* Whether the letter is about a renewal that is still to be done. */
+bool news_is_about_renewing(const struct effect_mail *mail);
 /* Whether the letter is pointless once its application is closed. */
 bool news_needs_application(const struct effect_mail *mail);
 /* Whether the letter is pointless once its deadline has passed. */

@@ -38,21 +38,21 @@ static bool replace_title(char *list, const char *old, const char *new)
     return true;
 }
 
-/* Applies the changes of category titles that were noted after the letter was written.  Such a fact has the value
+/* Applies the facts of one kind about category titles that were noted after `written`.  Such a fact has the value
  * "<time> <new title>", with an empty title for a removal.  One call applies either the removals (`removes`) or the
  * renamings.  Returns whether `list` changed. */
-static bool replace_titles(const struct news_facts *facts, wf_time written, char *list,
+static bool replace_titles(GHashTable *noted, const char *fact, wf_time written, char *list,
                            bool removes)
 {
     GHashTableIter each;
     void *member, *value;
     bool is_changed = false;
-    g_hash_table_iter_init(&each, facts->noted);
+    g_hash_table_iter_init(&each, noted);
     while (g_hash_table_iter_next(&each, &member, &value)) {
         char *rest;
-        if (g_str_has_prefix(member, WF_FACT_TITLE) &&
-            g_ascii_strtoll(value, &rest, 10) > written && rest[0] && removes == !rest[1])
-            is_changed |= replace_title(list, (char *)member + strlen(WF_FACT_TITLE), rest + 1);
+        if (g_str_has_prefix(member, fact) && g_ascii_strtoll(value, &rest, 10) > written &&
+            rest[0] && removes == !rest[1])
+            is_changed |= replace_title(list, (char *)member + strlen(fact), rest + 1);
     }
     return is_changed;
 }
@@ -64,30 +64,83 @@ bool news_facts_rename(const struct news_facts *facts, wf_time written, struct e
     /* A new title may itself have been renamed, and the facts have no order, so this makes one pass for each fact. */
     for (guint round = 0; round < g_hash_table_size(facts->noted); round++) {
         for (size_t i = 0; i < G_N_ELEMENTS(lists); i++)
-            is_changed |= replace_titles(facts, written, effect_value(mail, lists[i]), false);
+            is_changed |= replace_titles(facts->noted, WF_FACT_TITLE, written,
+                                         effect_value(mail, lists[i]), false);
     }
     return is_changed;
 }
 
-/* Removes the categories that are gone from the letter.  If that would leave "categories" empty, the argument stays
- * as it is, and a letter that needs an endorsement is dropped. */
-static void remove_gone(const struct news_facts *facts, wf_time written, struct effect_mail *mail,
-                        struct news_verdict *verdict)
+static bool has_value(const struct effect_mail *mail, const char *name)
 {
-    char *named = effect_value(mail, "categories"), left[EFFECT_VALUE_MAX + 1];
-    verdict->is_changed |= replace_titles(facts, written, effect_value(mail, "still-held"), true);
+    const char *value = effect_value(mail, name);
+    return value && value[0];
+}
+
+/* Makes a mere receipt of a confirmation that names money.  That takes another template, because the subject and an
+ * association's own wording would still say "renewed". */
+static bool become_receipt(struct effect_mail *mail)
+{
+    if (strcmp(mail->template_name, "renewal-accepted") != 0 ||
+        !(has_value(mail, "paid") || has_value(mail, "paid-in-all") || has_value(mail, "credit")))
+        return false;
+    (void)g_strlcpy(mail->template_name, "renewal-paid", sizeof mail->template_name);
+    clear(mail, "unlisted");
+    return true;
+}
+
+/* Removes the categories that the facts name from `named`, which is the letter's list or NULL.  If none would be left,
+ * the list stays as it is, and a letter that needs an endorsement is dropped, or becomes a receipt. */
+static void remove_categories(GHashTable *noted, const char *fact, wf_time written, char *named,
+                              struct effect_mail *mail, struct news_verdict *verdict)
+{
+    char left[EFFECT_VALUE_MAX + 1];
     if (!named)
         return;
     (void)g_strlcpy(left, named, sizeof left);
-    if (!replace_titles(facts, written, left, true))
+    if (!replace_titles(noted, fact, written, left, true))
         return;
     verdict->is_changed = true;
+    clear(mail, "designation");
     if (left[0]) {
         (void)g_strlcpy(named, left, sizeof left);
-    } else {
-        verdict->is_dropped |= news_needs_endorsement(mail);
+    } else if (!become_receipt(mail)) {
+        verdict->is_dropped |= news_needs_endorsement(mail) || news_says_endorsed(mail);
         clear(mail, "next_due_on");
     }
+}
+
+/* ---- the recipient's standing ---- */
+
+/* The letter's endorsements, as a standing names them.  An application's has an article. */
+static char *endorsements_of(struct effect_mail *mail)
+{
+    char *category = effect_value(mail, "category");
+    char *space = category ? strchr(category, ' ') : NULL;
+    return space ? space + 1 : effect_value(mail, "categories");
+}
+
+static void set_unlisted(struct effect_mail *mail, bool is_unlisted)
+{
+    if (!effect_value(mail, "unlisted") && mail->argument_count < EFFECT_ARGUMENTS_MAX)
+        (void)g_strlcpy(mail->arguments[mail->argument_count++].name, "unlisted", EFFECT_NAME_MAX);
+    char *value = effect_value(mail, "unlisted");
+    if (value)
+        (void)g_strlcpy(value, is_unlisted ? "yes" : "", EFFECT_VALUE_MAX);
+}
+
+void news_facts_follow_standing(GHashTable *noted, wf_time written, bool names_registry,
+                                struct effect_mail *mail, struct news_verdict *verdict)
+{
+    const char *listing = g_hash_table_lookup(noted, WF_FACT_LISTING);
+    if (listing && names_registry)
+        set_unlisted(mail, strcmp(listing, "unlisted") == 0);
+    /* "Endorsed" is untrue whenever the endorsement stopped, even if the asker heard of that too late.  But a letter
+     * about renewing may be meant for someone who had lapsed already. */
+    verdict->is_changed |=
+        replace_titles(noted, WF_FACT_INACTIVE, 0, effect_value(mail, "still-held"), true);
+    if (news_says_endorsed(mail) || news_is_about_renewing(mail))
+        remove_categories(noted, WF_FACT_INACTIVE, news_says_endorsed(mail) ? 0 : written,
+                          endorsements_of(mail), mail, verdict);
 }
 
 /* ---- deadlines ---- */
@@ -230,7 +283,10 @@ void news_facts_apply(const struct news_facts *facts, wf_time written, struct ef
                            strstr(mail->template_name, "advisor") != NULL;
     verdict->is_dropped |= came_after(facts, WF_FACT_RETURNED, written) &&
                            strcmp(mail->template_name, "standing-transferred") == 0;
-    remove_gone(facts, written, mail, verdict);
+    verdict->is_changed |= replace_titles(facts->noted, WF_FACT_TITLE, written,
+                                          effect_value(mail, "still-held"), true);
+    remove_categories(facts->noted, WF_FACT_TITLE, written, effect_value(mail, "categories"), mail,
+                      verdict);
     if (verdict->is_changed) {
         clear(mail, "designation"); /* its entry on the registry is gone */
         clear(mail, "exam");        /* the right category may have none */

@@ -21,6 +21,10 @@ bool news_facts_rename(const struct news_facts *facts, wf_time written, struct e
 /* Rewords the letter by the facts, and adds the result to the verdict. */
 void news_facts_apply(const struct news_facts *facts, wf_time written, struct effect_mail *mail,
                       struct news_verdict *verdict);
+/* The same by the facts of the recipient's standing, whoever asked for the letter: it calls no one endorsed who is
+ * not, and follows their choice to be listed if it `names_registry`. */
+void news_facts_follow_standing(GHashTable *noted, wf_time written, bool names_registry,
+                                struct effect_mail *mail, struct news_verdict *verdict);
 /* Reads the deadlines from the arguments as they are printed. */
 struct wf_named_days news_facts_named(struct effect_mail *mail);
 

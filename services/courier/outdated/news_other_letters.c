@@ -1,13 +1,16 @@
 /* Gathers from the store what is needed to judge whether a letter is outdated.  An index lists the letters from one
  * asker (the aggregate that requested them) to one person, by the time of writing.  Before an attempt, the mail sender
  * calls effect_news_judge, which loads those letters and the facts that the asker has noted since.  news_core.c then
- * gives the verdict, and news_facts.c updates the letter.  A fresh letter that corrects nothing skips this.
+ * gives the verdict, and news_facts.c updates the letter.  A fresh letter that corrects nothing skips this,
+ * except that one which says "endorsed" is always checked against its recipient's standing.
  * See SPEC-delays.md, "Outdated letters". */
 #include "news_other_letters.h"
 
 #include "effect_codec.h"
+#include "mail_template.h"
 #include "news_dates.h"
 #include "news_facts.h"
+#include "record.h"
 #include "wf_mail_facts.h"
 
 #include <glib.h>
@@ -109,6 +112,50 @@ static int read_facts(struct courier *courier, const char *id, const struct effe
                             facts->noted, error);
 }
 
+int effect_news_joined(struct courier *courier, const struct effect_mail *mail,
+                       struct wf_person_card *joined, struct wf_error *error)
+{
+    /* This is `joined` of person_codec.c.  A stored member keeps its number. */
+    static const struct record_member head[] = {RECORD(9, TEXT, wf_person_card, id)};
+    enum { JOINS_IN_A_ROW = 16 };
+    int result = 0;
+    for (int hop = 0; !result && hop < JOINS_IN_A_ROW; hop++) {
+        struct wf_person_card next = {0};
+        struct wf_load load = {.kind = "person", .id = hop ? joined->id : mail->to_person};
+        result = wf_store_load(courier->people, &load, 1, error);
+        const struct wf_field *field = result ? NULL : wf_fields_find(&load.fields, "head");
+        if (field)
+            result = record_read(RECORD_TABLE(head), field->value, &next, error);
+        wf_fields_fini(&load.fields);
+        if (!next.id[0])
+            break;
+        *joined = next;
+    }
+    return result;
+}
+
+/* Checks the letter against the standing that its recipient has now, which after a join is not the one that asked. */
+static int follow_standing(struct courier *courier, wf_time written, struct effect_mail *mail,
+                           struct news_verdict *verdict, struct wf_error *error)
+{
+    const struct mail_template *which = mail_template_find(courier->templates, mail->template_name);
+    bool names_registry = which && mail_template_allows(which, "unlisted", false);
+    if (!names_registry && !news_says_endorsed(mail) && mail->asker.service != WF_RENEWAL)
+        return 0;
+    struct wf_person_card joined = {0};
+    if (effect_news_joined(courier, mail, &joined, error))
+        return -1;
+    g_autofree char *standing =
+        g_strdup_printf("%s~%s", mail->association, joined.id[0] ? joined.id : mail->to_person);
+    g_autofree char *name = g_strdup_printf(WF_MAIL_FACTS, standing);
+    g_autoptr(GHashTable) noted = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free);
+    if (wf_store_hash_of(wf_worker_store(courier->worker), WF_RENEWAL, wf_partition(standing), name,
+                         take_fact, noted, error))
+        return -1;
+    news_facts_follow_standing(noted, written, names_registry, mail, verdict);
+    return 0;
+}
+
 struct search {
     const char *id;
     struct news letter;
@@ -190,8 +237,13 @@ int effect_news_judge(struct courier *courier, const char *id, struct effect *ef
     bool is_old = wf_worker_now(worker) - written >= WF_DAY;
     *verdict = (struct news_verdict){
         .is_old = is_old, .missed_on = news_date_missed(&effect->mail, written_on, today)};
-    if (!letter.row.announces || (is_fresh && !letter.row.corrects))
+    if (!letter.row.announces)
         return 0;
+    /* Even a pause of seconds is long enough for a sanction. */
+    if (is_fresh && !letter.row.corrects)
+        return news_says_endorsed(&effect->mail)
+                   ? follow_standing(courier, written, &effect->mail, verdict, error)
+                   : 0;
     g_autofree char *name = index_of(&effect->mail);
     g_autoptr(GArray) loads = g_array_new(FALSE, FALSE, sizeof(struct wf_load));
     g_autoptr(GArray) others = g_array_new(FALSE, FALSE, sizeof(struct news));
@@ -216,6 +268,7 @@ int effect_news_judge(struct courier *courier, const char *id, struct effect *ef
     const char *canceled = g_hash_table_lookup(noted, WF_FACT_CANCELED);
     verdict->is_dropped |= canceled != NULL && strstr(canceled, id) != NULL;
     news_facts_apply(&search.facts, search.letter.written, &effect->mail, verdict);
+    int result = follow_standing(courier, search.letter.written, &effect->mail, verdict, error);
     verdict->missed_on = news_date_missed(&effect->mail, written_on, today);
-    return 0;
+    return result;
 }

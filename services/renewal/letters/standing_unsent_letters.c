@@ -1,7 +1,7 @@
 /* Tells the courier what changed, so that it can correct or drop letters that are still unsent. A letter can wait long
  * after its values were filled in. For each applied step, standing_mail_facts() compares the standing before and after,
  * and writes "mail facts" that the courier reads before it sends: the deadlines that moved, the letters that an Undo
- * canceled, and the endorsements that came, went, or were renamed. */
+ * canceled, the endorsements that came, went, were renamed, or are not active, and whether the person is listed. */
 #include "standing_service.h"
 
 #include "wf_mail_facts.h"
@@ -14,12 +14,18 @@ static bool is_there(const struct standing_designation *one)
     return one->status != STANDING_IS_NOTHING && one->status != STANDING_IS_ARCHIVED;
 }
 
-/* Bits of the designations that only the first standing has. */
-static unsigned only_in(const struct standing *first, const struct standing *second)
+static bool is_active(const struct standing_designation *one)
+{
+    return one->status == STANDING_IS_ACTIVE;
+}
+
+/* Bits of the designations that count only in the first standing. */
+static unsigned only_in(const struct standing *first, const struct standing *second,
+                        bool (*counts)(const struct standing_designation *))
 {
     return THOSE(one, first,
-                 is_there(one) && !ANY(other, designations, second,
-                                       is_there(other) && IS_SAME_KIND(other, one)));
+                 counts(one) &&
+                     !ANY(other, designations, second, counts(other) && IS_SAME_KIND(other, one)));
 }
 
 static void add_title(const struct standing_case *at, unsigned bits, struct wf_buffer *out)
@@ -30,12 +36,12 @@ static void add_title(const struct standing_case *at, unsigned bits, struct wf_b
 
 /* Sets the fact about each designation in `bits` to `value`. An empty value removes the fact. For a designation
  * that is gone, the value is the time, followed by the title under which it goes on, if any. */
-static void note_titles(const struct standing_case *at, unsigned bits, const char *value,
-                        const char *id, struct wf_plan *plan)
+static void note_titles(const struct standing_case *at, const char *fact, unsigned bits,
+                        const char *value, const char *id, struct wf_plan *plan)
 {
     for (; bits != 0; bits &= bits - 1) {
         struct wf_buffer member = {0};
-        wf_buffer_text(&member, WF_FACT_TITLE);
+        wf_buffer_text(&member, fact);
         add_title(at, bits & -bits, &member);
         wf_plan_mail_fact(plan, id, wf_buffer_string(&member), value);
         wf_buffer_fini(&member);
@@ -118,23 +124,54 @@ static void withdraw_canceled(const struct standing *before, unsigned canceled, 
         wf_plan_mail_fact(plan, id, WF_FACT_CANCELED, letters->str);
 }
 
+/* Notes what decides whether a letter may call the person endorsed or listed. The courier also reads this for the
+ * letters of their applications, and of a record that was joined to this one. */
+static void note_status(const struct standing_case *was, const struct standing_case *at,
+                        const struct standing_effects *effects, const char *id,
+                        struct wf_plan *plan)
+{
+    const struct standing *before = was->standing, *after = at->standing;
+    if (after->phase == STANDING_ERASED) {
+        note_titles(was, WF_FACT_INACTIVE, (1u << before->designation_count) - 1, "", id, plan);
+        wf_plan_mail_fact(plan, id, WF_FACT_LISTING, "");
+        return;
+    }
+    if (before->is_unlisted != after->is_unlisted)
+        wf_plan_mail_fact(plan, id, WF_FACT_LISTING, after->is_unlisted ? "unlisted" : "listed");
+    g_autofree char *since = g_strdup_printf("%" PRId64 " ", wf_plan_now(plan));
+    unsigned active = THOSE(one, after, is_active(one));
+    unsigned stopped = effects->hands_on ? 0 : only_in(before, after, is_active);
+    unsigned came_inactive = only_in(after, before, is_there) & ~active;
+    note_titles(was, WF_FACT_INACTIVE, stopped, since, id, plan);
+    note_titles(at, WF_FACT_INACTIVE, came_inactive, since, id, plan);
+    /* Two age lines can share a title, which stays true while either is active. */
+    if ((stopped | came_inactive) != 0)
+        note_titles(at, WF_FACT_INACTIVE, active, "", id, plan);
+    else if (before->association[0] != '\0') /* a new standing has no facts */
+        note_titles(at, WF_FACT_INACTIVE, only_in(after, before, is_active), "", id, plan);
+}
+
 void standing_mail_facts(const struct standing_case *at, const struct standing *before,
                          const struct standing_effects *effects, const char *id,
                          struct wf_plan *plan)
 {
     struct standing_case was = *at;
     was.standing = before;
-    if (at->association == NULL || before->association[0] == '\0')
+    if (at->association == NULL)
+        return;
+    note_status(&was, at, effects, id, plan);
+    if (before->association[0] == '\0')
         return;
     note_days(&was, at, id, plan);
     withdraw_canceled(before, effects->canceled, id, plan);
     if (at->standing->phase == STANDING_ERASED) {
-        note_titles(&was, (1u << before->designation_count) - 1, "", id, plan);
+        note_titles(&was, WF_FACT_TITLE, (1u << before->designation_count) - 1, "", id, plan);
         wf_plan_mail_fact(plan, id, WF_FACT_CANCELED, "");
         return;
     }
-    unsigned gone = only_in(before, at->standing), arrived = only_in(at->standing, before);
-    note_titles(at, arrived, "", id, plan);
+    unsigned gone = only_in(before, at->standing, is_there);
+    unsigned arrived = only_in(at->standing, before, is_there);
+    note_titles(at, WF_FACT_TITLE, arrived, "", id, plan);
     g_autofree char *now = g_strdup_printf("%" PRId64, wf_plan_now(plan));
     if ((arrived & THOSE(one, before, standing_has_moved(one))) != 0)
         wf_plan_mail_fact(plan, id, WF_FACT_RETURNED, now);
@@ -145,7 +182,7 @@ void standing_mail_facts(const struct standing_case *at, const struct standing *
             add_title(&was, gone & -gone, &value);
         else if (effects->corrected != 0)
             add_title(at, arrived, &value);
-        note_titles(&was, gone & -gone, wf_buffer_string(&value), id, plan);
+        note_titles(&was, WF_FACT_TITLE, gone & -gone, wf_buffer_string(&value), id, plan);
         wf_buffer_fini(&value);
     }
 }

@@ -110,9 +110,7 @@ def restored(world, what, before, after, answer):
 def untrue_letters(world, letters):
     """Several may come while the clock moves, and only the last is of today."""
     last = {owner_of(letter): letter for letter in letters if letter.template in SAYS_LISTED | SAYS_UNLISTED | TAKES_BACK}
-    # A confirmation that was overtaken leaves as a mere receipt (courier SPEC 2.17).
-    last = {person: letter for person, letter in last.items()
-            if letter.template not in TAKES_BACK and (letter.template != "renewal-accepted" or "is renewed through" in letter.text)}
+    last = {person: letter for person, letter in last.items() if letter.template not in TAKES_BACK}
     entries = [entry for association in ASSOCIATIONS for entry in world.registry(association)] if last else []
     for person, letter in last.items():
         about = letter.text.partition("You are still endorsed")[0]
@@ -121,6 +119,10 @@ def untrue_letters(world, letters):
         says_listed = letter.template in SAYS_LISTED and "in none of our public lists" not in letter.text
         if bool(listed) != says_listed and record(world, person).get("/person/state") == "known":
             yield f"the registry has {listed or 'no entry'} for {letter}"
+        elif letter.template in SAYS_LISTED and not says_listed and record(world, person).get("/person/state") == "known":
+            endorsed = [row for association in ASSOCIATIONS for row in world.rows(association, "/lists/endorsed?format=csv")]
+            if not any(names & people_in(row["Name"]) and row["Endorsement"] in about for row in endorsed):
+                yield f"the workspace has no endorsement for {letter}"
 
 
 def dead_links(world, letters):
