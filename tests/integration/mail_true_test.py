@@ -128,6 +128,7 @@ def delay(season, way):
         is_active = change in ("same", "unlisted", "relisted")
         assert "We received $25" in text, (person, text)
         assert ("renewed" in text) == ("registry" in text) == is_active, (person, text)
+        assert "on the registry" not in text, (person, text)
         assert ("in none of our public lists" in text) == (change == "unlisted"), (person, text)
 
 
