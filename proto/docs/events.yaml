@@ -271,7 +271,7 @@ groups:
       brings: *renewing
       example: {association: MassAIMH, attestedOn: 2026-11-02}
     renewal.submitted:
-      does: Hands in the renewal form for one category. The endorsement is renewed as soon as everything is in, in any order.
+      does: Hands in the renewal form for one category. The endorsement is renewed as soon as everything is in, in any order. A form that is short of hours is kept, and reads as applied once later hours make it enough; do not send it again.
       brings: *renewing
       example: {association: MassAIMH, category: FA, ageLine: IMH, submittedOn: 2026-11-02}
     renewal.audit.answered:

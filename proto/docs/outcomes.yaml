@@ -24,7 +24,7 @@ groups:
       does: Your event arrived before the application was registered, or it is a step of the review and the submission is still incomplete. It is applied once that has changed.
       members: until time When we give up waiting and refuse the event.
     event.applied:
-      does: An event that was held or pending is now applied. A submission gets `application.submission.accepted` instead.
+      does: An event that was held or pending, or a renewal form that was short of hours, is now applied. A submission gets `application.submission.accepted` instead.
     event.unchanged:
       does: Your event changed nothing, usually because we had the fact already.
     staff.acted:

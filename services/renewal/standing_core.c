@@ -301,6 +301,7 @@ struct wf_verdict standing_step(const void *policy, const void *before, const vo
         return verdict;
     next.has_ledger = true;
     standing_note_joined_forms(&work);
+    standing_forget_short_forms(&work);
     standing_apply_death(&work);
     if (work.association != NULL)
         standing_recheck_after_inactive(&work);

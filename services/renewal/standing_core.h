@@ -190,6 +190,12 @@ struct standing_designation {
     bool is_last_redated; /* its last renewal was judged by a corrected date */
     /* The first day of a lapse that the last renewal ended after the late period; 0: none. */
     wf_date last_lapsed_on;
+    /* Hours that end after its form count.  A form or a lapse sets this, so only a lapse that was stored up to format 6
+     * lacks it. */
+    bool takes_later_hours;
+    struct { /* a portal's form that was short of hours, until the portal hears that it is enough */
+        char portal[WF_ID_MAX + 1], event[WF_ID_MAX + 1];
+    } short_form;
     wf_date last_done_on;    /* the day the last renewal was completed; 0: not known */
     wf_date due_at_result;   /* its due date when an audit last got a result; 0: it was not held */
     int32_t lost_while_out;  /* bits by enum standing_loss: withdrawn while it was inactive */
@@ -902,7 +908,8 @@ struct standing_hours {
     uint32_t counted_rsc[STANDING_ACTIVITIES_MAX / 32];
     uint8_t doubts[STANDING_ACTIVITIES_MAX];  /* why an activity does not count in full */
     int32_t counted[STANDING_ACTIVITIES_MAX]; /* hundredths of each that count */
-    bool is_entered; /* an entry ends within the period, whether or not it counts */
+    bool
+        is_entered; /* an entry of the period ends by the date of the form, whether or not it counts */
 };
 /* Counts the hours of a designation's term. Once there is a form, only hours up to its date count.
  * `gives_rsc`: the form says, or would say, that the person provides supervision. */

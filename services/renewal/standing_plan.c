@@ -164,6 +164,19 @@ static void send_note(const struct standing *standing, const char *about, char *
     free(data_json);
 }
 
+/* Tells a portal that the form which it sent short of hours has enough now. */
+static void report_form_applied(const struct standing *standing,
+                                const struct standing_designation *was, struct wf_plan *plan)
+{
+    Endorse__V1__StandingFactRefused message = ENDORSE__V1__STANDING_FACT_REFUSED__INIT;
+    message.association = (char *)standing->association;
+    message.type = (char *)wf_message_row(WF_MESSAGE_RENEWAL_SUBMITTED)->type;
+    message.event_id = (char *)was->short_form.event;
+    message.portal = (char *)was->short_form.portal;
+    message.applied = true;
+    wf_plan_send(plan, WF_MESSAGE_STANDING_FACT_REFUSED, standing->person, &message.base);
+}
+
 /* Reports each form that became received or accepted, whichever fact completed it. */
 static void report_forms(const struct standing_case *at, const struct standing *before,
                          struct wf_plan *plan)
@@ -176,8 +189,11 @@ static void report_forms(const struct standing_case *at, const struct standing *
                            is->last.renewal_on != 0;
         bool is_received = standing_form_of(at->policy, after, i) == STANDING_FORM_RECEIVED &&
                            standing_form_of(at->policy, before, i) != STANDING_FORM_RECEIVED;
-        if (is_accepted || is_received)
-            send_note(after, "judged", standing_judged_note(*at, i, is_accepted), plan);
+        if (!is_accepted && !is_received)
+            continue;
+        send_note(after, "judged", standing_judged_note(*at, i, is_accepted), plan);
+        if (was->short_form.event[0] != '\0')
+            report_form_applied(after, was, plan);
     }
 }
 

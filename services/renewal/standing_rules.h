@@ -521,6 +521,8 @@ standing_rule_f standing_submit, standing_withdraw_form;
 wf_date standing_form_day(const struct standing_term *term);
 /* Gives the term the date of the event's form.  A repeated form cannot make the renewal late. */
 void standing_date_form(struct standing_term *term, const struct standing_event *event);
+/* Ends each `short_form` that is enough now, or gone.  standing_plan.c tells the portal of the former. */
+void standing_forget_short_forms(struct standing_work *work);
 
 /* ---- requirements/standing_hours_core.c ---- */
 standing_rule_f standing_activity_keep, standing_activity_drop;

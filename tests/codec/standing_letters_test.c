@@ -346,15 +346,14 @@ static const struct {
     {VIRGINIAN "; 2026-12-27 extend 2027-01-26", "2026-12-27", false,
      "*membership through December 31, 2026, and a renewed membership if * December 31, 2026",
      "*31 de diciembre de 2026"},
-    {SHORT, "2026-11-01", false,
-     "15 hours of training*a new renewal form to count any hours that end after November 1, 2026",
-     "15 horas de capacitación*un nuevo formulario*1 de noviembre de 2026"},
-    {SHORT "; 2026-11-10 hours h1 training 15 dei 2026-11-05..2026-11-08", "2026-11-10", false,
-     "a new renewal form to count any hours that end after November 1, 2026", "un nuevo formul*"},
+    {SHORT, "2026-11-01", false, "15 hours of training and 1 hour * of the total",
+     "15 horas de capacitación y 1 hora *"},
+    {SHORT "; 2026-11-10 hours h1 training 12 dei 2026-11-05..2026-11-08", "2026-11-10", false,
+     "3 more hours of training (12 of 15 so far)", "3 horas más de capacitación *"},
     {"2026-03-01 grant FA endorsed 2022-06-01" SIGNED
      "; 2026-11-01 fee renewal 25; 2026-11-01 submit FA",
-     "2027-01-05", false, "*a new renewal form to count any hours that end after November 1, 2026",
-     "*un nuevo formulario*1 de noviembre de 2026"},
+     "2027-01-05", false, "15 hours of training and 1 hour * of the total",
+     "15 horas de capacitación y 1 hora *"},
     {"at MI-AIMH; 2026-03-01 grant FA endorsed 2022-06-01; 2026-03-01 grant FA ECMH endorsed "
      "2022-06-01" SIGNED "; 2026-11-01 hours h1 training 15 dei 2026-02-01..2026-09-01; 2026-11-01 "
      "submit FA",

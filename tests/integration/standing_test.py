@@ -106,8 +106,11 @@ def check_hours(story, provider):
     story.applied("renewal.activity.added", activityId="h3", topic="TRAINING_GIVING_RSC", trainingHundredths=300, **hours)
     story.refused("rsc-short", "renewal.submitted", **form)
     story.applied("renewal.activity.added", activityId="h4", rscHundredths=600, peer=True, **hours)
-    story.refused("rsc-short", "renewal.submitted", **form)
+    short = story.refused("rsc-short", "renewal.submitted", **form)["event"]
+    assert short not in [one["event"] for one in story.outcomes("event.applied")]
     story.applied("renewal.activity.added", activityId="h5", rscHundredths=1200, providerId=provider, **hours)
+    result = story.portal.get(f"/v1/events/{short}?subject={story.subject}").json["result"]
+    assert result == "applied", result
     story.refused("activity-overlaps", "renewal.activity.added", activityId="h6", rscHundredths=100,
                   providerId=provider, **hours)
     told = story.applied("renewal.submitted", **form)

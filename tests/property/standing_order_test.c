@@ -130,8 +130,9 @@ static struct standing end_of(const struct life *life, const wf_date *notified_o
     for (int32_t i = 0; i < end.charge_count; i++)
         end.charges[i].done_on = 0; /* only a refund or a removal reads it */
     for (int32_t i = 0; i < end.designation_count; i++) {
-        end.designations[i].last_lapsed_on = 0; /* and this */
-        end.designations[i].last_done_on = 0;   /* only Today reads it */
+        end.designations[i].last_lapsed_on = 0;        /* and this */
+        end.designations[i].last_done_on = 0;          /* only Today reads it */
+        end.designations[i].takes_later_hours = false; /* a lapse sets it too */
     }
     return end;
 }

@@ -216,8 +216,12 @@ static bool send_papers(void)
     {
         const struct standing_designation one = state.designations[i];
         unsigned needs = lacks(i, &(int64_t){0});
-        did |= supply(needs, wf_date_to_civil(one.term.due).year, one.term.hours_from,
-                      one.term.due - 100);
+        /* A renewal that reopened may have taken this cycle's hours.  New ones begin on the day that letters name. */
+        wf_date first =
+            needs != 0 ? standing_hours_of(&policy, &state, i, false).first : one.term.hours_from;
+        did |= first == one.term.hours_from
+                   ? supply(needs, wf_date_to_civil(one.term.due).year, first, one.term.due - 100)
+                   : supply(needs, ++books.ids, first, first + 4);
         did |= (needs & WF_NEED_SUBMISSION) && say("submit %s %s", one.category == FS ? "FS" : "FA",
                                                    one.age_line == IMH ? "IMH" : "ECMH");
     }

@@ -218,4 +218,36 @@ START_TEST(format_1_gets_the_dates_that_an_undo_needs)
 }
 END_TEST
 
+#define SIGNED_IN_NOVEMBER                                                                         \
+    "; 2026-11-01 member 2030-06-30; 2026-11-01 ethics; 2026-11-01 attest; 2026-11-01 submit FA"
+
+/* Loop 0: the person sends the form again.  Loop 1: the coordinator gives more time. */
+START_LOOP_TEST(a_lapse_of_format_6_stays_until_someone_acts, 0, 2)
+{
+    script_play("at MI-AIMH; 2026-03-01 grant FA endorsed 2022-06-01" SIGNED_IN_NOVEMBER
+                "; 2026-11-01 fee renewal 30; 2027-02-05 comes");
+    ck_assert(state.designations[0].overdue);
+    state.designations[0].takes_later_hours = false;
+    script_act("hours h1 training 15 dei 2026-12-13..2026-12-13", "2027-02-05");
+    struct standing_event round = event_of(STANDING_ON_INDEXED, NULL);
+    (void)step(&round, noon("2027-02-06"));
+    ck_assert(state.designations[0].overdue && effects.mail_count == 0);
+    script_act(_i == 0 ? "submit FA on 2027-01-20" : "extend 2027-03-01", "2027-02-07");
+    ck_assert_int_eq(state.cycle.due, day("2027-12-31"));
+}
+END_TEST
+
+START_LOOP_TEST(hours_after_a_complete_renewal_settle_no_audit, 0, 2)
+{
+    script_play("at RIAIMH; 2025-03-01 grant FA endorsed 2020-03-01; 2027-10-05 member 2027-12-31; "
+                "2027-10-05 ethics; 2027-10-05 attest; "
+                "2027-10-05 hours h1 training 6 dei 2027-02-01..2027-09-01; 2027-10-05 submit FA");
+    script_act(_i == 0 ? "hours h2 training 39 imh 2027-10-06..2027-11-01"
+                       : "hours h2 training 39 imh 2027-09-06..2027-10-01",
+               "2027-11-02");
+    struct standing_work view = standing_view(&policy, &state, day("2027-11-02"));
+    ck_assert_int_eq(standing_audit_is_short(&view), _i == 0);
+}
+END_TEST
+
 TEST_MAIN("edges", .shared_fixture = add_tests_of_standing);

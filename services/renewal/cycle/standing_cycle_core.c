@@ -139,8 +139,12 @@ static void renew(struct standing_work *work, struct standing_designation *one)
     standing_charge_renewal(work, one);
     wf_date endorsed_until =
         standing_valid_until(work->after, INDEX_OF(one, designations, work->after));
-    wf_date hours_until =
-        endorsed_until < one->term.renewal_on ? endorsed_until : one->term.renewal_on;
+    /* A form that attests the hours speaks of those up to its date, and a renewal without one takes none. */
+    bool is_counted =
+        one->term.renewal_on != 0 && !standing_edition(work->association, due)->renewal_attested;
+    wf_date counted_until =
+        is_counted ? standing_later(work->today, one->term.renewal_on) : one->term.renewal_on;
+    wf_date hours_until = endorsed_until < counted_until ? endorsed_until : counted_until;
     /* Hours from the extension must not count for both renewals. */
     one->last_hours_until = hours_until > due ? hours_until : 0;
     one->last = one->term;

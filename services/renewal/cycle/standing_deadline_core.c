@@ -18,7 +18,7 @@ void standing_lapse_overdue(struct standing_work *work, struct standing_designat
     one->leave_on = one->leave_until = one->retired_on = one->sanctioned_on = one->lapsed_since = 0;
     one->status = STANDING_IS_LAPSED;
     one->since = since;
-    one->overdue = true;
+    one->overdue = one->takes_later_hours = true;
     standing_report(work, one);
 }
 

@@ -209,25 +209,14 @@ static void add_would_count(struct standing_items *items, struct wf_buffer *row,
     }
 }
 
-/* Lists the missing hours. Hours that end after the form count only with a new form, so the list
- * shows the gaps that a new form would leave, and asks for that form. */
+/* Lists the hours that are missing even if every provider who waits for the coordinator is confirmed. */
 static void list_entered_hours(struct standing_items *items, const struct standing_case *at,
                                const struct standing_mail *about)
 {
-    struct standing with_new_form = *at->standing;
+    struct standing trusting = *at->standing;
     struct standing_case then = *at;
-    wf_date form_on = 0, new_on = at->today < about->until ? at->today : about->until;
-    then.standing = &with_new_form;
-    standing_trust_providers(&with_new_form);
-    for (int32_t i = 0; i < with_new_form.designation_count; i++) {
-        struct standing_term *term = &with_new_form.designations[i].term;
-        if ((about->designations >> i & 1) == 0 ||
-            standing_form_of(at->policy, at->standing, i) != STANDING_FORM_SHORT ||
-            term->renewal_on >= standing_valid_until(at->standing, i))
-            continue;
-        form_on = form_on == 0 || term->renewal_on < form_on ? term->renewal_on : form_on;
-        term->renewal_on = new_on > term->renewal_on ? new_on : term->renewal_on;
-    }
+    then.standing = &trusting;
+    standing_trust_providers(&trusting);
     Endorse__V1__Judgement *judgement = standing_judge_cycle(&then, about);
     size_t first_row = items->count;
     list_renewal_hours(items, judgement,
@@ -241,8 +230,6 @@ static void list_entered_hours(struct standing_items *items, const struct standi
     if (first_rsc_row < items->count)
         add_would_count(items, &items->rows[first_rsc_row], &then, about, judgement, true);
     wf_judgement_free(judgement);
-    if (form_on != 0)
-        list_day(items, at, TEXT_FORM_AGAIN, form_on);
 }
 
 /* Lists the form. If the form attests the hours, they are named in its item, and not separately. */

@@ -1,8 +1,10 @@
 /* Takes a person's renewal form, and withdraws it. A form is stored as its date, `renewal_on`, in the term of each
  * designation that it covers. That date, and not the day of arrival, must lie within the renewal. A form whose hours
- * fall short is kept, and can be sent again to count later hours. `first_on` then keeps the first date, which decides
- * whether the renewal is late. See docs/renewing.md, "The form and the signatures". */
+ * fall short is kept, and later hours complete it. If it is sent again, as to correct it, `first_on` keeps the first
+ * date, which decides whether the renewal is late. See docs/renewing.md, "The form and the signatures". */
 #include "standing_rules.h"
+
+#include <string.h>
 
 wf_date standing_form_day(const struct standing_term *term)
 {
@@ -65,6 +67,30 @@ static void note_form(struct standing_work *work, struct standing_designation *d
             continue;
         standing_date_form(&one->term, work->event);
         one->term.gives_rsc = standing_gives_rsc(after, work->event);
+        one->takes_later_hours = true;
+    }
+}
+
+/* Tells the sender which hours are short, and remembers whom to tell when they no longer are. */
+static void keep_short_form(struct standing_work *work, struct standing_designation *one)
+{
+    const struct standing_event *event = work->event;
+    work->effects->reason =
+        (uint16_t)standing_hours_for(work->policy, work->after, one, one->term.gives_rsc).lacks;
+    if (event->is_by_staff || event->fact_event[0] == '\0')
+        return;
+    memcpy(one->short_form.portal, event->fact_portal, sizeof one->short_form.portal);
+    memcpy(one->short_form.event, event->fact_event, sizeof one->short_form.event);
+}
+
+void standing_forget_short_forms(struct standing_work *work)
+{
+    FOR_EACH (one, designations, work->after) {
+        int32_t index = INDEX_OF(one, designations, work->after);
+        if (one->short_form.event[0] != '\0' &&
+            (one->term.renewal_on == 0 ||
+             standing_form_of(work->policy, work->after, index) == STANDING_FORM_RECEIVED))
+            memset(&one->short_form, 0, sizeof one->short_form);
     }
 }
 
@@ -109,8 +135,7 @@ struct wf_verdict standing_submit(struct standing_work *work)
     wf_date due = one->term.due;
     note_form(work, one);
     if (standing_form_of(work->policy, after, index) == STANDING_FORM_SHORT)
-        work->effects->reason =
-            (uint16_t)standing_hours_for(work->policy, after, one, one->term.gives_rsc).lacks;
+        keep_short_form(work, one);
     /* The form of a missed renewal says nothing about the running one. */
     if (after->phase == STANDING_CURRENT && !one->overdue)
         standing_cycle_open(work);

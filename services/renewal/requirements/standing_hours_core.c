@@ -333,19 +333,31 @@ static enum standing_reason first_lack(const struct standing_hours *hours)
     return STANDING_BECAUSE_NONE;
 }
 
-/* Why an entry does not count in full because of its dates, or NONE. `part` is what falls within the period.
- * Like any entry, it must end by the date of the form. */
+/* The day by which an entry must end, or 0.  Hours count until the renewal is complete.  That needs a limit only if
+ * they were attested, so that later hours do not settle the audit of what was claimed. */
+static wf_date closed_on(const struct counting *counting)
+{
+    const struct standing_designation *one = counting->designation;
+    if (one->term.renewal_on == 0)
+        return 0;
+    if (one->overdue && !one->takes_later_hours)
+        return one->term.renewal_on;
+    return one->term.due == one->last.due && counting->edition->renewal_attested
+               ? standing_later(one->term.renewal_on, one->last_done_on)
+               : 0;
+}
+
+/* Why an entry does not count in full because of its dates, or NONE. `part` is what falls within the period. */
 static enum standing_doubt day_doubt(const struct counting *counting,
                                      const struct standing_activity *whole,
                                      const struct standing_activity *part)
 {
-    wf_date form_on = counting->designation->term.renewal_on;
     bool is_divided = part->from != whole->from || part->until != whole->until;
     if (is_divided && part->from > part->until)
         return part->from > whole->from ? STANDING_DOUBT_BEFORE : STANDING_DOUBT_AFTER;
     if (is_divided && excepted_for(counting, whole) != 0)
         return STANDING_DOUBT_ELSEWHERE;
-    if (form_on != 0 && part->until > form_on)
+    if (closed_on(counting) != 0 && part->until > closed_on(counting))
         return STANDING_DOUBT_AFTER_FORM;
     return is_divided ? STANDING_DOUBT_DIVIDED : STANDING_DOUBT_NONE;
 }
@@ -362,7 +374,8 @@ static void count_entry(struct counting *counting, int32_t index)
     counting->hours->doubts[index] = (uint8_t)doubt;
     if (doubt != STANDING_DOUBT_NONE && doubt != STANDING_DOUBT_DIVIDED)
         return;
-    counting->hours->is_entered |= part.until == whole->until;
+    counting->hours->is_entered |=
+        part.until == whole->until && (term->renewal_on == 0 || part.until <= term->renewal_on);
     count_training(counting, &part, index, is_excepted);
     count_rsc(counting, &part, index, is_excepted);
 }

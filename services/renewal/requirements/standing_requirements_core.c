@@ -29,7 +29,11 @@ static unsigned form_lacks(const struct standing_work *work, const struct standi
     bool lacks_training = hours.training < hours.needed.training || hours.dei < hours.needed.dei ||
                           hours.rsc_training < hours.needed.rsc_training;
     bool lacks_rsc = hours.rsc < hours.needed.rsc || hours.rsc_months < hours.rsc_months_needed;
-    return (lacks_training ? WF_NEED_TRAINING : 0u) | (lacks_rsc ? WF_NEED_RSC : 0u);
+    /* Only a new form makes such a lapse take later hours, so an upgrade revives no one. */
+    bool needs_new_form =
+        hours.lacks != STANDING_BECAUSE_NONE && one->overdue && !one->takes_later_hours;
+    return (needs_new_form ? WF_NEED_SUBMISSION : 0u) | (lacks_training ? WF_NEED_TRAINING : 0u) |
+           (lacks_rsc ? WF_NEED_RSC : 0u);
 }
 
 wf_date standing_member_through(const struct standing_work *work,
