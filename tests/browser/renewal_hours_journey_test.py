@@ -60,7 +60,8 @@ def renew_from_a_spreadsheet(office, mia):
     print(f"18 entries and a renewal took {mia.pages} pages")
     assert mia.pages <= PAGES_MAX
     person = office.id_of(MIA)
-    office.get("/renewals/notices").submit("Save the answers", **{f"answer-{topic}-{person}": "yes" for topic in ("paid", "member")})
+    office.get("/renewals/notices").submit("Save the answers", **{f"answer-{topic}-{person}": "yes" for topic in ("paid", "member")},
+                                           **{f"date-paid-{person}": f"{office.year}-10-05"})
     office.system.wait_quiet()
     mia.open(office.link(MIA))
     mia.sees("Your endorsement is up to date")

@@ -47,7 +47,7 @@ def a_paper_renewal_is_one_form(office):
     whole = hours(1, "9", f"March {year}", what="Sleep and play") | hours(2, "6", f"October {year}") \
         | hours(3, "12", f"May {year}", "Reflective supervision", "Ana Sample") \
         | {"ethics": "yes", "statement": "yes", "on": f"{year}-10-05", "until": f"{year + 1}-06-30", "amount": "25", "number": "7001"}
-    sees(form.submit("Save", **whole | hours(2, "6", f"October 8, {year}")), "only through its date", status=422)
+    sees(form.submit("Save", **whole | hours(2, "6", f"October 8, {year}")), "dated after the form", status=422)
     sees(form.submit("Save", **whole | {"amount": ""}), "Enter a number above zero", status=422)
     partly = sees(form.submit("Save", **whole | hours(2, "60", f"October 2, {year}")), "saved only line 1 of the hours", status=422)
     sees(partly.submit("Save", **hours(1, "8", f"March {year}")), "already saved with other details", status=422)

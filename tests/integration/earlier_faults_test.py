@@ -52,7 +52,7 @@ FAULTS = [
     Fault("the deadline does not wait for a provider", "office", "names-a-stranger", 6, "renewal/requirements/standing_office_core.c",
           "lacks &= ~(unsigned)WF_NEED_RSC;", ";"),
     Fault("a yes proposes a membership that ends too early", "office: .* a yes", "says-so-and-is-believed", 6, "staff/people/notices/renewal_notices.c",
-          'staff_iso(page, people_int(notice, topic->is_fee ? "on" : "memberThrough"))', 'staff_iso(page, people_int(notice, "on"))'),
+          'staff_iso(page, people_int(notice, "memberThrough"))', 'staff_iso(page, people_int(notice, "on"))'),
     Fault("the committee is not told of its paper", "waits: a paper", "undecided", 1, "staff/papers/papers_area.c",
           'add_line(page, list, &vote, staff_url(page, "/committee"));', "")]
 

@@ -1,11 +1,14 @@
 #!/usr/bin/python3
-"""Three renewers say that they have paid and joined, while the coordinator is away from December 20 to January 6."""
+"""Renewals wait for the office to confirm payments and memberships.  It can say no only after the last day, January 31."""
 import re
 
 from renewal_office import open_office, sees, stranger
 from system import wait_until
 
 AVERY, BLAKE, CASEY = "Avery Instance", "Blake Specimen", "Casey Mockup"
+CROWD = [f"Extra{first}{second} Invented" for first in "abcdefg" for second in "abcdefg"]  # they never enter hours
+IDLE = "Devon Fixture"
+TASK = "a renewal that needs your answer"
 JOIN = "https://join.example.org/now"
 
 
@@ -27,47 +30,101 @@ def answer(office, **answers):
     return office.get("/renewals/notices").submit("Save the answers", **answers)
 
 
+def give_notice(office, name, notice):
+    return sees(stranger(office).send(office.link(name), {"notice": notice}))
+
+
+def come_back(office, *day, hour=16):
+    office.go_to(*day, hour=hour)
+    office.robin = office.workspace.add("coordinator", "SCIMHA")
+    return sees(office.get("/today"))
+
+
+def lines(page):
+    return re.findall(r'name="answer-([^"]+)"', page.html)
+
+
+def offered_no(page):
+    return [field.attributes["name"].removeprefix("answer-") for field in page.all("select")
+            if any(option.attributes["value"] == "no" for option in field.options)]
+
+
+def values(page):
+    return {field.attributes["name"]: field.values() for field in page.all("input", "select")
+            if re.match("answer-|amount-|method-|date-", field.attributes.get("name", ""))}
+
+
+def only_confirms(office, today, person):
+    """On the last day itself."""
+    assert TASK not in today.text and "sent everything but" not in today.text, today
+    page = sees(office.get("/renewals"), f"for {len(CROWD) + 3} people").follow("Confirm payments and memberships")
+    rest = office.get("/renewals/notices?page=2")
+    assert len({key for key in lines(page) + lines(rest) if key.startswith("paid-")}) == len(CROWD) + 3, "someone is on no page"
+    own = sees(office.get(f"/people/{person}"), "has waited for the office to confirm their payment")
+    for each in page, rest, own.follow("Confirm the payment"):
+        assert lines(each) and not offered_no(each), each
+    for each in page, own, office.get("/renewals?list=owing"):
+        assert not re.search("have paid|a member\\b", each.text), each
+
+
+def one_wrong_line_loses_nothing(office, day):
+    page = office.get("/renewals/notices")
+    keys = [key for key in lines(page) if key.startswith("paid-")]
+    assert len(keys) == 50 and all(values(page)[f"date-{key}"] == [""] for key in keys), "a date is proposed"
+    typed = {f"{name}-{key}": value for number, key in enumerate(keys, 1)
+             for name, value in (("answer", "yes"), ("amount", str(number)), ("method", "METHOD_CASH"), ("date", day))}
+    for wrong, error in (("date", "Invented: Enter the date on the check"), ("answer", "Invented: Choose “Yes” to enter this payment")):
+        sent = typed | {f"{wrong}-{keys[25]}": ""}
+        again = sees(page.submit("Save the answers", **sent), error, status=422)
+        assert values(again) == values(page) | {name: [value] for name, value in sent.items()}, "something typed is lost"
+
+
 def main():
     with open_office() as office:
         year, people = office.year, (AVERY, BLAKE, CASEY)
-        office.endorse(*map(office.row, people))
+        office.endorse(*map(office.row, (*people, *CROWD, IDLE)))
         avery, blake, casey = map(office.id_of, people)
         sees(office.get("/more/fees/paying").submit("Save", joinLink=JOIN, reason="New site"), JOIN)
         office.go_to(year, 12, 27)
         assert f"How to join: {JOIN}" in " ".join(office.letters(AVERY, "")[-1].text.split()), office.letters(AVERY, "")[-1].text
-        assert "choose “I have paid”" in " ".join(office.letters(AVERY, "")[-1].text.split())
         for name in people:
             page = send_form(office, name)
             assert page.named("a", "Join or renew your membership").attributes["href"] == JOIN
-            page = sees(page.submit("I have paid"), "The coordinator will check", f"You told us on December 27, {year}")
-            assert '<b class="waits">With the coordinator' in page.html and "<b>Not yet" in page.html, "only what is missing is red"
-            assert "to pay" not in page.text and "with the coordinator. Your" not in page.text, page
-            sees(page.submit("I am a member"), "Your renewal is with the coordinator")
+            give_notice(office, name, "paid")
+            page = give_notice(office, name, "member")
+            assert '<b class="waits">' in page.html and "<b>Not yet" not in page.html, "only what is missing is red"
+        for name in CROWD:
+            give_notice(office, name, "paid")
         office.advance("16m")
         for name in people:
             assert "does not lapse meanwhile" in " ".join(office.letters(name, "is with the coordinator")[-1].text.split())
         before = {name: len(office.letters(name, "")) for name in people}
 
-        office.go_to(year + 1, 1, 6)
-        office.robin = office.workspace.add("coordinator", "SCIMHA")
+        sees(come_back(office, year + 1, 1, 12), f"{len(CROWD) + 1} people have not renewed")
+        only_confirms(office, come_back(office, year + 1, 1, 31), avery)
+        one_wrong_line_loses_nothing(office, f"{year}-12-20")
+
+        today = sees(come_back(office, year + 1, 2, 1, hour=18), f"3 people have {TASK}")
+        page = today.follow("Answer")
+        assert len(lines(page)) == 6 and offered_no(page) == lines(page), "those who lapsed for their hours are no task"
         assert before == {name: len(office.letters(name, "")) for name in people}, "a letter went out while the notices waited"
-        today = sees(office.get("/today"), "3 people have told you of a payment or a membership")
         assert "sent everything but" not in today.text and "not renewed" not in today.text, today
         form = office.get(f"/people/{avery}/payment")
-        assert f'value="{year}-12-27"' in form.html and 'value="25"' in form.html, form
-        sees(answer(office), "Choose “Yes” or “No”", status=422)
+        assert 'value="25"' in form.html, form
+        sees(form.submit("Save"), "Enter the date on the check", status=422)
+        sees(answer(office), "Choose an answer", status=422)
         sees(answer(office, **{f"answer-paid-{avery}": "yes", f"amount-paid-{avery}": "lots"}), "Enter a number above zero", status=422)
         left = sees(answer(office, **{f"answer-member-{each}": "yes" for each in (avery, blake, casey)},
                            **{f"answer-paid-{avery}": "yes", f"answer-paid-{blake}": "yes", f"amount-paid-{blake}": "10",
+                              f"date-paid-{avery}": f"{year}-12-20", f"date-paid-{blake}": f"{year}-12-20",
                               f"answer-paid-{casey}": "no"}), "6 answers are saved", "$10 has been entered since")
-        assert re.findall(r'name="answer-([^"]+)"', left.html) == [f"paid-{blake}"], "only the short payment stays open"
-        page = sees(own_page(office, CASEY), "could not confirm it", "$50 to pay", f"through February 5, {year + 1}", "I have paid")
+        assert lines(left) == [f"paid-{blake}"], "only the short payment stays open"
+        page = sees(own_page(office, CASEY), "could not confirm it", "$50 to pay", f"through March 3, {year + 1}")
         assert "nothing more to fill in" not in sees(page, "still needs the payment or membership").text
 
-        undo = sees(office.get(f"/people/{casey}"), "The office could not confirm it").follow("Undo the answer about the payment")
-        sees(undo.submit("Undo the answer", reason="Wrong line"), "they said that they have paid")
-        office.go_to(year + 1, 3, 1)
-        office.robin = office.workspace.add("coordinator", "SCIMHA")
+        undo = sees(office.get(f"/people/{casey}"), "The office could not confirm their payment").follow("Undo the answer about the payment")
+        sees(undo.submit("Undo the answer", reason="Wrong line"), "has waited for the office to confirm their payment")
+        sees(come_back(office, year + 1, 3, 4), f"2 people have {TASK}")
         assert len(office.letters(CASEY, "")) == before[CASEY], "a no that was undone sent a letter"
         assert "$25" in office.letters(AVERY, "renewed")[-1].text
         sees(stranger(office).get("/registry/SCIMHA"), *people)
@@ -77,9 +134,11 @@ def main():
         sees(answer(office, **{f"answer-paid-{casey}": "no"}), "1 answer is saved")
         office.advance("31m")
         letter = " ".join(wait_until("the no", lambda: office.letters(CASEY, "")[before[CASEY]:])[0].text.split())
-        assert "$50 fee for a late renewal (we looked, and could not confirm it)" in letter and f"March 31, {year + 1}" in letter, letter
-        sees(stranger(office).get(office.letters(CASEY, "")[-1].find("renew")).submit("I have paid"), "your deadline does not wait")
-        office.go_to(year + 1, 4, 1)
+        assert "$50 fee for a late renewal (we looked, and could not confirm it)" in letter and f"April 3, {year + 1}" in letter, letter
+        sees(office.get("/today"), f"{BLAKE} has {TASK}")
+        sees(stranger(office).send(office.letters(CASEY, "")[-1].find("renew"), {"notice": "paid"}), "deadline does not wait")
+        assert f"paid-{casey}" in offered_no(sees(office.get("/today"), f"2 people have {TASK}").follow("Answer"))
+        office.go_to(year + 1, 4, 4)
         wait_until("Casey's lapse", lambda: office.letters(CASEY, "lapsed"))
         assert not office.letters(BLAKE, "lapsed")
 

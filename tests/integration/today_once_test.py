@@ -79,14 +79,15 @@ def main():
         for name in SAYS_TOO, PROVIDER:
             name_a_provider(office, name)
         for name in SAYS, SAYS_TOO:
-            sees(stranger(office).get(office.link(name)).submit("I have paid"))
+            for notice in ("paid", "member")[:1 + (name == SAYS)]:
+                sees(stranger(office).send(office.link(name), {"notice": notice}))
         office.person(REOPENED).follow("Enter a membership").submit("Save", until=office.due)
         paid = sees(office.person(REOPENED).follow("Enter a payment").submit("Save", amount="25"), "Up to date")
         sees(paid.follow("Remove the payment").submit("Remove", reason="Wrong person"))
 
         office.go_to(year, 10, 25)
-        today = sees(check(office), "2 people have not renewed", "2 people have told you", f"{PROVIDER} has entered renewal hours",
-                     "Among them, 1 person has entered renewal hours", "Among them, 1 person has no working email address",
+        today = sees(check(office), "2 people have not renewed", "2 people have entered renewal hours",
+                     "Among them, 1 person has no working email address",
                      "4 people have sent everything but", "Among them, 1 person has a renewal that is open again")
         sees(today.follow("2 people have not renewed"), IDLE, IDLE_TOO, "one line of Today")
         assert office.get("/lists/owing?format=csv&line=owing").html.count("\n") == 1 + 2
@@ -95,17 +96,17 @@ def main():
         today = check(office)
         assert "not renewed" not in today.text, "a line would lead to no reminder"
 
-        line = re.search(rf'id="line-(\d+)"><a[^>]*>{PROVIDER}', today.html)[1]
+        line = re.search(r'id="line-(\d+)"><a[^>]*>2 people have entered renewal hours', today.html)[1]
         robin = office.robin
         sees(office.get(f"/today/{line}/aside").submit("Set", until=f"{year + 1}-06-01"), "Set aside (1)")
         office.go_to(year + 1, 1, 25)
         robin.sign_in()
-        assert "Set aside (" not in sees(robin.get(BASE + "/today"), PROVIDER).text, "a near deadline brings the line back"
+        assert "Set aside (" not in sees(robin.get(BASE + "/today"), "entered renewal hours").text, "a near deadline brings the line back"
         today = sees(check(office), "2 people are about to lapse", "Among them, 4 people are about to lapse")
         assert "not renewed" not in today.text, today.text
         assert "6 days left" in next(item for item in today.html.split("<li") if "sent everything but" in item)
         office.go_to(year + 1, 2, 3)
-        sees(check(office), "5 people have lapsed", "Among them, 2 people have lapsed")
+        sees(check(office), "5 people have lapsed", "Among them, 2 people have lapsed", f"{SAYS} has a renewal that needs your answer")
 
 
 if __name__ == "__main__":

@@ -201,6 +201,48 @@ static wf_date just_arrived_on(const struct standing_case *at)
     return on;
 }
 
+/* ---- notices ---- */
+
+/* Whether all that is due in the cycle has lapsed, and lacks something that no answer of the office would supply. */
+static bool has_lapsed_anyway(const struct standing_case *at, const struct standing_cycle *cycle)
+{
+    unsigned asked = 0;
+    if (cycle->notices[STANDING_NOTICE_FEE].state == STANDING_NOTICE_GIVEN)
+        asked |= WF_NEED_FEE;
+    if (cycle->notices[STANDING_NOTICE_MEMBERSHIP].state == STANDING_NOTICE_GIVEN)
+        asked |= WF_NEED_MEMBERSHIP;
+    return !ANY(one, designations, at->standing,
+                standing_is_open(one, cycle->due) &&
+                    (!one->overdue || (standing_owes(VIEW_OF(at), one) & ~asked) == 0));
+}
+
+bool standing_notice_needs_answer(const struct standing_case *at, int topic)
+{
+    const struct standing_cycle *cycle =
+        standing_noticed_cycle(VIEW_OF(at), topic, STANDING_NOTICE_GIVEN);
+    return cycle != NULL && !has_lapsed_anyway(at, cycle) &&
+           (!cycle->notices[topic].pauses_deadline ||
+            at->today > standing_last_day(VIEW_OF(at), cycle->due));
+}
+
+static void note_notices(const struct standing_case *at, struct standing_summary *summary)
+{
+    for (int topic = 0; topic < STANDING_NOTICE_COUNT; topic++) {
+        const struct standing_cycle *cycle =
+            standing_noticed_cycle(VIEW_OF(at), topic, STANDING_NOTICE_GIVEN);
+        if (cycle == NULL)
+            continue;
+        bool needs_answer = standing_notice_needs_answer(at, topic);
+        if (needs_answer)
+            summary->noticed_since =
+                (wf_date)wf_earlier(summary->noticed_since, cycle->notices[topic].on);
+        summary->is_unconfirmed |=
+            needs_answer || at->today <= standing_last_day(VIEW_OF(at), cycle->due);
+    }
+    summary->is_with_office =
+        summary->is_unconfirmed && standing_is_paused(at->policy, at->standing);
+}
+
 struct standing_summary standing_summarize(const struct standing_case *at)
 {
     const struct standing *standing = at->standing;
@@ -262,8 +304,8 @@ struct standing_summary standing_summarize(const struct standing_case *at)
         .reminds_at = standing->reminds_at,
         .bounced_at = standing->bounced_at};
     summary.is_to_confirm |= summary.is_missed_paid;
-    summary.noticed_since = standing_noticed_since(VIEW_OF(at));
-    summary.is_to_confirm &= summary.noticed_since == 0; /* Today counts them once */
+    note_notices(at, &summary);
+    summary.is_to_confirm &= !summary.is_unconfirmed; /* those have a page of their own */
     summary.can_undo_audit = summary.is_audited && standing_audit_can_withdraw(VIEW_OF(at));
     if (!summary.is_to_confirm && doubted == NULL) /* those two have lists of their own */
         summary.paid_return_on = paid_and_waiting_since(at);

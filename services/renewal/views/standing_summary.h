@@ -56,7 +56,9 @@ struct standing_summary {
     bool is_unlisted;
     bool is_charged;       /* they have renewed here, or have been asked for the fee of a renewal */
     wf_date doubted_since; /* a signature waits for the coordinator; 0: none does */
-    wf_date noticed_since; /* a notice waits for the coordinator; 0: none does */
+    wf_date noticed_since; /* a notice needs the coordinator's yes or no; 0: none does */
+    bool is_unconfirmed;   /* a notice waits, and confirming it can still help */
+    bool is_with_office;   /* and the person has nothing left to do */
     wf_date reopened_on;   /* the renewal that they owe had been complete; 0: it had not */
     /* When a renewal that counted for a transfer recently lost something that it needed; or 0. */
     wf_date unsettled_on;
@@ -71,6 +73,9 @@ struct standing_summary {
     wf_date ends[STANDING_DEADLINE_COUNT], ended[STANDING_DEADLINE_COUNT]; /* last days; 0: none */
 };
 struct standing_summary standing_summarize(const struct standing_case *at);
+/* Whether the notice on this topic (an enum standing_notice_topic) needs a yes or a no.  Until then a check may be in
+ * the mail, so the office is offered only to confirm. */
+bool standing_notice_needs_answer(const struct standing_case *at, int topic);
 /* Fills `ends` and `ended` of a summary that has everything else. */
 void standing_note_deadlines(const struct standing_case *at, struct standing_summary *summary);
 

@@ -50,7 +50,7 @@ bool paper_has_entries(struct page *page)
 
 /* ---- reading ---- */
 
-/* A renewal form counts hours only through its own date.  For a form dated March 10, "March" ends
+/* A paper form can list hours only through its own date.  For a form dated March 10, "March" ends
  * on March 10, and a later day is an error. */
 static bool read_line(struct page *page, int line, struct import_row *row)
 {

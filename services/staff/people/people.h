@@ -110,9 +110,10 @@ const char *person_account_item(const char *item);
 /* person_story.c: adds the history.  It comes last, since the model says what can be undone. */
 void person_add_story(struct page *page, json_t *model, const json_t *person);
 
-/* notices/renewal_notices.c: a new array with what the person said about their payment and membership. */
+/* notices/renewal_notices.c: a new array with the person's notices about their payment and membership. */
 json_t *people_notice_models(struct page *page, const json_t *person);
-/* Makes the form for a payment start with the date of a notice that waits, and what was owed then. */
+/* While a notice waits, the form for a payment starts with what was owed on its day, and with no date: that day says
+ * nothing about a check, and today would charge a late fee for the office's own delay. */
 void people_propose_from_notices(struct page *page, const json_t *person, json_t *facts);
 
 /* ---- imports ---- */

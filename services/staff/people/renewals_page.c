@@ -82,6 +82,8 @@ static void add_summary(struct page *page, json_t *model, const json_t *summary)
         {"people", wf_counted(people_count(summary, "endorsed"), TEXT_PERSON_IS, TEXT_PEOPLE_ARE)},
         {"date", due ? staff_day(page, due) : ""});
     wf_put_text(model, "shares", owing > 0 ? people_shares(page, shares, labels) : "");
+    int64_t unconfirmed = people_count(summary, "unconfirmed");
+    wf_put_text(model, "unconfirmed", unconfirmed > 0 ? people_counted(page, unconfirmed) : "");
     wf_put_flag(model, "is_stand_in", page->is_stand_in);
     wf_put_flag(model, "is_new",
                 !page->is_stand_in &&

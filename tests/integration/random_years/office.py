@@ -1,5 +1,6 @@
 """The check `office`: no one lapses while only the office's first answer is missing, or after the office said yes."""
 import collections
+import datetime
 import re
 
 from renewal_office import sees
@@ -11,7 +12,7 @@ from .tables import OFFICE_TOPICS
 def questions(world, association):
     """The topics on which each person waits for the coordinator."""
     found = collections.defaultdict(set)
-    for topic, person in re.findall(r'name="answer-(paid|member)-([^"]+)"', world.page(association, "/renewals/notices")):
+    for topic, person in re.findall(r'name="answer-(paid|member)-([^"]+)"', world.page(association, "/renewals/notices?page=all")):
         found[person].add(topic)
     for topic, name in ("signature", "to-decide"), ("provider", "to-check"):
         for person in re.findall(r'/people/([MV]\d+)"', world.page(association, f"/renewals?list={name}")):
@@ -43,7 +44,7 @@ def renewal_of(world, association, person, topics):
 
 def has_heard_no(world, association, person):
     """The deadline waits only for the first answer to a notice."""
-    return "could not confirm that they" in world.page(association, f"/people/{person}")
+    return "could not confirm their" in world.page(association, f"/people/{person}")
 
 
 def lapses(world, association):
@@ -68,7 +69,7 @@ def forget(world, act):
 
 
 def answer(world, home, person, topic, is_yes):
-    """With all that the form proposes."""
+    """With all that the form proposes.  A check is dated on the day of its notice."""
     coordinator, base = world.staff("coordinator", home), f"/staff/{home}"
     if topic == "provider":
         form = coordinator.get(f"{base}/people/{person}").follow("Check Supervisor")
@@ -78,7 +79,11 @@ def answer(world, home, person, topic, is_yes):
         sees(coordinator.get(f"{base}/people/{person}/{verb.lower()}-signature").submit(verb, reason="Read"))
     else:
         form = coordinator.get(f"{base}/renewals/notices?person={person}")
-        sees(form.submit("Save the answers", **{f"answer-{topic}-{person}": "yes" if is_yes else "no"}))
+        fields = {f"answer-{topic}-{person}": "yes" if is_yes else "no"}
+        if topic == "paid" and is_yes:
+            sent = re.search(r"Payment, waiting since (\w+ \d+, \d+)", form.text)[1]
+            fields[f"date-paid-{person}"] = f"{datetime.datetime.strptime(sent, '%B %d, %Y'):%F}"
+        sees(form.submit("Save the answers", **fields))
     world.touched.add(person)
     world.settle()
 

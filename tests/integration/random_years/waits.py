@@ -16,7 +16,7 @@ ASKS_TO_RENEW = {"renewal-opened", "renewal-reminder", "renewal-overdue", "renew
 TELLS_OF_RENEWAL = {"open": ASKS_TO_RENEW, "grace": ASKS_TO_RENEW, "leave": {"leave-started"}, "lifted": {"sanction-lifted"},
                     "returning": {"reinstatement-received"}}
 # The lists that wait for staff, with Today's words for each.  They stand on a line, or below the line that counts those people.
-STAFF_LISTS = {"noticed": "told you of a payment", "to-confirm": "sent everything but", "to-decide": "signed a Code of Ethics that",
+STAFF_LISTS = {"noticed": "needs your answer about payment", "to-confirm": "sent everything but", "to-decide": "signed a Code of Ethics that",
                "to-check": "with a provider whom we do not know", "audited": "an open audit", "return-paid": "paid for a reinstatement"}
 
 

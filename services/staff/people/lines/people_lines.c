@@ -144,6 +144,8 @@ static bool sort_people(struct page *page, struct sorting *sorting)
         if (one->detail && wf_number_in(found_in(deadlines, one), "count") > 0)
             add_list(sorting, one->name, set_of(page, people_deadline_ids(page, one->name)));
     }
+    /* These get no line, since neither they nor the coordinator has to act before the last day. */
+    add_list(sorting, "with-office", set_of(page, ids_on(page, summary, "with-office")));
     add_list(sorting, "owing", set_of(page, ids_on(page, summary, "owing")));
     sorting->remindable = remindable_of(page, summary, sorting->lists);
     return summary && deadlines && !page_is_waiting(page);

@@ -1,19 +1,18 @@
-/* A renewer can send a "notice" that they have paid or are a member.  On this page the coordinator answers many notices
- * at once, each on a line of its own.  A yes enters the payment or the membership, and a no refuses the notice.  Each
- * answer is a separate act, so those that fail stay on the page while the others are saved. */
+/* A renewal that is sent without a payment or a membership on record has a "notice" for each.  On this page the
+ * coordinator answers many notices at once, each on a line of its own.  A yes enters the payment or the membership.  A no
+ * refuses the notice, and is offered only where renewal says that it "needsAnswer".  Each answer is a separate act, so
+ * those that fail stay on the page while the others are saved. */
 #include "people/people.h"
 #include "people/person_payment.h"
 
 #include "notices_texts.def"
 #include "people/people_texts.def"
 
-enum { PEOPLE_MAX = 50 };
-
 static const struct topic {
-    const char *name, *member, *about;
+    const char *name, *member, *about, *what;
     bool is_fee;
-} topics[] = {{"paid", "feeNotice", "aboutFee", true},
-              {"member", "memberNotice", "aboutMembership", false}};
+} topics[] = {{"paid", "feeNotice", "aboutFee", TEXT_NOTICE_PAYMENT, true},
+              {"member", "memberNotice", "aboutMembership", TEXT_NOTICE_MEMBERSHIP, false}};
 
 json_t *people_notice_models(struct page *page, const json_t *person)
 {
@@ -21,8 +20,9 @@ json_t *people_notice_models(struct page *page, const json_t *person)
     for (const struct topic *topic = topics; topic < topics + G_N_ELEMENTS(topics); topic++) {
         const json_t *notice = json_object_get(person, topic->member);
         if (notice)
-            wf_append(models, json_pack("{s:s s:s s:b s:b}", "topic", topic->name, "said_on",
-                                        people_day(page, notice, "on"), "is_fee", topic->is_fee,
+            wf_append(models, json_pack("{s:s s:s s:s s:b s:b}", "topic", topic->name, "sent_on",
+                                        people_day(page, notice, "on"), "what", topic->what,
+                                        "needs_answer", wf_flag_in(notice, "needsAnswer"),
                                         "is_unanswered", wf_flag_in(notice, "waits")));
     }
     return models;
@@ -32,7 +32,7 @@ void people_propose_from_notices(struct page *page, const json_t *person, json_t
 {
     const json_t *notice = json_object_get(person, "feeNotice");
     bool waits = wf_flag_in(notice, "waits");
-    wf_put_text(facts, "paid_on", staff_iso(page, waits ? people_int(notice, "on") : page->today));
+    wf_put_text(facts, "paid_on", waits ? "" : staff_iso(page, page->today));
     if (waits && wf_number_in(notice, "owedThen") > 0)
         wf_put_text(facts, "owed", wf_hundredths(wf_number_in(notice, "owedThen"), "", ""));
 }
@@ -56,7 +56,7 @@ static json_t *line_of(struct page *page, const json_t *person, const struct top
     int64_t owed = wf_number_in(notice, "owedThen");
     json_t *line = json_pack(
         "{s:s s:s s:s s:s s:s s:b s:I}", "id", id, "name", people_name(page, person), "key",
-        page_format(page, "%s-%s", topic->name, id), "about", topic->about, "said_on",
+        page_format(page, "%s-%s", topic->name, id), "about", topic->about, "sent_on",
         people_day(page, notice, "on"), "is_fee", topic->is_fee, "owed", (json_int_t)owed);
     wf_put_text(line, "also_missing", wf_text_in(person, "missing"));
     int64_t paid = wf_number_in(notice, "paidSince");
@@ -64,7 +64,12 @@ static json_t *line_of(struct page *page, const json_t *person, const struct top
     put_field(page, line, "answer", "");
     put_field(page, line, "amount", owed > 0 ? wf_hundredths(owed, "", "") : "");
     put_field(page, line, "date",
-              staff_iso(page, people_int(notice, topic->is_fee ? "on" : "memberThrough")));
+              topic->is_fee ? "" : staff_iso(page, people_int(notice, "memberThrough")));
+    json_t *methods = payment_methods();
+    wf_put_flag(wf_list_find(methods, "value", page_field(page, field_of(page, line, "method"))),
+                "is_chosen", true);
+    wf_put(line, "methods", methods);
+    wf_put_flag(line, "needs_answer", wf_flag_in(notice, "needsAnswer"));
     wf_put_flag(line, "is_yes", staff_is(line, "answer", "yes"));
     wf_put_flag(line, "is_no", staff_is(line, "answer", "no"));
     return line;
@@ -112,7 +117,9 @@ static void read_answer(struct page *page, json_t *line)
         wf_put(line, "data", json_pack("{s:b}", wf_text_in(line, "about"), true));
         return;
     }
-    wf_date date = page_date_field(page, field_of(page, line, "date"));
+    wf_date date = WF_NO_DATE;
+    if (!wf_date_parse(wf_text_in(line, "date"), &date))
+        add_problem(page, line, "date", is_fee ? TEXT_ENTER_CHECK_DATE : TEXT_NOTICE_MEMBER_DATE);
     const char *day = date != WF_NO_DATE ? staff_iso(page, date) : "";
     wf_put_number(line, "message",
                   is_fee ? WF_MESSAGE_STANDING_FEE_PAID : WF_MESSAGE_MEMBERSHIP_VERIFIED);
@@ -128,8 +135,12 @@ static size_t save(struct page *page, json_t *lines)
     size_t saved = 0;
     if (json_array_size(answered) == 0)
         page_problem(page, NULL, TEXT_NOTICE_CHOOSE);
-    FOR_EACH_IN (line, answered)
-        read_answer(page, line);
+    FOR_EACH_IN (line, lines) {
+        if (wf_flag_in(line, "is_yes") || wf_flag_in(line, "is_no"))
+            read_answer(page, line);
+        else if (wf_flag_in(line, "is_fee") && wf_text_in(line, "date")[0])
+            add_problem(page, line, "answer", TEXT_NOTICE_DATED_ONLY);
+    }
     if (page_has_problems(page))
         return 0;
     staff_record(page,
@@ -156,13 +167,32 @@ static size_t save(struct page *page, json_t *lines)
     return saved;
 }
 
+/* Those who need an answer come first, since Today leads here for them. */
+static GPtrArray *waiting_people(struct page *page)
+{
+    g_autoptr(GPtrArray) ids = people_list(page, "noticed");
+    g_autoptr(GPtrArray) all = people_list(page, "unconfirmed");
+    if (!ids || !all)
+        return NULL;
+    g_autoptr(GHashTable) first = g_hash_table_new(g_str_hash, g_str_equal);
+    for (guint i = 0; i < ids->len; i++)
+        (void)g_hash_table_add(first, ids->pdata[i]);
+    for (guint i = 0; i < all->len; i++) {
+        if (!g_hash_table_contains(first, all->pdata[i]))
+            g_ptr_array_add(ids, all->pdata[i]);
+    }
+    return g_steal_pointer(&ids);
+}
+
 void renewal_notices_page(struct page *page)
 {
     const char *chosen = page_field(page, "person");
-    g_autoptr(GPtrArray) ids = chosen[0] ? g_ptr_array_new() : people_list(page, "noticed");
+    g_autoptr(GPtrArray) ids = chosen[0] ? g_ptr_array_new() : waiting_people(page);
     if (chosen[0])
         people_split(page, chosen, ids);
-    const json_t *people = people_rows(page, ids, 0, PEOPLE_MAX);
+    const json_t *people = chosen[0]
+                               ? people_rows(page, ids, 0, PEOPLE_BULK_MAX)
+                               : people_rows(page, ids, staff_offset(page), staff_page_rows(page));
     if (!people)
         return;
     json_t *lines = lines_of(page, people);
@@ -176,10 +206,11 @@ void renewal_notices_page(struct page *page)
         page_done(page, page->web.path, said);
         return;
     }
-    json_t *model =
-        json_pack("{s:o s:s s:b}", "lines", THOSE_IN(line, lines, !wf_flag_in(line, "is_saved")),
-                  "saved", saved > 0 ? said : "", "has_more", ids->len > PEOPLE_MAX);
-    wf_put(model, "methods", payment_methods());
+    json_t *model = json_pack(
+        "{s:o s:s s:s}", "lines", THOSE_IN(line, lines, !wf_flag_in(line, "is_saved")), "saved",
+        saved > 0 ? said : "", "pages", chosen[0] ? "" : staff_pages(page, ids->len));
+    wf_put_flag(model, "has_no", ANY_IN(line, lines, wf_flag_in(line, "needs_answer")));
+    wf_put_flag(model, "has_early", ANY_IN(line, lines, !wf_flag_in(line, "needs_answer")));
     wf_put(model, "people", people_row_models(page, people));
     page_show(page, "people_notices.html", TEXT_NOTICES, model);
 }
