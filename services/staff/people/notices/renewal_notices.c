@@ -65,10 +65,6 @@ static json_t *line_of(struct page *page, const json_t *person, const struct top
     put_field(page, line, "amount", owed > 0 ? wf_hundredths(owed, "", "") : "");
     put_field(page, line, "date",
               topic->is_fee ? "" : staff_iso(page, people_int(notice, "memberThrough")));
-    json_t *methods = payment_methods();
-    wf_put_flag(wf_list_find(methods, "value", page_field(page, field_of(page, line, "method"))),
-                "is_chosen", true);
-    wf_put(line, "methods", methods);
     wf_put_flag(line, "needs_answer", wf_flag_in(notice, "needsAnswer"));
     wf_put_flag(line, "is_yes", staff_is(line, "answer", "yes"));
     wf_put_flag(line, "is_no", staff_is(line, "answer", "no"));
@@ -209,6 +205,7 @@ void renewal_notices_page(struct page *page)
     json_t *model = json_pack(
         "{s:o s:s s:s}", "lines", THOSE_IN(line, lines, !wf_flag_in(line, "is_saved")), "saved",
         saved > 0 ? said : "", "pages", chosen[0] ? "" : staff_pages(page, ids->len));
+    wf_put(model, "methods", payment_methods());
     wf_put_flag(model, "has_no", ANY_IN(line, lines, wf_flag_in(line, "needs_answer")));
     wf_put_flag(model, "has_early", ANY_IN(line, lines, !wf_flag_in(line, "needs_answer")));
     wf_put(model, "people", people_row_models(page, people));
