@@ -272,8 +272,8 @@ def a_lapse_has_one_way_back(house, ada, robin):
     house.pass_time("35d")
     house.until("the registry", lambda: "My certificate" not in ada.get(ada.home).text)
     home = sees(ada.get(ada.home), "Lapsed")
-    assert home.follow("Renewal and hours").follow("Start your application").path == ada.home
-    ada.url = sees(home.follow("Apply for reinstatement"), "By reinstatement").submit("Start my", way="return").path
+    assert home.follow("Renewal and hours").follow("Start your application").path == ada.home + "/start"
+    ada.url = home.follow("Apply for reinstatement").submit("Apply for reinstatement").path
     sees(ada.get(ada.home), "already have an open application")
     with house.told.looking_away():  # Which of her two applications offers a training follows from their drawn IDs.
         sees(paste(ada, "Title\tDate\tHours\tType\nLong ago\t2020-01-01\t1\tDEI"), "Adds nothing to a minimum")
@@ -283,12 +283,12 @@ def a_lapse_has_one_way_back(house, ada, robin):
                    "  reinstate_fee = 25 # assumed\n}\n")
     house.system.doors.ctl("policy", "reload")
     house.pass_time("3d")
-    assert "By reinstatement" not in sees(ada.get(start), "without an application").text
-    sees(ada.post(ada.home + "/start", category="FS-IMH", region="MA", way="return"), "how you want to come back", status=422)
+    assert "Apply for reinstatement" not in sees(ada.get(start), "without an application").text
+    sees(ada.post(ada.home + "/start", category="FS-IMH", region="MA", way="return"), "Send my request")
     request = ada.get(ada.home).follow("Send a request")
     boxes = {box.attributes["name"]: box.attributes["value"] for box in request.all("input") if box.attributes["type"] == "checkbox"}
     request.submit("Send my request", **boxes)
-    assert "By reinstatement" not in sees(ada.get(start), "We have your request").text
+    assert "Apply for reinstatement" not in sees(ada.get(start), "We have your request").text
 
 
 def a_late_renewal_comes_before_a_reinstatement(house, robin, mia, waive_all_and_approve):

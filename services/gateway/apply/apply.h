@@ -97,6 +97,8 @@ json_t *apply_fees_owed(struct page *page, const json_t *file);
 /* Like apply_open(), for the route's application.  The second needs one that the applicant can still change. */
 bool apply_open_file(struct page *page, struct visit *visit);
 bool apply_open_draft(struct page *page, struct visit *visit);
+/* False, and leads back to the application, unless the applicant can still change it. */
+bool apply_require_draft(const struct visit *visit);
 /* Asks for a part of it, and takes the arguments.  NULL: not yet. */
 json_t *apply_part(struct visit *visit, json_t *arguments);
 json_t *apply_requirement(const struct visit *visit, const char *code);
@@ -105,6 +107,9 @@ json_t *apply_requirement(const struct visit *visit, const char *code);
 void apply_add_section(struct visit *visit, const char *name);
 /* "" if the task list has no such section. */
 const char *apply_section_title(const struct visit *visit, const char *name);
+/* Whether the pages leave out the sections that ask for nothing and are empty.  A reinstatement does, unless it was sent
+ * back, since reviewers may ask for anything. */
+bool apply_is_short(const struct visit *visit);
 /* Adds "tasks" and "others". */
 void apply_add_tasks(struct visit *visit);
 

@@ -12,7 +12,7 @@
  * searching.  A requirement that no section names is listed below the sections. */
 static const struct section {
     const char *name, *title, *path, *topic, *requirements;
-    bool is_always_shown;
+    bool is_always_shown; /* but see apply_is_short() */
 } sections[] = {
     {"details", TEXT_TASK_RESIDENCE, NULL, "", " residence ", false},
     {"membership", TEXT_TASK_MEMBERSHIP, "/message?topic=NOTICE_MEMBERSHIP", "NOTICE_MEMBERSHIP",
@@ -28,7 +28,7 @@ static const struct section {
     {"documents", TEXT_TASK_DOCUMENTS, "/documents", "NOTICE_TRANSCRIPTS", " transcripts ", true},
     {"raters", TEXT_TASK_RATERS, "/raters", "NOTICE_RATERS",
      " ratings rater-role endorsed-raters new-ratings ", false},
-    {"sign", TEXT_TASK_SIGN, "/sign", "", " code-of-ethics agreement ", false},
+    {"sign", TEXT_TASK_SIGN, "/sign", "", " code-of-ethics agreement no-sanction ", false},
     {"fees", TEXT_TASK_FEES, "/fees", "NOTICE_FEES",
      " registration-fee processing-fee reinstatement-fee ", false},
 };
@@ -68,13 +68,16 @@ bool apply_open_file(struct page *page, struct visit *visit)
     return true;
 }
 
+bool apply_require_draft(const struct visit *visit)
+{
+    if (!wf_required_flag(visit->model, "can_edit"))
+        apply_done(visit, "", visit->page->web.is_post ? TEXT_NO_DRAFT : NULL);
+    return wf_required_flag(visit->model, "can_edit");
+}
+
 bool apply_open_draft(struct page *page, struct visit *visit)
 {
-    if (!apply_open_file(page, visit))
-        return false;
-    if (!wf_required_flag(visit->model, "can_edit"))
-        apply_done(visit, "", page->web.is_post ? TEXT_NO_DRAFT : NULL);
-    return wf_required_flag(visit->model, "can_edit");
+    return apply_open_file(page, visit) && apply_require_draft(visit);
 }
 
 json_t *apply_requirement(const struct visit *visit, const char *code)
@@ -83,6 +86,11 @@ json_t *apply_requirement(const struct visit *visit, const char *code)
 }
 
 /* ---- the task list ---- */
+
+bool apply_is_short(const struct visit *visit)
+{
+    return wf_flag_in(visit->model, "is_return") && !json_object_get(visit->model, "reasons");
+}
 
 static const struct section *section_of(struct page *page, const json_t *requirement)
 {
@@ -170,7 +178,8 @@ static void add_next(struct visit *visit, size_t current)
         (void)add_missing(visit, one, row);
         add_notice(visit, one, row);
         if ((wf_flag_in(row, "lacks") && !wf_flag_in(row, "is_reported")) ||
-            (strcmp(one->name, "competencies") == 0 && one > &sections[current]))
+            (strcmp(one->name, "competencies") == 0 && one > &sections[current] &&
+             !apply_is_short(visit)))
             url = url_of(visit, one), title = one->title;
     }
     wf_put_text(visit->model, "next_url", url);
@@ -237,22 +246,25 @@ void apply_add_tasks(struct visit *visit)
 {
     json_t *tasks = json_array(), *others = json_object();
     apply_add_raters(visit);
-    if (wf_required_flag(visit->model, "can_edit"))
+    wf_put_flag(visit->model, "is_short", apply_is_short(visit));
+    if (wf_required_flag(visit->model, "can_edit") && !apply_is_short(visit))
         (void)apply_add_competencies(visit, true);
     for (const struct section *one = sections; one < sections + G_N_ELEMENTS(sections); one++) {
         json_auto_t *row = json_object();
         size_t asking = add_missing(visit, one, row);
-        if (!asking && !wf_flag_in(row, "lacks") && !one->is_always_shown)
-            continue;
+        int64_t count = wf_number_in(json_object_get(visit->model, "entered"), one->name);
         add_notice(visit, one, row);
+        bool is_used = count > 0 || json_is_object(json_object_get(row, "comment"));
+        if (!asking && !wf_flag_in(row, "lacks") &&
+            !(one->is_always_shown && (is_used || !apply_is_short(visit))))
+            continue;
         wf_put_flag(row, "awaits_consent",
                     strcmp(one->name, "education") == 0 &&
                         wf_flag_in(visit->model, "needs_consent"));
         add_status(visit, asking, row);
         wf_put_text(row, "title", apply_in(visit, one->title));
         wf_put_text(row, "href", url_of(visit, one));
-        wf_put_number(row, "count",
-                      wf_number_in(json_object_get(visit->model, "entered"), one->name));
+        wf_put_number(row, "count", count);
         /* Of several transcripts, the applicant may have reported only one. */
         wf_put_flag(row, "is_left_to_coordinator",
                     wf_flag_in(row, "is_reported") &&

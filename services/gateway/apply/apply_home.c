@@ -181,23 +181,31 @@ void apply_check_standing(struct visit *visit)
         page_problem(visit->page, "category", TEXT_HOLDS_IT);
 }
 
-/* If the person's endorsement in the chosen category has lapsed, sets "returning" in `data` from the field "way".
- * They may return or apply anew, so a POST must say which. */
-static void read_return(struct visit *visit, json_t *data)
+/* Puts the endorsements that can become active again into the model, as "ways_back". */
+static void add_ways_back(struct visit *visit)
+{
+    json_t *standings = with_titles(visit, "standings");
+    if (ANY_IN(one, standings, !wf_flag_in(one, "is_active")))
+        apply_add_standings(visit, standings);
+    wf_put(visit->model, "ways_back", THOSE_IN(one, standings, wf_flag_in(one, "has_way_back")));
+}
+
+/* Whoever chooses a category that they held takes its way back, unless they ask for a whole new application.  That
+ * sets "returning" in `data`, or leads to the renewal page.  False: no application is to be started. */
+static bool take_way_back(struct visit *visit, json_t *data)
 {
     struct page *page = visit->page;
-    json_t *standings = with_titles(visit, "standings");
-    json_t *standing = wf_list_find(standings, "code", page_field(page, "category"));
-    const char *way = page_field(page, "way");
-    apply_check_standing(visit);
-    if (wf_number_in(standing, "status") != STATUS(LAPSED))
-        return;
-    apply_add_standings(visit, standings);
-    wf_put(visit->model, "has_lapsed", json_incref(standing));
-    bool returns = strcmp(way, "return") == 0 && wf_flag_in(standing, "by_application");
-    wf_put_flag(data, "returning", returns);
-    if (page->web.is_post && !returns && strcmp(way, "new") != 0)
+    const json_t *held = wf_list_find(json_object_get(visit->model, "ways_back"), "code",
+                                      page_field(page, "category"));
+    if (!held || strcmp(page_field(page, "way"), "new") == 0)
+        return true;
+    if (wf_flag_in(held, "by_application"))
+        wf_put_flag(data, "returning", true);
+    else if (wf_flag_in(held, "by_asking") || wf_flag_in(held, "has_applied"))
         page_problem(page, "way", TEXT_CHOOSE_WAY);
+    else
+        page_done(page, wf_text_in(visit->model, "renewal_url"), NULL);
+    return wf_flag_in(held, "by_application");
 }
 
 /* The IDs come from the form, so sending it twice makes one person and one application. */
@@ -216,12 +224,24 @@ static void begin(struct visit *visit)
                    TEXT_STARTED_BEFORE);
         return;
     }
-    wf_put_text(visit->model, "id",
-                page_format(page, "%.4s-%.*s", apply_iso(visit, visit->today), FILE_DIGITS,
-                            page->web.form_id));
+    if (!take_way_back(visit, data))
+        return;
+    /* One page has a button for each reinstatement, and each button opens its own. */
+    char mixed[PAGE_HEX + 1];
+    page_mac(page,
+             page_format(page, "return %s %s", page->web.form_id, page_field(page, "category")),
+             mixed);
+    const char *digits = wf_flag_in(data, "returning") ? mixed : page->web.form_id;
+    wf_put_text(
+        visit->model, "id",
+        page_format(page, "%.4s-%.*s", apply_iso(visit, visit->today), FILE_DIGITS, digits));
     if (apply_read_category(visit, data))
-        read_return(visit, data);
-    if (save_details(visit, person) && apply_send(visit, APPLICATION_REGISTERED, json_incref(data)))
+        apply_check_standing(visit);
+    /* The button for a reinstatement has a form without the details. */
+    bool has_details =
+        json_array_size(page_fields(page, "region")) > 0 || !wf_flag_in(data, "returning");
+    if ((!has_details || save_details(visit, person)) &&
+        apply_send(visit, APPLICATION_REGISTERED, json_incref(data)))
         apply_done(visit, page_format(page, "/applications/%s", wf_text_in(visit->model, "id")),
                    json_array_size(json_object_get(visit->person, "applications"))
                        ? TEXT_STARTED_ANOTHER
@@ -234,10 +254,9 @@ void apply_begin(struct page *page)
     if (!apply_open(page, &visit))
         return;
     add_details(&visit);
+    add_ways_back(&visit);
     if (page->web.is_post)
         begin(&visit);
-    else
-        read_return(&visit, page_keep(page, json_object()));
     wf_put(visit.model, "categories", apply_categories(&visit));
     wf_put_flag(visit.model, "needs_cohort", visit.edition->cohorts);
     const json_t *earlier = json_object_get(visit.person, "applications");

@@ -52,15 +52,20 @@ static void add_registry_link(struct visit *visit, json_t *row)
     wf_put_flag(row, "has_certificate", registry_shown(entry) == WF_SHOWN_ACTIVE);
 }
 
+/* Whether renewal sets `mark` on its own row for this endorsement. */
+static bool is_marked(const json_t *renewal, const json_t *row, const char *mark)
+{
+    const json_t *all = json_object_get(renewal, "endorsements");
+    return ANY_IN(one, all,
+                  wf_flag_in(one, mark) &&
+                      wf_number_in(one, "category") == wf_number_in(row, "category") &&
+                      wf_number_in(one, "ageLine") == wf_number_in(row, "age_line"));
+}
+
 /* Whether the renewal that is due next is for this endorsement. */
 static bool is_of_renewal(const json_t *renewal, const json_t *row)
 {
-    const json_t *all = json_object_get(renewal, "endorsements");
-    return wf_number_in(renewal, "due") &&
-           ANY_IN(one, all,
-                  wf_flag_in(one, "isDue") &&
-                      wf_number_in(one, "category") == wf_number_in(row, "category") &&
-                      wf_number_in(one, "ageLine") == wf_number_in(row, "age_line"));
+    return wf_number_in(renewal, "due") && is_marked(renewal, row, "isDue");
 }
 
 /* Marks how an endorsement that is not active can become active again.  Only the first way that applies is shown,
@@ -69,8 +74,8 @@ static bool is_of_renewal(const json_t *renewal, const json_t *row)
  *   is_requested    A return has been requested.
  *   has_applied     An application for it is open.
  *   by_request      A return can be requested on the renewal page.
- *   by_application  It has lapsed, and takes an application.
- *   by_asking       Any other status: the person has to ask. */
+ *   by_application  It has lapsed or its sanction is lifted, and it takes an application.
+ *   by_asking       Any other status, or a category that is no longer offered: the person has to ask. */
 static void add_way_back(struct visit *visit, const json_t *renewal, json_t *row)
 {
     const json_t *applications = json_object_get(visit->person, "applications");
@@ -84,7 +89,11 @@ static void add_way_back(struct visit *visit, const json_t *renewal, json_t *row
     if (status == STATUS(ACTIVE) || status >= STATUS(ARCHIVED))
         return;
     wf_date last = (wf_date)wf_number_in(renewal, "lastDay");
-    if (status == STATUS(LAPSED) && !wf_flag_in(renewal, "isReturn") && last >= visit->today &&
+    bool may_return = status == STATUS(LAPSED) || is_marked(renewal, row, "isLifted");
+    bool is_offered = wf_policy_offers(visit->edition, (int)wf_number_in(row, "category"),
+                                       (int)wf_number_in(row, "age_line"));
+    wf_put_flag(row, "has_way_back", true);
+    if (may_return && !wf_flag_in(renewal, "isReturn") && last >= visit->today &&
         is_of_renewal(renewal, row))
         wf_put_text(row, "lateOn", apply_iso(visit, last));
     else if (wf_flag_in(renewal, "isReturn") && !wf_flag_in(renewal, "lacksForm"))
@@ -94,7 +103,7 @@ static void add_way_back(struct visit *visit, const json_t *renewal, json_t *row
     else if (wf_flag_in(renewal, "isReturn"))
         wf_put_flag(row, "by_request", true);
     else
-        wf_put_flag(row, status == STATUS(LAPSED) ? "by_application" : "by_asking", true);
+        wf_put_flag(row, may_return && is_offered ? "by_application" : "by_asking", true);
 }
 
 void apply_add_standings(struct visit *visit, json_t *standings)

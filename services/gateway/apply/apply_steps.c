@@ -12,7 +12,7 @@
 
 #include "apply_texts.def"
 
-enum { NOTE_MAX = 2000, UNFOLDED_MAX = 5, HEADING_LEVEL = 3 };
+enum { NOTE_MAX = 2000, UNFOLDED_MAX = 5, HEADING_LEVEL = 3, CATCH_UP_TRIES = 50 };
 
 static bool lacks(const struct visit *visit, const char *code)
 {
@@ -59,7 +59,9 @@ static void check_box(struct page *page, const struct wf_material *text, const c
 static const struct wf_material *owed_text(struct visit *visit, enum wf_material_kind kind,
                                            const char *requirement)
 {
-    return lacks(visit, requirement) ? gateway_text_to_sign(visit->page, kind) : NULL;
+    return wf_flag_in(visit->model, "can_edit") && lacks(visit, requirement)
+               ? gateway_text_to_sign(visit->page, kind)
+               : NULL;
 }
 
 static json_t *signature(struct visit *visit, const struct wf_material *text)
@@ -68,16 +70,47 @@ static json_t *signature(struct visit *visit, const struct wf_material *text)
                      apply_iso(visit, visit->today));
 }
 
+/* The statement is about the person, and reaches the application through renewal.  This waits a moment for that, so
+ * that the next page does not ask for it again. */
+static bool sign_statement(struct visit *visit)
+{
+    struct page *page = visit->page;
+    const char *person = wf_text_in(visit->person, "id");
+    apply_act_as(visit, person);
+    if (!apply_act(visit, (struct page_call){.message = WF_MESSAGE_NO_SANCTION_ATTESTED,
+                                             .to = page_format(page, "intake/person/%s", person),
+                                             .data = json_pack("{s:s s:s}", "association",
+                                                               visit->association->id, "attestedOn",
+                                                               apply_iso(visit, visit->today))}))
+        return false;
+    apply_act_as(visit, wf_text_in(visit->model, "applicant"));
+    const json_t *file = visit->model;
+    const char *to = page_format(page, "intake/application/%s", wf_text_in(file, "id"));
+    for (unsigned n = 1; n < CATCH_UP_TRIES && wf_flag_in(file, "owes_statement"); n++) {
+        struct page_call call = {.message = WF_MESSAGE_OWN_FILE_ASKED,
+                                 .to = to,
+                                 .data = json_object(),
+                                 .number = n,
+                                 .delay = n};
+        file = page_query(page, &call)->json;
+    }
+    return true;
+}
+
 static bool sign(struct visit *visit, const struct wf_material *code,
                  const struct wf_material *agreement)
 {
+    bool owes_statement = wf_flag_in(visit->model, "owes_statement");
+    if (owes_statement && !page_field(visit->page, "statement")[0])
+        page_problem(visit->page, "statement", TEXT_CHECK_STATEMENT);
     if (code)
         check_box(visit->page, code, TEXT_CHECK_ETHICS, TEXT_ETHICS_CHANGED);
     if (agreement)
         check_box(visit->page, agreement, TEXT_CHECK_AGREEMENT, TEXT_AGREEMENT_CHANGED);
     return !page_has_problems(visit->page) &&
            (!code || apply_send(visit, ETHICS_SIGNED, signature(visit, code))) &&
-           (!agreement || apply_send(visit, AGREEMENT_SIGNED, signature(visit, agreement)));
+           (!agreement || apply_send(visit, AGREEMENT_SIGNED, signature(visit, agreement))) &&
+           (!owes_statement || sign_statement(visit));
 }
 
 /* The text that the applicant signed, or NULL if it is not known.  Staff enter a signature on paper under the
@@ -95,9 +128,13 @@ static const struct wf_material *signed_text(struct visit *visit, enum wf_materi
 void apply_sign(struct page *page)
 {
     struct visit visit;
-    if (!apply_open_draft(page, &visit))
+    if (!apply_open_file(page, &visit))
         return;
     json_t *model = visit.model;
+    /* A sanction can come and go after the submission, so the statement needs no draft. */
+    bool owes_statement = wf_flag_in(model, "owes_statement");
+    if (!owes_statement && !apply_require_draft(&visit))
+        return;
     const struct wf_material *code = owed_text(&visit, WF_MATERIAL_ETHICS, "code-of-ethics");
     const struct wf_material *agreement = owed_text(&visit, WF_MATERIAL_AGREEMENT, "agreement");
     if (page->web.is_post && sign(&visit, code, agreement))
@@ -107,7 +144,7 @@ void apply_sign(struct page *page)
     wf_put_flag(model, "has_agreement", apply_requirement(&visit, "agreement"));
     wf_put_flag(model, "owes_ethics", code);
     wf_put_flag(model, "owes_agreement", agreement);
-    wf_put_flag(model, "can_sign", code || agreement);
+    wf_put_flag(model, "can_sign", code || agreement || owes_statement);
     wf_put_text(model, "texts_of", visit.association->id);
     if (!code)
         code = signed_text(&visit, WF_MATERIAL_ETHICS, wf_text_in(model, "signed_ethics"),
@@ -237,6 +274,10 @@ static json_t *by_kind(struct visit *visit, const json_t *entries)
         json_t *kept = THOSE_IN(entry, entries,
                                 !wf_flag_in(entry, "dropped") &&
                                     strcmp(wf_text_in(entry, "kind_of_entry"), kinds[n].name) == 0);
+        if (apply_is_short(visit) && json_array_size(kept) == 0) {
+            json_decref(kept);
+            continue;
+        }
         /* A long list is folded before submitting, unless one of its entries needs a look. */
         bool folds = json_array_size(kept) > UNFOLDED_MAX && wf_flag_in(visit->model, "can_edit") &&
                      !ANY_IN(one, kept,
@@ -269,6 +310,9 @@ void apply_check(struct page *page)
         apply_compare_copies(&visit, entries);
     wf_put(model, "groups", by_kind(&visit, entries));
     apply_add_tasks(&visit);
+    wf_put_flag(model, "shows_documents",
+                !apply_is_short(&visit) ||
+                    json_array_size(json_object_get(model, "documents")) > 0);
     wf_put_flag(model, "is_sent_back", json_object_get(model, "reasons"));
     wf_put_text(model, "typed_note", wf_text_in(model, "answer"));
     apply_show(&visit, "apply_check.html", TEXT_MY_APPLICATION);

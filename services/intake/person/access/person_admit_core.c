@@ -147,11 +147,14 @@ static bool is_erased_for(const struct person_state *state, const struct person_
 }
 
 /* An applicant may enter a new rater's or supervisor's name and address, and otherwise change only
- * their own record.  A keeper locks their name and address, and a standing locks their name. */
+ * their own record, at the association where they signed in.  A keeper locks their name and address,
+ * and a standing locks their name. */
 static bool applicant_may(const struct person_state *state, const struct person_event *event)
 {
     bool is_name = event->kind == PERSON_EVENT_NAME;
     bool is_own = strcmp(wf_applicant_person(event->meta.actor), event->meta.self.id) == 0;
+    if (association_of(event)[0])
+        is_own = wf_is_applicant_of(event->meta.actor, association_of(event), event->meta.self.id);
     if (!is_name && event->kind != PERSON_EVENT_ADDRESS)
         return is_own && state->state == PERSON_KNOWN;
     if (person_is_same_text(is_name ? &state->name : &state->email, &event->is.sealed))
