@@ -23,6 +23,7 @@
 #define WF_FACT_RETURNED "returned" /* when a transferred endorsement last came back, in ms */
 #define WF_FACT_CANCELED "canceled" /* the IDs of the letters that the last Undo canceled */
 #define WF_FACT_ADVISOR "advisor"   /* when its last advisor left, in ms */
+#define WF_FACT_RATER "rater " /* + a request: when a letter about it last became untrue, in ms */
 
 /* An empty value removes the fact. */
 static inline void wf_plan_mail_fact(struct wf_plan *plan, const char *id, const char *member,

@@ -514,6 +514,10 @@ static struct wf_verdict rule_pass_time(struct rater_step *step)
     if (request->reminders == before)
         return wf_ignored();
     step->effects->mail[step->index] = RATINGS_MAIL_REMINDER;
+    /* Waiting for another reminder would leave the applicant less than half of the link's time. */
+    step->effects->overdue[step->index] =
+        next_reminder(step->policy, step->association, request) >
+        request->link_at + (request->link_until - request->link_at) / 2;
     return wf_applied();
 }
 

@@ -143,6 +143,7 @@ enum ratings_paper_change { RATINGS_PAPER_KEEP = 0, RATINGS_PAPER_PUT, RATINGS_P
 /* Each array is indexed like requests[]. */
 struct ratings_effects {
     bool report[RATINGS_REQUESTS_MAX];
+    bool overdue[RATINGS_REQUESTS_MAX]; /* a report that says only this */
     enum ratings_mail mail[RATINGS_REQUESTS_MAX];
     enum ratings_paper_change paper[RATINGS_REQUESTS_MAX];
     char recall[RATINGS_REQUESTS_MAX][2][WF_ID_MAX + 1]; /* letters to withdraw */

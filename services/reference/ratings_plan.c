@@ -29,7 +29,7 @@ void ratings_paper_index(const char *application, char name[static RATINGS_INDEX
     (void)snprintf(name, RATINGS_INDEX_MAX, "papers:%s", application);
 }
 
-static void report(const struct outgoing *out)
+static void report(const struct outgoing *out, bool is_overdue)
 {
     const struct ratings_request *request = out->request;
     bool answered = request->recommendation != WF_FORM_NO_RECOMMENDATION;
@@ -41,6 +41,7 @@ static void report(const struct outgoing *out)
     bool given = request->state == RATINGS_COMPLETED || request->state == RATINGS_NOT_COUNTABLE;
     message.at_ms = given ? request->answered_at : wf_plan_now(out->plan);
     message.marked = request->marked;
+    message.is_overdue = is_overdue;
     message.is_retry =
         out->event->kind == RATINGS_EVENT_AGAIN || out->event->kind == RATINGS_EVENT_RESENT;
     if (answered) {
@@ -188,8 +189,8 @@ int ratings_plan(void *service, const void *before, const void *event, struct wf
     const struct ratings_state *listed = out.event->kind == RATINGS_EVENT_ERASED ? before : after;
     for (unsigned i = 0; i < (unsigned)listed->request_count; i++) {
         out.request = &listed->requests[i];
-        if (done->report[i]) {
-            report(&out);
+        if (done->report[i] || done->overdue[i]) {
+            report(&out, done->overdue[i]);
             name_edition(&out);
         }
         if (done->mail[i] != RATINGS_MAIL_NONE)

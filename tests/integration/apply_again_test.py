@@ -1,10 +1,14 @@
 #!/usr/bin/python3
-"""A second application starts with what the first one has, and letters follow the page's language."""
+"""A second application starts with what the first one has, and letters follow the page's language and name raters as typed."""
+import pathlib
+import re
+
 from applicant import Applicant
 from apply_told_test import people_in, waive_all_and_approve
 from files_house import MASS, RULES, files_house
 from own_pages import switch_on_own_pages
 from renewal_office import HEADINGS, as_csv, sees
+from story import answer_form, application
 
 TYPED = {
     "education": {"fieldOfStudy": "Naps", "licenseState": "MA", "licenseNumber": "X-1", "description": "Two courses",
@@ -118,6 +122,49 @@ def more_time_reopens_with_every_guard(house, robin):
     sees(extend(first, days=60), "Gave more time")  # It is open now, so this reopens nothing.
 
 
+def she_hears_of_raters_by_the_names_she_typed(house, robin):
+    """Kim is on record under a name that Dee must not learn.  While Dee's letters wait, Ned answers and Ola is erased."""
+    dee, ctl = Applicant(house, "dee@home.example").sign_in(), house.system.doors.ctl
+    dee.start("Dee Example", "FS-IMH")
+    kim, ids = house.draft("Kim Quince Slow"), {}
+    dee.name_rater("Kim Slow", kim.email)
+    sees(robin.get(dee.staff_url), "Kim Quince Slow")
+    for name in "Ned", "Ola", "Pia":
+        before = people_in(house, dee)
+        dee.name_rater(f"{name} Tardy", f"{name.lower()}@work.example")
+        ids[name], = people_in(house, dee) - before
+    house.system.wait_quiet()
+    dee.post(dee.url + "/withdraw")
+    robin.get(dee.staff_url + "/do/reopen").submit("Reopen", reason="A slip")  # Each rater gets a new request.
+    assert "Quince" not in sees(dee.get(dee.url + "/raters"), "Kim Slow").text
+    house.pass_time()
+
+    def named(words):
+        house.system.wait_quiet()
+        return sorted("".join(re.findall(r"That rater is (.*?)\.", text)) for text in house.letters(dee.email, "one of your raters") if words in text)
+
+    house.pass_time("8d")
+    assert not named(""), "the first reminder is too early"
+    link = house.link_of("ned@work.example")
+    house.relay.refuse_all("451 4.3.0 Try again later")
+    house.pass_time("14d")
+    answer_form(link, application(1, "portal").raters[0])
+    ctl("people", "erase", ids["Ola"], "--association", MASS, "--reason", "Asked", "--yes")
+    house.pass_time()
+    house.relay.mend()
+    house.pass_time("1d")
+    house.letter(dee.email, "can no longer be asked")
+    assert named("link still works") == ["Kim Slow", "Pia Tardy"] and named("no longer be asked") == [""], house.letters(dee.email, "your raters")
+    dee.get(house.link_of("pia@work.example")).submit("Decline", reason="We have not met")
+    house.pass_time("25d")
+    assert named("declined") == ["Pia Tardy"] and len(named("link still works")) == 2, "she hears once"
+    sees(dee.get(house.link_of(kim.email)), "Dee Example")
+    house.pass_time("20d")
+    assert named("no answer in time") == ["Kim Slow"] and not house.letters(dee.email, "Quince")
+    stored = [path for path in pathlib.Path(house.system.state).rglob("*") if path.is_file() and b"Tardy" in path.read_bytes()]
+    assert not stored, stored
+
+
 def main():
     by_request = ["reinstate_ratings = 0", "reinstate_processing_fee = false"]
     with files_house(editions=RULES | {MASS: RULES[MASS] + by_request}) as house:
@@ -130,6 +177,8 @@ def main():
         nothing_comes_from_others(house, bea)
         letters_follow_the_page(house, bea)
         a_renewal_has_their_language(mia)
+        she_hears_of_raters_by_the_names_she_typed(house, robin)
+        robin.sign_in()
         more_time_reopens_with_every_guard(house, robin)
 
 

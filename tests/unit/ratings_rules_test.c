@@ -122,6 +122,8 @@ START_TEST(reminders_come_each_once_and_end_with_the_link)
         ck_assert_int_eq(tick(deadline()).step, WF_APPLIED);
         ck_assert_int_eq(effects.mail[0], RATINGS_MAIL_REMINDER);
         ck_assert(!effects.report[0]);
+        ck_assert_int_eq(effects.overdue[0],
+                         i > 0); /* day 14 is the last in the first half of 30 */
     }
     ck_assert(deadline() == ratings_day(31) - 10 * WF_HOUR);
     ck_assert_int_eq(tick(deadline() - 1).step, WF_IGNORED);

@@ -277,24 +277,43 @@ static int open_words(struct courier *courier, const struct effect_mail *mail,
     return result;
 }
 
+/* A name that the recipient typed stands in for the record's.  It is sealed for the recipient, so the erasure of the
+ * person whom it names must be looked up. */
+static int open_about(struct courier *courier, const struct effect_mail *mail,
+                      struct wf_buffer *name, struct wf_error *error)
+{
+    struct wf_about about = {0};
+    bool is_erased = false;
+    memcpy(about.person, mail->about_person, sizeof about.person);
+    memcpy(about.association, mail->association, sizeof about.association);
+    if (wf_personal_is_erased(courier->people, &about, &is_erased, error))
+        return -1;
+    return is_erased ? 0 : open_argument(courier, mail, "sealed-about", "words", name, error);
+}
+
 /* False if the letter cannot be written.  The failed attempt is then already reported. */
 static bool write_letter(const struct job *job, struct mail_letter letter,
                          struct wf_buffer *message)
 {
     struct courier *courier = job->sender->courier;
     struct wf_error error = {0};
-    struct wf_buffer words = {0};
+    struct wf_buffer words = {0}, typed = {0};
     struct wf_person_card joined = {0};
+    bool is_typed = effect_value(&job->effect.mail, "sealed-about") != NULL;
     letter.look = mail_look_of(courier, &job->effect.mail, &error);
     /* The registry's link needs the ID of the surviving record. */
     bool needs_entry = effect_value(&job->effect.mail, "designation") &&
                        strcmp(job->effect.mail.asker.kind, "application") == 0;
     bool is_read =
         letter.look && !open_words(courier, &job->effect.mail, &words, &error) &&
+        (!is_typed || !open_about(courier, &job->effect.mail, &typed, &error)) &&
         (!needs_entry || !effect_news_joined(courier, &job->effect.mail, &joined, &error));
     letter.joined = joined.id[0] ? joined.id : NULL;
     letter.words = wf_buffer_string(&words);
+    if (is_typed)
+        letter.about_name = wf_buffer_string(&typed);
     bool is_written = is_read && mail_letter_write(courier, &letter, message);
+    wf_buffer_fini(&typed);
     wf_buffer_fini(&words);
     if (!is_read)
         return end_early(job, ATTEMPT(FAILED), "records not readable");

@@ -281,6 +281,8 @@ void news_facts_apply(const struct news_facts *facts, wf_time written, struct ef
         came_after(facts, WF_FACT_CLOSED, written) && news_needs_application(mail);
     verdict->is_dropped |= came_after(facts, WF_FACT_ADVISOR, written) &&
                            strstr(mail->template_name, "advisor") != NULL;
+    g_autofree char *rater = g_strconcat(WF_FACT_RATER, effect_value(mail, "request"), NULL);
+    verdict->is_dropped |= came_after(facts, rater, written);
     verdict->is_dropped |= came_after(facts, WF_FACT_RETURNED, written) &&
                            strcmp(mail->template_name, "standing-transferred") == 0;
     verdict->is_changed |= replace_titles(facts->noted, WF_FACT_TITLE, written,

@@ -276,6 +276,7 @@ static const struct record_member rater[] = {
     RECORD(29, BOOL, application_rater, had_bounced),
     RECORD(30, BOOL, application_rater, is_checked),
     RECORD(31, TEXT, application_rater, language),
+    RECORD(32, BOOL, application_rater, was_overdue),
 };
 #define REASONS(ROW, first, object, path)                                                          \
     ROW(first, TEXT, object, path[0]), ROW(first + 1, TEXT, object, path[1]),                      \

@@ -291,6 +291,7 @@ struct application_rater {
     wf_time
         notify_at;    /* when to tell the applicant that no email reached them; 0: never, or done */
     bool is_notified; /* the applicant knows that this address fails */
+    bool was_overdue; /* the applicant was told so while the link still worked */
     bool had_bounced; /* when the link ran out */
     char kept_by[WF_ID_MAX + 1]; /* received elsewhere: who has the form; empty: asked for here */
     char continues_as[WF_ID_MAX + 1]; /* after a join or link; or empty */
@@ -432,6 +433,7 @@ union application_content {
         bool recommended;
         bool marked;
         bool is_retry;
+        bool is_overdue;
         wf_time at;
         wf_time valid_until;
     } report;

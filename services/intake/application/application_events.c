@@ -277,6 +277,7 @@ DECODING(rating_reported, RatingReported)
     is->report.recommended = from->recommended;
     is->report.marked = from->marked;
     is->report.is_retry = from->is_retry;
+    is->report.is_overdue = from->is_overdue;
     is->report.at = from->at_ms;
     is->report.valid_until = from->valid_until_ms;
 }

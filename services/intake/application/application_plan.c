@@ -358,6 +358,27 @@ static bool advisor_reads(const struct planning *planning)
     return wf_list_find(team, "person", state->advisor) != NULL;
 }
 
+/* Has the courier name the rater as the applicant typed it, from the sealed text in the log.  If the log cannot be
+ * read, the letter names no one. */
+static void name_rater(const struct planning *planning, int32_t index,
+                       struct application_letter *letter)
+{
+    const struct application_rater *rater = &planning->after->raters[index];
+    struct wf_worker *worker = planning->intake->worker;
+    json_auto_t *log = json_array();
+    wf_put_text(letter->arguments, "request", wf_number(rater->request));
+    /* Only the rater's erasure cancels a request that the application has not given up itself. */
+    if (!worker || (rater->state == RATING_IS_CANCELLED && !rater->replaced))
+        return;
+    if (application_log_read(wf_worker_store(worker), planning->id, log, &(struct wf_error){0}))
+        letter->about = "";
+    const json_t *typed = application_log_rater(log, planning->after, index);
+    if (typed) {
+        wf_put_text(letter->arguments, "sealed-about", wf_text_in(typed, "name"));
+        letter->about = rater->id;
+    }
+}
+
 static void mail(struct planning *planning, const struct application_effect *effect)
 {
     enum { ARGUMENTS = 20 }; /* the courier's limit */
@@ -371,6 +392,8 @@ static void mail(struct planning *planning, const struct application_effect *eff
     char id[33];
     if (letter.to == planning->after->advisor && advisor_reads(planning))
         wf_put_text(letter.arguments, "reads-draft", "yes");
+    if (effect->mail.id == APPLICATION_MAIL_RATER)
+        name_rater(planning, effect->mail.rater, &letter);
     json_object_foreach(letter.arguments, name, value)
     {
         WF_ASSERT(message.n_arguments < ARGUMENTS);

@@ -238,8 +238,8 @@ static void format_report(const struct application_rating_report *report, struct
         TEXT_RATING_REQUESTED, TEXT_RATING_BOUNCED,       TEXT_RATING_OPENED,
         TEXT_RATING_COMPLETED, TEXT_RATING_NOT_COUNTABLE, TEXT_RATING_DECLINED,
         TEXT_RATING_CANCELLED, TEXT_RATING_SILENT,        TEXT_RATING_EXPIRED};
-    wf_format_text(out, NTH(texts, report->state), {"number", wf_number(report->request)},
-                   {"rater", report->rater});
+    wf_format_text(out, report->is_overdue ? TEXT_RATING_OVERDUE : NTH(texts, report->state),
+                   {"number", wf_number(report->request)}, {"rater", report->rater});
 }
 
 static void format_decision(const struct application_decision *decision, struct wf_buffer *out)

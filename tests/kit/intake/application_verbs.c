@@ -395,7 +395,9 @@ static void verb_report(const struct words *words, struct application_event *eve
 {
     event->kind = APPLICATION_EVENT_RATING_REPORTED;
     event->is.report.request = (uint32_t)atoi(word_or(words, 1, "1"));
-    event->is.report.state = NUMBER_OF(word_or(words, 2, "completed"), ratings);
+    event->is.report.is_overdue = strcmp(word_or(words, 2, ""), "overdue") == 0;
+    if (!event->is.report.is_overdue)
+        event->is.report.state = NUMBER_OF(word_or(words, 2, "completed"), ratings);
     event->is.report.not_enough_information = atoi(word_or(words, 3, "0"));
     (void)snprintf(event->is.report.rater, sizeof event->is.report.rater, "r%.60s",
                    word_or(words, 1, "1"));

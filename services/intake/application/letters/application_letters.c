@@ -449,7 +449,9 @@ static void put_other_association(struct draft *draft)
 /* Never says why a rater declined, or what they answered. */
 static void put_rater(struct draft *draft, const struct application_rater *rater)
 {
-    static const char *const problems[] = {[RATING_IS_BOUNCED] = TEXT_RATER_BOUNCED,
+    static const char *const problems[] = {[RATING_IS_REQUESTED] = TEXT_RATER_OVERDUE,
+                                           [RATING_IS_OPENED] = TEXT_RATER_OVERDUE,
+                                           [RATING_IS_BOUNCED] = TEXT_RATER_BOUNCED,
                                            [RATING_IS_NOT_COUNTABLE] = TEXT_RATER_NOT_COUNTABLE,
                                            [RATING_IS_DECLINED] = TEXT_RATER_DECLINED,
                                            [RATING_IS_CANCELLED] = TEXT_RATER_GONE,
@@ -957,7 +959,7 @@ struct application_letter application_letter(const struct intake_policy *policy,
     const char *about =
         effect->mail.id == APPLICATION_MAIL_HAS_ADVISOR ? state->advisor : registration->person;
     /* Names no rater who may be erased (the courier would withdraw the letter), or whom the
-     * applicant typed in (that would reveal the name on the record). */
+     * applicant typed in (that would reveal the name on the record).  The plan adds a typed name. */
     if (effect->mail.id == APPLICATION_MAIL_RATER)
         about =
             state->raters[effect->mail.rater].state == RATING_IS_CANCELLED || state->by_applicant

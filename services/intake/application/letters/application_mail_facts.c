@@ -1,6 +1,6 @@
 /* A letter can wait at the courier while its application changes.  So each step notes the changes that would make
- * such a letter outdated, with their time: a closing, the loss or change of an advisor, and a new category.  An
- * empty value removes a note.
+ * such a letter outdated, with their time: a closing, the loss or change of an advisor, news of a rater, and a
+ * new category.  An empty value removes a note.
  * See courier/SPEC-delays.md, "Outdated letters". */
 #include "application_mail_facts.h"
 
@@ -37,6 +37,17 @@ static void note_title(const struct intake_policy *policy, const char *id,
     wf_buffer_fini(&member);
 }
 
+/* Whether the applicant may have been sent a letter about this request that the step makes untrue.  An ordinary
+ * rating has no such letter, and so stores no note. */
+static bool outdates_letter(const struct application_rater *was, const struct application_rater *is)
+{
+    if (!application_rating_is_open(was))
+        return was->state != RATING_IS_COMPLETED && was->state != is->state;
+    if (application_rating_is_open(is))
+        return was->is_notified && !is->is_notified;
+    return was->is_notified || was->was_overdue;
+}
+
 void application_mail_facts(const struct intake_policy *policy, const char *id,
                             const struct application_state *before,
                             const struct application_state *after, struct wf_plan *plan)
@@ -48,6 +59,12 @@ void application_mail_facts(const struct intake_policy *policy, const char *id,
         wf_plan_mail_fact(plan, id, WF_FACT_CLOSED, is_closed(after) ? now : "");
     if (before->advisor[0] && strcmp(before->advisor, after->advisor) != 0)
         wf_plan_mail_fact(plan, id, WF_FACT_ADVISOR, now);
+    for (int32_t i = 0; i < before->rater_count && i < after->rater_count; i++) {
+        char member[24];
+        (void)snprintf(member, sizeof member, WF_FACT_RATER "%d", i + 1);
+        if (outdates_letter(&before->raters[i], &after->raters[i]))
+            wf_plan_mail_fact(plan, id, member, now);
+    }
     if (!was->category || !is->category ||
         (was->category == is->category && was->age_line == is->age_line))
         return;

@@ -415,6 +415,21 @@ static bool says_nothing_new(const struct application_rater *rater,
            rater->is_notified == is_failure_known(rater, report);
 }
 
+/* The applicant hears once of a rater who is slow to answer, and only while a rating is still needed. */
+static struct wf_verdict tell_of_overdue(struct application_work *work, int32_t index)
+{
+    struct application_rater *rater = &work->after->raters[index];
+    if (rater->was_overdue || !application_rating_is_open(rater) ||
+        rater->state == RATING_IS_BOUNCED || application_rating_is_set_aside(rater) ||
+        !application_is_draft(work->after->state) ||
+        !application_needs(work->policy, work->after, work->now).ratings)
+        return wf_ignored();
+    rater->was_overdue = true;
+    application_queue_mail(
+        work, (struct application_mail_effect){APPLICATION_MAIL_RATER, WF_NO_DATE, .rater = index});
+    return wf_applied();
+}
+
 /* A rating completed while its cancellation was on the way still counts.  Other reports about a canceled
  * request are ignored. */
 struct wf_verdict application_rule_rating_reported(struct application_work *work)
@@ -425,7 +440,11 @@ struct wf_verdict application_rule_rating_reported(struct application_work *work
         return wf_ignored();
     int32_t index = (int32_t)report->request - 1;
     struct application_rater *rater = &after->raters[index];
-    if (strcmp(rater->id, report->rater) != 0 || says_nothing_new(rater, report) ||
+    if (strcmp(rater->id, report->rater) != 0)
+        return wf_ignored();
+    if (report->is_overdue)
+        return tell_of_overdue(work, index);
+    if (says_nothing_new(rater, report) ||
         (rater->replaced && report->state != RATING_IS_COMPLETED))
         return wf_ignored();
     bool has_moved = rater->state != report->state;
@@ -458,6 +477,7 @@ void application_ask_again(struct application_work *work)
         after->raters[i].closed = false;
         rater->request = (uint32_t)index + 1;
         rater->closed = rater->replaced = rater->asked = rater->is_notified = false;
+        rater->was_overdue = false;
         rater->state = RATING_IS_REQUESTED;
         rater->named_at = rater->at = work->now;
         application_link(work, ROLE_RATER, index, /*ended=*/false);

@@ -196,6 +196,17 @@ int application_log_read(struct wf_store *store, const char *id, json_t *entries
     return wf_steps_read(store, "file", id, entries, error);
 }
 
+const json_t *application_log_rater(const json_t *entries, const struct application_state *state,
+                                    int32_t index)
+{
+    const json_t *typed = NULL;
+    for (int32_t i = index; i >= 0 && !typed; i--) {
+        if (strcmp(state->raters[i].id, state->raters[index].id) == 0)
+            typed = FIRST_IN(entry, entries, wf_number_in(entry, "request") == i + 1);
+    }
+    return typed;
+}
+
 void application_log_drop_private(json_t *entries)
 {
     FOR_EACH_IN (entry, entries) {

@@ -30,6 +30,10 @@ void application_log_fold(struct wf_plan *plan, struct wf_store *store, const ch
 /* Appends the entries to the array, newest first.  `why` and `words` are still sealed. */
 int application_log_read(struct wf_store *store, const char *id, json_t *entries,
                          struct wf_error *error) WF_MUST_CHECK;
+/* The entry with the sealed "name" and "email" that the applicant typed for this rater, or NULL.  A rater who is asked
+ * again, as after a reopening, has it under an earlier request. */
+const json_t *application_log_rater(const json_t *entries, const struct application_state *state,
+                                    int32_t index);
 /* Takes out the words of the questions that are only for the coordinator, and of their answers. */
 void application_log_drop_private(json_t *entries);
 
