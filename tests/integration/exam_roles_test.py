@@ -1,17 +1,23 @@
 #!/usr/bin/python3
 """Who may work on exams: no account is on both sides of the blind, the office's roles reach nothing else, and a testing
-vendor sends a sitting's events and no more."""
+vendor sends a sitting's events and no more.  An applicant appeals its result on her own page."""
 import datetime
 import time
+import types
 import uuid
 
+from applicant import Applicant
+from apply_told_test import waive_all_and_approve
 from exam_installation import ASSOCIATION, FORM, PLAIN, PORTAL, ExamInstallation
+from own_pages import switch_on_own_pages
 from owners import Owners
 from portals import HttpPortal, cloud_event, registration
+from renewal_office import sees
 from system import wait_until
 from workspace import Workspace
 
 import mailbox_reader
+import reader
 
 
 def invite(inviter, place, email, role):
@@ -108,7 +114,46 @@ def check_vendor(exams):
     assert {row["type"].split(".")[2] for row in exams.outcomes("vendor")} == {"event"}
 
 
+def check_own_appeals(exams):
+    """The vendor brings the essays of someone without a portal.  Her appeal buttons share a form with her message."""
+    def letters(address, words=""):
+        return [letter.text for letter in mailbox_reader.letters(exams.state) if letter.to == address and words in letter.text]
+
+    with open(f"{exams.state}/rules/{ASSOCIATION}.conf", "a", encoding="utf-8") as rules:
+        rules.write('edition "2026-02-02" {\n  decided_by = coordinator # assumed\n}\n')
+    exams.doors.ctl("policy", "reload")
+    robin, readers = switch_on_own_pages(Workspace(exams), ASSOCIATION), [exams.newcomer(), exams.newcomer()]
+    house = types.SimpleNamespace(system=exams, letters=letters, pass_time=lambda: exams.advance("31m"))
+    mia = Applicant(house, "mia@home.example").sign_in()
+    mia.start("Mia Example", "MHM_P-IMH")
+    waive_all_and_approve(house, robin, mia)
+    today = time.strftime("%F", time.gmtime(time.time() + exams.doors.ctl("clock", "show")["offset_ms"] / 1000))
+    for kind, data in (("exam.scheduled", {"sittingOn": today}), ("exam.part.resulted", {"part": 1, "correct": 55, "items": 60}),
+                       ("exam.essay.submitted", {"form": FORM, "language": "en", "answers": PLAIN})):
+        answer = HttpPortal(exams, "vendor").post(cloud_event(uuid.uuid4().hex, kind, f"application/{mia.id}", examId="V-2", **data))
+        assert answer.json.get("result") == "applied", answer
+    waiting, = wait_until("the paper", lambda: exams.doors.ctl("exam", "redact", "list"))
+    exams.doors.ctl("exam", "redact", "check", waiting["handle"], "--as", "rob")
+    for examiner in exams.asked(2, readers):
+        desk = reader.sign_in(exams.fresh_link(examiner))
+        desk.score(wait_until("a seat", desk.codes)[0], {f"trait{number}": 1 for number in range(1, 5)})
+
+    def offered(button):
+        exams.advance("2d")
+        mia.sign_in(), robin.sign_in()
+        return wait_until(button, lambda: button in (page := mia.get(mia.url + "/exam")).text and page)
+
+    page = sees(offered("Have the sums checked").submit("Have the sums checked"), "We have your appeal", "asked for a check of the sums")
+    assert "Waiting for the coordinator" not in page.text, "an empty box sends no message"
+    page = sees(offered("Have new readers").submit("Have new readers", note="x" * 5000), "Have new readers", "x" * 5000, status=422)
+    for _ in range(2):
+        sent = sees(page.submit("Have new readers", note="I was ill."), "We have your appeal", "asked for new readers", "Waiting for the coordinator")
+    assert "I was ill." in sent.text and not sent.fields("Send")["sitting"][0]
+    sees(robin.get(mia.staff_url), "I was ill.", "appealed")
+
+
 with ExamInstallation(readers=1) as installation:
     check_sides(installation)
     check_vendor(installation)
     check_mistaken_reader(installation)
+    check_own_appeals(installation)
