@@ -19,6 +19,12 @@ ENTRIES = {
             "hoursHundredths": "30"}}
 
 
+def keep_typed(page):
+    """Answers "Someone else" if the form offers supervisors from the registry."""
+    offered = [box.attributes["value"] for box in page.all("input") if box.attributes.get("name") == "supervisor_listed"]
+    return page.submit("Save", supervisor_listed=offered[-1]) if offered else page
+
+
 class Applicant(Member):
     """`house` has a `system`, and `letters(address, words)`."""
 
@@ -57,7 +63,7 @@ class Applicant(Member):
         return page
 
     def add(self, of, /, **fields):
-        return self.post(self.url + "/entry", of=of, **ENTRIES[of] | fields)
+        return keep_typed(self.post(self.url + "/entry", of=of, **ENTRIES[of] | fields))
 
     def name_rater(self, name, email, role="RATER_COLLEAGUE", **fields):
         return self.post(self.url + "/rater", **{"name": name, "email": email, "role": role, "waived": "yes"} | fields)

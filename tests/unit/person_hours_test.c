@@ -2,6 +2,7 @@
 /* Hours for renewals, providers, transfers and erasure on the person.  intake SPEC 3.4 to 3.7. */
 #include "application_script.h"
 #include "check_main.h"
+#include "person_belonging_core.h"
 #include "person_codec.h"
 #include "person_look_up.h"
 #include "person_rules.h"
@@ -388,6 +389,44 @@ START_TEST(spec_3_6_a_link_follows_the_other_record_until_it_is_undone)
     ck_assert_ptr_null(person_recognition_at(state, "One"));
     say_linked("p9", WF_NO_DATE); /* It was on its way. */
     ck_assert_int_eq(verdict.step, WF_IGNORED);
+}
+END_TEST
+
+#define PICK "P-picked-0123456789abcdef0123"
+
+static void say_picked(const char *id, const char *actor, const char *supervisor)
+{
+    begin(PERSON_EVENT_PICKED, actor);
+    event->meta.self = wf_address_make(WF_INTAKE, "person", id);
+    strcpy(event->is.recognized.entry.association, "One");
+    strcpy(event->is.recognized.entry.as, supervisor);
+    step();
+}
+
+START_TEST(spec_3_19_a_pick_is_one_persons_word_and_no_person)
+{
+    memset(state, 0, sizeof *state);
+    say_picked("p1", "self/One/p2", "p9");
+    refused("not-own-word");
+    say_picked(PICK, "self/Two/p2", "p9");
+    refused("not-own-word");
+    say_picked(PICK, "self/One/p2", "p2");
+    refused("provider-is-self");
+    say_picked(PICK, "self/One/p2", "p9");
+    ck_assert_str_eq(person_unchecked_at(state), "One");
+    ck_assert(!person_belongs_to(state, "One"));
+    ck_assert_ptr_null(person_recognition_at(state, "One"));
+    say_picked(PICK, "self/One/p2", "p8");
+    refused("not-own-word");
+    say_picked(PICK, "self/One/p3", "p9");
+    refused("not-own-word");
+    const char *const namers[] = {"self/One/p2", "portal/one", "staff/One/a1"};
+    for (size_t i = 0; i < sizeof namers / sizeof *namers; i++) {
+        begin(PERSON_EVENT_NAME, namers[i]);
+        event->is.sealed.length = 1;
+        step();
+        ck_assert_int_eq(verdict.step, WF_REFUSED);
+    }
 }
 END_TEST
 

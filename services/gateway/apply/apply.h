@@ -155,4 +155,14 @@ json_t *apply_supervisor_fields(struct visit *visit, const char *suffix);
 /* [{label, text}] of what an entry says beside its figures. */
 json_t *apply_facts(struct visit *visit, const json_t *entry);
 
+/* ---- apply_pick.c ---- */
+
+/* Asks `person` whether the supervisor `name` is one of those on the registry, in a field whose name ends in `suffix`.
+ * Returns the pick, whose {id} the hours take as their provider, with its {name}.  NULL: the name stays
+ * as typed, or the form has a problem. */
+const json_t *apply_read_pick(struct visit *visit, const char *person, const char *own_name,
+                              const char *name, const char *suffix);
+/* Call it before the hours are saved, with the person as the actor.  False: not yet, or the form has a problem. */
+bool apply_save_pick(struct visit *visit, const json_t *pick);
+
 #endif

@@ -113,9 +113,10 @@ static struct supervisor supervisor_in(const json_t *entry, bool is_rsc)
 /* Puts the supervisor's ID into `data`.  False: the page waits, or the form has a problem.
  *   - The stored ID stays if the name and the address are unchanged, or if a hidden name was left empty.
  *   - Otherwise, supervision and internships take the record that matches both the name and the address.
- *   - If none matches, they get a new ID, which the coordinator can link, and *needs_record is set. */
+ *   - If none matches, the applicant may pick someone of that name from the registry, which sets *pick.
+ *   - Without a pick, they get a new ID, which the coordinator can link, and *needs_record is set. */
 static bool name_supervisor(struct visit *visit, const json_t *old, json_t *data, bool is_rsc,
-                            bool *needs_record)
+                            bool *needs_record, const json_t **pick)
 {
     struct page *page = visit->page;
     const struct supervisor stored = supervisor_in(old, is_rsc),
@@ -136,6 +137,15 @@ static bool name_supervisor(struct visit *visit, const json_t *old, json_t *data
         id = *needs_record
                  ? apply_id_for(visit, page_own(page, g_utf8_casefold(typed.name, -1)), email)
                  : wf_text_in(known, "person");
+    }
+    if (*needs_record)
+        *pick = apply_read_pick(visit, wf_text_in(visit->person, "id"),
+                                wf_text_in(visit->person, "name"), typed.name, "");
+    if (*pick) {
+        id = wf_text_in(*pick, "id");
+        /* The registry says what they are endorsed as, so the applicant claims nothing. */
+        (void)json_object_del(data, "providerCategory");
+        (void)json_object_del(data, "providerAgeLine");
     }
     wf_put_optional(data, is_rsc ? "providerId" : "supervisorId", id);
     return !page_has_problems(page);
@@ -229,13 +239,14 @@ static const char *save(struct visit *visit, const struct apply_kind *kind, cons
                          : page_format(page, "%.*s", ENTRY_DIGITS, page->web.form_id);
     json_auto_t *data = json_pack("{s:s s:b}", "entryId", id, "replaces", old != NULL);
     bool supervisor_needs_record = false, is_rsc = kind->message == WF_MESSAGE_RSC_ADDED;
+    const json_t *pick = NULL;
     apply_read_fields(visit, kind->name, data);
     wf_put(data, "competencies", json_copy(page_fields(page, "competencies")));
     wf_put_optional(data, "field", wf_text_in(old, "field"));
     wf_put_optional(data, "role", wf_text_in(old, "role"));
     if (page_has_problems(page) ||
         ((is_rsc || kind->message == WF_MESSAGE_WORK_ADDED) &&
-         !name_supervisor(visit, old, data, is_rsc, &supervisor_needs_record)))
+         !name_supervisor(visit, old, data, is_rsc, &supervisor_needs_record, &pick)))
         return NULL;
     json_t *earlier = page_keep(page, json_object());
     divide(visit, is_rsc ? compare_hours(visit, old, data) : NULL, data, earlier);
@@ -245,7 +256,8 @@ static const char *save(struct visit *visit, const struct apply_kind *kind, cons
     if (supervisor_needs_record && (!apply_act(visit, (struct page_call){.message = kind->message,
                                                                          .data = json_copy(data),
                                                                          .is_dry = true}) ||
-                                    !add_supervisor(page, supervisor_in(data, is_rsc))))
+                                    !(pick ? apply_save_pick(visit, pick)
+                                           : add_supervisor(page, supervisor_in(data, is_rsc)))))
         return NULL;
     if (!apply_act(visit, (struct page_call){.message = kind->message, .data = json_copy(data)}))
         return NULL;

@@ -25,7 +25,8 @@ enum type {
     ENDORSEMENT,
     SUPERVISOR,
     YES_NO,
-    FLAG
+    FLAG,
+    LISTED
 };
 enum { EARLIEST_YEAR = 1950, HOURS_MAX = 999999 /* hundredths */ };
 
@@ -172,6 +173,8 @@ void apply_read_fields(struct visit *visit, const char *kind, json_t *data)
     for (const struct field *field = NULL; (field = next_of(visit, kind, field));) {
         const char *typed = page_field(page, field->name);
         bool is_choice = field->type >= CHOICE;
+        if (field->type == LISTED)
+            continue;
         if (field->type == FLAG)
             wf_put_flag(data, field->name, typed[0]);
         else if (!typed[0] && is_required(visit, field))
@@ -201,6 +204,8 @@ void apply_fill_fields(struct visit *visit, const char *kind, const json_t *entr
         json_pack("{s:{s:s}}", "removed", "words",
                   wf_flag_in(entry, "dropped") ? apply_in(visit, TEXT_IS_REMOVED) : "");
     for (const struct field *field = NULL; (field = next_of(visit, kind, field));) {
+        if (field->type == LISTED)
+            continue;
         bool is_cleared = field->type == FLAG && !wf_flag_in(entry, field->name);
         const char *text =
             is_cleared ? "" : page_own(page, import_as_typed(entry, field->name, page->web.locale));
@@ -218,13 +223,12 @@ void apply_fill_fields(struct visit *visit, const char *kind, const json_t *entr
 /* NULL: there is no supervisor to pick from. */
 static json_t *field_model(struct visit *visit, const struct field *field, const char *suffix)
 {
-    static const char *const shapes[] = {[TEXT] = "is_text",         [PROSE] = "is_prose",
-                                         [EMAIL] = "is_email",       [DATE] = "is_date",
-                                         [DAY_OR_MONTH] = "is_text", [HOURS] = "is_text",
-                                         [WEEK] = "is_figure",       [NUMBER] = "is_figure",
-                                         [CHOICE] = "is_select",     [ENDORSEMENT] = "is_select",
-                                         [SUPERVISOR] = "is_select", [YES_NO] = "is_select",
-                                         [FLAG] = "is_box"};
+    static const char *const shapes[] = {
+        [TEXT] = "is_text",          [PROSE] = "is_prose",       [EMAIL] = "is_email",
+        [DATE] = "is_date",          [DAY_OR_MONTH] = "is_text", [HOURS] = "is_text",
+        [WEEK] = "is_figure",        [NUMBER] = "is_figure",     [CHOICE] = "is_select",
+        [ENDORSEMENT] = "is_select", [SUPERVISOR] = "is_select", [YES_NO] = "is_select",
+        [FLAG] = "is_box",           [LISTED] = "is_listed"};
     struct page *page = visit->page;
     const char *key = page_format(page, "%s%s", key_of(visit, field), suffix);
     json_auto_t *choices = choices_of(visit, field);
@@ -232,15 +236,18 @@ static json_t *field_model(struct visit *visit, const struct field *field, const
     if (field->type == SUPERVISOR && !choices && page_field(page, key)[0])
         choices = json_pack("[{s:s s:s}]", "value", page_field(page, key), "label",
                             apply_in(visit, TEXT_PICKED));
-    if (field->type == SUPERVISOR && json_array_size(choices) == 0)
+    json_t *asked = field->type == LISTED ? json_object_get(visit->model, key) : NULL;
+    if ((field->type == SUPERVISOR && json_array_size(choices) == 0) ||
+        (field->type == LISTED && !asked))
         return NULL;
     bool has_hint = field[1].name && field[1].type == HINT_ROW;
-    return json_pack(
-        "{s:s s:s s:s s:s s:s s:s s:b s:b s:b s:O*}", "key", key, "label",
-        apply_in(visit, field->words), "hint", has_hint ? apply_in(visit, field[1].words) : "",
-        "value", page_field(page, key), "problem", page_error_of(page, key), "marks",
-        page_invalid_of(page, key), "is_optional", !is_required(visit, field), "is_pick",
-        field->type == SUPERVISOR, shapes[field->type], true, "choices", choices);
+    return json_pack("{s:s s:s s:s s:s s:s s:s s:b s:b s:b s:O* s:O*}", "key", key, "label",
+                     apply_in(visit, field->words), "hint",
+                     has_hint ? apply_in(visit, field[1].words) : "", "value",
+                     page_field(page, key), "problem", page_error_of(page, key), "marks",
+                     page_invalid_of(page, key), "is_optional", !is_required(visit, field),
+                     "is_pick", field->type == SUPERVISOR, shapes[field->type], true, "choices",
+                     choices, "from_registry", asked);
 }
 
 json_t *apply_fields(struct visit *visit, const char *kind)

@@ -80,7 +80,7 @@ bool renew_save_row(struct renewal *renewal, const json_t *data, unsigned number
 void renew_add_supervisors(struct renewal *renewal);
 /* Unless the form has answered, picks the one supervisor who has that name, or else types it. */
 void renew_propose_supervisor(struct renewal *renewal, const char *name, const char *suffix);
-/* {id}, with a name and an email if the record is yet to be made.  NULL: not yet, or the form has a problem. */
+/* {id}, with a name if the record is yet to be made.  NULL: not yet, or the form has a problem. */
 json_t *renew_read_supervisor(struct renewal *renewal, const char *suffix);
 /* Makes that record if there is none.  False: not yet. */
 bool renew_add_supervisor(struct renewal *renewal, const json_t *who);

@@ -1,6 +1,6 @@
 /* Finds out whom someone means as the supervisor of hours that they enter for a renewal.  They pick one whom they
  * have named before, or type a name and perhaps an email address.  renew_read_supervisor() returns {id} for a known
- * record, or {id, name, email} for one that renew_add_supervisor() must create.  The form of a spreadsheet asks
+ * record, or what renew_add_supervisor() must create: {id, name, email}, or a pick from the registry.  The form of a spreadsheet asks
  * about several supervisors at once, so the names of their fields end in a `suffix`.
  * See services/renewal/docs/hours.md, "Naming a supervisor". */
 #include "renew.h"
@@ -8,6 +8,7 @@
 #include "wf_applicant.h"
 #include "wf_locale.h"
 #include "wf_names.h"
+#include "wf_pick.h"
 
 #include "renew_texts.def"
 
@@ -121,6 +122,13 @@ static json_t *find_supervisor(struct renewal *renewal, const char *suffix)
         return refuse(page, "supervisor", suffix, TEXT_RENEW_OWN_SUPERVISOR);
     if (id[0] && strcmp(id, unknown) != 0)
         return page_keep(page, json_pack("{s:s}", "id", id));
+    const json_t *pick = id[0] ? NULL
+                               : apply_read_pick(&renewal->visit, renew_person(renewal),
+                                                 wf_text_in(renewal->person, "name"), name, suffix);
+    if (pick)
+        return page_keep(page, wf_is_pick(wf_text_in(pick, "id"))
+                                   ? json_deep_copy(pick)
+                                   : json_pack("{s:s}", "id", wf_text_in(pick, "id")));
     return page_keep(page, json_pack("{s:s s:s s:s}", "id", unknown, "name", name, "email", email));
 }
 
@@ -141,7 +149,7 @@ json_t *renew_read_supervisor(struct renewal *renewal, const char *suffix)
 }
 
 /* Creates the record of a supervisor who has a "name", and returns true once that is answered.  A refusal is
- * ignored, because the record may exist from an earlier entry. */
+ * ignored, because the record may exist from an earlier entry.  A pick must be accepted. */
 bool renew_add_supervisor(struct renewal *renewal, const json_t *who)
 {
     struct page *page = renewal->page;
@@ -151,13 +159,16 @@ bool renew_add_supervisor(struct renewal *renewal, const json_t *who)
     page->actor =
         page_format(page, APPLICANT_ACTOR "%s/%s", renewal->association->id, renew_person(renewal));
     bool is_added =
-        (!email[0] || renew_act(renewal, id,
-                                (struct page_call){.message = WF_MESSAGE_PERSON_ADDRESS_CHANGED,
-                                                   .data = json_pack("{s:s}", "email", email)})) &&
-        renew_act(
-            renewal, id,
-            (struct page_call){.message = WF_MESSAGE_PERSON_NAME_CHANGED,
-                               .data = json_pack("{s:s}", "displayName", wf_text_in(who, "name"))});
+        wf_is_pick(id)
+            ? apply_save_pick(&renewal->visit, who)
+            : (!email[0] ||
+               renew_act(renewal, id,
+                         (struct page_call){.message = WF_MESSAGE_PERSON_ADDRESS_CHANGED,
+                                            .data = json_pack("{s:s}", "email", email)})) &&
+                  renew_act(renewal, id,
+                            (struct page_call){.message = WF_MESSAGE_PERSON_NAME_CHANGED,
+                                               .data = json_pack("{s:s}", "displayName",
+                                                                 wf_text_in(who, "name"))});
     page->actor = actor;
     return is_added;
 }

@@ -16,6 +16,7 @@
 #include "wf_format_text.h"
 
 #include "endorse/v1/internal.pb-c.h"
+#include "wf_pick.h"
 
 #include <glib.h>
 #include <string.h>
@@ -60,7 +61,8 @@ static int is_new_application(const struct act *act, const char *id, bool *is_ne
 /* The forms that the workspace and imports give to random IDs, which can clash with no one's. */
 static bool is_made_here(const char *id)
 {
-    return g_regex_match_simple("^(e-[0-9a-f]{20}|P-[0-9a-f]{12}|[0-9]{4}-[0-9a-f]{8})$", id, 0, 0);
+    return wf_is_pick(id) ||
+           g_regex_match_simple("^(e-[0-9a-f]{20}|P-[0-9a-f]{12}|[0-9]{4}-[0-9a-f]{8})$", id, 0, 0);
 }
 
 /* True if the ID begins with the prefix of a portal other than the sender.  Actors that are not portals can still
@@ -115,6 +117,25 @@ static int admit_named(const struct act *act, const ProtobufCMessage *payload,
     return 0;
 }
 
+/* ---- a pick from the registry ---- */
+
+/* The gateway's copy of the registry may be behind.  One answer covers every reason, so that it tells nothing. */
+static int admit_pick(const struct act *act, const Endorse__V1__PersonRecognized *pick,
+                      struct wf_error *error)
+{
+    struct person_state *person = g_new0(struct person_state, 1);
+    int result = pick->endorsed_id[0] ? wf_current_read(act->worker, &person_machine,
+                                                        pick->endorsed_id, person, error)
+                                      : 0;
+    bool is_active = person->state == PERSON_KNOWN &&
+                     ANY(one, standings, person, one->status == STANDING_ACTIVE);
+    g_free(person);
+    if (result || is_active)
+        return result;
+    *act->reason = "not-on-registry";
+    return wf_fail(error, WF_DENIED, "%s", TEXT_NOT_ON_REGISTRY);
+}
+
 /* ---- a testing vendor ---- */
 
 bool portal_vendor_sends(enum wf_message message)
@@ -164,6 +185,9 @@ int portal_admit(void *service, const struct wf_event_meta *meta, const Protobuf
     act.sender = portal_cards_of_actor(act.cards, meta->actor);
     if (act.sender && act.sender->vendor_count)
         return admit_vendor(&act, meta, error);
+    if (meta->message == WF_MESSAGE_SUPERVISOR_PICKED &&
+        admit_pick(&act, (const void *)payload, error))
+        return -1;
     if (payload->descriptor == &endorse__v1__import_claimed__descriptor)
         act.association = ((const Endorse__V1__ImportClaimed *)payload)->association;
     if (meta->message == WF_MESSAGE_EXAM_READER_ENROLLED && act.sender &&

@@ -39,6 +39,9 @@ static const struct record_member head[] = {
     RECORD(40, TEXT, person_state, language),
     RECORD(41, INT, person_state, archived_count),
     RECORD(42, INT, person_state, closed_before),
+    RECORD(43, TEXT, person_state, pick.association),
+    RECORD(44, TEXT, person_state, pick.by),
+    RECORD(45, TEXT, person_state, pick.supervisor),
 };
 static const struct record_member membership_rows[] = {
     RECORD(1, TEXT, person_membership, association), RECORD(2, DATE, person_membership, until),

@@ -89,6 +89,7 @@ static const int event_traits[PERSON_EVENT_COUNT] = {
     [PERSON_EVENT_RECOGNIZED] = STATES_FACT | SHARED,
     [PERSON_EVENT_DEATH] = STATES_FACT | SHARED,
     [PERSON_EVENT_CONTACT] = STATES_FACT,
+    [PERSON_EVENT_PICKED] = STATES_FACT,
     [PERSON_EVENT_ACTIVITY] = STATES_FACT,
     [PERSON_EVENT_VERIFIED_WITHDRAWN] = SHARED,
     [PERSON_EVENT_STANDING_CHANGED] = SHARED,
@@ -139,7 +140,8 @@ static void finish_staff_act(struct person_work *work, const struct person_state
     const struct person_event *event = work->event;
     char association[STAFF_SCOPE_MAX + 1];
     bool is_erasure = event->kind == PERSON_EVENT_SCHEDULED || event->kind == PERSON_EVENT_ERASURE;
-    if (is_erasure || !wf_actor_association(person_actor_of(event), association)[0])
+    if (is_erasure || work->after->pick.by[0] ||
+        !wf_actor_association(person_actor_of(event), association)[0])
         return;
     /* PERSON_EVENT_FACT_REFUSED is renewal's answer to an act, and its `applied` says whether the act took effect. */
     if (event->kind == PERSON_EVENT_FACT_REFUSED ? event->is.refusal.applied : !is_unchanged)
@@ -188,7 +190,7 @@ static void finish(struct person_work *work, const struct person_state *before)
     person_follow_providers(work);
     if (after->state == PERSON_ERASED)
         person_forget_replaced(after);
-    after->is_listed = after->name.length > 0 || after->email.length > 0;
+    after->is_listed = after->name.length > 0 || after->email.length > 0 || after->pick.by[0];
 }
 
 const struct wf_sparse person_layout = {

@@ -171,6 +171,11 @@ struct person_recognition { /* an association's answer to who a rater or a provi
     char goes_on_as[WF_ID_MAX + 1]; /* their record after all joins; "" until it has answered */
 };
 
+struct person_pick { /* such a record is no person: it has no name, and belongs to no association */
+    char association[32];
+    char by[WF_ID_MAX + 1], supervisor[WF_ID_MAX + 1]; /* "": the record is no pick */
+};
+
 struct person_other {
     char id[WF_ID_MAX + 1];
 };
@@ -269,7 +274,7 @@ struct person_state {
     char joined_last[WF_ID_MAX + 1]; /* the last record in the chain of joins, or "" */
     int32_t other_count;
     struct person_other others[PERSON_OTHERS];
-    bool is_listed; /* in index "people": a name or an address is known */
+    bool is_listed; /* in index "people": it has a name, an address, or a pick */
     uint32_t pages; /* one bit for each page of links in use */
     struct person_membership memberships[PERSON_MEMBERSHIPS];
     struct person_enrolment enrolments[PERSON_ENROLMENTS];
@@ -282,6 +287,7 @@ struct person_state {
     struct person_span spans[PERSON_SPANS];
     int32_t recognition_count;
     struct person_recognition recognitions[PERSON_RECOGNITIONS];
+    struct person_pick pick;
     int32_t contact_count;
     struct person_contact contacts[PERSON_CONTACTS];
     struct person_known known;
@@ -443,7 +449,7 @@ struct person_event {
         struct {
             struct person_recognition entry;
             bool is_undone;
-        } recognized;
+        } recognized; /* RECOGNIZED, PICKED */
         struct {
             char activity[WF_ID_MAX + 1];
             char reason[WF_SEALED_MAX(200) + 1];

@@ -203,6 +203,7 @@ bool person_note_opposed(struct person_state *state, const struct person_link *l
 
 /* ---- person_recognition_core.c ---- */
 person_rule person_rule_recognized;
+person_rule person_rule_picked;
 /* Stores the periods that the record of a linked professional has sent. */
 person_rule person_take_linked;
 

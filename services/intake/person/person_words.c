@@ -68,9 +68,10 @@ static void format_recognized(const struct person_event *event, struct wf_buffer
 {
     const struct person_recognition *recognition = &event->is.recognized.entry;
     wf_format_text(out,
-                   event->is.recognized.is_undone ? TEXT_RECOGNITION_UNDONE
-                   : recognition->as[0]           ? TEXT_RECOGNIZED
-                                                  : TEXT_NOT_RECOGNIZED,
+                   event->kind == PERSON_EVENT_PICKED ? TEXT_PICKED_FROM_REGISTRY
+                   : event->is.recognized.is_undone   ? TEXT_RECOGNITION_UNDONE
+                   : recognition->as[0]               ? TEXT_RECOGNIZED
+                                                      : TEXT_NOT_RECOGNIZED,
                    {"association", recognition->association}, {"record", recognition->as});
 }
 
@@ -203,6 +204,7 @@ void person_format_event(const void *event, const char *locale, struct wf_buffer
         wf_format_text(out, TEXT_VERIFIED, {"association", person_event->is.verified.association});
         break;
     case PERSON_EVENT_RECOGNIZED:
+    case PERSON_EVENT_PICKED:
         format_recognized(person_event, out);
         break;
     case PERSON_EVENT_VERIFIED_WITHDRAWN:

@@ -8,6 +8,7 @@
  * newest first.  A helper that fails sets at->has_failed, which voids the whole answer.
  * See SPEC.md, "Views". */
 #include "read_view.h"
+#include "wf_pick.h"
 
 #include "account.h"
 #include "application_details.h"
@@ -709,9 +710,10 @@ static bool is_in_question(const SHOWING *at, const char *person, bool is_rater)
     return false;
 }
 
+/* A question that only the supervisor's name raises is left out, or it would tell that someone unlisted is endorsed. */
 static bool is_entry_in_question(const SHOWING *at, int32_t index)
 {
-    return requirements_question_of_entry(at->state, at->list, index) != QUESTION_NONE &&
+    return requirements_question_of_entry(at->state, at->list, index) == QUESTION_OPEN &&
            is_in_question(at, at->state->entries[index].provider, false);
 }
 

@@ -4,6 +4,7 @@
  * return a whole person or one slice of hours.  `at` is the struct person_showing of this answer.
  * See SPEC.md, "Views". */
 #include "read_view.h"
+#include "wf_pick.h"
 
 #include "application_details.h"
 #include "person_belonging_core.h"
@@ -61,6 +62,13 @@ static bool is_provider_denied(const SHOWING *at, const struct person_activity *
 {
     const struct person_entry *provider = person_directory_get(at->intake, hours->provider);
     return g_strcmp0(person_entry_recognized_as(provider, at->association), "") == 0;
+}
+
+static bool is_pick_confirmed(const SHOWING *at, const struct person_activity *hours)
+{
+    const char *linked = person_entry_recognized_as(
+        person_directory_get(at->intake, hours->provider), at->association);
+    return wf_is_pick(hours->provider) && linked && linked[0];
 }
 
 /* Names the competencies of an entry, or returns NULL.  An entry does not store which list its codes are from, so

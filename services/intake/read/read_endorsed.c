@@ -32,15 +32,21 @@ static json_t *person_json(const struct read_asked *asked, const char *id, struc
 }
 
 /* Beside the record's own {id, periods}: the one to which it is {linked}, or {is_denied}, and {suggested} ones.
- * The argument `candidate` names one more, for whom a link is being considered. */
+ * A pick has {picked_by}, and suggests only its supervisor.  The argument `candidate` names one more, for whom a link is being considered. */
 json_t *read_endorsed(const struct read_asked *asked, const char *person, struct wf_error *error)
 {
     const char *here = asked->association->id;
     const char *linked =
         person_entry_recognized_as(person_directory_get(asked->intake, person), here);
     bool is_linked = linked && linked[0];
+    const struct person_pick *pick = person_directory_get(asked->intake, person)->pick;
     g_autoptr(GPtrArray) entries = person_directory_suggest(
-        asked->intake, person_directory_name(asked->intake, person, here), here, person);
+        asked->intake, pick ? "" : person_directory_name(asked->intake, person, here), here,
+        person);
+    const struct person_entry *picked =
+        person_directory_get(asked->intake, person_directory_picked(asked->intake, person, here));
+    if (pick && person_entry_is_endorsed(picked, here))
+        g_ptr_array_add(entries, (void *)picked);
     json_auto_t *answer = person_json(asked, person, error), *suggested = json_array();
     json_auto_t *other =
         answer && is_linked
@@ -57,6 +63,8 @@ json_t *read_endorsed(const struct read_asked *asked, const char *person, struct
     if (candidate[0] &&
         json_object_set_new(answer, "candidate", person_json(asked, candidate, error)))
         return NULL;
+    if (pick && strcmp(pick->association, here) == 0)
+        wf_put_text(answer, "picked_by", person_directory_continued(asked->intake, pick->by));
     wf_put(answer, "linked", json_incref(other));
     wf_put(answer, "suggested", json_incref(suggested));
     wf_put_flag(answer, "is_denied", linked && !is_linked);

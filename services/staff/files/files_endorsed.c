@@ -25,7 +25,14 @@ bool files_is_about_named(const char *form)
  * person is taken, even if someone else has that name too. */
 static void read_endorsed(struct staff_form *form, const struct staff_row *row)
 {
-    const json_t *chosen = json_object_get(json_object_get(form->facts, "about_named"), "chosen");
+    const json_t *named = json_object_get(form->facts, "about_named"),
+                 *chosen = json_object_get(named, "chosen");
+    /* The button that confirms a pick sends no name. */
+    if (wf_text_in(named, "picked_by")[0] && json_is_object(chosen) &&
+        !json_object_get(form->page->web.fields, row->field)) {
+        wf_put_text(form->data, row->name, wf_text_in(chosen, "id"));
+        return;
+    }
     const char *typed = staff_typed(form, row, TYPED_MAX), *problem = NULL;
     const char *id = !typed[0] ? NULL
                      : staff_is(chosen, "name", typed)
@@ -131,7 +138,8 @@ bool files_add_named(struct page *page, json_t *facts, const char *person, const
         return false;
     const json_t *suggested = json_object_get(named, "suggested");
     const json_t *item = page_keep(page, json_string(page_field(page, "item")));
-    json_t *chosen = staff_find(suggested, "id", item);
+    bool is_pick = wf_text_in(named, "picked_by")[0];
+    json_t *chosen = is_pick ? json_array_get(suggested, 0) : staff_find(suggested, "id", item);
     wf_put_text(facts, "named_id", person);
     files_add_link_outlook(page, facts, json_object_get(chosen, "periods"));
     add_words(page, named);

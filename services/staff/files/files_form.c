@@ -673,9 +673,11 @@ static void serve(struct page *page, const char *name, json_t *facts)
     if (!staff_form_open(&form, files_forms, name)) {
         page_not_found(page);
     } else if (carry_out(&form)) {
+        /* A pick has no page of its own. */
+        const char *picker = wf_text_in(json_object_get(facts, "about_named"), "picked_by");
         page_done(page,
-                  staff_url(page, "/%s/%s%s", is_of_person ? "people" : "applications", form.id,
-                            form.row->source),
+                  staff_url(page, "/%s/%s%s", is_of_person ? "people" : "applications",
+                            is_of_person && picker[0] ? picker : form.id, form.row->source),
                   result_of(&form));
     } else {
         wf_put_formatted(facts, "lead", form.row->hint, {"rater", wf_text_in(facts, "rater_name")},

@@ -8,6 +8,7 @@
  * A question returns NULL until its answer has come; the page function then returns, and is run again (page.h). */
 #include "people.h"
 #include "person_payment.h"
+#include "wf_pick.h"
 
 #include "files/files.h"
 #include "import_person_and_events.h"
@@ -305,6 +306,7 @@ static json_t *sum_by_provider(struct page *page, const json_t *hours, const cha
         json_auto_t *theirs = THOSE_IN(one, hours, staff_is(one, member, id));
         json_t *sum = files_sum_waiting(page, theirs);
         wf_put_text(sum, "provider_id", id);
+        wf_put_flag(sum, "is_pick", wf_is_pick(id));
         wf_put_text(sum, "supervisor", wf_text_in(entry, "provider"));
         wf_append(providers, sum);
     }
@@ -321,6 +323,7 @@ static void add_providers(struct page *page, json_t *model, const json_t *person
         THOSE_IN(one, hours,
                  !staff_is(json_object_get(doubts, wf_text_in(one, "id")), "why", "before-cycle"));
     wf_put(model, "providers", sum_by_provider(page, hours, "uncheckedProvider"));
+    wf_put(model, "confirmed_picks", sum_by_provider(page, hours, "confirmedPick"));
     if (wf_flag_in(model, "has_due"))
         wf_put(model, "denied_providers", sum_by_provider(page, current, "deniedProvider"));
 }

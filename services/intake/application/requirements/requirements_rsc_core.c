@@ -6,6 +6,7 @@
  * if entries were divided.
  * See SPEC.md, "Reflective supervision received". */
 #include "requirements_rules.h"
+#include "wf_pick.h"
 
 #include <string.h>
 
@@ -126,14 +127,15 @@ static enum requirement_doubt_id doubt_record(const struct judging *judging,
         return application_was_endorsed(state, &asked) ? REQUIREMENT_DOUBT_NONE
                                                        : REQUIREMENT_DOUBT_PROVIDER_CATEGORY;
     }
-    if (!has_history && has_claim(entry) &&
+    if (!has_history && has_claim(entry) && !wf_is_pick(entry->provider) &&
         (edition->endorsement_claims_count || judging->list->confirms_claims))
         return doubt_claim(judging, entry, allowed);
     if (is_vetted)
         return REQUIREMENT_DOUBT_PROVIDER_VETTED;
-    return has_history || was_ever_vetted(state, entry->provider)
-               ? REQUIREMENT_DOUBT_PROVIDER_NOT_ENDORSED
-               : REQUIREMENT_DOUBT_PROVIDER_UNKNOWN;
+    if (has_history || was_ever_vetted(state, entry->provider))
+        return REQUIREMENT_DOUBT_PROVIDER_NOT_ENDORSED;
+    return wf_is_pick(entry->provider) ? REQUIREMENT_DOUBT_PROVIDER_CLAIMED
+                                       : REQUIREMENT_DOUBT_PROVIDER_UNKNOWN;
 }
 
 static enum requirement_doubt_id doubt_provider(const struct judging *judging,

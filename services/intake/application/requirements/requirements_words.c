@@ -3,6 +3,7 @@
  * way of the message, whose rules and doubts are in the same order as the list's.  A doubt is the reason why an item
  * does not count.  The JSON has a budget of bytes, so that an outcome fits its message. */
 #include "requirements_words.h"
+#include "wf_pick.h"
 
 #include "outcome_plan.h"
 #include "wf_category_names.h"
@@ -229,6 +230,9 @@ void requirements_format_doubt(const struct application_state *state,
     else if (is_outside && list->better_period.until &&
              state->entries[doubt->index].from <= doubt->until)
         text = TEXT_NEEDS_DIVIDING;
+    else if (doubt->why == REQUIREMENT_DOUBT_PROVIDER_CLAIMED &&
+             wf_is_pick(state->entries[doubt->index].provider))
+        text = answer.is_given ? TEXT_PICK_DENIED : TEXT_PICK_WAITS;
     else if (doubt->why == REQUIREMENT_DOUBT_PROVIDER_CLAIMED && answer.is_given)
         text = TEXT_CLAIM_DENIED;
     else if (doubt->why == REQUIREMENT_DOUBT_PROVIDER_NOT_ENDORSED && answer.until)

@@ -6,6 +6,7 @@
 #include "person_belonging_core.h"
 #include "person_rules.h"
 #include "wf_applicant.h"
+#include "wf_pick.h"
 
 #include <string.h>
 
@@ -58,6 +59,7 @@ static const char *association_of(const struct person_event *event)
     case PERSON_EVENT_VERIFIED_WITHDRAWN:
         return event->is.verified.association;
     case PERSON_EVENT_RECOGNIZED:
+    case PERSON_EVENT_PICKED:
         return event->is.recognized.entry.association;
     case PERSON_EVENT_ERASURE:
     case PERSON_EVENT_SCHEDULED:
@@ -165,6 +167,21 @@ static bool applicant_may(const struct person_state *state, const struct person_
     return is_own || (state->name.length == 0 && (is_name || state->email.length == 0));
 }
 
+/* Only a person makes a pick, under a pick's ID that nothing else has taken. */
+static bool may_pick(const struct person_state *state, const struct person_event *event)
+{
+    const char *actor = event->meta.actor;
+    return wf_is_applicant_of(actor, association_of(event), wf_applicant_person(actor)) &&
+           wf_is_pick(event->meta.self.id) && person_is_unclaimed(state);
+}
+
+/* True if the event is an association's answer about a rater or a provider. */
+static bool is_answer(const struct person_event *event)
+{
+    return event->kind == PERSON_EVENT_RECOGNIZED || event->kind == PERSON_EVENT_VERIFIED ||
+           event->kind == PERSON_EVENT_VERIFIED_WITHDRAWN;
+}
+
 enum person_reason_id person_admit(const struct person_state *state,
                                    const struct person_event *event)
 {
@@ -174,6 +191,12 @@ enum person_reason_id person_admit(const struct person_state *state,
         is_staff ? PERSON_REASON_OTHER_ASSOCIATION : PERSON_REASON_OTHER_PORTAL;
     if (event->kind == PERSON_EVENT_INVITED) /* its rule checks the sender's exam office */
         return PERSON_REASON_NONE;
+    if (event->kind == PERSON_EVENT_PICKED)
+        return may_pick(state, event) ? PERSON_REASON_NONE : PERSON_REASON_NOT_OWN_WORD;
+    /* No one can turn a pick into a person, and only its association's staff answer it. */
+    if (state->pick.by[0] && (is_staff || person_is_portal(actor) || wf_is_applicant(actor)) &&
+        !(is_answer(event) && wf_is_staff_of(actor, state->pick.association)))
+        return foreign;
     if (person_only_reads(state) && (is_staff || person_is_portal(actor)))
         return foreign;
     if (state->state == PERSON_KNOWN && state->erasure_count > 0 && is_erased_for(state, event))

@@ -174,9 +174,10 @@ bool person_is_only_named(const struct person_state *state, const char *associat
 
 const char *person_unchecked_at(const struct person_state *state)
 {
-    const char *first = state->portals[0].association;
-    return state->state == PERSON_KNOWN && state->span_count == 0 &&
-                   person_belongs_to(state, first) && person_is_only_named(state, first) &&
+    const char *first = state->pick.by[0] ? state->pick.association : state->portals[0].association;
+    bool is_named = state->pick.by[0] ||
+                    (person_belongs_to(state, first) && person_is_only_named(state, first));
+    return state->state == PERSON_KNOWN && state->span_count == 0 && is_named &&
                    !person_recognition_at(state, first)
                ? first
                : "";

@@ -203,9 +203,24 @@ bool person_entry_died_elsewhere(const struct person_entry *entry, const char *a
     return entry->has_died && !has_word(entry->died_at, association);
 }
 
+static bool is_pick_at(const struct person_entry *entry, const char *association)
+{
+    return entry->pick && g_strcmp0(entry->pick->association, association) == 0;
+}
+
+const char *person_directory_picked(const struct intake *intake, const char *id,
+                                    const char *association)
+{
+    const struct person_entry *entry = person_directory_get(intake, id);
+    return is_pick_at(entry, association)
+               ? person_directory_continued(intake, entry->pick->supervisor)
+               : id;
+}
+
 bool person_entry_is_known_at(const struct person_entry *entry, const char *association)
 {
-    return person_entry_is_at(entry, association) || person_entry_is_open_to(entry, association);
+    return person_entry_is_at(entry, association) || person_entry_is_open_to(entry, association) ||
+           is_pick_at(entry, association);
 }
 
 /* ---- who has or had an address ---- */
@@ -309,6 +324,7 @@ static void note_endorsed(struct person_entry *entry, const struct person_state 
         entry->name_pairs = wf_name_pairs(entry->name);
     }
     wf_buffer_fini(&words);
+    entry->pick = state->pick.by[0] ? g_memdup2(&state->pick, sizeof state->pick) : NULL;
     size_t count = state->state == PERSON_KNOWN ? (size_t)state->recognition_count : 0;
     entry->recognized = count ? g_new0(char *, 2 * count + 1) : NULL;
     for (size_t i = 0; i < count; i++) {
@@ -530,6 +546,7 @@ static void free_entry(void *item)
     g_free(entry->name_pairs);
     g_free(entry->endorsed_at);
     g_strfreev(entry->recognized);
+    g_free(entry->pick);
     free_ended(entry->ended);
     g_free(entry);
 }
@@ -601,7 +618,7 @@ static guint index_of(const GPtrArray *sorted, const struct person_entry *entry)
 
 static bool is_sorted_under(const struct person_entry *entry, const char *association)
 {
-    return entry && (!association[0] || person_entry_is_at(entry, association));
+    return entry && !entry->pick && (!association[0] || person_entry_is_at(entry, association));
 }
 
 /* Moves one entry in the sorted lists.  A full sort for each change would slow an import's
@@ -897,7 +914,8 @@ const struct person_entry *person_directory_get(const struct intake *intake, con
 const char *person_directory_name(const struct intake *intake, const char *id,
                                   const char *association)
 {
-    const struct person_entry *entry = person_directory_get(intake, id);
+    const struct person_entry *entry =
+        person_directory_get(intake, person_directory_picked(intake, id, association));
     return person_entry_is_erased_at(entry, association) || has_word(entry->mistaken, association)
                ? ""
                : entry->name;

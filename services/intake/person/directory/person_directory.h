@@ -50,6 +50,7 @@ struct person_entry {
     char *endorsed_at;          /* use person_entry_is_endorsed; may be NULL */
     char **name_pairs;          /* of such a person, as wf_name_pairs gives them; else NULL */
     char **recognized;          /* use person_entry_recognized_as */
+    struct person_pick *pick;   /* NULL unless the record is a pick */
 };
 
 /* Updates the cache.  Call it once in each answer, before any of the functions below. */
@@ -96,6 +97,9 @@ GPtrArray *person_directory_suggest(const struct intake *intake, const char *nam
 bool person_entry_is_endorsed(const struct person_entry *entry, const char *association);
 /* The ID to which the association has linked the record.  "": it could confirm no endorsement; NULL: it has not said. */
 const char *person_entry_recognized_as(const struct person_entry *entry, const char *association);
+/* For a pick that was made at the association, the supervisor's record that goes on.  For any other ID, that ID. */
+const char *person_directory_picked(const struct intake *intake, const char *id,
+                                    const char *association);
 /* Compares two pointers to entries by last name, for sorting. */
 int person_entry_order(const void *left, const void *right);
 /* The entries on an association's list, or with "" all, by last name.  The directory owns the array. */

@@ -4,6 +4,7 @@
  * professional's periods of endorsement (spans), marked with `linked_at`.  See SPEC.md, "Endorsements of raters and
  * providers". */
 #include "person_rules.h"
+#include "wf_applicant.h"
 
 #include <string.h>
 
@@ -57,6 +58,24 @@ struct wf_verdict person_rule_recognized(struct person_work *work)
         memset(&after->recognitions[after->recognition_count], 0, sizeof *recognition);
     if (is_undone || !recognition->as[0])
         person_send_spans(work);
+    return wf_applied();
+}
+
+/* Stores whom the sender picked.  That links nothing, since only the association's answer does. */
+struct wf_verdict person_rule_picked(struct person_work *work)
+{
+    struct person_pick *pick = &work->after->pick;
+    const struct person_recognition *picked = &work->event->is.recognized.entry;
+    const char *by = wf_applicant_person(work->event->meta.actor);
+    if (strcmp(picked->as, by) == 0)
+        return person_refuse(PERSON_REASON_PROVIDER_IS_SELF);
+    if (pick->by[0] && (strcmp(pick->by, by) != 0 || strcmp(pick->supervisor, picked->as) != 0 ||
+                        strcmp(pick->association, picked->association) != 0))
+        return person_refuse(PERSON_REASON_NOT_OWN_WORD);
+    work->after->state = PERSON_KNOWN;
+    memcpy(pick->association, picked->association, sizeof pick->association);
+    memcpy(pick->by, by, strnlen(by, WF_ID_MAX));
+    memcpy(pick->supervisor, picked->as, sizeof pick->supervisor);
     return wf_applied();
 }
 

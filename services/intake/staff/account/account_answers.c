@@ -10,6 +10,7 @@
 #include "portal_admit.h"
 #include "wf_json.h"
 #include "wf_people.h"
+#include "wf_pick.h"
 #include "wf_results.h"
 #include "wf_slice.h"
 
@@ -168,6 +169,23 @@ int account_team_answer(void *service, struct wf_worker *worker, const ProtobufC
     return 0;
 }
 
+/* Gives each row of a pick the supervisor's ID, and keeps the ID that was asked for as "pick". */
+static int follow_picks(struct intake *intake, const char *association, json_t *rows,
+                        struct wf_error *error)
+{
+    if (ANY_IN(row, rows, wf_is_pick(wf_text_in(row, "id"))) &&
+        person_directory_refresh(intake, error) < 0)
+        return -1;
+    FOR_EACH_IN (row, rows) {
+        if (!wf_is_pick(wf_text_in(row, "id")))
+            continue;
+        wf_put_text(row, "pick", wf_text_in(row, "id"));
+        wf_put_text(row, "id",
+                    person_directory_picked(intake, wf_text_in(row, "pick"), association));
+    }
+    return 0;
+}
+
 /* {ids} */
 int account_names_answer(void *service, struct wf_worker *worker, const ProtobufCMessage *payload,
                          const char *id, const void *state, struct wf_buffer *reply,
@@ -184,9 +202,14 @@ int account_names_answer(void *service, struct wf_worker *worker, const Protobuf
             (!(question->role & (STAFF_OPERATIONS | STAFF_BLIND)) || wf_is_staff_account(person)))
             wf_append(rows, json_pack("{s:s}", "id", person));
     }
-    if (add_names(service, rows, "id", error) ||
+    if (follow_picks(service, question->association, rows, error) ||
+        add_names(service, rows, "id", error) ||
         person_cards_limit(service, question->association, rows, error))
         return -1;
+    FOR_EACH_IN (row, rows) {
+        if (json_object_get(row, "pick"))
+            wf_put_text(row, "id", wf_text_in(row, "pick"));
+    }
     wf_json_dump(rows, reply);
     return 0;
 }

@@ -1,0 +1,105 @@
+/* Offers the people on the active public registry who have the name that someone typed for their supervisor, in an
+ * application or a renewal.  The offers are made anew for each form that is sent, so only one that the registry still
+ * shows can be picked.  See services/intake/person/SPEC.md, "A pick from the registry". */
+#include "apply.h"
+
+#include "registry_pages.h"
+#include "wf_names.h"
+#include "wf_pick.h"
+
+#include "apply_texts.def"
+
+/* The ID is the same in all of the person's applications and renewals here, so the coordinator is asked once. */
+static const char *pick_id(const struct visit *visit, const char *person, const char *supervisor)
+{
+    char digits[PAGE_HEX + 1];
+    page_mac(
+        visit->page,
+        page_format(visit->page, "pick %s\n%s\n%s", visit->association->id, person, supervisor),
+        digits);
+    return page_format(visit->page, WF_PICK_PREFIX "%.*s", WF_PICK_DIGITS, digits);
+}
+
+/* The entry's row in a search of all registries.  Its "value" is the entry's public handle. */
+static json_t *offer_of(const struct visit *visit, const struct registry_entry *entry)
+{
+    struct page *page = visit->page;
+    struct registry_page registry = gateway_registry_page(
+        page->gateway, wf_policy_association(page->gateway->policies, entry->row.association),
+        page->web.locale);
+    json_auto_t *row = registry_row_model(&registry, entry);
+    return json_pack("{s:s s:s s:s s:s s:s s:s}", "value", entry->handle, "name", entry->name,
+                     "endorsement", wf_text_in(row, "label"), "held_at", registry.name, "apart",
+                     wf_text_in(row, "apart"), "picked_record", entry->row.person);
+}
+
+/* Someone with the person's own name is left out too, since that may be their other record. */
+static json_t *offers_for(const struct visit *visit, const char *person, const char *own_name,
+                          const char *name)
+{
+    struct gateway *gateway = visit->page->gateway;
+    json_t *offers = page_keep(visit->page, json_array());
+    size_t exact = 0; /* These come first. */
+    g_auto(GStrv) pairs = wf_name_pairs(name);
+    for (char **pair = pairs; *pair; pair++) {
+        struct registry_result found = {0};
+        struct registry_query query = {
+            .name = *pair, .status = "active", .limit = REGISTRY_SEARCH_ROWS};
+        for (int i = 0; i < gateway->policies->count; i++)
+            registry_list_gather(gateway->registry.lists[i], &query, &found);
+        for (size_t i = 0; i < found.count; i++) {
+            const struct registry_entry *entry = found.rows[i];
+            if (wf_names_lead_to_one(name, entry->name) && strcmp(entry->row.person, person) != 0 &&
+                !wf_names_differ_only_in_titles(own_name, entry->name) &&
+                !wf_list_find(offers, "value", entry->handle))
+                (void)json_array_insert_new(offers,
+                                            wf_names_differ_only_in_titles(name, entry->name)
+                                                ? exact++
+                                                : json_array_size(offers),
+                                            offer_of(visit, entry));
+        }
+    }
+    return offers;
+}
+
+const json_t *apply_read_pick(struct visit *visit, const char *person, const char *own_name,
+                              const char *name, const char *suffix)
+{
+    struct page *page = visit->page;
+    const char *field = page_format(page, "supervisor_listed%s", suffix),
+               *answer = page_field(page, field);
+    /* "Someone else" holds only for this name, so another name is asked about again. */
+    const char *other = apply_id_for(visit, "other", name) + strlen("P-");
+    json_t *offers = offers_for(visit, person, own_name, name),
+           *picked = wf_list_find(offers, "value", answer);
+    bool is_other = strcmp(answer, other) == 0;
+    if (json_array_size(offers) > 0)
+        wf_put(visit->model, field,
+               json_pack("{s:O s:s}", "listed", offers, "someone_else", other));
+    const char *record = wf_text_in(picked, "picked_record");
+    /* Someone on a renewer's own list keeps that record, so that overlapping hours are found. */
+    if (picked && wf_list_find(json_object_get(visit->model, "supervisors"), "id", record))
+        wf_put_text(picked, "id", record);
+    else if (picked)
+        wf_put_text(picked, "id", pick_id(visit, person, record));
+    else if (!is_other && json_array_size(offers) > 0)
+        page_problem(page, field, TEXT_PICK_ASKED);
+    else if (!is_other && answer[0] && !page->gateway->registry.ready)
+        page_problem(page, "send", TEXT_PICK_FAILED);
+    return picked;
+}
+
+bool apply_save_pick(struct visit *visit, const json_t *pick)
+{
+    struct page *page = visit->page;
+    const struct page_answer *answer = page_act(
+        page,
+        &(struct page_call){.message = WF_MESSAGE_SUPERVISOR_PICKED,
+                            .to = page_format(page, "intake/person/%s", wf_text_in(pick, "id")),
+                            .data = json_pack("{s:s s:s}", "association", visit->association->id,
+                                              "endorsedId", wf_text_in(pick, "picked_record")),
+                            .is_optional = true});
+    if (!answer->is_ok && !page_is_waiting(page))
+        page_problem(page, "send", TEXT_PICK_FAILED);
+    return answer->is_ok;
+}

@@ -1,0 +1,147 @@
+#!/usr/bin/python3
+"""Picking a supervisor from the registry.  See services/intake/person/SPEC.md, "A pick from the registry"."""
+import re
+import types
+
+from applicant import Applicant
+from own_pages import switch_on_own_pages
+from owners import Owners
+from renewal_office import ASSOCIATION, email_of, open_office, sees, stranger
+from system import wait_until
+
+MIA, BEN, CAM = "Mia Sample", "Ben Invented", "Cam Example"
+ELLEN, UNLISTED, SANCTIONED, UNKNOWN = "Ellen Mockup", "Una Hidden", "Sam Barred", "Nora Quinn"
+CONFIRM, NO_RECORD = f"Confirm {ELLEN} as their supervisor", "There is no record that the provider was endorsed"
+
+
+def choices(page):
+    """The field's name, and its values.  The last is "Someone else"."""
+    boxes = [box.attributes for box in page.all("input") if box.attributes.get("name", "").startswith("supervisor_listed")]
+    return boxes[0]["name"], [box["value"] for box in boxes]
+
+
+def pick(page, button, which=0):
+    name, values = choices(page)
+    return page.submit(button, **{name: values[which]})
+
+
+def enter(office, who, supervisor, month=3, **fields):
+    form = stranger(office).get(office.link(who)).follow("Add reflective supervision")
+    return form.submit("Save these", **{"supervisor": supervisor, "amount": "6", "from": f"{office.year}-{month:02}-03"} | fields)
+
+
+def waiting(office, who):
+    office.system.wait_quiet()
+    return "With the coordinator" in stranger(office).get(office.link(who)).text
+
+
+def records_of(office, name):
+    return office.get("/people").text.count(name)
+
+
+def a_pick_counts_once_it_is_confirmed(office):
+    before = records_of(office, ELLEN)
+    asked = sees(enter(office, MIA, f"Dr. {ELLEN}, LCSW"), "Is this your supervisor?", "Endorsed since May 20, 2019", status=422)
+    assert len(choices(asked)[1]) == 3, "she and her namesake, or someone else"
+    assert "@home.example" not in asked.html and office.ids["Ellen B. Mockup"] not in asked.html
+    sees(asked.submit("Save these", supervisor_listed="0" * 32), "Is this your supervisor?", status=422)
+    for _ in range(2):
+        sees(pick(asked, "Save these"), "Total: 6 hours", ELLEN)
+    assert waiting(office, MIA) and records_of(office, ELLEN) == before
+    sees(office.get("/today"), MIA)
+
+    sheet = f"Date\tTitle\tHours\tSupervisor\n{office.year}-04-03\tRSC\t6\t{ELLEN}"
+    asked = sees(stranger(office).get(office.link(BEN) + "/paste").submit("Continue", text=sheet), "Is this your supervisor?", status=422)
+    sees(pick(asked, "Check again").submit("Add these hours"), "Total: 6 hours", ELLEN)
+
+    page = sees(office.person(MIA), f"They picked {ELLEN} from the registry")
+    assert (done := page.submit(CONFIRM)).path.startswith(page.path), done
+    assert not waiting(office, MIA) and waiting(office, BEN), "an answer holds for one person"
+    sees(pick(enter(office, MIA, ELLEN, month=5), "Save these"), "Total: 12 hours")
+    assert not waiting(office, MIA) and CONFIRM not in office.person(MIA).text
+    sees(stranger(office).get(office.link(MIA)), "12 of 12")
+    assert records_of(office, ELLEN) == before
+
+    office.person(MIA).follow(f"Undo the confirmation of {ELLEN}").submit("Undo")
+    assert waiting(office, MIA)
+    sees(office.person(MIA).follow(f"Check {ELLEN}"), "was picked from the registry").follow("Answer that you cannot").submit("I cannot confirm it")
+    assert not waiting(office, MIA)
+    sees(stranger(office).get(office.link(MIA)), "0 of 12")
+    office.person(MIA).follow(f"Undo the answer about {ELLEN}").submit("Undo")
+    assert waiting(office, MIA)
+
+
+def only_others_on_the_public_registry_are_offered(office):
+    sees(enter(office, CAM, CAM), "your own", status=422)
+    assert "Is this your supervisor?" not in enter(office, CAM, "Cam Q. Example", month=1).text
+    stale = enter(office, CAM, UNLISTED, month=2)
+    assert len(choices(stale)[1]) == 2
+    stranger(office).get(office.link(UNLISTED) + "/listing").submit("Do not list my name")
+    office.person(SANCTIONED).follow("Record a sanction").submit("Record a sanction", reason="Invented")
+    for name in UNLISTED, SANCTIONED:
+        wait_until("the registry", lambda: "No matches" in stranger(office).get("/registry?name=" + name.replace(" ", "+")).text)
+    sees(pick(stale, "Save these"), "Your hours are saved")
+    for month, name in enumerate((UNLISTED, SANCTIONED, UNKNOWN), 3):
+        sees(enter(office, CAM, name, month), "Your hours are saved")
+    sees(pick(enter(office, CAM, ELLEN, month=6), "Save these", -1), "Your hours are saved")
+    office.system.wait_quiet()
+    assert "They picked" not in sees(office.person(CAM), f"Check {ELLEN}", f"Check {UNLISTED}").text
+
+
+def intake_checks_a_pick_itself(office):
+    owners, ben = Owners(office.system), office.id_of(BEN)
+
+    def send(supervisor):
+        return owners.send_as_applicant(ASSOCIATION, ben, "SUPERVISOR_PICKED", "intake/person/P-picked-" + "0" * 20,
+                                        {"association": ASSOCIATION, "endorsedId": supervisor})
+
+    refusals = {send(one) for one in ("", "nobody", office.ids[SANCTIONED])}
+    assert len(refusals) == 1 and "not-on-registry" in refusals.pop().text
+    assert "provider-is-self" in send(ben).text
+    assert send(office.id_of(MIA)).word == "ok"
+    owners.close()
+
+
+def an_applicant_picks_too(office):
+    switch_on_own_pages(office.robin, ASSOCIATION)
+    house = types.SimpleNamespace(system=office.system, letters=lambda address, words: [
+        one.get_body(("plain",)).get_content() for one in office.relay.messages() if address in one["To"]])
+    ada = Applicant(house, email_of("Ada Applying"), ASSOCIATION).sign_in()
+    ada.start("Ada Applying", "FS-IMH", region="SC")
+
+    def add(name, **fields):
+        days = {"fromOn": f"{office.year - 1}-03-02", "untilOn": f"{office.year}-09-01", "hoursHundredths": "30"}
+        return ada.post(ada.url + "/entry", of="rsc", providerName=name, **days | fields)
+
+    def hours():
+        office.system.wait_quiet()
+        return ada.get(ada.url + "/entries?of=rsc")
+
+    saved = pick(sees(add(ELLEN, providerCategory="MHS-IMH"), "Is this your supervisor?", status=422), "Save these")
+    assert NO_RECORD not in saved.text + sees(hours(), "With the coordinator").text + office.robin.get(ada.staff_url).text
+    sees(hours().follow("Change").submit("Save these", hoursHundredths="31"), "is saved")
+    office.robin.get(ada.staff_url).submit(CONFIRM)
+    assert not re.search("With the coordinator|Does not count", hours().text), hours()
+    office.robin.get(ada.staff_url).follow("Their endorsement").follow("Undo the link").submit("Undo")
+    sees(hours(), "With the coordinator")
+    sees(office.robin.get(ada.staff_url), CONFIRM).submit(CONFIRM)
+
+    # With enough hours, only a name could raise a question, and the applicant must not learn of that.
+    shown = set()
+    for name in UNLISTED, SANCTIONED, UNKNOWN:
+        sees(add(name), "is saved")
+        shown.add(hours().text.partition("Total:")[0].replace(name, "NAME"))
+        hours().submit(f"Remove: {name}")
+    assert len(shown) == 1, shown
+
+
+if __name__ == "__main__":
+    with open_office() as season:
+        season.endorse(*(season.row(name, "IMHS") for name in (MIA, BEN, CAM, ELLEN, UNLISTED, SANCTIONED)),
+                       season.row("Ellen B. Mockup", "IMHS"))
+        season.advance("1d")
+        season.ids = {name: season.id_of(name) for name in ("Ellen B. Mockup", SANCTIONED)}
+        wait_until("the registry", lambda: "7 endorsements" in stranger(season).get(f"/registry/{ASSOCIATION}").text)
+        for scene in (a_pick_counts_once_it_is_confirmed, only_others_on_the_public_registry_are_offered, intake_checks_a_pick_itself,
+                      an_applicant_picks_too):
+            scene(season)
