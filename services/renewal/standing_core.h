@@ -348,7 +348,7 @@ struct standing_doubted {
     char version[STANDING_VERSION_MAX + 1];
 };
 
-/* The person's word that they have paid, or are a member. It meets no requirement. */
+/* The person has sent their renewal, and asks us to wait for its fee or its membership. It meets no requirement. */
 enum standing_notice_topic {
     STANDING_NOTICE_FEE,
     STANDING_NOTICE_MEMBERSHIP,
@@ -800,15 +800,14 @@ struct standing_mail {
     /* ACCEPTED, REINSTATED, RESTORED: the next due date.  An open renewal: the last day to be on time.
  * Otherwise the first day of the new status. */
     wf_date due;
-    /* the last day of a late renewal, a leave, or an audit; ACCEPTED: the lapse's first;
-     * WAITING: the day that the renewal reopened */
+    /* the last day of a late renewal, a leave, or an audit; ACCEPTED: the lapse's first */
     wf_date until;
     /* Only for an open renewal. */
     wf_date cycle_due;      /* identifies the cycle */
     wf_date listed_until;   /* the last day on the registry */
     wf_date member_through; /* membership must last through this day */
-    /* What this letter corrects, or 0. EXTENDED: the first day of the lapse that is now over. Other
-     * letters: the last day of an extension that was undone. */
+    /* What this letter corrects, or 0. EXTENDED: the first day of the lapse that is now over. WAITING and
+     * UNCONFIRMED: the day that the renewal reopened. Other letters: the last day of an extension that was undone. */
     wf_date corrects;
     /* 1 + the index of the payment that it is about, or 0.  ACCEPTED has one if it serves as its receipt. */
     int32_t payment;

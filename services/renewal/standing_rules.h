@@ -391,6 +391,7 @@ struct standing_mail *standing_mail_add(struct standing_work *work,
                                         enum standing_template template);
 /* Schedules a letter about missing items for STANDING_ASK_MINUTES from now. */
 void standing_schedule_missing_letter(struct standing_work *work);
+struct standing_mail *standing_waiting_mail(struct standing_work *work);
 /* Sends the scheduled letter about missing items, if anything is still missing. */
 standing_rule_f standing_ask;
 /* Records what later letters need to know about the letters of this step. */
@@ -494,6 +495,8 @@ struct standing_cycle *standing_noticed_cycle(const struct standing_work *work, 
 /* The day of the oldest notice that waits; 0: none does. */
 wf_date standing_noticed_since(const struct standing_work *work);
 bool standing_takes_notice(const struct standing_work *work, int topic);
+/* Whether sending the renewal page would make the deadline wait for a fee or a membership. */
+bool standing_needs_notice(const struct standing_work *work);
 /* Call before the rule of each event. */
 void standing_spend_notice(struct standing_work *work);
 

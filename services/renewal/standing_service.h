@@ -81,7 +81,7 @@ enum { STANDING_ITEMS_MAX = STANDING_DESIGNATIONS_MAX };
 struct standing_items {
     struct wf_buffer rows[STANDING_ITEMS_MAX];
     size_t count;
-    bool has_fee;
+    bool has_fee, has_hours;
     const char *language; /* NULL: English */
 };
 /* Appends the items as "a, b, and c" and as "- a" on a line each (unless `lines` is NULL), and frees them. */
@@ -93,6 +93,10 @@ struct standing_items standing_category_items(const struct standing_case *at,
 struct standing_items standing_renewal_items(const struct standing_case *at,
                                              const struct standing_mail *about,
                                              const char *language);
+/* The same for a letter, which also names a fee or a membership for which the deadline waits. */
+struct standing_items standing_letter_items(const struct standing_case *at,
+                                            const struct standing_mail *about,
+                                            const char *language);
 /* For an entry that does not count in this renewal, appends which hours would:
  * "hours from ... through ...". Appends nothing if the text of the entry's doubt already says
  * so. */

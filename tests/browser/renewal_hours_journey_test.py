@@ -54,9 +54,7 @@ def renew_from_a_spreadsheet(office, mia):
     for box in "I have read", "No licensing board", "I completed":
         mia.choose(box)
     mia.press("Send my renewal")
-    mia.press("I have paid")
-    mia.press("I am a member")
-    mia.sees("Your renewal is with the coordinator")
+    mia.sees("does not lapse before the coordinator has checked")
     print(f"18 entries and a renewal took {mia.pages} pages")
     assert mia.pages <= PAGES_MAX
     person = office.id_of(MIA)

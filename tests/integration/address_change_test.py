@@ -6,6 +6,7 @@ import shutil
 import uuid
 
 from portals import HttpPortal, cloud_event, day, fetch, registration
+from story import go_to_renewal_season
 from system import ROOT, System, wait_until
 
 import mailbox_reader
@@ -115,6 +116,26 @@ def a_notice_that_bounces_is_no_ones_trouble(office):
     assert office.notices("t@home.example") == 1
 
 
+def each_open_renewal_gets_its_link(system):
+    """She had no address at first, and then a wrong one.  Someone whose renewal is not open gets no such letter."""
+    go_to_renewal_season(system)
+    office = Office(system)
+    office.system.add_portal("both", f"{ASSOCIATION},VAIMH")
+    office.portal, year = HttpPortal(office.system, "both"), office.system.doors.today().year
+    for person, association, due in ("due", ASSOCIATION, year), ("due", "VAIMH", year), ("later", "VAIMH", year + 1):
+        office.tell(f"person/{person}", "person.name.changed", displayName=f"Pat {person.title()}")
+        office.tell(f"person/{person}", "standing.imported", association=association, category="FA", ageLine="IMH",
+                    endorsedOn="2020-06-15", renewedUntilOn=f"{due}-12-31", importId="second")
+        office.tell(f"person/{person}", "standing.import.released", association=association, importId="second")
+    office.address("later", "later@home.example")
+    for address in "wrong@home.example", "right@home.example":
+        office.address("due", address)
+        wait_until("both letters", lambda address=address: len(office.letters(address, "Renew your endorsement")) == 2)
+        links = {letter.find("renew") for letter in office.letters(address, "Renew your endorsement")}
+        assert [fetch(link).status for link in links] == [200, 200]
+    assert not office.letters("later@home.example")
+
+
 def main():
     with tempfile.TemporaryDirectory(prefix="endorse-address-") as name:
         folder = pathlib.Path(name)
@@ -126,6 +147,8 @@ def main():
             for trial in (every_link_ends, each_former_address_is_told, not_before_the_release, not_after_a_bounce,
                           a_notice_that_bounces_is_no_ones_trouble):
                 trial(office)
+    with System() as system:  # only a sandbox can move its clock
+        each_open_renewal_gets_its_link(system)
     print("address_change_test: ok")
 
 

@@ -79,6 +79,14 @@ def one_wrong_line_loses_nothing(office, day):
         assert values(again) == values(page) | {name: [value] for name, value in sent.items()}, "something typed is lost"
 
 
+def a_slip_about_supervision_has_a_way_back(office, name):
+    page = own_page(office, name)
+    page = page.submit("Send my renewal", **{box.attributes["name"]: box.attributes["value"] for box in page.all("input")
+                                             if box.attributes.get("type") == "checkbox"})
+    assert "Send my renewal" not in sees(page, "Next: add the hours", "training in providing it").text, "no one signs twice"
+    assert "in providing" not in sees(page.submit("I do not provide reflective supervision")).text
+
+
 def main():
     with open_office() as office:
         year, people = office.year, (AVERY, BLAKE, CASEY)
@@ -90,14 +98,15 @@ def main():
         for name in people:
             page = send_form(office, name)
             assert page.named("a", "Join or renew your membership").attributes["href"] == JOIN
-            give_notice(office, name, "paid")
-            page = give_notice(office, name, "member")
-            assert '<b class="waits">' in page.html and "<b>Not yet" not in page.html, "only what is missing is red"
+            sees(page, "Next: pay $25.", "Next: join", "does not lapse before the coordinator has checked")
+            assert not re.search("nothing more|I have paid|I am a member|Send my renewal", page.text), page
         for name in CROWD:
             give_notice(office, name, "paid")
+        a_slip_about_supervision_has_a_way_back(office, CROWD[0])
         office.advance("16m")
         for name in people:
-            assert "does not lapse meanwhile" in " ".join(office.letters(name, "is with the coordinator")[-1].text.split())
+            letter = " ".join(office.letters(name, "have not received yet")[-1].text.split())
+            assert all(words in letter for words in ("$25 renewal fee (if your payment is on its way", JOIN, "does not lapse")), letter
         before = {name: len(office.letters(name, "")) for name in people}
 
         sees(come_back(office, year + 1, 1, 12), f"{len(CROWD) + 1} people have not renewed")
@@ -120,7 +129,7 @@ def main():
                               f"answer-paid-{casey}": "no"}), "6 answers are saved", "$10 has been entered since")
         assert lines(left) == [f"paid-{blake}"], "only the short payment stays open"
         page = sees(own_page(office, CASEY), "could not confirm it", "$50 to pay", f"through March 3, {year + 1}")
-        assert "nothing more to fill in" not in sees(page, "still needs the payment or membership").text
+        assert "nothing more" not in sees(page, "Next: pay $50").text
 
         undo = sees(office.get(f"/people/{casey}"), "The office could not confirm their payment").follow("Undo the answer about the payment")
         sees(undo.submit("Undo the answer", reason="Wrong line"), "has waited for the office to confirm their payment")
@@ -129,14 +138,14 @@ def main():
         assert "$25" in office.letters(AVERY, "renewed")[-1].text
         sees(stranger(office).get("/registry/SCIMHA"), *people)
         receipt = " ".join(office.letters(BLAKE, "Your receipt for $10")[0].text.split())
-        assert f"You told us on December 27, {year} that" in receipt and "stays open" in receipt and "waits only for the" in receipt and JOIN not in receipt, receipt
+        assert f"for its fee since December 27, {year}" in receipt and "remaining" in receipt and "does not lapse" in receipt and JOIN not in receipt, receipt
 
         sees(answer(office, **{f"answer-paid-{casey}": "no"}), "1 answer is saved")
         office.advance("31m")
         letter = " ".join(wait_until("the no", lambda: office.letters(CASEY, "")[before[CASEY]:])[0].text.split())
         assert "$50 fee for a late renewal (we looked, and could not confirm it)" in letter and f"April 3, {year + 1}" in letter, letter
         sees(office.get("/today"), f"{BLAKE} has {TASK}")
-        sees(stranger(office).send(office.letters(CASEY, "")[-1].find("renew"), {"notice": "paid"}), "deadline does not wait")
+        sees(stranger(office).send(office.letters(CASEY, "")[-1].find("renew"), {"notice": "paid"}), f"you can still renew through April 3, {year + 1}")
         assert f"paid-{casey}" in offered_no(sees(office.get("/today"), f"2 people have {TASK}").follow("Answer"))
         office.go_to(year + 1, 4, 4)
         wait_until("Casey's lapse", lambda: office.letters(CASEY, "lapsed"))

@@ -330,6 +330,10 @@ static void deadline_agrees(const struct standing *state, wf_time deadline)
 {
     bool running = state->phase == STANDING_CURRENT || state->phase == STANDING_OPEN ||
                    state->phase == STANDING_GRACE || state->leave_until != 0;
+    /* Only reminders go on while a renewal waits for the office to answer a notice. */
+    if (standing_is_paused(&policy, state) && deadline != WF_NEVER &&
+        state->phase == STANDING_OPEN && standing_noticed_needs(&state->cycle) != 0)
+        return;
     running &= !standing_is_paused(&policy, state);
     running |= state->asks_at != 0 || state->reminds_at != 0 || state->late_reminder_at != 0;
     running |= state->audit == STANDING_AUDIT_ASKED; /* a pause is only the renewal's */
@@ -651,8 +655,9 @@ static void walk_step(struct standing *state, struct history *history, wf_time n
     met.decided += event->kind == STANDING_ON_CREDIT_DECIDED;
     for (int32_t i = 0; i < effects.mail_count; i++) {
         const struct standing_mail *mail = &effects.mails[i];
-        ck_assert_msg(mail->cycle_due == 0 || mail->missing != 0, "letter %d asks for nothing",
-                      (int)mail->template);
+        ck_assert_msg(mail->cycle_due == 0 || mail->missing != 0 ||
+                          mail->template == STANDING_MAIL_UNCONFIRMED,
+                      "letter %d asks for nothing", (int)mail->template);
         met.renewed += effects.mails[i].template == STANDING_MAIL_ACCEPTED;
         /* One that staff started may have moved to this renewal, whatever the policy draws. */
         met.audited +=

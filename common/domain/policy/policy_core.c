@@ -186,6 +186,12 @@ uint16_t wf_policy_first_free(const struct wf_edition *edition, wf_date submitte
     return cycle_end(edition, basis) == due ? edition->first_renewal_free : 0;
 }
 
+wf_date wf_policy_hours_begin(const struct wf_edition *edition, wf_date due)
+{
+    int32_t years = edition->renewal == WF_RENEWAL_FIXED ? edition->cycle_years : 1;
+    return wf_date_add_months(due, -12 * years) + 1;
+}
+
 wf_date wf_policy_window_opens(const struct wf_edition *edition, wf_date due)
 {
     return edition->window_opens.month == 0 ? WF_NO_DATE

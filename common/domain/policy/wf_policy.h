@@ -323,6 +323,8 @@ wf_date wf_policy_next_due(const struct wf_edition *edition, wf_date due);
 /* WF_NEED_... bits that the renewal due on `due` does not need because it is the first. */
 uint16_t wf_policy_first_free(const struct wf_edition *edition, wf_date submitted, wf_date endorsed,
                               wf_date due);
+/* The first day of a full cycle that ends on `due`. */
+wf_date wf_policy_hours_begin(const struct wf_edition *edition, wf_date due);
 /* The day on which the renewal due on `due` opens; WF_NO_DATE: any time. */
 wf_date wf_policy_window_opens(const struct wf_edition *edition, wf_date due);
 /* The last day of a late renewal; `due` without grace. */

@@ -2,6 +2,7 @@
 
 #include "wf_format_text.h"
 #include "wf_language.h"
+#include "wf_locale.h"
 
 #include "renewal_hours_texts.def"
 
@@ -32,4 +33,15 @@ void wf_renewal_hours_list(const struct wf_renewal_hours *hours, int32_t rsc_mon
         wf_format_text(next_line(lines), wf_in(language, TEXT_RSC_MONTHS),
                        {"months", wf_counted(rsc_months, wf_in(language, TEXT_MONTH),
                                              wf_in(language, TEXT_MONTHS))});
+}
+
+void wf_renewal_hours_from(wf_date first, const struct wf_association *association,
+                           const char *language, struct wf_buffer *lines)
+{
+    const char *locale =
+        language ? wf_language_locale(language, association, NULL) : association->locale;
+    if (lines->length == 0)
+        return;
+    wf_buffer_text(lines, "\n\n");
+    wf_format_text(lines, wf_in(language, TEXT_HOURS_FROM), {"date", wf_day(locale, first)});
 }

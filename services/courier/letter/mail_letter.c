@@ -419,9 +419,16 @@ static void add_how_to_pay(const struct courier *courier, const struct mail_look
         wf_buffer_format(list, "\n%s", paying->text);
     if (paying->link[0])
         wf_buffer_format(list, "\n%s", paying->link);
-    if (g_str_has_prefix(filled->mail.template_name, "renewal-") &&
+}
+
+/* Begins the list of what is missing with our page's button, unless people renew on a page of the association's. */
+static void add_sending(const struct mail_look *look, struct mail_filled *filled,
+                        const char *argument)
+{
+    if (effect_value(&filled->mail, "unsent") && g_str_has_prefix(argument, "missing") &&
         !look->branding.contact.renewal_url[0])
-        wf_buffer_format(list, "\n\n%s", wf_in(look->locale, TEXT_SAY_PAID));
+        wf_buffer_format(&filled->texts[filled->count], "- %s\n",
+                         wf_in(look->locale, TEXT_SEND_RENEWAL));
 }
 
 /* The link for joining follows a list that asks for a membership.  The argument holds the list in English. */
@@ -471,6 +478,7 @@ static void add_arguments(const struct courier *courier, const struct mail_lette
             is_unsealed_words ? letter->words : value_in(locale, &filled->mail, argument);
         if (strcmp(argument->name, "by-hand") == 0 && leads_to_own_page(letter))
             value = TEXT_ANSWER_ON_OWN_PAGE;
+        add_sending(letter->look, filled, argument->name);
         if (g_str_has_prefix(locale, "es") && names_categories(argument->name))
             write_categories_in_spanish(value, &filled->texts[filled->count]);
         else

@@ -1,8 +1,8 @@
 /* Draws the overview that a renewal link opens, and the form that asks for such a link.  renew_routes.c has already
  * read the person and their "standing": renewal's JSON about their endorsements at one association.  Its "needs"
  * give, for each requirement, what is needed and what the person has.  Each put_ function turns one part of that
- * into members of the template's model.  A "return" makes a lapsed endorsement active again, and a "notice" is the
- * person's word that they have paid or are a member. */
+ * into members of the template's model.  A "return" makes a lapsed endorsement active again, and a "notice" makes
+ * the deadline wait until the office has confirmed a fee or a membership. */
 #include "renew.h"
 
 #include "page_mail.h"
@@ -30,11 +30,27 @@ static bool is_open(const struct renewal *renewal)
     return wf_flag_in(renewal->standing, "isOwing") || wf_flag_in(renewal->standing, "isReturn");
 }
 
+/* Whether the renewal cannot go on until the page is sent.  A signature that the office is checking may be replaced,
+ * but need not be. */
+static bool must_send(const struct renewal *renewal)
+{
+    const json_t *standing = renewal->standing;
+    return wf_flag_in(standing, "lacksForm") || wf_flag_in(standing, "needsNotice") ||
+           renew_lacks(renewal, "no-sanction") ||
+           (renew_lacks(renewal, "code-of-ethics") && wf_number_in(standing, "doubtedSince") == 0);
+}
+
 bool renew_can_send(const struct renewal *renewal)
 {
-    return is_open(renewal) &&
-           (wf_flag_in(renewal->standing, "lacksForm") || renew_lacks(renewal, "code-of-ethics") ||
-            renew_lacks(renewal, "no-sanction"));
+    return is_open(renewal) && (must_send(renewal) || renew_lacks(renewal, "code-of-ethics"));
+}
+
+bool renew_can_correct(const struct renewal *renewal)
+{
+    const json_t *standing = renewal->standing;
+    return wf_flag_in(standing, "isOwing") && !wf_flag_in(standing, "lacksForm") &&
+           !wf_flag_in(standing, "isAttested") && wf_flag_in(standing, "givesRsc") &&
+           renew_lacks(renewal, "training-giving-rsc");
 }
 
 static void put_day(const struct renewal *renewal, json_t *model, const char *name, int64_t date)
@@ -140,44 +156,30 @@ static void put_paying(const struct renewal *renewal, json_t *model)
     wf_put(model, "paying", json_pack("{s:o s:s}", "lines", lines, "pay_link", paying->link));
 }
 
-/* Adds to the model of a need what the person has said about it.  True if that waits for an answer. */
-static bool put_notice(const struct renewal *renewal, json_t *model, const char *name,
-                       const json_t *notice, bool takes_notice)
+/* Adds to the model of a need how its notice stands.  True if that waits for an answer. */
+static bool put_notice(json_t *model, const char *name, const json_t *notice)
 {
     json_t *need = json_object_get(model, name);
     bool waits = wf_flag_in(notice, "waits");
-    if (!need)
-        return waits;
-    (void)json_object_update_new(need, json_pack("{s:b s:b s:b}", "waits", waits, "is_refused",
-                                                 notice && !waits, "takes_notice", takes_notice));
-    if (notice && !waits)
-        wf_put_flag(model, "has_refusal", true);
-    put_day(renewal, need, "said_on", wf_number_in(notice, "on"));
+    if (need)
+        wf_put_flag(need, "is_refused", notice && !waits);
     return waits;
 }
 
 static void put_notices(const struct renewal *renewal, json_t *model)
 {
-    const json_t *standing = renewal->standing, *fee = json_object_get(standing, "feeNotice"),
-                 *member = json_object_get(standing, "memberNotice");
-    bool takes_fee = wf_flag_in(standing, "takesFeeNotice"),
-         takes_member = wf_flag_in(standing, "takesMemberNotice");
-    bool fee_waits = put_notice(renewal, model, "fee", fee, takes_fee),
-         member_waits = put_notice(renewal, model, "membership", member, takes_member);
+    bool fee_waits = put_notice(model, "fee", json_object_get(renewal->standing, "feeNotice")),
+         member_waits =
+             put_notice(model, "membership", json_object_get(renewal->standing, "memberNotice"));
     wf_put_flag(model, "notice_waits", fee_waits || member_waits);
-    wf_put_flag(model, "takes_notices", takes_fee || takes_member);
-    wf_put_flag(model, "had_notice_time", wf_flag_in(standing, "hadNoticeTime"));
-    wf_put_flag(model, "deadline_runs",
-                (fee_waits && !wf_flag_in(fee, "holds")) ||
-                    (member_waits && !wf_flag_in(member, "holds")));
     wf_put_text(model, "join_link",
                 gateway_branding(renewal->page->gateway, renewal->association)->paying.join_link);
 }
 
-/* Adds a row for each requirement of hours that applies.  Figures in other units than hundredths of an hour are
+/* Adds a row for each requirement of hours that applies, and "lacks_training" if that is among what is short.  Figures in other units than hundredths of an hour are
  * scaled by 100 for wf_hundredths().  "is_short" ignores missing supervision while the standing has
- * "supervisionWaits", and is never set if it has "isAttested". */
-static void put_hours_needed(const struct renewal *renewal, json_t *model)
+ * "supervisionWaits", and is never set if it has "isAttested".  Returns it. */
+static bool put_hours_needed(const struct renewal *renewal, json_t *model)
 {
     const struct wf_value rules[] = {{"training", TEXT_RENEW_ALL_TRAINING},
                                      {"training-diversity", import_topic_name(IMPORT_DIVERSITY)},
@@ -185,7 +187,7 @@ static void put_hours_needed(const struct renewal *renewal, json_t *model)
                                      {"rsc", import_topic_name(IMPORT_SUPERVISION)},
                                      {"rsc-months", TEXT_RENEW_MONTHS}};
     json_t *rows = json_array();
-    bool is_short = false;
+    bool is_short = false, lacks_training = false;
     for (size_t i = 0; i < G_N_ELEMENTS(rules); i++) {
         const json_t *need = need_of(renewal, rules[i].name);
         bool is_hours = strcmp(wf_text_in(need, "unit"), "hour-hundredths") == 0;
@@ -195,6 +197,8 @@ static void put_hours_needed(const struct renewal *renewal, json_t *model)
         is_short |= renew_lacks(renewal, rules[i].name) &&
                     !(g_str_has_prefix(rules[i].name, "rsc") &&
                       wf_flag_in(renewal->standing, "supervisionWaits"));
+        lacks_training |=
+            renew_lacks(renewal, rules[i].name) && !g_str_has_prefix(rules[i].name, "rsc");
         if (need)
             wf_append(rows, json_pack("{s:s s:s s:s s:b}", "label",
                                       wf_in(renewal->page->web.locale,
@@ -204,7 +208,10 @@ static void put_hours_needed(const struct renewal *renewal, json_t *model)
                                       "is_met", !renew_lacks(renewal, rules[i].name)));
     }
     wf_put(model, "hours_needed", rows);
-    wf_put_flag(model, "is_short", is_short && !wf_flag_in(renewal->standing, "isAttested"));
+    wf_put_flag(model, "lacks_training", lacks_training);
+    is_short &= !wf_flag_in(renewal->standing, "isAttested");
+    wf_put_flag(model, "is_short", is_short);
+    return is_short;
 }
 
 static void put_endorsements(const struct renewal *renewal, json_t *model)
@@ -232,6 +239,10 @@ static void put_signing(const struct renewal *renewal, json_t *model)
     wf_put(model, "code", gateway_ethics(renewal->page, code, 3));
     wf_put_text(model, "version", code->name);
     wf_put_flag(model, "can_send", renew_can_send(renewal));
+    wf_put_flag(model, "can_correct", renew_can_correct(renewal));
+    wf_put_flag(model, "has_boxes",
+                wf_flag_in(renewal->standing, "lacksForm") ||
+                    renew_lacks(renewal, "code-of-ethics") || renew_lacks(renewal, "no-sanction"));
     wf_put_flag(model, "lacks_form", wf_flag_in(renewal->standing, "lacksForm"));
     wf_put_flag(model, "lacks_ethics", renew_lacks(renewal, "code-of-ethics"));
     wf_put_flag(model, "lacks_statement", renew_lacks(renewal, "no-sanction"));
@@ -272,6 +283,24 @@ static void put_applying(const struct renewal *renewal, json_t *model)
     wf_put(model, "applying", applying);
 }
 
+/* Sets one flag "next_...", for the step that the page opens with. */
+static void put_next_step(const struct renewal *renewal, json_t *model, bool is_short)
+{
+    bool lacks_fee = renew_lacks(renewal, "renewal-fee"),
+         lacks_membership = renew_lacks(renewal, "membership");
+    const char *step = "next_nothing";
+    if (is_short)
+        step = "next_hours";
+    else if (must_send(renewal))
+        step = "next_send";
+    else if (lacks_fee || lacks_membership ||
+             wf_number_in(json_object_get(renewal->standing, "account"), "debtMinor") > 0)
+        step = "next_owed";
+    else if (renew_lacks(renewal, "audit"))
+        step = "next_audit";
+    wf_put_flag(model, step, is_open(renewal));
+}
+
 void renew_show_overview(struct renewal *renewal)
 {
     if (!renewal->standing || !renewal->association) {
@@ -293,7 +322,7 @@ void renew_show_overview(struct renewal *renewal)
     put_dates(renewal, model);
     put_endorsements(renewal, model);
     put_applying(renewal, model);
-    put_hours_needed(renewal, model);
+    bool is_short = put_hours_needed(renewal, model);
     wf_put_flag(model, "has_period",
                 renew_hours_from(renewal) != 0 && renew_hours_from(renewal) <= renewal->today);
     wf_put(model, "lists", renew_lists(renewal));
@@ -308,6 +337,7 @@ void renew_show_overview(struct renewal *renewal)
     wf_put_flag(model, "has_confirmations",
                 need_of(renewal, "renewal-fee") || need_of(renewal, "membership") ||
                     need_of(renewal, "audit"));
+    put_next_step(renewal, model, is_short);
     show(renewal, "renew.html", model);
 }
 

@@ -393,6 +393,28 @@ static bool require_box(struct renewal *renewal, bool is_needed, const char *fie
     return is_needed;
 }
 
+/* NULL while the answer has not come.  A refusal only means that the page was out of date. */
+static const struct page_answer *give_notice(struct renewal *renewal, bool about_fee,
+                                             bool about_membership)
+{
+    Endorse__V1__RenewalNotice notice = ENDORSE__V1__RENEWAL_NOTICE__INIT;
+    notice.association = (char *)renewal->association->id;
+    notice.about_fee = about_fee;
+    notice.about_membership = about_membership;
+    return renew_act(
+        renewal, renewal->link.id,
+        (struct page_call){.message = WF_MESSAGE_RENEWAL_NOTICE_GIVEN, .payload = &notice.base});
+}
+
+/* Makes the renewal wait for whichever of its fee and membership the office has not entered.  This goes before the
+ * form, since that may complete the renewal, and a notice would then be for the next.  False: not yet. */
+static bool ask_to_wait(struct renewal *renewal)
+{
+    bool about_fee = wf_flag_in(renewal->standing, "takesFeeNotice"),
+         about_membership = wf_flag_in(renewal->standing, "takesMemberNotice");
+    return !(about_fee || about_membership) || give_notice(renewal, about_fee, about_membership);
+}
+
 static void send_renewal(struct renewal *renewal)
 {
     json_t *facts = page_keep(renewal->page, json_array());
@@ -417,8 +439,18 @@ static void send_renewal(struct renewal *renewal)
         else
             add_forms(renewal, facts);
     }
-    if (!page_has_problems(renewal->page) && send_facts(renewal, facts))
+    if (!page_has_problems(renewal->page) && ask_to_wait(renewal) && send_facts(renewal, facts))
         renew_lead_back(renewal, "sent");
+}
+
+/* Sends the form again, without the word that the person provides supervision. */
+static void correct_form(struct renewal *renewal)
+{
+    json_t *facts = page_keep(renewal->page, json_array());
+    if (renew_can_correct(renewal))
+        add_forms(renewal, facts);
+    if (send_facts(renewal, facts))
+        renew_lead_back(renewal, "");
 }
 
 static void pay_by_card(struct renewal *renewal)
@@ -431,18 +463,13 @@ static void pay_by_card(struct renewal *renewal)
         renew_lead_back(renewal, ""); /* it was paid in another tab */
 }
 
-/* A refusal means that the page was out of date, and the new page says how things stand. */
-static void give_notice(struct renewal *renewal, const char *topic)
+/* No page has these buttons any more, but their address is released. */
+static void give_one_notice(struct renewal *renewal, const char *topic)
 {
-    Endorse__V1__RenewalNotice notice = ENDORSE__V1__RENEWAL_NOTICE__INIT;
-    notice.association = (char *)renewal->association->id;
-    notice.about_fee = strcmp(topic, "paid") == 0;
-    notice.about_membership = strcmp(topic, "member") == 0;
-    const struct page_answer *answer = renew_act(
-        renewal, renewal->link.id,
-        (struct page_call){.message = WF_MESSAGE_RENEWAL_NOTICE_GIVEN, .payload = &notice.base});
+    const struct page_answer *answer =
+        give_notice(renewal, strcmp(topic, "paid") == 0, strcmp(topic, "member") == 0);
     if (answer)
-        renew_lead_back(renewal, answer->is_ok ? "notice" : "");
+        renew_lead_back(renewal, answer->is_ok ? "sent" : "");
 }
 
 void serve_renew(struct page *page)
@@ -454,7 +481,9 @@ void serve_renew(struct page *page)
     else if (is_posted && page_field(page, "pay")[0])
         pay_by_card(&renewal);
     else if (is_posted && page_field(page, "notice")[0])
-        give_notice(&renewal, page_field(page, "notice"));
+        give_one_notice(&renewal, page_field(page, "notice"));
+    else if (is_posted && page_field(page, "correct")[0])
+        correct_form(&renewal);
     else if (is_posted && renew_can_send(&renewal))
         send_renewal(&renewal);
     else if (is_posted)

@@ -131,21 +131,31 @@ static wf_time grace_ends(const struct standing_work *work)
     return standing_midnight(work, standing_listed_until(work, work->after->cycle.due) + 1);
 }
 
+static wf_time next_reminder(const struct standing_work *work)
+{
+    int32_t past = work->after->cycle.reminders;
+    return past < standing_cycle_edition(work)->renewal_reminders ? standing_reminder_at(work, past)
+                                                                  : WF_NEVER;
+}
+
+/* Reminders go on during a pause for a notice, although nothing else does. */
+static bool reminds_while_paused(const struct standing *standing)
+{
+    return standing->phase == STANDING_OPEN && standing_noticed_needs(&standing->cycle) != 0;
+}
+
 static wf_time cycle_deadline(const struct standing_work *work)
 {
     const struct standing *standing = work->after;
-    if (standing_waits(standing, STANDING_END_RENEWAL) ||
-        standing_is_paused(work->policy, standing))
+    if (standing_waits(standing, STANDING_END_RENEWAL))
         return WF_NEVER;
+    if (standing_is_paused(work->policy, standing))
+        return reminds_while_paused(standing) ? next_reminder(work) : WF_NEVER;
     if (standing->phase == STANDING_CURRENT)
         return opening(work);
     if (standing->phase == STANDING_GRACE)
         return grace_ends(work);
-    wf_time due = due_ends(work);
-    if (standing->cycle.reminders >= standing_cycle_edition(work)->renewal_reminders)
-        return due;
-    wf_time reminder = standing_reminder_at(work, standing->cycle.reminders);
-    return reminder < due ? reminder : due;
+    return wf_earlier(next_reminder(work), due_ends(work));
 }
 
 struct deadline {
@@ -164,7 +174,8 @@ static struct deadline unextended_deadline(const struct standing_work *work)
     wf_time since = cycle->undo.watched_at;
     int32_t given = cycle->given + cycle->late_given;
     wf_date end = cycle->due + given, opens = standing_opens(work, cycle->due);
-    if (since == 0 || cycle_deadline(work) == WF_NEVER)
+    if (since == 0 || standing_waits(work->after, STANDING_END_RENEWAL) ||
+        standing_is_paused(work->policy, work->after))
         return (struct deadline){.at = WF_NEVER};
     if (work->after->phase == STANDING_GRACE || standing_midnight(work, end + 1) <= since) {
         end = wf_policy_listed_until(edition, cycle->due) + given;
@@ -254,7 +265,7 @@ struct wf_verdict standing_cycle_time(struct standing_work *work)
 {
     struct standing_cycle *cycle = &work->after->cycle;
     if (standing_is_paused(work->policy, work->after))
-        return wf_ignored();
+        return reminds_while_paused(work->after) ? standing_remind_on_schedule(work) : wf_ignored();
     struct deadline unextended = unextended_deadline(work);
     wf_date due = cycle->due, end = standing_renew_by(work);
     int32_t outage_days = days_of_outage(work, cycle_deadline(work), end);

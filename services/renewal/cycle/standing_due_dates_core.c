@@ -155,9 +155,7 @@ bool standing_realign_due_dates(struct standing_work *work)
 
 wf_date standing_hours_begin(const struct standing_work *work, wf_date due)
 {
-    const struct wf_edition *edition = standing_edition(work->association, due);
-    int32_t years = edition->renewal == WF_RENEWAL_FIXED ? edition->cycle_years : 1;
-    return wf_date_add_months(due, -MONTHS * years) + 1;
+    return wf_policy_hours_begin(standing_edition(work->association, due), due);
 }
 
 struct standing_term standing_first_term(const struct standing_work *work, wf_date due)

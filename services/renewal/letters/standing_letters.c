@@ -57,34 +57,50 @@ static void put_money(struct letter *letter, const char *name, const struct wf_e
         put_text(letter, name, wf_money(letter->at->association->locale, edition->currency, minor));
 }
 
-/* The items that the renewal lacks or, if `renewal` is NULL, that the return lacks. */
-static struct standing_items items_of(const struct letter *letter,
-                                      const struct standing_mail *renewal, const char *language)
+/* The first day whose hours count for the designations, which differs only if they have different histories. */
+static wf_date hours_from(const struct standing_case *at, unsigned designations)
 {
-    return renewal != NULL ? standing_renewal_items(letter->at, renewal, language)
-                           : standing_return_items(letter->at, language);
+    wf_date first = 0;
+    FOR_EACH_OF (one, at->standing, designations)
+        first =
+            standing_later(first, standing_hours_for(at->policy, at->standing, one, false).first);
+    return first;
 }
 
-static void put_lines(struct letter *letter, const char *name, struct standing_items items)
+/* Adds what the renewal lacks or, if `renewal` is NULL, what the return lacks, with one item on each line.  It appends
+ * them as a sentence to `sentence`.  True: a fee is among them. */
+static bool put_lines(struct letter *letter, const char *name, const struct standing_mail *renewal,
+                      const char *language, struct wf_buffer *sentence)
 {
-    struct wf_buffer sentence = {0};
-    standing_items_format(&items, &sentence, argument(letter, name));
-    wf_buffer_fini(&sentence);
+    const struct standing_case *at = letter->at;
+    struct standing_items items = renewal != NULL ? standing_letter_items(at, renewal, language)
+                                                  : standing_return_items(at, language);
+    struct wf_buffer *lines = argument(letter, name), unused = {0};
+    standing_items_format(&items, sentence != NULL ? sentence : &unused, lines);
+    wf_buffer_fini(&unused);
+    if (renewal != NULL && items.has_hours)
+        wf_renewal_hours_from(hours_from(at, renewal->designations), at->association, language,
+                              lines);
+    return items.has_fee;
 }
 
 /* Adds the missing items in two forms: `needs` for use within a sentence, and `missing-items` with one on each
  * line. Only the courier knows the reader's language, so the lines go along in Spanish too. `renewal` is NULL
- * for a return. */
-static void put_items(struct letter *letter, const struct standing_mail *renewal)
+ * for a return.  True: a fee is among them. */
+static bool put_items(struct letter *letter, const struct standing_mail *renewal)
 {
-    struct standing_items items = items_of(letter, renewal, NULL);
     struct wf_buffer *needs = argument(letter, "needs");
-    standing_items_format(&items, needs, argument(letter, "missing-items"));
+    bool has_fee = put_lines(letter, "missing-items", renewal, NULL, needs);
     if (needs->length == 0)
         wf_buffer_text(needs, TEXT_NOTHING);
-    if (items.has_fee)
+    if (has_fee)
         put_text(letter, "owes-fee", "yes");
-    put_lines(letter, "missing-items-es", items_of(letter, renewal, "es"));
+    (void)put_lines(letter, "missing-items-es", renewal, "es", NULL);
+    /* Whoever has no form to send would not know that the page still needs sending. */
+    if (renewal != NULL && (renewal->missing & WF_NEED_SUBMISSION) == 0 &&
+        standing_needs_notice(VIEW_OF(letter->at)))
+        put_text(letter, "unsent", "yes");
+    return has_fee;
 }
 
 /* Names the first designation, whose entry on the registry the courier links. That entry leads to the person's
@@ -140,24 +156,38 @@ static void put_late_fee(struct letter *letter)
               standing_late_fee(VIEW_OF(at), due));
 }
 
-/* Never asks for anything by a day that has passed: after the due date, the deadline is the last late day. */
+/* The due date, then the last late day, and then 0: no letter asks for anything by a day that has passed. */
+static wf_date deadline_of(const struct standing_mail *renewal, wf_date today)
+{
+    return today <= renewal->due ? renewal->due : today <= renewal->until ? renewal->until : 0;
+}
+
+static void fill_unconfirmed(struct letter *letter)
+{
+    const struct standing_mail *mail = letter->mail;
+    wf_date deadline = deadline_of(mail, letter->at->today);
+    put_date(letter, "finish-by", deadline);
+    if (put_items(letter, mail) && deadline != 0 && deadline < mail->until)
+        put_late_fee(letter);
+}
+
 static void fill_open(struct letter *letter)
 {
     const struct standing_mail *mail = letter->mail;
     wf_date today = letter->at->today;
-    wf_date deadline = today <= mail->due ? mail->due : mail->until;
-    put_date(letter, "due_on", today <= deadline ? deadline : 0);
-    put_items(letter, mail);
+    wf_date deadline = deadline_of(mail, today);
+    put_date(letter, "due_on", deadline);
+    bool has_fee = put_items(letter, mail);
     if (mail->template == STANDING_MAIL_OPENED || mail->template == STANDING_MAIL_REMINDER)
         put_credit_used(letter);
     if (today <= mail->listed_until)
         put_date(letter, "listed-until", mail->listed_until);
-    if (today > deadline && mail->template == STANDING_MAIL_RECEIVED)
-        put_date(letter, "closed-on", deadline);
-    if (deadline == mail->until)
+    if (deadline == 0 && mail->template == STANDING_MAIL_RECEIVED)
+        put_date(letter, "closed-on", mail->until);
+    if (deadline == 0 || deadline == mail->until)
         return;
     put_date(letter, "late-until", mail->until);
-    if ((mail->missing & (WF_NEED_SUBMISSION | WF_NEED_FEE)) != 0)
+    if (has_fee || (mail->missing & WF_NEED_SUBMISSION) != 0)
         put_late_fee(letter); /* not owed once form and fee are in */
 }
 
@@ -182,8 +212,7 @@ static void fill_late(struct letter *letter)
     const struct standing_mail *mail = letter->mail;
     put_date(letter, mail->template == STANDING_MAIL_LATE ? "lapsed_on" : "due_on", mail->due);
     put_date(letter, "until_on", mail->until);
-    put_items(letter, mail);
-    if ((mail->missing & WF_NEED_FEE) != 0)
+    if (put_items(letter, mail))
         put_late_fee(letter);
     if ((mail->missing & (WF_NEED_SUBMISSION | WF_NEED_TRAINING | WF_NEED_RSC)) != 0)
         put_date(letter, "hours-until",
@@ -208,6 +237,7 @@ static void put_next_hours(struct letter *letter)
     const struct standing_case *at = letter->at;
     struct wf_renewal_hours max = {0};
     int32_t months = 0;
+    wf_date first = 0;
     FOR_EACH_OF (one, at->standing, letter->mail->designations) {
         if (one->term.due != letter->mail->due)
             continue;
@@ -219,9 +249,14 @@ static void put_next_hours(struct letter *letter)
         max.rsc_training = MAX(max.rsc_training, hours.needed.rsc_training);
         max.rsc = MAX(max.rsc, hours.needed.rsc);
         months = MAX(months, hours.rsc_months_needed);
+        first = MAX(first, hours.first);
     }
-    wf_renewal_hours_list(&max, months, NULL, argument(letter, "hours-needed"));
-    wf_renewal_hours_list(&max, months, "es", argument(letter, "hours-needed-es"));
+    struct wf_buffer *english = argument(letter, "hours-needed"),
+                     *spanish = argument(letter, "hours-needed-es");
+    wf_renewal_hours_list(&max, months, NULL, english);
+    wf_renewal_hours_from(first, at->association, NULL, english);
+    wf_renewal_hours_list(&max, months, "es", spanish);
+    wf_renewal_hours_from(first, at->association, "es", spanish);
 }
 
 static const struct standing_payment *payment_of(const struct letter *letter)
@@ -321,10 +356,11 @@ static void fill_receipt(struct letter *letter)
     struct standing_mail needs = standing_needs_by(at->policy, at->standing, due, at->today);
     if (standing_is_paused(at->policy, at->standing))
         put_date(letter, "waiting-on", at->today);
-    if (needs.missing == 0)
+    if (needs.missing == 0 && standing_noticed_since(VIEW_OF(at)) == 0)
         return;
     put_date(letter, "unfinished-on", at->today);
-    put_items(letter, &needs);
+    put_date(letter, "finish-by", deadline_of(&needs, at->today));
+    (void)put_items(letter, &needs);
 }
 
 /* Names the first day of the audited hours. Older audits did not store it, so it is computed. */
@@ -413,8 +449,8 @@ static bool put_missed(struct letter *letter)
     if (at->today > missed.until) {
         put_date(letter, "missed-until", missed.until);
         if ((missed.missing & WF_NEED_SUBMISSION) == 0) {
-            put_lines(letter, "missed-items", items_of(letter, &missed, NULL));
-            put_lines(letter, "missed-items-es", items_of(letter, &missed, "es"));
+            (void)put_lines(letter, "missed-items", &missed, NULL, NULL);
+            (void)put_lines(letter, "missed-items-es", &missed, "es", NULL);
         }
         return false;
     }
@@ -525,6 +561,14 @@ static unsigned named_in(const struct letter *letter)
     return mail->template == STANDING_MAIL_RECEIVED && sent != 0 ? sent : mail->designations;
 }
 
+/* The name under which a letter has its `corrects`. */
+static const char *corrected_day(enum standing_template letter)
+{
+    if (letter == STANDING_MAIL_WAITING || letter == STANDING_MAIL_UNCONFIRMED)
+        return "reopened-on";
+    return letter == STANDING_MAIL_EXTENDED ? "lapsed_on" : "withdrawn-until";
+}
+
 static void fill(struct letter *letter)
 {
     const struct standing_mail *mail = letter->mail;
@@ -545,8 +589,7 @@ static void fill(struct letter *letter)
     if (letter->at->standing->is_unlisted)
         put_text(letter, "unlisted", "yes");
     if (mail->corrects != 0)
-        put_date(letter, mail->template == STANDING_MAIL_EXTENDED ? "lapsed_on" : "withdrawn-until",
-                 mail->corrects);
+        put_date(letter, corrected_day(mail->template), mail->corrects);
 }
 
 /* The message borrows from the letter. */

@@ -79,20 +79,38 @@ bool standing_notify_reopened(struct standing_work *work, wf_date due)
     return true;
 }
 
-/* Tells the person once that nothing is missing but the office's answer. If they were told that the
- * renewal was complete, the letter corrects that. */
-static void notify_waiting(struct standing_work *work)
+/* Adds the letter for a renewal that waits only for the office.  If a fee or a membership has not reached us, the
+ * letter names it, since the person may have yet to pay or join. */
+struct standing_mail *standing_waiting_mail(struct standing_work *work)
+{
+    bool is_noticed = standing_noticed_since(work) != 0;
+    struct standing_mail *mail =
+        standing_mail_add(work, is_noticed ? STANDING_MAIL_UNCONFIRMED : STANDING_MAIL_WAITING);
+    if (is_noticed) {
+        *mail = needs_of(work, work->after->cycle.due);
+        mail->template = STANDING_MAIL_UNCONFIRMED;
+    }
+    mail->designations =
+        (uint16_t)THOSE(one, work->after, standing_is_due(one, work->after->cycle.due));
+    return mail;
+}
+
+/* Tells the person once that nothing is missing but the office's answer, unless a receipt says so. If they were told
+ * that the renewal was complete, the letter corrects that. */
+static void notify_waiting(struct standing_work *work, bool has_receipt)
 {
     struct standing *after = work->after;
     if (after->cycle.due == 0 || after->is_wait_notified ||
         !standing_is_paused(work->policy, after))
         return;
-    struct standing_mail *mail = standing_mail_add(work, STANDING_MAIL_WAITING);
-    mail->designations = (uint16_t)THOSE(one, after, standing_is_due(one, after->cycle.due));
-    FOR_EACH_OF (one, after, mail->designations) {
-        if (!standing_is_reopened(one) || one->reopened.is_notified)
-            continue;
-        mail->until = one->reopened.on;
+    unsigned unnotified = THOSE(one, after,
+                                standing_is_due(one, after->cycle.due) &&
+                                    standing_is_reopened(one) && !one->reopened.is_notified);
+    if (has_receipt && unnotified == 0)
+        return;
+    struct standing_mail *mail = standing_waiting_mail(work);
+    FOR_EACH_OF (one, after, unnotified) {
+        mail->corrects = one->reopened.on;
         one->reopened.is_notified = true;
     }
 }
@@ -124,10 +142,13 @@ struct wf_verdict standing_ask(struct standing_work *work)
                                    one->is_notice_unsent &&
                                        (one->returned_on != 0 ? work->today : one->paid_on) >
                                            standing_last_day(work, due));
+    /* One act brings one letter, and a receipt says what an open renewal lacks. */
+    bool has_receipt = ANY(one, payments, after, one->is_notice_unsent && one->returned_on == 0);
+    is_replaced |= has_receipt && due == standing_owed_due(work);
     if (due != 0 && after->phase != STANDING_SANCTIONED && !standing_notify_reopened(work, due) &&
         !is_replaced)
         (void)standing_cycle_mail(work, STANDING_MAIL_RECEIVED, due);
-    notify_waiting(work);
+    notify_waiting(work, has_receipt);
     standing_send_receipts(work);
     return wf_applied();
 }
@@ -140,12 +161,17 @@ struct wf_verdict standing_send_link(struct standing_work *work)
     return wf_applied();
 }
 
-/* Notifies the former email address, unless it bounced, and clears the bounce mark. */
+/* Notifies the former email address, unless it bounced, and clears the bounce mark.  The links in earlier letters have
+ * ended, so someone with an open renewal gets a new one. */
 struct wf_verdict standing_notify_former(struct standing_work *work)
 {
+    wf_date due = standing_owed_due(work);
     if (work->event->former_address[0] != '\0' && work->after->bounced_at == 0)
         (void)standing_mail_add(work, STANDING_MAIL_FORMER);
     work->after->bounced_at = work->after->had_bounced_at = 0;
+    if (due != 0 && standing_cycle_mail(work, STANDING_MAIL_REMINDER, due) == NULL &&
+        standing_is_paused(work->policy, work->after))
+        (void)standing_waiting_mail(work);
     return wf_applied();
 }
 
@@ -174,15 +200,18 @@ void standing_note_letters(struct standing_work *work)
         enum standing_template letter = mail->template;
         work->after->bounced_at = 0;
         note_deadline(work->after, mail);
-        if (mail->missing != 0 || letter == STANDING_MAIL_ACCEPTED ||
-            letter == STANDING_MAIL_WAITING)
-            work->after->is_wait_notified = letter == STANDING_MAIL_WAITING;
+        bool says_waiting = letter == STANDING_MAIL_WAITING || letter == STANDING_MAIL_UNCONFIRMED;
+        if (mail->missing != 0 || letter == STANDING_MAIL_ACCEPTED || says_waiting)
+            work->after->is_wait_notified = says_waiting;
+        if (letter == STANDING_MAIL_RECEIPT)
+            work->after->is_wait_notified = standing_is_paused(work->policy, work->after);
         if (letter == STANDING_MAIL_REMINDER || letter == STANDING_MAIL_OVERDUE ||
             letter == STANDING_MAIL_LATE)
             work->after->reminded_on = work->today;
         if (letter == STANDING_MAIL_OPENED || letter == STANDING_MAIL_RECEIVED ||
             letter == STANDING_MAIL_EXTENDED || letter == STANDING_MAIL_REOPENED ||
-            (letter == STANDING_MAIL_REMINDER && !work->is_scheduled))
+            ((letter == STANDING_MAIL_REMINDER || letter == STANDING_MAIL_UNCONFIRMED) &&
+             !work->is_scheduled))
             work->after->asked_on = work->today;
     }
 }

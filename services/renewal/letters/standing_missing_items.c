@@ -119,6 +119,7 @@ static void list_renewal_hours(struct standing_items *items,
                                const Endorse__V1__Judgement *judgement, const char *supervision)
 {
     const Endorse__V1__JudgedRule *months = gap_of(judgement, STANDING_NEED_RSC_MONTHS);
+    size_t first_row = items->count;
     list_hours(items, gap_of(judgement, STANDING_NEED_TRAINING), TEXT_TRAINING);
     list_hours(items, gap_of(judgement, STANDING_NEED_DEI), TEXT_DEI);
     list_hours(items, gap_of(judgement, STANDING_NEED_RSC_TRAINING), TEXT_RSC_TRAINING);
@@ -127,6 +128,7 @@ static void list_renewal_hours(struct standing_items *items,
         wf_format_text(add_item(items), translate(items, TEXT_RSC_MONTHS),
                        {"months", wf_counted(months->needed, translate(items, TEXT_MONTH),
                                              translate(items, TEXT_MONTHS))});
+    items->has_hours |= items->count > first_row;
 }
 
 static void format_providers(const struct standing_case *at, const struct standing_designation *one,
@@ -245,6 +247,7 @@ static void list_form(struct standing_items *items, const struct standing_case *
                   (standing_lacks(VIEW_OF(at), one, NULL) & WF_NEED_SUBMISSION) != 0);
     if (standing_edition(at->association, about->cycle_due)->renewal_attested)
         list_renewal_hours(&parts, judgement, TEXT_RSC);
+    items->has_hours |= parts.has_hours;
     standing_items_format(&parts, &words, NULL);
     const char *text = words.length > 0 ? TEXT_FORM_ATTESTING : TEXT_FORM;
     if (lacking != 0 && lacking != about->designations) {
@@ -305,23 +308,22 @@ static void list_membership(struct standing_items *items, const struct standing_
         list_day(items, at, TEXT_MEMBERSHIP_FOR_FORM, is_missing ? due : member_until);
 }
 
-/* Tells someone who has said that they paid or joined why we still ask. The remark goes on the item at `row`, if
- * one was added there. */
+/* Says how things stand with a notice. The remark goes on the item at `row`, if one was added there. */
 static void remark_on_notice(struct standing_items *items, size_t row,
-                             const struct standing_notice *notice)
+                             const struct standing_notice *notice, const char *if_waiting)
 {
+    const char *remark = notice->state == STANDING_NOTICE_REFUSED ? TEXT_NOT_FOUND
+                         : notice->pauses_deadline                ? if_waiting
+                                                                  : TEXT_NOT_YET_FOUND;
     if (row < items->count && notice->state != STANDING_NOTICE_NONE)
-        wf_buffer_format(&items->rows[row], " (%s)",
-                         translate(items, notice->state == STANDING_NOTICE_REFUSED
-                                              ? TEXT_NOT_FOUND
-                                              : TEXT_NOT_YET_FOUND));
+        wf_buffer_format(&items->rows[row], " (%s)", translate(items, remark));
 }
 
-/* Lists what a renewal lacks. A judgement shows the form and the hours even where they are not required, so the
- * core's `missing` says whether to ask for them. */
-struct standing_items standing_renewal_items(const struct standing_case *at,
-                                             const struct standing_mail *about,
-                                             const char *language)
+/* Lists what a renewal lacks, except the needs in `left_out`. A judgement shows the form and the hours even where they
+ * are not required, so the core's `missing` says whether to ask for them. */
+static struct standing_items list_renewal(const struct standing_case *at,
+                                          const struct standing_mail *about, unsigned left_out,
+                                          const char *language)
 {
     const struct wf_edition *edition = standing_edition(at->association, about->cycle_due);
     bool costs_more = standing_is_late(VIEW_OF(at), about->cycle_due) &&
@@ -337,18 +339,31 @@ struct standing_items standing_renewal_items(const struct standing_case *at,
     list_text(&items, gap_of(judgement, STANDING_NEED_NO_SANCTION), TEXT_NO_SANCTION);
     list_text(&items, gap_of(judgement, STANDING_NEED_AUDIT), TEXT_AUDIT);
     const struct standing_cycle *cycle = standing_cycle_of(at->standing, about->cycle_due);
-    unsigned noticed = standing_noticed_needs(cycle);
     size_t first = items.count;
-    if ((noticed & WF_NEED_FEE) == 0)
+    if ((left_out & WF_NEED_FEE) == 0)
         list_fee(&items, at, edition, gap_of(judgement, STANDING_NEED_FEE),
                  costs_more ? TEXT_FEE_LATE : TEXT_FEE);
-    remark_on_notice(&items, first, &cycle->notices[STANDING_NOTICE_FEE]);
+    remark_on_notice(&items, first, &cycle->notices[STANDING_NOTICE_FEE], TEXT_IF_ON_ITS_WAY);
     first = items.count;
-    if ((noticed & WF_NEED_MEMBERSHIP) == 0)
+    if ((left_out & WF_NEED_MEMBERSHIP) == 0)
         list_membership(&items, at, about, gap_of(judgement, STANDING_NEED_MEMBERSHIP) != NULL);
-    remark_on_notice(&items, first, &cycle->notices[STANDING_NOTICE_MEMBERSHIP]);
+    remark_on_notice(&items, first, &cycle->notices[STANDING_NOTICE_MEMBERSHIP], TEXT_IF_JOINED);
     wf_judgement_free(judgement);
     return items;
+}
+
+struct standing_items standing_renewal_items(const struct standing_case *at,
+                                             const struct standing_mail *about,
+                                             const char *language)
+{
+    const struct standing_cycle *cycle = standing_cycle_of(at->standing, about->cycle_due);
+    return list_renewal(at, about, standing_noticed_needs(cycle), language);
+}
+
+struct standing_items standing_letter_items(const struct standing_case *at,
+                                            const struct standing_mail *about, const char *language)
+{
+    return list_renewal(at, about, 0, language);
 }
 
 /* A request cannot bring back one endorsement while another is active. */

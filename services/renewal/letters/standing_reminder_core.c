@@ -22,9 +22,16 @@ int32_t standing_reminders_past(const struct standing_work *work)
 
 static void send_scheduled(struct standing_work *work, wf_date due)
 {
-    if (work->today - work->after->reminded_by_hand_on >= STANDING_REMIND_DAYS &&
-        work->today - work->after->asked_on >= STANDING_QUIET_DAYS)
-        work->is_scheduled = standing_cycle_mail(work, STANDING_MAIL_REMINDER, due) != NULL;
+    if (work->today - work->after->reminded_by_hand_on < STANDING_REMIND_DAYS ||
+        work->today - work->after->asked_on < STANDING_QUIET_DAYS)
+        return;
+    work->is_scheduled = standing_cycle_mail(work, STANDING_MAIL_REMINDER, due) != NULL;
+    /* Whoever has sent the page may still have to pay or join.  No deadline hangs on this letter, so it is not made up
+     * for if its day was missed. */
+    if (!work->is_scheduled && standing_noticed_since(work) != 0 &&
+        standing_is_paused(work->policy, work->after) &&
+        work->now - standing_reminder_at(work, work->after->cycle.reminders - 1) < WF_DAY)
+        work->is_scheduled = standing_waiting_mail(work) != NULL;
 }
 
 struct wf_verdict standing_remind_on_schedule(struct standing_work *work)

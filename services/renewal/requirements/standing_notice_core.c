@@ -1,5 +1,5 @@
-/* Handles notices, by which a person says "I have paid" or "I am a member" before the office has recorded it. A notice
- * meets no requirement. It can pause the deadline, though, until the coordinator answers. A "yes" is the payment or the
+/* Handles notices. Sending the renewal page gives one for the fee and one for the membership, if the office has not
+ * recorded them. A notice meets no requirement. It can pause the deadline, though, until the coordinator answers. A "yes" is the payment or the
  * membership itself, so only the "no" has a rule here. Each cycle has one notice for each of the two topics.
  * See docs/renewing.md, "Waiting for the office". */
 #include "standing_rules.h"
@@ -57,6 +57,13 @@ bool standing_takes_notice(const struct standing_work *work, int topic)
     wf_date due = standing_owed_due(work);
     return is_needed(work, due, topic) && standing_cycle_of(work->after, due)->due == due &&
            standing_cycle_of(work->after, due)->notices[topic].state != STANDING_NOTICE_GIVEN;
+}
+
+bool standing_needs_notice(const struct standing_work *work)
+{
+    return (standing_takes_notice(work, STANDING_NOTICE_FEE) ||
+            standing_takes_notice(work, STANDING_NOTICE_MEMBERSHIP)) &&
+           !standing_cycle_of(work->after, standing_owed_due(work))->had_notice_time;
 }
 
 struct wf_verdict standing_keep_notice(struct standing_work *work)

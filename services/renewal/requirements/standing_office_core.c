@@ -1,5 +1,5 @@
 /* Pauses the deadline of a renewal that waits only for the association's office: for its check of a supervision
- * provider, its decision on a signature, or its answer to a notice that the person has paid or is a member. What a
+ * provider, its decision on a signature, or its answer to a notice about the fee or the membership. What a
  * renewal "lacks" is all that is unmet, and what the person "owes" leaves out those three. A pause is not stored, but
  * computed from that difference. Each applied step calls standing_end_pause() and standing_begin_pause(), which give
  * time if the deadline passed during the wait, and schedule a letter. See docs/renewing.md, "Waiting for the
@@ -87,7 +87,7 @@ static bool was_for_notice(const struct standing_work *work)
              !standing_has_unchecked(before)));
 }
 
-/* Gives time to renew after a pause for a notice. Anyone can say that they have paid, so this time forgives no
+/* Gives time to renew after a pause for a notice. Anyone can send the page without paying, so this time forgives no
  * late fee. */
 static void give_time_after_notice(struct standing_work *work)
 {

@@ -93,19 +93,24 @@ static bool may_be_written_to(const struct person_state *state)
 /* Has the replaced address emailed, in one of two ways:
  *   PERSON_PASS_FORMER    Renewal decides on the letter, because a standing knows of unreleased imports and
  *                         bounces that an older record lacks.  This is the usual way if there is a standing.
- *   PERSON_NOTIFY_FORMER  Intake has the letter sent, if the former address may be written to. */
-static void notify_replaced_address(struct person_work *work, const struct person_state *before)
+ *   PERSON_NOTIFY_FORMER  Intake has the letter sent, if the former address may be written to.
+ * Returns the association whose standing was asked, or "". */
+static const char *notify_replaced_address(struct person_work *work,
+                                           const struct person_state *before)
 {
     const struct person_standing *standing = standing_to_ask(work);
     const char *actor = work->event->meta.actor;
     /* A standing is bypassed only if staff of another association acted and the former address may be written to.
      * The letter then comes from their association, so that replies reach them. */
     if (standing && (!wf_is_staff(actor) || wf_is_staff_of(actor, standing->association) ||
-                     !may_be_written_to(before)))
+                     !may_be_written_to(before))) {
         memcpy(person_push(work, PERSON_PASS_FORMER, 0)->association, standing->association,
                sizeof standing->association);
-    else if (may_be_written_to(before))
+        return standing->association;
+    }
+    if (may_be_written_to(before))
         choose_sender(work, work->after, person_push(work, PERSON_NOTIFY_FORMER, 0)->association);
+    return "";
 }
 
 /* For a join: returns an association that endorsed the `ended` record, also knows the `surviving` one, and may write
@@ -150,9 +155,13 @@ void person_follow_address(struct person_work *work, const struct person_state *
     if (person_is_same_text(&before->email, &after->email))
         return;
     after->has_bounced = false;
-    if (after->state != PERSON_KNOWN || before->email.length == 0 || after->email.length == 0)
+    if (after->state != PERSON_KNOWN || after->email.length == 0)
         return;
-    if (work->event->kind == PERSON_EVENT_ADDRESS) /* not when a wrong address is rolled back */
-        notify_replaced_address(work, before);
-    person_push(work, PERSON_END_LISTING_LINKS, 0);
+    if (work->event->kind == PERSON_EVENT_ADDRESS) { /* not when a wrong address is rolled back */
+        const char *asked = before->email.length > 0 ? notify_replaced_address(work, before) : "";
+        if (ANY(one, standings, after, strcmp(one->association, asked) != 0))
+            memcpy(person_push(work, PERSON_PASS_ADDRESS, 0)->association, asked, strlen(asked));
+    }
+    if (before->email.length > 0)
+        person_push(work, PERSON_END_LISTING_LINKS, 0);
 }

@@ -48,6 +48,20 @@ static void pass_to_standing(struct wf_plan *plan, const char *person, const cha
     wf_plan_send(plan, WF_MESSAGE_ADDRESS_REPLACED, standing, &message.base);
 }
 
+/* Tells each standing once, except that of `asked`.  Without the former address, it writes only to the new one. */
+static void pass_to_others(struct wf_plan *plan, const char *person, const char *asked,
+                           const struct person_state *state)
+{
+    static const Endorse__V1__AddressReplaced message = ENDORSE__V1__ADDRESS_REPLACED__INIT;
+    FOR_EACH (one, standings, state) {
+        g_autofree char *standing = g_strconcat(one->association, "~", person, NULL);
+        if (strcmp(one->association, asked) != 0 &&
+            one ==
+                FIRST(other, standings, state, strcmp(other->association, one->association) == 0))
+            wf_plan_send(plan, WF_MESSAGE_ADDRESS_REPLACED, standing, &message.base);
+    }
+}
+
 static void end_listing_links(const struct intake *intake, const char *person,
                               const struct person_state *state, struct wf_plan *plan)
 {
@@ -69,6 +83,8 @@ void person_address_plan(const struct intake *intake, const struct person_state 
         end_listing_links(intake, person, before, plan);
     else if (effect->kind == PERSON_PASS_FORMER)
         pass_to_standing(plan, person, effect->association, before);
+    else if (effect->kind == PERSON_PASS_ADDRESS)
+        pass_to_others(plan, person, effect->association, before);
     else
         send_letter(plan, person,
                     effect->association[0] ? effect->association : intake->exam_office,

@@ -6,7 +6,7 @@
 #include "intake.h"
 #include "person_core.h"
 
-/* Sends what the effects PERSON_NOTIFY_FORMER, PERSON_PASS_FORMER, and PERSON_END_LISTING_LINKS ask for. */
+/* Sends what the effects PERSON_NOTIFY_FORMER, PERSON_PASS_FORMER, PERSON_PASS_ADDRESS, and PERSON_END_LISTING_LINKS ask for. */
 void person_address_plan(const struct intake *intake, const struct person_state *before,
                          const struct person_event *event, const struct person_effect *effect,
                          struct wf_plan *plan);
