@@ -103,7 +103,8 @@ class Office:
         """In UTC; the usual hour is around noon at the association."""
         offset = datetime.timedelta(milliseconds=self.system.doors.ctl("clock", "show")["offset_ms"])
         span = datetime.datetime(*day, hour, minute, tzinfo=datetime.UTC) - datetime.datetime.now(datetime.UTC) - offset
-        self.advance(f"{span.days}d")
+        if span.days:
+            self.advance(f"{span.days}d")
         self.advance(f"{span.seconds // 60 + 1}m")
 
     def get(self, path):
