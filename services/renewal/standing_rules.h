@@ -334,6 +334,10 @@ void standing_note_fee(struct standing_work *work, enum standing_reason refusal)
 /* Called after each step. Drops the receipts that are no longer needed. */
 void standing_schedule_receipts(struct standing_work *work);
 void standing_send_receipts(struct standing_work *work);
+/* The due date of the renewal whose missing items the payment's receipt lists: the open one, or else a missed one whose
+ * form is in, and for which it came in time.  0: there is none. */
+wf_date standing_receipt_due(const struct standing_work *work,
+                             const struct standing_payment *payment);
 
 /* ---- fees/standing_money_out_core.c ---- */
 standing_rule_f standing_withdraw_fee, standing_bounce, standing_refund_fee, standing_decide_credit;

@@ -123,7 +123,7 @@ def each_open_renewal_gets_its_link(system):
     office.system.add_portal("both", f"{ASSOCIATION},VAIMH")
     office.portal, year = HttpPortal(office.system, "both"), office.system.doors.today().year
     for person, association, due in ("due", ASSOCIATION, year), ("due", "VAIMH", year), ("later", "VAIMH", year + 1):
-        office.tell(f"person/{person}", "person.name.changed", displayName=f"Pat {person.title()}")
+        office.tell(f"person/{person}", "person.name.changed", displayName=f"Pat {person.title()} {association}")
         office.tell(f"person/{person}", "standing.imported", association=association, category="FA", ageLine="IMH",
                     endorsedOn="2020-06-15", renewedUntilOn=f"{due}-12-31", importId="second")
         office.tell(f"person/{person}", "standing.import.released", association=association, importId="second")

@@ -98,7 +98,7 @@ def main():
         for name in people:
             page = send_form(office, name)
             assert page.named("a", "Join or renew your membership").attributes["href"] == JOIN
-            sees(page, "Next: pay $25.", "Next: join", "does not lapse before the coordinator has checked")
+            sees(page, "Next: pay $25.", "Also join", "does not lapse before the coordinator has checked")
             assert not re.search("nothing more|I have paid|I am a member|Send my renewal", page.text), page
         for name in CROWD:
             give_notice(office, name, "paid")

@@ -298,6 +298,7 @@ static void put_next_step(const struct renewal *renewal, json_t *model, bool is_
         step = "next_owed";
     else if (renew_lacks(renewal, "audit"))
         step = "next_audit";
+    wf_put_flag(model, "next_pays", lacks_fee);
     wf_put_flag(model, step, is_open(renewal));
 }
 

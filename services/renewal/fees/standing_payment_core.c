@@ -235,6 +235,21 @@ void standing_schedule_receipts(struct standing_work *work)
         standing_schedule_missing_letter(work);
 }
 
+wf_date standing_receipt_due(const struct standing_work *work,
+                             const struct standing_payment *payment)
+{
+    if (standing_owed_due(work) != 0)
+        return standing_owed_due(work);
+    const struct standing_designation *missed =
+        FIRST(one, designations, work->after,
+              one->overdue && one->term.renewal_on != 0 &&
+                  payment->paid_on <= standing_last_day(work, one->term.due));
+    return missed != NULL && work->after->phase != STANDING_SANCTIONED &&
+                   work->after->phase != STANDING_RETURNING
+               ? missed->term.due
+               : 0;
+}
+
 void standing_send_receipts(struct standing_work *work)
 {
     use_confirmation_as_receipt(work);

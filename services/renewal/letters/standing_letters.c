@@ -344,7 +344,7 @@ static void put_purpose(struct letter *letter)
 static void fill_receipt(struct letter *letter)
 {
     const struct standing_case *at = letter->at;
-    wf_date due = standing_owed_due(VIEW_OF(at));
+    wf_date due = standing_receipt_due(VIEW_OF(at), payment_of(letter));
     fill_payment(letter);
     put_purpose(letter);
     const struct standing_cycle *noticed =
@@ -360,6 +360,8 @@ static void fill_receipt(struct letter *letter)
         return;
     put_date(letter, "unfinished-on", at->today);
     put_date(letter, "finish-by", deadline_of(&needs, at->today));
+    if (due != standing_owed_due(VIEW_OF(at)))
+        put_date(letter, "closed-on", needs.until);
     (void)put_items(letter, &needs);
 }
 

@@ -95,9 +95,17 @@ struct standing_mail *standing_waiting_mail(struct standing_work *work)
     return mail;
 }
 
+/* One act brings one letter, so a receipt that says what the renewal lacks takes the place of any other. */
+static bool has_receipt_about(const struct standing_work *work, wf_date due)
+{
+    return ANY(one, payments, work->after,
+               one->is_notice_unsent && one->returned_on == 0 &&
+                   standing_receipt_due(work, one) == due);
+}
+
 /* Tells the person once that nothing is missing but the office's answer, unless a receipt says so. If they were told
  * that the renewal was complete, the letter corrects that. */
-static void notify_waiting(struct standing_work *work, bool has_receipt)
+static void notify_waiting(struct standing_work *work)
 {
     struct standing *after = work->after;
     if (after->cycle.due == 0 || after->is_wait_notified ||
@@ -106,7 +114,7 @@ static void notify_waiting(struct standing_work *work, bool has_receipt)
     unsigned unnotified = THOSE(one, after,
                                 standing_is_due(one, after->cycle.due) &&
                                     standing_is_reopened(one) && !one->reopened.is_notified);
-    if (has_receipt && unnotified == 0)
+    if (unnotified == 0 && has_receipt_about(work, after->cycle.due))
         return;
     struct standing_mail *mail = standing_waiting_mail(work);
     FOR_EACH_OF (one, after, unnotified) {
@@ -142,13 +150,11 @@ struct wf_verdict standing_ask(struct standing_work *work)
                                    one->is_notice_unsent &&
                                        (one->returned_on != 0 ? work->today : one->paid_on) >
                                            standing_last_day(work, due));
-    /* One act brings one letter, and a receipt says what an open renewal lacks. */
-    bool has_receipt = ANY(one, payments, after, one->is_notice_unsent && one->returned_on == 0);
-    is_replaced |= has_receipt && due == standing_owed_due(work);
+    is_replaced |= has_receipt_about(work, due);
     if (due != 0 && after->phase != STANDING_SANCTIONED && !standing_notify_reopened(work, due) &&
         !is_replaced)
         (void)standing_cycle_mail(work, STANDING_MAIL_RECEIVED, due);
-    notify_waiting(work, has_receipt);
+    notify_waiting(work);
     standing_send_receipts(work);
     return wf_applied();
 }
