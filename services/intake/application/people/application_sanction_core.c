@@ -30,19 +30,20 @@ enum application_reason_id application_why_barred(const struct application_state
 }
 
 /* Sends the letters that follow the registration.  If a sanction delayed them (`is_late`), the Code
- * of Ethics may be signed already, and is then not sent. */
-static void send_welcome(struct application_work *work, bool is_late)
+ * of Ethics may be signed already, and is then not sent.  True: they are sent. */
+static bool send_welcome(struct application_work *work, bool is_late)
 {
     struct application_state *after = work->after;
     const struct wf_edition *edition = application_edition(work, after->registration.on);
     if (!after->owes_welcome || after->sanction.state == SANCTION_BEING_ASKED)
-        return;
+        return false;
     after->owes_welcome = false;
     if (after->state != APPLICATION_REGISTERED)
-        return;
+        return false;
     application_mail(work, APPLICATION_MAIL_REGISTERED, application_last_day(work->policy, after));
     if (edition && edition->code_of_ethics && !(is_late && after->ethics[0]))
         application_mail(work, APPLICATION_MAIL_ETHICS, WF_NO_DATE);
+    return true;
 }
 
 /* The first letter asks for the fees, so it waits until the record has shown no sanction. */
@@ -50,7 +51,7 @@ void application_welcome(struct application_work *work)
 {
     if (requirements_bar(work->after) == SANCTION_NONE &&
         work->after->notified_bar == SANCTION_NONE)
-        send_welcome(work, /*is_late=*/false);
+        (void)send_welcome(work, /*is_late=*/false);
 }
 
 /* ---- resuming: lifting a sanction can be a mistake, so the grant is held for Undo ---- */
@@ -129,8 +130,8 @@ static void resume_after_bar(struct application_work *work)
     if (!application_is_draft(work->after->state) || work->after->form.event[0])
         work->after->free_from = work->now + APPLICATION_UNDO_WINDOW;
     application_resume(work);
-    application_mail(work, APPLICATION_MAIL_RESUMED, WF_NO_DATE);
-    send_welcome(work, /*is_late=*/true);
+    if (!send_welcome(work, /*is_late=*/true))
+        application_mail(work, APPLICATION_MAIL_RESUMED, WF_NO_DATE);
 }
 
 static int32_t sanction_in(int32_t bar)
