@@ -19,15 +19,16 @@ CORRECTED = [
      "That release told the person that they had lapsed on the day of the import, which had no date."),
     ("facts/portals/prairie/applications/Prairie-0705/entries/entries/27", MISSING, FULL_PAGE),
     ("facts/portals/prairie/applications/Prairie-0705/entries/next", "education-26-" + 51 * "x", FULL_PAGE),
+    ("afterwards/0 the same day/receipt-pending/letters/1", MISSING, "That release followed a receipt with a letter that listed the same missing items."),
+    ("afterwards/3 */files/largest/letters/(added)", "application-rater", "That release told an applicant of a silent rater only when the link had ended."),
     *((f"afterwards/{step} */letters/(added)", "renewal-reminder", "That release sent no reminder before a late deadline.") for step in (3, 4, 7)),
 ]
 
 
 def waiting_letters():
-    """One address for each letter that waited, as that release then sent them."""
+    """One address for each letter that waited, as that release then sent them.  The receipt is now one letter."""
     said = EXPECTED["afterwards"]["0 the same day"]
-    return ([NAMES["files"]["letter-pending"]["email"]] * len(said["files"]["letter-pending"]["letters"]) +
-            [CAST["receipt-pending"]["email"]] * len(said["receipt-pending"]["letters"]))
+    return [NAMES["files"]["letter-pending"]["email"]] * len(said["files"]["letter-pending"]["letters"]) + [CAST["receipt-pending"]["email"]]
 
 
 if __name__ == "__main__":

@@ -109,14 +109,15 @@ def check_reminders(office):
     office.advance("31m")
     assert not office.letters(AVERY, REMINDER)
     sees(office.person(BOUNCES).follow("Correct name").submit("Correct", email="back@home.example", reason=WHY), "saved")
-    held = office.get("/renewals").follow("Remind 8 people").submit("Send 7 reminders")
+    wait_until("the new link", lambda: [letter for letter in office.relay.letters() if letter.to == "back@home.example"])
+    held = office.get("/renewals").follow("Remind 8 people").submit("Send 6 reminders")
     office.advance("31m")
     assert office.link(AVERY, REMINDER) and len(office.letters(AVERY, REMINDER)) == 1
     sees(held.submit("Undo"), "have already left")
     sees(office.get("/renewals/remind?list=owing"), "requested within the last seven days")
     assert "Remind them" not in office.get("/today").text
     office.get("/today").follow("Correct").submit("Correct", email=email_of(NO_EMAIL), reason=WHY)
-    sees(office.get("/renewals/remind?list=owing"), "Send 1 reminder")
+    wait_until("the first link", lambda: office.letters(NO_EMAIL, REMINDER))
 
 
 def check_renewal_by_hand(office):
