@@ -17,7 +17,7 @@ SPANISH = {"Add hours": "Agregar horas", "Topic": "Tema", "Training on diversity
            "Title": "Título", "First day": "Primer día", "Save these hours": "Guardar estas horas", "15 of 15": "15 de 15",
            "I have read": "Leí el Código", "No licensing board": "Ninguna junta", "I completed": "Completé",
            "Send my renewal": "Enviar mi renovación", "Check the box": "Marque la casilla",
-           "nothing more to fill in": "nada más que completar", "This link does not work": "Este enlace no funciona"}
+           "We have your renewal": "Tenemos su renovación", "This link does not work": "Este enlace no funciona"}
 
 WHY = "As agreed on the phone."
 
@@ -141,7 +141,7 @@ def renew(office, visitor, name):
     visitor.sees(said("Check the box"))
     visitor.choose(said("No licensing board"))
     visitor.press(said("Send my renewal"))
-    visitor.sees(said("nothing more to fill in"))
+    visitor.sees(said("We have your renewal"))
     visitor.kinds_seen.clear()
     visitor.open(office.link(name, "Renew your")[:-2])
     visitor.sees(said("This link does not work"))

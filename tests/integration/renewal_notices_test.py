@@ -110,6 +110,8 @@ def main():
         before = {name: len(office.letters(name, "")) for name in people}
 
         sees(come_back(office, year + 1, 1, 12), f"{len(CROWD) + 1} people have not renewed")
+        sees(own_page(office, AVERY), "Next: pay $50", f"dated by December 31, {year} is on time")
+        sees(own_page(office, IDLE), f"Only hours that you completed by December 31, {year} count")
         only_confirms(office, come_back(office, year + 1, 1, 31), avery)
         one_wrong_line_loses_nothing(office, f"{year}-12-20")
 
@@ -145,7 +147,9 @@ def main():
         letter = " ".join(wait_until("the no", lambda: office.letters(CASEY, "")[before[CASEY]:])[0].text.split())
         assert "$50 fee for a late renewal (we looked, and could not confirm it)" in letter and f"April 3, {year + 1}" in letter, letter
         sees(office.get("/today"), f"{BLAKE} has {TASK}")
-        sees(stranger(office).send(office.letters(CASEY, "")[-1].find("renew"), {"notice": "paid"}), f"you can still renew through April 3, {year + 1}")
+        page = sees(stranger(office).get(office.letters(CASEY, "")[-1].find("renew")), "your deadline does not wait")
+        for each in page, sees(page.submit("Send my renewal"), f"you can still renew through April 3, {year + 1}"):
+            assert "need not do anything" not in each.text, each
         assert f"paid-{casey}" in offered_no(sees(office.get("/today"), f"2 people have {TASK}").follow("Answer"))
         office.go_to(year + 1, 4, 4)
         wait_until("Casey's lapse", lambda: office.letters(CASEY, "lapsed"))

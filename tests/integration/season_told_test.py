@@ -198,7 +198,7 @@ def check_own_renewal(office):
     page = sees(page.member.get(link).follow("Change: " + MENTOR).submit("Save", frequency="monthly"), "15 of 15", "12 of 12", "How often: monthly")
     sees(page.submit("Send my renewal", truth="yes"), "sign the Code of Ethics", "statement on sanctions", status=422)
     for _ in range(2):
-        sees(page.submit("Send my renewal", **all_boxes(page)), "nothing more to fill in")
+        sees(page.submit("Send my renewal", **all_boxes(page)), "We have your renewal")
     sees(office.get("/today"), "2 people have sent everything but membership or payment")
 
 

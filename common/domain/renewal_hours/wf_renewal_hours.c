@@ -35,13 +35,14 @@ void wf_renewal_hours_list(const struct wf_renewal_hours *hours, int32_t rsc_mon
                                              wf_in(language, TEXT_MONTHS))});
 }
 
-void wf_renewal_hours_from(wf_date first, const struct wf_association *association,
-                           const char *language, struct wf_buffer *lines)
+void wf_renewal_hours_period(wf_date first, wf_date last, const struct wf_association *association,
+                             const char *language, struct wf_buffer *lines)
 {
     const char *locale =
         language ? wf_language_locale(language, association, NULL) : association->locale;
     if (lines->length == 0)
         return;
     wf_buffer_text(lines, "\n\n");
-    wf_format_text(lines, wf_in(language, TEXT_HOURS_FROM), {"date", wf_day(locale, first)});
+    wf_format_text(lines, wf_in(language, TEXT_HOURS_PERIOD), {"from", wf_day(locale, first)},
+                   {"until", wf_day(locale, last)});
 }

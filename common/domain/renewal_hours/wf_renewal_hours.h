@@ -9,8 +9,8 @@
  * which the supervision must be spread.  `language` is NULL for English. */
 void wf_renewal_hours_list(const struct wf_renewal_hours *hours, int32_t rsc_months,
                            const char *language, struct wf_buffer *lines);
-/* Ends a list that has hours with the first day that counts.  An empty list stays empty. */
-void wf_renewal_hours_from(wf_date first, const struct wf_association *association,
-                           const char *language, struct wf_buffer *lines);
+/* Ends a list that has hours with the days that count.  An empty list stays empty. */
+void wf_renewal_hours_period(wf_date first, wf_date last, const struct wf_association *association,
+                             const char *language, struct wf_buffer *lines);
 
 #endif

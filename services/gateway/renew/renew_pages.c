@@ -40,9 +40,17 @@ static bool must_send(const struct renewal *renewal)
            (renew_lacks(renewal, "code-of-ethics") && wf_number_in(standing, "doubtedSince") == 0);
 }
 
+/* After the office's "no", the deadline waits for no new notice, but the office hears of one at once. */
+static bool takes_notice(const struct renewal *renewal)
+{
+    return wf_flag_in(renewal->standing, "takesFeeNotice") ||
+           wf_flag_in(renewal->standing, "takesMemberNotice");
+}
+
 bool renew_can_send(const struct renewal *renewal)
 {
-    return is_open(renewal) && (must_send(renewal) || renew_lacks(renewal, "code-of-ethics"));
+    return is_open(renewal) &&
+           (must_send(renewal) || takes_notice(renewal) || renew_lacks(renewal, "code-of-ethics"));
 }
 
 bool renew_can_correct(const struct renewal *renewal)
@@ -157,21 +165,28 @@ static void put_paying(const struct renewal *renewal, json_t *model)
 }
 
 /* Adds to the model of a need how its notice stands.  True if that waits for an answer. */
-static bool put_notice(json_t *model, const char *name, const json_t *notice)
+static bool put_notice(const struct renewal *renewal, json_t *model, const char *name,
+                       const json_t *notice)
 {
     json_t *need = json_object_get(model, name);
-    bool waits = wf_flag_in(notice, "waits");
+    bool waits = wf_flag_in(notice, "waits"), holds = wf_flag_in(notice, "holds");
+    int64_t due = wf_number_in(renewal->standing, "due");
     if (need)
-        wf_put_flag(need, "is_refused", notice && !waits);
+        (void)json_object_update_new(
+            need, json_pack("{s:b s:b s:b}", "is_refused", notice && !waits, "holds", holds,
+                            "was_on_time",
+                            holds && wf_number_in(notice, "on") <= due && due < renewal->today));
     return waits;
 }
 
 static void put_notices(const struct renewal *renewal, json_t *model)
 {
-    bool fee_waits = put_notice(model, "fee", json_object_get(renewal->standing, "feeNotice")),
+    const json_t *standing = renewal->standing;
+    bool fee_waits = put_notice(renewal, model, "fee", json_object_get(standing, "feeNotice")),
          member_waits =
-             put_notice(model, "membership", json_object_get(renewal->standing, "memberNotice"));
+             put_notice(renewal, model, "membership", json_object_get(standing, "memberNotice"));
     wf_put_flag(model, "notice_waits", fee_waits || member_waits);
+    wf_put_flag(model, "takes_notice", takes_notice(renewal));
     wf_put_text(model, "join_link",
                 gateway_branding(renewal->page->gateway, renewal->association)->paying.join_link);
 }
@@ -194,18 +209,18 @@ static bool put_hours_needed(const struct renewal *renewal, json_t *model)
         int64_t scale = is_hours ? 1 : 100;
         int64_t have = MIN(wf_number_in(need, "have"), wf_number_in(need, "needed"));
         bool is_provider = strcmp(wf_text_in(need, "unit"), "yes") == 0;
-        is_short |= renew_lacks(renewal, rules[i].name) &&
-                    !(g_str_has_prefix(rules[i].name, "rsc") &&
-                      wf_flag_in(renewal->standing, "supervisionWaits"));
-        lacks_training |=
-            renew_lacks(renewal, rules[i].name) && !g_str_has_prefix(rules[i].name, "rsc");
+        bool is_rsc = g_str_has_prefix(rules[i].name, "rsc"),
+             lacks = renew_lacks(renewal, rules[i].name),
+             waits = lacks && is_rsc && wf_flag_in(renewal->standing, "supervisionWaits");
+        is_short |= lacks && !waits;
+        lacks_training |= lacks && !is_rsc;
         if (need)
-            wf_append(rows, json_pack("{s:s s:s s:s s:b}", "label",
+            wf_append(rows, json_pack("{s:s s:s s:s s:b s:b}", "label",
                                       wf_in(renewal->page->web.locale,
                                             is_provider ? TEXT_RENEW_PROVIDER : rules[i].value),
                                       "have", wf_hundredths(scale * have, "", ""), "needed",
                                       wf_hundredths(scale * wf_number_in(need, "needed"), "", ""),
-                                      "is_met", !renew_lacks(renewal, rules[i].name)));
+                                      "is_met", !lacks, "waits", waits));
     }
     wf_put(model, "hours_needed", rows);
     wf_put_flag(model, "lacks_training", lacks_training);
@@ -264,6 +279,9 @@ static void put_dates(const struct renewal *renewal, json_t *model)
     put_day(renewal, model, "missed_until", wf_number_in(renewal->standing, "missedUntil"));
     put_day(renewal, model, "opens", opens > renewal->today ? opens : 0);
     put_day(renewal, model, "hours_from", wf_number_in(renewal->standing, "hoursFrom"));
+    int64_t hours_until = wf_number_in(renewal->standing, "hoursUntil");
+    put_day(renewal, model, "hours_until", hours_until);
+    wf_put_flag(model, "are_hours_over", hours_until != 0 && hours_until < renewal->today);
     put_day(renewal, model, "member_through", wf_number_in(renewal->standing, "memberThrough"));
 }
 

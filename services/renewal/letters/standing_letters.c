@@ -57,14 +57,17 @@ static void put_money(struct letter *letter, const char *name, const struct wf_e
         put_text(letter, name, wf_money(letter->at->association->locale, edition->currency, minor));
 }
 
-/* The first day whose hours count for the designations, which differs only if they have different histories. */
-static wf_date hours_from(const struct standing_case *at, unsigned designations)
+/* Ends a list with the days whose hours count for all of the designations. */
+static void end_with_period(const struct standing_case *at, unsigned designations,
+                            const char *language, struct wf_buffer *lines)
 {
-    wf_date first = 0;
-    FOR_EACH_OF (one, at->standing, designations)
-        first =
-            standing_later(first, standing_hours_for(at->policy, at->standing, one, false).first);
-    return first;
+    wf_date first = 0, last = 0;
+    FOR_EACH_OF (one, at->standing, designations) {
+        struct standing_hours hours = standing_hours_for(at->policy, at->standing, one, false);
+        first = standing_later(first, hours.first);
+        last = (wf_date)wf_earlier(last, hours.last);
+    }
+    wf_renewal_hours_period(first, last, at->association, language, lines);
 }
 
 /* Adds what the renewal lacks or, if `renewal` is NULL, what the return lacks, with one item on each line.  It appends
@@ -79,8 +82,7 @@ static bool put_lines(struct letter *letter, const char *name, const struct stan
     standing_items_format(&items, sentence != NULL ? sentence : &unused, lines);
     wf_buffer_fini(&unused);
     if (renewal != NULL && items.has_hours)
-        wf_renewal_hours_from(hours_from(at, renewal->designations), at->association, language,
-                              lines);
+        end_with_period(at, renewal->designations, language, lines);
     return items.has_fee;
 }
 
@@ -254,9 +256,9 @@ static void put_next_hours(struct letter *letter)
     struct wf_buffer *english = argument(letter, "hours-needed"),
                      *spanish = argument(letter, "hours-needed-es");
     wf_renewal_hours_list(&max, months, NULL, english);
-    wf_renewal_hours_from(first, at->association, NULL, english);
+    wf_renewal_hours_period(first, letter->mail->due, at->association, NULL, english);
     wf_renewal_hours_list(&max, months, "es", spanish);
-    wf_renewal_hours_from(first, at->association, "es", spanish);
+    wf_renewal_hours_period(first, letter->mail->due, at->association, "es", spanish);
 }
 
 static const struct standing_payment *payment_of(const struct letter *letter)
@@ -358,10 +360,13 @@ static void fill_receipt(struct letter *letter)
         put_date(letter, "waiting-on", at->today);
     if (needs.missing == 0 && standing_noticed_since(VIEW_OF(at)) == 0)
         return;
-    put_date(letter, "unfinished-on", at->today);
-    put_date(letter, "finish-by", deadline_of(&needs, at->today));
-    if (due != standing_owed_due(VIEW_OF(at)))
+    if (due == standing_owed_due(VIEW_OF(at)))
+        put_date(letter, "unfinished-on", at->today);
+    else
         put_date(letter, "closed-on", needs.until);
+    put_date(letter, "finish-by", deadline_of(&needs, at->today));
+    if (needs.missing != 0 && at->today <= needs.listed_until)
+        put_date(letter, "listed-until", needs.listed_until);
     (void)put_items(letter, &needs);
 }
 

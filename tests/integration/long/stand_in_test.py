@@ -31,7 +31,7 @@ def a_sole_coordinator_renews_like_anyone(office):
     days = {"from": f"{office.year}-02-01", "until": f"{office.year}-09-01"}
     page.follow("Add hours").submit("Save", topic="diversity", amount="15", **days)
     boxes = {box.attributes["name"]: box.attributes["value"] for box in page.all("input") if box.attributes["name"] != "supervises" and "value" in box.attributes}
-    sees(page.submit("Send my renewal", **boxes), "nothing more to fill in")
+    sees(page.submit("Send my renewal", **boxes), "We have your renewal")
     office.system.wait_quiet()
     sees(office.get("/today"), "Your own renewal waits for a stand-in")
     val = office.workspace.add("stand-in", ASSOCIATION, name="Val Prototype")

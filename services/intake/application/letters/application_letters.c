@@ -412,10 +412,10 @@ static bool put_renewal_hours(struct draft *draft, wf_date due)
     if (draft->text.length == 0)
         return false;
     wf_date first = wf_policy_hours_begin(edition, due);
-    wf_renewal_hours_from(first, draft->association, NULL, &draft->text);
+    wf_renewal_hours_period(first, due, draft->association, NULL, &draft->text);
     put_text(draft, "hours-needed");
     wf_renewal_hours_list(&hours, months, SPANISH, &draft->text);
-    wf_renewal_hours_from(first, draft->association, SPANISH, &draft->text);
+    wf_renewal_hours_period(first, due, draft->association, SPANISH, &draft->text);
     put_text(draft, "hours-needed-es");
     put_day(draft, "hours-by", due);
     return true;
