@@ -165,6 +165,40 @@ def she_hears_of_raters_by_the_names_she_typed(house, robin):
     assert not stored, stored
 
 
+def a_rater_who_is_asked_again_has_her_latest_choice(house, robin):
+    """Each rater stands for one way to be asked again, with the first choice and the second."""
+    fay = Applicant(house, "fay@home.example").sign_in()
+    fay.start("Fay Example", "FS-IMH")
+    raters = {"Sal": ("yes", "yes"), "Tom": ("yes", "no"), "Uma": ("no", "yes"), "Val": ("yes", "yes")}
+
+    def ask(name, waived, email=None, **fields):
+        sees(fay.name_rater(f"{name} Madeup", email or f"{name.lower()}@again.example", waived=waived, **fields), f"{name} Madeup")
+        house.system.wait_quiet()
+
+    def holds():
+        house.system.wait_quiet()
+        rows = re.findall(r"(\w+) Madeup Colleague(.*?)(?=\w+ Madeup Colleague|$)", fay.get(fay.url + "/raters").text)
+        for name, (_, waived) in raters.items():
+            shown = [row for who, row in rows if who == name]
+            assert len(shown) == 1 and ("You waived" in shown[0]) == (waived == "yes"), (name, rows)
+            form = sees(fay.get(house.link_of(f"{name.lower()}@again.example")), "Fay Example")
+            assert ("The applicant waived" in form.text) == (waived == "yes"), (name, form.text)
+
+    for name, (first, _) in raters.items():
+        ask(name, first, email="gone.val@again.example" if name == "Val" else None)
+    fay.get(house.link_of("uma@again.example")).submit("Decline", reason="Too busy")
+    for _ in range(3):
+        house.pass_time("21d")
+    sees(fay.sign_in().get(fay.url + "/raters"), "No answer came in time")
+    for name, item in ("Sal", ""), ("Tom", ""), ("Uma", "3"), ("Val", "4"):
+        ask(name, raters[name][1], item=item)
+    holds()
+    fay.post(fay.url + "/withdraw")
+    robin.sign_in()
+    robin.get(fay.staff_url + "/do/reopen").submit("Reopen", reason="A slip")
+    holds()
+
+
 def main():
     by_request = ["reinstate_ratings = 0", "reinstate_processing_fee = false"]
     with files_house(editions=RULES | {MASS: RULES[MASS] + by_request}) as house:
@@ -180,6 +214,7 @@ def main():
         she_hears_of_raters_by_the_names_she_typed(house, robin)
         robin.sign_in()
         more_time_reopens_with_every_guard(house, robin)
+        a_rater_who_is_asked_again_has_her_latest_choice(house, robin)
 
 
 main()

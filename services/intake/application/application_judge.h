@@ -129,6 +129,9 @@ struct application_reminded application_whom_to_remind(const struct intake_polic
                                                        const struct application_state *state,
                                                        wf_time now);
 bool application_can_resend(const struct application_rater *rater);
+/* Whether this request brought no rating that counts, and the same person was asked again. */
+bool application_rater_is_superseded(const struct application_state *state,
+                                     const struct application_rater *rater);
 
 /* From when the applicant can remind the rater; WF_NEVER: they cannot. */
 wf_time application_remindable_at(const struct application_rater *rater);

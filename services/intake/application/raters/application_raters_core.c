@@ -120,6 +120,14 @@ int32_t application_find_rater(const struct application_state *state, const char
     return -1;
 }
 
+bool application_rater_is_superseded(const struct application_state *state,
+                                     const struct application_rater *rater)
+{
+    return !application_rating_is_open(rater) && rater->state != RATING_IS_COMPLETED &&
+           ANY(later, raters, state,
+               later->request > rater->request && strcmp(later->id, rater->id) == 0);
+}
+
 /* Anyone ever named as a rater counts, whether or not they answered. */
 bool application_is_rater(const struct application_state *state, const char *person)
 {
@@ -141,6 +149,13 @@ static enum application_reason_id may_ask(const struct application_state *state,
     return APPLICATION_REASON_NONE;
 }
 
+/* A waiver is chosen for a person, so a new request to them starts with the choice on their last one. */
+static bool is_waived_for(const struct application_state *state, const char *person)
+{
+    int32_t index = application_find_rater(state, person);
+    return index >= 0 && state->raters[index].waived;
+}
+
 /* A waiver or vetting can arrive before its rater is named. */
 static struct application_foretold *early_facts_of_rater(struct application_work *work,
                                                          const char *person)
@@ -153,7 +168,8 @@ static struct application_foretold *early_facts_of_rater(struct application_work
     if (after->foretold_count == APPLICATION_RATERS)
         return NULL;
     struct application_foretold *early_facts = &after->foretold[after->foretold_count++];
-    *early_facts = (struct application_foretold){.vetted_until = WF_NO_DATE};
+    *early_facts = (struct application_foretold){.waived = is_waived_for(after, person),
+                                                 .vetted_until = WF_NO_DATE};
     memcpy(early_facts->rater, person, strlen(person));
     return early_facts;
 }
@@ -176,7 +192,8 @@ static void apply_early_rater_facts(struct application_state *after,
 
 /* Links the rater's record first and requests the rating only after it answers.  In this order no address is
  * missed: a later one renews the request, and an earlier one is there when the letter is written. */
-static void add_rater(struct application_work *work, const char person[static WF_ID_MAX + 1])
+static void add_rater(struct application_work *work, const char person[static WF_ID_MAX + 1],
+                      bool waived)
 {
     struct application_state *after = work->after;
     const struct application_rating_change *wish = &work->event->is.rater;
@@ -187,6 +204,7 @@ static void add_rater(struct application_work *work, const char person[static WF
                                         .endorsed = wish->endorsed,
                                         .endorsed_category = wish->endorsed_category,
                                         .vetted_until = WF_NO_DATE,
+                                        .waived = waived,
                                         .state = RATING_IS_REQUESTED,
                                         .named_at = work->now,
                                         .at = work->now};
@@ -214,10 +232,11 @@ struct wf_verdict application_rater_linked(struct application_work *work, const 
 
 struct wf_verdict application_rule_rater_named(struct application_work *work)
 {
-    enum application_reason_id reason = may_ask(work->after, work->event->is.rater.rater);
+    const struct application_rating_change *wish = &work->event->is.rater;
+    enum application_reason_id reason = may_ask(work->after, wish->rater);
     if (reason != APPLICATION_REASON_NONE)
         return application_refuse(reason);
-    add_rater(work, work->event->is.rater.rater);
+    add_rater(work, wish->rater, is_waived_for(work->after, wish->rater));
     return wf_applied();
 }
 
@@ -303,11 +322,12 @@ struct wf_verdict application_rule_rater_replaced(struct application_work *work)
     enum application_reason_id reason = may_ask(work->after, wish->new_rater);
     if (reason != APPLICATION_REASON_NONE)
         return application_refuse(reason);
+    bool waived = is_waived_for(work->after, wish->new_rater);
     if (work->after->raters[index].state != RATING_IS_COMPLETED) {
         cancel(work, index, CANCEL_REPLACED);
         application_link(work, ROLE_RATER, index, /*ended=*/true);
     }
-    add_rater(work, wish->new_rater);
+    add_rater(work, wish->new_rater, waived);
     return wf_applied();
 }
 
@@ -328,7 +348,7 @@ struct wf_verdict application_rule_rating_received(struct application_work *work
     enum application_reason_id reason = may_ask(after, wish->rater);
     if (reason != APPLICATION_REASON_NONE)
         return application_refuse(reason);
-    add_rater(work, wish->rater);
+    add_rater(work, wish->rater, /*waived=*/false);
     struct application_rater *rater = &after->raters[after->rater_count - 1];
     rater->asked = true;
     rater->state = RATING_IS_COMPLETED;
@@ -379,6 +399,10 @@ struct wf_verdict application_rule_waiver(struct application_work *work)
 {
     const struct application_rating_change *wish = &work->event->is.rater;
     int32_t index = application_find_rater(work->after, wish->rater);
+    /* An answer that does not count keeps the terms on which it was given, so the choice is for the next request. */
+    if (index >= 0 && (work->after->raters[index].state == RATING_IS_EXPIRED ||
+                       work->after->raters[index].state == RATING_IS_NOT_COUNTABLE))
+        index = -1;
     struct application_foretold *early_facts =
         index < 0 ? early_facts_of_rater(work, wish->rater) : NULL;
     if (index < 0 && !early_facts)
