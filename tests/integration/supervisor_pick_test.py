@@ -30,9 +30,13 @@ def enter(office, who, supervisor, month=3, **fields):
     return form.submit("Save these", **{"supervisor": supervisor, "amount": "6", "from": f"{office.year}-{month:02}-03"} | fields)
 
 
-def waiting(office, who):
+def with_coordinator(office, who):
     office.system.wait_quiet()
-    return "With the coordinator" in stranger(office).get(office.link(who)).text
+    return stranger(office).get(office.link(who)).text.partition("Reflective supervision: ")[2].count("With the coordinator")
+
+
+def waiting(office, who):
+    return with_coordinator(office, who) > 0
 
 
 def records_of(office, name):
@@ -88,6 +92,20 @@ def only_others_on_the_public_registry_are_offered(office):
     assert "They picked" not in sees(office.person(CAM), f"Check {ELLEN}", f"Check {UNLISTED}").text
 
 
+def an_address_reveals_no_one(office):
+    """Ben comes after the coordinator has linked Mia's supervisor, so he must not reach the linked record either."""
+    for who in MIA, BEN:
+        for month, name in enumerate((UNKNOWN, SANCTIONED, UNLISTED), 6):
+            before = with_coordinator(office, who)
+            sees(enter(office, who, name, month, supervisor_email=email_of(name)), "Your hours are saved")
+            assert with_coordinator(office, who) == before + 1, (who, name)
+        office.person(who).follow(f"Check {UNLISTED}").follow(f"This is {UNLISTED}").submit("Yes")
+        assert with_coordinator(office, who) == before
+        sees(enter(office, who, UNLISTED, 9, supervisor_email=email_of(UNLISTED)), "Your hours are saved")
+        sees(enter(office, who, CAM, 10, supervisor_email=email_of(CAM)), "Your hours are saved")
+        assert with_coordinator(office, who) == before, "an answer holds, and a listed person counts at once"
+
+
 def intake_checks_a_pick_itself(office):
     owners, ben = Owners(office.system), office.id_of(BEN)
 
@@ -129,10 +147,11 @@ def an_applicant_picks_too(office):
     # With enough hours, only a name could raise a question, and the applicant must not learn of that.
     shown = set()
     for name in UNLISTED, SANCTIONED, UNKNOWN:
-        sees(add(name), "is saved")
-        shown.add(hours().text.partition("Total:")[0].replace(name, "NAME"))
-        hours().submit(f"Remove: {name}")
-    assert len(shown) == 1, shown
+        for email in "", email_of(name):
+            sees(add(name, providerEmail=email), "is saved")
+            shown.add(hours().text.partition("Total:")[0].replace(name, "NAME").replace(email_of(name), "ADDRESS"))
+            hours().submit(f"Remove: {name}")
+    assert len(shown) <= 2 and len({text for text in shown if "ADDRESS" not in text}) == 1, shown
 
 
 if __name__ == "__main__":
@@ -142,6 +161,6 @@ if __name__ == "__main__":
         season.advance("1d")
         season.ids = {name: season.id_of(name) for name in ("Ellen B. Mockup", SANCTIONED)}
         wait_until("the registry", lambda: "7 endorsements" in stranger(season).get(f"/registry/{ASSOCIATION}").text)
-        for scene in (a_pick_counts_once_it_is_confirmed, only_others_on_the_public_registry_are_offered, intake_checks_a_pick_itself,
-                      an_applicant_picks_too):
+        for scene in (a_pick_counts_once_it_is_confirmed, only_others_on_the_public_registry_are_offered, an_address_reveals_no_one,
+                      intake_checks_a_pick_itself, an_applicant_picks_too):
             scene(season)

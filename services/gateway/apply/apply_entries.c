@@ -112,7 +112,7 @@ static struct supervisor supervisor_in(const json_t *entry, bool is_rsc)
 
 /* Puts the supervisor's ID into `data`.  False: the page waits, or the form has a problem.
  *   - The stored ID stays if the name and the address are unchanged, or if a hidden name was left empty.
- *   - Otherwise, supervision and internships take the record that matches both the name and the address.
+ *   - Otherwise, supervision and internships take the record to which the name and the address may lead.
  *   - If none matches, the applicant may pick someone of that name from the registry, which sets *pick.
  *   - Without a pick, they get a new ID, which the coordinator can link, and *needs_record is set. */
 static bool name_supervisor(struct visit *visit, const json_t *old, json_t *data, bool is_rsc,
@@ -129,14 +129,19 @@ static bool name_supervisor(struct visit *visit, const json_t *old, json_t *data
     } else if (typed.name[0] &&
                (is_rsc || strcmp(wf_text_in(data, "kind"), "WORK_INTERNSHIP") == 0)) {
         const json_t *known = apply_recognize(visit, typed.name, email, 0);
-        if (!known)
+        const json_t *all = apply_all_entries(visit);
+        if (!known || !all)
             return false;
+        const char *found = wf_text_in(known, "person"),
+                   *record = apply_supervisor_record(visit, known,
+                                                     wf_list_find(all, "providerId", found) ||
+                                                         wf_list_find(all, "supervisorId", found));
         if (wf_flag_in(known, "is_applicants"))
             page_problem(page, "providerEmail", TEXT_OWN_PROVIDER);
-        *needs_record = !wf_text_in(known, "person")[0];
+        *needs_record = !record[0];
         id = *needs_record
                  ? apply_id_for(visit, page_own(page, g_utf8_casefold(typed.name, -1)), email)
-                 : wf_text_in(known, "person");
+                 : record;
     }
     if (*needs_record)
         *pick = apply_read_pick(visit, wf_text_in(visit->person, "id"),

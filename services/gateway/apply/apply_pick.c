@@ -62,6 +62,15 @@ static json_t *offers_for(const struct visit *visit, const char *person, const c
     return offers;
 }
 
+const char *apply_supervisor_record(const struct visit *visit, const json_t *known, bool is_named)
+{
+    const json_t *registered = json_object_get(known, "registered");
+    bool is_hidden = registered && !is_named &&
+                     !wf_list_find(offers_for(visit, "", "", wf_text_in(registered, "name")),
+                                   "picked_record", wf_text_in(registered, "id"));
+    return is_hidden ? wf_text_in(registered, "otherwise") : wf_text_in(known, "person");
+}
+
 const json_t *apply_read_pick(struct visit *visit, const char *person, const char *own_name,
                               const char *name, const char *suffix)
 {

@@ -113,7 +113,9 @@ static json_t *find_supervisor(struct renewal *renewal, const char *suffix)
                                           json_pack("{s:s s:s s:s}", "find", name, "email", email,
                                                     "applicant", renew_person(renewal)))
                               : NULL;
-    const char *id = wf_text_in(found, "person"),
+    const char *id = apply_supervisor_record(
+                   &renewal->visit, found,
+                   wf_list_find(supervisors_of(renewal), "id", wf_text_in(found, "person"))),
                *unknown = unknown_supervisor(renewal, name, email);
     if (!found)
         return NULL;

@@ -519,7 +519,9 @@ static void take_candidate(void *context, void *owner, enum wf_name_match match)
         asked->intake,
         person_directory_continued(asked->intake, ((const struct person_entry *)owner)->id));
     int closeness = closeness_of(asked, entry);
-    if (!closeness || g_ptr_array_find(search->seen, entry, NULL))
+    if (!closeness || g_ptr_array_find(search->seen, entry, NULL) ||
+        (wf_flag_in(asked->arguments, "unregistered") &&
+         person_directory_registered(asked->intake, entry->id, here)))
         return;
     g_ptr_array_add(search->seen, (void *)entry);
     g_autoptr(GPtrArray) ended = person_directory_joined(asked->intake, entry->id, here);
@@ -559,7 +561,8 @@ static void find_candidates(struct person_search *search)
 }
 
 /* {count} of the association's people who have that ID, or have or had that name and address, and the {person} if it is
- * one.  {named} and {addressed} are someone with only the one or the other; {namesakes} counts the former. */
+ * one.  {named} and {addressed} are someone with only the one or the other; {namesakes} counts the former.
+ * The argument `unregistered` leaves out everyone who is or was on a registry. */
 json_t *read_recognize(const struct read_asked *asked, struct wf_error *error)
 {
     const json_t *arguments = asked->arguments;

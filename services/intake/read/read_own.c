@@ -251,6 +251,18 @@ json_t *read_named(const struct read_asked *asked, struct wf_error *error)
     json_t *known = read_recognize(asked, error);
     if (known && !wf_text_in(known, "person")[0])
         wf_put_text(known, "person", endorsed_with(asked));
+    const struct person_entry *registered = person_directory_registered(
+        asked->intake, wf_text_in(known, "person"), asked->association->id);
+    if (!registered)
+        return known;
+    /* Only the gateway knows whom the registry shows, so it also gets the answer without them. */
+    wf_put_flag(asked->arguments, "unregistered", true);
+    json_auto_t *other = read_recognize(asked, error);
+    wf_put(known, "registered",
+           json_pack("{s:s s:s s:s}", "id", registered->id, "name", registered->name, "otherwise",
+                     wf_text_in(other, "person")));
+    if (!other)
+        g_clear_pointer(&known, json_decref);
     return known;
 }
 
@@ -259,8 +271,9 @@ static json_t *rater_json(const struct application_showing *at)
 {
     wf_put_text(at->asked->arguments, "applicant", at->state->registration.person);
     json_auto_t *known = read_named(at->asked, at->error);
-    return known ? json_pack("{s:s s:b s:b}", "person", wf_text_in(known, "person"),
-                             "is_applicants", wf_flag_in(known, "is_applicants"), "is_asked",
+    return known ? json_pack("{s:s s:O* s:b s:b}", "person", wf_text_in(known, "person"),
+                             "registered", json_object_get(known, "registered"), "is_applicants",
+                             wf_flag_in(known, "is_applicants"), "is_asked",
                              has_live_request(at, wf_text_in(known, "addressed")))
                  : NULL;
 }

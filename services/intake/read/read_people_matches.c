@@ -64,6 +64,15 @@ json_t *viewing_provider(void *viewing, const json_t *asked, struct wf_error *er
     return json_pack("{s:i s:s s:s}", "count", count, "id", id, "similar", similar);
 }
 
+static const char *if_of_use(const struct viewing *viewing, const char *person)
+{
+    const char *here = viewing->association;
+    const struct person_entry *entry = person_directory_get(viewing->intake, person);
+    bool is_of_use = person_entry_is_endorsed(entry, here) ||
+                     (person_entry_is_at(entry, here) && person_entry_is_named_at(entry, here));
+    return is_of_use ? entry->id : "";
+}
+
 /* "named" {find, email, applicant}: read_named() for the renewal page.  It leaves out a {person} about whom no
  * coordinator would be asked, and who is not endorsed either. */
 json_t *viewing_named(void *context, const json_t *asked, struct wf_error *error)
@@ -75,13 +84,13 @@ json_t *viewing_named(void *context, const json_t *asked, struct wf_error *error
         return NULL;
     json_auto_t *known = read_named(&question, error);
     json_decref(question.arguments);
-    const char *here = viewing->association;
-    const struct person_entry *entry =
-        person_directory_get(viewing->intake, wf_text_in(known, "person"));
-    bool is_of_use = person_entry_is_endorsed(entry, here) ||
-                     (person_entry_is_at(entry, here) && person_entry_is_named_at(entry, here));
-    return known ? json_pack("{s:s s:b}", "person", is_of_use ? entry->id : "", "is_applicants",
-                             wf_flag_in(known, "is_applicants"))
+    json_t *registered = json_object_get(known, "registered");
+    if (registered)
+        wf_put_text(registered, "otherwise",
+                    if_of_use(viewing, wf_text_in(registered, "otherwise")));
+    return known ? json_pack("{s:s s:O* s:b}", "person",
+                             if_of_use(viewing, wf_text_in(known, "person")), "registered",
+                             registered, "is_applicants", wf_flag_in(known, "is_applicants"))
                  : NULL;
 }
 

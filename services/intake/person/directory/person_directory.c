@@ -340,6 +340,17 @@ bool person_entry_is_endorsed(const struct person_entry *entry, const char *asso
             has_word(entry->endorsed_at, association));
 }
 
+const struct person_entry *person_directory_registered(const struct intake *intake, const char *id,
+                                                       const char *association)
+{
+    const struct person_entry *entry =
+        person_directory_get(intake, person_directory_continued(intake, id));
+    const char *linked = person_entry_recognized_as(entry, association);
+    if (linked && linked[0])
+        entry = person_directory_get(intake, person_directory_continued(intake, linked));
+    return entry->endorsed_at && has_word(entry->endorsed_at, ON_A_REGISTRY) ? entry : NULL;
+}
+
 const char *person_entry_recognized_as(const struct person_entry *entry, const char *association)
 {
     for (char **at = entry->recognized; at && *at; at += 2) {

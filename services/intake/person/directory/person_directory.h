@@ -95,6 +95,9 @@ GPtrArray *person_directory_suggest(const struct intake *intake, const char *nam
                                     const char *association, const char *except);
 /* True for those who are or were on any registry, and for those whose endorsement this association has verified. */
 bool person_entry_is_endorsed(const struct person_entry *entry, const char *association);
+/* The person who is or was on a registry, and who has this record or to whom the association linked it; or NULL. */
+const struct person_entry *person_directory_registered(const struct intake *intake, const char *id,
+                                                       const char *association);
 /* The ID to which the association has linked the record.  "": it could confirm no endorsement; NULL: it has not said. */
 const char *person_entry_recognized_as(const struct person_entry *entry, const char *association);
 /* For a pick that was made at the association, the supervisor's record that goes on.  For any other ID, that ID. */
