@@ -12,6 +12,7 @@ from system import wait_until
 MIA, BEN, CAM = "Mia Sample", "Ben Invented", "Cam Example"
 ELLEN, UNLISTED, SANCTIONED, UNKNOWN = "Ellen Mockup", "Una Hidden", "Sam Barred", "Nora Quinn"
 CONFIRM, NO_RECORD = f"Confirm {ELLEN} as their supervisor", "There is no record that the provider was endorsed"
+ASKS, FAILED = "We have some questions", "This did not go through"
 
 
 def choices(page):
@@ -46,6 +47,8 @@ def records_of(office, name):
 def a_pick_counts_once_it_is_confirmed(office):
     before = records_of(office, ELLEN)
     asked = sees(enter(office, MIA, f"Dr. {ELLEN}, LCSW"), "Is this your supervisor?", "Endorsed since May 20, 2019", status=422)
+    assert FAILED not in sees(asked, ASKS, status=422).text
+    sees(enter(office, MIA, ELLEN, amount="many"), "Is this your supervisor?", FAILED, status=422)
     assert len(choices(asked)[1]) == 3, "she and her namesake, or someone else"
     assert "@home.example" not in asked.html and office.ids["Ellen B. Mockup"] not in asked.html
     sees(asked.submit("Save these", supervisor_listed="0" * 32), "Is this your supervisor?", status=422)
@@ -135,7 +138,7 @@ def an_applicant_picks_too(office):
         office.system.wait_quiet()
         return ada.get(ada.url + "/entries?of=rsc")
 
-    saved = pick(sees(add(ELLEN, providerCategory="MHS-IMH"), "Is this your supervisor?", status=422), "Save these")
+    saved = pick(sees(add(ELLEN, providerCategory="MHS-IMH"), "Is this your supervisor?", ASKS, status=422), "Save these")
     assert NO_RECORD not in saved.text + sees(hours(), "With the coordinator").text + office.robin.get(ada.staff_url).text
     sees(hours().follow("Change").submit("Save these", hoursHundredths="31"), "is saved")
     office.robin.get(ada.staff_url).submit(CONFIRM)

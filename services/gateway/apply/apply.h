@@ -165,6 +165,8 @@ const char *apply_supervisor_record(const struct visit *visit, const json_t *kno
  * as typed, or the form has a problem. */
 const json_t *apply_read_pick(struct visit *visit, const char *person, const char *own_name,
                               const char *name, const char *suffix);
+/* True if nothing is wrong with the form, and only that question is open. */
+bool apply_only_asks_pick(struct page *page);
 /* Call it before the hours are saved, with the person as the actor.  False: not yet, or the form has a problem. */
 bool apply_save_pick(struct visit *visit, const json_t *pick);
 

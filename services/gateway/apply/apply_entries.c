@@ -418,6 +418,7 @@ void apply_entry(struct page *page)
     wf_put(visit.model, "fields", apply_fields(&visit, kind->name));
     wf_put_flag(visit.model, "names_any", page_field(page, "competencies")[0]);
     wf_put_flag(visit.model, "edits", old);
+    wf_put_flag(visit.model, "only_asks", apply_only_asks_pick(page));
     wf_put_text(visit.model, "item", item);
     wf_put_flag(visit.model, "has_hours",
                 kind->message == WF_MESSAGE_TRAINING_ADDED ||

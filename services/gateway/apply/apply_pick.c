@@ -98,6 +98,12 @@ const json_t *apply_read_pick(struct visit *visit, const char *person, const cha
     return picked;
 }
 
+bool apply_only_asks_pick(struct page *page)
+{
+    return json_array_size(page->web.run.problems) == 1 &&
+           page_error_of(page, "supervisor_listed")[0];
+}
+
 bool apply_save_pick(struct visit *visit, const json_t *pick)
 {
     struct page *page = visit->page;

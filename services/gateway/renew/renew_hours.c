@@ -429,6 +429,7 @@ static void show_form(struct renewal *renewal, const char *kind)
     wf_put_text(model, "item", item);
     wf_put_flag(model, "edits", item[0]);
     wf_put_flag(model, "has_hours", true);
+    wf_put_flag(model, "only_asks", apply_only_asks_pick(page));
     wf_put_flag(model, "hides_supervisor", import_hours_hide_supervisor(renewal->edited));
     wf_put(model, "fields", apply_fields(&renewal->visit, kind));
     renew_show(renewal, "apply_entry.html", item[0] ? TEXT_CHANGE_ENTRY : adding);
