@@ -57,6 +57,13 @@ def a_pick_counts_once_it_is_confirmed(office):
     assert waiting(office, MIA) and records_of(office, ELLEN) == before
     sees(office.get("/today"), MIA)
 
+    def change():
+        office.system.wait_quiet()
+        return stranger(office).get(office.link(MIA)).follow("Change").submit("Save these")
+
+    sees(pick(change(), "Save these", 1), "Total: 6 hours", "Ellen B. Mockup")
+    assert "Ellen B." not in sees(pick(change(), "Save these", 1), "Total: 6 hours", ELLEN).text
+
     sheet = f"Date\tTitle\tHours\tSupervisor\n{office.year}-04-03\tRSC\t6\t{ELLEN}"
     asked = sees(stranger(office).get(office.link(BEN) + "/paste").submit("Continue", text=sheet), "Is this your supervisor?", status=422)
     sees(pick(asked, "Check again").submit("Add these hours"), "Total: 6 hours", ELLEN)
@@ -64,6 +71,7 @@ def a_pick_counts_once_it_is_confirmed(office):
     page = sees(office.person(MIA), f"They picked {ELLEN} from the registry")
     assert (done := page.submit(CONFIRM)).path.startswith(page.path), done
     assert not waiting(office, MIA) and waiting(office, BEN), "an answer holds for one person"
+    sees(change(), "Your hours are saved")
     sees(pick(enter(office, MIA, ELLEN, month=5), "Save these"), "Total: 12 hours")
     assert not waiting(office, MIA) and CONFIRM not in office.person(MIA).text
     sees(stranger(office).get(office.link(MIA)), "12 of 12")
@@ -140,9 +148,11 @@ def an_applicant_picks_too(office):
 
     saved = pick(sees(add(ELLEN, providerCategory="MHS-IMH"), "Is this your supervisor?", ASKS, status=422), "Save these")
     assert NO_RECORD not in saved.text + sees(hours(), "With the coordinator").text + office.robin.get(ada.staff_url).text
-    sees(hours().follow("Change").submit("Save these", hoursHundredths="31"), "is saved")
+    for name in "Ellen B. Mockup", ELLEN:
+        sees(pick(hours().follow("Change").submit("Save these"), "Save these", 1), "is saved", name)
     office.robin.get(ada.staff_url).submit(CONFIRM)
     assert not re.search("With the coordinator|Does not count", hours().text), hours()
+    sees(hours().follow("Change").submit("Save these", hoursHundredths="31"), "is saved")
     office.robin.get(ada.staff_url).follow("Their endorsement").follow("Undo the link").submit("Undo")
     sees(hours(), "With the coordinator")
     sees(office.robin.get(ada.staff_url), CONFIRM).submit(CONFIRM)

@@ -160,6 +160,9 @@ json_t *apply_facts(struct visit *visit, const json_t *entry);
 /* The record to which a supervisor's name and address lead, or "".  `known` is intake's answer about them.  Someone whom
  * the active public registry does not show is passed over, unless the person has named that record before. */
 const char *apply_supervisor_record(const struct visit *visit, const json_t *known, bool is_named);
+/* True if an entry's supervisor `id` is a pick, and the registry still offers someone of that name. */
+bool apply_can_pick_again(const struct visit *visit, const char *person, const char *own_name,
+                          const char *id, const char *name);
 /* Asks `person` whether the supervisor `name` is one of those on the registry, in a field whose name ends in `suffix`.
  * Returns the pick, whose {id} the hours take as their provider, with its {name}.  NULL: the name stays
  * as typed, or the form has a problem. */

@@ -112,6 +112,7 @@ static struct supervisor supervisor_in(const json_t *entry, bool is_rsc)
 
 /* Puts the supervisor's ID into `data`.  False: the page waits, or the form has a problem.
  *   - The stored ID stays if the name and the address are unchanged, or if a hidden name was left empty.
+ *     But a pick is asked about again while its entry does not count, since it may be the wrong namesake.
  *   - Otherwise, supervision and internships take the record to which the name and the address may lead.
  *   - If none matches, the applicant may pick someone of that name from the registry, which sets *pick.
  *   - Without a pick, they get a new ID, which the coordinator can link, and *needs_record is set. */
@@ -122,7 +123,11 @@ static bool name_supervisor(struct visit *visit, const json_t *old, json_t *data
     const struct supervisor stored = supervisor_in(old, is_rsc),
                             typed = supervisor_in(data, is_rsc);
     const char *id = "", *email = page_own(page, g_ascii_strdown(typed.email, -1));
-    if (typed.name[0] ? stored.id[0] && strcmp(stored.name, typed.name) == 0 &&
+    const char *person = wf_text_in(visit->person, "id"),
+               *own_name = wf_text_in(visit->person, "name");
+    bool asks_again = !wf_flag_in(old, "counts") &&
+                      apply_can_pick_again(visit, person, own_name, stored.id, stored.name);
+    if (typed.name[0] ? stored.id[0] && !asks_again && strcmp(stored.name, typed.name) == 0 &&
                             g_ascii_strcasecmp(stored.email, email) == 0
                       : hides_supervisor(old)) {
         id = stored.id;
@@ -144,10 +149,11 @@ static bool name_supervisor(struct visit *visit, const json_t *old, json_t *data
                  : record;
     }
     if (*needs_record)
-        *pick = apply_read_pick(visit, wf_text_in(visit->person, "id"),
-                                wf_text_in(visit->person, "name"), typed.name, "");
+        *pick = apply_read_pick(visit, person, own_name, typed.name, "");
     if (*pick) {
         id = wf_text_in(*pick, "id");
+        /* The list shows this name, so a wrong namesake can be noticed. */
+        wf_put_text(data, is_rsc ? "providerName" : "supervisorName", wf_text_in(*pick, "name"));
         /* The registry says what they are endorsed as, so the applicant claims nothing. */
         (void)json_object_del(data, "providerCategory");
         (void)json_object_del(data, "providerAgeLine");

@@ -71,6 +71,12 @@ const char *apply_supervisor_record(const struct visit *visit, const json_t *kno
     return is_hidden ? wf_text_in(registered, "otherwise") : wf_text_in(known, "person");
 }
 
+bool apply_can_pick_again(const struct visit *visit, const char *person, const char *own_name,
+                          const char *id, const char *name)
+{
+    return wf_is_pick(id) && json_array_size(offers_for(visit, person, own_name, name)) > 0;
+}
+
 const json_t *apply_read_pick(struct visit *visit, const char *person, const char *own_name,
                               const char *name, const char *suffix)
 {

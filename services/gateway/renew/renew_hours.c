@@ -333,6 +333,16 @@ static json_t *read_details(struct page *page)
     return data;
 }
 
+/* A pick is asked about again while its hours do not count, since it may be the wrong namesake. */
+static bool asks_again(const struct renewal *renewal, const struct import_row *hours)
+{
+    const json_t *doubts = json_object_get(renewal->standing, "notCounted");
+    return json_object_get(doubts, wf_text_in(renewal->edited, "id")) &&
+           apply_can_pick_again(&renewal->visit, renew_person(renewal),
+                                wf_text_in(renewal->person, "name"), hours->provider_id,
+                                wf_text_in(renewal->edited, "provider"));
+}
+
 static void save_form(struct renewal *renewal)
 {
     struct page *page = renewal->page;
@@ -340,7 +350,7 @@ static void save_form(struct renewal *renewal)
     const json_t *who = NULL;
     read_figures(renewal, &hours);
     json_t *data = read_details(page);
-    if (hours.provider[0] ||
+    if (hours.provider[0] || asks_again(renewal, &hours) ||
         (hours.topic >= IMPORT_SUPERVISION &&
          (page_field(page, "supervisor_email")[0] || page_field(page, "supervisor_pick")[0]))) {
         who = renew_read_supervisor(renewal, "");
