@@ -539,7 +539,7 @@ def an_account_is_kept_and_then_erased(office):
 
 def a_provider_waits_and_an_erasure_lists_their_records(office, sam):
     system, own, ben, titled, work = office.system, stranger(office), "Ben Invented", f"Dr. {sam}, LICSW", "sam@work.example"
-    question, waits = "with a provider whom we do not know", "are with the coordinator"
+    question, waits = "with a provider who is not confirmed yet", "are with the coordinator"
     office.endorse(office.row(ben, "IFS"))
     office.advance("1d")
     link = office.link(ben)

@@ -55,7 +55,7 @@ def a_pick_counts_once_it_is_confirmed(office):
     for _ in range(2):
         sees(pick(asked, "Save these"), "Total: 6 hours", ELLEN)
     assert waiting(office, MIA) and records_of(office, ELLEN) == before
-    sees(office.get("/today"), MIA)
+    sees(office.get("/today"), MIA, "a provider who is not confirmed yet")
 
     def change():
         office.system.wait_quiet()
@@ -150,6 +150,7 @@ def an_applicant_picks_too(office):
     assert NO_RECORD not in saved.text + sees(hours(), "With the coordinator").text + office.robin.get(ada.staff_url).text
     for name in "Ellen B. Mockup", ELLEN:
         sees(pick(hours().follow("Change").submit("Save these"), "Save these", 1), "is saved", name)
+    sees(office.get("/today"), f"The time with {ELLEN} does not count until you confirm")
     office.robin.get(ada.staff_url).submit(CONFIRM)
     assert not re.search("With the coordinator|Does not count", hours().text), hours()
     sees(hours().follow("Change").submit("Save these", hoursHundredths="31"), "is saved")

@@ -17,7 +17,7 @@ TELLS_OF_RENEWAL = {"open": ASKS_TO_RENEW, "grace": ASKS_TO_RENEW, "leave": {"le
                     "returning": {"reinstatement-received"}}
 # The lists that wait for staff, with Today's words for each.  They stand on a line, or below the line that counts those people.
 STAFF_LISTS = {"noticed": "needs your answer about payment", "to-confirm": "sent everything but", "to-decide": "signed a Code of Ethics that",
-               "to-check": "with a provider whom we do not know", "audited": "an open audit", "return-paid": "paid for a reinstatement"}
+               "to-check": "with a provider who is not confirmed yet", "audited": "an open audit", "return-paid": "paid for a reinstatement"}
 
 
 def was_told(world, person, templates):
