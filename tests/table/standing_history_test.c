@@ -426,7 +426,7 @@ START_LOOP_TEST(a_renewal_is_to_confirm_only_once_its_provider_is_confirmed, 0, 
 }
 END_TEST
 
-START_LOOP_TEST(a_letter_says_that_a_provider_could_not_be_confirmed, 0, 3)
+START_LOOP_TEST(a_letter_says_that_no_endorsement_of_a_provider_is_on_record, 0, 3)
 {
     static const char *const entered[] = {UNPAID "by nobody", UNPAID "by FA", UNPAID "peer"};
     live(entered[_i], "2026-11-02");
@@ -436,8 +436,8 @@ START_LOOP_TEST(a_letter_says_that_a_provider_could_not_be_confirmed, 0, 3)
     json_auto_t *letter = standing_letter_json(&at, &needs);
     g_autofree char *text = json_dumps(letter, 0);
     ck_assert_ptr_nonnull(strstr(text, "12 hours of reflective supervision"));
-    ck_assert_int_eq(strstr(text, "we could not confirm the endorsement") != NULL, _i == 0);
-    ck_assert_int_eq(strstr(text, "no pudimos confirmar") != NULL, _i == 0);
+    ck_assert_int_eq(strstr(text, "no record that the provider was endorsed") != NULL, _i == 0);
+    ck_assert_int_eq(strstr(text, "no nos consta que quien") != NULL, _i == 0);
 }
 END_TEST
 
