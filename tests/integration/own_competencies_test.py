@@ -1,6 +1,7 @@
 #!/usr/bin/python3
 """An application keeps its list of competencies, and the list's own codes work in every form."""
 import pathlib
+import re
 
 import materials
 from applicant import Applicant
@@ -110,6 +111,37 @@ def a_copy_names_the_same_competencies(house, ada):
     sees(ada.get(ada.url + "/competencies"), "Birch Gap", "Acorn TF-3 Listening to babies")
 
 
+def each_category_gets_its_own_list(house):
+    val = house.workspace.add("coordinator", VIRGINIA)
+
+    def gets(application, category):
+        tell(house, application, "registered", association=VIRGINIA, personId=f"P-{application}", category=category, ageLine="IMH",
+             registeredOn=house.office.day(0))
+        return first(house, application)
+
+    def publish(item, title="", **fields):
+        materials.publish(val, VIRGINIA, "competencies", outline=f"{title}\n\n# Play\n- {item}", **fields)
+        materials.take_effect(house.system)
+
+    def on_samples():
+        status = next(row["names"] for row in house.system.doors.ctl("status")["materials"]["samples"] if row["association"] == VIRGINIA)
+        sees(val.get(f"/staff/{VIRGINIA}/today"), status)
+        return re.search(r"competencies(?: \(for (.*?)\), rating)?|$", status)
+
+    sample = gets("before", "FS")
+    assert on_samples()[0] == "competencies"
+    publish("Stacking", "Infant Family Specialist Competency Guidelines")
+    assert (gets("fs", "FS"), gets("fa", "FA")) == ("Stacking", sample)
+    assert {"IFA", "IMHS"} <= set(re.split(r"[, ]+", on_samples()[1])) and "IFS" not in on_samples()[1]
+    publish("Rolling", categories=["FA"])
+    publish("Sorting", categories=["FS"], ageLines=["IMH"])
+    assert (gets("fs2", "FS"), gets("fa2", "FA"), gets("mhs", "MHS")) == ("Sorting", "Rolling", sample)
+    assert [first(house, application) for application in ("before", "fs", "fa")] == [sample, "Stacking", sample]
+    assert "IFA" not in on_samples()[1] and "IMHS" in on_samples()[1]
+    publish("Humming")
+    assert gets("mhs2", "MHS") == "Humming" and not on_samples()[0]
+
+
 def main():
     with files_house() as house:
         robin = switch_on_own_pages(house.workspace, MASS)
@@ -122,6 +154,7 @@ def main():
         house.pass_time("2m")
         assert (first(house, "d"), register(house, "e")) == ("Birch", "Acorn 1.1")
         assert damage_and_repair(house.system, {"intake/application"})
+        each_category_gets_its_own_list(house)
 
 
 main()

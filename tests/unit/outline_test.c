@@ -426,6 +426,10 @@ static const struct {
                           "1 = Always\n"
                           "N/A"}},
      .problems = "scale:1 scale:3", .unused = "scale:4"},
+    {"competencies for the chosen categories", WF_MATERIAL_COMPETENCIES,
+     "Area | Code | Item | IFA | IFS\nPlay | 1 | Waits | x | x\nRest | 2 | Naps | x |",
+     .fields = {{"categories", "FS"}}, .unused = "outline:3",
+     .published = {"outline", "Code | Competency | Categories\n\n# Play\n1 | Waits | IFS"}},
     {"a category without items", WF_MATERIAL_RATING,
      "Section | Item | IFA\n"
      "Play | Waits | x",
@@ -615,6 +619,8 @@ static const struct {
 START_LOOP_TEST(a_text_is_read_or_its_lines_are_named, 0, G_N_ELEMENTS(cases))
 {
     json_auto_t *typed = fuzz_fields();
+    if (cases[_i].kind == WF_MATERIAL_COMPETENCIES)
+        wf_put_text(typed, "categories", "");
     wf_put_text(typed, "outline", cases[_i].outline);
     for (const struct wf_value *field = cases[_i].fields; field->name; field++)
         wf_put_text(typed, field->name, field->value);

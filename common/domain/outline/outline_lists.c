@@ -215,6 +215,27 @@ static void count_by_category(struct outline *job, const struct item_list *list)
         wf_append(job->counts, json_string(TEXT_OUTLINE_NONE_FOR_OTHERS));
 }
 
+/* Narrows the items to the chosen categories and age lines, and returns who has any. */
+static unsigned choose_items(struct outline *job, const struct item_list *list)
+{
+    unsigned chosen = audience_chosen(job, "categories") & audience_chosen(job, "ageLines"),
+             served = 0;
+    for (struct item *item = list->items; item < list->items + list->item_count; item++) {
+        item->audience &= chosen;
+        served |= item->audience;
+        if (!item->audience) {
+            unused_report(job, item->line, TEXT_OUTLINE_NOT_CHOSEN);
+            item->group->item_count--;
+        }
+    }
+    unsigned missing = audience_categories(chosen) & ~audience_categories(served);
+    if (list->item_count &&
+        (!served || (missing && audience_categories(chosen) != audience_categories(EVERYONE))))
+        problem_report(job, FIELD("categories"), TEXT_OUTLINE_NOTHING_FOR,
+                       {"categories", audience_words(job, chosen & audience_of(missing, 0))});
+    return served;
+}
+
 void outline_competencies(struct outline *job)
 {
     g_string_append(job->text, "version = 1\nfrom = \"2000-01-01\"\n");
@@ -224,6 +245,7 @@ void outline_competencies(struct outline *job)
         struct item_list spanish = read_list(job, &competencies, "spanish");
         pair_lists(job, &competencies, &list, &spanish);
     }
+    (void)choose_items(job, &list);
     (void)write_items(job, &competencies, &list, EVERYONE);
     count_by_category(job, &list);
 }
@@ -328,27 +350,6 @@ static void write_form_head(GString *out, const char *locale, const char *title,
                   introduction[0] ? introduction : wf_in(locale, TEXT_RATER_INTRODUCTION));
     for (size_t i = 0; i < G_N_ELEMENTS(texts); i++)
         outline_write(out, texts[i].name, wf_in(locale, texts[i].value));
-}
-
-/* Narrows the items to the chosen categories and age lines, and returns who has any. */
-static unsigned choose_items(struct outline *job, const struct item_list *list)
-{
-    unsigned chosen = audience_chosen(job, "categories") & audience_chosen(job, "ageLines"),
-             served = 0;
-    for (struct item *item = list->items; item < list->items + list->item_count; item++) {
-        item->audience &= chosen;
-        served |= item->audience;
-        if (!item->audience) {
-            unused_report(job, item->line, TEXT_OUTLINE_NOT_CHOSEN);
-            item->group->item_count--;
-        }
-    }
-    unsigned missing = audience_categories(chosen) & ~audience_categories(served);
-    if (list->item_count &&
-        (!served || (missing && audience_categories(chosen) != audience_categories(EVERYONE))))
-        problem_report(job, FIELD("categories"), TEXT_OUTLINE_NOTHING_FOR,
-                       {"categories", audience_words(job, chosen & audience_of(missing, 0))});
-    return served;
 }
 
 void outline_rating(struct outline *job)

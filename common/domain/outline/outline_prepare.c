@@ -264,12 +264,12 @@ static void lift_title(struct outline *job, json_t *typed, const char *field, st
         return;
     move_to_field(job, typed, field, line->text, line, line + 1);
     unsigned audience = audience_in_title(line->text);
-    if (!audience || (job->kind != WF_MATERIAL_RATING && job->kind != WF_MATERIAL_EXAM) ||
+    if (!audience || (!has_items(job) && job->kind != WF_MATERIAL_EXAM) ||
         outline_field(job, "categories")[0])
         return;
     (void)propose(job, typed, "categories",
                   audience_category_codes(job, audience_categories(audience)));
-    if (job->kind == WF_MATERIAL_RATING)
+    if (has_items(job))
         (void)propose(job, typed, "ageLines",
                       audience_age_line_codes(job, audience_age_lines(audience)));
 }

@@ -4,8 +4,8 @@
  *
  *   title, outline           every kind
  *   spanishTitle, spanish    all but exams; optional
- *   categories               rating forms (empty: all) and exams: "FS MHM_C"
- *   ageLines                 rating forms (empty: both): "IMH ECMH"
+ *   categories               competencies and rating forms (empty: all), and exams: "FS MHM_C"
+ *   ageLines                 competencies and rating forms (empty: both): "IMH ECMH"
  *   scale, spanishScale      rating forms: a line such as "1 = Not yet" for each answer
  *   language                 exams, like all below: "en" (if empty) or "es"
  *   rubric                   the row "Criterion | Look for | 1 | 2 | 3", then a row for each criterion

@@ -4,6 +4,7 @@
 #include "wf_category_names.h"
 
 #include "wf_bytes.h"
+#include "wf_format_text.h"
 #include "wf_policy.h"
 
 #include <glib.h>
@@ -94,6 +95,33 @@ void wf_category_format_any(const struct wf_edition *edition, unsigned bits, con
         if ((bits >> i & 1) && left == 1)
             wf_buffer_format(out, " %s ", word_or);
     }
+}
+
+static const char *shortest_name(const struct wf_edition *edition, int category, int age_line)
+{
+    const char *code = wf_category_abbreviation(edition, category, age_line);
+    return code[0] ? code : wf_category_title(edition, category, age_line);
+}
+
+void wf_category_format_short(const struct wf_edition *edition, unsigned chosen, unsigned among,
+                              struct wf_buffer *out)
+{
+    g_autoptr(GPtrArray) names = g_ptr_array_new_with_free_func(g_free);
+    for (int category = 1; category < WF_CATEGORIES; category++) {
+        for (int line = 1; line < WF_AGE_LINES; line++) {
+            int other = WF_AGE_LINES - line;
+            unsigned own = 1u << (category * WF_AGE_LINES + line),
+                     twin = 1u << (category * WF_AGE_LINES + other);
+            const char *name = shortest_name(edition, category, line);
+            bool is_shared = strcmp(name, shortest_name(edition, category, other)) == 0;
+            if (!(chosen & own) || (is_shared && (chosen & twin) && other < line))
+                continue;
+            g_ptr_array_add(names, is_shared && (among & ~chosen & twin)
+                                       ? g_strdup_printf("%s (%s)", name, wf_age_line_code(line))
+                                       : g_strdup(name));
+        }
+    }
+    wf_format_list(out, (const char *const *)names->pdata, names->len);
 }
 
 int wf_category_find(const char *text)

@@ -27,5 +27,9 @@ const char *wf_category_abbreviation(const struct wf_edition *edition, int categ
 struct wf_buffer;
 void wf_category_format_any(const struct wf_edition *edition, unsigned bits, const char *word_or,
                             struct wf_buffer *out);
+/* Appends "IFA, IFS, and ECFS".  `chosen` and `among` have a bit at category * WF_AGE_LINES + age line.  A name that
+ * both age lines share gets its age line only if that tells it from another of `among`: "ERS (IMH)". */
+void wf_category_format_short(const struct wf_edition *edition, unsigned chosen, unsigned among,
+                              struct wf_buffer *out);
 
 #endif

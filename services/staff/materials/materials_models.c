@@ -24,6 +24,7 @@ json_t *materials_kind_model(struct page *page, enum wf_material_kind kind)
     json_t *model = json_pack("{ss ss}", "kind", code, "kind_name", materials_kind_name(kind));
     wf_put_flag(model, page_format(page, "is_%s", code), true);
     wf_put_flag(model, "is_signed", kind == WF_MATERIAL_ETHICS || kind == WF_MATERIAL_AGREEMENT);
+    wf_put_flag(model, "has_items", kind == WF_MATERIAL_COMPETENCIES || kind == WF_MATERIAL_RATING);
     wf_put_flag(model, "may_change", materials_may_change(page, kind));
     wf_put_flag(model, "is_for_all", !page->policy);
     return model;

@@ -54,39 +54,64 @@ static size_t list_needs(const struct intake *intake, const struct wf_associatio
 
 /* ---- samples ---- */
 
-/* The bits of the kinds for which some new work gets a sample. */
-static unsigned sample_kinds(const struct intake *intake, const char *code)
+/* By kind, whose new work gets a sample and whose an own text, as the bits of wf_category_format_short(). */
+struct sample_use {
+    unsigned sample[WF_MATERIAL_KINDS], own[WF_MATERIAL_KINDS];
+    const struct wf_edition *edition; /* names the categories; NULL for several associations */
+};
+
+static void add_use(const struct intake *intake, const char *code, struct sample_use *use)
 {
     const struct wf_association *association = wf_policy_association(intake->policy.book, code);
-    unsigned kinds = 0;
     for (enum wf_material_kind kind = 0; association && kind < WF_MATERIAL_KINDS; kind++) {
         struct wf_material_need needs[NEEDS_MAX];
         size_t count = list_needs(intake, association, kind, 0, needs);
-        for (size_t i = 0; i < count; i++) {
-            const struct wf_material *chosen =
-                wf_material_choose(intake->materials, kind, &needs[i]);
-            if (chosen && chosen->origin == WF_MATERIAL_SAMPLE)
-                kinds |= 1u << kind;
+        for (const struct wf_material_need *need = needs; need < needs + count; need++) {
+            const struct wf_material *chosen = wf_material_choose(intake->materials, kind, need);
+            unsigned *bits =
+                chosen && chosen->origin == WF_MATERIAL_SAMPLE ? use->sample : use->own;
+            if (chosen)
+                bits[kind] |= 1u << (need->category * WF_AGE_LINES + need->age_line);
+            use->edition = wf_policy_edition(association, need->on);
         }
     }
-    return kinds;
 }
 
-static json_t *kinds_json(unsigned kinds)
+/* Names the categories too, if others have an own text of this kind. */
+static void format_kind(const struct sample_use *use, enum wf_material_kind kind,
+                        struct wf_buffer *out)
 {
-    const char *names[WF_MATERIAL_KINDS] = {TEXT_NOTICE_ETHICS, TEXT_NOTICE_AGREEMENT,
-                                            TEXT_NOTICE_COMPETENCIES, TEXT_NOTICE_RATING,
-                                            TEXT_NOTICE_EXAM};
-    struct wf_buffer list = {0};
+    static const char *const names[WF_MATERIAL_KINDS] = {TEXT_NOTICE_ETHICS, TEXT_NOTICE_AGREEMENT,
+                                                         TEXT_NOTICE_COMPETENCIES,
+                                                         TEXT_NOTICE_RATING, TEXT_NOTICE_EXAM};
+    bool has_categories = kind != WF_MATERIAL_ETHICS && kind != WF_MATERIAL_AGREEMENT;
+    if (!has_categories || !(use->own[kind] & ~use->sample[kind])) {
+        wf_buffer_text(out, names[kind]);
+        return;
+    }
+    struct wf_buffer categories = {0};
+    wf_category_format_short(use->edition, use->sample[kind], use->own[kind], &categories);
+    wf_format_text(out, TEXT_NOTICE_ONLY_FOR, {"kind", names[kind]},
+                   {"categories", wf_buffer_string(&categories)});
+    wf_buffer_fini(&categories);
+}
+
+static json_t *kinds_json(const struct sample_use *use, unsigned only)
+{
+    struct wf_buffer list = {0}, phrases[WF_MATERIAL_KINDS] = {0};
+    const char *names[WF_MATERIAL_KINDS] = {0};
     json_t *codes = json_array();
     for (enum wf_material_kind kind = 0; kind < WF_MATERIAL_KINDS; kind++) {
-        if (kinds >> kind & 1)
-            wf_append(codes, json_string(wf_material_kind_code(kind)));
-        else
-            names[kind] = "";
+        if (!use->sample[kind] || !(only >> kind & 1))
+            continue;
+        wf_append(codes, json_string(wf_material_kind_code(kind)));
+        format_kind(use, kind, &phrases[kind]);
+        names[kind] = wf_buffer_string(&phrases[kind]);
     }
     wf_format_list(&list, names, WF_MATERIAL_KINDS);
     json_t *answer = json_pack("{so ss}", "kinds", codes, "names", wf_buffer_string(&list));
+    for (size_t i = 0; i < WF_MATERIAL_KINDS; i++)
+        wf_buffer_fini(&phrases[i]);
     wf_buffer_fini(&list);
     return answer;
 }
@@ -94,13 +119,16 @@ static json_t *kinds_json(unsigned kinds)
 json_t *material_samples(struct intake *intake, const char *association, unsigned only,
                          struct wf_error *error)
 {
-    if (association[0])
-        return kinds_json(sample_kinds(intake, association) & only);
+    struct sample_use use = {0};
+    if (association[0]) {
+        add_use(intake, association, &use);
+        return kinds_json(&use, only);
+    }
     json_auto_t *served = account_served(intake, error);
-    unsigned kinds = 0;
     for (void *at = json_object_iter(served); at; at = json_object_iter_next(served, at))
-        kinds |= sample_kinds(intake, json_object_iter_key(at));
-    return served ? kinds_json(kinds & only) : NULL;
+        add_use(intake, json_object_iter_key(at), &use);
+    use.edition = NULL;
+    return served ? kinds_json(&use, only) : NULL;
 }
 
 /* ---- files ---- */
@@ -274,12 +302,12 @@ json_t *material_notices(struct intake *intake, struct wf_error *error)
     json_t *samples = json_array();
     for (int32_t i = 0; i < intake->policy.book->count; i++) {
         const char *code = intake->policy.book->associations[i].id;
-        unsigned kinds = json_object_get(served, code) ? sample_kinds(intake, code) : 0;
-        if (!kinds)
+        json_auto_t *row =
+            json_object_get(served, code) ? material_samples(intake, code, ~0u, error) : NULL;
+        if (!wf_text_in(row, "names")[0])
             continue;
-        json_t *row = kinds_json(kinds);
         wf_put_text(row, "association", code);
-        wf_append(samples, row);
+        wf_append(samples, json_incref(row));
     }
     return json_pack("{so so}", "samples", samples, "files", files_json(intake));
 }
