@@ -111,6 +111,40 @@ def publishing_and_retiring_say_what_changes(house):
     assert typed(discarded.follow("Start a new version"), "title") == "Third form"
 
 
+def a_change_in_one_language_is_questioned(house):
+    val = house.workspace.add("coordinator", VIRGINIA, name="Vic Specimen")
+    english, spanish = "The English has changed, but the Spanish has not.", "The Spanish has changed, but the English has not."
+
+    def last_page(source, **fields):
+        return draft(val, VIRGINIA, source, **fields).follow("Continue to publish")
+
+    for kind in "ethics", "agreement", "competencies", "rating":
+        both = {"title": "Ours", "spanishTitle": "Nuestro", "outline": "# Gifts\n- Takes small gifts.", "spanish": "# Regalos\n- Acepta regalos."}
+        if kind == "rating":
+            both |= {"scale": "1 = Not yet\n2 = Always", "spanishScale": "1 = Aún no\n2 = Siempre"}
+        new = {"outline": "# Gifts\n- Takes no gifts.", "spanish": "# Regalos\n- No acepta regalos."}
+        first = publish(val, VIRGINIA, kind, **both)
+        for fields in new, {"outline": both["outline"].replace("\n", "\n\n")}, new | {"spanish": "", "spanishTitle": ""} | (
+                {"spanishScale": ""} if kind == "rating" else {}):
+            shows(last_page(first, **fields), without=["has changed"])
+        shows(last_page(first, spanish=new["spanish"]), spanish, without=[english])
+        shows(last_page(kind, **both | {"outline": new["outline"]}), english)
+        if kind == "rating":
+            shows(last_page(first, scale="1 = Never\n2 = Always"), english)
+            shows(last_page(first, categories=["FS"]), without=["has changed"])
+        asked = shows(last_page(id_of(draft(val, VIRGINIA, first, outline=new["outline"]))), english, without=[spanish])
+        refused = shows(asked.submit("Publish"), "Please compare the two languages", without=["is published"])
+        shows(refused.submit("Publish", compared="yes"), "The version is published.")
+        for version in id_of(asked), first:
+            materials.retire(val, VIRGINIA, version)
+        shows(last_page(first, outline=new["outline"]), english)
+    for kind in "agreement", "competencies", "rating":  # These samples have Spanish.
+        sample = re.search(rf"/({kind}-file-\w+)/publish", val.get(f"/staff/{VIRGINIA}/materials").html)[1]
+        editor = val.get(f"/staff/{VIRGINIA}/materials/{sample}/edit")
+        shows(last_page(sample), without=["has changed"])
+        shows(last_page(sample, outline=typed(editor).replace(" and ", " or ", 1)), english)
+
+
 def problems_and_bad_files_lose_nothing(house):
     page = draft(house.robin, MASS, "rating", title="é" * 200, outline="# Listening\n- " + "Long. " * 100, categories=["FA"])
     linked = {link.attributes["href"] for link in page.all("a")}
@@ -237,7 +271,7 @@ def main():
         house.robin = house.workspace.add("coordinator", MASS)
         house.chris = house.workspace.add("chief-reader", MASS, name="Chris Markwell")
         for check in (samples_are_marked_and_adopted, every_document_is_previewed, the_editors_examples_work,
-                      every_field_survives_another_save, publishing_and_retiring_say_what_changes,
+                      every_field_survives_another_save, publishing_and_retiring_say_what_changes, a_change_in_one_language_is_questioned,
                       problems_and_bad_files_lose_nothing, colleagues_do_not_overwrite_each_other, the_largest_versions_come_back_whole,
                       a_corrected_exam_can_retire_the_old_one, exams_stay_secret, each_keeps_to_their_own, a_long_list_is_folded):
             check(house)

@@ -36,7 +36,10 @@ struct materials_version {
 };
 /* False: the page waits, or there is no such version. */
 bool materials_open(struct page *page, struct materials_version *version);
-/* The same, but only for a role that publishes its kind. */
+/* Opens another version of the same kind, by its key.  False: the page waits, or there is no such version. */
+bool materials_open_other(struct page *page, const struct materials_version *version,
+                          const char *key, struct materials_version *other);
+/* As materials_open(), but only for a role that publishes its kind. */
 bool materials_open_to_change(struct page *page, struct materials_version *version);
 bool materials_may_change(const struct page *page, enum wf_material_kind kind);
 /* A new material with its words; NULL if it has none, or still has problems. */
@@ -51,6 +54,13 @@ uint32_t materials_revision_sent(struct page *page);
 bool materials_save(struct page *page, const char *id, const struct materials_version *draft);
 /* `what` has the placeholder {{material}}. */
 void materials_record(struct page *page, const char *what, const char *id, const char *title);
+
+/* ---- materials_translation.c ---- */
+
+/* The sentence that says in which language alone the draft differs from the version that it started from, or from one
+ * of the rows that it replaces.  NULL: there is nothing to ask. */
+const char *materials_lone_change(struct page *page, const struct materials_version *draft,
+                                  const json_t *replaced);
 
 /* ---- materials_usage.c: who gets which version ---- */
 

@@ -43,6 +43,8 @@ static json_t *starting_fields(struct page *page, const struct materials_version
         (void)json_object_del(typed, "leftOut");
     if (version->kind == WF_MATERIAL_EXAM && version->head)
         wf_put_text(typed, "corrects", version->is_ours ? page->id : "");
+    else if (version->head)
+        wf_put_text(typed, "startedFrom", page->id);
     return typed;
 }
 

@@ -62,6 +62,7 @@ json_t *materials_row(struct page *page, const struct wf_material *head, const c
     json_t *row = json_object();
     wf_put_text(row, "title", head->title[0] ? head->title : materials_kind_name(head->kind));
     wf_put_text(row, "url", staff_url(page, "/materials/%s", materials_key(page, head)));
+    wf_put_text(row, "key", materials_key(page, head));
     wf_put_text(row, "history", history_of(page, head));
     wf_put_text(row, "audiences", audiences);
     wf_put_flag(row, "is_sample", head->origin == WF_MATERIAL_SAMPLE);

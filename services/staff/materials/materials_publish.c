@@ -124,16 +124,22 @@ void materials_publish(struct page *page)
         version.kind == WF_MATERIAL_EXAM ? materials_exam_model(page, material) : NULL;
     if (wf_text_in(exam, "problem")[0])
         page_problem(page, NULL, wf_text_in(exam, "problem"));
+    json_t *model = page_keep(page, materials_version_model(page, &version));
+    put_changes(page, model, &version, material);
+    const char *lone_change =
+        materials_lone_change(page, &version, json_object_get(model, "replaced"));
+    if (lone_change && page->web.is_post && !page_field(page, "compared")[0])
+        page_problem(page, "compared", TEXT_COMPARE_FIRST);
     const char *sentence = page->web.is_post ? publish(page, &version, corrected) : NULL;
     if (sentence) {
         page_done(page, staff_url(page, "/materials"), sentence);
     } else {
-        json_t *model = materials_version_model(page, &version);
-        put_changes(page, model, &version, material);
+        wf_put_optional(model, "lone_change", lone_change);
         wf_put(model, "scoring", json_incref(json_object_get(exam, "scoring")));
         wf_put_text(model, "choice", wf_text_in(exam, "choice"));
         wf_put(model, "corrected", corrected ? materials_row(page, corrected, "") : NULL);
-        page_show(page, "materials_publish.html", is_sample ? TEXT_ADOPT : TEXT_PUBLISH, model);
+        page_show(page, "materials_publish.html", is_sample ? TEXT_ADOPT : TEXT_PUBLISH,
+                  json_incref(model));
     }
     wf_material_free(material);
 }

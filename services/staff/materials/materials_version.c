@@ -80,18 +80,19 @@ json_t *materials_ask_stored(struct page *page, const char *id)
                           json_pack("{ss}", "view", "one"));
 }
 
-static json_t *ask_version(struct page *page, const struct materials_version *version)
+static json_t *ask_version(struct page *page, const struct materials_version *version,
+                           const char *key)
 {
     const struct wf_material *file = version->head;
     const char *kind = wf_material_kind_code(version->kind);
-    if (wf_material_is_id(page->id))
-        return materials_ask_stored(page, page->id);
+    if (wf_material_is_id(key))
+        return materials_ask_stored(page, key);
     if (file)
         return staff_ask_list(page, WF_MESSAGE_MATERIALS_ASKED, "intake",
                               json_pack("{ss ss ss si ss}", "view", "file", "kind", kind, "id",
                                         file->name, "number", file->version, "association",
                                         file->association));
-    return strcmp(page->id, kind) == 0 ? page_keep(page, json_object()) : NULL;
+    return strcmp(key, kind) == 0 ? page_keep(page, json_object()) : NULL;
 }
 
 static const char *part_of(struct page *page, const json_t *answer, const char *part)
@@ -104,18 +105,13 @@ static const char *part_of(struct page *page, const json_t *answer, const char *
     return page_own_buffer(page, &words);
 }
 
-bool materials_open(struct page *page, struct materials_version *version)
+/* Fills a version that has its kind and its catalog. */
+static bool load(struct page *page, struct materials_version *version, const char *key)
 {
-    const json_t *answer = NULL;
-    *version = (struct materials_version){.kind = wf_material_kind_of(page->id)};
-    if (version->kind != WF_MATERIAL_KINDS && materials_ask_catalog(page, &version->catalog)) {
-        version->head = materials_find(page, &version->catalog.book, page->id);
-        answer = ask_version(page, version);
-    }
-    if (!answer) {
-        page_not_found(page);
+    version->head = materials_find(page, &version->catalog.book, key);
+    const json_t *answer = ask_version(page, version, key);
+    if (!answer)
         return false;
-    }
     version->title = wf_text_in(answer, "title");
     version->outline = part_of(page, answer, "outline");
     version->text = part_of(page, answer, "text");
@@ -126,6 +122,23 @@ bool materials_open(struct page *page, struct materials_version *version)
     version->is_retired = wf_number_in(answer, "until") != 0;
     version->is_draft = version->is_ours && !version->is_retired && !wf_number_in(answer, "since");
     return true;
+}
+
+bool materials_open(struct page *page, struct materials_version *version)
+{
+    *version = (struct materials_version){.kind = wf_material_kind_of(page->id)};
+    if (version->kind != WF_MATERIAL_KINDS && materials_ask_catalog(page, &version->catalog) &&
+        load(page, version, page->id))
+        return true;
+    page_not_found(page);
+    return false;
+}
+
+bool materials_open_other(struct page *page, const struct materials_version *version,
+                          const char *key, struct materials_version *other)
+{
+    *other = (struct materials_version){.kind = version->kind, .catalog = version->catalog};
+    return materials_find(page, &other->catalog.book, key) && load(page, other, key);
 }
 
 bool materials_may_change(const struct page *page, enum wf_material_kind kind)
