@@ -573,7 +573,7 @@ def a_provider_waits_and_an_erasure_lists_their_records(office, sam):
         assert "/people/" in sees(office.search(typed), email_of(sam)).path
     assert sees(office.get("/people"), f"Also named as {titled}").html.count(work) == 1
     add("05", "Dolores Faraway")
-    settled("8 of 12", asks=True)
+    settled("With the coordinator", asks=True)
     sees(check().submit("Confirm the", category="MHS-IMH", reason="On her registry"))
     settled("12 of 12", asks=False)
 

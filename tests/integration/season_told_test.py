@@ -199,7 +199,8 @@ def check_own_renewal(office):
     sees(page.submit("Send my renewal", truth="yes"), "sign the Code of Ethics", "statement on sanctions", status=422)
     for _ in range(2):
         sees(page.submit("Send my renewal", **all_boxes(page)), "We have your renewal")
-    sees(office.get("/today"), "2 people have sent everything but membership or payment")
+    sees(office.get("/today"), f"{AVERY} has sent everything but membership or payment")
+    sees(office.get("/renewals").follow("Confirm payments and memberships"), BLAKE)
 
 
 def check_lists_of_facts(office):
