@@ -12,7 +12,7 @@ TELLS_OF = {"submission": {"application-registered"}, "information": {"applicati
             "sanction": {"application-paused", "application-held"}}
 # The same for the state of a renewal.
 ASKS_TO_RENEW = {"renewal-opened", "renewal-reminder", "renewal-overdue", "renewal-received", "renewal-reopened", "renewal-extended",
-                 "standing-unended", "standing-restored"}
+                 "standing-unended", "standing-restored", "renewal-unconfirmed"}
 TELLS_OF_RENEWAL = {"open": ASKS_TO_RENEW, "grace": ASKS_TO_RENEW, "leave": {"leave-started"}, "lifted": {"sanction-lifted"},
                     "returning": {"reinstatement-received"}}
 # The lists that wait for staff, with Today's words for each.  They stand on a line, or below the line that counts those people.
@@ -20,8 +20,13 @@ STAFF_LISTS = {"noticed": "needs your answer about payment", "to-confirm": "sent
                "to-check": "with a provider who is not confirmed yet", "audited": "an open audit", "return-paid": "paid for a reinstatement"}
 
 
+def stands_for(letter):
+    """A receipt that says what a renewal lacks takes the place of the letter that would say so."""
+    return "renewal-received" if letter.template == "payment-receipt" and "is not finished" in letter.text else letter.template
+
+
 def was_told(world, person, templates):
-    told = {owner_of(letter) for letter in world.mail if letter.template in templates}
+    told = {owner_of(letter) for letter in world.mail if stands_for(letter) in templates}
     return person in told or bool(world.kin({person}) & told)
 
 
