@@ -4,39 +4,14 @@
  *
  * Deleted, hidden, and crossed-out text and pictures are left out, and `left_out` says which there were.  Footnotes and
  * text boxes are "asides", which follow their paragraph between marks.  For an outline, docx_layout.c adds the
- * structure. */
-#include "table_zip.h"
+ * structure, and docx_inline.c reads fields, links, and symbols. */
+#include "docx_reader.h"
 
 #include "wf_format_text.h"
-
-#include <expat.h>
 
 #include "unpack_texts.def"
 
 enum { DEPTH_MAX = 64 };
-
-/* Where the parser is in a flow of paragraphs.  A text box or a note is a flow of its own. */
-struct flow {
-    GString *text;
-    struct docx_layout *layout; /* takes each paragraph out of `text`, or is NULL */
-    unsigned skipped_depth;     /* the depth of the element that is being skipped, or 0 */
-    unsigned skipped_as; /* what that element leaves out, unless it turns out to be a text box */
-    bool may_hold_box, in_run, in_text, is_paragraph_hidden, is_hidden, is_struck, is_item;
-    char list[16]; /* the ID of an item's list */
-    int list_level;
-};
-
-struct document {
-    XML_Parser parser;
-    const char *fault;
-    struct docx *docx;
-    struct flow flow, outer; /* `outer` is the flow to return to after a text box or note */
-    unsigned depth;
-    unsigned aside_depth; /* of the text box or note that is being read, or 0 */
-    GString *asides;      /* the notes and text boxes of this paragraph */
-    char *id;             /* of the style or the note that is being defined */
-    bool has_box;         /* this mc:Choice had a text box, which its mc:Fallback repeats */
-};
 
 static void fail_parse(struct document *document, const char *fault)
 {
@@ -56,7 +31,7 @@ static bool names_hiding_style(const struct document *document, const char **att
     return g_hash_table_contains(document->docx->hiding, attribute(attributes, "val"));
 }
 
-static void add_text(struct document *document, const char *text, size_t length)
+void docx_add_text(struct document *document, const char *text, size_t length)
 {
     struct flow *flow = &document->flow;
     if (flow->is_hidden || flow->is_struck) {
@@ -66,26 +41,41 @@ static void add_text(struct document *document, const char *text, size_t length)
     if (flow->layout)
         docx_layout_text(flow->layout, text, length);
     else if (flow->is_item)
-        docx_layout_marker(document->docx->layout, flow->list, flow->list_level, "•", flow->text);
+        docx_layout_item(document->docx->layout, flow->style, flow->list, flow->list_level,
+                         flow->text);
     flow->is_item = false;
     g_string_append_len(flow->text, text, (gssize)length);
     if (flow->text->len > WF_UNPACK_TEXT_MAX)
         fail_parse(document, TEXT_UNPACK_LONG);
 }
 
+static void add_run_text(struct document *document, const char *text, size_t length)
+{
+    (document->inlines ? docx_inline_text : docx_add_text)(document, text, length);
+}
+
 static void lay_out(struct document *document)
 {
-    if (document->flow.layout && !docx_layout_paragraph(document->flow.layout, document->flow.text))
+    struct flow *flow = &document->flow;
+    if (flow->layout && !docx_layout_paragraph(flow->layout, flow->text))
         fail_parse(document, TEXT_UNPACK_LONG);
+    if (document->inlines && docx_layout_doubts(document->docx->layout))
+        flow->unnamed |= WF_LEFT_NUMBER;
+    if (document->inlines)
+        docx_name_places(document);
+    if (flow->layout)
+        g_string_truncate(flow->text, 0);
 }
 
 /* ---- notes and text boxes ---- */
 
-static void add_aside(struct document *document, const char *text)
+static void add_aside(struct document *document, GString *asides, const char *mark,
+                      const char *text)
 {
     if (text[strspn(text, " \n")])
-        g_string_append_printf(document->asides, WF_ASIDE_OPEN "%s" WF_ASIDE_CLOSE "\n\n", text);
-    if (document->asides->len > WF_UNPACK_TEXT_MAX)
+        g_string_append_printf(asides, WF_ASIDE_OPEN "%s%s%s" WF_ASIDE_CLOSE "\n\n", mark,
+                               mark[0] ? " " : "", text);
+    if (asides->len > WF_UNPACK_TEXT_MAX)
         fail_parse(document, TEXT_UNPACK_LONG);
 }
 
@@ -93,7 +83,11 @@ static void append_asides(struct document *document)
 {
     if (document->aside_depth)
         return;
-    add_text(document, document->asides->str, document->asides->len);
+    if (!docx_layout_in_table(document->docx->layout)) {
+        g_string_append(document->asides, document->notes->str);
+        g_string_truncate(document->notes, 0);
+    }
+    docx_add_text(document, document->asides->str, document->asides->len);
     lay_out(document);
     g_string_truncate(document->asides, 0);
 }
@@ -110,13 +104,14 @@ static void begin_aside(struct document *document)
 static void end_aside(struct document *document)
 {
     g_autofree char *text = g_string_free(document->flow.text, FALSE);
+    document->outer.unnamed |= document->flow.unnamed;
     document->flow = document->outer;
     document->aside_depth = 0;
     if (document->id)
         (void)g_hash_table_insert(document->docx->notes, g_steal_pointer(&document->id),
                                   g_steal_pointer(&text));
     else
-        add_aside(document, text);
+        add_aside(document, document->asides, "", text);
 }
 
 /* A note's ID with a letter for its kind, since footnotes and endnotes are numbered separately. */
@@ -130,10 +125,19 @@ static void refer_to_note(struct document *document, const char *name, const cha
 {
     g_autofree char *id = note_id(name, attributes);
     const char *text = g_hash_table_lookup(document->docx->notes, id);
-    if (!text)
+    g_autoptr(GString) mark = g_string_new(NULL);
+    /* An author's own mark is ordinary text, both here and in the note. */
+    const char *own = attribute(attributes, "customMarkFollows");
+    if (document->inlines && !document->flow.is_hidden &&
+        !(own[0] && is_on((const char *[]){"val", own, NULL})))
+        docx_layout_note(document->docx->layout, id[0] == 'e', mark);
+    if (!text) {
         document->docx->left_out |= WF_LEFT_NOTES;
-    else if (!document->flow.is_hidden && !document->flow.is_struck)
-        add_aside(document, text);
+    } else if (!document->flow.is_hidden && !document->flow.is_struck) {
+        g_string_append(document->flow.text, mark->str);
+        add_aside(document, document->inlines ? document->notes : document->asides, mark->str,
+                  text);
+    }
 }
 
 /* A shape is a text box if it has text, and otherwise it counts as a picture. */
@@ -219,12 +223,22 @@ static void begin_list(void *context, const char *name, const char **attributes)
     docx_layout_list(document->docx->layout, name, attributes);
 }
 
-/* Tables are often marked with the check marks of Wingdings. */
-static void add_symbol(struct document *document, const char *code)
+static void begin_section(void *context, const char *name, const char **attributes)
 {
-    guint64 symbol = g_ascii_strtoull(code, NULL, 16);
-    const char *text = symbol == 0xf0fc || symbol == 0xf0fe ? "✓" : " ";
-    add_text(document, text, strlen(text));
+    struct document *document = context;
+    if (++document->depth > DEPTH_MAX)
+        fail_parse(document, TEXT_UNPACK_DEEP);
+    docx_layout_section(document->docx->layout, name, attributes);
+}
+
+static void begin_relationship(void *context, const char *name, const char **attributes)
+{
+    struct document *document = context;
+    if (++document->depth > DEPTH_MAX)
+        fail_parse(document, TEXT_UNPACK_DEEP);
+    if (is(name, "Relationship"))
+        (void)g_hash_table_insert(document->docx->links, g_strdup(attribute(attributes, "Id")),
+                                  g_strdup(attribute(attributes, "Target")));
 }
 
 static void begin_in_run(struct document *document, const char *name, const char **attributes)
@@ -237,25 +251,24 @@ static void begin_in_run(struct document *document, const char *name, const char
     else if (is(name, "strike") || is(name, "dstrike"))
         document->flow.is_struck |= is_on(attributes);
     else if (is(name, "br") || is(name, "cr"))
-        add_text(document, "\n", 1);
-    else if (is(name, "sym") && document->flow.layout)
-        add_symbol(document, attribute(attributes, "char"));
-    else if (is(name, "tab") || is(name, "ptab") || is(name, "sym"))
-        add_text(document, " ", 1);
+        add_run_text(document, "\n", 1);
+    else if (is(name, "tab") || is(name, "ptab") || (is(name, "sym") && !document->inlines))
+        add_run_text(document, " ", 1);
     else if (is(name, "footnoteReference") || is(name, "endnoteReference"))
         refer_to_note(document, name, attributes);
     else if (is(name, "noBreakHyphen"))
-        add_text(document, "-", 1);
+        add_run_text(document, "-", 1);
 }
 
 static void begin_body(void *context, const char *name, const char **attributes)
 {
     struct document *document = context;
     document->flow.in_text = false;
-    if (!enter(document, name))
-        return;
-    if (document->flow.layout)
+    bool is_read = enter(document, name);
+    if (document->flow.layout && (is_read || document->flow.skipped_depth == document->depth))
         docx_layout_begin(document->flow.layout, name, attributes);
+    if (!is_read)
+        return;
     if (is(name, "r")) {
         document->flow.in_run = true;
         document->flow.is_hidden = document->flow.is_paragraph_hidden;
@@ -264,6 +277,9 @@ static void begin_body(void *context, const char *name, const char **attributes)
         begin_in_run(document, name, attributes);
     } else if (is(name, "pStyle")) {
         document->flow.is_paragraph_hidden = names_hiding_style(document, attributes);
+        document->flow.is_item |= document->inlines != NULL;
+        (void)g_strlcpy(document->flow.style, document->inlines ? attribute(attributes, "val") : "",
+                        DOCX_ID_MAX);
     } else if (is(name, "numId")) {
         document->flow.is_item = is_on(attributes);
         (void)g_strlcpy(document->flow.list, attribute(attributes, "val"),
@@ -271,6 +287,8 @@ static void begin_body(void *context, const char *name, const char **attributes)
     } else if (is(name, "ilvl")) {
         document->flow.list_level = g_ascii_digit_value(*attribute(attributes, "val"));
     }
+    if (document->inlines)
+        docx_inline_begin(document, name, attributes);
 }
 
 static void begin_notes(void *context, const char *name, const char **attributes)
@@ -290,7 +308,7 @@ static void begin_property(void *context, const char *name, const char **attribu
     document->flow.in_text =
         enter(document, name) && (is(name, "creator") || is(name, "lastModifiedBy"));
     if (document->flow.in_text)
-        add_text(document, "\n", 1);
+        docx_add_text(document, "\n", 1);
 }
 
 static void end_element(void *context, const char *name)
@@ -298,6 +316,8 @@ static void end_element(void *context, const char *name)
     struct document *document = context;
     struct flow *flow = &document->flow;
     flow->in_text = false;
+    if (document->inlines && !flow->skipped_depth)
+        docx_inline_end(document, name);
     if (document->aside_depth == document->depth) {
         end_aside(document);
     } else if (flow->skipped_depth == document->depth) {
@@ -308,11 +328,14 @@ static void end_element(void *context, const char *name)
     } else if (!flow->skipped_depth && is(name, "p")) {
         flow->is_paragraph_hidden = flow->is_item = false;
         flow->list_level = 0;
-        add_text(document, "\n\n", 2);
+        flow->list[0] = flow->style[0] = '\0';
+        docx_add_text(document, "\n\n", 2);
         lay_out(document);
         append_asides(document);
     } else if (!flow->skipped_depth && flow->layout) {
         docx_layout_end(flow->layout, name);
+        if (is(name, "tbl"))
+            append_asides(document);
     }
     document->depth--;
 }
@@ -321,7 +344,7 @@ static void take_text(void *context, const char *text, int length)
 {
     struct document *document = context;
     if (document->flow.in_text)
-        add_text(document, text, (size_t)length);
+        add_run_text(document, text, (size_t)length);
 }
 
 static void parse(struct document *document, struct wf_bytes part, XML_StartElementHandler begin)
@@ -342,22 +365,26 @@ struct docx table_docx_open(bool as_outline)
     GString *text = g_string_new(NULL);
     return (struct docx){text,
                          g_string_new(NULL),
-                         docx_layout_new(text),
+                         docx_layout_new(text, as_outline),
                          as_outline,
                          .hiding = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL),
-                         .notes = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free)};
+                         .notes = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free),
+                         .links = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free),
+                         .places = g_array_new(FALSE, FALSE, sizeof(struct wf_place))};
 }
 
 const char *table_docx_read(struct docx *docx, enum docx_part part, struct wf_bytes xml)
 {
     static const XML_StartElementHandler begin[] = {
-        [DOCX_STYLES] = begin_style, [DOCX_LISTS] = begin_list,
-        [DOCX_NOTES] = begin_notes,  [DOCX_BODY] = begin_body,
-        [DOCX_MARGIN] = begin_body,  [DOCX_PROPERTIES] = begin_property};
-    g_autoptr(GString) asides = g_string_new(NULL), scratch = g_string_new(NULL);
+        [DOCX_STYLES] = begin_style,       [DOCX_LISTS] = begin_list,
+        [DOCX_LINKS] = begin_relationship, [DOCX_SECTIONS] = begin_section,
+        [DOCX_NOTES] = begin_notes,        [DOCX_BODY] = begin_body,
+        [DOCX_MARGIN] = begin_body,        [DOCX_PROPERTIES] = begin_property};
+    g_autoptr(GString) asides = g_string_new(NULL), notes = g_string_new(NULL),
+                       scratch = g_string_new(NULL);
     /* The parts after DOCX_BODY are headers, footers, and properties, whose text goes to `margins`. */
     GString *text = part == DOCX_BODY ? docx->text : part > DOCX_BODY ? docx->margins : scratch;
-    struct document document = {.docx = docx, .flow.text = text, .asides = asides};
+    struct document document = {.docx = docx, .flow.text = text, .asides = asides, .notes = notes};
     unsigned left_out = docx->left_out;
     if (part == DOCX_BODY && docx->as_outline)
         document.flow = (struct flow){.text = scratch, .layout = docx->layout};
@@ -366,12 +393,16 @@ const char *table_docx_read(struct docx *docx, enum docx_part part, struct wf_by
         (!xml.length || (part == DOCX_STYLES && !docx->as_outline &&
                          !memmem(xml.data, xml.length, "vanish", strlen("vanish")))))
         return NULL;
+    if (docx->as_outline && (part == DOCX_NOTES || part == DOCX_BODY))
+        document.inlines = docx_inline_new();
     parse(&document, xml, begin[part]);
     if (document.aside_depth)
         end_aside(&document);
     if (asides->len)
         append_asides(&document);
     lay_out(&document);
+    if (document.inlines)
+        docx_inline_finish(&document);
     XML_ParserFree(document.parser);
     g_free(document.id);
     if (part > DOCX_BODY) /* A logo in the header is no part of an answer. */
@@ -386,4 +417,8 @@ void table_docx_close(struct docx *docx)
     docx_layout_free(docx->layout);
     g_hash_table_destroy(docx->hiding);
     g_hash_table_destroy(docx->notes);
+    g_hash_table_destroy(docx->links);
+    for (unsigned i = 0; i < docx->places->len; i++)
+        g_free(g_array_index(docx->places, struct wf_place, i).words);
+    (void)g_array_free(docx->places, TRUE);
 }

@@ -82,6 +82,19 @@ static zip_int64_t find(zip_t *archive, const char *name)
     return zip_name_locate(archive, name, ZIP_FL_NOCASE);
 }
 
+/* A part's links have their addresses in a file beside it.  If that cannot be read, each link is named. */
+static void read_links(struct wf_unpacking *unpacking, zip_t *archive, const char *part,
+                       struct docx *docx)
+{
+    g_autofree char *name = g_strdup_printf("word/_rels/%s.rels", part + strlen("word/"));
+    struct wf_buffer xml = {0};
+    g_hash_table_remove_all(docx->links);
+    if (find(archive, name) >= 0 &&
+        !read_entry(unpacking, archive, find(archive, name), PART_MAX, &xml))
+        (void)table_docx_read(docx, DOCX_LINKS, wf_buffer_bytes(&xml));
+    wf_buffer_fini(&xml);
+}
+
 static const char *take_document(struct wf_unpacking *unpacking, const char *name, zip_t *archive,
                                  zip_int64_t main_part)
 {
@@ -102,7 +115,12 @@ static const char *take_document(struct wf_unpacking *unpacking, const char *nam
             if (parts[k].pattern ? !g_pattern_match_simple(parts[k].pattern, lower)
                                  : i != main_part)
                 continue;
+            if (docx.as_outline && (parts[k].part == DOCX_NOTES || parts[k].part == DOCX_BODY))
+                read_links(unpacking, archive, lower, &docx);
             fault = read_entry(unpacking, archive, i, PART_MAX, &xml);
+            /* The format of the notes' marks comes after the marks, so it needs a pass of its own. */
+            if (!fault && docx.as_outline && parts[k].part == DOCX_BODY)
+                fault = table_docx_read(&docx, DOCX_SECTIONS, wf_buffer_bytes(&xml));
             if (!fault)
                 fault = table_docx_read(&docx, parts[k].part, wf_buffer_bytes(&xml));
             if (parts[k].part == DOCX_LISTS && !docx.as_outline)
@@ -111,9 +129,11 @@ static const char *take_document(struct wf_unpacking *unpacking, const char *nam
         }
     }
     if (!fault)
-        unpacking->take(unpacking->context, &(struct wf_unpacked){name, .text = docx.text->str,
-                                                                  .margins = docx.margins->str,
-                                                                  .left_out = docx.left_out});
+        unpacking->take(
+            unpacking->context,
+            &(struct wf_unpacked){name, .text = docx.text->str, .margins = docx.margins->str,
+                                  .left_out = docx.left_out, .places = (void *)docx.places->data,
+                                  .place_count = docx.places->len});
     table_docx_close(&docx);
     return fault;
 }

@@ -27,7 +27,20 @@ enum wf_left_out {
     WF_LEFT_HIDDEN = 8,
     WF_LEFT_NOTES = 16,   /* those whose text is missing */
     WF_LEFT_OBJECTS = 32, /* pictures and embedded files */
-    WF_LEFT_STRUCK = 64
+    WF_LEFT_STRUCK = 64,
+    /* Only an outline has the rest. */
+    WF_LEFT_UNKNOWN = 128, /* an element, a field, or a symbol that the reader does not know */
+    WF_LEFT_NUMBER = 256,  /* an automatic number that may differ from Word's */
+    WF_LEFT_LINK = 512,    /* an address that is not on the internet */
+    WF_LEFT_PROMPT = 1024, /* of an empty field */
+    WF_LEFT_CONTENTS = 2048,
+    WF_LEFT_MORE = 4096 /* places than are listed */
+};
+
+/* One such thing, with the words around it. */
+struct wf_place {
+    unsigned kind;
+    char *words;
 };
 
 /* One file found in an upload. It has a fault, a text, or a table, and is valid during one
@@ -39,6 +52,8 @@ struct wf_unpacked {
     const char *margins; /* of a Word document: the lines of its headers, footers, and authors */
     unsigned left_out;
     struct wf_table *table;
+    const struct wf_place *places; /* of an outline; `left_out` does not repeat them */
+    size_t place_count;
 };
 
 /* The files of one upload share its limits. */

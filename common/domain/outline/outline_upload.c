@@ -100,10 +100,20 @@ static void take_text(struct upload *upload, const struct wf_unpacked *file)
     } parts[] = {{WF_LEFT_MARGINS, TEXT_OUTLINE_LEFT_MARGINS},
                  {WF_LEFT_COMMENTS, TEXT_OUTLINE_LEFT_COMMENTS},
                  {WF_LEFT_DELETED | WF_LEFT_HIDDEN | WF_LEFT_STRUCK, TEXT_OUTLINE_LEFT_HIDDEN},
-                 {WF_LEFT_NOTES | WF_LEFT_OBJECTS, TEXT_OUTLINE_LEFT_OBJECTS}};
+                 {WF_LEFT_NOTES | WF_LEFT_OBJECTS, TEXT_OUTLINE_LEFT_OBJECTS},
+                 {WF_LEFT_UNKNOWN, TEXT_OUTLINE_LEFT_UNKNOWN},
+                 {WF_LEFT_NUMBER, TEXT_OUTLINE_LEFT_NUMBER},
+                 {WF_LEFT_LINK, TEXT_OUTLINE_LEFT_LINK},
+                 {WF_LEFT_PROMPT, TEXT_OUTLINE_LEFT_PROMPT},
+                 {WF_LEFT_CONTENTS, TEXT_OUTLINE_LEFT_CONTENTS},
+                 {WF_LEFT_MORE, TEXT_OUTLINE_LEFT_MORE}};
     g_string_append(upload->job.text, file->text);
     upload->bytes += strlen(file->text);
     for (size_t i = 0; i < G_N_ELEMENTS(parts); i++) {
+        for (size_t k = 0; k < file->place_count; k++) {
+            if (file->places[k].kind & parts[i].bits)
+                leave_out(upload, file->places[k].words, parts[i].why);
+        }
         if (file->left_out & parts[i].bits)
             leave_out(upload, "", parts[i].why);
     }
