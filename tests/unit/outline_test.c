@@ -11,7 +11,7 @@ static void assert_like(const char *what, const char *text, const char *pattern)
     ck_assert_msg(g_pattern_match_simple(pattern ? pattern : "", text), "%s: %.3000s", what, text);
 }
 
-/* Findings are compared as "field:line", and counts as they are. */
+/* Findings are compared as "field:line", and counts and notices for a whole field by their words. */
 static void assert_list(const char *what, const json_t *result, const char *name,
                         const char *pattern)
 {
@@ -21,6 +21,8 @@ static void assert_list(const char *what, const json_t *result, const char *name
     FOR_EACH_IN (one, json_object_get(result, name)) {
         if (json_is_string(one))
             g_string_append_printf(text, "%s%s", one_at ? "; " : "", json_string_value(one));
+        else if (strcmp(name, "notices") == 0 && !wf_number_in(one, "line"))
+            g_string_append(text, wf_text_in(one, "message"));
         else
             g_string_append_printf(text, "%s:%d ", wf_text_in(one, "field"),
                                    (int)wf_number_in(one, "line"));
@@ -240,7 +242,33 @@ static const struct {
     struct wf_value fields[3];
     const char *problems, *unused;
     struct wf_value published;
+    const char *notices; /* NULL: not compared */
 } cases[] = {
+    {"footers of a PDF", WF_MATERIAL_ETHICS,
+     "Families\n1. I listen.\nLakeside\n2. I wait, and\n© Lakeside. Page 1 of 2\nthen I ask.\n"
+     "Lakeside\n3. I learn.",
+     .unused = "outline:5", .notices = "We guessed*: “Families”. *",
+     .published = {"outline", "# Families\n\n1. I listen.\n\nLakeside\n\n2. I wait, and\n\nthen I "
+                              "ask.\n\nLakeside\n\n3. I learn.\n"}},
+    {"numbers under a question", WF_MATERIAL_RATING,
+     "Play\n1. Waits.\n1 2 3 4 5 N/A\n2. Sings.\nRest\n3. Naps.", .unused = "outline:3",
+     .notices = "We guessed*: “Play”, “Rest”. *",
+     .published = {"outline", "*\n# Play\n- Waits.\n- Sings.\n\n# Rest\n- Naps."}},
+    {"subheadings that each area repeats", WF_MATERIAL_COMPETENCIES,
+     "Play\nKnowledge\nShown by\n• Waits\nRest\nKnowledge\nShown by\n• Naps",
+     .unused = "outline:2 outline:3 outline:6 outline:7",
+     .notices = "We guessed*: “Play”, “Rest”. *",
+     .published = {"outline", "*\n# Play\nwaits*\n# Rest\nnaps*"}},
+    {"an area that each sheet repeats", WF_MATERIAL_COMPETENCIES,
+     "Sheet: IFA\nPlay\n1.1 Waits\nSheet: IFS\nPlay\n1.1 Waits",
+     .notices = "We guessed*: “Play”, “Play”. *",
+     .published = {"outline", "*\n# Play\n1.1 | Waits | IFA, IFS"}},
+    {"a guess in Spanish only", WF_MATERIAL_ETHICS, "# Real\n- One.",
+     .fields = {{"spanish", "Real\n- Uno."}, {"spanishTitle", "Nuestro"}},
+     .notices = "We guessed*: “Real”. *", .published = {"spanish", "# Real\n*"}},
+    {"a guess that was taken back", WF_MATERIAL_ETHICS, "# Care\n- One.\nFees\n- Two.",
+     .fields = {{"guessed", "# Care\n# Fees\n"}}, .notices = "We guessed*: “Care”. *",
+     .published = {"outline", "# Care\n*\n\nFees\n*"}},
     {"Word's bullets and tabs", WF_MATERIAL_ETHICS,
      "Code of Ethics\r\n"
      "\r\n"
@@ -628,6 +656,8 @@ START_LOOP_TEST(a_text_is_read_or_its_lines_are_named, 0, G_N_ELEMENTS(cases))
                 *fields = published(cases[_i].kind, typed, result);
     assert_list(cases[_i].name, result, "problems", cases[_i].problems);
     assert_list(cases[_i].name, result, "unused", cases[_i].unused);
+    if (cases[_i].notices)
+        assert_list(cases[_i].name, result, "notices", cases[_i].notices);
     if (fields)
         assert_like(cases[_i].name, wf_text_in(fields, cases[_i].published.name),
                     cases[_i].published.value);

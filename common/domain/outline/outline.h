@@ -42,7 +42,7 @@ struct line {
 struct outline {
     enum wf_material_kind kind;
     const json_t *typed;
-    json_t *problems, *unused, *counts;
+    json_t *problems, *unused, *notices, *counts;
     GString *text, *spanish;
     GPtrArray *memory;
 };
@@ -90,6 +90,7 @@ void outline_report(json_t *findings, const struct line *line, const char *text,
                        sizeof(struct wf_value))
 #define problem_report(job, ...) finding_report((job)->problems, __VA_ARGS__)
 #define unused_report(job, ...) finding_report((job)->unused, __VA_ARGS__)
+#define notice_report(job, ...) finding_report((job)->notices, __VA_ARGS__)
 void outline_count(struct outline *job, size_t count, const char *one, const char *many);
 /* False, with a problem, if what was typed is too much to be read at all. */
 bool outline_check_size(struct outline *job);
@@ -98,6 +99,7 @@ const char *outline_check_length(struct outline *job, const struct line *line, c
                                  const char *text, size_t max);
 bool outline_is_paper_blank(const struct line *line); /* "Signature: ____" */
 bool outline_is_page_number(const struct line *line);
+bool outline_is_answer_row(const struct line *line); /* "1 2 3 4 5 N/A" */
 /* Reports a second title, a page number, or a blank to fill in on paper as unused, and returns whether it is one. */
 bool outline_skips(struct outline *job, const struct line *line);
 const char *outline_title(struct outline *job, const char *field, size_t max);
@@ -109,6 +111,11 @@ bool outline_check_same(struct outline *job, const struct line *line, const char
 void outline_write(GString *out, const char *key, const char *text);
 /* Adds the text to the list `key`. */
 void outline_write_more(GString *out, const char *key, const char *text);
+
+/* ---- outline_prepare.c ---- */
+
+/* Adds a notice that lists the headings that wf_outline_prepare() guessed, if they still are headings. */
+void outline_report_guesses(struct outline *job);
 
 /* ---- outline_audience.c: an audience has a bit for each pair of category and age line ---- */
 

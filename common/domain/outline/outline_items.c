@@ -474,6 +474,8 @@ static void read_line(struct reader *reader, const struct line *line)
     } else if (job->kind == WF_MATERIAL_RATING &&
                outline_matches("^(?:- )?1 ?=|^(?:score|value|points) \\|", line->whole)) {
         problem_report(job, line, TEXT_OUTLINE_SECOND_SCALE);
+    } else if (job->kind == WF_MATERIAL_RATING && outline_is_answer_row(line)) {
+        unused_report(job, line, TEXT_OUTLINE_ANSWER_ROW);
     } else if (line->type == LINE_ITEM) {
         add_item(reader, (struct item){line, NULL, "", outline_words(job, line),
                                        .audience = reader->audience});

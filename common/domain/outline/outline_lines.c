@@ -16,6 +16,7 @@ struct outline outline_open(enum wf_material_kind kind, const json_t *typed)
                             .typed = typed,
                             .problems = json_array(),
                             .unused = json_array(),
+                            .notices = json_array(),
                             .counts = json_array(),
                             .text = g_string_new(NULL),
                             .spanish = g_string_new(NULL),
@@ -26,6 +27,7 @@ void outline_close(struct outline *job)
 {
     json_decref(job->problems);
     json_decref(job->unused);
+    json_decref(job->notices);
     json_decref(job->counts);
     (void)g_string_free(job->text, TRUE);
     (void)g_string_free(job->spanish, TRUE);

@@ -95,7 +95,8 @@ static bool is_prose(const struct outline *job)
  * first letter shows a continuation. */
 static bool continues(const struct outline *job, const struct line *start, const struct line *line)
 {
-    return line->type == LINE_TEXT && !line->follows_gap &&
+    return line->type == LINE_TEXT && !line->follows_gap && !outline_is_page_number(line) &&
+           !outline_is_page_number(line - 1) &&
            (start->type == LINE_ITEM || (start->type == LINE_TEXT && !has_items(job))) &&
            (strlen(line[-1].whole) >= WRAPPED_LINE_MIN || is_prose(job)) &&
            !outline_matches("[.?!:]$", line[-1].whole) &&
@@ -164,13 +165,14 @@ static bool is_short_label(const struct line *line)
  *   text above a list or table    needs nothing more
  *   text above text, in a list    begins a block, with the next line directly below it
  *   text above text, in prose     follows a gap or a sentence, and the next line is no label */
-static bool looks_like_heading(const struct outline *job, const struct line *line)
+static bool looks_like_heading(const struct outline *job, const struct line *line,
+                               const struct line *next)
 {
-    const struct line *next = line + 1;
     if (job->kind == WF_MATERIAL_EXAM)
         return line->type == LINE_TEXT && names_vignette(line);
     if (!is_short_label(line) || outline_is_paper_blank(line) || outline_is_page_number(line) ||
-        !next->type || g_unichar_islower(g_utf8_get_char(line->text)))
+        outline_is_answer_row(line) || !next->type ||
+        g_unichar_islower(g_utf8_get_char(line->text)))
         return false;
     if (line->type == LINE_ITEM)
         return has_items(job) && !line->level &&
@@ -187,16 +189,91 @@ static bool looks_like_heading(const struct outline *job, const struct line *lin
            (line->follows_gap || !line[-1].type || outline_matches("[.?!]$", line[-1].text));
 }
 
-/* A text that marks any heading is taken to mark them all. */
+/* Says of each line whether its words stand on another line too. The lists of different sheets or categories have
+ * the same areas, so each is compared only with itself. */
+static const bool *find_repeats(struct outline *job, const struct line *lines, size_t count)
+{
+    g_autoptr(GHashTable) seen = g_hash_table_new(g_str_hash, g_str_equal);
+    bool *repeats = outline_keep(job, g_new0(bool, count + 1));
+    int list = 0;
+    for (size_t i = 0; i < count; i++) {
+        if (lines[i].type == LINE_SHEET)
+            list = -lines[i].number;
+        else if (has_items(job) && audience_in_title(lines[i].text) &&
+                 audience_named(lines[i].text))
+            list = (int)audience_named(lines[i].text);
+        char *key = outline_format(job, "%d %s", list, lines[i].whole);
+        bool *earlier = g_hash_table_lookup(seen, key);
+        if (earlier)
+            *earlier = repeats[i] = true;
+        (void)g_hash_table_insert(seen, key, &repeats[i]);
+    }
+    return repeats;
+}
+
+/* A text that marks any heading is taken to mark them all. A line that repeats, such as a page's footer or a
+ * subheading of every area, stays text, and the line above it is judged by what follows both. */
 static void mark_headings(struct outline *job, struct line *lines)
 {
-    for (const struct line *line = lines; line->type; line++) {
-        if (line->type == LINE_HEADING && job->kind != WF_MATERIAL_EXAM)
+    size_t count = 0;
+    for (; lines[count].type; count++) {
+        if (lines[count].type == LINE_HEADING && job->kind != WF_MATERIAL_EXAM)
             return;
     }
-    for (struct line *line = lines; line->type; line++) {
-        if (looks_like_heading(job, line))
+    const bool *repeats = find_repeats(job, lines, count);
+    const struct line *next = lines + count;
+    while (count--) {
+        struct line *line = lines + count;
+        if (looks_like_heading(job, line, next)) {
+            if (repeats[count] && job->kind != WF_MATERIAL_EXAM)
+                continue;
             line->whole = outline_format(job, "# %s", line->whole);
+        }
+        next = line;
+    }
+}
+
+/* The box cannot show who marked a heading, so a field beside it has a line for each guess. */
+static const char *guesses_field(const char *box)
+{
+    return strcmp(box, "outline") == 0 ? "guessed" : "spanishGuessed";
+}
+
+static bool was_guessed(const struct outline *job, const struct line *line)
+{
+    g_autofree char *entry = g_strdup_printf("%s\n", line->whole);
+    return line->type == LINE_HEADING &&
+           strstr(wf_text_in(job->typed, guesses_field(line->field)), entry);
+}
+
+/* Keeps the new guesses, and those of earlier saves that are still headings. */
+static void store_guesses(struct outline *job, json_t *typed, const struct line *lines)
+{
+    g_autoptr(GString) guesses = g_string_new(NULL);
+    for (const struct line *line = lines; line->type; line++) {
+        if (g_str_has_prefix(line->whole, "# ") &&
+            (line->type == LINE_TEXT || line->type == LINE_ITEM || was_guessed(job, line)))
+            g_string_append_printf(guesses, "%s\n", line->whole);
+    }
+    if (guesses->len)
+        wf_put_text(typed, guesses_field(lines->field), guesses->str);
+    else
+        (void)json_object_del(typed, guesses_field(lines->field));
+}
+
+void outline_report_guesses(struct outline *job)
+{
+    static const char *const boxes[] = {"outline", "spanish"};
+    for (size_t i = 0; i < G_N_ELEMENTS(boxes); i++) {
+        if (!wf_text_in(job->typed, guesses_field(boxes[i]))[0])
+            continue;
+        const char *headings = "";
+        for (const struct line *line = outline_lines(job, boxes[i]); line->type; line++) {
+            if (was_guessed(job, line))
+                outline_extend(job, &headings, ", ", outline_format(job, "“%s”", line->text));
+        }
+        if (headings[0])
+            notice_report(job, FIELD(boxes[i]), TEXT_OUTLINE_GUESSED, {"headings", headings});
     }
 }
 
@@ -382,6 +459,7 @@ static void prepare_box(struct outline *job, json_t *typed, const char *box, con
     mark_headings(job, lines);
     if (job->kind == WF_MATERIAL_EXAM)
         unmark_cover(job, lines);
+    store_guesses(job, typed, lines);
     wf_put_text(typed, box, join_lines(job, lines));
 }
 

@@ -1,7 +1,7 @@
 /* wf_outline_convert() turns an outline, the fields that someone typed for a material such as a rating form, into the
  * text that the material's parser reads.  It calls the converter for the kind, and the rest of this file is what the
- * converters share: checks of size, quoting for libconfuse, and "findings".  A finding names a line, and is either a
- * problem, which withholds the text, or a note that the line was not used.  See SPEC.md. */
+ * converters share: checks of size, quoting for libconfuse, and "findings".  A finding names a line, and is a
+ * problem, which withholds the text, a note that the line was not used, or a notice to check it.  See SPEC.md. */
 #include "outline.h"
 
 #include "wf_materials.h"
@@ -100,7 +100,15 @@ bool outline_is_paper_blank(const struct line *line)
 bool outline_is_page_number(const struct line *line)
 {
     return outline_matches("^(?:(?:page|página) \\d+(?: ?(?:of|de|/) ?\\d+)?|- \\d+ -)$",
-                           line->whole);
+                           line->whole) ||
+           (line->type == LINE_TEXT &&
+            outline_matches("^.{1,80} (?-i:Page|Página) \\d+ (?:of|de) \\d+$", line->whole));
+}
+
+bool outline_is_answer_row(const struct line *line)
+{
+    return line->type == LINE_TEXT &&
+           outline_matches("^(?:\\d ){2,10}(?:\\d|\\?|n/?[ao])$", line->text);
 }
 
 bool outline_skips(struct outline *job, const struct line *line)
@@ -181,12 +189,14 @@ json_t *wf_outline_convert(enum wf_material_kind kind, const json_t *typed)
     struct outline job = outline_open(kind, typed);
     if (outline_check_size(&job)) {
         generate[kind](&job);
+        outline_report_guesses(&job);
         (void)outline_check_size(&job);
     }
     bool is_sound = json_array_size(job.problems) == 0;
-    json_t *result = json_pack("{s:s s:s s:O s:O s:O}", "text", is_sound ? job.text->str : "",
-                               "spanish", is_sound ? job.spanish->str : "", "problems",
-                               job.problems, "unused", job.unused, "counts", job.counts);
+    json_t *result =
+        json_pack("{s:s s:s s:O s:O s:O s:O}", "text", is_sound ? job.text->str : "", "spanish",
+                  is_sound ? job.spanish->str : "", "problems", job.problems, "unused", job.unused,
+                  "notices", job.notices, "counts", job.counts);
     outline_close(&job);
     return result;
 }

@@ -13,6 +13,7 @@
  *   answer                   how many vignettes an examinee answers: "2" or "all"
  *   required                 the numbers of the required vignettes: "1, 3" or "none"
  *   names                    the vignettes' people and places, between commas or on lines
+ *   guessed, spanishGuessed  no fields of the page: wf_outline_prepare() keeps the headings that it guessed here
  *
  * A finding is {field, line, quote, message}.  `line` counts from 1, and is 0 for a whole field.  `quote` is the start of
  * the words concerned, or "".  `message` is whole sentences, with the fix. */
@@ -32,9 +33,10 @@ json_t *wf_outline_upload(json_t *typed, const char *field, const char *name, st
  * Call it after any uploads.  Then store, show, and convert the same `typed`, so that line numbers agree. */
 void wf_outline_prepare(enum wf_material_kind kind, json_t *typed);
 
-/* A new {text, spanish, problems, unused, counts}.  With problems, both texts are "".  Without, wf_material_parse() accepts
- * them, and they fit WF_MATERIAL_BYTES_MAX together with `typed` as compact JSON.  `unused` are findings that do not stop
- * publishing.  `counts` are phrases such as "11 areas". */
+/* A new {text, spanish, problems, unused, notices, counts}.  With problems, both texts are "".  Without, wf_material_parse()
+ * accepts them, and they fit WF_MATERIAL_BYTES_MAX together with `typed` as compact JSON.  `unused` and `notices` are
+ * findings that do not stop publishing: lines that are left out, and lines that are used but need a look.
+ * `counts` are phrases such as "11 areas". */
 json_t *wf_outline_convert(enum wf_material_kind kind, const json_t *typed);
 
 /* A new `typed`, for a version that starts from this material. */

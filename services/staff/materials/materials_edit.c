@@ -39,8 +39,11 @@ static bool is_editable(const struct materials_version *version)
 static json_t *starting_fields(struct page *page, const struct materials_version *version)
 {
     json_t *typed = materials_typed(page, version);
-    if (!version->is_draft)
+    if (!version->is_draft) {
         (void)json_object_del(typed, "leftOut");
+        (void)json_object_del(typed, "guessed");
+        (void)json_object_del(typed, "spanishGuessed");
+    }
     if (version->kind == WF_MATERIAL_EXAM && version->head)
         wf_put_text(typed, "corrects", version->is_ours ? page->id : "");
     else if (version->head)

@@ -110,6 +110,9 @@ const json_t *materials_put_findings(struct page *page, json_t *model, enum wf_m
         wf_append(unused, json_string(*line));
     FOR_EACH_IN (finding, json_object_get(result, "unused"))
         wf_append(unused, json_string(materials_finding(page, finding)));
+    json_t *notices = staff_put_list(model, "to_check");
+    FOR_EACH_IN (finding, json_object_get(result, "notices"))
+        wf_append(notices, json_string(materials_finding(page, finding)));
     FOR_EACH_IN (count, json_object_get(result, "counts"))
         counts = page_join(page, counts, " · ", json_string_value(count));
     wf_put_text(model, "counts", counts);
