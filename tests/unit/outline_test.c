@@ -244,6 +244,36 @@ static const struct {
     struct wf_value published;
     const char *notices; /* NULL: not compared */
 } cases[] = {
+    {"blanks and boxes in an agreement", WF_MATERIAL_AGREEMENT,
+     "I, ____, agree.\n☐ List me.\n- Mail me ☒ or not.\nI sign.\nCalls | [ ]\nDate: ____",
+     .unused = "outline:6", .notices = "outline:1 outline:2 outline:3 outline:5",
+     .published = {"outline", "I, ____, agree.\n\n☐ List me.\n*"}},
+    {"check boxes in items", WF_MATERIAL_RATING,
+     "# Play\n1. Waits ☒☐☐\n2. ☐ Sings\n3. Naps 1 ☐ 2 ☒\n4. Eats ☐ 1 ☐ 2 ☐ N/A\n5. Runs? No ☐ Yes "
+     "☐\n"
+     "6. Hums ☐ Badly ☐ Well\n7. Sits ❑\n- ☐ No ☐ Yes\n8. What now? ☐ ☐ (scored)",
+     .unused = "outline:7 outline:9",
+     .published = {"outline", "*# Play\n- Waits\n- Sings\n- Naps\n- Eats\n- Runs?\n- Hums\n- Sits\n"
+                              "- What now? (scored)"}},
+    {"check boxes under plain lines", WF_MATERIAL_RATING, "# Play\nWaits\n☐ No ☒ Yes\n☐Sings\n☐",
+     .unused = "outline:3 outline:5", .published = {"outline", "*# Play\n- Waits\n- Sings"}},
+    {"check boxes in rows", WF_MATERIAL_RATING,
+     "# Play\nWaits | ☒ | ☐\nSings | ☐ 1 ☐ 2\n☐ | Naps\nEats | ☐ No | ☐ Yes\nHums | ☐ Badly | ☐ "
+     "Well",
+     .unused = "outline:6",
+     .published = {"outline", "*# Play\n- Waits\n- Sings\n- Naps\n- Eats\n- Hums"}},
+    {"rows of only answers", WF_MATERIAL_RATING,
+     "# Play\n- Waits\n☐ 1 | ☐ 2\n- Sings\n☐ 1 Never | ☐ 2 Often", .fields = {{"scale", ""}},
+     .unused = "outline:3", .published = {"outline", "*# Play\n- Waits\n- Sings"}},
+    {"check boxes in the lines of a scale", WF_MATERIAL_RATING,
+     "☐ 1 = Never\n☒ 2 = Often\n# Play\n- Waits", .fields = {{"scale", ""}},
+     .published = {"scale", "1 = Never\n2 = Often"}},
+    {"check boxes in a scale of one line", WF_MATERIAL_RATING,
+     "# Play\n- Waits\n☐ 1 Never ☐ 2 Often\n- Sings\n☐ 1 Never ☐ 2 Often",
+     .fields = {{"scale", ""}}, .published = {"scale", "1 = Never\n2 = Often"}},
+    {"check boxes in the scale's field", WF_MATERIAL_RATING, "# Play\n- Waits",
+     .fields = {{"scale", "☐ 1 = Never\n3 = Often ☐"}},
+     .published = {"scale", "1 = Never\n3 = Often"}},
     {"footers of a PDF", WF_MATERIAL_ETHICS,
      "Families\n1. I listen.\nLakeside\n2. I wait, and\n© Lakeside. Page 1 of 2\nthen I ask.\n"
      "Lakeside\n3. I learn.",

@@ -19,6 +19,9 @@
 #define INSTRUCTIONS "^(?:instructions|directions|introduction|instrucciones):?$"
 #define VIGNETTE "(?:vignette|case|scenario|viñeta|caso)"
 #define REQUIRED_NOTE "[(\\[](?:required|obligatori[ao])[)\\]]$"
+/* Text that is pasted from Word has the boxes of the font Wingdings as private characters. */
+#define EMPTY_BOX "(?:[☐□❏❐❑❒▢○◯❍◻◽⬜\\x{f06f}\\x{f071}\\x{f072}\\x{f0a8}]\\x{fe0f}?|\\[ \\])"
+#define BOX "(?:" EMPTY_BOX "|[☑☒\\x{f0fd}\\x{f0fe}]\\x{fe0f}?)"
 #define SCALE_LINE "^(?:- )?([0-9]{1,3})(?: ?[=|:.)–—-] ?| )(?![0-9]+ )(\\S.*)$"
 
 /* ---- outline_lines.c ---- */
@@ -72,7 +75,8 @@ char *outline_clean(struct outline *job, const char *text);
 char *outline_one_line(struct outline *job, const char *text);
 /* The same, with a backslash before each bar. */
 char *outline_as_cell(struct outline *job, const char *text);
-const char *outline_field(struct outline *job, const char *field); /* as one line */
+char *outline_without_boxes(struct outline *job, const char *text); /* as one line */
+const char *outline_field(struct outline *job, const char *field);  /* as one line */
 struct line outline_line(struct outline *job, const char *text);
 /* The lines that are not empty.  One of LINE_END comes before and after them. */
 struct line *outline_lines(struct outline *job, const char *field);
@@ -99,7 +103,7 @@ const char *outline_check_length(struct outline *job, const struct line *line, c
                                  const char *text, size_t max);
 bool outline_is_paper_blank(const struct line *line); /* "Signature: ____" */
 bool outline_is_page_number(const struct line *line);
-bool outline_is_answer_row(const struct line *line); /* "1 2 3 4 5 N/A" */
+bool outline_is_answer_row(const struct line *line); /* "1 2 3 4 5 N/A", "☐ Yes ☐ No" */
 /* Reports a second title, a page number, or a blank to fill in on paper as unused, and returns whether it is one. */
 bool outline_skips(struct outline *job, const struct line *line);
 const char *outline_title(struct outline *job, const char *field, size_t max);

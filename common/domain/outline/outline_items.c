@@ -8,9 +8,8 @@
 #include "outline.h"
 
 #define YES "^(?:x|y|yes|s[ií]|1|true|required|[✓✔√☑☒✅•●]\\x{fe0f}?)$"
-#define NO "^(?:|n|no|0|false|n/?a|[–—☐□-])$"
-#define BOX "[☐□❑○◯◻]"
-#define ANSWER "^(?:" BOX "? ?(?:\\d|\\?|n/?[ao])?|o|_+|\\[ ?\\]|\\( ?\\))$"
+#define NO "^(?:|n|no|0|false|n/?a|[–—-]|" EMPTY_BOX ")$"
+#define ANSWER "^(?:(?:\\d|\\?|n/?[ao])?|o|_+|\\[\\]|\\( ?\\))$|" BOX
 #define CODE "^(?:[a-z]{0,4}[ .-]?\\d[\\w.-]{0,12}\\)?|[a-z][.)])$"
 
 enum role {
@@ -99,6 +98,35 @@ static bool leaves_unscored(struct outline *job, struct item *item)
     return true;
 }
 
+/* Reports words beside check boxes that the scale does not have, since raters will not see them. */
+static void check_box_words(struct outline *job, const struct line *line, const char *answers)
+{
+    g_autofree char *scale = g_utf8_casefold(
+        outline_field(job, strcmp(line->field, "outline") == 0 ? "scale" : "spanishScale"), -1);
+    for (char **part = outline_split(job, BOX "|\\|", answers); *part; part++) {
+        const char *words = outline_capture(job, "\\pL{2}(?:.*\\pL)?", *part, 0);
+        if (words && !strstr(scale, outline_keep(job, g_utf8_casefold(words, -1)))) {
+            unused_report(job, line, TEXT_OUTLINE_BOX_WORDS, {"words", words});
+            return;
+        }
+    }
+}
+
+/* A question ends where its answers begin: at a row of numbers, or at its first check box. If the last answer has
+ * its box behind it, so does the first, which then begins after the question's punctuation or at the number 1. */
+static const char *without_answers(struct outline *job, const struct line *line, const char *text)
+{
+    static const char answers[] =
+        "(?:(?<=[.?:]) [^.?:]{1,30}?(?=" BOX ".*\\w ?" BOX "$)| 1 ?(?=" BOX " ?2)| ?)" BOX ".*"
+        "| 1 2 3(?: \\d){0,4}(?: n/a)?$";
+    const char *kept = outline_capture(job, "^(.+) \\(scored\\)$", text, 1);
+    text = outline_replace(job, "^(?:" BOX " ?)++(?=.)", kept ? kept : text, "");
+    const char *cut = outline_capture(job, answers, text, 0);
+    if (cut)
+        check_box_words(job, line, cut);
+    return outline_join(job, outline_replace(job, answers, text, ""), " ", kept ? "(scored)" : "");
+}
+
 static void add_item(struct reader *reader, struct item item)
 {
     static const char coded[] =
@@ -109,13 +137,15 @@ static void add_item(struct reader *reader, struct item item)
         item.code = outline_capture(job, coded, item.text, 1);
         item.text = outline_capture(job, coded, item.text, 2);
     } else if (is_rating || !item.code[0]) {
-        item.text = outline_replace(job, "^(?:" MARKER "|" BOX ") (.)", item.text, "\\1");
+        item.text =
+            outline_replace(job, "^(?:" BOX " ?)?(?:" MARKER "|" BOX ") (.)", item.text, "\\1");
     }
     if (is_rating)
-        item.text = outline_replace(
-            job,
-            "(?:(?: " BOX "(?: ?\\d)?){2,9}| 1 2 3(?: \\d){0,4})(?: n/a)?(?=(?: \\(scored\\))?$)",
-            item.text, "");
+        item.text = without_answers(job, item.line, item.text);
+    if (is_rating && outline_matches("^(?:\\(scored\\))?$", item.text)) {
+        unused_report(job, item.line, TEXT_OUTLINE_ANSWER_ROW);
+        return;
+    }
     if (is_rating && leaves_unscored(job, &item))
         return;
     item.code = is_rating ? "" : outline_replace(job, "[.)]$", item.code, "");
@@ -138,6 +168,7 @@ static const char *answer_named(struct outline *job, const char *name)
 {
     static const char first[] = "^\\(?(\\d{1,2})[ =:.)–—-]+(\\pL.*)$",
                       last[] = "^(\\pL\\D*?) ?\\((\\d{1,2})\\)$";
+    name = outline_without_boxes(job, name);
     if (outline_matches(first, name))
         return outline_replace(job, first, name, "\\1 = \\2");
     return outline_matches(last, name) ? outline_replace(job, last, name, "\\2 = \\1") : NULL;
@@ -148,7 +179,8 @@ const char *outline_header_scale(struct outline *job, const struct line *row)
     const char *scale = "";
     size_t count = 0;
     for (size_t i = 1; i < row->cell_count; i++) {
-        const char *answer = answer_named(job, row->cells[i]);
+        const char *answer =
+            outline_matches(BOX ".*" BOX, row->cells[i]) ? NULL : answer_named(job, row->cells[i]);
         count += answer != NULL;
         if (answer ||
             outline_matches("^(?:not? |n/[ao]\\b|unable|cannot|do(?: not|n.t) )", row->cells[i]))
@@ -193,7 +225,7 @@ static bool has_column(const struct reader *reader, enum role role)
 /* Whether the row's last cells name answers, for which the next row has only room. */
 static bool names_answers(const struct line *row)
 {
-    static const char room[] = "^" BOX "?$";
+    static const char room[] = "^$|" BOX;
     size_t count = 0;
     for (size_t i = 1; i < row->cell_count; i++)
         count += !outline_matches(room, row->cells[i]) && !outline_matches(YES, row->cells[i]) &&
@@ -281,7 +313,8 @@ static void read_header(struct reader *reader, const struct line *header)
             !audience_in_title(cell) && !audience_named(cell))
             role = COLUMN_GROUP; /* Some authors call their sections categories. */
         columns[i].role = role <= COLUMN_TEXT && has_column(reader, role) ? COLUMN_OTHER : role;
-        if (columns[i].role == COLUMN_OTHER && strlen(cell) > longest_length) {
+        if (columns[i].role == COLUMN_OTHER && !outline_matches(BOX ".*" BOX "|^" BOX "$", cell) &&
+            strlen(cell) > longest_length) {
             longest = i;
             longest_length = strlen(cell);
         }
@@ -365,7 +398,7 @@ static void read_row(struct reader *reader, const struct line *row)
     bool is_only_group = true;
     for (size_t i = 0; i < row->cell_count; i++) {
         const char *cell = row->cells[i];
-        if (outline_matches("^" BOX "?$", cell))
+        if (outline_matches("^" EMPTY_BOX "?$", cell))
             continue;
         if (i >= reader->header->cell_count) {
             problem_report(reader->job, row, TEXT_OUTLINE_EXTRA_CELL, {"words", cell});
@@ -393,14 +426,21 @@ static void read_row(struct reader *reader, const struct line *row)
 /* Without a header, only a code, a text, and boxes for answers are plain enough. */
 static void read_bare_row(struct reader *reader, const struct line *row)
 {
-    size_t text_column = !row->cells[0][0] || outline_matches(CODE, row->cells[0]);
+    size_t text_column = outline_matches("^" BOX "?$|" CODE, row->cells[0]);
+    const char *code = text_column ? outline_without_boxes(reader->job, row->cells[0]) : "";
+    const char *answers = "";
     bool is_plain = outline_cell(row, text_column)[0];
-    for (size_t i = text_column + 1; i < row->cell_count; i++)
-        is_plain &= outline_matches(reader->job->kind == WF_MATERIAL_RATING ? ANSWER : "^" BOX "?$",
-                                    row->cells[i]);
+    for (size_t i = text_column + 1; i < row->cell_count; i++) {
+        is_plain &= outline_matches(
+            reader->job->kind == WF_MATERIAL_RATING ? ANSWER : "^" EMPTY_BOX "?$", row->cells[i]);
+        if (outline_matches(BOX, row->cells[i]))
+            outline_extend(reader->job, &answers, "|", row->cells[i]);
+    }
     if (is_plain)
-        add_item(reader, (struct item){row, NULL, text_column ? row->cells[0] : "",
-                                       row->cells[text_column], .audience = reader->audience});
+        check_box_words(reader->job, row, answers);
+    if (is_plain)
+        add_item(reader, (struct item){row, NULL, code, row->cells[text_column],
+                                       .audience = reader->audience});
     else if (!reader->lacks_header || row[-1].type != LINE_ROW)
         problem_report(reader->job, row, TEXT_OUTLINE_NO_HEADER);
     reader->lacks_header |= !is_plain;

@@ -146,6 +146,11 @@ char *outline_as_cell(struct outline *job, const char *text)
     return outline_keep(job, g_strjoinv("\\|", parts));
 }
 
+char *outline_without_boxes(struct outline *job, const char *text)
+{
+    return outline_one_line(job, outline_replace(job, BOX, text, " "));
+}
+
 static char *unescaped(struct outline *job, const char *text)
 {
     return g_strstrip(outline_replace(job, "\\\\\\|", text, "|"));

@@ -289,11 +289,18 @@ struct scale {
 static struct scale write_scale(struct outline *job, const char *field, GString *out)
 {
     const char *labels[SCORE_MAX + 1] = {0}, *numbers = "";
-    const struct line *lines = outline_lines(job, field);
+    struct line *lines = outline_lines(job, field);
     bool has_numbers = false;
     int count = 0;
-    for (const struct line *line = lines; line->type; line++)
+    for (struct line *line = lines; line->type; line++) {
+        if (outline_matches(BOX ".*" BOX "|^" BOX "$", line->whole)) {
+            problem_report(job, line, TEXT_OUTLINE_SEVERAL_ANSWERS);
+        } else {
+            line->whole = outline_without_boxes(job, line->whole);
+            line->text = outline_without_boxes(job, line->text);
+        }
         has_numbers |= outline_matches(SCALE_LINE, line->whole);
+    }
     for (const struct line *line = lines; line->type; line++) {
         const char *label = has_numbers
                                 ? outline_capture(job, SCALE_LINE, outline_words(job, line), 2)

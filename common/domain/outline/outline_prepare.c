@@ -156,7 +156,7 @@ static void indent_subitems(struct line *lines)
 
 static bool is_short_label(const struct line *line)
 {
-    return outline_matches("^(?=.*\\pL)[^_☐□]{1,80}(?<![.,;?!…”\"])$", line->text);
+    return outline_matches("^(?=.*\\pL)(?!.*" BOX ")[^_]{1,80}(?<![.,;?!…”\"])$", line->text);
 }
 
 /* Guesses whether a line is a heading. In an exam, it must name a vignette. Elsewhere it must be a short label,
@@ -359,6 +359,17 @@ static bool names_scale(const struct line *line)
         line->text);
 }
 
+/* A line of a scale without its check boxes. Several boxes in one line each begin an answer: "☐ 1 Never ☐ 2 Often". */
+static const char *scale_words(struct outline *job, const struct line *line)
+{
+    const char *text = line->whole;
+    if (!outline_matches(BOX, text))
+        return text;
+    if (line->type != LINE_ITEM && outline_matches(BOX ".*" BOX, text))
+        text = outline_replace(job, BOX " ?(\\d|n/[ao])[ .:)–—-]+(?=\\pL)", text, " \\1 = ");
+    return outline_without_boxes(job, text);
+}
+
 /* Moves a run of lines such as "1 = Rarely" into the scale's field. The "=" is needed unless the run is announced
  * by a line such as "Scale:", or by a typical lowest answer. `next_answer` splits a line that has several answers. */
 static void lift_scale(struct outline *job, json_t *typed, const char *field, struct line *lines)
@@ -374,12 +385,12 @@ static void lift_scale(struct outline *job, json_t *typed, const char *field, st
             first < line ||
             outline_matches(
                 "^[01]\\W+(?:never|rarely|not yet|not at all|poor|strongly disagree)(?:$|:)",
-                line->whole);
+                scale_words(job, line));
         for (; end->type == line->type; end++) {
             if (end > line && outline_number(end->whole) == 1 && outline_number(line->whole) == 1)
                 break; /* Numbered items follow. */
             const char *text =
-                outline_replace(job, "^(?:rating )?(?:scale|escala): ", end->whole, "");
+                outline_replace(job, "^(?:rating )?(?:scale|escala): ", scale_words(job, end), "");
             if (!outline_matches(SCALE_LINE, text) ||
                 (!is_announced && !outline_matches("^(?:- )?\\d+ ?=", text)))
                 break;

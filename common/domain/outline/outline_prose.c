@@ -28,6 +28,10 @@ static struct shape write_prose(struct outline *job, const char *box, const char
     for (const struct line *line = outline_lines(job, box); line->type; line++) {
         if (outline_skips(job, line))
             continue;
+        if (outline_matches("___", line->text))
+            notice_report(job, line, TEXT_OUTLINE_BLANK);
+        if (outline_matches(BOX, line->text))
+            notice_report(job, line, TEXT_OUTLINE_BOX);
         bool is_heading = line->type == LINE_HEADING || line->type == LINE_SHEET,
              is_item = line->type == LINE_ITEM || line->type == LINE_ROW;
         if (before && !(is_item && before == line->type))

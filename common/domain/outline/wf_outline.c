@@ -107,8 +107,12 @@ bool outline_is_page_number(const struct line *line)
 
 bool outline_is_answer_row(const struct line *line)
 {
-    return line->type == LINE_TEXT &&
-           outline_matches("^(?:\\d ){2,10}(?:\\d|\\?|n/?[ao])$", line->text);
+    if (line->type == LINE_ROW)
+        return outline_matches("^(?:[ |]*+" BOX " ?\\w[^|]*+){2,}+[ |]*$", line->text);
+    return (line->type == LINE_TEXT || line->type == LINE_ITEM) &&
+           outline_matches("^(?:(?:\\d ){2,10}(?:\\d|\\?|n/?[ao])$|(?:\\d ?|yes )?" BOX
+                           "(?: ?(?:\\d|n/?[ao])?$|.*" BOX "))",
+                           line->text);
 }
 
 bool outline_skips(struct outline *job, const struct line *line)
