@@ -177,6 +177,16 @@ START_TEST(hidden_parts_of_a_workbook_are_reported)
 }
 END_TEST
 
+START_TEST(a_cell_of_items_becomes_a_row_for_each)
+{
+    const char *csv = "Play,\"Waits\nlong\nSings\"\n1.2,\"Sits\nstill\"\n";
+    json_auto_t *typed = json_object();
+    json_decref(wf_outline_upload(typed, "outline", "a.csv", wf_bytes_of(csv)));
+    ck_assert_str_eq(wf_text_in(typed, "outline"),
+                     "Play | Waits long\n| Sings\n1.2 | Sits still\n");
+}
+END_TEST
+
 static void check_essay(void *context, const struct wf_unpacked *file)
 {
     (void)context;
@@ -244,6 +254,20 @@ static const struct {
     struct wf_value published;
     const char *notices; /* NULL: not compared */
 } cases[] = {
+    {"areas beside their items", WF_MATERIAL_COMPETENCIES,
+     "Play\tWaits\n\tSings\nPlay\tHums\nRest\t\"Naps\nYawns\"\nFood\t\"• Eats\nwell\n• Drinks\"",
+     .notices = "outline:1",
+     .published = {"outline", "*# Play\n* | Waits |*| Sings |*| Hums |*# Rest\n*| Naps |*| Yawns |*"
+                              "# Food\n*| Eats well |*| Drinks | all"}},
+    {"sections beside their items", WF_MATERIAL_RATING, "Play |\n| Waits\nRest | Naps",
+     .notices = "outline:1", .published = {"outline", "*# Play\n- Waits\n\n# Rest\n- Naps"}},
+    {"guidance of a heading that a table replaces", WF_MATERIAL_RATING,
+     "# All\nThink back.\nPlay | Waits\nRest | Naps", .unused = "outline:1 outline:2",
+     .published = {"outline", "*\n# Play\n- Waits\n\n# Rest\n- Naps"}},
+    {"areas under another name", WF_MATERIAL_RATING, "Topic | Items\nPlay | Waits", .notices = "",
+     .published = {"outline", "*\n# Play\n- Waits"}},
+    {"two columns of items and their categories", WF_MATERIAL_COMPETENCIES,
+     "# Play\nWaits | IFA\nSings | IFS", .problems = "outline:2", .unused = "outline:1"},
     {"blanks and boxes in an agreement", WF_MATERIAL_AGREEMENT,
      "I, ____, agree.\n☐ List me.\n- Mail me ☒ or not.\nI sign.\nCalls | [ ]\nDate: ____",
      .unused = "outline:6", .notices = "outline:1 outline:2 outline:3 outline:5",

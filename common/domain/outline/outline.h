@@ -22,6 +22,7 @@
 /* Text that is pasted from Word has the boxes of the font Wingdings as private characters. */
 #define EMPTY_BOX "(?:[☐□❏❐❑❒▢○◯❍◻◽⬜\\x{f06f}\\x{f071}\\x{f072}\\x{f0a8}]\\x{fe0f}?|\\[ \\])"
 #define BOX "(?:" EMPTY_BOX "|[☑☒\\x{f0fd}\\x{f0fe}]\\x{fe0f}?)"
+#define BULLET "[•·▪■◦○●‣➢➤►❖\\x{f000}-\\x{f0ff}]"
 #define SCALE_LINE "^(?:- )?([0-9]{1,3})(?: ?[=|:.)–—-] ?| )(?![0-9]+ )(\\S.*)$"
 
 /* ---- outline_lines.c ---- */
@@ -163,6 +164,8 @@ struct item_list {
     size_t group_count, item_count;
 };
 struct item_list outline_items(struct outline *job, const char *field);
+/* The right cell of a row of two columns, as one line. If it lists an area's items, it is a line for each. */
+const char *outline_item_lines(struct outline *job, const char *left, const char *right);
 /* The lines of the scale that a row's cells name, or "". */
 const char *outline_header_scale(struct outline *job, const struct line *row);
 /* The finding for a text that is an open question or a lead-in on a rating form, or NULL. */

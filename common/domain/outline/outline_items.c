@@ -33,6 +33,7 @@ struct reader {
     struct item_list list;
     struct item_group *group;
     const struct line *sheet, *header;
+    const struct line *areas_end; /* of the last table of areas and items without a header */
     struct column *columns;
     unsigned audience; /* that the sheet or a heading names */
     bool has_item;     /* since the last heading */
@@ -137,8 +138,8 @@ static void add_item(struct reader *reader, struct item item)
         item.code = outline_capture(job, coded, item.text, 1);
         item.text = outline_capture(job, coded, item.text, 2);
     } else if (is_rating || !item.code[0]) {
-        item.text =
-            outline_replace(job, "^(?:" BOX " ?)?(?:" MARKER "|" BOX ") (.)", item.text, "\\1");
+        item.text = outline_replace(job, "^(?:" BOX " ?)?(?:" MARKER "|" BULLET "|" BOX ") (.)",
+                                    item.text, "\\1");
     }
     if (is_rating)
         item.text = without_answers(job, item.line, item.text);
@@ -291,6 +292,40 @@ static void check_header_scale(struct outline *job, const struct line *header)
         unused_report(job, header, TEXT_OUTLINE_HEADER_SCALE);
 }
 
+static bool may_be_area_and_item(const char *left, const char *right)
+{
+    return outline_matches("^(?:(?=.*\\pL).{1,80}(?<![.?]))?$", left) &&
+           !outline_matches(CODE "|" BOX, left) && !audience_named(left) &&
+           outline_matches("\\pL{2}", right) && !outline_matches(YES "|" NO "|" BOX, right) &&
+           !audience_named(right);
+}
+
+/* An area may also have a row to itself, above its first item. */
+static bool has_area_and_item(const struct line *row)
+{
+    if (row->cell_count != 2)
+        return false;
+    bool is_alone = !row->cells[1][0] && !outline_cell(row + 1, 0)[0];
+    return may_be_area_and_item(row->cells[0], outline_cell(row + is_alone, 1));
+}
+
+const char *outline_item_lines(struct outline *job, const char *left, const char *right)
+{
+    static const char marked[] = "\n\\s*+(?=" BULLET "|" MARKER "\\s)";
+    const char *whole = outline_one_line(job, right);
+    if (!strchr(right, '\n') || !may_be_area_and_item(outline_one_line(job, left), whole))
+        return whole;
+    /* A line break only wraps an item if the next line lacks the bullet or the capital letter that items have. */
+    const char *clean = outline_clean(job, right), *between = "\n", *lines = "";
+    if (outline_matches(marked, clean))
+        between = marked;
+    else if (g_unichar_isupper(g_utf8_get_char(whole)))
+        between = "\n(?!\\s*(?-i)\\p{Ll})";
+    for (char **item = outline_split(job, between, clean); *item; item++)
+        outline_extend(job, &lines, "\n", outline_one_line(job, *item));
+    return lines;
+}
+
 /* Gives each column a role, by its name and its cell in the next row (`example`). If no column is named for the
  * items' text, the unrecognized one with the longest cell is taken. */
 static void read_header(struct reader *reader, const struct line *header)
@@ -312,6 +347,10 @@ static void read_header(struct reader *reader, const struct line *header)
         if (role == COLUMN_NAMES && i == 0 && !reader->group && cell[0] &&
             !audience_in_title(cell) && !audience_named(cell))
             role = COLUMN_GROUP; /* Some authors call their sections categories. */
+        if (role == COLUMN_OTHER && i == 0 && header->cell_count == 2 && !reader->group &&
+            cell[0] && role_named(reader->job, header->cells[1]) == COLUMN_TEXT &&
+            has_area_and_item(example))
+            role = COLUMN_GROUP;
         columns[i].role = role <= COLUMN_TEXT && has_column(reader, role) ? COLUMN_OTHER : role;
         if (columns[i].role == COLUMN_OTHER && !outline_matches(BOX ".*" BOX "|^" BOX "$", cell) &&
             strlen(cell) > longest_length) {
@@ -423,7 +462,29 @@ static void read_row(struct reader *reader, const struct line *row)
     }
 }
 
-/* Without a header, only a code, a text, and boxes for answers are plain enough. */
+/* Reads a row of a table without a header, if all of that has areas on the left and their items on the right. */
+static bool read_area_row(struct reader *reader, const struct line *row)
+{
+    if (row[-1].type != LINE_ROW || row->follows_gap) {
+        const struct line *end = row;
+        while (has_area_and_item(end) && (end == row || !end->follows_gap))
+            end++;
+        if (end > row + 1 && (end->type != LINE_ROW || end->follows_gap) && row->cells[0][0]) {
+            if (!reader->areas_end)
+                notice_report(reader->job, row, TEXT_OUTLINE_TWO_COLUMNS);
+            reader->areas_end = end;
+        }
+    }
+    if (!reader->areas_end || row >= reader->areas_end)
+        return false;
+    if (row->cells[0][0])
+        begin_group(reader, row, outline_replace(reader->job, "(?<=.):$", row->cells[0], ""));
+    if (row->cells[1][0])
+        add_item(reader, (struct item){row, NULL, "", row->cells[1], .audience = reader->audience});
+    return true;
+}
+
+/* Otherwise, only a code, a text, and boxes for answers are plain enough without a header. */
 static void read_bare_row(struct reader *reader, const struct line *row)
 {
     size_t text_column = outline_matches("^" BOX "?$|" CODE, row->cells[0]);
@@ -529,8 +590,18 @@ static void read_line(struct reader *reader, const struct line *line)
         read_header(reader, line);
     } else if (reader->header) {
         read_row(reader, line);
-    } else {
+    } else if (!read_area_row(reader, line)) {
         read_bare_row(reader, line);
+    }
+}
+
+/* A heading's guidance is left out with it. */
+static void report_empty_group(struct outline *job, const struct item_group *group)
+{
+    unused_report(job, group->line, TEXT_OUTLINE_EMPTY_GROUP);
+    for (const struct line *line = group->line; group->guidance[0] && line->type; line++) {
+        if (line->type == LINE_TEXT && strstr(group->guidance, line->text))
+            unused_report(job, line, TEXT_OUTLINE_NO_ITEM);
     }
 }
 
@@ -550,7 +621,7 @@ struct item_list outline_items(struct outline *job, const char *field)
     }
     for (size_t i = 0; i < reader.list.group_count; i++) {
         if (!reader.list.groups[i].item_count)
-            unused_report(job, reader.list.groups[i].line, TEXT_OUTLINE_EMPTY_GROUP);
+            report_empty_group(job, &reader.list.groups[i]);
     }
     if (!reader.list.item_count && !reader.lacks_header && (count || strcmp(field, "outline") == 0))
         problem_report(job, FIELD(field), TEXT_OUTLINE_NO_ITEMS);

@@ -8,8 +8,6 @@
 
 enum { WRAPPED_LINE_MIN = 50, TITLE_LINES = 3 };
 
-#define BULLET "[•·▪■◦○●‣➢➤►❖\\x{f000}-\\x{f0ff}]"
-
 static bool has_items(const struct outline *job)
 {
     return job->kind == WF_MATERIAL_COMPETENCIES || job->kind == WF_MATERIAL_RATING;
@@ -27,8 +25,14 @@ static char *without_quoted_cells(struct outline *job, const char *text)
                       "|(?<![^\n])\"((?:[^\"\t\n]++|\"\")*+\n(?:[^\"\t]++|\"\")*+)\"(?=\t))",
                       text);
     for (size_t i = 0; parts[i]; i++) {
-        if (i % 2)
-            parts[i] = outline_replace(job, "\"\"", outline_one_line(job, parts[i]), "\"");
+        if (i % 2 == 0)
+            continue;
+        const char *left = outline_capture(
+            job, i == 1 ? "(?<![^\n])([^\t\n]*+)\t\\z" : "\n([^\t\n]*+)\t\\z", parts[i - 1], 1);
+        const char *cell = has_items(job) && left && (!parts[i + 1] || parts[i + 1][0] != '\t')
+                               ? outline_item_lines(job, left, parts[i])
+                               : outline_one_line(job, parts[i]);
+        parts[i] = outline_replace(job, "\"\"", outline_replace(job, "\n", cell, "\n\t"), "\"");
     }
     return outline_keep(job, g_strjoinv("", parts));
 }

@@ -21,13 +21,21 @@ static void leave_out(struct upload *upload, const char *words, const char *why)
 }
 
 static const char *row_text(struct outline *job, const struct wf_table *table, size_t row,
-                            size_t margin)
+                            size_t margin, bool has_two_columns)
 {
     GString *text = g_string_new(NULL);
     for (size_t i = margin; i < wf_table_cells(table, row); i++) {
         const char *cell = wf_table_cell(table, row, i);
-        g_string_append_printf(text, "%s%s", i > margin ? " | " : "",
-                               cell[0] ? outline_as_cell(job, cell) : "");
+        if (i == margin + 1 && has_two_columns)
+            cell = outline_replace(
+                job, "\n",
+                outline_replace(job, "\\|",
+                                outline_item_lines(job, wf_table_cell(table, row, margin), cell),
+                                "\\\\|"),
+                "\n| ");
+        else if (cell[0])
+            cell = outline_as_cell(job, cell);
+        g_string_append_printf(text, "%s%s", i > margin ? " | " : "", cell);
     }
     return outline_keep(job, g_string_free(text, FALSE));
 }
@@ -49,10 +57,13 @@ static void take_sheet(struct upload *upload, const struct wf_table *table)
 {
     struct outline *job = &upload->job;
     size_t margin = margin_of(table);
+    bool has_two_columns = true;
+    for (size_t row = 0; row < wf_table_rows(table); row++)
+        has_two_columns &= wf_table_cells(table, row) <= margin + 2;
     const char *carried = ""; /* A row that is left out may name the area of those below it. */
     for (size_t row = 0; row < wf_table_rows(table) && upload->bytes <= WF_MATERIAL_BYTES_MAX;
          row++) {
-        const char *text = row_text(job, table, row, margin),
+        const char *text = row_text(job, table, row, margin, has_two_columns),
                    *first = wf_table_cell(table, row, margin);
         upload->bytes += strlen(text);
         if (wf_table_comment(table, row)[0])
