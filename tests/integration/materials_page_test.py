@@ -40,6 +40,9 @@ def samples_are_marked_and_adopted(house):
     shows(house.robin.get(f"/staff/{MASS}/more").follow("Materials"), "Only the chief reader (Chris Markwell)")
     exams = house.chris.get(f"/staff/{MASS}/today").follow("Materials")
     shows(shows(exams, without=["Code of Ethics"]).follow("Use this as ours"), "This sample exam is public.")
+    adoption = house.workspace.add("coordinator", "CoAIMH").get("/staff/CoAIMH/materials").follow("Use this as ours")
+    shows(adoption.submit("Use this as ours"), "published as your own")
+    shows(adoption.submit("Use this as ours"), "We did nothing twice.", without=["would replace"])
     scope = "MI-AIMH"
     coordinator, chief = house.workspace.add("coordinator", scope), house.workspace.add("chief-reader", scope)
     for kind in "ethics", "agreement", "competencies", "rating", "exam":
@@ -89,13 +92,17 @@ def every_field_survives_another_save(house):
 
 def publishing_and_retiring_say_what_changes(house):
     robin = house.robin
+    adoption = robin.get(re.search(r'"([^"]*/rating-file-\w+/publish)', robin.get(HOME).html)[1])
     page = draft(robin, MASS, "rating", title="First form", categories=["FS"], **RATING).follow("Continue to publish")
-    shows(page, "It is for Family Specialist.", "What it replaces", "sample stays in use for Family Associate", "under copyright",
+    shows(page, "It is for IFS and ECFS.", "What it replaces", "sample stays in use for IFA, ECFA, ", "under copyright",
           "after one minute", "keep the form").submit("Publish")
     first = id_of(page)
     own, sample = in_use(robin, "rating")
-    assert own.startswith("First form In use within a minute For Family Specialist.") and "Family Specialist" not in sample, (own, sample)
-    shows(robin.get(re.search(r'"([^"]*/rating-file-\w+/publish)', robin.get(HOME).html)[1]), "would also replace a real text")
+    assert own.startswith("First form In use within a minute For IFS and ECFS.") and "IFS" not in sample, (own, sample)
+    assert "Use this as ours" not in sample and "Use this as ours" in in_use(robin, "competencies")[0], sample
+    for refused in robin.get(adoption.path), adoption.submit("Use this as ours"):
+        shows(refused, "would replace a text of your own", "check only the categories", without=["Use this as ours"])
+    assert in_use(robin, "rating") == [own, sample]
     materials.take_effect(house.system)
     assert in_use(robin, "rating")[0].startswith("First form In use For")
 
@@ -199,6 +206,14 @@ def a_corrected_exam_can_retire_the_old_one(house):
     assert re.findall(r"Part Two, (\w+)", str(in_use(house.robin, "exam"))) == ["corrected", "fall"]
 
 
+def an_exam_that_no_one_takes_says_so(house):
+    for categories in ["FS"], ["FS", "MHM_C"]:
+        preview = house.chris.post(f"{HOME}/exam/edit", revision=0, **EXAM | {"categories": categories})
+        for page in preview, preview.follow("Continue to publish"):
+            shows(page, "There is no exam for IFS and ECFS.")
+    shows(draft(house.chris, MASS, "exam", **EXAM), without=["There is no exam"])
+
+
 def exams_stay_secret(house):
     ada = house.workspace.add("chief-reader", "network", name="Ada Applicant", email="applicant10@home.example")
     needed, other = (publish(ada, "network", "exam", **EXAM | {"categories": [category]}) for category in ("MHM_P", "MHM_C"))
@@ -273,7 +288,8 @@ def main():
         for check in (samples_are_marked_and_adopted, every_document_is_previewed, the_editors_examples_work,
                       every_field_survives_another_save, publishing_and_retiring_say_what_changes, a_change_in_one_language_is_questioned,
                       problems_and_bad_files_lose_nothing, colleagues_do_not_overwrite_each_other, the_largest_versions_come_back_whole,
-                      a_corrected_exam_can_retire_the_old_one, exams_stay_secret, each_keeps_to_their_own, a_long_list_is_folded):
+                      a_corrected_exam_can_retire_the_old_one, an_exam_that_no_one_takes_says_so, exams_stay_secret,
+                      each_keeps_to_their_own, a_long_list_is_folded):
             check(house)
             print("ok", check.__name__, flush=True)
 

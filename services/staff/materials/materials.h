@@ -80,9 +80,14 @@ struct materials_usage materials_usage(const struct page *page, const struct wf_
 uint32_t materials_audiences(const struct page *page, const struct wf_materials *book,
                              const struct materials_usage *usage, const struct wf_material *head);
 const char *materials_category_name(const struct page *page, int category, int age_line);
-/* "Family Associate and Infant Family Specialist"; "" for none, or for a kind without categories. */
+/* "IFA, ECFA, and IFS"; "" for none, or for a kind without categories. */
 const char *materials_audience_names(struct page *page, const struct materials_usage *usage,
                                      uint32_t audiences);
+/* The names of those of an exam's categories that take no exam. */
+const char *materials_unexamined(struct page *page, const struct wf_material *exam);
+/* Whether adopting the sample would replace an own text.  An exam replaces none. */
+bool materials_would_displace(const struct page *page, const struct materials_usage *usage,
+                              const struct wf_material *sample);
 
 /* ---- materials_models.c ---- */
 
@@ -100,7 +105,8 @@ const json_t *materials_put_findings(struct page *page, json_t *model, enum wf_m
                                      const json_t *typed);
 /* The model of exam_preview.html, which the page keeps. */
 json_t *materials_exam_model(struct page *page, const struct wf_material *exam);
-/* For materials_exam_notes.html: whether an exam names the association, or lists none of its own names. */
+/* For materials_exam_notes.html: whether an exam names the association, lists none of its own names, or is for a
+ * category that takes none. */
 void materials_put_exam_notes(struct page *page, json_t *model,
                               const struct materials_version *version);
 

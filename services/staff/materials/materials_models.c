@@ -77,6 +77,9 @@ json_t *materials_status_row(struct page *page, const struct wf_materials *book,
     uint32_t audiences = materials_audiences(page, book, usage, head);
     json_t *row = materials_row(page, head, materials_audience_names(page, usage, audiences));
     wf_put_flag(row, "is_used", audiences != 0);
+    wf_put_flag(row, "may_adopt",
+                audiences && head->origin == WF_MATERIAL_SAMPLE &&
+                    !materials_would_displace(page, usage, head));
     return row;
 }
 
@@ -146,6 +149,9 @@ void materials_put_exam_notes(struct page *page, json_t *model,
     struct wf_branding branding;
     if (version->kind != WF_MATERIAL_EXAM || !version->is_ours || !version->text[0])
         return;
+    struct wf_material *exam = materials_parse(version);
+    wf_put_text(model, "unexamined", exam ? materials_unexamined(page, exam) : "");
+    wf_material_free(exam);
     wf_put_flag(model, "lacks_names",
                 version->is_draft && staff_is(materials_typed(page, version), "names", ""));
     if (!page->policy)

@@ -52,11 +52,8 @@ static void put_changes(struct page *page, json_t *model, const struct materials
     uint32_t audiences = materials_audiences(page, &after, &usage, material), on_samples = 0;
     const json_t *before = rows_for(page, version, audiences);
     FOR_EACH_IN (row, before) {
-        bool is_own = !wf_flag_in(row, "is_sample");
-        bool stays = is_own && version->kind == WF_MATERIAL_EXAM;
+        bool stays = !wf_flag_in(row, "is_sample") && version->kind == WF_MATERIAL_EXAM;
         wf_append(staff_list_in(model, stays ? "staying" : "replaced"), json_incref(row));
-        if (is_own && !stays && !version->is_draft)
-            wf_put_flag(model, "displaces_own", true);
     }
     for (int i = 0; i < MATERIALS_AUDIENCES; i++) {
         if (usage.chosen[i] && usage.chosen[i]->origin == WF_MATERIAL_SAMPLE)
@@ -76,6 +73,15 @@ static const struct wf_material *corrected_by(struct page *page,
     const struct wf_material *exam = materials_find(
         page, &version->catalog.book, wf_text_in(materials_typed(page, version), "corrects"));
     return exam && !exam->until ? exam : NULL;
+}
+
+/* A form that is sent twice finds the copy that it made, and must get the same answer again. */
+static bool would_displace(struct page *page, const struct materials_version *sample)
+{
+    const struct wf_materials *book = &sample->catalog.book;
+    struct materials_usage usage = materials_usage(page, book, sample->kind);
+    return materials_would_displace(page, &usage, sample->head) &&
+           !(page->web.is_post && materials_find(page, book, materials_new_id(page, sample->kind)));
 }
 
 static bool adopt(struct page *page, const struct materials_version *sample)
@@ -111,6 +117,10 @@ void materials_publish(struct page *page)
     if (!materials_open_to_change(page, &version))
         return;
     bool is_sample = version.head && version.head->origin == WF_MATERIAL_SAMPLE;
+    if (is_sample && would_displace(page, &version)) {
+        lead_to_version(page, TEXT_WOULD_DISPLACE);
+        return;
+    }
     bool has_changed =
         page_field(page, "revision")[0] && materials_revision_sent(page) != version.revision;
     struct wf_material *material =

@@ -93,26 +93,50 @@ const char *materials_category_name(const struct page *page, int category, int a
     return title[0] ? title : wf_label("category", wf_category_code(category), "");
 }
 
+/* Gives an exam's audiences the age lines in which their categories are offered, or both if there is none. */
+static uint32_t with_age_lines(const struct page *page, uint32_t audiences)
+{
+    uint32_t offered = needed_here(page, WF_MATERIAL_COMPETENCIES);
+    for (int category = 1; category < WF_CATEGORIES; category++) {
+        uint32_t lines = materials_audiences_of(category);
+        if (audiences & bit_of(category, 0))
+            audiences |= offered & lines ? offered & lines : lines;
+    }
+    return audiences;
+}
+
 const char *materials_audience_names(struct page *page, const struct materials_usage *usage,
                                      uint32_t audiences)
 {
-    const char *names[WF_CATEGORIES];
     size_t count = 0;
     struct wf_buffer list = {0};
-    for (int category = 1; category < WF_CATEGORIES; category++) {
-        uint32_t lines = materials_audiences_of(category);
-        if (!(audiences & lines))
-            continue;
-        names[count] = materials_category_name(page, category, 0);
-        /* Name the age line if `audiences` has only one of those that the category needs. */
-        if ((audiences ^ usage->needed) & lines) {
-            const char *line = wf_age_line_code(audiences & bit_of(category, 1) ? 1 : 2);
-            names[count] = page_format(page, "%s (%s)", names[count], wf_label("ages", line, ""));
-        }
-        count++;
-    }
+    for (int category = 1; category < WF_CATEGORIES; category++)
+        count += (audiences & materials_audiences_of(category)) != 0;
     if (count > 1 && audiences == usage->needed)
         return TEXT_ALL_CATEGORIES;
-    wf_format_list(&list, names, count);
+    wf_category_format_short(page->policy ? staff_edition(page) : NULL,
+                             with_age_lines(page, audiences), with_age_lines(page, usage->needed),
+                             &list);
     return page_own_buffer(page, &list);
+}
+
+const char *materials_unexamined(struct page *page, const struct wf_material *exam)
+{
+    struct materials_usage usage = {.needed = needed_here(page, WF_MATERIAL_EXAM)};
+    uint32_t audiences = 0;
+    for (int category = 1; category < WF_CATEGORIES; category++)
+        audiences |= exam->categories >> category & 1 ? bit_of(category, 0) : 0;
+    return materials_audience_names(page, &usage, audiences & ~usage.needed);
+}
+
+bool materials_would_displace(const struct page *page, const struct materials_usage *usage,
+                              const struct wf_material *sample)
+{
+    const struct wf_materials alone = {.all = (struct wf_material **)&sample, .count = 1};
+    struct materials_usage its = materials_usage(page, &alone, sample->kind);
+    for (int i = 0; i < MATERIALS_AUDIENCES && sample->kind != WF_MATERIAL_EXAM; i++) {
+        if (its.chosen[i] && usage->chosen[i] && usage->chosen[i]->origin != WF_MATERIAL_SAMPLE)
+            return true;
+    }
+    return false;
 }
