@@ -134,7 +134,8 @@ def a_change_in_one_language_is_questioned(house):
         for fields in new, {"outline": both["outline"].replace("\n", "\n\n")}, new | {"spanish": "", "spanishTitle": ""} | (
                 {"spanishScale": ""} if kind == "rating" else {}):
             shows(last_page(first, **fields), without=["has changed"])
-        shows(last_page(first, spanish=new["spanish"]), spanish, without=[english])
+        shows(last_page(first, spanish=new["spanish"]), spanish, without=[english, "no Spanish text"])
+        shows(draft(val, VIRGINIA, first).submit("Show", lang="es"), "Acepta regalos.")
         shows(last_page(kind, **both | {"outline": new["outline"]}), english)
         if kind == "rating":
             shows(last_page(first, scale="1 = Never\n2 = Always"), english)

@@ -62,14 +62,15 @@ static const char *render(struct page *page, const struct wf_material *material,
     return page_own_buffer(page, &html);
 }
 
-static void put_preview(struct page *page, json_t *model, struct wf_material *material)
+static void put_preview(struct page *page, json_t *model, struct wf_material *material,
+                        bool has_spanish)
 {
-    bool is_spanish = material->spanish && strcmp(page_field(page, "lang"), "es") == 0;
+    bool is_spanish = has_spanish && strcmp(page_field(page, "lang"), "es") == 0;
     const char *locale = is_spanish ? "es" : "en";
     struct wf_material_need need = choose_audience(page, model, material);
     wf_put_text(model, "language", locale);
-    wf_put_flag(model, "has_spanish", material->spanish != NULL);
-    wf_put_flag(model, "has_choices", material->spanish || need.category);
+    wf_put_flag(model, "has_spanish", has_spanish);
+    wf_put_flag(model, "has_choices", has_spanish || need.category);
     wf_put_text(model, "preview", render(page, material, locale, &need));
 }
 
@@ -110,7 +111,7 @@ void materials_preview(struct page *page)
     materials_put_exam_notes(page, model, &version);
     struct wf_material *material = materials_parse(&version);
     if (material)
-        put_preview(page, model, material);
+        put_preview(page, model, material, version.spanish[0] != '\0');
     wf_material_free(material);
     page_show(page, "materials_preview.html", materials_kind_name(version.kind), model);
 }

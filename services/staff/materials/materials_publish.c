@@ -60,7 +60,7 @@ static void put_changes(struct page *page, json_t *model, const struct materials
             on_samples |= 1u << i;
     }
     wf_put_flag(model, "is_needed", audiences != 0);
-    wf_put_flag(model, "has_spanish", material->spanish != NULL);
+    wf_put_flag(model, "has_spanish", version->spanish[0] != '\0');
     wf_put_text(model, "receivers", materials_audience_names(page, &usage, audiences));
     wf_put_text(model, "on_samples", materials_audience_names(page, &usage, on_samples));
     materials_put_exam_notes(page, model, version);
