@@ -29,6 +29,7 @@ struct level {
     int start, number;
     int kept_from; /* 1 + the first level whose items do not make this one start again, or 0 */
     bool has_start, has_begun, is_legal, is_unclear;
+    bool restarts; /* Its list does not go on from the numbers of another one. */
 };
 
 /* Lists with the same definition share its numbers, unless one sets its own start. */
@@ -36,6 +37,7 @@ struct list {
     char definition[ID_MAX];
     char style[ID_MAX]; /* A definition may only point to the list of a list style. */
     struct level levels[LEVELS];
+    bool has_item;
 };
 
 /* A table is written both as rows and as areas with their items, until its end shows which it is. */
@@ -57,7 +59,7 @@ struct docx_layout {
     struct format paragraph;
     bool is_run_bold, has_plain_run, has_bold_run;
     char last;         /* of the paragraph's own words, without a link's address or a note's mark */
-    bool may_be_gone;  /* Some of the paragraph is deleted or hidden. */
+    bool may_be_gone;  /* Some of the paragraph is deleted or hidden, or it ends a section. */
     bool is_continued; /* This cell is merged with the one above. */
     unsigned table_depth, cells;
     int span;
@@ -158,6 +160,8 @@ static void read_level(struct level *level, const char *name, const char **attri
         copy_value(level->style, attributes);
     else if (is(name, "rFonts"))
         (void)g_strlcpy(level->font, attribute(attributes, "ascii"), ID_MAX);
+    else if (is(name, "startOverride"))
+        level->restarts = true;
     else if (is(name, "isLgl"))
         level->is_legal = is_on(attributes);
     else if (is(name, "lvlRestart"))
@@ -278,16 +282,18 @@ static const struct level *level_of(const struct list *list, const struct list *
 }
 
 /* Advances the number at level `index` for a new item, and makes the deeper levels start again. */
-static void count_item(const struct docx_layout *layout, struct list *list, struct list *definition,
+static void count_item(struct docx_layout *layout, struct list *list, struct list *definition,
                        int index)
 {
     struct level *own = &list->levels[index], *shared = &definition->levels[index];
-    if (own->has_start && (!own->has_begun || (layout->as_outline && !shared->has_begun)))
-        shared->number = own->start;
-    else if (shared->has_begun)
-        shared->number++;
-    else
-        shared->number = shared->has_start || layout->as_outline ? shared->start : 1;
+    int next = shared->has_begun                         ? shared->number + 1
+               : shared->has_start || layout->as_outline ? shared->start
+                                                         : 1;
+    bool starts = layout->as_outline ? !shared->has_begun || (own->restarts && !own->has_begun)
+                                     : !own->has_begun;
+    shared->number = own->has_start && starts ? own->start : next;
+    /* LibreOffice takes a list's own start only for its first item, so a later one may not be what the author saw. */
+    layout->has_doubt |= own->restarts && list->has_item && shared->number != next;
     own->has_begun = shared->has_begun = true;
     for (int i = index + 1; i < LEVELS; i++) {
         int kept_from = level_of(list, definition, i)->kept_from;
@@ -334,6 +340,7 @@ static void add_marker(struct docx_layout *layout, struct format *format, const 
             count_item(layout, list, definition, i);
     }
     count_item(layout, list, definition, index);
+    list->has_item = true;
     const struct level *level = level_of(list, definition, index);
     size_t start = out->len;
     layout->has_doubt |= level->is_unclear;
@@ -409,6 +416,28 @@ static void add_to_area(struct docx_layout *layout, int level, const char *marke
     areas->is_header |= !layout->has_plain_run;
 }
 
+/* Writes a first row that names the columns, and returns whether it is one.  It stays a row only if the outline knows
+ * its name for areas.  Some names show that the table has its items on the left. */
+static bool add_column_names(struct docx_layout *layout)
+{
+    struct areas *areas = &layout->areas;
+    const char *left = areas->name->str, *right = areas->items->str;
+    if (areas->rows++ || areas->item_count != 1 || areas->is_merged)
+        return false;
+    areas->is_ruled_out =
+        matches("^(?:[ií]tem|question|statement|criteri\\w+)s?$", left) ||
+        matches("^- (?:categor\\w+|age.lines?|applies to|notes?|comments?)$", right);
+    if (matches("^(?:competency |core )?(?:[aá]rea|domain|dominio|section|sección)s?(?: name| of "
+                "expertise)?:?$",
+                left))
+        g_string_append_printf(areas->lines, "%s\n", layout->row->str);
+    else if (areas->is_header)
+        g_string_append_printf(areas->lines, "\n%s – %s\n", left, right + strspn(right, " -"));
+    else
+        return areas->is_ruled_out;
+    return true;
+}
+
 /* An area has a short name that is no sentence and no code, and its items are words and not answers to choose from. */
 static void end_area(struct docx_layout *layout)
 {
@@ -417,13 +446,7 @@ static void end_area(struct docx_layout *layout)
     areas->is_ruled_out |= layout->cells > 2 || layout->row->len > WF_UNPACK_TEXT_MAX / 8;
     if (layout->cells == 1 || areas->is_ruled_out) {
         g_string_append(areas->lines, areas->is_ruled_out ? "" : layout->row_as_lines->str);
-    } else if (!areas->rows++ && areas->item_count == 1 && !areas->is_merged &&
-               (areas->is_header ||
-                matches(
-                    "\\b(?:[aá]rea|domain|dominio|section|sección)s?(?: name| of expertise)?:?$",
-                    name))) {
-        g_string_append_printf(areas->lines, "%s\n", layout->row->str);
-    } else {
+    } else if (!add_column_names(layout)) {
         areas->is_ruled_out = (name[0] && !matches("^(?=.*\\pL{4}).{1,80}(?<![.?!,;])$", name)) ||
                               matches("(?m)[☐☒□○]|____|^\\PL+$", areas->items->str);
         areas->has_list |= name[0] && (areas->item_count > 1 || areas->is_merged);
@@ -474,7 +497,8 @@ void docx_layout_begin(struct docx_layout *layout, const char *name, const char 
             layout->areas.is_ruled_out = true;
         else
             layout->areas.start = layout->outline->len;
-    } else if (is(name, "del") || is(name, "moveFrom") || is(name, "vanish")) {
+    } else if (is(name, "del") || is(name, "moveFrom") || is(name, "vanish") ||
+               is(name, "sectPr")) {
         layout->may_be_gone |= is_on(attributes);
     } else if (is(name, "tblHeader")) {
         layout->areas.is_header = is_on(attributes);
@@ -535,11 +559,13 @@ bool docx_layout_paragraph(struct docx_layout *layout, GString *words)
     /* Word numbers an empty paragraph too, unless that is gone. */
     if (text[0] || !(layout->may_be_gone || layout->is_continued))
         add_marker(layout, &format, "-", marker);
+    bool has_number = marker->len && marker->str[0] != '-';
     if (text[0])
         add_line(layout, &format, marker->str, text);
-    else if (!layout->table_depth && marker->len && marker->str[0] != '-')
-        g_string_append_printf(layout->outline, "\n%s\n\n", marker->str);
-    if (layout->table_depth && text[0])
+    else if (has_number)
+        g_string_append_printf(layout->table_depth ? layout->row_as_lines : layout->outline,
+                               "\n%s\n\n", marker->str);
+    if (layout->table_depth && (text[0] || has_number))
         add_to_area(layout, format.list_level, marker->str, g_strdelimit(text, "\n", ' '));
     if (layout->table_depth && (text[0] || marker->len)) {
         g_string_append_printf(layout->row, "%s%s ", marker->str, g_strdelimit(text, "\n", ' '));

@@ -277,6 +277,8 @@ static void begin_body(void *context, const char *name, const char **attributes)
         begin_in_run(document, name, attributes);
     } else if (is(name, "pStyle")) {
         document->flow.is_paragraph_hidden = names_hiding_style(document, attributes);
+        if (document->flow.layout && document->flow.is_paragraph_hidden)
+            docx_layout_begin(document->flow.layout, "vanish", (const char *[]){NULL});
         document->flow.is_item |= document->inlines != NULL;
         (void)g_strlcpy(document->flow.style, document->inlines ? attribute(attributes, "val") : "",
                         DOCX_ID_MAX);

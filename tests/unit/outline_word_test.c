@@ -54,8 +54,15 @@ static const struct {
             "<style styleId='Ours'><basedOn val='Two'/></style>"), "1. A\n  1.1 B", ""},
     {"a replaced level", ITEM(2, 0, "A") ITEM(2, 1, "B"),
      LISTS(CLAUSES, SECOND_LIST("<lvlOverride ilvl='0'>" LEVEL(0, 3, "upperLetter", "%1.", "") "</lvlOverride>")), "C. A\n  C.1 B", ""},
+    {"a replaced level that goes on counting", ITEM(1, 0, "A") ITEM(2, 0, "B"),
+     LISTS(CLAUSES, SECOND_LIST("<lvlOverride ilvl='0'>" LEVEL(0, 1, "lowerRoman", "%1.", "") "</lvlOverride>")), "1. A\nii. B", ""},
+    {"a start that word processors read differently", ITEM(2, 1, "A") ITEM(2, 0, "B") ITEM(2, 1, "C"),
+     LISTS(CLAUSES, SECOND_LIST("<lvlOverride ilvl='1'><startOverride val='5'/></lvlOverride>")), "1.5 A\n2. B\n  2.5 C", "C: *automatic number*"},
     {"a skipped level", ITEM(1, 1, "A") ITEM(1, 0, "B"), LISTS(CLAUSES, ""), "1.1 A\n2. B", ""},
     {"an empty clause", ITEM(1, 0, "A") ITEM(1, 0, "") ITEM(1, 0, "B"), LISTS(CLAUSES, ""), "1. A\n2.\n3. B", ""},
+    {"a row of only numbers", TABLE(ROW(ITEM(1, 0, ""), "<p/>")), LISTS(CLAUSES, ""), "1.  |", ""},
+    {"paragraphs that have no number", ITEM(1, 0, "A") STYLED("Hidden", "Not") "<p><pPr><numPr><numId val='1'/></numPr><sectPr/></pPr></p>" ITEM(1, 0, "B"),
+     LISTS(CLAUSES, "") STYLES("<style styleId='Hidden'>" IN_FIRST_LIST "<rPr><vanish/></rPr></style>"), "1. A\n2. B", ": *hidden*"},
     {"legal numbers that never start again", ITEM(1, 0, "A") ITEM(1, 1, "B") ITEM(1, 0, "C") ITEM(1, 1, "D"),
      LISTS(LEVEL(0, 49, "upperRoman", "%1.", "") LEVEL(1, 1, "decimalZero", "%1.%2", "<lvlRestart val='0'/><isLgl/>"), ""),
      "XLIX. A\n  49.01 B\nL. C\n  50.02 D", ""},
@@ -109,6 +116,10 @@ static const struct {
      "Area | Skills\n# Theory\n- A\n- B\n# Ethics\n- C", ""},
     {"areas in merged cells", TABLE(ROW("<tcPr><vMerge val='restart'/></tcPr>" LINE("Theory"), LINE("A")) ROW("<tcPr><vMerge/></tcPr><p/>", LINE("B"))), "",
      "# Theory\n- A\n- B", ""},
+    {"other names of the columns", TABLE(ROW(P(BOLD("Topic")), P(BOLD("What it covers"))) ROW(LINE("Theory"), LINE("A") LINE("B"))), "",
+     "Topic – What it covers\n# Theory\n- A\n- B", ""},
+    {"an item with its categories", TABLE(ROW(LINE("Competency"), LINE("Categories")) ROW(LINE("Attachment"), LINE("IFA,") LINE("IFS"))), "",
+     "Competency | Categories\nAttachment | IFA, IFS", ""},
     {"an item with its answers", TABLE(ROW(LINE("Listens"), LINE("☐ Yes") LINE("☐ No"))), "", "Listens | ☐ Yes ☐ No", ""},
     {"a code with its text", TABLE(ROW(LINE("1.1"), LINE("A") LINE("B"))), "", "1.1 | A B", ""}};
 
@@ -148,6 +159,32 @@ START_LOOP_TEST(a_document_is_read_as_word_shows_it_or_named, 0, G_N_ELEMENTS(do
     ck_assert_msg(json_array_size(unused) <= 1 &&
                       g_pattern_match_simple(documents[_i].notices, notice),
                   "%s: %zu notices, %s", documents[_i].what, json_array_size(unused), notice);
+}
+END_TEST
+
+/* clang-format off */
+#define BOXES "<tc>" P(SYMBOL("Wingdings", "F0A8")) "</tc><tc>" P(FORM("FORMCHECKBOX", "<checkBox/>")) "</tc>"
+static const struct {
+    enum wf_material_kind kind;
+    const char *body, *parts, *published;
+} materials[] = {
+    {WF_MATERIAL_AGREEMENT, P(R("I report it ") LINK(R("here")) R(".")), TARGET("document", FORM_PAGE), "*I report it here (" FORM_PAGE ").*"},
+    {WF_MATERIAL_COMPETENCIES, TABLE(ROW(LINE("Area"), LINE("Skills")) ROW(LINE("Theory"), LINE("attachment") LINE("grief"))), "",
+     "*\"Theory\"*\"attachment\"*\"grief\"*"},
+    {WF_MATERIAL_RATING, TABLE("<tr><tc>" LINE("Reflection") "</tc><tc><p/></tc><tc><p/></tc></tr><tr><tc>" LINE("Listens") "</tc>" BOXES "</tr>"), "",
+     "*\"Reflection\"*\"Listens\"*"}};
+/* clang-format on */
+
+START_LOOP_TEST(what_was_read_is_published_without_a_correction, 0, G_N_ELEMENTS(materials))
+{
+    json_auto_t *typed = json_pack("{s:s s:s}", "title", "Ours", "scale", "1 = Rarely\n2 = Often");
+    json_decref(upload(typed, materials[_i].body, materials[_i].parts));
+    wf_outline_prepare(materials[_i].kind, typed);
+    json_auto_t *result = wf_outline_convert(materials[_i].kind, typed);
+    g_autofree char *all = json_dumps(result, 0);
+    ck_assert_msg(!json_array_size(json_object_get(result, "unused")) &&
+                      g_pattern_match_simple(materials[_i].published, wf_text_in(result, "text")),
+                  "%.2000s", all);
 }
 END_TEST
 
