@@ -257,16 +257,20 @@ static void ask_about_own_records(struct page *page)
     }
 }
 
+static bool is_on_list(struct page *page, const char *list, const char *person)
+{
+    g_autoptr(GPtrArray) ids =
+        people_ids(page, WF_MESSAGE_RENEWALS_READ, json_pack("{s:s}", "list", list));
+    return ids && g_ptr_array_find_with_equal_func(ids, person, g_str_equal, NULL);
+}
+
 static bool waits_for_coordinator(struct page *page, const char *person)
 {
-    static const char *const lists[] = {"noticed", "to-confirm", "to-decide", "to-check",
-                                        "audited"};
+    static const char *const lists[] = {"noticed",   "unconfirmed", "to-confirm",
+                                        "to-decide", "to-check",    "audited"};
     bool waits = false;
-    for (size_t i = 0; i < G_N_ELEMENTS(lists); i++) {
-        g_autoptr(GPtrArray) ids =
-            people_ids(page, WF_MESSAGE_RENEWALS_READ, json_pack("{s:s}", "list", lists[i]));
-        waits |= ids && g_ptr_array_find_with_equal_func(ids, person, g_str_equal, NULL);
-    }
+    for (size_t i = 0; i < G_N_ELEMENTS(lists); i++)
+        waits |= is_on_list(page, lists[i], person);
     return waits;
 }
 
@@ -277,6 +281,15 @@ static void add_stand_in_case(struct page *page, const char *person)
                            .side = STAFF_OTHERS,
                            .url = url,
                            .label = page_format_text(page, TEXT_RECORD_OF, {"name", name})});
+    /* A coordinator confirms many renewals at her own pace, but a stand-in was invited for this one. */
+    bool has_line = is_on_list(page, "noticed", person);
+    if (is_on_list(page, "unconfirmed", person) && !has_line)
+        staff_todo(page, &(struct staff_todo){
+                             .key = page_format(page, "own/%s", person),
+                             .title = page_format_text(page, TEXT_TODO_SENT, {"name", name}),
+                             .detail = TEXT_TODO_SENT_MORE,
+                             .url = staff_url(page, "/renewals/notices?person=%s", person),
+                             .button = TEXT_DO_OPEN});
 }
 
 static void add_questions(struct page *page, const json_t *own)

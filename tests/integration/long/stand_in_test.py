@@ -36,10 +36,10 @@ def a_sole_coordinator_renews_like_anyone(office):
     sees(office.get("/today"), "Your own renewal waits for a stand-in")
     val = office.workspace.add("stand-in", ASSOCIATION, name="Val Prototype")
     assert "stand-in" not in office.get("/today").text
-    assert val.get(f"/staff/{ASSOCIATION}/today").follow("Enter a payment").path == f"{path}/payment"
-    told(val, "has sent everything but").follow(name).follow("Enter a membership").submit("Save", until=office.due)
+    sees(told(val, "has sent their renewal"), name, "Yes")
+    val.get(path).follow("Enter a membership").submit("Save", until=office.due)
     for status in 200, 422:  # the second may be the first again
-        sees(val.get(path).follow("Enter a payment").submit("Save", amount="5"), "$5", status=status)
+        sees(val.get(path).follow("Enter a payment").submit("Save", amount="5", on=f"{office.year}-10-01"), "$5", status=status)
     sees(val.get(path).follow("Waive: Fee").submit("Waive it", reason="Hardship"), "Up to date", "Hardship")
     return val
 
@@ -57,7 +57,7 @@ def a_stand_in_is_told_of_deadlines(office, val):
     sees(told(val, "is about to lapse"), name)
     office.advance("8d")
     val.sign_in()
-    told(val, "has lapsed").follow(name).follow("Enter a payment").submit("Save", amount="20")
+    told(val, "has lapsed").follow(name).follow("Enter a payment").submit("Save", amount="20", on=f"{year + 1}-02-02")
     form = sees(val.get(f"/staff/{ASSOCIATION}/today"), "has paid after lapsing").follow("Bring back")
     sees(form.submit("Bring", reason="Nobody confirmed it"), name)
     office.system.wait_quiet()
@@ -66,7 +66,7 @@ def a_stand_in_is_told_of_deadlines(office, val):
     row, = csv.DictReader(io.StringIO(office.get("/lists/more-time?format=csv").body.decode("utf-8-sig")))
     assert row["Renewed through"] == f"{year}-12-31", "more time is no renewal"
     assert "No renewal uses" not in val.get(path).text, "what she paid after lapsing counts now"
-    sees(val.get(path).follow("Enter a payment").submit("Save"))
+    sees(val.get(path).follow("Enter a payment").submit("Save", on=f"{year + 1}-02-02"))
     office.system.wait_quiet()
     form = val.get(f"/staff/{ASSOCIATION}/today").follow("Enter a membership")
     sees(form.submit("Save", until=f"{year + 1}-12-31"), "Up to date")
