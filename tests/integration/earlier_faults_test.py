@@ -36,8 +36,8 @@ FAULTS = [
     Fault("a listed import has an expired credential", "credentials", "never-released", 5, "intake/registry/badge/badge_answers.c",
           "today <= listed ? listed : today", "listed"),
     # The rest are made up, for the checks that no earlier fault reaches.
-    Fault("a sanctioned person is told that they are active", "letters", "moves-in-vain", 1, "renewal/status/standing_sanction_core.c",
-          "standing_notify(work, STANDING_MAIL_INACTIVE, moved, since)", "standing_notify(work, STANDING_MAIL_REINSTATED, moved, since)"),
+    Fault("a sanctioned person is asked to renew", "letters", "moves-in-vain", 1, "renewal/status/standing_sanction_core.c",
+          "standing_notify(work, STANDING_MAIL_INACTIVE, moved, since)", "standing_notify(work, STANDING_MAIL_OPENED, moved, since)"),
     Fault("the first entry of hours is lost", "once", "impatient", 1, "intake/read/person_view.c", "bytes = 0; i-- > 0;", "bytes = 0; i-- > 1;"),
     Fault("a form that is sent twice counts twice", "doubled", "clicks-twice", 1, "gateway/../../common/web/page/page_input.c",
           "page_mac(page, wf_buffer_string(&text), web->form_id);", ""),
