@@ -270,7 +270,7 @@ static const struct {
      "# Play\nWaits | IFA\nSings | IFS", .problems = "outline:2", .unused = "outline:1"},
     {"blanks and boxes in an agreement", WF_MATERIAL_AGREEMENT,
      "I, ____, agree.\n☐ List me.\n- Mail me ☒ or not.\nI sign.\nCalls | [ ]\nDate: ____",
-     .unused = "outline:6", .notices = "outline:1 outline:2 outline:3 outline:5",
+     .unused = "outline:6", .notices = "outline:1 outline:2",
      .published = {"outline", "I, ____, agree.\n\n☐ List me.\n*"}},
     {"check boxes in items", WF_MATERIAL_RATING,
      "# Play\n1. Waits ☒☐☐\n2. ☐ Sings\n3. Naps 1 ☐ 2 ☒\n4. Eats ☐ 1 ☐ 2 ☐ N/A\n5. Runs? No ☐ Yes "
@@ -715,6 +715,17 @@ START_LOOP_TEST(a_text_is_read_or_its_lines_are_named, 0, G_N_ELEMENTS(cases))
     if (fields)
         assert_like(cases[_i].name, wf_text_in(fields, cases[_i].published.name),
                     cases[_i].published.value);
+}
+END_TEST
+
+START_TEST(boxes_share_one_notice_that_names_each_line)
+{
+    json_auto_t *typed =
+                    json_pack("{s:s}", "outline", "☐ List me.\nI sign.\n☐ Call me.\n☐ Mail me."),
+                *result = convert(WF_MATERIAL_AGREEMENT, typed);
+    assert_like("boxes",
+                wf_text_in(json_array_get(json_object_get(result, "notices"), 0), "message"),
+                "This line has a box*Other lines with one: 3, 4.");
 }
 END_TEST
 

@@ -8,6 +8,31 @@ struct shape {
     size_t headings, items, paragraphs;
 };
 
+/* The lines that have a blank, or those that have a box.  A paper form has dozens, so they share one notice. */
+struct unusable {
+    const struct line *first;
+    const char *others; /* their numbers */
+};
+
+static void note_if_present(struct outline *job, struct unusable *lines, const char *pattern,
+                            const struct line *line)
+{
+    if (!outline_matches(pattern, line->text))
+        return;
+    if (lines->first)
+        outline_extend(job, &lines->others, ", ", wf_number(line->number));
+    else
+        lines->first = line;
+}
+
+static void report_unusable(struct outline *job, const struct unusable *lines, const char *text)
+{
+    if (lines->first)
+        notice_report(job, lines->first,
+                      lines->others[0] ? outline_join(job, text, " ", TEXT_OUTLINE_ALSO_IN) : text,
+                      {"lines", lines->others});
+}
+
 /* The published format has no tables, so a row becomes a list item. */
 static const char *row_as_item(struct outline *job, const struct line *row)
 {
@@ -21,6 +46,7 @@ static struct shape write_prose(struct outline *job, const char *box, const char
                                 GString *out)
 {
     struct shape shape = {0};
+    struct unusable blanks = {.others = ""}, boxes = {.others = ""};
     enum line_type before = LINE_END;
     g_string_append_printf(out, "Version: draft\nTitle: %s\n\n",
                            outline_title(job, title, WF_ETHICS_TITLE));
@@ -28,10 +54,8 @@ static struct shape write_prose(struct outline *job, const char *box, const char
     for (const struct line *line = outline_lines(job, box); line->type; line++) {
         if (outline_skips(job, line))
             continue;
-        if (outline_matches("___", line->text))
-            notice_report(job, line, TEXT_OUTLINE_BLANK);
-        if (outline_matches(BOX, line->text))
-            notice_report(job, line, TEXT_OUTLINE_BOX);
+        note_if_present(job, &blanks, "___", line);
+        note_if_present(job, &boxes, BOX, line);
         bool is_heading = line->type == LINE_HEADING || line->type == LINE_SHEET,
              is_item = line->type == LINE_ITEM || line->type == LINE_ROW;
         if (before && !(is_item && before == line->type))
@@ -44,6 +68,8 @@ static struct shape write_prose(struct outline *job, const char *box, const char
         shape.paragraphs += !is_heading && !is_item;
         before = line->type;
     }
+    report_unusable(job, &blanks, TEXT_OUTLINE_BLANK);
+    report_unusable(job, &boxes, TEXT_OUTLINE_BOX);
     if (!shape.items && !shape.paragraphs)
         problem_report(job, FIELD(box), TEXT_OUTLINE_NO_TEXT);
     (void)outline_check_length(job, FIELD(box), TEXT_OUTLINE_THE_TEXT, out->str + start,
