@@ -7,7 +7,7 @@ import re
 import subprocess
 import types
 
-from applicant import Applicant, keep_typed
+from applicant import Applicant
 from association import Association
 from files_house import MASS, VIRGINIA, files_house
 from own_pages import switch_on_own_pages
@@ -551,8 +551,8 @@ def a_provider_waits_and_an_erasure_lists_their_records(office, sam):
         assert (waits in page.text) == asks and email_of(sam) not in page.html, page.text
 
     def add(month, name, email=""):
-        sees(keep_typed(own.get(link + "/hours").submit("Save", topic="Reflective supervision", amount="4", supervisor=name, supervisor_email=email,
-                                                        **{"from": f"{office.year}-{month}-01"})), "Your hours are saved")
+        sees(own.get(link + "/hours").submit("Save", topic="Reflective supervision", amount="4", supervisor=name, supervisor_email=email,
+                                             **{"from": f"{office.year}-{month}-01"}), "Your hours are saved")
 
     def check():
         return office.get("/today").follow(question).follow(ben).follow("Check ")

@@ -12,6 +12,7 @@ from system import wait_until
 MIA, BEN, CAM = "Mia Sample", "Ben Invented", "Cam Example"
 ELLEN, UNLISTED, SANCTIONED, UNKNOWN = "Ellen Mockup", "Una Hidden", "Sam Barred", "Nora Quinn"
 CONFIRM, NO_RECORD = f"Confirm {ELLEN} as their supervisor", "There is no record that the provider was endorsed"
+FIND, NO_ONE = "Find them on the registry", "The registry shows no one of this name"
 ASKS, FAILED = "We have some questions", "This did not go through"
 
 
@@ -26,9 +27,9 @@ def pick(page, button, which=0):
     return page.submit(button, **{name: values[which]})
 
 
-def enter(office, who, supervisor, month=3, **fields):
+def enter(office, who, supervisor, month=3, button="Save these", **fields):
     form = stranger(office).get(office.link(who)).follow("Add reflective supervision")
-    return form.submit("Save these", **{"supervisor": supervisor, "amount": "6", "from": f"{office.year}-{month:02}-03"} | fields)
+    return form.submit(button, **{"supervisor": supervisor, "amount": "6", "from": f"{office.year}-{month:02}-03"} | fields)
 
 
 def with_coordinator(office, who):
@@ -46,8 +47,9 @@ def records_of(office, name):
 
 def a_pick_counts_once_it_is_confirmed(office):
     before = records_of(office, ELLEN)
-    asked = sees(enter(office, MIA, f"Dr. {ELLEN}, LCSW"), "Is this your supervisor?", "Endorsed since May 20, 2019", status=422)
-    assert FAILED not in sees(asked, ASKS, status=422).text
+    asked = sees(enter(office, MIA, f"Dr. {ELLEN}, LCSW", button=FIND), "Is this your supervisor?", "Endorsed since May 20, 2019")
+    assert FAILED not in sees(asked.submit("Save these"), ASKS, status=422).text
+    assert FAILED not in sees(enter(office, MIA, ELLEN, button=FIND, amount=""), "Is this your supervisor?").text
     sees(enter(office, MIA, ELLEN, amount="many"), "Is this your supervisor?", FAILED, status=422)
     assert len(choices(asked)[1]) == 3, "she and her namesake, or someone else"
     assert "@home.example" not in asked.html and office.ids["Ellen B. Mockup"] not in asked.html
@@ -72,7 +74,7 @@ def a_pick_counts_once_it_is_confirmed(office):
     assert (done := page.submit(CONFIRM)).path.startswith(page.path), done
     assert not waiting(office, MIA) and waiting(office, BEN), "an answer holds for one person"
     sees(change(), "Your hours are saved")
-    sees(pick(enter(office, MIA, ELLEN, month=5), "Save these"), "Total: 12 hours")
+    sees(pick(enter(office, MIA, ELLEN, 5, FIND), "Save these"), "Total: 12 hours")
     assert not waiting(office, MIA) and CONFIRM not in office.person(MIA).text
     sees(stranger(office).get(office.link(MIA)), "12 of 12")
     assert records_of(office, ELLEN) == before
@@ -88,8 +90,8 @@ def a_pick_counts_once_it_is_confirmed(office):
 
 def only_others_on_the_public_registry_are_offered(office):
     sees(enter(office, CAM, CAM), "your own", status=422)
-    assert "Is this your supervisor?" not in enter(office, CAM, "Cam Q. Example", month=1).text
-    stale = enter(office, CAM, UNLISTED, month=2)
+    sees(enter(office, CAM, "Cam Q. Example", 1, FIND), NO_ONE)
+    stale = enter(office, CAM, UNLISTED, 2, FIND)
     assert len(choices(stale)[1]) == 2
     stranger(office).get(office.link(UNLISTED) + "/listing").submit("Do not list my name")
     office.person(SANCTIONED).follow("Record a sanction").submit("Record a sanction", reason="Invented")
@@ -97,8 +99,9 @@ def only_others_on_the_public_registry_are_offered(office):
         wait_until("the registry", lambda: "No matches" in stranger(office).get("/registry?name=" + name.replace(" ", "+")).text)
     sees(pick(stale, "Save these"), "Your hours are saved")
     for month, name in enumerate((UNLISTED, SANCTIONED, UNKNOWN), 3):
-        sees(enter(office, CAM, name, month), "Your hours are saved")
-    sees(pick(enter(office, CAM, ELLEN, month=6), "Save these", -1), "Your hours are saved")
+        sees(sees(enter(office, CAM, name, month, FIND), NO_ONE).submit("Save these"), "Your hours are saved")
+    sees(pick(enter(office, CAM, ELLEN, 6, FIND), "Save these", -1), "Your hours are saved")
+    sees(enter(office, CAM, ELLEN, 7), "Your hours are saved")  # as typed, without a search
     office.system.wait_quiet()
     assert "They picked" not in sees(office.person(CAM), f"Check {ELLEN}", f"Check {UNLISTED}").text
 
@@ -146,7 +149,7 @@ def an_applicant_picks_too(office):
         office.system.wait_quiet()
         return ada.get(ada.url + "/entries?of=rsc")
 
-    saved = pick(sees(add(ELLEN, providerCategory="MHS-IMH"), "Is this your supervisor?", ASKS, status=422), "Save these")
+    saved = pick(sees(add(ELLEN, providerCategory="MHS-IMH", find="yes"), "Is this your supervisor?"), "Save these")
     assert NO_RECORD not in saved.text + sees(hours(), "With the coordinator").text + office.robin.get(ada.staff_url).text
     for name in "Ellen B. Mockup", ELLEN:
         sees(pick(hours().follow("Change").submit("Save these"), "Save these", 1), "is saved", name)

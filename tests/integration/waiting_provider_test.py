@@ -2,7 +2,7 @@
 """The coordinator is asked once about a provider, for the hours of all who wait, and sees what an answer leaves out."""
 import re
 
-from applicant import Applicant, keep_typed
+from applicant import Applicant
 from apply_trainings import paste
 from files_house import MASS, files_house
 from own_pages import switch_on_own_pages
@@ -22,8 +22,8 @@ def renewers_wait_together():
 
         def add(name, days, amount="2", provider=NORA):
             form = own.get(office.link(name) + "/hours")
-            sees(keep_typed(form.submit("Save", topic="Reflective supervision", amount=amount, supervisor=provider,
-                                        supervisor_email=provider.split()[0].lower() + "@work.example", **{"from": days})), "Your hours are saved")
+            sees(form.submit("Save", topic="Reflective supervision", amount=amount, supervisor=provider,
+                             supervisor_email=provider.split()[0].lower() + "@work.example", **{"from": days}), "Your hours are saved")
 
         def questions(name):
             office.system.wait_quiet()

@@ -163,11 +163,15 @@ const char *apply_supervisor_record(const struct visit *visit, const json_t *kno
 /* True if an entry's supervisor `id` is a pick, and the registry still offers someone of that name. */
 bool apply_can_pick_again(const struct visit *visit, const char *person, const char *own_name,
                           const char *id, const char *name);
-/* Asks `person` whether the supervisor `name` is one of those on the registry, in a field whose name ends in `suffix`.
+/* True if the form was sent to find the supervisor on the registry.  It then shows who was found, and saves nothing. */
+bool apply_find_supervisor(struct visit *visit, const char *person, const char *own_name,
+                           const char *typed);
+/* Reads which of those on the registry `person` means by the supervisor `name`, from a field whose name ends in `suffix`.
+ * An answer is needed if the form has shown the offers, or if it `must_ask`.
  * Returns the pick, whose {id} the hours take as their provider, with its {name}.  NULL: the name stays
  * as typed, or the form has a problem. */
 const json_t *apply_read_pick(struct visit *visit, const char *person, const char *own_name,
-                              const char *name, const char *suffix);
+                              const char *name, const char *suffix, bool must_ask);
 /* True if nothing is wrong with the form, and only that question is open. */
 bool apply_only_asks_pick(struct page *page);
 /* Call it before the hours are saved, with the person as the actor.  False: not yet, or the form has a problem. */

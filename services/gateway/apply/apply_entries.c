@@ -149,7 +149,7 @@ static bool name_supervisor(struct visit *visit, const json_t *old, json_t *data
                  : record;
     }
     if (*needs_record)
-        *pick = apply_read_pick(visit, person, own_name, typed.name, "");
+        *pick = apply_read_pick(visit, person, own_name, typed.name, "", old || !is_rsc);
     if (*pick) {
         id = wf_text_in(*pick, "id");
         /* The list shows this name, so a wrong namesake can be noticed. */
@@ -251,6 +251,9 @@ static const char *save(struct visit *visit, const struct apply_kind *kind, cons
     json_auto_t *data = json_pack("{s:s s:b}", "entryId", id, "replaces", old != NULL);
     bool supervisor_needs_record = false, is_rsc = kind->message == WF_MESSAGE_RSC_ADDED;
     const json_t *pick = NULL;
+    if (apply_find_supervisor(visit, wf_text_in(visit->person, "id"),
+                              wf_text_in(visit->person, "name"), page_field(page, "providerName")))
+        return NULL;
     apply_read_fields(visit, kind->name, data);
     wf_put(data, "competencies", json_copy(page_fields(page, "competencies")));
     wf_put_optional(data, "field", wf_text_in(old, "field"));

@@ -237,8 +237,9 @@ static json_t *field_model(struct visit *visit, const struct field *field, const
         choices = json_pack("[{s:s s:s}]", "value", page_field(page, key), "label",
                             apply_in(visit, TEXT_PICKED));
     json_t *asked = field->type == LISTED ? json_object_get(visit->model, key) : NULL;
+    bool can_find = !suffix[0] && strcmp(field->kind, "rsc") == 0;
     if ((field->type == SUPERVISOR && json_array_size(choices) == 0) ||
-        (field->type == LISTED && !asked))
+        (field->type == LISTED && !asked && !can_find))
         return NULL;
     bool has_hint = field[1].name && field[1].type == HINT_ROW;
     return json_pack("{s:s s:s s:s s:s s:s s:s s:b s:b s:b s:O* s:O*}", "key", key, "label",

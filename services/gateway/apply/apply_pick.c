@@ -9,6 +9,8 @@
 
 #include "apply_texts.def"
 
+enum { NAME_LETTERS_MAX = 120 };
+
 /* The ID is the same in all of the person's applications and renewals here, so the coordinator is asked once. */
 static const char *pick_id(const struct visit *visit, const char *person, const char *supervisor)
 {
@@ -77,27 +79,51 @@ bool apply_can_pick_again(const struct visit *visit, const char *person, const c
     return wf_is_pick(id) && json_array_size(offers_for(visit, person, own_name, name)) > 0;
 }
 
+/* "Someone else" holds only for this name, so another name is asked about again. */
+static const char *someone_else(struct visit *visit, const char *name)
+{
+    return apply_id_for(visit, "other", name) + strlen("P-");
+}
+
+static void show_offers(struct visit *visit, const char *field, const char *name, json_t *offers)
+{
+    if (json_array_size(offers) > 0)
+        wf_put(visit->model, field,
+               json_pack("{s:O s:s}", "listed", offers, "someone_else", someone_else(visit, name)));
+}
+
+bool apply_find_supervisor(struct visit *visit, const char *person, const char *own_name,
+                           const char *typed)
+{
+    if (!page_field(visit->page, "find")[0])
+        return false;
+    const char *name = page_own(
+        visit->page,
+        g_strstrip(g_utf8_substring(typed, 0, MIN(g_utf8_strlen(typed, -1), NAME_LETTERS_MAX))));
+    json_t *offers = offers_for(visit, person, own_name, name);
+    show_offers(visit, "supervisor_listed", name, offers);
+    wf_put_flag(visit->model, "finds_no_one", json_array_size(offers) == 0);
+    return true;
+}
+
 const json_t *apply_read_pick(struct visit *visit, const char *person, const char *own_name,
-                              const char *name, const char *suffix)
+                              const char *name, const char *suffix, bool must_ask)
 {
     struct page *page = visit->page;
     const char *field = page_format(page, "supervisor_listed%s", suffix),
                *answer = page_field(page, field);
-    /* "Someone else" holds only for this name, so another name is asked about again. */
-    const char *other = apply_id_for(visit, "other", name) + strlen("P-");
     json_t *offers = offers_for(visit, person, own_name, name),
            *picked = wf_list_find(offers, "value", answer);
-    bool is_other = strcmp(answer, other) == 0;
-    if (json_array_size(offers) > 0)
-        wf_put(visit->model, field,
-               json_pack("{s:O s:s}", "listed", offers, "someone_else", other));
+    bool is_other = strcmp(answer, someone_else(visit, name)) == 0,
+         needs_answer = must_ask || answer[0] || page_field(page, "offered")[0];
+    show_offers(visit, field, name, offers);
     const char *record = wf_text_in(picked, "picked_record");
     /* Someone on a renewer's own list keeps that record, so that overlapping hours are found. */
     if (picked && wf_list_find(json_object_get(visit->model, "supervisors"), "id", record))
         wf_put_text(picked, "id", record);
     else if (picked)
         wf_put_text(picked, "id", pick_id(visit, person, record));
-    else if (!is_other && json_array_size(offers) > 0)
+    else if (!is_other && needs_answer && json_array_size(offers) > 0)
         page_problem(page, field, TEXT_PICK_ASKED);
     else if (!is_other && answer[0] && !page->gateway->registry.ready)
         page_problem(page, "send", TEXT_PICK_FAILED);

@@ -348,6 +348,9 @@ static void save_form(struct renewal *renewal)
     struct page *page = renewal->page;
     struct import_row hours;
     const json_t *who = NULL;
+    if (apply_find_supervisor(&renewal->visit, renew_person(renewal),
+                              wf_text_in(renewal->person, "name"), page_field(page, "supervisor")))
+        return;
     read_figures(renewal, &hours);
     json_t *data = read_details(page);
     if (hours.provider[0] || asks_again(renewal, &hours) ||

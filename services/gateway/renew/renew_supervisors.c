@@ -126,7 +126,8 @@ static json_t *find_supervisor(struct renewal *renewal, const char *suffix)
         return page_keep(page, json_pack("{s:s}", "id", id));
     const json_t *pick = id[0] ? NULL
                                : apply_read_pick(&renewal->visit, renew_person(renewal),
-                                                 wf_text_in(renewal->person, "name"), name, suffix);
+                                                 wf_text_in(renewal->person, "name"), name, suffix,
+                                                 suffix[0] || renewal->edited);
     if (pick)
         return page_keep(page, wf_is_pick(wf_text_in(pick, "id"))
                                    ? json_deep_copy(pick)
