@@ -9,10 +9,10 @@ from owners import Owners
 from renewal_office import ASSOCIATION, email_of, open_office, sees, stranger
 from system import wait_until
 
-MIA, BEN, CAM = "Mia Sample", "Ben Invented", "Cam Example"
+MIA, BEN, CAM, DEE, EVA = "Mia Sample", "Ben Invented", "Cam Example", "Dee Fixture", "Eva Specimen"
 ELLEN, UNLISTED, SANCTIONED, UNKNOWN = "Ellen Mockup", "Una Hidden", "Sam Barred", "Nora Quinn"
 CONFIRM, NO_RECORD = f"Confirm {ELLEN} as their supervisor", "There is no record that the provider was endorsed"
-FIND, NO_ONE = "Find them on the registry", "The registry shows no one of this name"
+FIND, NO_ONE = "Find them on the registry", "We found no one"
 ASKS, FAILED = "We have some questions", "This did not go through"
 
 
@@ -74,7 +74,7 @@ def a_pick_counts_once_it_is_confirmed(office):
     assert (done := page.submit(CONFIRM)).path.startswith(page.path), done
     assert not waiting(office, MIA) and waiting(office, BEN), "an answer holds for one person"
     sees(change(), "Your hours are saved")
-    sees(pick(enter(office, MIA, ELLEN, 5, FIND), "Save these"), "Total: 12 hours")
+    sees(pick(enter(office, MIA, ELLEN, 5), "Save these"), "Total: 12 hours")
     assert not waiting(office, MIA) and CONFIRM not in office.person(MIA).text
     sees(stranger(office).get(office.link(MIA)), "12 of 12")
     assert records_of(office, ELLEN) == before
@@ -104,6 +104,17 @@ def only_others_on_the_public_registry_are_offered(office):
     sees(enter(office, CAM, ELLEN, 7), "Your hours are saved")  # as typed, without a search
     office.system.wait_quiet()
     assert "They picked" not in sees(office.person(CAM), f"Check {ELLEN}", f"Check {UNLISTED}").text
+
+
+def a_pick_replaces_a_typed_name(office):
+    for who, email in (DEE, ""), (EVA, "ellen@work.example"):
+        saved = sees(enter(office, who, ELLEN, supervisor_email=email), "Your hours are saved")
+        sees(pick(saved.follow("Change").submit(FIND, supervisor_email=email), "Save these"), "Total: 6 hours")
+        office.system.wait_quiet()
+        sees(office.person(who), f"They picked {ELLEN} from the registry")
+    before = with_coordinator(office, DEE)
+    sees(pick(enter(office, DEE, BEN, 4, FIND, supervisor_email=email_of(BEN)), "Save these"), "Total: 12 hours")
+    assert with_coordinator(office, DEE) == before, "his own address needs no confirmation"
 
 
 def an_address_reveals_no_one(office):
@@ -161,6 +172,14 @@ def an_applicant_picks_too(office):
     sees(hours(), "With the coordinator")
     sees(office.robin.get(ada.staff_url), CONFIRM).submit(CONFIRM)
 
+    sees(add(ELLEN), "Is this your supervisor?", status=422)
+    for name, email in (BEN, ""), (CAM, "cam@work.example"):
+        sees(add(name, providerEmail=email), "is saved")
+        sees(pick(hours().follow(f"Change: {name}").submit(FIND), "Save these"), "is saved")
+        office.system.wait_quiet()
+        sees(office.robin.get(ada.staff_url), f"Confirm {name} as their supervisor")
+        hours().submit(f"Remove: {name}")
+
     # With enough hours, only a name could raise a question, and the applicant must not learn of that.
     shown = set()
     for name in UNLISTED, SANCTIONED, UNKNOWN:
@@ -173,11 +192,11 @@ def an_applicant_picks_too(office):
 
 if __name__ == "__main__":
     with open_office() as season:
-        season.endorse(*(season.row(name, "IMHS") for name in (MIA, BEN, CAM, ELLEN, UNLISTED, SANCTIONED)),
+        season.endorse(*(season.row(name, "IMHS") for name in (MIA, BEN, CAM, DEE, EVA, ELLEN, UNLISTED, SANCTIONED)),
                        season.row("Ellen B. Mockup", "IMHS"))
         season.advance("1d")
         season.ids = {name: season.id_of(name) for name in ("Ellen B. Mockup", SANCTIONED)}
-        wait_until("the registry", lambda: "7 endorsements" in stranger(season).get(f"/registry/{ASSOCIATION}").text)
+        wait_until("the registry", lambda: "9 endorsements" in stranger(season).get(f"/registry/{ASSOCIATION}").text)
         for scene in (a_pick_counts_once_it_is_confirmed, only_others_on_the_public_registry_are_offered, an_address_reveals_no_one,
-                      intake_checks_a_pick_itself, an_applicant_picks_too):
+                      intake_checks_a_pick_itself, an_applicant_picks_too, a_pick_replaces_a_typed_name):
             scene(season)

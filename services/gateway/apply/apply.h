@@ -166,6 +166,8 @@ bool apply_can_pick_again(const struct visit *visit, const char *person, const c
 /* True if the form was sent to find the supervisor on the registry.  It then shows who was found, and saves nothing. */
 bool apply_find_supervisor(struct visit *visit, const char *person, const char *own_name,
                            const char *typed);
+/* True if the form answers an offer.  The answer counts before a stored supervisor, and before a typed address. */
+bool apply_has_pick_answer(struct page *page, const char *suffix);
 /* Reads which of those on the registry `person` means by the supervisor `name`, from a field whose name ends in `suffix`.
  * An answer is needed if the form has shown the offers, or if it `must_ask`.
  * Returns the pick, whose {id} the hours take as their provider, with its {name}.  NULL: the name stays

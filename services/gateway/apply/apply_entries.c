@@ -9,6 +9,7 @@
 #include "wf_hours.h"
 #include "wf_locale.h"
 #include "wf_path.h"
+#include "wf_pick.h"
 #include "wf_sealed_text.h"
 
 #include "wf_slice.h"
@@ -114,7 +115,7 @@ static struct supervisor supervisor_in(const json_t *entry, bool is_rsc)
  *   - The stored ID stays if the name and the address are unchanged, or if a hidden name was left empty.
  *     But a pick is asked about again while its entry does not count, since it may be the wrong namesake.
  *   - Otherwise, supervision and internships take the record to which the name and the address may lead.
- *   - If none matches, the applicant may pick someone of that name from the registry, which sets *pick.
+ *   - The applicant may pick someone of that name from the registry, which sets *pick and counts before both.
  *   - Without a pick, they get a new ID, which the coordinator can link, and *needs_record is set. */
 static bool name_supervisor(struct visit *visit, const json_t *old, json_t *data, bool is_rsc,
                             bool *needs_record, const json_t **pick)
@@ -125,8 +126,10 @@ static bool name_supervisor(struct visit *visit, const json_t *old, json_t *data
     const char *id = "", *email = page_own(page, g_ascii_strdown(typed.email, -1));
     const char *person = wf_text_in(visit->person, "id"),
                *own_name = wf_text_in(visit->person, "name");
-    bool asks_again = !wf_flag_in(old, "counts") &&
-                      apply_can_pick_again(visit, person, own_name, stored.id, stored.name);
+    bool has_answer = apply_has_pick_answer(page, ""),
+         asks_again =
+             has_answer || (!wf_flag_in(old, "counts") &&
+                            apply_can_pick_again(visit, person, own_name, stored.id, stored.name));
     if (typed.name[0] ? stored.id[0] && !asks_again && strcmp(stored.name, typed.name) == 0 &&
                             g_ascii_strcasecmp(stored.email, email) == 0
                       : hides_supervisor(old)) {
@@ -147,10 +150,16 @@ static bool name_supervisor(struct visit *visit, const json_t *old, json_t *data
         id = *needs_record
                  ? apply_id_for(visit, page_own(page, g_utf8_casefold(typed.name, -1)), email)
                  : record;
+        bool was_picked =
+            wf_is_pick(wf_text_in(wf_list_find(all, "providerName", typed.name), "providerId"));
+        if (*needs_record || has_answer)
+            *pick = apply_read_pick(visit, person, own_name, typed.name, "",
+                                    old || !is_rsc || was_picked);
     }
-    if (*needs_record)
-        *pick = apply_read_pick(visit, person, own_name, typed.name, "", old || !is_rsc);
+    if (*pick && strcmp(wf_text_in(*pick, "picked_record"), id) == 0)
+        *pick = NULL; /* The address leads to that record, so no one has to confirm it. */
     if (*pick) {
+        *needs_record = true;
         id = wf_text_in(*pick, "id");
         /* The list shows this name, so a wrong namesake can be noticed. */
         wf_put_text(data, is_rsc ? "providerName" : "supervisorName", wf_text_in(*pick, "name"));

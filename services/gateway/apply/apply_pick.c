@@ -106,6 +106,11 @@ bool apply_find_supervisor(struct visit *visit, const char *person, const char *
     return true;
 }
 
+bool apply_has_pick_answer(struct page *page, const char *suffix)
+{
+    return page_field(page, page_format(page, "supervisor_listed%s", suffix))[0] != '\0';
+}
+
 const json_t *apply_read_pick(struct visit *visit, const char *person, const char *own_name,
                               const char *name, const char *suffix, bool must_ask)
 {

@@ -353,7 +353,7 @@ static void save_form(struct renewal *renewal)
         return;
     read_figures(renewal, &hours);
     json_t *data = read_details(page);
-    if (hours.provider[0] || asks_again(renewal, &hours) ||
+    if (hours.provider[0] || apply_has_pick_answer(page, "") || asks_again(renewal, &hours) ||
         (hours.topic >= IMPORT_SUPERVISION &&
          (page_field(page, "supervisor_email")[0] || page_field(page, "supervisor_pick")[0]))) {
         who = renew_read_supervisor(renewal, "");

@@ -122,16 +122,20 @@ static json_t *find_supervisor(struct renewal *renewal, const char *suffix)
     if (wf_flag_in(found, "is_applicants") ||
         (!id[0] && wf_names_are_same(name, wf_text_in(renewal->person, "name"))))
         return refuse(page, "supervisor", suffix, TEXT_RENEW_OWN_SUPERVISOR);
-    if (id[0] && strcmp(id, unknown) != 0)
-        return page_keep(page, json_pack("{s:s}", "id", id));
-    const json_t *pick = id[0] ? NULL
-                               : apply_read_pick(&renewal->visit, renew_person(renewal),
-                                                 wf_text_in(renewal->person, "name"), name, suffix,
-                                                 suffix[0] || renewal->edited);
-    if (pick)
+    bool was_picked =
+        wf_is_pick(wf_text_in(wf_list_find(supervisors_of(renewal), "name", name), "id"));
+    const json_t *pick = id[0] && !apply_has_pick_answer(page, suffix)
+                             ? NULL
+                             : apply_read_pick(&renewal->visit, renew_person(renewal),
+                                               wf_text_in(renewal->person, "name"), name, suffix,
+                                               suffix[0] || renewal->edited || was_picked);
+    /* If the address leads to the picked record, no one has to confirm it. */
+    if (pick && strcmp(wf_text_in(pick, "picked_record"), id) != 0)
         return page_keep(page, wf_is_pick(wf_text_in(pick, "id"))
                                    ? json_deep_copy(pick)
                                    : json_pack("{s:s}", "id", wf_text_in(pick, "id")));
+    if (id[0] && strcmp(id, unknown) != 0)
+        return page_keep(page, json_pack("{s:s}", "id", id));
     return page_keep(page, json_pack("{s:s s:s s:s}", "id", unknown, "name", name, "email", email));
 }
 
