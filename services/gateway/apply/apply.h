@@ -174,6 +174,8 @@ bool apply_has_pick_answer(struct page *page, const char *suffix);
  * as typed, or the form has a problem. */
 const json_t *apply_read_pick(struct visit *visit, const char *person, const char *own_name,
                               const char *name, const char *suffix, bool must_ask);
+/* True if the pick names this record.  If the typed address leads there too, no one has to confirm it. */
+bool apply_is_pick_of(const json_t *pick, const char *record);
 /* True if nothing is wrong with the form, and only that question is open. */
 bool apply_only_asks_pick(struct page *page);
 /* Call it before the hours are saved, with the person as the actor.  False: not yet, or the form has a problem. */

@@ -156,8 +156,8 @@ static bool name_supervisor(struct visit *visit, const json_t *old, json_t *data
             *pick = apply_read_pick(visit, person, own_name, typed.name, "",
                                     old || !is_rsc || was_picked);
     }
-    if (*pick && strcmp(wf_text_in(*pick, "picked_record"), id) == 0)
-        *pick = NULL; /* The address leads to that record, so no one has to confirm it. */
+    if (*pick && apply_is_pick_of(*pick, id))
+        *pick = NULL;
     if (*pick) {
         *needs_record = true;
         id = wf_text_in(*pick, "id");

@@ -135,6 +135,11 @@ const json_t *apply_read_pick(struct visit *visit, const char *person, const cha
     return picked;
 }
 
+bool apply_is_pick_of(const json_t *pick, const char *record)
+{
+    return strcmp(wf_text_in(pick, "picked_record"), record) == 0;
+}
+
 bool apply_only_asks_pick(struct page *page)
 {
     return json_array_size(page->web.run.problems) == 1 &&

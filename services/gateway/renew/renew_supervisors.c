@@ -129,8 +129,7 @@ static json_t *find_supervisor(struct renewal *renewal, const char *suffix)
                              : apply_read_pick(&renewal->visit, renew_person(renewal),
                                                wf_text_in(renewal->person, "name"), name, suffix,
                                                suffix[0] || renewal->edited || was_picked);
-    /* If the address leads to the picked record, no one has to confirm it. */
-    if (pick && strcmp(wf_text_in(pick, "picked_record"), id) != 0)
+    if (pick && !apply_is_pick_of(pick, id))
         return page_keep(page, wf_is_pick(wf_text_in(pick, "id"))
                                    ? json_deep_copy(pick)
                                    : json_pack("{s:s}", "id", wf_text_in(pick, "id")));
