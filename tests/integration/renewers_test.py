@@ -44,7 +44,7 @@ class Renewer:
         self.season, self.association, self.kind = season, association, kind
         self.name = name_at(association, "Sample" + chr(ord("a") + number))
         self.browser, self.diary, self.letters, self.busy_days = stranger(season.office), [], [], set()
-        self.link, self.unread, self.id = None, "", None
+        self.link, self.linked_on, self.unread, self.id = None, None, "", None
         self.check, self.has_joined, self.has_signed = None, False, False
         self.is_first = kind == "first"
         self.fee = 0 if self.is_first and association != "SCIMHA" else FEES[association][0]
@@ -80,7 +80,9 @@ class Renewer:
         if re.search(r"\d (more )?hours? of", text):
             year = self.season.year + ("next renewal needs" in text)
             self.expect(re.search(f"(from|since) January 1, {year}", text), f"“{letter.subject}” does not say from when hours count")
-        self.link, self.unread = letter.find("renew") or self.link, text
+        self.unread = text
+        if letter.find("renew"):
+            self.link, self.linked_on = letter.find("renew"), self.season.today
 
     def see(self, page):
         self.read(sees(page).text, "the page")
@@ -276,6 +278,16 @@ class Season:
                 elif person.kind not in either:
                     person.expect(person.name in listed, "lapses")
 
+    def own_page(self, person):
+        """A link ends after 120 days, so someone who finished early asks for a new one."""
+        page = person.browser.get(person.link)
+        if page.status != 410:
+            return page
+        person.expect(self.today - person.linked_on >= datetime.timedelta(119), f"has a link of {person.linked_on} that has ended")
+        page.submit("Email me a link")
+        self.after_one_act_each()
+        return person.browser.get(person.link)
+
     def check_the_end(self):
         for person in self.people:
             subjects = [letter.subject for letter in person.letters]
@@ -283,7 +295,7 @@ class Season:
                 person.expect(any("lapsed" in subject for subject in subjects), "is not told of the lapse")
                 continue
             person.expect(person.kind == "late" or not any("lapsed" in subject for subject in subjects), "is told of a lapse")
-            page = person.see(person.browser.get(person.link))
+            page = person.see(self.own_page(person))
             person.note(f"  sees “{top_of(page)}”")
             person.expect(f"Your next renewal is due by December 31, {self.year + 1}" in page.text, "is not renewed in the end")
             person.expect("credit" not in page.text and "still owe" not in page.text, "ends with a credit or a debt")
