@@ -1,7 +1,7 @@
 /* "Download everything": a workbook of the association's records.  It asks the questions that the pages ask, so the
  * owners keep back what they keep back there.  A thread has the page ask about a few records at a time, so that other
  * pages come between. */
-#include "people/people.h"
+#include "workbook.h"
 
 #include "files/files.h"
 #include "wf_category_names.h"
@@ -12,25 +12,6 @@
 #include "workbook_texts.def"
 
 enum { RECORDS_AT_ONCE = 20 };
-enum sheet { PEOPLE, ENDORSEMENTS, MEMBERSHIPS, HOURS, APPLICATIONS, DECISIONS, ACCOUNTS, SHEETS };
-
-struct workbook {
-    json_t *people, *files; /* the IDs, and the rows of the list of applications */
-    json_t *barred;         /* people_barred() */
-    size_t next;            /* the first record of the batch */
-    /* The batch's rows.  A cell is a text, a date as an integer (0: empty), or a number as a real. */
-    json_t *rows[SHEETS];
-    struct wf_sheet *sheets[SHEETS];
-    struct wf_buffer file;
-};
-
-#define ADD_ROW(book, sheet, ...) wf_append((book)->rows[sheet], json_pack(__VA_ARGS__))
-#define WHO(person) wf_text_in(person, "id"), wf_text_in(person, "name")
-
-static double in_units(int64_t hundredths)
-{
-    return (double)hundredths / 100;
-}
 
 /* ---- people ---- */
 
@@ -126,22 +107,6 @@ static void add_hours(struct page *page, struct workbook *book, const json_t *pe
     }
 }
 
-static void add_account(struct workbook *book, const json_t *person)
-{
-    const json_t *entries = json_object_get(json_object_get(person, "account"), "entries");
-    FOR_EACH_IN (entry, entries) {
-        const json_t *payment = staff_find(json_object_get(person, "payments"), "id",
-                                           json_object_get(entry, "paymentId"));
-        const char *item = person_account_item(wf_text_in(entry, "item"));
-        if (!item)
-            item = staff_is(entry, "item", "returned") ? TEXT_CELL_RETURNED : TEXT_CELL_PAYMENT;
-        ADD_ROW(book, ACCOUNTS, "[ss i s i ss ff]", WHO(person), people_int(entry, "on"), item,
-                people_int(payment ? payment : entry, "due"), "", wf_text_in(payment, "reference"),
-                in_units(wf_required_number(entry, "chargedMinor")),
-                in_units(wf_required_number(entry, "paidMinor")));
-    }
-}
-
 static void add_person(struct page *page, struct workbook *book, const json_t *listed)
 {
     const char *id = wf_text_in(listed, "id");
@@ -163,7 +128,7 @@ static void add_person(struct page *page, struct workbook *book, const json_t *l
     if (has_hours)
         add_hours(page, book, person, "held-hours");
     add_hours(page, book, person, "held-archive");
-    add_account(book, person);
+    workbook_add_account(book, person);
 }
 
 static void add_people(struct page *page, struct workbook *book)
@@ -188,8 +153,6 @@ static json_t *ask_file(struct page *page, const json_t *listed, const char *par
     return answer->json;
 }
 
-#define APPLICANT(file) wf_text_in(file, "applicant_id"), wf_text_in(file, "applicant_name")
-
 /* The reasons stay out, since they may quote a rating. */
 static void add_decisions(struct page *page, struct workbook *book, const json_t *file)
 {
@@ -206,40 +169,19 @@ static void add_decisions(struct page *page, struct workbook *book, const json_t
     }
 }
 
-static void add_fees(struct page *page, struct workbook *book, const json_t *file)
-{
-    const json_t *fees = json_object_get(ask_file(page, file, "evidence"), "fees");
-    FOR_EACH_IN (fee, fees) {
-        wf_date on = staff_date_in(fee, "paidOn", 0);
-        double paid = in_units(wf_required_number(fee, "amountMinor")),
-               back = in_units(wf_required_number(fee, "refundedMinor"));
-        ADD_ROW(book, ACCOUNTS, "[ss i s i ss ff]", APPLICANT(file), on,
-                wf_label("fee", wf_text_in(fee, "kind"), TEXT_CELL_PAYMENT), 0,
-                wf_text_in(file, "id"), wf_text_in(fee, "reference"), paid, paid);
-        if (json_object_get(fee, "returnedOn"))
-            ADD_ROW(book, ACCOUNTS, "[ss i s i ss ff]", APPLICANT(file),
-                    staff_date_in(fee, "returnedOn", on), TEXT_CELL_RETURNED, 0,
-                    wf_text_in(file, "id"), wf_text_in(fee, "reference"), -paid, -paid);
-        if (back > 0)
-            ADD_ROW(book, ACCOUNTS, "[ss i s i ss ff]", APPLICANT(file),
-                    staff_date_in(fee, "refundedOn", on), TEXT_CELL_REFUND, 0,
-                    wf_text_in(file, "id"), "", -back, -back);
-    }
-}
-
 static void add_files(struct page *page, struct workbook *book)
 {
     for (size_t i = book->next; i < MIN(book->next + RECORDS_AT_ONCE, json_array_size(book->files));
          i++) {
         const json_t *file = json_array_get(book->files, i), *head = ask_file(page, file, NULL);
-        ADD_ROW(book, APPLICATIONS, "[s ss ss iiii f ss]", wf_text_in(file, "id"), APPLICANT(file),
+        ADD_ROW(book, APPLICATIONS, "[s ss ss iiii o ss]", wf_text_in(file, "id"), APPLICANT(file),
                 wf_text_in(file, "endorsement"), files_stage_name(file),
                 people_int(file, "registered_on"), people_int(file, "submitted_on"),
                 people_int(head, "decided_on"), people_int(head, "endorsed_on"),
-                in_units(wf_number_in(file, "owed_minor")), wf_text_in(file, "sector"),
+                workbook_owed(file, ask_file(page, file, "evidence")), wf_text_in(file, "sector"),
                 wf_text_in(file, "discipline"));
         add_decisions(page, book, file);
-        add_fees(page, book, file);
+        workbook_add_fees(book, file, ask_file(page, file, "evidence"));
     }
 }
 

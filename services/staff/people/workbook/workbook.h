@@ -1,0 +1,31 @@
+/* What the files of "Download everything" share. */
+#pragma once
+
+#include "people/people.h"
+
+enum sheet { PEOPLE, ENDORSEMENTS, MEMBERSHIPS, HOURS, APPLICATIONS, DECISIONS, ACCOUNTS, SHEETS };
+
+struct workbook {
+    json_t *people, *files; /* the IDs, and the rows of the list of applications */
+    json_t *barred;         /* people_barred() */
+    size_t next;            /* the first record of the batch */
+    /* The batch's rows.  A cell is a text, a date as an integer (0: empty), or a number as a real. */
+    json_t *rows[SHEETS];
+    struct wf_sheet *sheets[SHEETS];
+    struct wf_buffer file;
+};
+
+#define ADD_ROW(book, sheet, ...) wf_append((book)->rows[sheet], json_pack(__VA_ARGS__))
+#define WHO(person) wf_text_in(person, "id"), wf_text_in(person, "name")
+#define APPLICANT(file) wf_text_in(file, "applicant_id"), wf_text_in(file, "applicant_name")
+
+static inline double in_units(int64_t hundredths)
+{
+    return (double)hundredths / 100;
+}
+
+/* workbook_money.c.  `evidence` is that part of the application `file`, or NULL if intake keeps it back. */
+void workbook_add_account(struct workbook *book, const json_t *person);
+void workbook_add_fees(struct workbook *book, const json_t *file, const json_t *evidence);
+/* The cell "Still owed", as a new reference. */
+json_t *workbook_owed(const json_t *file, const json_t *evidence);
