@@ -7,7 +7,7 @@ import tempfile
 from unittest import mock
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[2] / "services"))
-from admin.repair import damage, folders, notes, redis_files, slow_pass, small_files  # noqa: E402
+from admin.repair import damage, documents as listed, folders, notes, redis_files, slow_pass, small_files  # noqa: E402
 
 
 def harms(content):
@@ -19,6 +19,29 @@ def documents():
     whole = damage.DOCUMENT_MARK + hashlib.sha256(stream).digest() + stream
     assert damage.is_whole_document(whole) and damage.is_whole_document(stream)
     assert not any(map(damage.is_whole_document, [*harms(whole), bytes(200)]))
+
+
+def a_file_that_is_uploaded_during_a_check_is_no_damage(state):
+    """Each look first opens the file with its key, and then reads it.  An upload may come between any two."""
+    name, stream = "a" * 32 + "-" + "b" * 32, bytes(range(1, 90))
+    path, whole = state / damage.path_of_document(name), damage.DOCUMENT_MARK + hashlib.sha256(stream).digest() + stream
+    path.parent.mkdir(parents=True)
+
+    def found(*contents):
+        """`contents` is what the disk has at the first opening and reading, and then at the second."""
+        moments = iter(contents)
+
+        def opened(*_):
+            row, then = listed.Document(name, "Example", "P-1", "A-1", 1, False, next(moments) == whole), next(moments)
+            path.write_bytes(then) if then else path.unlink(missing_ok=True)
+            return [row]
+
+        with mock.patch.object(listed, "rows", lambda store, verb, wanted, state: opened() if wanted else []):
+            return [each.why for each in listed.check(None, state, [name[:32]])]
+
+    assert found(*[None] * 4) == [damage.MISSING] and found(*[whole[:-1]] * 4) == [damage.CHANGED]
+    for moment in range(1, 4):
+        assert not found(*[None] * moment, *[whole] * (4 - moment)), moment
 
 
 def secrets(folder):
@@ -88,6 +111,7 @@ def a_bare_mount_point_is_known(state):
 if __name__ == "__main__":
     with tempfile.TemporaryDirectory() as work:
         documents()
+        a_file_that_is_uploaded_during_a_check_is_no_damage(pathlib.Path(work, "uploaded"))
         secrets(pathlib.Path(work))
         erasures()
         redis(pathlib.Path(work))

@@ -62,11 +62,14 @@ def fault(document: Document, state: Path) -> str:
 
 
 def check(store: Installation, state: Path, wanted: Iterable[str] | None = None) -> list[Damage]:
-    """What fails is tried again, because it may just have been deleted."""
-    doubtful = {each.name[:32] for each in rows(store, "open", shelves(store) if wanted is None else wanted, state) if fault(each, state)}
+    """A fault counts only if a second look finds the same, because a file may be deleted or uploaded again during one."""
+    def faults(among: Iterable[str]) -> set[tuple[str, str]]:
+        return {(each.name, why) for each in rows(store, "open", among, state) if (why := fault(each, state))}
+
+    doubtful = faults(shelves(store) if wanted is None else wanted)
     lost = lost_documents(state) if doubtful else set()
-    return [Damage(path_of_document(each.name), why, why == MISSING and each.name in lost)
-            for each in rows(store, "open", sorted(doubtful), state) if (why := fault(each, state))]
+    return [Damage(path_of_document(name), why, why == MISSING and name in lost)
+            for name, why in sorted(doubtful & faults(sorted({name[:32] for name, _ in doubtful})))]
 
 
 def make_folders(here: Site) -> None:
