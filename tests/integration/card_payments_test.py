@@ -207,7 +207,15 @@ def a_renewal_is_paid_and_disputed(office):
     sees(today(office), f"You won the dispute with {AVERY}")
     sees(task_of(office, ready).submit("Record the payment"), "both have $25")
     sees(avery.record(), "Balance $0")
+    office.stripe.prevent_dispute(payment, "block")
+    office.sweep()
     lacks(today(office), "Open the payment")
+    office.stripe.prevent_dispute(payment, "resolution")
+    office.sweep()
+    sees(today(office), f"{AVERY} disputed $25")
+    task_of(office, ready).submit("Record the refund")
+    office.system.wait_quiet()
+    sees(avery.fees(), "Pay by card")
 
 
 def corrections_by_hand_are_seen(office, one, ready, payment):

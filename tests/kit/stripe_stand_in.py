@@ -222,6 +222,10 @@ class StripeStandIn:
     def dispute(self, payment, status="needs_response"):
         return self.take_back(self.disputes, "du", "dispute", status, payment, None)
 
+    def prevent_dispute(self, payment, case_type):
+        with self.lock:
+            self.disputes[self.dispute(payment, "prevented")]["payment_method_details"] = {"type": "card", "card": {"case_type": case_type}}
+
     def conclude(self, name, status):
         """A refund has "failed", or a dispute is "won" or "lost"."""
         with self.lock:

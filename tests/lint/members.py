@@ -28,7 +28,7 @@ class Declared(NamedTuple):
 DECLARED = [
     # Foreign JSON
     Declared("wf_mail_token.c", "access_token expires_in error_codes"),  # RFC 6749, 5.1; Microsoft's token endpoint
-    Declared("card_orders.c card_sweep.c", "amount_total created endorse livemode metadata payment_intent payment_status"),  # Stripe
+    Declared("card_orders.c card_sweep.c", "amount_total card case_type created endorse livemode metadata payment_intent payment_method_details payment_status"),  # Stripe
     Declared("card_test.c stripe_client.c", "amount_total param"),  # Stripe
     Declared("wf_cloudevent.c", "traceparent"),  # the distributed tracing extension of CloudEvents
     Declared("api_webhook.c", r"(?m)^ +(\w+)\?? +(?:string|boolean|integer) ", "requests.yaml"),  # what portals send

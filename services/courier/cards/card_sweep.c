@@ -15,13 +15,24 @@ struct sweep {
     bool is_deep;  /* it reads the payments of half a year, as it always does for the other lists */
 };
 
+/* Whether the association has, or has again, the money of a refund or a dispute.  Stripe prevents a dispute either by
+ * blocking it, or by a "resolution", which pays the cardholder back (cards/SPEC.md has the sources). */
+static bool is_money_kept(const json_t *object)
+{
+    static const char *const kept_statuses[] = {"failed", "canceled", "won", "warning_closed",
+                                                NULL};
+    const char *status = wf_text_in(object, "status");
+    const json_t *card = json_object_get(json_object_get(object, "payment_method_details"), "card");
+    if (strcmp(status, "prevented") == 0)
+        return strcmp(wf_text_in(card, "case_type"), "resolution") != 0;
+    return g_strv_contains(kept_statuses, status);
+}
+
 /* Reports a refund or a dispute of one of our orders to its payer.  It is pending if no money has left: a refund
  * that Stripe holds, or an inquiry, whose status begins with "warning_". */
 static void report_return(const struct stripe_account *account, enum stripe_list list,
                           const json_t *object)
 {
-    static const char *const reversals[] = {"failed",    "canceled",       "won",
-                                            "prevented", "warning_closed", NULL};
     static const char *const pending_statuses[] = {"pending", "requires_action", NULL};
     const struct wf_policy_book *book = account->courier->policies;
     const struct wf_association *association = wf_policy_association(book, account->association);
@@ -45,7 +56,7 @@ static void report_return(const struct stripe_account *account, enum stripe_list
     news.seen_on = today;
     news.is_pending =
         g_strv_contains(pending_statuses, status) || g_str_has_prefix(status, "warning_");
-    news.is_reversed = g_strv_contains(reversals, status);
+    news.is_reversed = is_money_kept(object);
     card_report(account->courier, order->order_id, &news);
     endorse__v1__card_order__free_unpacked(order, NULL);
 }
