@@ -202,17 +202,23 @@ static const char *state_for_reviewer(const struct read_brief *brief)
                                                                     : brief->state);
 }
 
-/* Returns {log, is_cut}: the newest steps, as `view` shows them, until LOG_BYTES is reached. */
+/* Returns {log, is_cut, next?}: the newest steps, as `view` shows them, until LOG_BYTES is reached.  With `next` as the
+ * argument `after`, it goes on with older steps.  That cursor is a step's version, which new steps do not shift. */
 static json_t *open_log(SHOWING *at, wf_show_f *view)
 {
     json_t *steps = json_array();
-    size_t bytes = 0, i = 0;
-    for (; i < json_array_size(at->log) && bytes < LOG_BYTES; i++) {
+    size_t bytes = 0, i = 0, count = json_array_size(at->log);
+    int64_t first = at->after && at->after[0] ? g_ascii_strtoll(at->after, NULL, 10) : INT64_MAX;
+    while (i < count && wf_number_in(json_array_get(at->log, i), "version") > first)
+        i++;
+    for (; i < count && bytes < LOG_BYTES; i++) {
         json_t *step = view(at, (int32_t)i);
         bytes += json_dumpb(step, NULL, 0, JSON_COMPACT);
         wf_append(steps, step);
     }
-    return json_pack("{s:o s:b}", "log", steps, "is_cut", i < json_array_size(at->log));
+    return json_pack("{s:o s:b s:s*}", "log", steps, "is_cut", i < count, "next",
+                     i < count ? wf_number(wf_number_in(json_array_get(at->log, i), "version"))
+                               : NULL);
 }
 
 /* ---- evidence ---- */

@@ -60,7 +60,8 @@ static void add_endorsements(struct page *page, struct workbook *book, const jso
         add_importable(book, person, NULL);
 }
 
-static json_t *ask_slice(void *page, enum wf_message message, const char *to, json_t *arguments)
+/* A refusal leaves a record's rows out, but a busy owner fails the download. */
+static json_t *ask(void *page, enum wf_message message, const char *to, json_t *arguments)
 {
     const struct page_answer *answer =
         page_query(page, &(struct page_call){message, to, .data = arguments, .is_optional = true});
@@ -84,7 +85,7 @@ static void add_hours(struct page *page, struct workbook *book, const json_t *pe
                       const char *view)
 {
     json_auto_t *list =
-        wf_slices_ask(ask_slice, page, WF_MESSAGE_PEOPLE_READ, "intake",
+        wf_slices_ask(ask, page, WF_MESSAGE_PEOPLE_READ, "intake",
                       json_pack("{s:s s:s}", "view", view, "person", wf_text_in(person, "id")));
     const json_t *rows = json_object_get(list, "rows");
     FOR_EACH_IN (one, rows) {
@@ -153,20 +154,18 @@ static json_t *ask_file(struct page *page, const json_t *listed, const char *par
     return answer->json;
 }
 
-/* The reasons stay out, since they may quote a rating. */
-static void add_decisions(struct page *page, struct workbook *book, const json_t *file)
+/* The whole log, newest first, of which the application's page shows only the first answer. */
+static json_t *ask_log(struct page *page, const json_t *file)
 {
-    json_t *log =
-        page_keep(page, json_deep_copy(json_object_get(ask_file(page, file, "log"), "log")));
-    FOR_EACH_IN (entry, log) {
-        if (!json_object_get(entry, "decision") && !staff_is(entry, "did", "decision-corrected"))
-            continue;
-        files_dress(page, entry);
-        ADD_ROW(book, DECISIONS, "[s ss i ss]", wf_text_in(file, "id"), APPLICANT(file),
-                staff_date_of(page, wf_number_in(entry, "at")),
-                files_name("decision", wf_number(wf_number_in(entry, "decision"))),
-                files_format_act(page, entry));
+    json_t *steps = page_keep(page, json_array());
+    for (const char *after = ""; after;) {
+        const json_t *answer =
+            ask(page, WF_MESSAGE_FILE_ASKED, files_address(page, wf_text_in(file, "id")),
+                json_pack("{s:s s:s}", "part", "log", "after", after));
+        (void)json_array_extend(steps, json_object_get(answer, "log"));
+        after = json_string_value(json_object_get(answer, "next"));
     }
+    return steps;
 }
 
 static void add_files(struct page *page, struct workbook *book)
@@ -180,7 +179,7 @@ static void add_files(struct page *page, struct workbook *book)
                 people_int(head, "decided_on"), people_int(head, "endorsed_on"),
                 workbook_owed(file, ask_file(page, file, "evidence")), wf_text_in(file, "sector"),
                 wf_text_in(file, "discipline"));
-        add_decisions(page, book, file);
+        workbook_add_decisions(page, book, file, head, ask_log(page, file));
         workbook_add_fees(book, file, ask_file(page, file, "evidence"));
     }
 }

@@ -29,3 +29,8 @@ void workbook_add_account(struct workbook *book, const json_t *person);
 void workbook_add_fees(struct workbook *book, const json_t *file, const json_t *evidence);
 /* The cell "Still owed", as a new reference. */
 json_t *workbook_owed(const json_t *file, const json_t *evidence);
+
+/* workbook_decisions.c.  `head` and `log` are those parts of the application `file`.  If intake keeps them back, the
+ * head is NULL and the log is empty. */
+void workbook_add_decisions(struct page *page, struct workbook *book, const json_t *file,
+                            const json_t *head, const json_t *log);
