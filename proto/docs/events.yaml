@@ -473,7 +473,7 @@ fields:
   FeePaid.method: How it was paid, for the association's cash book.
   setAsideMinor: The part of `amountMinor` that is not for endorsement, such as membership dues. It pays no fee and leaves no credit. It must be less than `amountMinor`.
   ofSetAside: The refund comes out of `setAsideMinor` first. Otherwise, it comes out of the fee first.
-  forEarlier: Only for a renewal fee. It paid a renewal that was complete before the import, so it counts in the figures and pays nothing here.
+  forEarlier: Only for a renewal fee. It paid a renewal that was complete before the import, so it counts in the figures and pays nothing here. If the bank returns it, its amount is owed.
   reportedOn: The day the sanction takes effect.
   requestedOn: The day of the request.
   requirement: The code of the requirement to waive.

@@ -257,15 +257,20 @@ struct standing_payment {
     bool is_refund_undated; /* a renewal that was complete stands, whatever the refund's date */
     bool is_notice_unsent;  /* the receipt or returned-check notice is still unsent */
     bool has_receipt;       /* it got one, or will */
-    bool is_for_earlier;    /* it paid a renewal from before the import, and pays nothing here */
-    wf_time confirmed_at;   /* the `at` of the recent act whose letter is its receipt; 0: none */
+    bool is_for_earlier;    /* it paid a renewal from before the import, which has no charge */
+    struct { /* What a returned check that `is_for_earlier` leaves owed, as in a charge. */
+        wf_date lost_on, waived_on;
+        int64_t unwaived_minor;
+    } debt;
+    wf_time confirmed_at; /* the `at` of the recent act whose letter is its receipt; 0: none */
     struct wf_former former;
 };
 
 enum standing_charge_kind { /* stored */
                             STANDING_CHARGE_RENEWAL,
                             STANDING_CHARGE_RETURN,
-                            STANDING_CHARGE_EARLIER /* the opening line, which may be negative */
+                            STANDING_CHARGE_EARLIER, /* the opening line, which may be negative */
+                            STANDING_CHARGE_BOUNCED  /* never stored: see `debt` in a payment */
 };
 
 /* What a renewal or a return costs.  It is stored once that is complete, so that no later rule changes it. */

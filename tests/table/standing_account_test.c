@@ -22,6 +22,13 @@
     "; 2026-04-01 leave 2026-08-31; 2026-05-01 ethics; 2026-05-01 hours r training 15 dei "        \
     "2026-02-01..2026-04-20"
 #define RETURNED ON_LEAVE "; 2026-05-01 return; 2026-05-02 fee reinstatement 30 r by-staff"
+#define SWITCHED                                                                                   \
+    "at VAIMH; 2026-11-10 import FA i1 endorsed 2022-06-01 until 2027-12-31; 2026-11-10 release "  \
+    "i1; 2026-11-10 member 2035-06-30; 2026-11-10 fee renewal 40 a for-earlier on 2026-11-03 "     \
+    "by-staff"
+#define BOUNCED SWITCHED "; 2026-11-20 bounce a by-staff"
+#define BOUNCED_ROWS "earlier-renewal 40, payment 0, returned 40"
+#define WAIVE "; 2026-11-25 except x waive debt"
 
 static const struct {
     const char *life, *today, *state, *rows;
@@ -67,6 +74,27 @@ static const struct {
          PAY("2027-11-02", 40, b) "; 2027-12-01 bounce a by-staff; 2027-12-02 except x waive debt",
      "2027-12-02", "current due 2028-12-31",
      "renewal 40, payment 0, renewal 40, payment 0, returned 40, waiver 0", 0},
+    /* So does a check from before the switch, whose renewal this account never charged. */
+    {BOUNCED, "2026-12-01", "current due 2027-12-31", BOUNCED_ROWS, 0},
+    {BOUNCED "; 2026-11-21 bounce a undone by-staff", "2026-12-01", "current due 2027-12-31",
+     "earlier-renewal 40, payment 0", 0},
+    {BOUNCED "; 2026-11-21 no-fee a by-staff", "2026-12-01", "current due 2027-12-31", "", 0},
+    {SWITCHED "; 2026-11-21 no-fee a by-staff", "2026-12-01", "current due 2027-12-31", "", 0},
+    {BOUNCED PAY("2026-11-22", 40, b) NEEDS(2027), "2027-11-02", "open due 2027-12-31",
+     BOUNCED_ROWS ", payment 0, renewal 40", 0},
+    {BOUNCED "; 2026-11-22 fee renewal 40 b for-earlier by-staff", "2026-12-01",
+     "current due 2027-12-31", BOUNCED_ROWS ", payment 0", 0},
+    {BOUNCED PAY("2026-11-22", 15, b) WAIVE, "2026-12-01", "current due 2027-12-31",
+     BOUNCED_ROWS ", payment 25, waiver 0", 0},
+    {BOUNCED WAIVE "; 2026-11-26 no-exception x", "2026-12-01", "current due 2027-12-31",
+     BOUNCED_ROWS, 0},
+    /* The other half of a fee replaces nothing, and a later renewal keeps its money. */
+    {SWITCHED "; 2026-11-10 fee renewal 25 b for-earlier on 2026-11-04 by-staff; 2026-11-20 bounce "
+              "a by-staff",
+     "2026-12-01", "current due 2027-12-31",
+     "earlier-renewal 40, payment 0, earlier-renewal 25, payment 0, returned 40", 0},
+    {SWITCHED PAY("2027-09-01", 40, b) NEEDS(2027) "; 2027-12-01 bounce a on 2026-11-20 by-staff",
+     "2027-12-02", "current due 2028-12-31", BOUNCED_ROWS ", payment 0, renewal 40", 0},
     /* A waiver does not cover a later bounce. */
     {VA PAY("2026-11-02", 15,
             a) "; 2026-11-03 except x waive renewal-fee; 2026-11-09 bounce a by-staff",
@@ -149,6 +177,21 @@ START_LOOP_TEST(a_life_leads_to_its_statement, 0, G_N_ELEMENTS(lives))
     g_autofree char *rows = rows_on(lives[_i].today);
     ck_assert_str_eq(rows, lives[_i].rows);
     ck_assert_int_eq(summary_on(lives[_i].today).left_minor, lives[_i].on_today * 100);
+}
+END_TEST
+
+START_TEST(the_debt_of_a_check_from_before_the_switch_outlasts_its_payment)
+{
+    script_play(BOUNCED);
+    ck_assert(summary_on("2026-11-21").has_debt);
+    for (int i = 0; i < STANDING_PAYMENTS_MAX; i++) {
+        g_autofree char *payment = g_strdup_printf("2026-11-22 fee renewal 1 p%d by-staff", i);
+        script_play(payment);
+    }
+    ck_assert_int_eq(state.payments[0].returned_on, 0);
+    g_autofree char *rows = rows_on("2026-11-23");
+    ck_assert_msg(g_str_has_prefix(rows, "earlier 40") && g_str_has_suffix(rows, "payment 8"), "%s",
+                  rows);
 }
 END_TEST
 

@@ -137,7 +137,8 @@ struct standing_line *standing_line_of(struct standing_account *account, wf_date
 {
     for (int32_t i = account->line_count; i-- > 0;) {
         struct standing_line *line = &account->lines[i];
-        if (line->charge.due == due && line->charge.kind != STANDING_CHARGE_EARLIER)
+        if (line->charge.due == due && (line->charge.kind == STANDING_CHARGE_RENEWAL ||
+                                        line->charge.kind == STANDING_CHARGE_RETURN))
             return line;
     }
     return NULL;

@@ -5,8 +5,9 @@
 
 #include "standing_core.h"
 
-/* Besides the stored charges: a missed renewal, the running one, and a return. */
-enum { STANDING_LINES_MAX = STANDING_CHARGES_MAX + 3 };
+/* Besides the stored charges: a missed renewal, the running one, a return, and each returned check that had paid a
+ * renewal which this account never charged. */
+enum { STANDING_LINES_MAX = STANDING_CHARGES_MAX + 3 + STANDING_PAYMENTS_MAX };
 
 /* How a charge was settled. fee_minor + late = waived + paid + given_back + owed. */
 struct standing_line {
@@ -23,13 +24,14 @@ struct standing_use {
     int64_t earlier;    /* paid a renewal from before the import */
     int64_t given_back; /* was refunded, and still counts for a renewal that stands */
     bool is_undecided;  /* what is left pays nothing until the coordinator says so */
+    int32_t debt_line;  /* the index + 1 of the line that its return left owed; 0: none */
     wf_date due;        /* of the first renewal that it paid; 0: it paid none */
 };
 
 #define COUNT_OF_lines line_count
 struct standing_account {
     int32_t line_count;
-    /* complete charges first, each group oldest first */
+    /* stored charges, open ones, and then those of kind BOUNCED; each group oldest first */
     struct standing_line lines[STANDING_LINES_MAX];
     struct standing_use uses[STANDING_PAYMENTS_MAX]; /* in the order of the payments */
     int64_t owed;                                    /* for all charges */
@@ -38,7 +40,8 @@ struct standing_account {
 };
 
 /* Applies the standing's payments to the charges. The caller fills `charge` and `is_open` of each
- * zeroed line, and this fills the rest. A portal's fee for a return counts as credit only if it is
+ * zeroed line, and this fills the rest and adds those of kind BOUNCED.
+ * A portal's fee for a return counts as credit only if it is
  * dated on or after `out_since`, and never if that is 0. */
 void standing_settle(const struct standing *standing, wf_date out_since,
                      struct standing_account *account);

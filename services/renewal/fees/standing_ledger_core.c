@@ -73,6 +73,7 @@ static bool is_unrestricted(const struct standing_payment *payment)
 /* Whether this money may pay the charge. Undecided money pays nothing. Otherwise it depends on the kind of
  * charge:
  *   opening line  any money
+ *   bounced       any but a reinstatement fee
  *   return        unrestricted money, or a reinstatement fee that was paid since the charge opened
  *   renewal       any other fee, or an unrestricted reinstatement fee that was paid by the due date
  * No payment pays a renewal that was due on or before its `after_due`. */
@@ -83,6 +84,8 @@ static bool may_pay(const struct lot *lot, const struct standing_charge *charge)
         return false;
     if (charge->kind == STANDING_CHARGE_EARLIER)
         return true;
+    if (charge->kind == STANDING_CHARGE_BOUNCED)
+        return !is_for_return(payment);
     if (charge->kind == STANDING_CHARGE_RETURN)
         return is_unrestricted(payment) ||
                (is_for_return(payment) && payment->paid_on >= charge->opens);
@@ -261,6 +264,32 @@ static void add_up(struct settling *all, wf_date out_since)
     }
 }
 
+/* Adds the debt that a returned check leaves if it had paid a renewal which this account never charged. Other money
+ * for such a renewal replaces the check if it is dated on or after the return. */
+static void add_bounced(struct settling *all, const struct standing *standing, int32_t index)
+{
+    struct standing_account *account = all->account;
+    const struct standing_payment *check = &standing->payments[index];
+    struct standing_line *line = &account->lines[account->line_count++];
+    account->uses[index].debt_line = account->line_count;
+    *line = (struct standing_line){
+        .charge = {.kind = STANDING_CHARGE_BOUNCED,
+                   .fee_minor = standing_brought(check),
+                   .opens = check->paid_on,
+                   .lost_on = (wf_date)wf_max(check->debt.lost_on, check->returned_on),
+                   .waived_on = check->debt.waived_on,
+                   .unwaived_minor = check->debt.unwaived_minor}};
+    price(all, line);
+    for (int32_t i = 0; i < standing->payment_count; i++) {
+        int64_t taken = min(account->uses[i].earlier, line->owed);
+        if (standing->payments[i].paid_on < check->returned_on)
+            continue;
+        account->uses[i].earlier -= taken;
+        line->owed -= taken;
+        line->paid += taken;
+    }
+}
+
 void standing_settle(const struct standing *standing, wf_date out_since,
                      struct standing_account *account)
 {
@@ -281,7 +310,12 @@ void standing_settle(const struct standing *standing, wf_date out_since,
             min(standing_refunded(payment) - payment->lost_minor, standing_brought(payment));
         all.lots[all.lot_count++] = (struct lot){payment, &account->uses[i], refunded};
     }
-    FOR_EACH (line, lines, account) {
+    const struct standing_line *end = account->lines + account->line_count;
+    for (int32_t i = 0; i < standing->payment_count; i++) {
+        if (standing->payments[i].is_for_earlier && standing->payments[i].returned_on != 0)
+            add_bounced(&all, standing, i);
+    }
+    for (struct standing_line *line = account->lines; line < end; line++) {
         pay_debts(&all, line, line->charge.opens - 1);
         if (line->charge.fee_minor < 0) {
             line->paid = line->charge.fee_minor;

@@ -137,7 +137,7 @@ struct wf_verdict standing_bounce(struct standing_work *work)
     if ((payment->returned_on == 0) == work->event->is_undone)
         return wf_ignored();
     if (work->event->is_undone) {
-        payment->returned_on = 0;
+        payment->returned_on = payment->debt.lost_on = 0;
         /* Cancel the notice of the return if it is unsent. Otherwise send a receipt to correct it. */
         payment->is_notice_unsent = !payment->is_notice_unsent;
         standing_schedule_missing_letter(work);
@@ -150,6 +150,8 @@ struct wf_verdict standing_bounce(struct standing_work *work)
         return standing_refuse(STANDING_BECAUSE_REFUND_FIRST);
     standing_before_loss(work, payment->heard_on);
     payment->returned_on = on;
+    if (payment->is_for_earlier)
+        payment->debt.lost_on = work->today;
     standing_after_loss(work, payment->heard_on);
     payment->is_notice_unsent = true;
     standing_schedule_missing_letter(work);

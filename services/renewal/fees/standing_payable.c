@@ -112,6 +112,10 @@ wf_date standing_next_paid_due(const struct standing_case *at)
  * for a free renewal. Money for those would otherwise pay a later renewal. */
 wf_date standing_earlier_until(const struct standing_case *at)
 {
+    /* While a returned check has left such a renewal unpaid, the account does charge it. */
+    struct standing_account account = standing_account(VIEW_OF(at));
+    if (ANY(line, lines, &account, line->charge.kind == STANDING_CHARGE_BOUNCED && line->owed > 0))
+        return 0;
     wf_date latest = 0, due = standing_next_paid_due(at);
     FOR_EACH (one, designations, at->standing) {
         bool has_arrived = one->is_due_given || one->term.brought != 0 || one->last.brought != 0;

@@ -78,6 +78,10 @@ static bool make_room(struct standing_work *work)
     standing_opening_line(after)->fee_minor -= standing_payment_net(&after->payments[0]) +
                                                use->given_back - use->surcharge - use->gift -
                                                use->earlier;
+    if (use->debt_line != 0) {
+        const struct standing_line *debt = &account.lines[use->debt_line - 1];
+        standing_opening_line(after)->fee_minor += debt->paid + debt->owed;
+    }
     DROP(&after->payments[0], payments, after);
     return true;
 }

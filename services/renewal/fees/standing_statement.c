@@ -23,7 +23,8 @@ static void add_charge(struct standing_statement *statement, const struct standi
 {
     static const char *const items[] = {[STANDING_CHARGE_RENEWAL] = "renewal",
                                         [STANDING_CHARGE_RETURN] = "reinstatement",
-                                        [STANDING_CHARGE_EARLIER] = "earlier"};
+                                        [STANDING_CHARGE_EARLIER] = "earlier",
+                                        [STANDING_CHARGE_BOUNCED] = "earlier-renewal"};
     const struct standing_charge *charge = &line->charge;
     wf_date due = charge->due;
     add(statement, (struct standing_row){items[charge->kind], charge->opens, due,

@@ -89,6 +89,8 @@ static void find_twins(struct standing_work *work, const struct standing *theirs
                 twin->refund_heard_on = payment->refund_heard_on;
                 twin->is_refund_undated = payment->is_refund_undated;
             }
+            if (payment->debt.waived_on > twin->debt.waived_on || twin->returned_on == 0)
+                twin->debt = payment->debt;
             twin->returned_on = standing_later(twin->returned_on, payment->returned_on);
             if (twin->check[0] == '\0')
                 memcpy(twin->check, payment->check, sizeof twin->check);

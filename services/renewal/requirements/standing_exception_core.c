@@ -68,6 +68,14 @@ static bool forgive_debts(struct standing_work *work, const struct standing_exce
         work->after->charges[i].unwaived_minor = line->paid + line->given_back;
         has_forgiven = true;
     }
+    FOR_EACH (one, payments, work->after) {
+        int32_t number = account.uses[INDEX_OF(one, payments, work->after)].debt_line;
+        if (!covers_all_debts || number == 0 || account.lines[number - 1].owed == 0)
+            continue;
+        one->debt.waived_on = work->today;
+        one->debt.unwaived_minor = account.lines[number - 1].paid;
+        has_forgiven = true;
+    }
     return has_forgiven;
 }
 
@@ -98,6 +106,10 @@ static void take_back_waiver(struct standing *standing, const struct standing_ex
         charge->unwaived_minor = 0;
         if (charge->due != 0)
             standing_apply_waivers(standing, charge->due, charge);
+    }
+    FOR_EACH (one, payments, standing) {
+        if (strcmp(gone->requirement, STANDING_DEBT_CODE) == 0 && one->debt.waived_on == gone->on)
+            one->debt.unwaived_minor = one->debt.waived_on = 0;
     }
 }
 
