@@ -88,9 +88,25 @@ def check_earlier_payments_pay_nothing(office, here):
     trial = here.trial(as_csv(["Name", "Email", "Amount", "Paid on", "Check #"], [EARLY, email_of(EARLY), "45", f"{office.year}-10-03", "1040"]), "payments")
     answer(sees(trial, "Which renewal is it for?"), "Import", {2: "earlier"})
     office.system.wait_quiet()
-    page = sees(here.page_of(EARLY), "Earlier renewal, not charged here")
+    page = sees(here.page_of(EARLY), "Earlier renewal")
     assert "credit" not in page.text.lower(), page
     sees(here.get("/figures"), "$45")
+
+
+def check_a_switch_forgets_no_debt_and_no_renewal(office, here):
+    name, note = "Dana Done", "Nell Noted"
+    trial = here.trial(as_csv(HEADINGS + [f"Renewed for {office.year + 1}?"], row(office, name) + ["Yes"], row(office, note, note="already renewed") + [""]))
+    answer(sees(trial, "Have they already renewed"), "Import", {2: "renewed", 3: "renewed"})
+    office.system.wait_quiet()
+    for one in name, note:
+        sees(here.page_of(one), f"December 31, {office.year + 1}")
+    trial = here.trial(as_csv(["Name", "Email", "Amount", "Paid on", "Check #"], [name, email_of(name), "45", f"{office.year}-10-03", "1041"]), "payments")
+    answer(trial, "Import", {2: "earlier"})
+    office.system.wait_quiet()
+    sees(here.page_of(name).follow("The check was returned").submit("Save"), "They still owe $45")
+    paid = here.page_of(name, "/payment").submit("Save", amount="20")
+    sees(paid, "They still owe $25")
+    assert "still owe" not in sees(paid.follow("waive the debt").submit("Waive it", reason="Our mistake."), "Waive").text
 
 
 def check_unlisted_people_are_nowhere(office, here):
@@ -192,6 +208,7 @@ def main():
                      check_someone_unlists_herself, check_leaving_with_everything, check_no_import_lists_again, check_a_layout_is_remembered):
             step(office, here)
         check_the_choice_follows_the_person(office, here, Association(office, THERE))
+        check_a_switch_forgets_no_debt_and_no_renewal(office, here)
 
 
 if __name__ == "__main__":

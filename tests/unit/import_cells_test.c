@@ -1341,6 +1341,61 @@ START_LOOP_TEST(a_list_says_who_is_unlisted_lapsed_or_on_leave, 0, G_N_ELEMENTS(
 }
 END_TEST
 
+#define MARKED(heading, until, cell) HEAD "," heading "\nB,IFS,2019-05-20," until "," cell
+#define THROUGH(until) "2 B IFS 2019-05-20 " until
+#define MOVED(until) THROUGH(until) "*# *date moves from*"
+static const struct {
+    const char *association, *csv, *reading, *read;
+} renewed[] = {
+    /* A yes is a question only if it would move the date. */
+    {"VAIMH", MARKED("Renewed for 2027?", "2026-12-31", "Yes"), NULL,
+     "2 ? Renewed for 2027?: Yes*"},
+    {"VAIMH", MARKED("Renewed for 2027?", "2026-12-31", "Yes"), "Renewed for 2027?: Yes=renewed",
+     MOVED("2027-12-31")},
+    {"VAIMH", MARKED("Renewed for 2027?", "2026-12-31", "Yes"), "Renewed for 2027?: Yes=import",
+     THROUGH("2026-12-31*")},
+    {"VAIMH", MARKED("Renewed for 2027?", "2026-12-31", ""), NULL, THROUGH("2026-12-31*")},
+    {"VAIMH", MARKED("Renewed for 2027?", "2027-12-31", "Yes"), NULL, THROUGH("2027-12-31*")},
+    {"VAIMH", MARKED("Renewed for 2026?", "2026-12-31", "x"), NULL, THROUGH("2026-12-31*")},
+    {"VAIMH", MARKED("Renewed for 2026-27", "2026-12-31", "x"), NULL,
+     "2 ? Renewed for 2026-27: x*"},
+    {"VAIMH", MARKED("Renewed?", "2027-12-31", "Yes"), NULL, THROUGH("2027-12-31*")},
+    {"VAIMH", MARKED("Membership renewed?", "2026-12-31", "Yes"), NULL, THROUGH("2026-12-31*")},
+    {"VAIMH", MARKED("Status", "2026-12-31", "Renewed"), "Status: Renewed=renewed",
+     MOVED("2027-12-31")},
+    {"VAIMH", MARKED("Notes", "2026-12-31", "Renewed"), NULL, "2 ? Notes: Renewed*"},
+    /* Any other cell that speaks of it has the answer, unless it says no or concerns the registry. */
+    {"VAIMH", MARKED("Notes", "2026-12-31", "already renewed"), "Notes: already renewed=renewed",
+     MOVED("2027-12-31")},
+    {"VAIMH", MARKED("2027 renewal", "2026-12-31", "done"), "2027 renewal: done=renewed",
+     MOVED("2027-12-31")},
+    {"VAIMH", MARKED("Notes", "2027-12-31", "already renewed"), "Notes: already renewed=renewed",
+     THROUGH("2027-12-31*already covers*")},
+    {"VAIMH", MARKED("Notes", "2026-12-31", "renewed for 2026"), "Notes: renewed for #=renewed",
+     THROUGH("2026-12-31*already covers*")},
+    {"VAIMH", MARKED("Renewed?", "2026-12-31", "No"), "Renewed?: No=renewed", "2 ? Renewed?: No*"},
+    {"VAIMH", MARKED("Notes", "2026-12-31", "renewed but hide her"),
+     "Notes: renewed but hide her=renewed", "2 ? Notes: renewed but hide her*"},
+    /* The date moves once, by the association's own cycle, and before it counts as passed. */
+    {"VAIMH", MARKED("Renewed?,Notes", "2026-12-31", "Yes,already renewed"),
+     "Notes: already renewed=renewed|Renewed?: Yes=renewed", MOVED("2027-12-31")},
+    {"VAIMH", MARKED("Renewed?", "2025-12-31", "Yes"), "Renewed?: Yes=renewed",
+     MOVED("2026-12-31")},
+    {"NAIMH", MARKED("Renewed?", "2024-12-31", "Yes"), "Renewed?: Yes=renewed",
+     MOVED("2027-12-31")},
+    {"VAIMH", HEAD "\nBo Sample,IFS" DAYS "\nBo Sample has already renewed",
+     "Bo Sample: Bo Sample has already renewed=renewed", "2 Bo Sample IFS 2019-05-20 2027-12-31*"},
+};
+
+START_LOOP_TEST(already_renewed_moves_the_date_by_one_cycle, 0, G_N_ELEMENTS(renewed))
+{
+    g_autoptr(GString) said = read_list(renewed[_i].association, IMPORT_ENDORSEMENTS,
+                                        renewed[_i].csv, renewed[_i].reading);
+    ck_assert_msg(g_pattern_match_simple(renewed[_i].read, said->str), "%s\n%s", renewed[_i].csv,
+                  said->str);
+}
+END_TEST
+
 static void load(void)
 {
     if (wf_policy_read(WF_SOURCE_DIR "/deploy/policy", &book, NULL))

@@ -197,6 +197,10 @@ struct import_row { /* texts live as long as the list and its table */
     unsigned
         listing_question; /* the index + 1 of an open question about that, until they are sorted */
     bool is_for_earlier;  /* a payment for a renewal that was complete before the import */
+    struct { /* An answer says that they have already renewed, for `year` if that is not 0. */
+        bool is_said, is_applied;
+        int32_t year;
+    } already;
     wf_date member_until; /* 0: none */
     struct { /* The days that other columns give for the membership's beginning, or 0. */
         wf_date first, last;
@@ -259,7 +263,7 @@ static inline struct import_row import_row_new(unsigned number)
                                .why = ""};
 }
 
-enum { IMPORT_CHOICES_MAX = 7 };
+enum { IMPORT_CHOICES_MAX = 8 };
 #define IMPORT_LEAVE_OUT "leave-out"
 #define IMPORT_COMMENT "Cell comment" /* the heading under which cell comments count as notes */
 struct import_question {

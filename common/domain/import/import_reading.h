@@ -156,6 +156,19 @@ void import_listing_take(const struct import_reading *reading, struct import_row
 void import_listing_share(struct import_list *list, struct import_row *row,
                           const struct import_row *other);
 
+/* ---- import_already_renewed.c ---- */
+#define IMPORT_AS_RENEWED "renewed" /* the answer that moves a row's date by one cycle */
+/* Whether a cell with its heading may say that the endorsement has been renewed. */
+bool import_may_say_renewed(const char *text);
+/* Whether a yes in this column may say so, as under "Renewed for 2028?". */
+bool import_renewed_is_column(const struct import_reading *reading, size_t index);
+/* Notes the answer to a question that offers IMPORT_AS_RENEWED.  `seen` quotes the cell, which may name a year. */
+void import_renewed_take(struct import_row *row, const char *seen, const char *answer);
+/* Moves the row's date after such an answer, once, unless the date already covers that renewal. */
+void import_renewed_apply(const struct import_reading *reading, struct import_row *row);
+/* Once the row's date is read: asks about cells that no other question covers, and applies any answer. */
+void import_renewed_read(const struct import_reading *reading, struct import_row *row);
+
 /* ---- import_names.c ---- */
 void import_names_survey(struct import_reading *reading);
 /* Sets the row's name, and returns what the cell adds to it, such as "(deceased)", or NULL. */
@@ -208,15 +221,17 @@ bool import_confirm(const struct import_reading *reading, struct import_row *row
 /* "Under "Notes", the list says ..." */
 const char *import_format_column_quote(const struct import_reading *reading, const char *heading,
                                        const char *text);
-/* Adds the answers that give a row of endorsed people another standing, or keep its person off the registry. */
+/* Adds the answers that give a row of endorsed people another standing or a later date, or keep its person off the registry. */
 void import_offer_standings(const struct import_reading *reading, struct import_question *question);
 /* Applies the answer to such a question, or NULL from import_choose(). */
 void import_take_standing(const struct import_reading *reading, struct import_row *row,
-                          const char *about, const char *answer);
+                          const struct import_question *question, const char *answer);
 /* The longest leave that the association allows, in months; 0: it offers none. */
 int32_t import_leave_months(const struct import_reading *reading);
 /* Whether the text is a status that says no more than the row does already. */
 bool import_status_agrees(const char *text, const struct import_row *row, enum import_kind kind);
+/* Whether the text is good news, such as "Yes", in an unused column whose heading speaks of a status. */
+bool import_status_is_good(const struct import_reading *reading, size_t index, const char *text);
 /* Whether import_status_read() asks about this cell itself, or knows it as a good status. */
 bool import_status_covers(const struct import_reading *reading, const struct import_row *row,
                           size_t index);

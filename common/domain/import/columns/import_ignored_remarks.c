@@ -125,7 +125,8 @@ void import_remark_columns(const struct import_reading *reading)
             is_unused[reading->preferred[column] - 1] = false;
     }
     for (size_t index = 0; index < WF_TABLE_COLUMNS_MAX; index++) {
-        if (!is_unused[index] || index + 1 == reading->methods)
+        if (!is_unused[index] || index + 1 == reading->methods ||
+            import_renewed_is_column(reading, index))
             continue;
         struct import_remark *remark = import_remark(list, 0, TEXT_UNUSED_COLUMNS);
         remark->change = IMPORT_BY_COLUMNS;

@@ -208,7 +208,7 @@ static void ask_about_note(const struct import_reading *reading, struct import_r
     }
     if (reading->answers->kind == IMPORT_ENDORSEMENTS)
         import_offer_standings(reading, &question);
-    import_take_standing(reading, row, about, import_choose(reading, row, &question));
+    import_take_standing(reading, row, &question, import_choose(reading, row, &question));
 }
 
 /* Whether a payment's cell is explained as its purpose. Outside a notes column, "Renewal" may mean

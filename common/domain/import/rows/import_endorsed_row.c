@@ -522,6 +522,8 @@ static void add_endorsements(struct import_reading *reading, struct import_row r
     read_start(reading, &row, source.endorsed);
     unsigned asked = row.questions;
     bool has_until = read_until(reading, &row, source.until);
+    if (row.questions == asked)
+        import_renewed_read(reading, &row);
     judge_days(reading, &row, &source, has_until);
     if (row.questions == asked)
         judge_cycle(reading, &row);

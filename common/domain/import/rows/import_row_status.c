@@ -244,6 +244,9 @@ int32_t import_leave_months(const struct import_reading *reading)
 void import_offer_standings(const struct import_reading *reading, struct import_question *question)
 {
     const struct wf_association *policy = reading->answers->policy;
+    /* A question takes one answer, and one about being listed must not lose to this one. */
+    if (import_may_say_renewed(question->about) && !import_speaks_of_listing(question->about))
+        offer(question, IMPORT_AS_RENEWED, TEXT_AS_RENEWED);
     offer(question, "lapsed", TEXT_AS_LAPSED);
     offer(question, "inactive", TEXT_AS_INACTIVE);
     if (!policy || wf_policy_edition(policy, reading->answers->today)->emeritus)
@@ -257,12 +260,13 @@ void import_offer_standings(const struct import_reading *reading, struct import_
 }
 
 void import_take_standing(const struct import_reading *reading, struct import_row *row,
-                          const char *about, const char *answer)
+                          const struct import_question *question, const char *answer)
 {
     enum verdict verdict = answer ? verdict_of(answer, IMPORT_ENDORSEMENTS) : UNSURE;
     if (verdict > FINE && verdict < OUT)
         row->standing = (enum import_standing)verdict;
-    import_listing_take(reading, row, about, answer);
+    import_renewed_take(row, question->text, answer);
+    import_listing_take(reading, row, question->about, answer);
 }
 
 /* Offers "deceased" or "sanctioned" as an answer where the row suggests it. An import records
@@ -306,7 +310,7 @@ static void ask_standing(const struct import_reading *reading, struct import_row
     else if (g_strcmp0(answer, "sanctioned") == 0)
         import_add_note(reading->list, row, TEXT_RECORD_SANCTION);
     else
-        import_take_standing(reading, row, about, answer);
+        import_take_standing(reading, row, &question, answer);
 }
 
 static void ask_status(const struct import_reading *reading, struct import_row *row,
@@ -428,12 +432,17 @@ static bool is_alarming(const struct import_row *row, enum import_kind kind, enu
     return watch == STATUS && !is_good_anywhere(text) && !strpbrk(text, "123456789");
 }
 
+bool import_status_is_good(const struct import_reading *reading, size_t index, const char *text)
+{
+    return reading->watches[index] == STATUS && is_good_anywhere(text);
+}
+
 bool import_status_covers(const struct import_reading *reading, const struct import_row *row,
                           size_t index)
 {
     const char *text = wf_table_cell(reading->table, row->index, index);
     enum watch watch = reading->watches[index];
-    return watch == FLAG || (watch == STATUS && is_good_anywhere(text)) ||
+    return watch == FLAG || import_status_is_good(reading, index, text) ||
            is_alarming(row, reading->answers->kind, watch, text) ||
            names_other_purpose(reading, index, text);
 }
@@ -566,4 +575,6 @@ void import_line_judge(const struct import_reading *reading, unsigned number, co
     for (guint i = 0; needs_question && !is_accounted_for && i < list->rows->len; i++)
         if (!import_row_at(list, i)->is_left_out)
             ask_title(reading, import_row_at(list, i), "whole-list", text, TEXT_HAS_LAST_LINE);
+    for (guint i = 0; needs_question && i < list->rows->len; i++)
+        import_renewed_apply(reading, import_row_at(list, i));
 }
