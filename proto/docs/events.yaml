@@ -392,6 +392,7 @@ fields:
   entryId: Your ID for the entry.
   examId: Your ID for this attempt.
   exceptionId: Your ID for the exception.
+  fund: The grant or scholarship that pays for a waived fee, for the report to the funder. Name no person.
   expiredOn: The first day without membership.
   held: True holds the results back, and false releases them.
   sittingTime: When the sitting begins, with its time zone, in the words that the examinee's email is to have. If the day stays the same, leaving it out keeps the time.

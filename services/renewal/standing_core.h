@@ -21,6 +21,7 @@ enum {
     STANDING_CHECK_MAX = WF_SEALED_MAX(24), /* bytes of a check's number */
     STANDING_ACTIVITIES_MAX = WF_HOURS_ENTRIES_MAX,
     STANDING_EXCEPTIONS_MAX = 16,
+    STANDING_FUND_MAX = 80,
     STANDING_SANCTIONS_MAX = 16,
     STANDING_MAILS_MAX = 4,
     STANDING_RECENT_ACTS_MAX = 16,         /* a paper renewal is up to 14 acts */
@@ -316,9 +317,10 @@ struct standing_exception {
     char entry[WF_ID_MAX + 1];       /* or an activity that counts in full */
     char decided_by[WF_ID_MAX + 1];
     char why[STANDING_WHY_MAX + 1];
-    wf_date due;            /* of the cycle that it is for; 0: a return */
-    wf_date on;             /* it was granted; 0: not kept */
-    int64_t unwaived_minor; /* of a fee: what had been paid by then */
+    char fund[STANDING_FUND_MAX + 1]; /* that pays for a waiver of money, or "" */
+    wf_date due;                      /* of the cycle that it is for; 0: a return */
+    wf_date on;                       /* it was granted; 0: not kept */
+    int64_t unwaived_minor;           /* of a fee: what had been paid by then */
     struct wf_former former;
     struct wf_former_id
         awaited; /* `entry` is an ended record's ID, and those hours are not here yet */

@@ -299,6 +299,7 @@ static const struct record_member exception[] = {
     RECORD(8, BYTES, standing_exception, former),
     RECORD(9, BYTES, standing_exception, awaited),
     RECORD(10, LONG, standing_exception, unwaived_minor),
+    RECORD(11, TEXT, standing_exception, fund),
 };
 static const struct record_member sanction[] = {
     RECORD(1, INT, standing_sanction, on),

@@ -395,6 +395,7 @@ int standing_plan(void *service, const void *before, const void *event, struct w
     standing_registry_plan(before, standing, plan);
     roster_plan(plan, event, before, standing);
     figures_plan(plan, event, before, &at);
+    standing_plan_dropped_scholarships(plan, event, before, &at);
     standing_log_plan(&at, before, event, done, plan);
     standing_mail_facts(&at, before, done, step_event->meta.self.id, plan);
     if (done->edition[0] != '\0')

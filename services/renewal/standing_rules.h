@@ -519,6 +519,10 @@ bool standing_supervision_waits(const struct standing_work *work,
 
 /* ---- requirements/standing_exception_core.c ---- */
 standing_rule_f standing_except, standing_withdraw_exception;
+/* What the fund of one of the standing's waivers pays of a line: the part of `waived` that no earlier waiver had
+ * forgiven. 0 if it names no fund. */
+int64_t standing_funded(const struct standing *standing, const struct standing_exception *waiver,
+                        const struct standing_line *line);
 /* WF_NEED_... bits that exceptions waive for the cycle that ends on a day. */
 unsigned standing_waived(const struct standing *standing, wf_date due);
 

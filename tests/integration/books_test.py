@@ -8,6 +8,7 @@ from renewal_office import ASSOCIATION, answer, email_of, sees, stranger
 
 AVERY, BLAKE, CASEY, DEVON, EMERY, FINLEY, GRAY, HARPER = RENEWERS = [
     f"{name} Example" for name in ("Avery", "Blake", "Casey", "Devon", "Emery", "Finley", "Gray", "Harper")]
+GRANTEES = [f"{name} Grantee" for name in ("Ida", "Jo", "Kit", "Lee", "Max")]
 
 
 def lines_of(office, name):
@@ -123,6 +124,9 @@ def a_fund_pays_for_many(office):
     assert sorted((row[1], row[3], row[5]) for row in rows_of(report.follow("As CSV"))) == [
         ("Cy Scholar", "In progress", "35"), ("Cy Scholar", "In progress", "60"), ("Di Scholar", "Closed", "60"),
         ("Ed Scholar", "In progress", "60")]
+    sees(report, "Of this, withdrawn or expired")
+    assert [row[1] for row in rows_of(report.follow("As CSV")) if row[6:] != ["0", "Application"]] == ["Di Scholar"]
+    assert re.search(r"Example Fund 2 0 0 1 \$215 \$60 ", report.text), report.text
     sees(office.get(f"/scholarships?from={office.year}-01-01&until={office.year}-10-09"), "No scholarship was awarded")
     assert not [one for one in book(office) if "Scholar" in one.name]
     chosen = re.search(f'value="({people[2].id}/[^"]+)"', report.html)[1]
@@ -133,6 +137,32 @@ def a_fund_pays_for_many(office):
     save(office.robin.get(people[0].staff_url + "/do/category"), category="FA-IMH", reason="She chose the wrong one")
     office.system.wait_quiet()
     assert sum(float(row[5]) for row in rows_of(office.get("/scholarships?format=csv"))) < 95, "the fee has fallen"
+
+
+def a_fund_pays_for_renewals_too(office):
+    def granted():
+        office.system.wait_quiet()
+        return sorted((row[1], row[3], *row[5:7]) for row in rows_of(office.get("/scholarships?format=csv")) if row[0] == "Sample Grant")
+
+    def waive(*names, **fields):
+        people = "&".join(f"person={office.id_of(name)}" for name in names)
+        sees(office.get(f"/renewals/waive?{people}").submit("Waive it", reason=WHY, **fields), "It is waived")
+
+    ida, jo, kit, lee, twin = GRANTEES
+    save(office.person(ida).follow("Enter a payment"), amount="10")
+    assert "fund" not in office.get(f"/renewals/waive?person={office.id_of(ida)}&requirement=training").fields("Waive it")
+    waive(ida, fund="Sample Grant")
+    waive(jo, kit, twin, fund="Sample Grant")
+    waive(lee)
+    sees(office.person(ida), "Fee waived, paid by Sample Grant")
+    assert granted() == [(ida, "In progress", "15", "0"), *((name, "In progress", "25", "0") for name in (jo, kit, twin))]
+    assert lee not in office.get("/scholarships").text
+    report = sees(office.get("/scholarships").follow("Sample Grant"), "$90", f"Renewal due December 31, {office.year}")
+    save(report.follow(f"Undo the waiver for {kit}"), "Undo the waiver", reason=WHY)
+    stays, ends = office.id_of(kit), office.id_of(twin)
+    sees(office.get(f"/people/{stays}/join?other={ends}").submit("Join", stays=stays, reason=WHY))
+    erase(office, jo)
+    assert granted() == [(ida, "In progress", "15", "0"), (kit, "In progress", "25", "0"), ("Someone who was erased", "Closed", "25", "25")]
 
 
 def an_import_sets_dues_aside_and_sends_nothing(office):
@@ -203,14 +233,14 @@ def the_test_of_cards_says_what_stripe_did(office):
 
 def main():
     with card_office() as office:
-        office.endorse(*map(office.row, RENEWERS))
+        office.endorse(*map(office.row, RENEWERS + GRANTEES))
         a_later_event_changes_no_earlier_line(office)
         office.advance("2d")
         office.robin.sign_in()
         one_check_for_three_is_returned_at_once(office)
         link = an_invoice_lets_its_holder_pay_and_no_more(office)
-        for check in (a_fund_pays_for_many, an_import_sets_dues_aside_and_sends_nothing, a_portal_cannot_make_a_card_payment,
-                      stripe_has_not_always_moved_the_money, the_test_of_cards_says_what_stripe_did):
+        for check in (a_fund_pays_for_many, a_fund_pays_for_renewals_too, an_import_sets_dues_aside_and_sends_nothing,
+                      a_portal_cannot_make_a_card_payment, stripe_has_not_always_moved_the_money, the_test_of_cards_says_what_stripe_did):
             office.robin.sign_in()
             check(office)
         office.advance("121d")

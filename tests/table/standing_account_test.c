@@ -2,6 +2,8 @@
 /* The rules of an account, each with a life and the statement that it leads to.  Virginia: $40, due December 31, no late
  * period.  South Carolina: $25, and $25 more through January 31. */
 #include "check_main.h"
+#include "standing_roster.h"
+#include "standing_rules.h"
 #include "standing_script.h"
 #include "standing_service.h"
 #include "standing_statement.h"
@@ -271,6 +273,114 @@ START_TEST(a_return_that_both_records_hold_is_charged_once)
 }
 END_TEST
 
+/* The statement's waivers, as "FUND DOLLARS"; "-" is no fund. */
+static char *waivers_on(const char *today)
+{
+    struct standing_case at = standing_case_at(&policy, &state, noon(today));
+    g_autofree struct standing_statement *statement = standing_statement_new(&at);
+    GString *rows = g_string_new("");
+    for (const struct standing_row *row = statement->rows; row < statement->rows + statement->count;
+         row++) {
+        if (strcmp(row->item, "waiver") == 0)
+            g_string_append_printf(rows, "%s%s %d", rows->len ? ", " : "",
+                                   row->fund ? row->fund : "-", (int)(-row->charged / 100));
+    }
+    return g_string_free(rows, FALSE);
+}
+
+#define WAIVE(on, id, fund) "; " on " except " #id " waive renewal-fee fund " #fund
+#define PART_BOUNCED                                                                               \
+    PAY("2026-11-02", 15, a) WAIVE("2026-11-03", x, A) "; 2026-11-09 bounce a by-staff"
+#define DEBT                                                                                       \
+    VA PAY("2026-11-02", 15, a) WAIVE("2026-11-03", x, A) NEEDS(2027)                              \
+        PAY("2027-11-02", 40, b) "; 2027-12-01 bounce a by-staff"
+
+static const struct {
+    const char *life, *today, *waivers;
+} funded[] = {
+    {VA WAIVE("2026-11-03", x, A), "2026-12-01", "A 40"},
+    {SC WAIVE("2027-01-05", x, A), "2027-01-05", "A 50"},
+    {VA WAIVE("2026-11-03", x, A) "; 2026-11-04 no-exception x", "2026-11-04", ""},
+    /* Each fund pays what its own waiver forgave. */
+    {VA PART_BOUNCED, "2026-11-10", "A 25"},
+    {VA PART_BOUNCED WAIVE("2026-11-10", y, B), "2026-11-10", "A 25, B 15"},
+    {VA PART_BOUNCED "; 2026-11-10 except y waive renewal-fee", "2026-11-10", "A 25, - 15"},
+    {VA PART_BOUNCED WAIVE("2026-11-10", y, B) "; 2026-11-11 no-exception x", "2026-11-11", "B 40"},
+    {DEBT "; 2027-12-02 except y waive debt fund B", "2027-12-02", "A 25, B 15"},
+    {DEBT "; 2027-12-02 except y waive debt", "2027-12-02", "A 25, - 15"},
+    {MEMBER WAIVE("2026-11-03", x, A) WAIVE("2026-11-04", y, B), "2026-11-04", "A 25"},
+    /* A missed renewal is not charged, so its waiver forgives nothing. */
+    {MEMBER WAIVE("2026-11-03", x, A), "2027-03-01", ""},
+    {ON_LEAVE "; 2026-05-01 return" WAIVE("2026-05-02", x, A), "2026-05-03", "A 30"},
+    {RETURNED "; 2026-05-09 bounce r by-staff; 2026-05-10 except x waive reinstatement-fee fund A",
+     "2026-05-10", "A 30"},
+};
+
+START_LOOP_TEST(a_fund_pays_what_its_waiver_forgave_and_a_join_doubles_nothing, 0,
+                G_N_ELEMENTS(funded))
+{
+    script_play(funded[_i].life);
+    ticks_until(funded[_i].today);
+    g_autofree char *alone = waivers_on(funded[_i].today);
+    ck_assert_str_eq(alone, funded[_i].waivers);
+    join_a_twin(funded[_i].today);
+    g_autofree char *joined = waivers_on(funded[_i].today);
+    ck_assert_str_eq(joined, funded[_i].waivers);
+}
+END_TEST
+
+START_TEST(only_a_waiver_of_money_names_a_fund)
+{
+    char told[200];
+    script_play(MEMBER);
+    script_act("except x waive training fund A", "2026-11-03");
+    script_tell(told, sizeof told);
+    ck_assert_str_eq(told, "refused not-a-fee");
+}
+END_TEST
+
+/* The dollars that funds pay on an account.  With `after`, only those that the last step has dropped. */
+static int64_t funded_on(const struct standing *standing, const char *today,
+                         const struct standing *after)
+{
+    struct standing_case at = standing_case_at(&policy, standing, noon(today));
+    struct standing_account account = standing_account(VIEW_OF(&at));
+    int64_t sum = 0;
+    FOR_EACH (waiver, exceptions, standing) {
+        FOR_EACH (line, lines, &account) {
+            if (after == NULL || standing_drops_scholarship(script_kind, after, waiver, line))
+                sum += standing_funded(standing, waiver, line);
+        }
+    }
+    return sum / 100;
+}
+
+/* Forty years fill both lists: that of exceptions, and that of charges. */
+START_TEST(what_a_fund_paid_is_on_the_account_or_was_dropped_once)
+{
+    static struct standing before;
+    int64_t dropped = 0;
+    script_play("at VAIMH; 2026-03-01 grant FA endorsed 2022-06-01; 2026-03-01 member 2090-06-30");
+    for (int year = 2026; year < 2066; year++) {
+        g_autofree char *today = g_strdup_printf("%d-11-01", year);
+        g_autofree char *season =
+            g_strdup_printf("hours h%d training 15 dei %d-02-01..%d-09-01;ethics;attest;submit "
+                            "FA;except x%d waive renewal-fee fund A;"
+                            "no-exception x%d;except y%d waive renewal-fee fund A",
+                            year, year, year, year, year, year);
+        g_auto(GStrv) acts = g_strsplit(season, ";", 0);
+        ticks_until(today);
+        for (char **act = acts; *act != NULL; act++) {
+            before = state;
+            script_act(*act, today);
+            dropped += funded_on(&before, today, &state);
+        }
+        ck_assert_int_eq(dropped + funded_on(&state, today, NULL), 40 * (int64_t)(year - 2025));
+    }
+    ck_assert(dropped > 0 && state.charges[0].kind == STANDING_CHARGE_EARLIER);
+}
+END_TEST
+
 /* Stores the standing without a ledger, and reads it again.  The caller has set the dates of its cycles' money. */
 static void upgrade(void)
 {
@@ -325,6 +435,7 @@ START_TEST(a_full_account_fits_the_message_of_a_join)
     fill(state.payments[0].check, sizeof state.payments[0].check);
     memset(&state.payments[0].former, 1, sizeof state.payments[0].former);
     fill(state.exceptions[0].id, sizeof state.exceptions[0].id);
+    fill(state.exceptions[0].fund, sizeof state.exceptions[0].fund);
     fill(state.exceptions[0].why, sizeof state.exceptions[0].why);
     fill(state.designations[0].application, sizeof state.designations[0].application);
     for (int32_t i = 0; i < STANDING_PAYMENTS_MAX; i++) {

@@ -463,6 +463,7 @@ DECODING(exception, ExceptionGranted)
     PAYLOAD_FIELD(reader, is->exception.requirement, exception_granted, from, requirement);
     PAYLOAD_FIELD(reader, is->exception.entry, exception_granted, from, entry_id);
     PAYLOAD_FIELD(reader, is->exception.by, exception_granted, from, decided_by);
+    PAYLOAD_FIELD(reader, is->exception.fund, exception_granted, from, fund);
 }
 DECODING(exception_withdrawn, ExceptionWithdrawn)
 {

@@ -19,7 +19,8 @@ static void add(struct standing_statement *statement, struct standing_row row)
     statement->rows[index] = row;
 }
 
-static void add_charge(struct standing_statement *statement, const struct standing_line *line)
+static void add_charge(struct standing_statement *statement, const struct standing *standing,
+                       const struct standing_line *line)
 {
     static const char *const items[] = {[STANDING_CHARGE_RENEWAL] = "renewal",
                                         [STANDING_CHARGE_RETURN] = "reinstatement",
@@ -31,8 +32,15 @@ static void add_charge(struct standing_statement *statement, const struct standi
                                          .charged = charge->fee_minor});
     add(statement,
         (struct standing_row){"late-fee", charge->in_time_until + 1, due, .charged = line->late});
+    int64_t unfunded = line->waived;
+    FOR_EACH (one, exceptions, standing) {
+        int64_t funded = standing_funded(standing, one, line);
+        add(statement, (struct standing_row){"waiver", MAX(one->on, charge->opens), due,
+                                             .charged = -funded, .fund = one->fund});
+        unfunded -= funded;
+    }
     add(statement, (struct standing_row){"waiver", MAX(charge->waived_on, charge->opens), due,
-                                         .charged = -line->waived});
+                                         .charged = -unfunded});
 }
 
 static void add_rows(struct standing_statement *statement, const struct standing_payment *one,
@@ -77,7 +85,7 @@ struct standing_statement *standing_statement_new(const struct standing_case *at
     int64_t balance = 0;
     statement->account = standing_account(VIEW_OF(at));
     FOR_EACH (line, lines, &statement->account)
-        add_charge(statement, line);
+        add_charge(statement, at->standing, line);
     for (int32_t i = 0; i < at->standing->payment_count; i++)
         add_payment(statement, &at->standing->payments[i], &statement->account.uses[i]);
     for (int32_t i = 0; i < statement->count; i++)

@@ -92,6 +92,58 @@ static int64_t paid_toward(const struct standing_work *work, wf_date due)
     return paid;
 }
 
+/* Whether a waiver is among those that a line's `waived` comes from. A stored return no longer says which missed
+ * renewal it replaced, so the waiver of that renewal is matched by its date, as that of a debt is. */
+static bool covers(const struct standing_exception *waiver, const struct standing_line *line)
+{
+    const struct standing_charge *charge = &line->charge;
+    bool is_return = charge->kind == STANDING_CHARGE_RETURN;
+    if (is_of_debt(waiver))
+        return waiver->on == charge->waived_on &&
+               (is_return || strcmp(waiver->requirement, STANDING_DEBT_CODE) == 0);
+    if (strcmp(waiver->requirement, STANDING_FEE_CODE) != 0)
+        return false;
+    if (!is_return)
+        return charge->kind == STANDING_CHARGE_RENEWAL && waiver->due == charge->due;
+    return waiver->on == charge->waived_on ||
+           (waiver->due == 0 && waiver->on >= charge->opens && waiver->on < charge->waived_on);
+}
+
+/* How much of a line was forgiven once this waiver was granted, by it and by those before it. */
+static int64_t forgiven_through(const struct standing_exception *waiver,
+                                const struct standing_line *line)
+{
+    const struct standing_charge *charge = &line->charge;
+    if (!covers(waiver, line))
+        return 0;
+    if (is_of_debt(waiver))
+        return line->waived;
+    int64_t unpaid = charge->fee_minor + (waiver->on > charge->in_time_until ? line->late : 0) -
+                     (waiver->due == charge->due ? waiver->unwaived_minor : 0);
+    return unpaid < line->waived ? unpaid : line->waived;
+}
+
+/* A debt arises after its fee was waived. A join leaves the list in no order, so dates come before places. */
+static bool precedes(const struct standing_exception *one, const struct standing_exception *other)
+{
+    if (is_of_debt(one) != is_of_debt(other))
+        return is_of_debt(other);
+    return one->on != other->on ? one->on < other->on : one < other;
+}
+
+int64_t standing_funded(const struct standing *standing, const struct standing_exception *waiver,
+                        const struct standing_line *line)
+{
+    int64_t before = 0;
+    if (waiver->fund[0] == '\0')
+        return 0;
+    FOR_EACH (one, exceptions, standing) {
+        if (precedes(one, waiver))
+            before = wf_max(before, forgiven_through(one, line));
+    }
+    return wf_max(0, forgiven_through(waiver, line) - before);
+}
+
 /* Removes a withdrawn waiver from the charges that it covered. Their other waivers stay. */
 static void take_back_waiver(struct standing *standing, const struct standing_exception *gone)
 {
@@ -122,10 +174,14 @@ struct wf_verdict standing_except(struct standing_work *work)
      * here. */
     if (same != NULL)
         return strcmp(same->requirement, exception->requirement) == 0 &&
+                       strcmp(same->fund, exception->fund) == 0 &&
                        (work->event->sent_to[0] != '\0' ||
                         strcmp(same->entry, exception->entry) == 0)
                    ? wf_ignored()
                    : standing_refuse(STANDING_BECAUSE_EXCEPTION_DIFFERS);
+    if (exception->fund[0] != '\0' && !is_of_debt(exception) &&
+        strcmp(exception->requirement, STANDING_FEE_CODE) != 0)
+        return standing_refuse(STANDING_BECAUSE_NOT_A_FEE);
     bool forgives = is_of_debt(exception) && forgive_debts(work, exception);
     if (!forgives && strcmp(exception->requirement, STANDING_DEBT_CODE) == 0)
         return standing_refuse(STANDING_BECAUSE_NO_DEBT);

@@ -79,6 +79,8 @@ static int take_standings(void *context, const struct wf_load *loads, size_t cou
         struct roster_entry *entry = g_new0(struct roster_entry, 1);
         entry->person = g_strdup(rosters->standing.person);
         entry->imports = imports_of(&rosters->standing);
+        for (int32_t n = 0; n < rosters->standing.exception_count; n++)
+            entry->funded |= (uint32_t)(rosters->standing.exceptions[n].fund[0] != '\0') << n;
         figures_note(entry, &rosters->standing);
         standing_write(&rosters->standing, &entry->fields);
         memcpy(rosters->changed, rosters->standing.association, sizeof rosters->changed);

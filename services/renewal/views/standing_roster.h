@@ -4,6 +4,7 @@
 #define STANDING_ROSTER_H
 
 #include "standing_history.h"
+#include "standing_ledger.h"
 #include "standing_summary.h"
 
 #include <glib.h>
@@ -39,6 +40,7 @@ struct roster_entry {
     GArray *designations; /* struct roster_designation, by index */
     GArray *payments;     /* struct roster_payment */
     GArray *imports;      /* struct roster_import */
+    uint32_t funded;      /* bits by index: the exceptions that name a fund */
 };
 
 /* One association's part, valid during one answer. */
@@ -115,6 +117,18 @@ enum {
     PAID_IS_FOR_EARLIER,
     PAID_NUMBERS
 };
+
+/* standing_scholarships.c.  The view "scholarships": a row for each charge that a fund pays for, as {person, id, fund,
+ * on, minor, isReturn, due, status}.  A row whose waiver or charge has left the account has no `id`. */
+json_t *standing_view_scholarships(void *roster, const json_t *asked, struct wf_error *error);
+/* Whether an erasure or a full list has taken this waiver or this line of the earlier standing off the account. */
+bool standing_drops_scholarship(enum standing_kind kind, const struct standing *after,
+                                const struct standing_exception *waiver,
+                                const struct standing_line *line);
+/* Keeps the rows of those. */
+void standing_plan_dropped_scholarships(struct wf_plan *plan, const struct standing_event *event,
+                                        const struct standing *before,
+                                        const struct standing_case *at);
 
 /* standing_join_trial.c.  The view "joined" {person, other, doubles}: the person's details as if the other record had
  * ended in theirs.  `doubles` lists the other's hours that intake would not take. */

@@ -558,6 +558,7 @@ int standing_lists_answer(void *service, struct wf_worker *worker, const Protobu
         {WF_VIEW_RENEWALS_PAYERS, view_payers},
         {WF_VIEW_RENEWALS_FIGURES, figures_view},
         {WF_VIEW_RENEWALS_BOOK, standing_view_book},
+        {WF_VIEW_RENEWALS_SCHOLARSHIPS, standing_view_scholarships},
         {WF_VIEW_RENEWALS_DEADLINES, view_deadlines},
         {WF_VIEW_RENEWALS_IMPORTS, view_imports},
         {WF_VIEW_RENEWALS_JOINED, standing_view_joined},

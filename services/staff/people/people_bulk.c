@@ -5,6 +5,7 @@
 #include "lines/people_lines.h"
 
 #include "people_form.h"
+#include "wf_payload.h"
 #include "wf_json.h"
 
 #include "people_texts.def"
@@ -51,6 +52,9 @@ static const char *why_not_back(const json_t *person)
 {
     return people_is_overdue(person) ? "" : TEXT_NOT_OVERDUE;
 }
+
+const struct staff_field fund_field = {staff_read_text, "text",
+                                       .max = WF_MAX_exception_granted_fund};
 
 static const struct staff_row forms[] = {
 #include "people_bulk_forms.def"
@@ -171,6 +175,8 @@ static void add_check(struct page *page, const struct staff_bulk *bulk)
     wf_put_text(facts, "usual_end", staff_iso(page, ends + USUAL_EXTENSION_DAYS));
     wf_put_text(facts, "earliest", is_back ? staff_day(page, earliest) : "");
     wf_put_text(facts, "lead", waives_debt(facts) ? TEXT_WAIVE_DEBT : bulk->form.row->hint);
+    wf_put_number(facts, "takes_fund",
+                  waives_debt(facts) || staff_is(facts, "requirement", "renewal-fee"));
     wf_put_flag(facts, "is_undone_singly", bulk->form.row->button[0]);
     if (wf_flag_in(facts, "is_waive"))
         wf_put_text(facts, "need", people_need(wf_text_in(facts, "requirement")));

@@ -10,7 +10,7 @@
     ASK(date, member, source, label, __VA_ARGS__, .field = its_field, .if_empty = TEXT_NO_DATE)
 
 /* person_payment.c: the rows that every form for a payment has. */
-extern const struct staff_field method_field, set_aside_field, check_field;
+extern const struct staff_field fund_field, method_field, set_aside_field, check_field;
 #define METHOD ASK(method, "method", "", "Paid by", "The receipt names it.")
 #define CHECK_NUMBER OFFER(check, "reference", "", "Check number", "")
 #define SET_ASIDE                                                                                  \

@@ -168,7 +168,8 @@ json_t *people_waiver_model(struct page *page, const json_t *person, const json_
 {
     const char *by = wf_text_in(waiver, "by");
     (void)person;
-    return json_pack("{s:s s:s s:s s:s s:s}", "entry", wf_text_in(waiver, "id"), "label",
+    return json_pack("{s:s s:s s:s s:s s:s s:s}", "entry", wf_text_in(waiver, "id"), "fund",
+                     wf_text_in(waiver, "fund"), "label",
                      people_need(wf_text_in(waiver, "requirement")), "reason",
                      wf_text_in(waiver, "reason"), "by",
                      wf_is_staff_account(by) ? staff_name(page, by) : "", "day",

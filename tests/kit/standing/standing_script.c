@@ -17,7 +17,7 @@
  * and what takes back or decides:
  *   no-hours ID      no-fee ID      refund ID renewal AMOUNT | refund ID undone      no-form CAT LINE      no-grant CAT LINE on DATE      join PERSON
  *   no-change sanction|lift|leave|retirement|return      extend DATE
- *   except ID waive REQUIREMENT | except ID count HOURS-ID      no-exception ID
+ *   except ID waive REQUIREMENT [fund NAME] | except ID count HOURS-ID      no-exception ID
  *   import CAT LINE ID endorsed DATE until DATE [lapsed|emeritus] [restored]      release ID      no-import ID [spare]
  *   bounce ID [on DATE] [undone]      keep [gift] [undone]
  *   remind      no-remind      no-extend      link
@@ -202,6 +202,8 @@ static void read_exception(struct reading *reading, const char *word)
     struct standing_exception *exception = &reading->event->exception;
     if (strcmp(word, "waive") == 0)
         strcpy(exception->requirement, follow(reading));
+    else if (strcmp(word, "fund") == 0)
+        strcpy(exception->fund, follow(reading));
     else if (strcmp(word, "count") == 0)
         strcpy(exception->entry, follow(reading));
     else

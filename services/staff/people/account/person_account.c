@@ -71,6 +71,7 @@ static void add_entry(json_t *rows, json_t *model, const json_t *entry)
         add_row(rows, people_int(entry, "on"), name, wf_required_number(entry, "chargedMinor"),
                 wf_required_number(entry, "paidMinor"));
     wf_put_flag(row, "is_bounce", staff_is(entry, "item", "returned"));
+    wf_put_text(row, "fund", wf_text_in(entry, "fund"));
     if (staff_is(entry, "item", "gift"))
         wf_put_flag(model, "has_gift", true);
     if (staff_is(entry, "item", "payment") && payment == json_array_get(payments, 0))
