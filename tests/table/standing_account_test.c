@@ -288,30 +288,31 @@ static char *waivers_on(const char *today)
     return g_string_free(rows, FALSE);
 }
 
-#define WAIVE(on, id, fund) "; " on " except " #id " waive renewal-fee fund " #fund
+#define FUNDED(on, id, fund) "; " on " except " #id " waive renewal-fee fund " #fund
 #define PART_BOUNCED                                                                               \
-    PAY("2026-11-02", 15, a) WAIVE("2026-11-03", x, A) "; 2026-11-09 bounce a by-staff"
+    PAY("2026-11-02", 15, a) FUNDED("2026-11-03", x, A) "; 2026-11-09 bounce a by-staff"
 #define DEBT                                                                                       \
-    VA PAY("2026-11-02", 15, a) WAIVE("2026-11-03", x, A) NEEDS(2027)                              \
+    VA PAY("2026-11-02", 15, a) FUNDED("2026-11-03", x, A) NEEDS(2027)                             \
         PAY("2027-11-02", 40, b) "; 2027-12-01 bounce a by-staff"
 
 static const struct {
     const char *life, *today, *waivers;
 } funded[] = {
-    {VA WAIVE("2026-11-03", x, A), "2026-12-01", "A 40"},
-    {SC WAIVE("2027-01-05", x, A), "2027-01-05", "A 50"},
-    {VA WAIVE("2026-11-03", x, A) "; 2026-11-04 no-exception x", "2026-11-04", ""},
+    {VA FUNDED("2026-11-03", x, A), "2026-12-01", "A 40"},
+    {SC FUNDED("2027-01-05", x, A), "2027-01-05", "A 50"},
+    {VA FUNDED("2026-11-03", x, A) "; 2026-11-04 no-exception x", "2026-11-04", ""},
     /* Each fund pays what its own waiver forgave. */
     {VA PART_BOUNCED, "2026-11-10", "A 25"},
-    {VA PART_BOUNCED WAIVE("2026-11-10", y, B), "2026-11-10", "A 25, B 15"},
+    {VA PART_BOUNCED FUNDED("2026-11-10", y, B), "2026-11-10", "A 25, B 15"},
     {VA PART_BOUNCED "; 2026-11-10 except y waive renewal-fee", "2026-11-10", "A 25, - 15"},
-    {VA PART_BOUNCED WAIVE("2026-11-10", y, B) "; 2026-11-11 no-exception x", "2026-11-11", "B 40"},
+    {VA PART_BOUNCED FUNDED("2026-11-10", y, B) "; 2026-11-11 no-exception x", "2026-11-11",
+     "B 40"},
     {DEBT "; 2027-12-02 except y waive debt fund B", "2027-12-02", "A 25, B 15"},
     {DEBT "; 2027-12-02 except y waive debt", "2027-12-02", "A 25, - 15"},
-    {MEMBER WAIVE("2026-11-03", x, A) WAIVE("2026-11-04", y, B), "2026-11-04", "A 25"},
+    {MEMBER FUNDED("2026-11-03", x, A) FUNDED("2026-11-04", y, B), "2026-11-04", "A 25"},
     /* A missed renewal is not charged, so its waiver forgives nothing. */
-    {MEMBER WAIVE("2026-11-03", x, A), "2027-03-01", ""},
-    {ON_LEAVE "; 2026-05-01 return" WAIVE("2026-05-02", x, A), "2026-05-03", "A 30"},
+    {MEMBER FUNDED("2026-11-03", x, A), "2027-03-01", ""},
+    {ON_LEAVE "; 2026-05-01 return" FUNDED("2026-05-02", x, A), "2026-05-03", "A 30"},
     {RETURNED "; 2026-05-09 bounce r by-staff; 2026-05-10 except x waive reinstatement-fee fund A",
      "2026-05-10", "A 30"},
 };
