@@ -163,6 +163,7 @@ def a_fund_pays_for_renewals_too(office):
     sees(office.get(f"/people/{stays}/join?other={ends}").submit("Join", stays=stays, reason=WHY))
     erase(office, jo)
     assert granted() == [(ida, "In progress", "15", "0"), (kit, "In progress", "25", "0"), ("Someone who was erased", "Closed", "25", "25")]
+    assert (hint := "erased before they finished") not in report.text and hint in office.get("/scholarships").text
 
 
 def an_import_sets_dues_aside_and_sends_nothing(office):
@@ -190,6 +191,12 @@ def a_portal_cannot_make_a_card_payment(office):
                               amountMinor=2000, currency="USD", paidOn=f"{office.year}-10-01")):
         assert portal.post(event).json["result"] == "applied", event
     assert lines_of(office, "Pia Portal") == [("10-01", "Payment", "Not recorded", "", 2000, 0)] and not receipts(office, "Pia Portal")
+    grant = cloud_event("4", "application.exception.granted", "application/APP-9", exceptionId="grant-1", requirement="processing-fee",
+                        fund="Portal Fund", reason=WHY, decidedBy="coordinator-1")
+    assert portal.post(grant).json["result"] == "applied"
+    sees(office.get("/scholarships").follow("Portal Fund"), "Pia Portal", "$75")
+    assert portal.post(cloud_event("5", "application.exception.withdrawn", "application/APP-9", exceptionId="grant-1",
+                                   reason=WHY)).json["result"] == "applied"
     save(office.get("/applications/APP-9/do/payment"), kind="FEE_PROCESSING", amountMinor="105", aside="30", method="METHOD_TRANSFER")
     receipt, = receipts(office, "Pia Portal")
     assert "$75 for the processing fee" in receipt and "bank transfer" in receipt and "another $30" in receipt, receipt

@@ -356,29 +356,52 @@ static int64_t funded_on(const struct standing *standing, const char *today,
     return sum / 100;
 }
 
-/* Forty years fill both lists: that of exceptions, and that of charges. */
-START_TEST(what_a_fund_paid_is_on_the_account_or_was_dropped_once)
+/* Plays a year's renewal, and then `fee`.  Returns the funded dollars that those steps have dropped. */
+static int64_t dropped_in(int year, const char *fee)
 {
     static struct standing before;
     int64_t dropped = 0;
-    script_play("at VAIMH; 2026-03-01 grant FA endorsed 2022-06-01; 2026-03-01 member 2090-06-30");
+    g_autofree char *today = g_strdup_printf("%d-11-01", year);
+    g_autofree char *season =
+        g_strdup_printf("hours h%d training 15 dei %d-02-01..%d-09-01;ethics;attest;submit FA;%s",
+                        year, year, year, fee);
+    g_auto(GStrv) acts = g_strsplit(season, ";", 0);
+    ticks_until(today);
+    for (char **act = acts; *act != NULL; act++) {
+        before = state;
+        script_act(*act, today);
+        dropped += funded_on(&before, today, &state);
+    }
+    return dropped;
+}
+
+/* Forty years fill both lists: that of exceptions, and that of charges. */
+START_TEST(what_a_fund_paid_is_on_the_account_or_was_dropped_once)
+{
+    int64_t dropped = 0;
+    script_play("at VAIMH; " MEMBER "; 2026-03-01 member 2090-06-30");
     for (int year = 2026; year < 2066; year++) {
-        g_autofree char *today = g_strdup_printf("%d-11-01", year);
-        g_autofree char *season =
-            g_strdup_printf("hours h%d training 15 dei %d-02-01..%d-09-01;ethics;attest;submit "
-                            "FA;except x%d waive renewal-fee fund A;"
-                            "no-exception x%d;except y%d waive renewal-fee fund A",
-                            year, year, year, year, year, year);
-        g_auto(GStrv) acts = g_strsplit(season, ";", 0);
-        ticks_until(today);
-        for (char **act = acts; *act != NULL; act++) {
-            before = state;
-            script_act(*act, today);
-            dropped += funded_on(&before, today, &state);
-        }
-        ck_assert_int_eq(dropped + funded_on(&state, today, NULL), 40 * (int64_t)(year - 2025));
+        g_autofree char *fee = g_strdup_printf("except x%d waive renewal-fee fund A;no-exception "
+                                               "x%d;except y%d waive renewal-fee fund A",
+                                               year, year, year);
+        dropped += dropped_in(year, fee);
     }
     ck_assert(dropped > 0 && state.charges[0].kind == STANDING_CHARGE_EARLIER);
+    ck_assert_int_eq(dropped + funded_on(&state, "2065-11-01", NULL), 1600);
+}
+END_TEST
+
+START_TEST(a_funded_debt_from_before_the_switch_is_dropped_once_with_its_check)
+{
+    int64_t dropped = 0;
+    script_play(BOUNCED WAIVE " fund A; 2026-11-25 member 2090-06-30");
+    ck_assert_int_eq(funded_on(&state, "2026-11-25", NULL), 40);
+    for (int year = 2027; year < 2066; year++) {
+        g_autofree char *fee = g_strdup_printf("fee renewal 40 p%d by-staff", year);
+        dropped += dropped_in(year, fee);
+    }
+    ck_assert_int_eq(dropped, 40);
+    ck_assert_int_eq(funded_on(&state, "2065-11-01", NULL), 0);
 }
 END_TEST
 

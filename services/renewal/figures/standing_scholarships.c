@@ -44,7 +44,13 @@ bool standing_drops_scholarship(enum standing_kind kind, const struct standing *
                                 const struct standing_line *line)
 {
     bool may_drop = kind == STANDING_ON_ERASED || kind == STANDING_ON_EXCEPTION;
-    return (may_drop && WITH_ID(exceptions, after, waiver->id) == NULL) || is_folded(after, line);
+    if (may_drop && WITH_ID(exceptions, after, waiver->id) == NULL)
+        return true;
+    if (line->charge.kind != STANDING_CHARGE_BOUNCED)
+        return is_folded(after, line);
+    /* The debt of a check from before the switch leaves with that check, when a payment needs its room. */
+    return (kind == STANDING_ON_FEE || kind == STANDING_ON_JOINED) &&
+           !ANY(one, payments, after, one->is_for_earlier && one->paid_on == line->charge.opens);
 }
 
 static void keep(struct wf_plan *plan, const struct standing *standing,

@@ -170,6 +170,8 @@ void book_scholarships_page(struct page *page)
                 chosen[0] ? wf_text_in(json_array_get(awards, 0), "fund") : "");
     wf_put_flag(model, "is_incomplete", is_incomplete);
     wf_put_flag(model, "can_choose", ANY_IN(one, awards, wf_flag_in(one, "can_undo")));
+    wf_put_flag(model, "has_erased_renewal",
+                ANY_IN(one, awards, staff_is(one, "status", "closed") && !is_of_application(one)));
     wf_put_flag(model, "has_closed", ANY_IN(one, awards, staff_is(one, "status", "closed")));
     page_show(page, "book_scholarships.html", TEXT_SCHOLARSHIPS, json_incref(model));
 }
