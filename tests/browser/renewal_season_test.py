@@ -179,7 +179,7 @@ def live_two_seasons(office, name):
 
 def a_second_season_fits_one_look(office, robin):
     path = live_two_seasons(office, "Emily Invented")
-    page = sees(office.robin.get(path), "Application: Registration fee $15 $15", "Check 1017 $30 $5 credit", "Refund −$5 $0",
+    page = sees(office.robin.get(path), "Application: Payment $15", "Application: No longer owed", "Check 1017 $30 $5 credit", "Refund −$5 $0",
                 "Check 1042 Returned −$25 $25 owed", "Check 1051 $10 $15 owed", "Balance $15 owed", "$15 to pay")
     sees(page.follow("Undo the payment"), "$10")
     sees(page.follow("Undo the hours"), "12 hours")

@@ -3,6 +3,7 @@ import re
 
 from card_office import card_office, cards_test, checkout_of
 from cash_book import WHY, book, erase, rows_of, save
+from everything import balance_on, missing_on, recount, sheets_of
 from portals import HttpPortal, cloud_event
 from renewal_office import ASSOCIATION, answer, email_of, sees, stranger
 
@@ -166,6 +167,52 @@ def a_fund_pays_for_renewals_too(office):
     assert (hint := "erased before they finished") not in report.text and hint in office.get("/scholarships").text
 
 
+def the_workbook_adds_up_to_what_each_page_shows(office):
+    def pay(one, amount, **fields):
+        save(office.robin.get(one.staff_url + "/do/payment"), kind="FEE_PROCESSING", amountMinor=amount, **fields)
+
+    fees, paid = [("Registration fee", 20, 0), ("Processing fee", 75, 0)], ("Payment", 0, 75)
+    expected = {"Unpaid": (95, fees),
+                "Helped": (65, [*fees, ("Scholarship (Processing fee)", -30, 0)]),
+                "Waived": (20, [*fees, ("Fee waived", -75, 0)]),
+                "Refunded": (45, [*fees, paid, ("Refund", 0, -25)]),
+                "Overdrawn": (95, [*fees, paid, ("Returned check", 0, -75)]),
+                "Leaving": (0, [*fees, paid, ("No longer owed", -20, 0)]),
+                "Generous": (20, [*fees, ("Payment", 0, 130), ("Not for endorsement", 30, 0), ("Held, and pays no fee", 25, 0)])}
+    office.endorse(office.row("Renewing Recount"))
+    people = {name: office.applicant(f"{name} Recount") for name in expected}
+    for name, fields in ("Helped", {"amountMinor": "30", "fund": "Recount Fund"}), ("Waived", {}):
+        save(office.robin.get(people[name].staff_url + "/do/waive"), "Waive it", requirement="processing-fee", reason=WHY, **fields)
+    for number, name in enumerate(("Refunded", "Overdrawn", "Leaving"), 8801):
+        pay(people[name], "75", method="METHOD_CHECK", reference=str(number))
+    pay(people["Generous"], "130", aside="30")
+    save(office.robin.get(people["Refunded"].staff_url + "/exceptions").follow("Record a refund"), "Save the refund", amountMinor="25", reason=WHY)
+    save(office.get("/payments").submit("Find the check", number="8802").follow("The check was returned"))
+    sees(people["Leaving"].get(people["Leaving"].url + "/withdraw").submit("Withdraw"))
+    office.system.wait_quiet()
+
+    sheets = sheets_of(office.get("/everything").body)
+    for name, (owed, lines) in expected.items():
+        one = people[name]
+        assert sorted((line["Item"], line["Charged"], line["Paid"]) for line in sheets["Accounts"]
+                      if line["Application"] == one.id) == sorted(lines), (name, sheets["Accounts"])
+        assert [row["Still owed"] for row in sheets["Applications"] if row["Application"] == one.id] == [owed], name
+        if owed:
+            assert missing_on(office.robin.get(one.staff_url).html) == 100 * owed, name
+            sees(one.fees(), f"How to pay ${owed}")
+            sees(invoice_of(one)[0], f"Amount due ${owed}")
+    sees(office.person("Helped Recount"), "Scholarship (Processing fee), paid by Recount Fund")
+    assert [line["Name"] for line in sheets["Accounts"] if line["Fund"] == "Recount Fund"] == ["Helped Recount"]
+    assert [line["Check number"] for line in sheets["Accounts"] if line["Name"] == "Overdrawn Recount" and line["Paid"]] == ["8802"] * 2
+    assert (GRANTEES[0], "Sample Grant", -15) in [(line["Name"], line["Fund"], line["Charged"]) for line in sheets["Accounts"]]
+    by_file, by_person = recount(sheets, "Application"), recount(sheets, "Person ID")
+    for row in sheets["Applications"]:
+        assert by_file[row["Application"]] == 100 * row["Still owed"], row
+    for row in sheets["People"] + sheets["Applications"]:
+        assert by_person[row["Person ID"]] == balance_on(office.get(f"/people/{row['Person ID']}").html), row
+    assert by_person[office.id_of("Renewing Recount")] == 2500
+
+
 def an_import_sets_dues_aside_and_sends_nothing(office):
     trial = office.trial(["Name", "Email", "Amount", "Dues", "Paid on", "Payment method"],
                          [EMERY, email_of(EMERY), "70", "45", f"{office.year}-10-03", "ACH"], kind="payments")
@@ -247,7 +294,8 @@ def main():
         one_check_for_three_is_returned_at_once(office)
         link = an_invoice_lets_its_holder_pay_and_no_more(office)
         for check in (a_fund_pays_for_many, a_fund_pays_for_renewals_too, an_import_sets_dues_aside_and_sends_nothing,
-                      a_portal_cannot_make_a_card_payment, stripe_has_not_always_moved_the_money, the_test_of_cards_says_what_stripe_did):
+                      a_portal_cannot_make_a_card_payment, stripe_has_not_always_moved_the_money, the_workbook_adds_up_to_what_each_page_shows,
+                      the_test_of_cards_says_what_stripe_did):
             office.robin.sign_in()
             check(office)
         office.advance("121d")

@@ -33,6 +33,7 @@ def main():
         used = play(plan(SHORT_SEED, SHORT_MONTHS, opening), "short", options.verbose)
         # Only one association's deadline passes by the end of January, and that one charges no fee.
         assert all(used[f"a deadline that waits: {topic}"] for topic in ("member", "signature", "provider")), used
+        assert all(used[seen] for seen in ("an application that owes", "a person who owes", "a decision in the workbook")), used
 
 
 if __name__ == "__main__":

@@ -173,11 +173,11 @@ json_t *apply_fees_owed(struct page *page, const json_t *file)
 {
     json_t *unpaid = page_keep(page, json_array());
     FOR_EACH_IN (one, json_object_get(file, "requirements")) {
-        if (strcmp(wf_text_in(one, "unit"), "minor-units") == 0 && !wf_flag_in(one, "met"))
+        if (wf_number_in(one, "unpaid") > 0)
             wf_append(unpaid, pay_fee(fee_kind(page, one),
                                       wf_in(page->web.locale,
                                             wf_label("requirement", wf_text_in(one, "code"), "")),
-                                      wf_number_in(one, "needed") - wf_number_in(one, "have")));
+                                      wf_number_in(one, "unpaid")));
     }
     return unpaid;
 }
@@ -192,13 +192,11 @@ void apply_fees(struct page *page)
     json_t *fees = json_array(), *unpaid = apply_fees_owed(page, visit.model);
     FOR_EACH_IN (one, all) {
         int64_t covered = wf_number_in(one, "covered");
-        if (strcmp(wf_text_in(one, "unit"), "minor-units") != 0 ||
-            wf_number_in(one, "needed") + covered == 0)
+        if (wf_number_in(one, "cost") == 0)
             continue;
         wf_put_text(one, "label",
                     apply_in(&visit, wf_label("requirement", wf_text_in(one, "code"), "")));
-        wf_put_text(one, "amount",
-                    wf_money(locale, currency, wf_number_in(one, "needed") + covered));
+        wf_put_text(one, "amount", wf_money(locale, currency, wf_number_in(one, "cost")));
         wf_put_text(one, "scholarship", covered ? wf_money(locale, currency, covered) : "");
         (void)json_array_append(fees, one);
     }

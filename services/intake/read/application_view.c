@@ -7,6 +7,7 @@
  * `at` is the struct application_showing of this answer, and a step is an entry of the application's log, which is
  * newest first.  A helper that fails sets at->has_failed, which voids the whole answer.
  * See SPEC.md, "Views". */
+#include "application_statement.h"
 #include "read_view.h"
 #include "wf_pick.h"
 
@@ -17,6 +18,7 @@
 #include "application_retention.h"
 #include "application_staff.h"
 #include "application_words.h"
+#include "person_directory.h"
 #include "person_visible_names.h"
 #include "requirements_words.h"
 #include "wf_category_names.h"
@@ -296,18 +298,6 @@ static const char *rater_for(const struct application_state *state,
             return state->raters[i].id;
     }
     return NULL;
-}
-
-/* What payments of the reinstatement fee bring to the processing fee. */
-static int64_t carried_over(const struct application_state *state,
-                            const struct requirement_result *result)
-{
-    int64_t rest = result->have;
-    for (int32_t i = 0; i < state->fee_count; i++) {
-        if (requirement_set_has(&result->by, i) && state->fees[i].kind == FEE_KIND_PROCESSING)
-            rest -= application_fee_counted(&state->fees[i]);
-    }
-    return rest;
 }
 
 static json_t *advice_of(SHOWING *at)
@@ -822,6 +812,11 @@ json_t *application_view(struct application_showing at, enum read_part part)
     bool is_own = at.audience == TO_SELF && part != READ_ADVICE;
     if (part == READ_EVIDENCE || is_own || (part == READ_ENTRIES && at.audience & TO_READERS))
         judge_for_staff(&at, &list);
+    g_autofree struct application_statement *statement = NULL;
+    if (part == READ_EVIDENCE && at.audience == TO_COORDINATOR) {
+        at.statement = statement = g_new(struct application_statement, 1);
+        application_statement_of(at.policy, at.state, &list, statement);
+    }
     if (is_own)
         assume_confirmed_for_period(&at, &list);
     if ((part == READ_EVIDENCE || part == READ_ENTRIES) && at.audience & TO_READERS) {

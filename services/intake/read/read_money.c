@@ -3,6 +3,7 @@
 #include "read_view.h"
 
 #include "application_codec.h"
+#include "application_statement.h"
 #include "own_case.h"
 #include "person_directory.h"
 #include "wf_cash_row.h"
@@ -84,26 +85,16 @@ static json_t *payment_row(const struct read_asked *asked, const struct applicat
     return row;
 }
 
-/* The part of the scholarship's amount that covers a fee.  It is less than the amount if the fee fell after the
- * award, as when the category is corrected.  The earlier scholarships then cover the fee first. */
+/* Where the fees cannot be judged, the whole amount stands. */
 static int64_t covered_by(const struct read_asked *asked, const struct application_state *state,
                           const struct application_exception *scholarship)
 {
     struct requirement_list list;
-    int64_t covered = 0;
     if (state->removed_on || requirements_bar(state) != SANCTION_NONE ||
         !application_judge(&asked->intake->policy, state, wf_worker_now(asked->intake->worker),
                            &list))
         return scholarship->amount_minor;
-    for (int32_t i = 0; i < list.count; i++) {
-        if (strcmp(requirement_row(list.results[i].id)->code, scholarship->requirement) == 0)
-            covered = list.results[i].covered;
-    }
-    for (const struct application_exception *one = state->exceptions; one < scholarship; one++) {
-        if (strcmp(one->requirement, scholarship->requirement) == 0)
-            covered -= one->amount_minor;
-    }
-    return CLAMP(covered, 0, scholarship->amount_minor);
+    return application_covered_by(state, &list, scholarship);
 }
 
 /* {id, fund, on, minor, status, category, ageLine} */

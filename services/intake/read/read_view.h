@@ -34,6 +34,7 @@ struct application_showing {
     /* Scratch values that the view computes for itself. */
     json_t *details, *competencies, *reviewed;
     const struct requirement_list *list;
+    const struct application_statement *statement; /* only in a coordinator's evidence */
     json_t *reported, *steps;
     struct wf_buffer text;
     bool has_failed;

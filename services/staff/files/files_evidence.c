@@ -94,18 +94,14 @@ static void add_words(struct page *page, const json_t *file, json_t *requirement
 /* Money that carries over is shown once, with the fee that it pays.  No other surplus pays for a fee that is missing. */
 static void explain_fees(struct page *page, const json_t *file, const json_t *requirements)
 {
-    int64_t carried = SUM_IN(one, requirements, wf_number_in(one, "carried")), surplus = 0;
+    int64_t surplus = wf_number_in(json_object_get(file, "account"), "surplusMinor");
     FOR_EACH_IN (one, requirements) {
-        if (staff_is(one, "code", "reinstatement-fee"))
-            wf_put_number(one, "have", wf_number_in(one, "have") - carried);
-        if (wf_number_in(one, "carried") > 0)
+        int64_t carried = wf_number_in(one, "carried");
+        if (json_object_get(one, "paid_for"))
+            wf_put_number(one, "have", wf_number_in(one, "paid_for"));
+        if (carried > 0)
             wf_put_text(one, "carried_over", amount(page, file, "minor-units", carried));
-        if (staff_is(one, "unit", "minor-units"))
-            surplus += MAX(0, wf_number_in(one, "have") - wf_number_in(one, "needed"));
-    }
-    for (size_t i = 0; surplus > 0 && i < json_array_size(requirements); i++) {
-        json_t *one = json_array_get(requirements, i);
-        if (staff_is(one, "unit", "minor-units") && !wf_flag_in(one, "met"))
+        if (surplus > 0 && wf_number_in(one, "unpaid") > 0)
             wf_put_text(one, "surplus", amount(page, file, "minor-units", surplus));
     }
 }

@@ -301,11 +301,9 @@ static json_t *fees_owed(struct page *page, const json_t *file)
         const json_t *fee =
             wf_list_find(json_object_get(file, "requirements"), "code", kinds[i].name);
         if (fee && !wf_flag_in(fee, "met"))
-            wf_append(
-                owed,
-                json_pack("{s:s s:s s:I}", "kind", kinds[i].value, "paymentId",
-                          page_format(page, "%s-%zu", wf_text_in(file, "new_id"), i), "amountMinor",
-                          (json_int_t)(wf_number_in(fee, "needed") - wf_number_in(fee, "have"))));
+            wf_append(owed, json_pack("{s:s s:s s:I}", "kind", kinds[i].value, "paymentId",
+                                      page_format(page, "%s-%zu", wf_text_in(file, "new_id"), i),
+                                      "amountMinor", (json_int_t)wf_number_in(fee, "unpaid")));
     }
     return owed;
 }

@@ -107,6 +107,8 @@ void people_deadline_ask(struct page *page, const char *list, json_t *asked);
 void person_add_account(struct page *page, json_t *model, const json_t *person);
 /* The name of an entry of an account; NULL for a payment and for its return. */
 const char *person_account_item(const char *item);
+/* The name of an entry of an application's account. */
+const char *person_file_item(struct page *page, const json_t *entry);
 /* person_story.c: adds the history.  It comes last, since the model says what can be undone. */
 void person_add_story(struct page *page, json_t *model, const json_t *person);
 

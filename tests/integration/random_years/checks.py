@@ -11,7 +11,7 @@ import urllib.parse
 from portals import fetch
 from system import PATIENCE, wait_until
 
-from . import office, waits, words
+from . import office, waits, words, workbook
 from .acts import welcome_newcomers
 from .plan import ASSOCIATIONS, home_of, owner_of, people_in
 
@@ -254,6 +254,7 @@ def step_month_ends(world, _):
     for association in ASSOCIATIONS:
         world.staff("coordinator", association).get("/staff/account")  # The browser still holds the last form's message.
         hold("agreement", disagreements, world, association)
+        hold("workbook", workbook.differences, world, association)
         hold("waits", waits.untold, world, association)
         hold("office", office.lapses, world, association)
         hold("once", lost_or_doubled, world, association)

@@ -5,6 +5,7 @@
  * See SPEC-corrections.md, "Exceptions and extensions". */
 #include "application_judge.h"
 #include "application_rules.h"
+#include "application_statement.h"
 
 #include <string.h>
 
@@ -69,9 +70,7 @@ static int64_t coverable(const struct application_exception *wish,
     const struct requirement_row *row = requirement_row(result->id);
     bool is_meant = strcmp(wish->requirement, row->code) == 0 ||
                     strcmp(wish->requirement, APPLICATION_ALL_FEES) == 0;
-    return row->of == REQUIREMENT_OF_FEES && is_meant && !result->met
-               ? result->needed - result->have
-               : 0;
+    return is_meant ? application_unpaid(result) : 0;
 }
 
 /* A scholarship covers what is owed on its day, up to its amount, and no more.  It is stored as one exception for each fee

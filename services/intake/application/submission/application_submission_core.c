@@ -9,6 +9,7 @@
 #include "application_rules.h"
 
 #include "application_judge.h"
+#include "application_statement.h"
 
 #include <string.h>
 
@@ -226,11 +227,8 @@ int64_t application_owed(const struct intake_policy *policy, const struct applic
     int64_t owed = 0;
     if (!application_may_owe(state) || !application_judge_approval(policy, state, now, &list))
         return 0;
-    for (int32_t i = 0; i < list.count; i++) {
-        const struct requirement_result *result = &list.results[i];
-        if (!result->met && requirement_row(result->id)->of == REQUIREMENT_OF_FEES)
-            owed += result->needed - result->have;
-    }
+    for (int32_t i = 0; i < list.count; i++)
+        owed += application_unpaid(&list.results[i]);
     return owed;
 }
 

@@ -1,7 +1,6 @@
 /* The account on a person's page: one statement with a running balance.  Its rows come from the account that renewal
- * keeps, and from the fees of the person's applications ("files"), which intake keeps.  Each row has an amount charged
- * and an amount paid, in minor units.  An application's fee is charged and paid on the same day, so it moves the
- * balance only while it is owed.  person_add_account(), at the end, puts it together. */
+ * keeps, and from those of the person's applications ("files"), which intake keeps.  Each row has an amount charged
+ * and an amount paid, in minor units.  person_add_account(), at the end, puts them in order. */
 #include "people/people.h"
 
 #include "files/files.h"
@@ -78,55 +77,35 @@ static void add_entry(json_t *rows, json_t *model, const json_t *entry)
         (void)json_object_set(row, "newest", payment);
 }
 
-/* Adds the rows of one payment on an application, and returns how much of the application's `cost` it covers.
- * `given_back` is what was refunded, or all of a returned check.  `set_aside_back` is the part of that which came
- * out of the money that was set aside. */
-static int64_t add_fee(struct page *page, json_t *rows, const json_t *fee, int64_t cost)
+const char *person_file_item(struct page *page, const json_t *entry)
 {
-    wf_date on = staff_date_in(fee, "paidOn", 0), returned_on = staff_date_in(fee, "returnedOn", 0);
-    int64_t paid = wf_required_number(fee, "amountMinor"),
-            set_aside = wf_number_in(fee, "setAsideMinor"),
-            given_back = returned_on ? paid : wf_required_number(fee, "refundedMinor"),
-            kept = wf_required_number(fee, "heldMinor"),
-            set_aside_back = given_back - (paid - set_aside - kept), overpaid = MAX(0, kept - cost);
-    wf_date given_back_on =
-        returned_on ? returned_on : MAX(on, staff_date_in(fee, "refundedOn", on));
-    (void)add_row(
-        rows, on,
-        page_format_text(page, TEXT_ROW_FILE_FEE,
-                         {"fee", wf_label("fee", wf_text_in(fee, "kind"), TEXT_ROW_PAYMENT)}),
-        paid - overpaid - set_aside, paid);
-    if (set_aside > 0)
-        (void)add_row(rows, on, TEXT_ROW_SET_ASIDE, set_aside, 0);
-    if (overpaid > 0)
-        (void)add_row(rows, on, TEXT_ROW_FILE_OVERPAID, overpaid, 0);
-    if (given_back > 0)
-        wf_put_flag(add_row(rows, given_back_on,
-                            returned_on ? TEXT_ROW_FILE_CHECK : TEXT_ROW_FILE_REFUND,
-                            set_aside_back - given_back, -given_back),
-                    "is_bounce", returned_on != 0);
-    if (set_aside_back > 0)
-        (void)add_row(rows, given_back_on, TEXT_ROW_SET_ASIDE, -set_aside_back, 0);
-    return kept - overpaid;
+    static const struct wf_value names[] = {{"payment", TEXT_ROW_PAYMENT},
+                                            {"returned", TEXT_ROW_RETURNED},
+                                            {"overpaid", TEXT_ROW_OVERPAID},
+                                            {"not-collected", TEXT_ROW_NOT_COLLECTED},
+                                            {NULL, NULL}};
+    const char *item = wf_text_in(entry, "item"), *name = staff_look_up(names, item),
+               *fee = wf_label("requirement", wf_text_in(entry, "requirement"), "");
+    if (staff_is(entry, "item", "fee"))
+        return fee;
+    if (staff_is(entry, "item", "scholarship"))
+        return page_format_text(page, TEXT_ROW_SCHOLARSHIP, {"fee", fee});
+    return name ? name : person_account_item(item);
 }
 
-/* Adds the rows of an application's fees.  That money pays no renewal, so the rows sum to zero,
- * unless a fee is still owed after the approval. */
 static void add_file(struct page *page, json_t *rows, const json_t *file)
 {
     /* Intake refuses to show staff their own application, so this question may fail. */
     const json_t *evidence = files_try(page, wf_text_in(file, "id"), "evidence", 0)->json;
-    const json_t *fees = json_object_get(evidence, "fees"),
-                 *rules = json_object_get(evidence, "requirements");
-    int64_t cost = 0, owed = wf_number_in(file, "owed_minor");
-    FOR_EACH_IN (rule, rules) {
-        if (staff_is(rule, "unit", "minor-units"))
-            cost += wf_number_in(rule, "needed");
+    const json_t *entries = json_object_get(json_object_get(evidence, "account"), "entries");
+    FOR_EACH_IN (entry, entries) {
+        const char *name =
+            page_format_text(page, TEXT_ROW_OF_FILE, {"item", person_file_item(page, entry)});
+        json_t *row =
+            add_row(rows, people_int(entry, "on"), name, wf_required_number(entry, "chargedMinor"),
+                    wf_required_number(entry, "paidMinor"));
+        wf_put_text(row, "fund", wf_text_in(entry, "fund"));
     }
-    FOR_EACH_IN (fee, fees)
-        cost -= add_fee(page, rows, fee, cost);
-    if (owed > 0)
-        (void)add_row(rows, page->today, TEXT_ROW_FILE_OWED, owed, 0);
 }
 
 static const char *signed_money(struct page *page, int64_t minor)

@@ -177,10 +177,10 @@ static void add_files(struct page *page, struct workbook *book)
                 wf_text_in(file, "endorsement"), files_stage_name(file),
                 people_int(file, "registered_on"), people_int(file, "submitted_on"),
                 people_int(head, "decided_on"), people_int(head, "endorsed_on"),
-                workbook_owed(file, ask_file(page, file, "evidence")), wf_text_in(file, "sector"),
+                workbook_owed(ask_file(page, file, "evidence")), wf_text_in(file, "sector"),
                 wf_text_in(file, "discipline"));
         workbook_add_decisions(page, book, file, head, ask_log(page, file));
-        workbook_add_fees(book, file, ask_file(page, file, "evidence"));
+        workbook_add_fees(page, book, file, ask_file(page, file, "evidence"));
     }
 }
 

@@ -26,9 +26,10 @@ static inline double in_units(int64_t hundredths)
 
 /* workbook_money.c.  `evidence` is that part of the application `file`, or NULL if intake keeps it back. */
 void workbook_add_account(struct workbook *book, const json_t *person);
-void workbook_add_fees(struct workbook *book, const json_t *file, const json_t *evidence);
-/* The cell "Still owed", as a new reference. */
-json_t *workbook_owed(const json_t *file, const json_t *evidence);
+void workbook_add_fees(struct page *page, struct workbook *book, const json_t *file,
+                       const json_t *evidence);
+/* The cell "Still owed", as a new reference.  It is empty without `evidence`. */
+json_t *workbook_owed(const json_t *evidence);
 
 /* workbook_decisions.c.  `head` and `log` are those parts of the application `file`.  If intake keeps them back, the
  * head is NULL and the log is empty. */

@@ -1,7 +1,6 @@
-/* The money in "Download everything": the sheet of accounts, and what an application still owes. */
+/* The money in "Download everything".  Renewal keeps each person's account and intake each application's, and this
+ * file only copies their rows. */
 #include "workbook.h"
-
-#include "wf_labels.h"
 
 #include "workbook_texts.def"
 
@@ -14,36 +13,30 @@ void workbook_add_account(struct workbook *book, const json_t *person)
         const char *item = person_account_item(wf_text_in(entry, "item"));
         if (!item)
             item = staff_is(entry, "item", "returned") ? TEXT_CELL_RETURNED : TEXT_CELL_PAYMENT;
-        ADD_ROW(book, ACCOUNTS, "[ss i s i ss ff]", WHO(person), people_int(entry, "on"), item,
+        ADD_ROW(book, ACCOUNTS, "[ss i s i sss ff]", WHO(person), people_int(entry, "on"), item,
                 people_int(payment ? payment : entry, "due"), "", wf_text_in(payment, "reference"),
-                in_units(wf_required_number(entry, "chargedMinor")),
+                wf_text_in(entry, "fund"), in_units(wf_required_number(entry, "chargedMinor")),
                 in_units(wf_required_number(entry, "paidMinor")));
     }
 }
 
-void workbook_add_fees(struct workbook *book, const json_t *file, const json_t *evidence)
+void workbook_add_fees(struct page *page, struct workbook *book, const json_t *file,
+                       const json_t *evidence)
 {
-    const json_t *fees = json_object_get(evidence, "fees");
-    FOR_EACH_IN (fee, fees) {
-        wf_date on = staff_date_in(fee, "paidOn", 0);
-        double paid = in_units(wf_required_number(fee, "amountMinor")),
-               back = in_units(wf_required_number(fee, "refundedMinor"));
-        ADD_ROW(book, ACCOUNTS, "[ss i s i ss ff]", APPLICANT(file), on,
-                wf_label("fee", wf_text_in(fee, "kind"), TEXT_CELL_PAYMENT), 0,
-                wf_text_in(file, "id"), wf_text_in(fee, "reference"), paid, paid);
-        if (json_object_get(fee, "returnedOn"))
-            ADD_ROW(book, ACCOUNTS, "[ss i s i ss ff]", APPLICANT(file),
-                    staff_date_in(fee, "returnedOn", on), TEXT_CELL_RETURNED, 0,
-                    wf_text_in(file, "id"), wf_text_in(fee, "reference"), -paid, -paid);
-        if (back > 0)
-            ADD_ROW(book, ACCOUNTS, "[ss i s i ss ff]", APPLICANT(file),
-                    staff_date_in(fee, "refundedOn", on), TEXT_CELL_REFUND, 0,
-                    wf_text_in(file, "id"), "", -back, -back);
-    }
+    const json_t *account = json_object_get(evidence, "account"),
+                 *entries = json_object_get(account, "entries");
+    FOR_EACH_IN (entry, entries)
+        ADD_ROW(book, ACCOUNTS, "[ss i s i sss ff]", wf_text_in(account, "person"),
+                wf_text_in(file, "applicant_name"), people_int(entry, "on"),
+                person_file_item(page, entry), 0, wf_text_in(file, "id"),
+                wf_text_in(entry, "reference"), wf_text_in(entry, "fund"),
+                in_units(wf_required_number(entry, "chargedMinor")),
+                in_units(wf_required_number(entry, "paidMinor")));
 }
 
-json_t *workbook_owed(const json_t *file, const json_t *evidence)
+json_t *workbook_owed(const json_t *evidence)
 {
-    (void)evidence;
-    return json_real(in_units(wf_number_in(file, "owed_minor")));
+    const json_t *account = json_object_get(evidence, "account");
+    return account ? json_real(in_units(wf_required_number(account, "owedMinor")))
+                   : json_string("");
 }
