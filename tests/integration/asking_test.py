@@ -191,7 +191,9 @@ def check_words_reach_only_their_readers(scene):
     assert "Secret removal" not in read["reviewer"] and "Dropped" in read["reviewer"]
     sheets = openpyxl.load_workbook(io.BytesIO(robin.get(BASE + "/lists").follow("Download everything").body))
     cells = {name: str(list(sheets[name].values)) for name in sheets.sheetnames}
-    assert all("Una Example" in cells[name] for name in ("Applications", "Decisions", "Accounts")) and "Secret" not in str(cells), cells
+    assert all("Una Example" in cells[name] for name in ("Applications", "Decisions", "Accounts"))
+    found = {(name, secret) for name, text in cells.items() for secret in re.findall(r"Secret (\w+)", text)}
+    assert found == {("Notes", "note"), ("Entries", "removal")}, found
 
 
 def check_a_question_outlasts_the_approval(scene):

@@ -8,6 +8,7 @@ import contextlib
 import hashlib
 import hmac
 import http.server
+import io
 import json
 import pathlib
 import quopri
@@ -18,6 +19,7 @@ import tempfile
 import threading
 import types
 
+import openpyxl
 from bad_morning import damage
 from desk_house import Reader, sheet
 from exam_installation import ASSOCIATION, PLAIN, PORTAL, ExamInstallation
@@ -39,6 +41,9 @@ EVENTS = re.findall(r'"org\.endorse\.(\S+)\.v1",\s+\w+, (\w+),\s+WF_FROM_PORTAL,
 # Only an older endorsectl sends the first, so operator_test.c looks for it.  The others need a finished paper, so
 # exam_feedback_test.py does.  The last is always a fixed text of the workspace.
 NOT_SENT = {"dead_act.reason", "feedback_edited.text", "feedback_edited.sealed_text", "refunds_withdrawn.reason"}
+# Besides names, email addresses, and the details of entries.  The one "why" of a file that it has is a note, and not the reason for a decision.
+IN_WORKBOOK = ["activity_added.presenter", "activity_added.provider_name", "activity_added.title", "file_act.why",
+               "person_contact_changed.phone", "person_contact_changed.postal", "person_noted.note", "person_profile_changed.addresses"]
 OTHER = "VAIMH"  # she can have only one open application at each
 BASE = f"/staff/{ASSOCIATION}"
 SECRETS = """
@@ -109,6 +114,7 @@ def entries_with_details(case):
     for event in case.evidence():
         message = re.fullmatch(r"org\.endorse\.application\.(\w+)\.added\.v1", event["type"])
         if message and event["data"]["entryId"].endswith("-1"):
+            event["data"]["replaces"] = True
             event["data"] |= {camel(field): word(f"{name}.{field}") + "@home.example" * (rule == "EMAIL")
                               for name, field, rule, *rest in ROWS if name == f"{message[1]}_added" and rest[-1] == "OWN_SEAL"}
             yield event
@@ -453,6 +459,15 @@ def invite_a_reader(system):
     return chief.get(BASE + "/readers").follow(name), desk.get("/details")
 
 
+def check_the_workbooks(robin):
+    """The workbook of everything has each detail of an entry, and no rating, reason, essay, or document."""
+    books = (openpyxl.load_workbook(io.BytesIO(robin.get(f"/staff/{association}/everything").body)) for association in (ASSOCIATION, OTHER))
+    found = fields_of(found_in(str(list(table.values)) for book in books for table in book))
+    details = {f"{row[0]}.{row[1]}" for row in ROWS if row[0] in ("education_added", "work_added", "training_added", "rsc_added") and row[-1] == "OWN_SEAL"}
+    others = [field for field in found if field not in details and not field.startswith(("person_name_", "person_address_"))]
+    assert details <= set(found) and others == IN_WORKBOOK, (details - set(found), others)
+
+
 def check_all(system, hook, bodies):
     examinee, file = system.cases[0], application(7500, PORTAL, association=OTHER, region="US-VA")
     file.person = examinee.person
@@ -492,6 +507,7 @@ def check_all(system, hook, bodies):
     seen, toured = look(), tour()
     assert not any("sealed:" in str(text) for text in (*seen, *toured, *bodies)), "a reader was given a sealed text"
     assert "exception_granted.reason" in fields_of(found_in(bodies)), "no webhook repeats a reason"
+    check_the_workbooks(robin)
     with noting(others):
         park(system, file, ops)
     used = {field for fields in words.values() for field in fields.split()}

@@ -235,7 +235,7 @@ def lists_and_bulk_acts(house, robin, submitted):
     sees(robin.get(LIST + "?stage=%3Cb%3E&page=99999999999999999999&endorsement=" + "x" * 900), "No application matches")
     rows = list(csv.reader(io.StringIO(page.follow("As CSV").body.decode("utf-8-sig"))))
     assert len(rows) == 3 and not any(cell.startswith("=") for row in rows for cell in row), rows
-    assert sorted(row[-2:] for row in rows) == [["", ""], ["Home visiting", "social work"], ["Sector", "Discipline"]], rows
+    assert sorted(row[10:12] for row in rows) == [["", ""], ["Home visiting", "social work"], ["Sector", "Discipline"]], rows
     assert b"<f>" not in zipfile.ZipFile(io.BytesIO(page.follow("Download").body)).read("xl/worksheets/sheet1.xml")
 
     both = [case.id, submitted.id]

@@ -175,7 +175,7 @@ def check_leaving_with_everything(office, here):
                       [OPEN, email_of(OPEN), "Training", "2", f"{office.year}-05-01", "=1+1"]), "hours").submit("Import")
     office.system.wait_quiet()
     content, sheets = here.workbook()
-    assert list(sheets) == ["People", "Endorsements", "Memberships", "Hours", "Applications", "Decisions", "Accounts"]
+    assert list(sheets) == ["People", "Endorsements", "Memberships", "Hours", "Applications", "Decisions", "Accounts", "Entries", "Notes", "Not included"]
     assert [(*one[1:4], one[7]) for one in sheets["Hours"]] == [(OPEN, "Training", 2, "=1+1")]
     assert openpyxl.load_workbook(io.BytesIO(content))["Hours"]["H2"].data_type != "f"
     assert [(one[6], one[9]) for one in sheets["Accounts"] if one[1] == EARLY and one[9]] == [("1040", 45)]

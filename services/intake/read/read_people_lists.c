@@ -58,10 +58,23 @@ static GPtrArray *each_once(const struct viewing *viewing, GPtrArray *found)
     return once;
 }
 
+static GPtrArray *entries_on_no_list(const struct viewing *viewing)
+{
+    const GPtrArray *all = person_directory_sorted(viewing->intake, "");
+    GPtrArray *entries = g_ptr_array_new();
+    for (guint i = 0; i < all->len; i++) {
+        if (person_entry_is_known_at(all->pdata[i], viewing->association) &&
+            !person_entry_is_at(all->pdata[i], viewing->association))
+            g_ptr_array_add(entries, all->pdata[i]);
+    }
+    return entries;
+}
+
 /* "ids": the IDs of the association's people.  The first of these arguments that is given selects them:
  *   {find}           those who match the typed text
  *   {near}           up to NEAR_MAX with a similar name
  *   {besides}        viewing_other_records() of that person
+ *   {onNoList}       the raters and others whom its portal entered, who have a page but are on none of its lists
  * These narrow the result:
  *   {once}           a linked record is replaced by its person's entry
  *   {diedElsewhere}  only those whose death the association has not recorded itself
@@ -78,7 +91,8 @@ json_t *viewing_ids(void *context, const json_t *asked, struct wf_error *error)
         typed[0]     ? viewing_find(viewing, viewing->association, typed, WF_NAME_MATCHES)
         : near[0]    ? viewing_find(viewing, viewing->association, near, WF_NAME_NEAR)
         : besides[0] ? viewing_other_records(viewing, besides)
-                     : viewing_entries(viewing);
+        : wf_flag_in(asked, "onNoList") ? entries_on_no_list(viewing)
+                                        : viewing_entries(viewing);
     (void)error;
     if (wf_flag_in(asked, "once"))
         entries = each_once(viewing, entries);

@@ -3,6 +3,7 @@
  * The same list serves a search by name and, with ?event=, the applications behind a figure or a deadline. */
 #include "files.h"
 
+#include "people/people.h"
 #include "wf_sheet.h"
 
 #include "files_texts.def"
@@ -53,7 +54,8 @@ static bool shows_fees(struct page *page)
 
 /* ---- as a spreadsheet ---- */
 
-static void write_row(struct page *page, struct wf_sheet *sheet, const json_t *row)
+static void write_row(struct page *page, struct wf_sheet *sheet, const json_t *row,
+                      const json_t *unlisted)
 {
     wf_sheet_text(sheet, wf_text_in(row, "id"));
     wf_sheet_text(sheet, wf_text_in(row, "applicant_name"));
@@ -69,6 +71,7 @@ static void write_row(struct page *page, struct wf_sheet *sheet, const json_t *r
     wf_sheet_text(sheet, wf_text_in(row, "discipline"));
     if (shows_fees(page))
         wf_sheet_number(sheet, (double)wf_number_in(row, "paid_minor") / 100);
+    people_mark_unlisted(sheet, wf_flag_in(unlisted, wf_text_in(row, "applicant_id")));
     wf_sheet_end_row(sheet);
 }
 
@@ -76,19 +79,21 @@ static void download(struct page *page, bool is_csv)
 {
     enum wf_sheet_format format = is_csv ? WF_SHEET_CSV : WF_SHEET_XLSX;
     const json_t *rows = json_object_get(ask_rows(page, json_object()), "rows"),
-                 *headings = page_keep(page, files_choices("column", ""));
+                 *headings = page_keep(page, files_choices("column", "")),
+                 *unlisted = people_unlisted(page);
     struct wf_buffer bytes = {0};
     struct wf_error error = {0};
-    if (page_is_waiting(page))
+    if (page_is_waiting(page) || !unlisted)
         return;
     struct wf_sheet *sheet = wf_sheet_create(TEXT_APPLICATIONS);
     FOR_EACH_IN (heading, headings)
         wf_sheet_text(sheet, wf_text_in(heading, "label"));
     if (shows_fees(page))
         wf_sheet_text(sheet, TEXT_PAID_COLUMN);
+    wf_sheet_text(sheet, people_unlisted_heading());
     wf_sheet_end_row(sheet);
     FOR_EACH_IN (row, rows)
-        write_row(page, sheet, row);
+        write_row(page, sheet, row, unlisted);
     if (wf_sheet_write(sheet, format, &bytes, &error) == 0)
         staff_download(page,
                        page_format(page, "applications-%s.%s", staff_iso(page, page->today),

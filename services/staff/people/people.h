@@ -96,6 +96,14 @@ void people_download_file(struct page *page, const char *name, enum wf_sheet_for
 
 /* people_lists.c: adds a row of our own cells, separated by "|". */
 void people_sheet_row(struct wf_sheet *sheet, const char *cells);
+/* A download of people ends with a column that marks those who are kept off the registry.  An import reads it. */
+const char *people_unlisted_heading(void);
+void people_mark_unlisted(struct wf_sheet *sheet, bool is_unlisted);
+/* For rows that do not say so themselves: {ID: true}. */
+json_t *people_unlisted(struct page *page);
+
+/* workbook/people_workbook.c: a new list of what "Download everything" leaves out, each a {text}. */
+json_t *workbook_left_out(void);
 
 /* ---- people_deadlines.c ---- */
 void people_deadlines_today(struct page *page, const json_t *summary);

@@ -355,6 +355,7 @@ static json_t *in_words(struct page *page, enum figure figure, const json_t *row
         json_t *row = json_array_get(shown, i);
         const json_t *person = json_object_get(by_id, wf_text_in(row, "id"));
         wf_put_text(row, "name", person ? people_name(page, person) : TEXT_ERASED_PERSON);
+        wf_put_flag(row, "is_unlisted", wf_flag_in(person, "unlisted"));
         wf_put_flag(row, "has_page", person != NULL);
         wf_put_text(row, "what",
                     is_money(figure) ? staff_money(page, wf_number_in(row, "detail"))
@@ -373,10 +374,11 @@ static json_t *in_words(struct page *page, enum figure figure, const json_t *row
 static void download(struct page *page, enum figure figure, const json_t *rows)
 {
     struct wf_sheet *sheet = wf_sheet_create(TEXT_BOARD);
-    people_sheet_row(sheet, page_format(page, "%s|%s|%s|%s", TEXT_NAME,
+    people_sheet_row(sheet, page_format(page, "%s|%s|%s|%s|%s", TEXT_NAME,
                                         is_money(figure) ? TEXT_AMOUNT : TEXT_ENDORSEMENT,
                                         figures[figure].day,
-                                        figure == LEFT || figure == LAPSED ? TEXT_STATUS : ""));
+                                        figure == LEFT || figure == LAPSED ? TEXT_STATUS : "",
+                                        people_unlisted_heading()));
     FOR_EACH_IN (row, rows) {
         wf_sheet_text(sheet, wf_text_in(row, "name"));
         if (is_money(figure))
@@ -385,6 +387,7 @@ static void download(struct page *page, enum figure figure, const json_t *rows)
             wf_sheet_text(sheet, wf_text_in(row, "what"));
         wf_sheet_date(sheet, staff_iso(page, people_int(row, "on")));
         wf_sheet_text(sheet, wf_text_in(row, "how"));
+        people_mark_unlisted(sheet, wf_flag_in(row, "is_unlisted"));
         wf_sheet_end_row(sheet);
     }
     people_download(page, page_format(page, "%s-%d", page->id, (int)people_year(page)), &sheet);

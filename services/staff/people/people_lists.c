@@ -5,16 +5,39 @@
 
 void lists_page(struct page *page)
 {
-    page_show(page, "people_lists.html", TEXT_LISTS, json_pack("{s:b}", "narrow", true));
+    page_show(page, "people_lists.html", TEXT_LISTS,
+              json_pack("{s:b s:o}", "narrow", true, "left_out", workbook_left_out()));
 }
 
 /* ---- downloads ---- */
+
+const char *people_unlisted_heading(void)
+{
+    return TEXT_UNLISTED_HEADING;
+}
+
+/* The others get no "No", which would claim a choice that an applicant may never have made. */
+void people_mark_unlisted(struct wf_sheet *sheet, bool is_unlisted)
+{
+    wf_sheet_text(sheet, is_unlisted ? TEXT_UNLISTED_MARK : "");
+}
+
+json_t *people_unlisted(struct page *page)
+{
+    g_autoptr(GPtrArray) ids =
+        people_ids(page, WF_MESSAGE_RENEWALS_READ, json_pack("{s:s}", "list", "unlisted"));
+    json_t *unlisted = ids ? page_keep(page, json_object()) : NULL;
+    for (guint i = 0; ids && i < ids->len; i++)
+        wf_put_flag(unlisted, ids->pdata[i], true);
+    return unlisted;
+}
 
 static void write_label(struct wf_sheet *sheet, const json_t *person)
 {
     wf_sheet_text(sheet, wf_text_in(person, "name"));
     wf_sheet_text(sheet, wf_text_in(person, "postal"));
     wf_sheet_text(sheet, wf_text_in(person, "email"));
+    people_mark_unlisted(sheet, wf_flag_in(person, "unlisted"));
     wf_sheet_end_row(sheet);
 }
 
@@ -39,6 +62,7 @@ static void write_endorsements(struct page *page, struct wf_sheet *sheet, const 
         wf_sheet_date(
             sheet,
             staff_iso(page, wf_flag_in(person, "isOwing") ? people_int(person, "lastDay") : 0));
+        people_mark_unlisted(sheet, wf_flag_in(person, "unlisted"));
         wf_sheet_end_row(sheet);
     }
 }
@@ -64,7 +88,8 @@ void lists_download(struct page *page)
     if (!rows)
         return;
     struct wf_sheet *sheet = wf_sheet_create(people_list_title(page, list));
-    people_sheet_row(sheet, is_labels ? TEXT_LABEL_HEADINGS : TEXT_LIST_HEADINGS);
+    people_sheet_row(sheet, page_join(page, is_labels ? TEXT_LABEL_HEADINGS : TEXT_LIST_HEADINGS,
+                                      "|", people_unlisted_heading()));
     FOR_EACH_IN (row, rows) {
         if (is_labels)
             write_label(sheet, row);

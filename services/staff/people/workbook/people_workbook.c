@@ -70,6 +70,13 @@ static json_t *ask(void *page, enum wf_message message, const char *to, json_t *
     return answer->json;
 }
 
+static json_t *ask_rows(struct page *page, enum wf_message message, const char *to,
+                        json_t *arguments)
+{
+    return json_object_get(page_keep(page, wf_slices_ask(ask, page, message, to, arguments)),
+                           "rows");
+}
+
 static enum import_topic training_topic(const json_t *entry)
 {
     if (wf_flag_in(entry, "reviewing"))
@@ -84,10 +91,9 @@ static enum import_topic training_topic(const json_t *entry)
 static void add_hours(struct page *page, struct workbook *book, const json_t *person,
                       const char *view)
 {
-    json_auto_t *list =
-        wf_slices_ask(ask, page, WF_MESSAGE_PEOPLE_READ, "intake",
-                      json_pack("{s:s s:s}", "view", view, "person", wf_text_in(person, "id")));
-    const json_t *rows = json_object_get(list, "rows");
+    const json_t *rows =
+        ask_rows(page, WF_MESSAGE_PEOPLE_READ, "intake",
+                 json_pack("{s:s s:s}", "view", view, "person", wf_text_in(person, "id")));
     FOR_EACH_IN (one, rows) {
         const struct {
             const char *kind;
@@ -143,6 +149,19 @@ static void add_people(struct page *page, struct workbook *book)
         add_person(page, book, row);
 }
 
+static void add_people_notes(struct page *page, struct workbook *book)
+{
+    for (size_t i = book->next; i < MIN(book->next + RECORDS_AT_ONCE, json_array_size(book->known));
+         i++) {
+        const char *id = json_string_value(json_array_get(book->known, i));
+        if (!json_object_get(book->barred, id))
+            workbook_add_person_notes(
+                page, book, id,
+                ask_rows(page, WF_MESSAGE_PEOPLE_READ, "intake",
+                         json_pack("{s:s s:s}", "view", "log", "person", id)));
+    }
+}
+
 /* ---- applications ---- */
 
 /* NULL for the asker's own application, which intake refuses them. */
@@ -168,6 +187,21 @@ static json_t *ask_log(struct page *page, const json_t *file)
     return steps;
 }
 
+static void add_contents(struct page *page, struct workbook *book, const json_t *file,
+                         const json_t *head)
+{
+    const json_t *log = ask_log(page, file), *list = ask_file(page, file, "competencies");
+    const json_t *entries =
+        ask_rows(page, WF_MESSAGE_FILE_ASKED, files_address(page, wf_text_in(file, "id")),
+                 json_pack("{s:s s:b}", "part", "entries", "all_as_sent", true));
+    /* Each answer runs the batch again, and these rows are most of its work. */
+    if (page_is_waiting(page))
+        return;
+    workbook_add_decisions(page, book, file, head, log);
+    workbook_add_entries(page, book, file, entries, json_object_get(list, "items"));
+    workbook_add_file_notes(page, book, file, log);
+}
+
 static void add_files(struct page *page, struct workbook *book)
 {
     for (size_t i = book->next; i < MIN(book->next + RECORDS_AT_ONCE, json_array_size(book->files));
@@ -179,7 +213,7 @@ static void add_files(struct page *page, struct workbook *book)
                 people_int(head, "decided_on"), people_int(head, "endorsed_on"),
                 workbook_owed(ask_file(page, file, "evidence")), wf_text_in(file, "sector"),
                 wf_text_in(file, "discipline"));
-        workbook_add_decisions(page, book, file, head, ask_log(page, file));
+        add_contents(page, book, file, head);
         workbook_add_fees(page, book, file, ask_file(page, file, "evidence"));
     }
 }
@@ -190,13 +224,17 @@ static void list_records(struct page *page, void *argument)
 {
     struct workbook *book = argument;
     g_autoptr(GPtrArray) ids = people_ids(page, WF_MESSAGE_PEOPLE_READ, NULL);
+    const json_t *others =
+        people_view_list(page, WF_MESSAGE_PEOPLE_READ, "ids", json_pack("{s:b}", "onNoList", true));
     json_t *files = files_ask_list(page, json_pack("{s:s}", "stage", "any")),
            *barred = people_barred(page);
-    if (page_is_waiting(page) || !ids || !files || !barred)
+    if (page_is_waiting(page) || !ids || !others || !files || !barred)
         return;
     book->people = json_array();
     for (guint i = 0; i < ids->len; i++)
         wf_append(book->people, json_string(ids->pdata[i]));
+    book->known = json_copy(book->people);
+    (void)json_array_extend(book->known, json_object_get(others, "rows"));
     book->files = json_incref(json_object_get(files, "rows"));
     book->barred = json_incref(barred);
 }
@@ -252,6 +290,7 @@ static void write_workbook(struct page_work *thread, void *context)
      * others. */
     if (page_work_call(thread, list_records, book) &&
         add_all(thread, (struct batch){book, add_people}, json_array_size(book->people)) &&
+        add_all(thread, (struct batch){book, add_people_notes}, json_array_size(book->known)) &&
         add_all(thread, (struct batch){book, add_files}, json_array_size(book->files)) &&
         wf_sheet_write_book((const struct wf_sheet *const *)book->sheets, SHEETS, &book->file,
                             &(struct wf_error){0}))
@@ -266,10 +305,20 @@ static void free_workbook(void *thing)
         wf_sheet_free(&book->sheets[sheet]);
     }
     json_decref(book->people);
+    json_decref(book->known);
     json_decref(book->files);
     json_decref(book->barred);
     wf_buffer_fini(&book->file);
     g_free(book);
+}
+
+json_t *workbook_left_out(void)
+{
+    g_auto(GStrv) texts = g_strsplit(TEXT_LEFT_OUT, "|", 0);
+    json_t *list = json_array();
+    for (char **text = texts; *text; text++)
+        wf_append(list, json_pack("{s:s}", "text", *text));
+    return list;
 }
 
 static struct workbook *open_workbook(struct page *page)
@@ -281,13 +330,19 @@ static struct workbook *open_workbook(struct page *page)
         {TEXT_SHEET_HOURS, TEXT_HOURS_COLUMNS},
         {TEXT_SHEET_APPLICATIONS, TEXT_APPLICATIONS_COLUMNS},
         {TEXT_SHEET_DECISIONS, TEXT_DECISIONS_COLUMNS},
-        {TEXT_SHEET_ACCOUNTS, TEXT_ACCOUNTS_COLUMNS}};
+        {TEXT_SHEET_ACCOUNTS, TEXT_ACCOUNTS_COLUMNS},
+        {TEXT_SHEET_ENTRIES, TEXT_ENTRIES_COLUMNS},
+        {TEXT_SHEET_NOTES, TEXT_NOTES_COLUMNS},
+        {TEXT_SHEET_LEFT_OUT, TEXT_LEFT_OUT_COLUMNS}};
     struct workbook *book = g_new0(struct workbook, 1);
     for (enum sheet sheet = 0; sheet < SHEETS; sheet++) {
         book->rows[sheet] = json_array();
         book->sheets[sheet] = wf_sheet_create(sheets[sheet].name);
         people_sheet_row(book->sheets[sheet], sheets[sheet].value);
     }
+    json_auto_t *left_out = workbook_left_out();
+    FOR_EACH_IN (one, left_out)
+        people_sheet_row(book->sheets[LEFT_OUT], wf_text_in(one, "text"));
     page_stash(page, book, free_workbook);
     return book;
 }

@@ -19,7 +19,7 @@ static void add_line(struct page *page, json_t *lines, wf_time at, const char *k
 {
     json_t *line = files_add_line(page, lines, at, text);
     wf_put_text(line, "kind", kind);
-    wf_put_text(line, "verdict", decision);
+    wf_put_text(line, "decision_name", decision);
 }
 
 static void add_result(struct page *page, json_t *lines, wf_time at, const char *state)
@@ -36,7 +36,8 @@ static void add_act(struct page *page, json_t *lines, const json_t *step)
         return;
     json_t *dressed = page_keep(page, json_deep_copy(step));
     files_dress(page, dressed);
-    add_line(page, lines, wf_number_in(step, "at"), kind, wf_text_in(dressed, "verdict"),
+    add_line(page, lines, wf_number_in(step, "at"), kind,
+             files_name("decision", wf_number(wf_number_in(step, "decision"))),
              files_format_act(page, dressed));
 }
 
@@ -72,7 +73,7 @@ void workbook_add_decisions(struct page *page, struct workbook *book, const json
     for (size_t i = json_array_size(lines); i-- > 0;) {
         const json_t *line = json_array_get(lines, i);
         ADD_ROW(book, DECISIONS, "[s ss i sss]", wf_text_in(file, "id"), APPLICANT(file),
-                staff_date_of(page, wf_number_in(line, "at")), wf_text_in(line, "verdict"),
+                staff_date_of(page, wf_number_in(line, "at")), wf_text_in(line, "decision_name"),
                 wf_text_in(line, "text"), wf_text_in(line, "kind"));
     }
 }
