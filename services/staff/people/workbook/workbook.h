@@ -1,5 +1,6 @@
 /* What the files of "Download everything" share. */
-#pragma once
+#ifndef WORKBOOK_H
+#define WORKBOOK_H
 
 #include "people/people.h"
 
@@ -58,3 +59,5 @@ void workbook_add_person_notes(struct page *page, struct workbook *book, const c
                                const json_t *log);
 void workbook_add_file_notes(struct page *page, struct workbook *book, const json_t *file,
                              const json_t *log);
+
+#endif
