@@ -91,10 +91,22 @@ def invoice_of(payer):
     return invoice, invoice.named("a", "/invoice/").attributes["href"]
 
 
+def its_number_finds(office, elsewhere, name, number):
+    sees(office.person(name), f"Invoice number {number}")
+    for typed in number, number.swapcase(), f"Invoice #{number}", f" inv. no. {number.replace('-', ' ')} ", number + "0":
+        found = office.get("/today").submit("Find", find=typed)
+        line = office.get("/renewals/checks").submit("Preview and add lines", **{"person-1": typed, "amount-1": "25", "number-1": "88"})
+        assert [name in found.text, name in line.text] == [typed != number + "0"] * 2, (typed, found.text, line.text)
+    sees(elsewhere.get("/staff/VAIMH/today").submit("Find", find=number), "No one matches")
+    sees(elsewhere.get("/staff/VAIMH/renewals/checks").submit("Preview and add lines", **{"person-1": number, "amount-1": "25"}), "No one on record")
+
+
 def an_invoice_lets_its_holder_pay_and_no_more(office):
+    elsewhere = office.workspace.add("coordinator", "VAIMH")
     for name, payer, owed in ("Bo Sample", office.applicant("Bo Sample"), "$95"), (DEVON, office.renewer(DEVON), "$25"):
         invoice, link = invoice_of(payer)
         sees(invoice, name, f"Amount due {owed}")
+        its_number_finds(office, elsewhere, name, re.search(r"Invoice (\S*-\w+)", invoice.text)[1])
         employer, token = stranger(office), link.rpartition("/")[2]
         for path in link[:-2] + "xy", link.replace(ASSOCIATION, "VAIMH"), f"/renew/{token}":
             assert employer.get(path).status == 404, path

@@ -6,6 +6,7 @@
 
 #include "registry_pages.h"
 #include "renew.h"
+#include "wf_invoice_number.h"
 #include "wf_link.h"
 #include "wf_locale.h"
 
@@ -13,7 +14,7 @@
 
 #include "pay_texts.def"
 
-enum { LINK_DAYS = 120, TYPED_MAX = 400, NUMBER_DIGITS = 8 };
+enum { TYPED_MAX = 400 };
 
 static void derive(const uint8_t *person_key, const char *name, uint8_t key[static 32])
 {
@@ -29,8 +30,9 @@ json_t *invoice_offer(struct page *page, const char *person, const char *name,
     const char *association = page->frame.policy->id,
                *id = page_format(page, "%s~%s", person, application);
     char token[WF_LINK_TEXT];
-    struct wf_link link = {.request = (uint32_t)(wf_time_to_utc_date(page->web.now) + LINK_DAYS),
-                           .generation = g_str_hash(association)};
+    struct wf_link link = {
+        .request = (uint32_t)(wf_time_to_utc_date(page->web.now) + WF_INVOICE_LINK_DAYS),
+        .generation = g_str_hash(association)};
     if (pay_total(fees) == 0 || g_strlcpy(link.id, id, sizeof link.id) >= sizeof link.id)
         return NULL;
     wf_link_make_as(invoices, page->gateway->person_key, &link, token);
@@ -89,17 +91,15 @@ static bool open_invoice(struct page *page, struct invoice *invoice)
     return has_come;
 }
 
-/* The coordinator finds an application by its number.  A renewal's invoice gets one that reveals nothing, and that
- * is new each year. */
 static const char *number_of(struct page *page, const struct invoice *invoice)
 {
-    char digits[PAGE_HEX + 1];
-    page_mac(page,
-             page_format(page, "invoice %s %d", invoice->person,
-                         (int)wf_date_to_civil(invoice->last_day).year),
-             digits);
-    return invoice->application[0] ? invoice->application
-                                   : page_format(page, "R-%.*s", NUMBER_DIGITS, digits);
+    char number[WF_INVOICE_NUMBER];
+    if (invoice->application[0])
+        return invoice->application;
+    return page_format(page, "%s",
+                       wf_invoice_number(page->gateway->person_key, invoice->person,
+                                         wf_invoice_year(invoice->last_day - WF_INVOICE_LINK_DAYS),
+                                         number));
 }
 
 /* Adds what the printed invoice shows, including the payee, payer, and order that the visitor typed.  It is printed

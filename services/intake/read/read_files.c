@@ -11,6 +11,7 @@
 #include "own_case.h"
 #include "person_directory.h"
 #include "wf_category_names.h"
+#include "wf_invoice_number.h"
 #include "wf_slice.h"
 #include "wf_staff.h"
 #include "wf_views.h"
@@ -154,7 +155,7 @@ static bool passes_filters(const struct listing *listing, const struct row *row)
     const char *find = argument(listing, "find"), *event = argument(listing, "event");
     char code[ENDORSEMENT_CODE];
     if (find[0] && !g_hash_table_contains(listing->found, row->brief->applicant) &&
-        g_ascii_strcasecmp(row->id, find) != 0)
+        !wf_number_is_quoted(find, row->id))
         return false;
     return allows(listing, "person", row->brief->applicant) &&
            allows(listing, "waits", row->progress.side) &&

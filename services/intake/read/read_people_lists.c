@@ -73,6 +73,7 @@ static GPtrArray *entries_on_no_list(const struct viewing *viewing)
 /* "ids": the IDs of the association's people.  The first of these arguments that is given selects them:
  *   {find}           those who match the typed text
  *   {near}           up to NEAR_MAX with a similar name
+ *   {quoted}         those whose application or invoice has the typed number
  *   {besides}        viewing_other_records() of that person
  *   {onNoList}       the raters and others whom its portal entered, who have a page but are on none of its lists
  * These narrow the result:
@@ -83,17 +84,19 @@ json_t *viewing_ids(void *context, const json_t *asked, struct wf_error *error)
 {
     const struct viewing *viewing = context;
     const char *typed = wf_text_in(asked, "find"), *near = wf_text_in(asked, "near"),
-               *besides = wf_text_in(asked, "besides");
+               *besides = wf_text_in(asked, "besides"), *quoted = wf_text_in(asked, "quoted");
     bool without_email = wf_flag_in(asked, "withoutEmail"),
          only_died_elsewhere = wf_flag_in(asked, "diedElsewhere");
     g_autoptr(GPtrArray) ids = g_ptr_array_new();
     g_autoptr(GPtrArray) entries =
         typed[0]     ? viewing_find(viewing, viewing->association, typed, WF_NAME_MATCHES)
         : near[0]    ? viewing_find(viewing, viewing->association, near, WF_NAME_NEAR)
+        : quoted[0]  ? viewing_quoted(viewing, quoted, error)
         : besides[0] ? viewing_other_records(viewing, besides)
         : wf_flag_in(asked, "onNoList") ? entries_on_no_list(viewing)
                                         : viewing_entries(viewing);
-    (void)error;
+    if (!entries)
+        return NULL;
     if (wf_flag_in(asked, "once"))
         entries = each_once(viewing, entries);
     for (guint i = 0; i < entries->len && (!near[0] || i < NEAR_MAX); i++) {

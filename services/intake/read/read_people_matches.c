@@ -7,8 +7,9 @@
 #include "read_people_pages.h"
 
 #include "person_import_ids.h"
+#include "wf_invoice_number.h"
 
-enum { MATCHES_MAX = 5, PROVIDERS_MAX = 50 };
+enum { MATCHES_MAX = 5, PROVIDERS_MAX = 50, INVOICE_YEARS = 4 };
 
 /* ---- whom a typed name means ---- */
 
@@ -92,6 +93,73 @@ json_t *viewing_named(void *context, const json_t *asked, struct wf_error *error
                              if_of_use(viewing, wf_text_in(known, "person")), "registered",
                              registered, "is_applicants", wf_flag_in(known, "is_applicants"))
                  : NULL;
+}
+
+/* ---- whom a quoted number means ---- */
+
+struct quoting {
+    const struct viewing *viewing;
+    const char *typed;
+    GPtrArray *owners;
+};
+
+static void take_applicant(void *context, const char *id, const struct read_brief *brief)
+{
+    const struct quoting *quoting = context;
+    const struct viewing *viewing = quoting->viewing;
+    if (!wf_number_is_quoted(quoting->typed, id))
+        return;
+    const struct person_entry *entry =
+        viewing_entry(viewing, person_directory_continued(viewing->intake, brief->applicant));
+    if (entry && !g_ptr_array_find(quoting->owners, entry, NULL))
+        g_ptr_array_add(quoting->owners, (void *)entry);
+}
+
+static bool has_invoice(const struct viewing *viewing, const struct person_entry *entry,
+                        const char *number)
+{
+    char own[WF_INVOICE_NUMBER];
+    int newest = wf_invoice_year(wf_time_to_utc_date(wf_worker_now(viewing->intake->worker)));
+    for (int year = newest; year > newest - INVOICE_YEARS; year--) {
+        if (strcmp(wf_invoice_number(viewing->intake->person_key, entry->id, year, own), number) ==
+            0)
+            return true;
+    }
+    return false;
+}
+
+/* An invoice that was printed before a join has the number of the record that ended. */
+static bool had_invoice(const struct viewing *viewing, const struct person_entry *entry,
+                        const char *number)
+{
+    g_autoptr(GPtrArray) ended =
+        person_directory_joined(viewing->intake, entry->id, viewing->association);
+    for (guint i = 0; i < ended->len; i++) {
+        if (has_invoice(viewing, ended->pdata[i], number))
+            return true;
+    }
+    return false;
+}
+
+/* The association's people whose application or renewal's invoice has the number that staff typed.  NULL: see the
+ * error. */
+GPtrArray *viewing_quoted(const struct viewing *viewing, const char *typed, struct wf_error *error)
+{
+    char number[WF_INVOICE_NUMBER];
+    g_autoptr(GPtrArray) owners = g_ptr_array_new();
+    if (!viewing->is_staff)
+        return g_steal_pointer(&owners);
+    g_autoptr(GPtrArray) entries =
+        wf_invoice_number_read(typed, number) ? viewing_entries(viewing) : g_ptr_array_new();
+    for (guint i = 0; i < entries->len; i++) {
+        if (has_invoice(viewing, entries->pdata[i], number) ||
+            had_invoice(viewing, entries->pdata[i], number))
+            g_ptr_array_add(owners, entries->pdata[i]);
+    }
+    return read_files_each(viewing->intake, viewing->association, take_applicant,
+                           &(struct quoting){viewing, typed, owners}, error)
+               ? NULL
+               : g_steal_pointer(&owners);
 }
 
 /* ---- whom a row of a list means ---- */

@@ -14,6 +14,7 @@
 #include "person_rules.h"
 #include "read_import_repeats.h"
 
+#include "wf_invoice_number.h"
 #include "wf_views.h"
 
 /* Raters and others whom the association's portal entered are on none of its lists, but have a page. */
@@ -93,6 +94,16 @@ static void note_applicant(void *context, const char *id, const struct read_brie
         wf_put_flag(who->opened, "hasApplied", true);
 }
 
+/* Adds the numbers of the renewal invoices that may be on their way: today's, and that of the year before. */
+static void add_invoice_numbers(const struct viewing *viewing, const char *id, json_t *opened)
+{
+    char number[WF_INVOICE_NUMBER];
+    const uint8_t *key = viewing->intake->person_key;
+    int year = wf_invoice_year(wf_time_to_utc_date(wf_worker_now(viewing->intake->worker)));
+    wf_put_text(opened, "invoiceNumber", wf_invoice_number(key, id, year, number));
+    wf_put_text(opened, "earlierInvoiceNumber", wf_invoice_number(key, id, year - 1, number));
+}
+
 /* TO_COORDINATOR needs the record in the viewing's state.  NULL: see the error. */
 json_t *viewing_show(const struct viewing *viewing, const struct person_entry *entry,
                      enum wf_audience audience, struct wf_error *error)
@@ -110,6 +121,8 @@ json_t *viewing_show(const struct viewing *viewing, const struct person_entry *e
         read_files_each(viewing->intake, viewing->association, note_applicant,
                         &(struct applicant_notes){viewing->intake, entry->id, opened}, error))
         return NULL;
+    if (state && viewing->is_staff)
+        add_invoice_numbers(viewing, entry->id, opened);
     return person_view((struct person_showing){.audience = audience,
                                                .id = entry->id,
                                                .state = state,

@@ -25,6 +25,7 @@ const struct person_entry *viewing_entry(const struct viewing *viewing, const ch
 GPtrArray *viewing_entries(const struct viewing *viewing);
 GPtrArray *viewing_find(const struct viewing *viewing, const char *association, const char *typed,
                         enum wf_name_match wanted);
+GPtrArray *viewing_quoted(const struct viewing *viewing, const char *typed, struct wf_error *error);
 GPtrArray *viewing_ever_at(const struct viewing *viewing, const char *email);
 /* Reads a record into the viewing's state. */
 int viewing_load(const struct viewing *viewing, const char *id, struct wf_error *error);

@@ -65,7 +65,7 @@ static const char *ask(const struct check *check, const char *name, const char *
 
 /* ---- whose it is ---- */
 
-/* The line is matched as the row of a list of payments is.  NULL: that is not known. */
+/* The line is matched as the row of a list of payments is, and then as an invoice's number.  NULL: that is not known. */
 static const char *find_payer(const struct check *check)
 {
     struct page *page = check->page;
@@ -85,6 +85,14 @@ static const char *find_payer(const struct check *check)
         import_match_of(&(struct import_answers){.kind = IMPORT_PAYMENTS}, &row, found);
     if (match.is_there && match.similar)
         return match.id;
+    if (found && !is_address && !match.has_name) {
+        g_autoptr(GPtrArray) owners = people_ids(
+            page, WF_MESSAGE_PEOPLE_READ, json_pack("{s:s s:b}", "quoted", words, "once", true));
+        if (!owners)
+            return NULL;
+        if (owners->len == 1)
+            return page_format(page, "%s", (const char *)owners->pdata[0]);
+    }
     if (!match.similar) {
         (void)put_problem(check, "person", TEXT_CHECK_NO_ONE);
         return NULL;

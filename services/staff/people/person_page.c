@@ -65,14 +65,19 @@ void people_page(struct page *page)
         if (g_ptr_array_find_with_equal_func(near, found->pdata[i], g_str_equal, &index))
             (void)g_ptr_array_remove_index(near, index);
     }
+    /* What is no one's name may be the number of an application, or of a renewal's invoice. */
+    bool is_nameless = found && near && found->len + near->len == 0 && typed[0] &&
+                       strlen(typed) <= PEOPLE_TYPED_MAX;
+    json_t *files = is_nameless ? people_files_by(page, "find", typed) : NULL;
+    if (files && json_array_size(files) == 0) {
+        g_ptr_array_unref(found);
+        found = search(page, "quoted", true, &is_incomplete);
+    }
     const json_t *rows =
         people_rows(page, found, typed[0] ? 0 : staff_offset(page), staff_page_rows(page));
     const json_t *near_rows = people_rows(page, near, 0, STAFF_PAGE_ROWS);
     if (!found || !near || !rows || !near_rows)
         return;
-    json_t *files = found->len + near->len == 0 && wf_id_is_valid(typed)
-                        ? people_files_by(page, "find", typed)
-                        : NULL;
     /* A similar name or a damaged record may be the one that was meant, so then the list stays. */
     if (typed[0] && !is_incomplete && near->len == 0 &&
         (staff_open_only(page, rows, "people", "id") ||
@@ -383,6 +388,8 @@ void person_page(struct page *page)
     wf_put_text(model, "email_language", wf_label("language", wf_text_in(person, "language"), ""));
     wf_put_text(model, "phone", wf_text_in(person, "phone"));
     wf_put_text(model, "postal", wf_text_in(person, "postal"));
+    wf_put_text(model, "invoice_number", wf_text_in(person, "invoiceNumber"));
+    wf_put_text(model, "earlier_invoice_number", wf_text_in(person, "earlierInvoiceNumber"));
     wf_put_flag(model, "is_member_elsewhere", wf_flag_in(person, "isMemberElsewhere"));
     wf_put_text(model, "extended", people_day(page, person, "extendedUntil"));
     wf_put_flag(model, "waits_for_letter", wf_flag_in(person, "waitsForLetter"));
