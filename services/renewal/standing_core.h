@@ -18,7 +18,8 @@ enum {
     STANDING_DESIGNATIONS_MAX = 16, /* 8 categories on 2 age lines */
     STANDING_PAYMENTS_MAX = 32,     /* older ones are summed into the opening line */
     STANDING_CHARGES_MAX = 24,
-    STANDING_CHECK_MAX = WF_SEALED_MAX(24), /* bytes of a check's number */
+    STANDING_CHECK_MAX = WF_SEALED_MAX(24),  /* bytes of a check's number */
+    STANDING_WRITER_MAX = WF_SEALED_MAX(80), /* ... and of the name on it */
     STANDING_ACTIVITIES_MAX = WF_HOURS_ENTRIES_MAX,
     STANDING_EXCEPTIONS_MAX = 16,
     STANDING_FUND_MAX = 80,
@@ -237,7 +238,8 @@ struct standing_designation {
 /* Money that arrived. See docs/account.md. */
 struct standing_payment {
     char id[WF_ID_MAX + 1];
-    char check[STANDING_CHECK_MAX + 1]; /* its number, sealed; or "" */
+    char check[STANDING_CHECK_MAX + 1];   /* its number, sealed; or "" */
+    char writer[STANDING_WRITER_MAX + 1]; /* the name on a returned check, sealed; or "" */
     int64_t amount_minor;
     int64_t set_aside_minor; /* the part of that which is not for endorsement */
     int32_t method;          /* enum wf_method, which standing_method() reads */
@@ -263,7 +265,8 @@ struct standing_payment {
         wf_date lost_on, waived_on;
         int64_t unwaived_minor;
     } debt;
-    wf_time confirmed_at; /* the `at` of the recent act whose letter is its receipt; 0: none */
+    wf_time
+        confirmed_at; /* the `at` of the recent act whose letter is its receipt or notice; 0: none */
     struct wf_former former;
 };
 
@@ -635,7 +638,7 @@ struct standing_paid {
     int64_t amount_minor, set_aside_minor;
     char currency[4];
     int32_t method; /* enum wf_method */
-    char check[STANDING_CHECK_MAX + 1];
+    char check[STANDING_CHECK_MAX + 1], writer[STANDING_WRITER_MAX + 1];
     bool is_for_earlier;
     struct wf_former former; /* the core sets this for a payment that a joined record forwards */
 };
@@ -816,6 +819,8 @@ struct standing_mail {
     /* What this letter corrects, or 0. EXTENDED: the first day of the lapse that is now over. WAITING and
      * UNCONFIRMED: the day that the renewal reopened. Other letters: the last day of an extension that was undone. */
     wf_date corrects;
+    int64_t
+        returned_minor; /* if it tells that the check of `payment` was returned: what that had paid here */
     /* 1 + the index of the payment that it is about, or 0.  ACCEPTED has one if it serves as its receipt. */
     int32_t payment;
 };

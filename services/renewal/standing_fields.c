@@ -255,6 +255,7 @@ static const struct record_member payment[] = {
     RECORD(24, LONG, standing_payment, set_aside_minor),
     RECORD(25, BYTES, standing_payment, refunds),
     RECORD(26, BOOL, standing_payment, has_receipt),
+    RECORD(30, TEXT, standing_payment, writer),
     RECORD(27, INT, standing_payment, debt.lost_on),
     RECORD(28, INT, standing_payment, debt.waived_on),
     RECORD(29, LONG, standing_payment, debt.unwaived_minor),

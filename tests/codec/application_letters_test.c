@@ -66,6 +66,10 @@ static const struct {
      "r1 supervisor endorsed; known r1; report 1 completed",
      "C: fee"},
     {"A: register FA One p1 2026-03-02; S: fee pay1 processing 10050; +11; tick", "S: unpay"},
+    {"A: register FA One p1 2026-03-02; S: fee; S: fee pay2 processing 10050; +11; tick; S: "
+     "bounce; "
+     "S: bounce pay2; +31",
+     "tick"},
     {"A: register MHM_P One p1 2026-03-02", "member"},
     {"S: register MHM_P; ready by staff", "S: submit"},
     {"decidable; S: ask; released; @2026-03-17", "tick"},

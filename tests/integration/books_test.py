@@ -21,6 +21,10 @@ def receipts(office, name):
     return [text for one in office.texts_to(email_of(name)) if "keep this email as" in (text := " ".join(one.split()))]
 
 
+def returns(office, name):
+    return [text for one in office.texts_to(email_of(name)) if "bank returned" in (text := " ".join(one.split()))]
+
+
 def is_even(office, name):
     assert re.search(r"Not for endorsement.* Balance \$0 ", text := office.person(name).text), text
 
@@ -73,16 +77,25 @@ def one_check_for_three_is_returned_at_once(office):
     found = sees(office.get("/payments").submit("Find the check", number="#07710"), "4 lines", "$180")
     form = sees(found.follow("The check was returned"), BLAKE, CASEY, "Ada Sample")
     assert len(office.person(BLAKE).follow("The check was returned").fields("Save")["part"]) == 4
+    sees(form.submit("Save", on=f"{office.year}-10-09", writer="é" * 41), "too long", status=422)
+    sees(found.follow("The check was returned").submit("Save", writer="A Slip"), "We recorded $180 as returned")
+    sees(office.robin.get(ada.staff_url + "/exceptions").follow("Undo the return").submit("Undo"), "The $180 counts again")
+    assert len(receipts(office, "Ada Sample")) == 1 and not any(returns(office, name) for name in (BLAKE, CASEY, "Ada Sample"))
+    form = office.get("/payments").submit("Find the check", number="7710").follow("The check was returned")
     for answer_text in "We recorded $180 as returned", "We did nothing twice":
-        sees(form.submit("Save", on=f"{office.year}-10-09"), answer_text)
+        sees(form.submit("Save", on=f"{office.year}-10-09", writer="Example Clinic, Inc."), answer_text)
     assert sum(one.cents for one in book(office) if one.entry == "Returned check" and one.on.endswith("10-09")) == -18000
     assert lines_of(office, CASEY)[0] == ("10-05", "Payment", "Check", "7710", 6000, 3500)
     sees(ada.fees(), "How to pay $95", "The bank returned it")
     office.advance("3h")
-    assert any("bank returned" in " ".join(text.split()) for text in office.texts_to(email_of("Ada Sample")))
+    for name, part in (BLAKE, "$25"), (CASEY, "$60"), ("Ada Sample", "$95"):
+        told, = returns(office, name)
+        assert (f"a check dated October 5, {office.year}, which had paid {part} for you. It is check number 7710. "
+                "Example Clinic, Inc. wrote it.") in told and "your check" not in told.lower(), told
     sees(office.robin.get(ada.staff_url + "/exceptions").follow("Undo the return").submit("Undo"), "The $180 counts again")
     assert not [one for one in book(office) if one.entry == "Returned check"]
     sees(ada.fees(), "You owe nothing")
+    assert len(receipts(office, "Ada Sample")) > 1
 
 
 def invoice_of(payer):
@@ -98,7 +111,7 @@ def its_number_finds(office, elsewhere, name, number):
         line = office.get("/renewals/checks").submit("Preview and add lines", **{"person-1": typed, "amount-1": "25", "number-1": "88"})
         assert [name in found.text, name in line.text] == [typed != number + "0"] * 2, (typed, found.text, line.text)
     sees(elsewhere.get("/staff/VAIMH/today").submit("Find", find=number), "No one matches")
-    sees(elsewhere.get("/staff/VAIMH/renewals/checks").submit("Preview and add lines", **{"person-1": number, "amount-1": "25"}), "No one on record")
+    sees(elsewhere.get("/staff/VAIMH/renewals/checks").submit("Preview and add lines", **{"person-1": number, "amount-1": "25"}), "No one on record", status=422)
 
 
 def an_invoice_lets_its_holder_pay_and_no_more(office):

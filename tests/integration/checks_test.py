@@ -147,9 +147,11 @@ def a_check_is_late_by_its_date(office):
     sees(page.follow("enter it again").submit("Save", reference="1"), status=422)
     page = sees(page.follow("enter it again").submit("Save", reference="2"), "Up to date")
     office.advance("31m")
-    sees(page.follow("The check was returned").submit("Save"), "no longer counted")
+    sees(page.follow("The check was returned").submit("Save", writer="Example Clinic"), "no longer counted")
     office.advance("31m")
-    wait_until("both letters", lambda: office.letters(name, "was returned") and office.letters(name, "A correction"))
+    wait_until("the letter", lambda: office.letters(name, "A correction"))
+    told, = [text for one in office.letters(name, "") if "The bank returned" in (text := " ".join(one.text.split()))]
+    assert "It is check number 2. Example Clinic wrote it." in told and "your renewal is open again" in told, told
     dead = sees(office.person("Pia Paper").follow("Record a death").submit("Record", on=f"{year + 1}-01-04", reason="An obituary."), "keep it as a gift")
     assert "for their next renewal" not in dead.text, dead
 

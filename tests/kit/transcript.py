@@ -30,8 +30,8 @@ TOLD = pathlib.Path(ROOT, "tests", "integration", "told")
 # The programs draw IDs and tokens, and a sandbox's clock keeps running.
 VARYING = [(r"https?://127\.0\.0\.1:\d+", ""),
            (r"(?=[\w-]*[A-Z])[\w-]{40,}(\.[\w-]+)*|\b[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}|[0-9a-f]{16,}", "<id>"),
-           (r"(?<=\d:)\d\d(:\d\d(\.\d+)?)?", "xx"),
-           (r"^Invoice number: .*", "")]  # a renewal's differs with the installation's keys; books_test.py reads these lines
+           (r"^Invoice number: .*", ""),  # a renewal's differs with the installation's keys; books_test.py reads these lines
+           (r"(?<=\d:)\d\d(:\d\d(\.\d+)?)?", "xx")]
 
 
 class Lines(html.parser.HTMLParser):

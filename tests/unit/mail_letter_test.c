@@ -83,8 +83,13 @@ static char *message_of(const struct effect *effect, const char *keys, const cha
     else
         courier.templates = shipped;
     struct mail_look look;
-    struct mail_letter letter = {
-        "e", effect, "a@mail.example", recipient, "", NULL, &look, NULL, false, news, NULL};
+    struct mail_letter letter = {.id = "e",
+                                 .effect = effect,
+                                 .address = "a@mail.example",
+                                 .name = recipient,
+                                 .about_name = "",
+                                 .look = &look,
+                                 .news = news};
     mail_look_standard(&courier, &effect->mail, &look);
     look.branding.has_own_pages = has_own_pages;
     ck_assert(mail_letter_write(&courier, &letter, &message));
@@ -259,6 +264,26 @@ START_LOOP_TEST(every_letter_leads_somewhere, 0, 2 * G_N_ELEMENTS(rows))
                   has_link ? "is no exception any more" : "has no link");
     ck_assert_msg(g_regex_match_simple("https://|Pat Example[^\r]+555-0100", without, 0, 0),
                   "%s (%s) leads nowhere without a portal", name, language);
+}
+END_TEST
+
+START_LOOP_TEST(a_returned_check_is_named_once_and_called_no_ones, 0, 2 * G_N_ELEMENTS(rows))
+{
+    static struct effect effect;
+    effect = thanks;
+    (void)g_strlcpy(effect.mail.template_name, rows[_i / 2].name, sizeof effect.mail.template_name);
+    strcpy(effect.mail.language, _i % 2 ? "es" : "en");
+    add_argument(&effect, "amount", "$25");
+    add_argument(&effect, "paid-on", "2026-11-02");
+    g_autofree char *message = message_of(&effect, NAME PHONE, NULL);
+    *strstr(message, "text/html") = '\0';
+    const char *words = _i % 2 ? "cheque con fecha del 2 de" : "a check dated November 2, 2026";
+    const char *named = strstr(message, words);
+    ck_assert_msg(!named == !strstr(rows[_i / 2].arguments, "sealed-check-number"), "%s", message);
+    ck_assert_msg(!named || (!strstr(named + 1, words) &&
+                             !g_regex_match_simple("your check|su cheque|wrote it|check number",
+                                                   message, G_REGEX_CASELESS, 0)),
+                  "%s", message);
 }
 END_TEST
 

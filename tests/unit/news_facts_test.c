@@ -272,7 +272,7 @@ END_TEST
 
 static const char not_dates[] =
     " "
-    "request sealed-about shares-address transcripts "
+    "request sealed-about sealed-check-number sealed-check-writer shares-address transcripts "
     "advisor age-line all appeal application by-application by-hand case categories category "
     "cause change congratulations consequence covers criteria criteria-es designation entry "
     "feedback feedback-more free late-fee missed-items missed-items-es missing missing-es "

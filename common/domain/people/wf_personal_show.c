@@ -73,7 +73,7 @@ int wf_personal_open_location(struct wf_store *intake, const uint8_t master_key[
     return result;
 }
 
-/* Adds the reasons that a person wrote, and the sealed references of payments. */
+/* Adds the reasons that a person wrote, and the sealed references and check writers of payments. */
 static void find_texts(json_t *tree, GPtrArray *found)
 {
     g_autoptr(GPtrArray) open = g_ptr_array_new();
@@ -85,6 +85,8 @@ static void find_texts(json_t *tree, GPtrArray *found)
             g_ptr_array_add(found, json_object_get(json, "reason"));
         if (wf_sealed_head(wf_text_in(json, "reference")))
             g_ptr_array_add(found, json_object_get(json, "reference"));
+        if (wf_sealed_head(wf_text_in(json, "checkWriter")))
+            g_ptr_array_add(found, json_object_get(json, "checkWriter"));
         json_object_foreach(json, name, value) g_ptr_array_add(open, value);
         for (size_t i = 0; i < json_array_size(json); i++)
             g_ptr_array_add(open, json_array_get(json, i));

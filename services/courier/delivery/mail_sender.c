@@ -297,7 +297,7 @@ static bool write_letter(const struct job *job, struct mail_letter letter,
 {
     struct courier *courier = job->sender->courier;
     struct wf_error error = {0};
-    struct wf_buffer words = {0}, typed = {0};
+    struct wf_buffer words = {0}, typed = {0}, number = {0}, writer = {0};
     struct wf_person_card joined = {0};
     bool is_typed = effect_value(&job->effect.mail, "sealed-about") != NULL;
     letter.look = mail_look_of(courier, &job->effect.mail, &error);
@@ -307,12 +307,20 @@ static bool write_letter(const struct job *job, struct mail_letter letter,
     bool is_read =
         letter.look && !open_words(courier, &job->effect.mail, &words, &error) &&
         (!is_typed || !open_about(courier, &job->effect.mail, &typed, &error)) &&
+        !open_argument(courier, &job->effect.mail, "sealed-check-number", "words", &number,
+                       &error) &&
+        !open_argument(courier, &job->effect.mail, "sealed-check-writer", "words", &writer,
+                       &error) &&
         (!needs_entry || !effect_news_joined(courier, &job->effect.mail, &joined, &error));
     letter.joined = joined.id[0] ? joined.id : NULL;
     letter.words = wf_buffer_string(&words);
+    letter.check_number = wf_buffer_string(&number);
+    letter.check_writer = wf_buffer_string(&writer);
     if (is_typed)
         letter.about_name = wf_buffer_string(&typed);
     bool is_written = is_read && mail_letter_write(courier, &letter, message);
+    wf_buffer_fini(&writer);
+    wf_buffer_fini(&number);
     wf_buffer_fini(&typed);
     wf_buffer_fini(&words);
     if (!is_read)

@@ -523,6 +523,31 @@ static void write_notes(const struct courier *courier, const struct mail_letter 
     }
 }
 
+/* Names the check, in every letter that can tell of a returned one.  The amount is only the recipient's part, since one
+ * check can pay for several people, and the check is never called theirs. */
+static void write_returned_check(const struct mail_letter *letter, struct wf_buffer *out)
+{
+    const char *locale = letter->look->locale,
+               *amount = effect_value(&letter->effect->mail, "amount"),
+               *paid_on = effect_value(&letter->effect->mail, "paid-on");
+    wf_date date;
+    if (!strstr(letter->look->standard->arguments, "sealed-check-number") || !amount || !paid_on ||
+        !wf_date_parse(paid_on, &date))
+        return;
+    wf_format_text(out, wf_in(locale, TEXT_CHECK_RETURNED), {"date", wf_day(locale, date)},
+                   {"amount", amount});
+    if (letter->check_number && letter->check_number[0]) {
+        wf_buffer_text(out, " ");
+        wf_format_text(out, wf_in(locale, TEXT_CHECK_NUMBER),
+                       {"number", letter->check_number + strspn(letter->check_number, "# ")});
+    }
+    if (letter->check_writer && letter->check_writer[0]) {
+        wf_buffer_text(out, " ");
+        wf_format_text(out, wf_in(locale, TEXT_CHECK_WRITER), {"writer", letter->check_writer});
+    }
+    wf_buffer_format(out, " %s", wf_in(locale, TEXT_CHECK_NO_RECEIPT));
+}
+
 struct mail_filled *mail_letter_fill(const struct courier *courier,
                                      const struct mail_letter *letter)
 {
@@ -538,6 +563,7 @@ struct mail_filled *mail_letter_fill(const struct courier *courier,
 #include "mail_placeholders.def"
 #undef MAIL_VALUE
     write_values(courier, letter, filled->texts);
+    write_returned_check(letter, &filled->texts[VALUE_RETURNED_CHECK]);
     add_arguments(courier, letter, filled);
     for (size_t i = 0; i < filled->count; i++)
         filled->values[i].value = wf_buffer_string(&filled->texts[i]);
@@ -546,6 +572,10 @@ struct mail_filled *mail_letter_fill(const struct courier *courier,
      * As a note, it also keeps an association's own wording true. */
     if (is_unlisted(&filled->mail))
         wf_buffer_format(&filled->body, "%s\n\n", wf_in(look->locale, TEXT_UNLISTED));
+    /* No other letter tells of the check, so an association's own wording must not lose it. */
+    const char *returned = filled->values[VALUE_RETURNED_CHECK].value;
+    if (returned[0] && !strstr(template_of(look)->body, "{{returned-check}}"))
+        wf_buffer_format(&filled->body, "%s\n\n", returned);
     mail_template_render(template_of(look), filled->values, filled->count, &filled->subject,
                          &filled->body);
     return filled;

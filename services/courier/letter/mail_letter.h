@@ -17,6 +17,8 @@ struct mail_letter {
     bool is_preview;   /* personal links are stand-ins */
     struct news_verdict news;
     const char *about_email; /* or NULL */
+    const char *check_number,
+        *check_writer; /* of a returned check, opened; NULL or "" if unknown */
 };
 
 enum mail_value {

@@ -199,6 +199,8 @@ static void show(const struct courier *courier, const Endorse__V1__LetterPreview
         letter.name = sample_of("", "name", "");
         letter.about_name = sample_of("", "about_name", "");
         letter.about_email = sample_of("", "about-email", "");
+        letter.check_number = sample_of("", "check-number", "");
+        letter.check_writer = sample_of("", "check-writer", "");
     }
     struct mail_filled *filled = mail_letter_fill(courier, &letter);
     pack_letter(courier, &look, filled, wf_buffer_string(&problem), reply);

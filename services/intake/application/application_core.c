@@ -766,6 +766,10 @@ wf_time application_next_deadline(const void *policy, const void *state)
     if (application->state == APPLICATION_MORE_INFORMATION && application->remind_at != 0 &&
         application->remind_at < other_deadline)
         other_deadline = application->remind_at;
+    FOR_EACH (fee, fees, application) {
+        if (fee->notify_at != 0 && fee->notify_at < other_deadline)
+            other_deadline = fee->notify_at;
+    }
     return staff_deadline < other_deadline ? staff_deadline : other_deadline;
 }
 

@@ -752,6 +752,7 @@ enum application_mail_id {
     X(ETHICS, "application-ethics")                                                                \
     X(CONFIRMATION, "registration-confirmation")                                                   \
     X(RECEIPT, "application-receipt")                                                              \
+    X(CHECK_RETURNED, "application-check-returned")                                                \
     X(RECEIPT_WITHDRAWN, "application-receipt-withdrawn")                                          \
     X(SUBMITTED, "application-submitted")                                                          \
     X(MORE_INFORMATION, "application-more-information")                                            \
@@ -843,7 +844,7 @@ struct application_mail_effect {
             int32_t kind;
             enum wf_method method;
             wf_date returned_on; /* by the bank; 0: it was not */
-        } payment;               /* RECEIPT, RECEIPT_WITHDRAWN, as the state may lack it by now */
+        } payment; /* RECEIPT, RECEIPT_WITHDRAWN, CHECK_RETURNED, as the state may lack it by now */
     };
 };
 

@@ -138,6 +138,7 @@ struct wf_verdict standing_bounce(struct standing_work *work)
         return wf_ignored();
     if (work->event->is_undone) {
         payment->returned_on = payment->debt.lost_on = 0;
+        memset(payment->writer, 0, sizeof payment->writer);
         /* Cancel the notice of the return if it is unsent. Otherwise send a receipt to correct it. */
         payment->is_notice_unsent = !payment->is_notice_unsent;
         standing_schedule_missing_letter(work);
@@ -150,6 +151,7 @@ struct wf_verdict standing_bounce(struct standing_work *work)
         return standing_refuse(STANDING_BECAUSE_REFUND_FIRST);
     standing_before_loss(work, payment->heard_on);
     payment->returned_on = on;
+    memcpy(payment->writer, work->event->payment.writer, sizeof payment->writer);
     if (payment->is_for_earlier)
         payment->debt.lost_on = work->today;
     standing_after_loss(work, payment->heard_on);

@@ -231,10 +231,46 @@ static void use_confirmation_as_receipt(struct standing_work *work)
     }
 }
 
+/* Makes the letter tell of the returned check, with all its parts that are still untold.  Equal numbers are sealed
+ * alike. */
+static void tell_of_return(struct standing_work *work, struct standing_mail *mail,
+                           const struct standing_payment *first)
+{
+    mail->payment = INDEX_OF(first, payments, work->after) + 1;
+    FOR_EACH (one, payments, work->after) {
+        if (one != first && !(one->is_notice_unsent && one->returned_on == first->returned_on &&
+                              first->check[0] != '\0' && strcmp(one->check, first->check) == 0))
+            continue;
+        mail->returned_minor += one->amount_minor;
+        one->is_notice_unsent = false;
+        one->confirmed_at = work->effects->not_before != 0 ? work->now : 0;
+    }
+}
+
+/* One check brings one letter, so a letter of this step that says what its return led to also tells of the check.
+ * False: there is no such letter, or no such check. */
+static bool tell_of_return_with_result(struct standing_work *work)
+{
+    struct standing_mail *result = FIRST(
+        mail, mails, work->effects,
+        mail->template == STANDING_MAIL_REOPENED || mail->template == STANDING_MAIL_RECEIVED ||
+            mail->template == STANDING_MAIL_LAPSED || mail->template == STANDING_MAIL_RETURN ||
+            mail->template == STANDING_MAIL_UNRETURNED);
+    const struct standing_payment *returned =
+        FIRST(one, payments, work->after, one->is_notice_unsent && one->returned_on != 0);
+    if (result == NULL || returned == NULL)
+        return false;
+    tell_of_return(work, result, returned);
+    return true;
+}
+
 /* Schedules unsent receipts again, since an ending or the limit on letters can cancel the timer. */
 void standing_schedule_receipts(struct standing_work *work)
 {
     use_confirmation_as_receipt(work);
+    /* That letter also lists what is missing, so the return needs no timer for a second one. */
+    if (work->event->kind == STANDING_ON_FEE_RETURNED && tell_of_return_with_result(work))
+        work->after->asks_at = work->before->asks_at;
     if (ANY(one, payments, work->after, one->is_notice_unsent))
         standing_schedule_missing_letter(work);
 }
@@ -257,13 +293,15 @@ wf_date standing_receipt_due(const struct standing_work *work,
 void standing_send_receipts(struct standing_work *work)
 {
     use_confirmation_as_receipt(work);
+    (void)tell_of_return_with_result(work);
     for (int32_t i = 0; i < work->after->payment_count; i++) {
         struct standing_payment *payment = &work->after->payments[i];
         if (!payment->is_notice_unsent || work->effects->mail_count == STANDING_MAILS_MAX)
             continue;
         payment->is_notice_unsent = false;
-        standing_mail_add(work,
-                          payment->returned_on != 0 ? STANDING_MAIL_BOUNCED : STANDING_MAIL_RECEIPT)
-            ->payment = i + 1;
+        if (payment->returned_on != 0)
+            tell_of_return(work, standing_mail_add(work, STANDING_MAIL_BOUNCED), payment);
+        else
+            standing_mail_add(work, STANDING_MAIL_RECEIPT)->payment = i + 1;
     }
 }

@@ -18,7 +18,7 @@
 #include "standing_letter_texts.def"
 #include "standing_texts.def"
 
-enum { ARGUMENTS_MAX = 20 };
+enum { ARGUMENTS_MAX = 24 };
 
 struct letter {
     const struct standing_case *at;
@@ -306,6 +306,24 @@ static void fill_accepted(struct letter *letter)
     }
 }
 
+static void put_payment(struct letter *letter, int64_t minor)
+{
+    put_money(letter, "amount", wf_policy_edition(letter->at->association, letter->at->today),
+              minor);
+    put_date(letter, "paid-on", payment_of(letter)->paid_on);
+}
+
+/* The courier makes the paragraph {{returned-check}} of these. */
+static void put_returned_check(struct letter *letter)
+{
+    const struct standing_payment *payment = payment_of(letter);
+    put_payment(letter, letter->mail->returned_minor);
+    if (payment->check[0] != '\0')
+        put_text(letter, "sealed-check-number", payment->check);
+    if (payment->writer[0] != '\0')
+        put_text(letter, "sealed-check-writer", payment->writer);
+}
+
 static void fill_payment(struct letter *letter)
 {
     const struct standing_case *at = letter->at;
@@ -313,8 +331,6 @@ static void fill_payment(struct letter *letter)
     const struct wf_edition *edition = wf_policy_edition(at->association, at->today);
     struct standing_account account = standing_account(VIEW_OF(at));
     put_credit(letter, account.credit);
-    put_money(letter, "amount", edition, payment->amount_minor);
-    put_date(letter, "paid-on", payment->paid_on);
     put_money(letter, "owed", edition, account.owed);
     wf_date due = at->standing->cycle.due;
     if (due == 0 && at->standing->leave_until == 0) /* the coordinator sees it on Today */
@@ -347,6 +363,7 @@ static void fill_receipt(struct letter *letter)
 {
     const struct standing_case *at = letter->at;
     wf_date due = standing_receipt_due(VIEW_OF(at), payment_of(letter));
+    put_payment(letter, payment_of(letter)->amount_minor);
     fill_payment(letter);
     put_purpose(letter);
     const struct standing_cycle *noticed =
@@ -583,6 +600,8 @@ static void fill(struct letter *letter)
     int first = mail->designations != 0 ? __builtin_ctz(mail->designations) : 0;
     letter->first = &letter->at->standing->designations[first];
     put_categories(letter, "categories", named_in(letter));
+    if (mail->returned_minor != 0)
+        put_returned_check(letter);
     switch ((int)mail->template) {
 #define LETTER(symbol, name, deadline, ...)                                                        \
     case STANDING_MAIL_##symbol:                                                                   \

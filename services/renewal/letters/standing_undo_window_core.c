@@ -230,14 +230,16 @@ static void restore_letter_state(struct standing_work *work, const struct standi
     }
 }
 
-/* A canceled confirmation no longer serves as a receipt. */
-static void owe_receipts_again(struct standing *after, const struct standing_recent_act *act)
+/* A canceled letter no longer serves as a receipt, or as the notice of a returned check.  If that very return is
+ * undone, there is nothing left to tell. */
+static void owe_receipts_again(struct standing_work *work, const struct standing_recent_act *act)
 {
-    FOR_EACH (one, payments, after) {
+    FOR_EACH (one, payments, work->after) {
         if (one->confirmed_at != act->at)
             continue;
         one->confirmed_at = 0;
-        one->is_notice_unsent = true;
+        one->is_notice_unsent = work->event->kind != STANDING_ON_FEE_RETURNED ||
+                                strcmp(one->id, work->event->payment.id) != 0;
     }
 }
 
@@ -257,7 +259,7 @@ static bool cancel_undone(struct standing_work *work, const struct standing_rece
             if (!covers(restored, &after->recent_acts[i]))
                 continue;
             work->effects->canceled |= 1u << i;
-            owe_receipts_again(after, &after->recent_acts[i]);
+            owe_receipts_again(work, &after->recent_acts[i]);
         }
         if (covers(restored, step)) {
             is_silent = true;

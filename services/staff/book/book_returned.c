@@ -100,17 +100,18 @@ static const struct page_answer *send_return(struct page *page, const json_t *pa
                                              unsigned number)
 {
     const char *application = wf_text_in(part, "application"), *id = wf_text_in(part, "id");
+    const char *writer = day && page_field(page, "writer")[0] ? page_field(page, "writer") : NULL;
     struct page_call call = {
         .message = WF_MESSAGE_STANDING_PAYMENT_RETURNED, .number = number, .is_optional = true};
     if (!application[0]) {
-        call.data =
-            json_pack("{s:s s:s* s:b}", "paymentId", id, "returnedOn", day, "isUndone", !day);
+        call.data = json_pack("{s:s s:s* s:b s:s*}", "paymentId", id, "returnedOn", day, "isUndone",
+                              !day, "checkWriter", writer);
         return people_act(page, wf_text_in(part, "person"), call);
     }
     call.message = WF_MESSAGE_FILE_ACT;
     call.to = page_format(page, "intake/application/%s", application);
-    call.data = json_pack("{s:s s:s s:s* s:b}", "kind", "FILE_RETURN_CHECK", "itemId", id,
-                          "untilOn", day, "undone", !day);
+    call.data = json_pack("{s:s s:s s:s* s:b s:s*}", "kind", "FILE_RETURN_CHECK", "itemId", id,
+                          "untilOn", day, "undone", !day, "checkWriter", writer);
     return page_act(page, &call);
 }
 
@@ -137,6 +138,8 @@ static void save(struct page *page, const json_t *parts, bool is_undo)
     json_t *problems = page_keep(page, json_array());
     if (json_array_size(chosen) == 0)
         page_problem(page, "part", TEXT_CHOOSE_PART);
+    if (strlen(page_field(page, "writer")) > PEOPLE_CHECK_WRITER_MAX)
+        page_problem(page, "writer", TEXT_WRITER_TOO_LONG);
     if (page_has_problems(page) || page_is_waiting(page))
         return;
     record(page, chosen, is_undo);

@@ -17,6 +17,7 @@ enum {
     PEOPLE_NAME_MAX = 120,
     PEOPLE_TYPED_MAX = 254
 }; /* bytes of a name; of an address or a search */
+enum { PEOPLE_CHECK_WRITER_MAX = 80 }; /* bytes, as in fields.def */
 #define PEOPLE_STATUS(name) ENDORSE__V1__STANDING_STATUS__STANDING_##name
 
 /* ---- people_ask.c.  Arguments are taken.  The caller frees an array of IDs, but not its texts. ---- */

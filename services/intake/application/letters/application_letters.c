@@ -223,6 +223,21 @@ static void put_payment(struct draft *draft, const struct application_effect *ef
     put(draft, "case", wf_number(g_str_hash(effect->mail.payment.id)));
 }
 
+/* The courier makes the paragraph {{returned-check}} of these. */
+static void put_returned_check(struct draft *draft, const struct application_effect *effect)
+{
+    const struct application_fee *fee =
+        FIRST(one, fees, draft->state, strcmp(one->payment, effect->mail.payment.id) == 0);
+    put(draft, "amount",
+        wf_money(application_locale(draft->policy, draft->state), effect->mail.payment.currency,
+                 effect->mail.payment.minor));
+    put_day(draft, "paid-on", effect->mail.day);
+    if (fee && fee->reference[0])
+        put(draft, "sealed-check-number", fee->reference);
+    if (fee && fee->writer[0])
+        put(draft, "sealed-check-writer", fee->writer);
+}
+
 /* Fills the arguments named `checked` and `payments` of the collected letter.  `news` has one bit for each pair of a
  * topic and how it now stands: bit 5 * topic + stand. */
 static void put_gathered(struct draft *draft, int32_t news, const char *checked,
@@ -732,6 +747,9 @@ static void put_arguments(struct draft *draft, const struct application_effect *
     case APPLICATION_MAIL_RECEIPT:
     case APPLICATION_MAIL_RECEIPT_WITHDRAWN:
         put_payment(draft, effect);
+        break;
+    case APPLICATION_MAIL_CHECK_RETURNED:
+        put_returned_check(draft, effect);
         break;
     case APPLICATION_MAIL_CONFIRMATION:
         put_day(draft, "registered-on", state->registration.on);

@@ -44,7 +44,7 @@ void application_queue_mail(struct application_work *work, struct application_ma
     if (after->registration.imported && after->round == 0 &&
         mail.id != APPLICATION_MAIL_CONFIRMATION && mail.id != APPLICATION_MAIL_ADVICE &&
         mail.id != APPLICATION_MAIL_ADVISOR_QUESTION && mail.id != APPLICATION_MAIL_RECEIPT &&
-        mail.id != APPLICATION_MAIL_RECEIPT_WITHDRAWN)
+        mail.id != APPLICATION_MAIL_RECEIPT_WITHDRAWN && mail.id != APPLICATION_MAIL_CHECK_RETURNED)
         return; /* an imported application is quiet until it is submitted here */
     if (mail.id == APPLICATION_MAIL_CORRECTED && work->before->grant.is_awaited &&
         !after->registration.returning)
@@ -246,31 +246,77 @@ static void mail_receipts(struct application_work *work)
     }
 }
 
-/* Takes back the receipt of a payment that is withdrawn or returned, except for an import's Undo.  If the return was a
- * mistake, the receipt goes out again. */
+/* Takes back the receipt of a payment that is withdrawn, except for an import's Undo, or if the letter about its
+ * returned check has done so. */
 static void correct_receipt(struct application_work *work)
 {
     const struct application_event *event = work->event;
-    bool is_withdrawn = event->kind == APPLICATION_EVENT_FEE_WITHDRAWN;
-    bool is_imports_undo =
-        is_withdrawn && wf_is_bulk_step(event->meta.actor, event->meta.message_id);
+    if (event->kind != APPLICATION_EVENT_FEE_WITHDRAWN)
+        return;
+    bool is_imports_undo = wf_is_bulk_step(event->meta.actor, event->meta.message_id);
     for (int32_t i = 0; i < work->before->fee_count; i++) {
         const struct application_fee *was = &work->before->fees[i];
-        /* Skips all payments but the one that this event withdrew, or whose `returned_on` it changed. */
-        if (is_withdrawn ? strcmp(was->payment, event->is.correction.id) != 0
-                         : event->kind != APPLICATION_EVENT_FEE_RETURNED ||
-                               was->returned_on == work->after->fees[i].returned_on)
+        if (strcmp(was->payment, event->is.correction.id) != 0)
             continue;
         /* A payment that still waits for the collected letter has no receipt to correct. */
         if (i >= count_announced_fees(work))
-            work->after->gathered.fees -= is_withdrawn;
+            work->after->gathered.fees--;
         else if ((was->has_receipt || began_here(work->after)) && !is_imports_undo &&
-                 !(is_withdrawn && was->returned_on))
-            mail_about_payment(work,
-                               was->returned_on ? APPLICATION_MAIL_RECEIPT
-                                                : APPLICATION_MAIL_RECEIPT_WITHDRAWN,
-                               is_withdrawn ? was : &work->after->fees[i]);
+                 (!was->returned_on || was->notify_at))
+            mail_about_payment(work, APPLICATION_MAIL_RECEIPT_WITHDRAWN, was);
     }
+}
+
+/* ---- a returned check ---- */
+
+static const wf_time return_wait = 30 * WF_MINUTE;
+
+/* The letter waits, so that the check's other parts can join it, and so that a quick Undo emails no one.  After it has
+ * left, an Undo sends the receipt again. */
+static void note_return(struct application_work *work)
+{
+    if (work->event->kind != APPLICATION_EVENT_FEE_RETURNED)
+        return;
+    for (int32_t i = 0; i < work->before->fee_count; i++) {
+        const struct application_fee *was = &work->before->fees[i];
+        struct application_fee *fee = &work->after->fees[i];
+        if (was->returned_on == fee->returned_on)
+            continue;
+        fee->notify_at = fee->returned_on ? work->now + return_wait : 0;
+        if (!fee->returned_on && !was->notify_at && i < count_announced_fees(work))
+            mail_about_payment(work, APPLICATION_MAIL_RECEIPT, fee);
+    }
+}
+
+/* Equal numbers are sealed alike.  Without a number, the date must tell. */
+static bool is_same_check(const struct application_fee *one, const struct application_fee *other)
+{
+    return strcmp(one->reference, other->reference) == 0 &&
+           (one->reference[0] || one->paid_on == other->paid_on);
+}
+
+/* Sends one letter for each check, however many fees it had paid.  True if one was due. */
+static bool mail_about_returns(struct application_work *work)
+{
+    bool any = false;
+    FOR_EACH (fee, fees, work->after) {
+        if (work->event->kind != APPLICATION_EVENT_TICK || !fee->notify_at ||
+            work->now < fee->notify_at)
+            continue;
+        struct application_mail_effect mail = {.id = APPLICATION_MAIL_CHECK_RETURNED,
+                                               .day = fee->paid_on};
+        memcpy(mail.payment.currency, fee->currency, sizeof mail.payment.currency);
+        memcpy(mail.payment.id, fee->payment, sizeof mail.payment.id);
+        FOR_EACH (part, fees, work->after) {
+            if (!part->notify_at || !is_same_check(part, fee))
+                continue;
+            mail.payment.minor += part->amount_minor;
+            part->notify_at = 0;
+        }
+        application_queue_mail(work, mail);
+        any = true;
+    }
+    return any;
 }
 
 /* ---- one reminder of a request for more information ---- */
@@ -399,10 +445,12 @@ struct wf_verdict application_follow_up(struct application_work *work, struct wf
 {
     bool was_due = mail_about_unreached(work);
     was_due |= remind_of_request(work);
+    was_due |= mail_about_returns(work);
     if (!was_due && verdict.step != WF_APPLIED)
         return verdict;
     mail_receipts(work);
     correct_receipt(work);
+    note_return(work);
     note_answer_progress(work);
     mail_if_transfer_inactive(work);
     mail_advisor(work);

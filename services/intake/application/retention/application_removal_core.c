@@ -56,6 +56,8 @@ static void remove_contents(struct application_work *work)
         fee->method =
             application_fee_method(fee) == WF_METHOD_CHECKOUT ? WF_METHOD_CHECKOUT : fee->method;
         memset(fee->reference, 0, sizeof fee->reference);
+        memset(fee->writer, 0, sizeof fee->writer);
+        fee->notify_at = 0;
         memset(fee->payment, 0, sizeof fee->payment); /* it may be the reference of a bank */
         wf_id_numbered("payment", (unsigned)i + 1, fee->payment);
     }

@@ -196,6 +196,9 @@ struct wf_verdict application_rule_fee_returned(struct application_work *work)
         application_require_recheck(work->after);
     }
     fee->returned_on = returned->is_undone ? 0 : returned->on;
+    memset(fee->writer, 0, sizeof fee->writer);
+    if (!returned->is_undone)
+        memcpy(fee->writer, returned->writer, sizeof fee->writer);
     application_corrected(work);
     return wf_applied();
 }

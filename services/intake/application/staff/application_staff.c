@@ -118,6 +118,7 @@ static void fill_refund(struct wf_payload_reader *reader, const Endorse__V1__Fil
     event->is.correction.amount_minor = from->amount_minor;
     event->is.correction.is_undone = from->undone;
     event->is.correction.is_of_set_aside = from->of_set_aside;
+    PAYLOAD_FIELD(reader, event->is.correction.writer, file_act, from, check_writer);
 }
 
 static void fill_registration(struct wf_payload_reader *reader, const Endorse__V1__FileAct *from,
