@@ -173,26 +173,15 @@ static json_t *ask_file(struct page *page, const json_t *listed, const char *par
     return answer->json;
 }
 
-/* The whole log, newest first, of which the application's page shows only the first answer. */
-static json_t *ask_log(struct page *page, const json_t *file)
-{
-    json_t *steps = page_keep(page, json_array());
-    for (const char *after = ""; after;) {
-        const json_t *answer =
-            ask(page, WF_MESSAGE_FILE_ASKED, files_address(page, wf_text_in(file, "id")),
-                json_pack("{s:s s:s}", "part", "log", "after", after));
-        (void)json_array_extend(steps, json_object_get(answer, "log"));
-        after = json_string_value(json_object_get(answer, "next"));
-    }
-    return steps;
-}
-
 static void add_contents(struct page *page, struct workbook *book, const json_t *file,
                          const json_t *head)
 {
-    const json_t *log = ask_log(page, file), *list = ask_file(page, file, "competencies");
+    const char *address = files_address(page, wf_text_in(file, "id"));
+    const json_t *list = ask_file(page, file, "competencies");
+    const json_t *log = ask_rows(page, WF_MESSAGE_FILE_ASKED, address,
+                                 json_pack("{s:s s:b}", "part", "log", "as_rows", true));
     const json_t *entries =
-        ask_rows(page, WF_MESSAGE_FILE_ASKED, files_address(page, wf_text_in(file, "id")),
+        ask_rows(page, WF_MESSAGE_FILE_ASKED, address,
                  json_pack("{s:s s:b}", "part", "entries", "all_as_sent", true));
     /* Each answer runs the batch again, and these rows are most of its work. */
     if (page_is_waiting(page))
