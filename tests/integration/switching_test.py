@@ -178,7 +178,7 @@ def check_leaving_with_everything(office, here):
     assert list(sheets) == ["People", "Endorsements", "Memberships", "Hours", "Applications", "Decisions", "Accounts", "Entries", "Notes", "Not included"]
     assert [(*one[1:4], one[7]) for one in sheets["Hours"]] == [(OPEN, "Training", 2, "=1+1")]
     assert openpyxl.load_workbook(io.BytesIO(content))["Hours"]["H2"].data_type != "f"
-    assert [(one[6], one[9]) for one in sheets["Accounts"] if one[1] == EARLY and one[9]] == [("1040", 45)]
+    assert [(one[6], one[8]) for one in sheets["Accounts"] if one[1] == EARLY and one[8]] == [("1040", 45)]
     people = {one[1]: one[3:11] for one in sheets["People"]}
     assert people[LAPSED][4] is None and people[RESTING][6] == datetime.datetime(office.year + 1, 6, 30), people
     assert people[EARLY][3] == "unknown"

@@ -13,10 +13,10 @@ void workbook_add_account(struct workbook *book, const json_t *person)
         const char *item = person_account_item(wf_text_in(entry, "item"));
         if (!item)
             item = staff_is(entry, "item", "returned") ? TEXT_CELL_RETURNED : TEXT_CELL_PAYMENT;
-        ADD_ROW(book, ACCOUNTS, "[ss i s i sss ff]", WHO(person), people_int(entry, "on"), item,
+        ADD_ROW(book, ACCOUNTS, "[ss i s i ss ff s]", WHO(person), people_int(entry, "on"), item,
                 people_int(payment ? payment : entry, "due"), "", wf_text_in(payment, "reference"),
-                wf_text_in(entry, "fund"), in_units(wf_required_number(entry, "chargedMinor")),
-                in_units(wf_required_number(entry, "paidMinor")));
+                in_units(wf_required_number(entry, "chargedMinor")),
+                in_units(wf_required_number(entry, "paidMinor")), wf_text_in(entry, "fund"));
     }
 }
 
@@ -26,12 +26,11 @@ void workbook_add_fees(struct page *page, struct workbook *book, const json_t *f
     const json_t *account = json_object_get(evidence, "account"),
                  *entries = json_object_get(account, "entries");
     FOR_EACH_IN (entry, entries)
-        ADD_ROW(book, ACCOUNTS, "[ss i s i sss ff]", wf_text_in(account, "person"),
+        ADD_ROW(book, ACCOUNTS, "[ss i s i ss ff s]", wf_text_in(account, "person"),
                 wf_text_in(file, "applicant_name"), people_int(entry, "on"),
                 person_file_item(page, entry), 0, wf_text_in(file, "id"),
-                wf_text_in(entry, "reference"), wf_text_in(entry, "fund"),
-                in_units(wf_required_number(entry, "chargedMinor")),
-                in_units(wf_required_number(entry, "paidMinor")));
+                wf_text_in(entry, "reference"), in_units(wf_required_number(entry, "chargedMinor")),
+                in_units(wf_required_number(entry, "paidMinor")), wf_text_in(entry, "fund"));
 }
 
 json_t *workbook_owed(const json_t *evidence)
