@@ -151,7 +151,10 @@ def a_fund_pays_for_many(office):
         ("Cy Scholar", "In progress", "35"), ("Cy Scholar", "In progress", "60"), ("Di Scholar", "Closed", "60"),
         ("Ed Scholar", "In progress", "60")]
     sees(report, "Of this, withdrawn or expired")
-    assert [row[1] for row in rows_of(report.follow("As CSV")) if row[6:] != ["0", "Application"]] == ["Di Scholar"]
+    assert [row[1] for row in rows_of(report.follow("As CSV")) if row[6:8] != ["0", "Application"]] == ["Di Scholar"]
+    sees(office.get(f"/people/{office.id_of('Ed Scholar')}/unlist").submit("Do not list", reason=WHY))
+    office.system.wait_quiet()
+    assert [row[1] for row in rows_of(report.follow("As CSV")) if row[8] == "Yes"] == ["Ed Scholar"]
     assert re.search(r"Example Fund 2 0 0 1 \$215 \$60 ", report.text), report.text
     sees(office.get(f"/scholarships?from={office.year}-01-01&until={office.year}-10-09"), "No scholarship was awarded")
     assert not [one for one in book(office) if "Scholar" in one.name]

@@ -140,6 +140,8 @@ def check_downloads_mark_the_unlisted(house, robin, applicant):
         rows = list(csv.DictReader(io.StringIO(robin.get(f"{base}{path}format=csv").body.decode("utf-8-sig"))))
         marks = {row.get("Name") or row["Applicant"]: row[MARK] for row in rows}
         assert list(rows[0])[-1] == MARK and marks.pop(marked) == "Yes" and other in marks and not any(marks.values()), (path, rows)
+    rows = list(csv.DictReader(io.StringIO(robin.get(f"{base}/payments?from=2000-01-01&format=csv").body.decode("utf-8-sig"))))
+    assert {row["Name"] for row in rows if row[MARK] == "Yes"} == {applicant.name} != {row["Name"] for row in rows}, rows
     elsewhere = house.workspace.add("coordinator", "MI-AIMH")
     for ending in "csv", "xlsx":
         trial = elsewhere.get("/staff/MI-AIMH/import").submit("Start the trial run", kind="endorsed",

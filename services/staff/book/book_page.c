@@ -85,8 +85,11 @@ static json_t *line_models(struct page *page, const json_t *lines, size_t from, 
 /* It has no row of totals, so that a spreadsheet can add up its columns. */
 static void download(struct page *page, const json_t *rows, const json_t *model)
 {
+    const json_t *unlisted = people_unlisted(page);
+    if (!unlisted)
+        return;
     struct wf_sheet *sheet = wf_sheet_create(TEXT_BOOK);
-    people_sheet_row(sheet, TEXT_BOOK_COLUMNS);
+    people_sheet_row(sheet, page_join(page, TEXT_BOOK_COLUMNS, "|", people_unlisted_heading()));
     FOR_EACH_IN (row, rows) {
         wf_sheet_date(sheet, staff_iso(page, people_int(row, "on")));
         wf_sheet_text(sheet, wf_text_in(row, "what")[0] ? wf_text_in(row, "what") : TEXT_PAYMENT);
@@ -97,6 +100,7 @@ static void download(struct page *page, const json_t *rows, const json_t *model)
         wf_sheet_number(sheet, (double)wf_required_number(row, "minor") / 100);
         wf_sheet_number(sheet, (double)wf_number_in(row, "aside") / 100);
         wf_sheet_text(sheet, wf_text_in(row, "application"));
+        people_mark_unlisted(sheet, wf_flag_in(unlisted, wf_text_in(row, "person")));
         wf_sheet_end_row(sheet);
     }
     people_download(page,

@@ -111,8 +111,12 @@ static void add_words(struct page *page, json_t *award)
 
 static void download(struct page *page, const json_t *awards, const json_t *model)
 {
+    const json_t *unlisted = people_unlisted(page);
+    if (!unlisted)
+        return;
     struct wf_sheet *sheet = wf_sheet_create(TEXT_SCHOLARSHIPS);
-    people_sheet_row(sheet, TEXT_SCHOLARSHIP_COLUMNS);
+    people_sheet_row(sheet,
+                     page_join(page, TEXT_SCHOLARSHIP_COLUMNS, "|", people_unlisted_heading()));
     FOR_EACH_IN (award, awards) {
         wf_sheet_text(sheet, wf_text_in(award, "fund"));
         wf_sheet_text(sheet, wf_text_in(award, "name"));
@@ -122,6 +126,7 @@ static void download(struct page *page, const json_t *awards, const json_t *mode
         wf_sheet_number(sheet, (double)wf_required_number(award, "minor") / 100);
         wf_sheet_number(sheet, (double)closed_part(award) / 100);
         wf_sheet_text(sheet, wf_text_in(award, "purpose"));
+        people_mark_unlisted(sheet, wf_flag_in(unlisted, wf_text_in(award, "person")));
         wf_sheet_end_row(sheet);
     }
     people_download(page,
