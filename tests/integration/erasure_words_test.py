@@ -149,6 +149,16 @@ def add_document(robin, url):
     good(robin.post(url + "/documents", file=(name + ".pdf", pdf(name)), kind="DOCUMENT_OTHER"))
 
 
+def return_a_check(system, robin, association, owner, event, field):
+    system.publish(event)
+    system.wait_quiet()
+    good(robin.get(f"/staff/{association}/payments/returned?of={owner}&entry=bad&paid={cast.day(2)}").submit("Save", writer=word(field)))
+
+
+def bad_check(kind):
+    return {"paymentId": "bad", "kind": kind, "amountMinor": "100", "currency": "USD", "paidOn": cast.day(2)}
+
+
 def work_on_a_file(system, robin, case):
     """It ends before the erasure, so it is no longer linked to her."""
     opening = [line for line in case.opening() if line["subject"] != f"person/{case.person}"]
@@ -179,6 +189,8 @@ def work_on_a_file(system, robin, case):
     check = good(robin.get(url + "/decision").submit("Continue", decision="more", words=word("file_act.words"), about="training-question",
                                                      reason=word("file_act.why"), until=cast.day(-9)))
     good(check.submit("Record it"))
+    return_a_check(system, robin, case.association, case.id,
+                   case.event("application.fee.paid", bad_check("FEE_PROCESSING")), "file_act.check_writer")
     system.advance("31m")
     system.publish(case.event("application.withdrawn", {}))
 
@@ -194,6 +206,8 @@ def work_on_her_standing(system, robin, case):
             case.event("standing.imported", imported, person),
             case.event("standing.import.released", {"association": ASSOCIATION, "importId": "i1"}, person))))
     system.wait_quiet()
+    paid = case.event("renewal.fee.paid", {**bad_check("FEE_RENEWAL"), "association": ASSOCIATION}, subject)
+    return_a_check(system, robin, ASSOCIATION, case.person, paid, "payment_returned.check_writer")
     system.publish(case.event("standing.exception.granted", {"exceptionId": "x2", "association": ASSOCIATION, "requirement": "renewal-fee",
                                                              "decidedBy": "c1", "reason": word("exception_granted.reason")}, subject))
     with noting(shared):

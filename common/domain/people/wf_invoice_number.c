@@ -28,7 +28,7 @@ const char *wf_invoice_number(const uint8_t person_key[static 32], const char *p
 /* A new text of only the ASCII letters and digits, in lower case. */
 static char *squeeze(const char *text)
 {
-    char *squeezed = g_malloc0(strlen(text) + 1), *end = squeezed;
+    char *squeezed = g_strnfill(strlen(text), '\0'), *end = squeezed;
     for (; *text; text++) {
         if (g_ascii_isalnum(*text))
             *end++ = g_ascii_tolower(*text);
