@@ -177,7 +177,9 @@ class Transcript:
                      for path in set(pathlib.Path(self.system.state).glob("mail/new/*")) - self.letters_seen}
         for key in found.keys() - self.letters_seen:
             self.letters_seen.add(key)
-            paragraphs = re.split(r"\n\s*\n", found[key].get_body(("plain",)).get_content())
+            # After a jump of the clock, chance decides which of two letters leaves first.  mail_outdated_test.py holds this note.
+            text = re.sub(r"\AThis email was delayed,[^.]*\.[^.]*\.\s*", "", found[key].get_body(("plain",)).get_content())
+            paragraphs = re.split(r"\n\s*\n", text)
             yield self.masked(f"letter to {found[key]['To']}"), list(map(self.masked, [found[key]["Subject"], *paragraphs]))
 
     def new_outcomes(self, portal):
