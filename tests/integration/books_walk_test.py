@@ -65,7 +65,7 @@ class Walk:
     def held(self, name):
         """By the column "Paid" of their account, less what it shows as set aside."""
         rows = re.findall(r'<th scope="row">(.*?)</th>\s*<td[^>]*"Charged">(.*?)</td><td[^>]*"Paid">(.*?)</td>', self.office.person(name).html)
-        return sum(cents(paid) - cents(charged) * item.startswith("Not for endorsement") for item, charged, paid in rows)
+        return sum(cents(paid) - cents(charged) * ("Not for endorsement" in item) for item, charged, paid in rows)
 
     def erase(self, name):
         self.erased += self.held(name)

@@ -20,6 +20,7 @@ CORRECTED = [
     ("facts/portals/prairie/applications/Prairie-0705/entries/entries/27", MISSING, FULL_PAGE),
     ("facts/portals/prairie/applications/Prairie-0705/entries/next", "education-26-" + 51 * "x", FULL_PAGE),
     ("afterwards/0 the same day/receipt-pending/letters/1", MISSING, "That release followed a receipt with a letter that listed the same missing items."),
+    ("afterwards/2 */part-waived/letters/0", MISSING, "That release told of a returned check in a letter of its own, beside the one that reopens the renewal."),
     ("afterwards/3 */files/largest/letters/(added)", "application-rater", "That release told an applicant of a silent rater only when the link had ended."),
     *((f"afterwards/{step} */letters/(added)", "renewal-reminder", "That release sent no reminder before a late deadline.") for step in (3, 4, 7)),
 ]

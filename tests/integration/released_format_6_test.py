@@ -2,6 +2,7 @@
 """What release 0.6 stored (tests/released) opens whole with these programs, and only the letters that waited leave.  Its
 published materials, questions, and cash books are as they were, and its open work goes on as it did under that release."""
 import released
+from released_checks import MISSING
 from released_season import check_opening, check_work_goes_on
 
 from facts_b073f319 import afterwards, facts
@@ -14,6 +15,8 @@ VISITORS = {page["who"] for page in EXPECTED["names"]["pages"].values() if "who"
 
 # Results that were wrong in that release.  The rows are as in released_format_4_test.py.
 CORRECTED = [
+    ("facts/scholarships/0/cells/(added)", 0, "That release had no column for what went to people who withdrew."),
+    ("afterwards/2 */part-waived/letters/0", MISSING, "That release told of a returned check in a letter of its own, beside the one that reopens the renewal."),
     ("afterwards/3 */files/*/letters/(added)", "application-rater", "That release told an applicant of a silent rater only when the link had ended."),
 ]
 
