@@ -110,6 +110,11 @@ def check_what_stays_out_is_named(house, robin, case):
     named = [row["Not in this workbook"] for row in sheets["Not included"]]
     assert "Uploaded documents" in named and page.html.partition("Not in the workbook")[2].count("<li>") == len(named)
     sees(page, *named)
+    leaving = house.draft("Wyn Withdrawn")
+    sees(robin.get(leaving.url + "/do/withdraw").submit("Withdraw it", reason="She is moving."))
+    house.system.wait_quiet()
+    assert "She is moving." in [row["Note"] for row in workbook(robin, MASS)["Notes"]]
+    sees(page, "the reason for a withdrawal is among the notes")
     assert "Secret" not in str(sheets)
 
 

@@ -15,8 +15,8 @@ void workbook_add_person_notes(struct page *page, struct workbook *book, const c
     }
 }
 
-/* An application's log keeps a note as the reason of the act "noted".  The reasons of other acts stay out, and so does a
- * step's "note", which is a question of the applicant's or its answer. */
+/* An application's log keeps a note as the reason of the act "noted", which the form for a withdrawal also sends.
+ * The reasons of other acts stay out, and so does a step's "note", which is a question of the applicant's or its answer. */
 void workbook_add_file_notes(struct page *page, struct workbook *book, const json_t *file,
                              const json_t *log)
 {
