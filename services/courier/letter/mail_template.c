@@ -288,13 +288,27 @@ static void add_needed(const struct mail_template *which, const struct wf_value 
     }
 }
 
+/* The period between two sentences of a subject goes when the last sentence is left out. */
+static void render_subject(const char *text, const struct wf_value *values, size_t count,
+                           struct wf_buffer *subject)
+{
+    const char *period = g_strrstr(text, ". ");
+    struct wf_buffer last = {0};
+    wf_format_values(subject, text, values, count);
+    replace(subject, '\n', ' ');
+    if (period)
+        wf_format_values(&last, period + 2, values, count);
+    if (period && !last.length && subject->length && subject->data[subject->length - 1] == '.')
+        subject->length--;
+    wf_buffer_fini(&last);
+}
+
 void mail_template_render(const struct mail_template *which, const struct wf_value *values,
                           size_t count, struct wf_buffer *subject, struct wf_buffer *body)
 {
     struct wf_buffer rendered = {0};
     char **paragraphs = g_strsplit(which->body, "\n\n", -1);
-    wf_format_values(subject, which->subject, values, count);
-    replace(subject, '\n', ' ');
+    render_subject(which->subject, values, count, subject);
     for (char **paragraph = paragraphs; *paragraph; paragraph++) {
         wf_buffer_clear(&rendered);
         join_headings(*paragraph);
