@@ -2,6 +2,7 @@
 /* The rules of an account, each with a life and the statement that it leads to.  Virginia: $40, due December 31, no late
  * period.  South Carolina: $25, and $25 more through January 31. */
 #include "check_main.h"
+#include "standing_payable.h"
 #include "standing_roster.h"
 #include "standing_rules.h"
 #include "standing_script.h"
@@ -543,6 +544,41 @@ START_LOOP_TEST(an_upgrade_changes_no_amount_and_no_undo, 0, G_N_ELEMENTS(upgrad
     g_autofree char *rows = rows_on("2027-04-01");
     ck_assert_str_eq(rows, upgrades[_i].rows);
     ck_assert_int_eq(summary_on("2027-04-01").left_minor, upgrades[_i].on_today * 100);
+}
+END_TEST
+
+#define REPLACED                                                                                   \
+    VA PAY("2026-11-02", 40, a) "; 2026-11-09 bounce a by-staff" PAY("2026-11-12", 40, b)
+
+static const struct {
+    const char *life, *today, *payment, *due;
+} purposes[] = {
+    /* What replaces a check from before the switch pays a renewal whose date we do not know. */
+    {BOUNCED PAY("2026-11-22", 40, b), "2026-12-01", "b", NULL},
+    {BOUNCED PAY("2026-11-22", 50, b), "2026-12-01", "b", NULL},
+    /* A later lapse lends its date to no older money. */
+    {REPLACED, "2028-03-01", "a", NULL},
+    {REPLACED, "2028-03-01", "b", "2026-12-31"},
+    {VA "; 2026-11-02 fee renewal 40 a; 2026-11-03 fee renewal 80 b by-staff; 2026-11-04 keep gift "
+        "by-staff",
+     "2028-03-01", "b", NULL},
+    {"at VAIMH; " MEMBER "; 2026-10-02 fee renewal 40 a; 2026-10-03 fee renewal 40 b" NEEDS(2026),
+     "2028-03-01", "b", NULL},
+    /* Money that is still unused was probably meant for the renewal of its season. */
+    {VA PAY("2026-11-02", 40, a) PAY("2026-11-09", 40, b), "2026-12-01", "b", "2026-12-31"},
+    {VA PAY("2026-11-02", 25, a), "2027-03-01", "a", "2026-12-31"},
+};
+
+START_LOOP_TEST(a_payment_names_no_renewal_but_its_own, 0, G_N_ELEMENTS(purposes))
+{
+    script_play(purposes[_i].life);
+    ticks_until(purposes[_i].today);
+    struct standing_case at = standing_case_at(&policy, &state, noon(purposes[_i].today));
+    struct standing_account account = standing_account(VIEW_OF(&at));
+    const struct standing_payment *payment = WITH_ID(payments, &state, purposes[_i].payment);
+    ck_assert_ptr_nonnull(payment);
+    ck_assert_int_eq(standing_payment_due(&at, &account, INDEX_OF(payment, payments, &state)),
+                     purposes[_i].due ? day(purposes[_i].due) : 0);
 }
 END_TEST
 

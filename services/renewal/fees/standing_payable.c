@@ -54,11 +54,11 @@ struct standing_unjoined standing_unjoined(const struct standing_case *at)
     return found;
 }
 
-/* The first day of the payments that are probably meant for the running renewal. */
-static wf_date running_from(const struct standing_work *view)
+/* The first day of the payments that are probably meant for the renewal due on `due`. */
+static wf_date meant_from(const struct standing_work *view, wf_date due)
 {
     const struct standing *standing = view->after;
-    wf_date due = standing->cycle.due, from = 0;
+    wf_date from = 0;
     FOR_EACH (charge, charges, standing) {
         if (charge->kind != STANDING_CHARGE_RETURN && charge->due < due)
             from = (charge->is_late ? charge->last_day : charge->in_time_until) + 1;
@@ -76,12 +76,18 @@ wf_date standing_payment_due(const struct standing_case *at, const struct standi
     if (account->uses[index].due != 0 || payment->is_for_earlier ||
         payment->kind == STANDING_FEE_REINSTATEMENT)
         return account->uses[index].due;
+    /* Money that went back, became a gift, or paid a charge without a due date is for no renewal that we know. */
+    int64_t left = account->uses[index].left;
+    if (left == 0 || left < standing_payment_net(payment))
+        return 0;
     /* The payment has paid no charge, so its date decides between the last renewal and the
      * running one. */
     bool is_of_last = standing_missed_due(at) != 0 || standing->cycle.due == 0
                           ? last != 0 && payment->paid_on <= standing_last_day(VIEW_OF(at), last)
-                          : payment->paid_on < running_from(VIEW_OF(at));
-    return is_of_last ? last : standing->cycle.due;
+                          : payment->paid_on < meant_from(VIEW_OF(at), standing->cycle.due);
+    if (!is_of_last)
+        return standing->cycle.due;
+    return payment->paid_on >= meant_from(VIEW_OF(at), last) ? last : 0;
 }
 
 int64_t standing_owed_for(const struct standing_case *at, wf_date due)

@@ -11,7 +11,7 @@ wf_date standing_next_paid_due(const struct standing_case *at);
 wf_date standing_earlier_until(const struct standing_case *at);
 /* The last day of a leave that has run out; or 0. */
 wf_date standing_leave_ended_on(const struct standing *standing);
-/* The due date of the renewal that a payment paid, or else was probably meant for; 0: a return, or none. */
+/* The due date of the renewal that a payment paid, or was probably meant for if it is unused; 0: a return, or none. */
 wf_date standing_payment_due(const struct standing_case *at, const struct standing_account *account,
                              int32_t index);
 
