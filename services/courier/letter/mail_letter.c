@@ -401,24 +401,29 @@ static const char *page_with_cards(const struct courier *courier, const struct m
                : "";
 }
 
+/* Writes `before` and then the ways to pay, if there are any.  `page` is ours with "Pay by card", or "". */
+static void write_how_to_pay(const char *before, const struct mail_look *look, const char *page,
+                             struct wf_buffer *out)
+{
+    const struct wf_paying *paying = &look->branding.paying;
+    if (page[0] || paying->text[0] || paying->link[0])
+        wf_buffer_format(out, "%s%s", before, wf_in(look->locale, TEXT_HOW_TO_PAY));
+    if (page[0])
+        wf_buffer_format(out, "\n%s\n%s", wf_in(look->locale, TEXT_PAY_BY_CARD), page);
+    if (paying->text[0])
+        wf_buffer_format(out, "\n%s", paying->text);
+    if (paying->link[0])
+        wf_buffer_format(out, "\n%s", paying->link);
+}
+
 /* Appends how to pay to the list of what is missing, so that an association's own texts have it
  * too. */
 static void add_how_to_pay(const struct courier *courier, const struct mail_look *look,
                            struct mail_filled *filled, const char *argument)
 {
-    const struct wf_paying *paying = &look->branding.paying;
-    struct wf_buffer *list = &filled->texts[filled->count];
-    if (!effect_value(&filled->mail, "owes-fee") || !g_str_has_prefix(argument, "missing"))
-        return;
-    const char *page = page_with_cards(courier, look, filled);
-    if (page[0] || paying->text[0] || paying->link[0])
-        wf_buffer_format(list, "\n\n%s", wf_in(look->locale, TEXT_HOW_TO_PAY));
-    if (page[0])
-        wf_buffer_format(list, "\n%s\n%s", wf_in(look->locale, TEXT_PAY_BY_CARD), page);
-    if (paying->text[0])
-        wf_buffer_format(list, "\n%s", paying->text);
-    if (paying->link[0])
-        wf_buffer_format(list, "\n%s", paying->link);
+    if (effect_value(&filled->mail, "owes-fee") && g_str_has_prefix(argument, "missing"))
+        write_how_to_pay("\n\n", look, page_with_cards(courier, look, filled),
+                         &filled->texts[filled->count]);
 }
 
 /* Begins the list of what is missing with our page's button, unless people renew on a page of the association's. */
@@ -564,6 +569,8 @@ struct mail_filled *mail_letter_fill(const struct courier *courier,
 #undef MAIL_VALUE
     write_values(courier, letter, filled->texts);
     write_returned_check(letter, &filled->texts[VALUE_RETURNED_CHECK]);
+    if (effect_value(&filled->mail, "owes-fee") || effect_value(&filled->mail, "owed"))
+        write_how_to_pay("", look, "", &filled->texts[VALUE_HOW_TO_PAY]);
     add_arguments(courier, letter, filled);
     for (size_t i = 0; i < filled->count; i++)
         filled->values[i].value = wf_buffer_string(&filled->texts[i]);

@@ -12,6 +12,7 @@
 #include "application_exam.h"
 #include "application_judge.h"
 #include "application_outcomes.h"
+#include "application_statement.h"
 #include "outcome_plan.h"
 #include "requirements_words.h"
 #include "wf_category_names.h"
@@ -223,6 +224,21 @@ static void put_payment(struct draft *draft, const struct application_effect *ef
     put(draft, "case", wf_number(g_str_hash(effect->mail.payment.id)));
 }
 
+static bool owes_fee(const struct draft *draft)
+{
+    struct requirement_list list;
+    if (application_may_owe(draft->state))
+        return application_owed(draft->policy, draft->state, draft->now) > 0;
+    if (application_state_is_final(draft->state->state) ||
+        !application_judge(draft->policy, draft->state, draft->now, &list))
+        return false;
+    for (int32_t i = 0; i < list.count; i++) {
+        if (application_unpaid(&list.results[i]) > 0)
+            return true;
+    }
+    return false;
+}
+
 /* The courier makes the paragraph {{returned-check}} of these. */
 static void put_returned_check(struct draft *draft, const struct application_effect *effect)
 {
@@ -236,6 +252,8 @@ static void put_returned_check(struct draft *draft, const struct application_eff
         put(draft, "sealed-check-number", fee->reference);
     if (fee && fee->writer[0])
         put(draft, "sealed-check-writer", fee->writer);
+    if (owes_fee(draft))
+        put(draft, "owes-fee", "yes");
 }
 
 /* Fills the arguments named `checked` and `payments` of the collected letter.  `news` has one bit for each pair of a
