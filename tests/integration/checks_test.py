@@ -8,6 +8,7 @@ from renewal_office import ASSOCIATION, Office, email_of, sees
 from system import System, wait_until
 
 PREVIEW = "Preview and add lines"
+HOW_TO_PAY = "Send a check to 1 Example Street."
 DIVERSITY = "Training on diversity, equity, and inclusion"
 
 
@@ -156,12 +157,66 @@ def a_check_is_late_by_its_date(office):
     assert "for their next renewal" not in dead.text, dead
 
 
+def returned_after_approval(office, name, application):
+    """An approved application whose check for the processing fee, dated ten days ago, has come back."""
+    def tell(what, **data):
+        answer = office.tell(f"application.{what}", f"application/{application}", **data)
+        assert answer.status < 300 and answer.json.get("result") != "refused", answer
+        office.system.wait_quiet()
+
+    person, day, today = "debtor", f"{office.year}-12-26", f"{office.year + 1}-01-05"
+    office.tell("person.name.changed", f"person/{person}", displayName=name)
+    office.tell("person.address.changed", f"person/{person}", email=email_of(name))
+    tell("registered", association=ASSOCIATION, personId=person, category="FA", ageLine="IMH", registeredOn=day)
+    sees(office.get(f"/applications/{application}/do/payment").submit("Save", kind="FEE_PROCESSING", amountMinor="50", paidOn=day,
+                                                                    method="METHOD_CHECK", reference=application[-3:]))
+    for code in office.portal.get(f"/v1/applications/{application}").json["missing"]:
+        tell("exception.granted", exceptionId=code, requirement=code, reason="The board agreed", decidedBy="board")
+    office.tell("reviewer.enrolled", "person/ray", association=ASSOCIATION, category="MHM_C", ageLine="IMH", untilOn=f"{office.year + 3}-12-31")
+    tell("submitted", submittedOn=today)
+    tell("reviewer.assigned", reviewerId="ray")
+    tell("decision.recorded", reviewerId="ray", decision="DECISION_APPROVE", decidedOn=today)
+    sees(office.get("/payments").submit("Find the check", number=application[-3:]).follow("The check was returned").submit("Save"))
+    office.system.wait_quiet()
+    sees(office.person(name), "They still owe $50")
+
+
+def a_new_check_pays_an_approved_application(office):
+    name, application = "Dee Debtor", "APP-801"
+    sees(office.get("/more/fees/paying").submit("Save", text=HOW_TO_PAY, reason="A new bank."))
+    returned_after_approval(office, name, application)
+    form = sees(office.person(name).follow("Enter a payment"), "They owe $50 for their approved application")
+    assert "owe nothing" not in form.text and f"/{application}/" in form.follow("enter it on that application").path
+    for amount in "50", "40":
+        sees(office.trial(["Name", "Amount", "Date"], [name, amount, f"{office.year + 1}-01-05"], kind="payments"), "1 with a question")
+    sees(office.get("/payments").submit("Find the check", number="318").follow("The check was returned").submit("Save"))
+    office.advance("31m")
+    for who in name, "Ben Placeholder":
+        assert HOW_TO_PAY in wait_until(f"the letter to {who}", lambda: office.letters(who, "was returned"))[0].text, who
+
+    stack = office.get("/renewals/checks")
+    sees(stack.submit(PREVIEW, **lines((name, "50", "801", f"{office.year}-12-26"))), "is on record already", status=422)
+    for typed in name, application:
+        page = sees(stack.submit(PREVIEW, **lines((typed, "50", "802"))), "Pays the application fee")
+    sees(page.submit("Save"), "We saved 1 check")
+    office.system.wait_quiet()
+    assert "still owe" not in office.person(name).text and paid(office, name) == []
+    sees(office.person(name).follow("Enter a payment"), "owe nothing")
+
+
+def an_application_number_says_what_a_check_is_for(office):
+    stack = office.get("/renewals/checks")
+    sees(stack.submit(PREVIEW, **lines(("Bo Both", "9"))), "What is the check for", status=422)
+    assert "on their application" in does(sees(stack.submit(PREVIEW, **lines(("APP-2", "9")))), 1)
+
+
 def fill(office):
     names = "Ana Sample", "Ben Placeholder", "Pia Paper", "Ola Short", "Eli Example", "Cy Coordinator", "Bo Both", "Sam Twin", "Lee Late"
     office.endorse(*map(office.row, names), office.row("Gia Mockup", email=""))
     office.get("/my-records").submit("This record is mine", record=email_of("Cy Coordinator"))
     office.system.add_portal("office", ASSOCIATION)
     portal, keys = HttpPortal(office.system, "office"), iter(range(1000))
+    office.portal = portal
     office.tell = lambda what, subject, **data: portal.post(cloud_event(f"event-{next(keys)}", what, subject, **data))
     for person, name, email in ("iris", "Iris Standin", "iris"), ("twin", "Sam Twin", "second"), ("ray", "Ray Rater", "ray"):
         office.tell("person.name.changed", f"person/{person}", displayName=name)
@@ -183,7 +238,8 @@ def filled_office():
 
 
 SCENES = (a_paper_renewal_is_one_form, a_form_is_corrected_or_says_how, a_stack_is_previewed_and_saved_once, a_line_asks_or_is_kept,
-          an_owner_refuses_one_line, a_check_is_late_by_its_date)
+          an_owner_refuses_one_line, a_check_is_late_by_its_date, a_new_check_pays_an_approved_application,
+          an_application_number_says_what_a_check_is_for)
 
 if __name__ == "__main__":
     with filled_office() as opened:

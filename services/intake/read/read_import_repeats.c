@@ -7,6 +7,7 @@
 
 #include "application_codec.h"
 #include "application_judge.h"
+#include "application_statement.h"
 #include "own_case.h"
 #include "person_contact_view.h"
 #include "person_directory.h"
@@ -115,23 +116,26 @@ static void add_owed_fees(struct lookup_state *lookup, const char *id, json_t *f
         [REQUIREMENT_PROCESSING_FEE] = FEE_KIND_PROCESSING,
         [REQUIREMENT_RETURN_FEE] = FEE_KIND_REINSTATEMENT};
     bool is_closed = application_state_is_final(lookup->file.state);
-    if (lookup->file.removed_on ||
-        !application_judge(&lookup->intake->policy, &lookup->file,
-                           wf_worker_now(lookup->intake->worker), &lookup->judged))
+    /* An approved application that lost a payment is judged as its own page judges it. */
+    bool may_owe = application_may_owe(&lookup->file);
+    if (lookup->file.removed_on || !(may_owe ? application_judge_approval : application_judge)(
+                                       &lookup->intake->policy, &lookup->file,
+                                       wf_worker_now(lookup->intake->worker), &lookup->judged))
         return;
     for (int32_t i = 0; i < lookup->judged.count; i++) {
         const struct requirement_result *result = &lookup->judged.results[i];
         bool is_settled = is_closed ? result->have >= result->needed : result->met;
         if (kinds[result->id] && !(is_closed && is_settled)) /* a waived fee can still arrive */
             wf_append(fees,
-                      json_pack("{s:s s:i s:I s:b s:i s:i s:i s:b s:b}", "application", id, "kind",
-                                kinds[result->id], "owed",
+                      json_pack("{s:s s:i s:I s:b s:i s:i s:i s:b s:b s:b}", "application", id,
+                                "kind", kinds[result->id], "owed",
                                 (json_int_t)(is_settled ? 0 : result->needed - result->have),
                                 "isReturn", lookup->file.registration.returning, "category",
                                 lookup->file.registration.category, "ageLine",
                                 lookup->file.registration.age_line, "registeredOn",
                                 lookup->file.registration.on, "isClosed", is_closed, "isGivenUp",
-                                is_closed && lookup->file.state != APPLICATION_ENDORSED));
+                                is_closed && lookup->file.state != APPLICATION_ENDORSED, "isDebt",
+                                may_owe && application_unpaid(result) > 0));
     }
 }
 

@@ -10,6 +10,7 @@
 #include "import_entries_on_record.h"
 #include "people/import_trial.h"
 #include "people/person_payment.h"
+#include "wf_invoice_number.h"
 
 #include "checks_texts.def"
 
@@ -22,7 +23,7 @@ struct check {
     const json_t *earlier; /* the lines above it */
     struct import_row row;
     const json_t *person;
-    json_t *fees; /* those that their open applications owe, less what earlier lines pay */
+    json_t *fees; /* those that their applications owe, less what earlier lines pay */
 };
 
 const char *checks_field(struct page *page, const char *name, const json_t *line)
@@ -134,7 +135,7 @@ static json_t *paid_above(const struct check *check, const char *application)
     return paid;
 }
 
-/* Finds the fees that the payer's open applications owe.  False: not yet, or the line was saved before. */
+/* Finds the fees that the payer's open or approved applications owe.  False: not yet, or the line was saved before. */
 static bool open_fees(struct check *check)
 {
     struct import_source source = people_source(check->page);
@@ -159,7 +160,8 @@ static bool open_fees(struct check *check)
             if (wf_number_in(payment, "kind") == wf_number_in(fee, "kind"))
                 wf_put_more(fee, "owed", -wf_number_in(payment, "amount"));
         }
-        if (wf_required_number(fee, "owed") > 0 && !wf_flag_in(fee, "isClosed"))
+        if (wf_required_number(fee, "owed") > 0 &&
+            (!wf_flag_in(fee, "isClosed") || wf_flag_in(fee, "isDebt")))
             (void)json_array_append(check->fees, fee);
     }
     return found != NULL;
@@ -173,6 +175,8 @@ static const char *find_purpose(const struct check *check)
     json_t *choices = page_keep(check->page, json_array());
     FOR_EACH_IN (fee, check->fees) {
         const char *id = wf_text_in(fee, "application");
+        if (wf_number_is_quoted(typed(check, "person"), id))
+            return id;
         if (!wf_list_find(choices, "value", id))
             staff_add_choice(choices, id,
                              page_format_text(check->page, TEXT_CHECK_FOR_APPLICATION,

@@ -288,19 +288,6 @@ static void add_ended(struct page *page, json_t *model, const json_t *person)
     }
 }
 
-static void add_debts(struct page *page, json_t *model)
-{
-    const json_t *files = json_object_get(model, "files");
-    json_t *debts = staff_put_list(model, "debts");
-    FOR_EACH_IN (file, files) {
-        int64_t owed = wf_number_in(file, "owed_minor");
-        if (owed > 0)
-            wf_append(debts, json_pack("{s:s s:s s:s}", "file", wf_text_in(file, "id"),
-                                       "endorsement", wf_text_in(file, "endorsement"), "amount",
-                                       staff_money(page, owed)));
-    }
-}
-
 /* A new array with the sum of the hours for each provider whose ID is in an entry's `member`. */
 static json_t *sum_by_provider(struct page *page, const json_t *hours, const char *member)
 {
@@ -381,7 +368,7 @@ void person_page(struct page *page)
     json_t *model = person_model(page, person);
     wf_put(model, "files", json_copy(files));
     add_ended(page, model, person);
-    add_debts(page, model);
+    payment_add_debts(page, json_object_get(model, "files"), model);
     add_providers(page, model, person);
     if (json_object_get(person, "erasesAt"))
         wf_put_text(model, "erases_at", staff_clock(page, wf_number_in(person, "erasesAt")));

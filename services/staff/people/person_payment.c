@@ -199,6 +199,11 @@ static json_t *choices_of(struct page *page, const json_t *person)
     return choices;
 }
 
+static bool owes_now(const struct page *page, const json_t *person, int64_t expected)
+{
+    return expected > 0 && (is_just_missed(page, person) || payment_sum(person, "owedMinor") > 0);
+}
+
 static const char *outlook(struct page *page, const json_t *person, int64_t owed)
 {
     const char *amount = payment_money(page, owed);
@@ -206,7 +211,7 @@ static const char *outlook(struct page *page, const json_t *person, int64_t owed
         return page_format_text(page, TEXT_OWES_RETURN, {"amount", amount});
     if (owed == 0)
         return people_int(person, "due") != 0 ? TEXT_OWES_NOTHING : TEXT_OWES_NO_RENEWAL;
-    if (is_just_missed(page, person) || payment_sum(person, "owedMinor") > 0)
+    if (owes_now(page, person, owed))
         return page_format_text(
             page, TEXT_IS_OWED, {"amount", amount},
             {"until", is_just_missed(page, person) ? people_day(page, person, "missedUntil") : ""});
@@ -252,10 +257,29 @@ void payment_add_facts(struct page *page, const json_t *person, json_t *facts)
                                         payment_sum(person, "surplusMinor")));
 }
 
+void payment_add_debts(struct page *page, const json_t *files, json_t *model)
+{
+    json_t *debts = staff_put_list(model, "debts");
+    FOR_EACH_IN (file, files) {
+        int64_t owed = wf_number_in(file, "owed_minor");
+        if (owed > 0)
+            wf_append(debts, json_pack("{s:s s:s s:s}", "file", wf_text_in(file, "id"),
+                                       "endorsement", wf_text_in(file, "endorsement"), "amount",
+                                       staff_money(page, owed)));
+    }
+}
+
 void payment_add_open_files(struct page *page, const json_t *person, json_t *facts)
 {
     const json_t *files = people_files_by(page, "person", wf_text_in(person, "id"));
-    wf_put(facts, "open_files", THOSE_IN(file, files, !staff_is(file, "stage", "closed")));
+    wf_put(facts, "open_files",
+           THOSE_IN(file, files,
+                    !staff_is(file, "stage", "closed") && wf_number_in(file, "owed_minor") <= 0));
+    payment_add_debts(page, files, facts);
+    /* The outlook knows only of renewals, and must not say that someone with a debt owes nothing. */
+    if (json_array_size(json_object_get(facts, "debts")) > 0 && !is_likely_return(page, person) &&
+        !owes_now(page, person, expected_amount(page, person, false)))
+        wf_put_text(facts, "outlook", "");
 }
 
 /* Asks whether the payment was meant for an earlier renewal.  The answer is bound to the payment's

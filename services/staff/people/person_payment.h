@@ -11,7 +11,9 @@ const char *payment_money(struct page *page, int64_t minor); /* "" unless it is 
 /* A check that is owed is no repeat of the payment `id`, if that has another number. */
 bool payment_is_other_check(const json_t *person, const char *id, const char *number,
                             int64_t amount);
-/* The open applications, which take their own fees. */
+/* The "debts" of those among the person's applications that were approved and owe a fee again. */
+void payment_add_debts(struct page *page, const json_t *files, json_t *model);
+/* The applications that are open or in debt, which take their own fees.  It follows payment_add_facts(). */
 void payment_add_open_files(struct page *page, const json_t *person, json_t *facts);
 /* The choices, what is "owed" for the likeliest, and the sums that the other forms on money name. */
 void payment_add_facts(struct page *page, const json_t *person, json_t *facts);

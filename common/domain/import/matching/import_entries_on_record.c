@@ -537,6 +537,19 @@ static json_t *near_entries(enum import_kind kind, const struct import_row *row,
     return near;
 }
 
+/* A new array without the returned checks of applications that are dated before the row, which replaces them.  A
+ * renewer's payments stay, since the forms tell those apart by their numbers. */
+static json_t *without_replaced(const struct import_row *row, const json_t *entries)
+{
+    json_t *kept = json_array();
+    FOR_EACH_IN (one, entries) {
+        if (!json_object_get(one, "application") || !wf_number_in(one, "returnedOn") ||
+            wf_number_in(one, "on") >= row->on)
+            (void)json_array_append(kept, one);
+    }
+    return kept;
+}
+
 json_t *import_ask_alike(const struct import_source *source, enum import_kind kind,
                          const struct import_row *row)
 {
@@ -545,7 +558,7 @@ json_t *import_ask_alike(const struct import_source *source, enum import_kind ki
     if (!import_ask_entries(source, kind, asked, &people, &standings))
         return NULL;
     json_auto_t *alike = import_both_alike(json_array_get(people, 0), json_array_get(standings, 0)),
-                *near = near_entries(kind, row, alike, NULL);
+                *kept = without_replaced(row, alike), *near = near_entries(kind, row, kept, NULL);
     FOR_EACH_IN (one, alike) {
         if (strcmp(wf_text_in(one, "id"), row->whose.entry) == 0 ||
             wf_flag_in(one, "isSameProvider"))
@@ -920,8 +933,9 @@ static json_t *candidate_fees(const struct import_row *row, const json_t *applic
         row->is_endorsed && (!must_apply || row->on <= wf_number_in(standing, "lastDay"));
     FOR_EACH_IN (fee, application_fees) {
         /* A closed application's fee is skipped if a row without a purpose pays another amount than it owes, or if
-         * the row is for a reinstatement and the standing has a "wayBack". */
-        bool is_for_another = has_no_purpose ? wf_number_in(fee, "owed") != amount_for_fees(row)
+         * the row is for a reinstatement and the standing has a "wayBack".  A debt may be paid in parts. */
+        bool is_for_another = has_no_purpose ? !wf_flag_in(fee, "isDebt") &&
+                                                   wf_number_in(fee, "owed") != amount_for_fees(row)
                                              : row->purpose == IMPORT_FOR_REINSTATEMENT && way_back;
         if (wf_flag_in(fee, "isClosed") && is_for_another)
             continue;
