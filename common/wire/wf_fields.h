@@ -3,6 +3,7 @@
 #define WF_FIELDS_H
 
 #include "wf_address.h"
+#include "wf_exam_criteria.h"
 #include "wf_time.h"
 
 #include <protobuf-c/protobuf-c.h>

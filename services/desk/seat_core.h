@@ -9,8 +9,9 @@
 #include "wf_step.h"
 
 enum {
-    SEAT_TEXT_MAX = 92 * 1024,  /* of a sealed text, as exam passes it on */
-    SEAT_SHEET_MAX = 48 * 1024, /* of a sealed sheet */
+    SEAT_TEXT_MAX = 92 * 1024, /* of a sealed text, as exam passes it on */
+    /* A sealed sheet has a score and a remark for each criterion, and much that does not depend on the rubric. */
+    SEAT_SHEET_MAX = WF_EXAM_CRITERIA_MAX * (64 + WF_EXAM_REMARK_MAX) + 42 * 1024,
     SEAT_WORD_MAX = 40,
     SEAT_LANGUAGE_MAX = 35, /* a BCP 47 tag; same limit as the doors */
     SEAT_NO_POINTS = -1,

@@ -55,7 +55,14 @@ static const struct record_member head_rows[] = {
     CRITERION(3),
     CRITERION(4),
     CRITERION(5),
+    CRITERION(6),
+    CRITERION(7),
+    CRITERION(8),
+    CRITERION(9),
+    CRITERION(10),
+    CRITERION(11),
 };
+_Static_assert(WF_EXAM_CRITERIA_MAX == 12, "each criterion needs its rows above");
 
 void seat_write(const void *state, struct wf_fields *fields)
 {

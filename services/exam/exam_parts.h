@@ -51,7 +51,7 @@ struct exam_words {
 struct exam_sheet {
     uint32_t version; /* 0: no sheet */
     uint32_t text_version;
-    int32_t points[ADJUDICATE_CRITERIA_MAX]; /* in the pack's order */
+    int32_t points[WF_EXAM_CRITERIA_MAX]; /* in the pack's order */
     uint8_t sha256[32];
     int32_t comment_count;
     struct exam_comment comments[EXAM_COMMENTS_MAX];
@@ -60,8 +60,8 @@ struct exam_sheet {
 /* Points by name, as they come. */
 struct exam_scores {
     int32_t count; /* as received; the core refuses extra ones */
-    char criterion[ADJUDICATE_CRITERIA_MAX + 2][EXAM_NAME_MAX + 1];
-    int32_t points[ADJUDICATE_CRITERIA_MAX + 2];
+    char criterion[WF_EXAM_CRITERIA_MAX][EXAM_NAME_MAX + 1];
+    int32_t points[WF_EXAM_CRITERIA_MAX];
 };
 enum exam_scores_problem {
     EXAM_SCORES_OK = 0,
@@ -72,7 +72,7 @@ enum exam_scores_problem {
 /* Puts the scores in the pack's order, and checks that each criterion is scored once, in range. */
 enum exam_scores_problem exam_scores_take(const struct adjudicate_pack *pack,
                                           const struct exam_scores *scores,
-                                          int32_t points[static ADJUDICATE_CRITERIA_MAX]);
+                                          int32_t points[static WF_EXAM_CRITERIA_MAX]);
 
 struct exam_text {
     uint32_t version;

@@ -12,9 +12,9 @@ static int32_t index_of(const struct adjudicate_pack *pack, const char *criterio
 
 enum exam_scores_problem exam_scores_take(const struct adjudicate_pack *pack,
                                           const struct exam_scores *scores,
-                                          int32_t points[static ADJUDICATE_CRITERIA_MAX])
+                                          int32_t points[static WF_EXAM_CRITERIA_MAX])
 {
-    bool given[ADJUDICATE_CRITERIA_MAX] = {false};
+    bool given[WF_EXAM_CRITERIA_MAX] = {false};
     for (int32_t i = 0; i < scores->count; i++) {
         int32_t place = index_of(pack, scores->criterion[i]);
         if (place < 0 || given[place])

@@ -6,6 +6,10 @@
 
 #include <string.h>
 
+_Static_assert(
+    WF_EXAM_CRITERIA_MAX == 12,
+    "each criterion needs its rows in a pack, a sheet, a result, a split, and a proposal");
+
 /* ---- the rule pack, which is fixed when the paper arrives ---- */
 
 #define CRITERION(first, index)                                                                    \
@@ -44,6 +48,12 @@ static const struct record_member pack_rows[] = {
     CRITERION(60, 3),
     CRITERION(70, 4),
     CRITERION(80, 5),
+    CRITERION(90, 6),
+    CRITERION(100, 7),
+    CRITERION(110, 8),
+    CRITERION(120, 9),
+    CRITERION(130, 10),
+    CRITERION(140, 11),
 };
 
 void exam_pack_write(const struct adjudicate_pack *pack, struct wf_buffer *bytes)
@@ -55,7 +65,7 @@ int exam_pack_read(struct wf_bytes bytes, struct adjudicate_pack *pack, struct w
 {
     if (record_read(RECORD_TABLE(pack_rows), bytes, pack, error))
         return -1;
-    if (pack->criteria_count < 0 || pack->criteria_count > ADJUDICATE_CRITERIA_MAX)
+    if (pack->criteria_count < 0 || pack->criteria_count > WF_EXAM_CRITERIA_MAX)
         return wf_fail(error, WF_BROKEN, "a stored rule pack has %d criteria",
                        pack->criteria_count);
     return 0;
@@ -85,7 +95,10 @@ static int read_field(const struct wf_fields *fields, const char *name, struct r
         RECORD(108, BYTES, object, sheet.sha256), RECORD(109, INT, object, sheet.comment_count),   \
         FIVE_COMMENTS(object, 0), FIVE_COMMENTS(object, 5), FIVE_COMMENTS(object, 10),             \
         FIVE_COMMENTS(object, 15), FIVE_COMMENTS(object, 20), FIVE_COMMENTS(object, 25),           \
-        FIVE_COMMENTS(object, 30), FIVE_COMMENTS(object, 35)
+        FIVE_COMMENTS(object, 30), FIVE_COMMENTS(object, 35),                                      \
+        RECORD(150, INT, object, sheet.points[6]), RECORD(151, INT, object, sheet.points[7]),      \
+        RECORD(152, INT, object, sheet.points[8]), RECORD(153, INT, object, sheet.points[9]),      \
+        RECORD(154, INT, object, sheet.points[10]), RECORD(155, INT, object, sheet.points[11])
 
 /* ---- seat ---- */
 
@@ -159,7 +172,13 @@ int seat_read(const struct wf_fields *fields, void *state, struct wf_error *erro
         RECORD(first + 8, LONG, object, member.criteria[2]),                                       \
         RECORD(first + 9, LONG, object, member.criteria[3]),                                       \
         RECORD(first + 10, LONG, object, member.criteria[4]),                                      \
-        RECORD(first + 11, LONG, object, member.criteria[5])
+        RECORD(first + 11, LONG, object, member.criteria[5]),                                      \
+        RECORD(first + 12, LONG, object, member.criteria[6]),                                      \
+        RECORD(first + 13, LONG, object, member.criteria[7]),                                      \
+        RECORD(first + 14, LONG, object, member.criteria[8]),                                      \
+        RECORD(first + 15, LONG, object, member.criteria[9]),                                      \
+        RECORD(first + 16, LONG, object, member.criteria[10]),                                     \
+        RECORD(first + 17, LONG, object, member.criteria[11])
 
 static const struct record_member paper_rows[] = {
     RECORD_ENUM(1, paper, state, paper_state_name, PAPER_STATE_COUNT),
@@ -214,6 +233,18 @@ static const struct record_member paper_rows[] = {
     RECORD(94, LONG, paper, waits_since[PAPER_WAITS_CORRECTION]),
     RECORD(95, LONG, paper, waits_since[PAPER_WAITS_REDACTOR]),
     RECORD(96, LONG, paper, waits_since[PAPER_WAITS_HOLD]),
+    RECORD(106, INT, paper, split[6]),
+    RECORD(107, INT, paper, split[7]),
+    RECORD(108, INT, paper, split[8]),
+    RECORD(109, INT, paper, split[9]),
+    RECORD(110, INT, paper, split[10]),
+    RECORD(111, INT, paper, split[11]),
+    RECORD(126, INT, paper, proposal.points[6]),
+    RECORD(127, INT, paper, proposal.points[7]),
+    RECORD(128, INT, paper, proposal.points[8]),
+    RECORD(129, INT, paper, proposal.points[9]),
+    RECORD(130, INT, paper, proposal.points[10]),
+    RECORD(131, INT, paper, proposal.points[11]),
 };
 static const struct record_member feedback_rows[] = {
     RECORD(1, INT, paper_feedback, round),    RECORD(2, INT, paper_feedback, version),

@@ -27,7 +27,7 @@ static int tell_scores(const char *path, GString *told, struct wf_error *error)
         g_string_append_printf(told, "row %u %s set %d ", row->line, row->essay, row->set);
         for (size_t reader = 0; reader < 3; reader++) {
             tell_points(told, row->domain[reader], 2);
-            tell_points(told, row->trait[reader], SCORES_TRAITS);
+            tell_points(told, row->trait[reader], WF_EXAM_CRITERIA_MAX);
         }
         tell_points(told, row->recorded, 2);
     }

@@ -55,6 +55,22 @@ class Scores(unittest.TestCase):
             with self.subTest(name):
                 self.assertEqual(stats(content), stats(PLAIN))
 
+    def test_twelve_traits_and_no_more(self):
+        def adjudicate(*numbers):
+            columns = [f"rater{reader}_trait{number}" for reader in (1, 2) for number in range(1, 13)]
+            with tempfile.NamedTemporaryFile("w", suffix=".conf") as pack:
+                pack.write('name = "long" version = 1 set = 0 within = "mean" combine = "none"\n'
+                           f'total {{ column = "weighted" least = 0 most = {20 * len(numbers)} }}\n'
+                           + "".join(f'criterion "trait{number}" {{ least = 0 most = 20 weight = 1 }}\n' for number in numbers))
+                pack.flush()
+                return run(csv([[HEADER.strip(), *columns], [1, 1, "", "", *range(1, 13), *range(1, 13)]]),
+                           "adjudicate", "--json", "--rules", pack.name, "--scores")
+        result, = json.loads(adjudicate(*range(1, 13)).stdout)["results"]
+        self.assertEqual(result["criteria"], {f"trait{number}": number for number in range(1, 13)})
+        for numbers, words in (range(1, 14), "at most 12 criteria"), ([13], "use trait1 to trait12"):
+            refused = adjudicate(*numbers)
+            self.assertIn(words, refused.stdout + refused.stderr)
+
     def test_more_rows_than_a_list_of_people_may_have(self):
         self.assertEqual(stats(HEADER + csv([i, 1, i % 5, i % 4] for i in range(50100)))["rows"], 50100)
 

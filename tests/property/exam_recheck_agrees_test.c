@@ -31,10 +31,10 @@ static const char *const path_names[] = {ADJUDICATE_PATHS(NAME_OF)};
 
 static void draw_criteria(struct adjudicate_pack *pack)
 {
-    pack->criteria_count = 1 + draw(4);
+    pack->criteria_count = 1 + draw(draw(4) ? 4 : WF_EXAM_CRITERIA_MAX);
     for (int32_t i = 0; i < pack->criteria_count; i++) {
         struct adjudicate_criterion *criterion = &pack->criteria[i];
-        (void)snprintf(criterion->name, sizeof criterion->name, "trait%c", (char)('1' + i));
+        (void)snprintf(criterion->name, sizeof criterion->name, "trait%d", i + 1);
         criterion->min = draw(2);
         criterion->max = criterion->min + 2 + draw(4);
         criterion->weight = 1 + draw(3);
@@ -154,7 +154,7 @@ static json_t *ask(const struct adjudicate_pack *pack, const struct adjudicate_s
 static void draw_sheets(const struct adjudicate_pack *pack,
                         struct adjudicate_sheet sheets[static 3])
 {
-    int32_t true_points[ADJUDICATE_CRITERIA_MAX];
+    int32_t true_points[WF_EXAM_CRITERIA_MAX];
     for (int32_t i = 0; i < pack->criteria_count; i++)
         true_points[i] =
             pack->criteria[i].min + draw(pack->criteria[i].max + 1 - pack->criteria[i].min);

@@ -5,6 +5,7 @@
 #define WF_EXAM_FORM_H
 
 #include "wf_error.h"
+#include "wf_exam_criteria.h"
 #include "wf_material.h"
 
 #include <stdbool.h>
@@ -15,7 +16,6 @@ enum {
     WF_EXAM_PROMPTS_MAX = 6,
     WF_EXAM_NAMES_MAX = 24, /* of one prompt */
     WF_EXAM_NAME_MAX = 60,
-    WF_EXAM_CRITERIA_MAX = 6,
     WF_EXAM_LEVELS_MAX = 11,
     WF_EXAM_COMMENTS_MAX = 40,
     WF_EXAM_ID_MAX = 40,

@@ -6,15 +6,12 @@
 #ifndef ADJUDICATE_CORE_H
 #define ADJUDICATE_CORE_H
 
+#include "wf_exam_criteria.h"
+
 #include <stdbool.h>
 #include <stdint.h>
 
-enum {
-    ADJUDICATE_CRITERIA_MAX = 6,
-    ADJUDICATE_NAME = 48,
-    ADJUDICATE_CRITERION_NAME = 41,
-    ADJUDICATE_POINTS_MAX = 1000
-};
+enum { ADJUDICATE_NAME = 48, ADJUDICATE_CRITERION_NAME = 41, ADJUDICATE_POINTS_MAX = 1000 };
 
 /* How two sheets within the tolerance become one score. */
 #define ADJUDICATE_WITHIN(X)                                                                       \
@@ -79,7 +76,7 @@ struct adjudicate_pack {
     int32_t version;
     int32_t set; /* rows of a score file with this essay_set; 0: every row */
     int32_t criteria_count;
-    struct adjudicate_criterion criteria[ADJUDICATE_CRITERIA_MAX];
+    struct adjudicate_criterion criteria[WF_EXAM_CRITERIA_MAX];
     int32_t total_column; /* 1, 2: the readers' own domain score; 0: weighted sum of the criteria */
     int32_t total_min, total_max;
     bool unit_criterion, unit_total;
@@ -103,7 +100,7 @@ struct adjudicate_sheet {
     bool whole;
     bool detailed; /* every criterion is there; needed only by rules that look at criteria */
     int32_t total;
-    int32_t criteria[ADJUDICATE_CRITERIA_MAX];
+    int32_t criteria[WF_EXAM_CRITERIA_MAX];
 };
 
 /* Why a third sheet is wanted: bits. */
@@ -116,7 +113,7 @@ struct adjudicate_result {
     bool decided;
     int64_t score; /* hundredths; on a doubled scale if `within` is "sum" */
     bool detailed; /* the deciding sheets have every criterion */
-    int64_t criteria[ADJUDICATE_CRITERIA_MAX];
+    int64_t criteria[WF_EXAM_CRITERIA_MAX];
     bool passed; /* valid only with a pass mark */
 };
 

@@ -10,7 +10,7 @@ struct rubric {
     struct rubric_criterion {
         char name[ADJUDICATE_CRITERION_NAME];
         int32_t min, max;
-    } criteria[ADJUDICATE_CRITERIA_MAX];
+    } criteria[WF_EXAM_CRITERIA_MAX];
     int32_t pass_percent; /* 0: the pack's */
 };
 

@@ -167,9 +167,10 @@ static int read_criterion(cfg_t *section, struct adjudicate_criterion *to, struc
 {
     const char *name = cfg_title(section);
     int trait = 0, used = 0;
-    if (sscanf(name, "trait%1d%n", &trait, &used) != 1 || name[used] || trait < 1 ||
-        trait > ADJUDICATE_CRITERIA_MAX)
-        return wf_conf_wrong(section, error, "criterion \"%.40s\": use trait1 to trait6", name);
+    if (sscanf(name, "trait%2d%n", &trait, &used) != 1 || name[used] || trait < 1 ||
+        trait > WF_EXAM_CRITERIA_MAX)
+        return wf_conf_wrong(section, error, "criterion \"%.40s\": use trait1 to trait%d", name,
+                             WF_EXAM_CRITERIA_MAX);
     (void)snprintf(to->name, sizeof to->name, "%s", name);
     to->min = number(section, "least");
     to->max = number(section, "most");
@@ -218,8 +219,8 @@ static int read_total(cfg_t *cfg, struct adjudicate_pack *pack, struct wf_error 
 static int read_criteria(cfg_t *cfg, struct adjudicate_pack *pack, struct wf_error *error)
 {
     unsigned count = cfg_size(cfg, "criterion");
-    if (count > ADJUDICATE_CRITERIA_MAX)
-        return wf_conf_wrong(cfg, error, "a pack has at most %d criteria", ADJUDICATE_CRITERIA_MAX);
+    if (count > WF_EXAM_CRITERIA_MAX)
+        return wf_conf_wrong(cfg, error, "a pack has at most %d criteria", WF_EXAM_CRITERIA_MAX);
     for (unsigned i = 0; i < count; i++)
         if (read_criterion(cfg_getnsec(cfg, "criterion", i), &pack->criteria[i], error))
             return -1;

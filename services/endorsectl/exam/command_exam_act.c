@@ -4,6 +4,7 @@
  * one signed message; exam or intake decides whether the operator may do it. */
 #include "command_exam.h"
 #include "ctl_operator.h"
+#include "wf_exam_criteria.h"
 
 #include "endorse/v1/exam.pb-c.h"
 
@@ -11,7 +12,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { SCORES_MAX = 8, MEMBERS_MAX = 8 };
+enum { MEMBERS_MAX = 8 };
 
 int ctl_exam_pin(struct ctl *ctl, struct wf_error *error)
 {
@@ -41,7 +42,7 @@ static bool read_scores(char *list, Endorse__V1__SeatScore *scores, Endorse__V1_
     for (char *part = strtok_r(list, ",", &rest); part; part = strtok_r(NULL, ",", &rest)) {
         char *equals = strchr(part, '=');
         char *end = NULL;
-        if (*count == SCORES_MAX || !equals || equals == part)
+        if (*count == WF_EXAM_CRITERIA_MAX || !equals || equals == part)
             return false;
         long points = strtol(equals + 1, &end, 10);
         if (end == equals + 1 || *end || points < 0 || points > 1000)
@@ -71,7 +72,7 @@ static bool read_members(char *list, char **members, size_t *count)
 int ctl_exam_split(struct ctl *ctl, struct wf_error *error)
 {
     Endorse__V1__SplitDecided act = ENDORSE__V1__SPLIT_DECIDED__INIT;
-    Endorse__V1__SeatScore scores[SCORES_MAX], *rows[SCORES_MAX];
+    Endorse__V1__SeatScore scores[WF_EXAM_CRITERIA_MAX], *rows[WF_EXAM_CRITERIA_MAX];
     char *members[MEMBERS_MAX];
     char list[500];
     struct ctl_operator who;
@@ -79,9 +80,13 @@ int ctl_exam_split(struct ctl *ctl, struct wf_error *error)
     const char *people = ctl_value(ctl, "--members");
     if (ctl_operator_option(ctl, &who, error) < 0)
         return -1;
-    if (!reason || !people || !wf_id_is_valid(ctl->words[0]) ||
-        !read_scores(ctl->words[1], scores, rows, &act.n_scores) || strlen(people) >= sizeof list)
+    if (!reason || !people || !wf_id_is_valid(ctl->words[0]) || strlen(people) >= sizeof list)
         return ctl_usage(ctl);
+    if (!read_scores(ctl->words[1], scores, rows, &act.n_scores))
+        return act.n_scores < WF_EXAM_CRITERIA_MAX
+                   ? ctl_usage(ctl)
+                   : wf_fail(error, WF_INVALID, "a rubric has at most %d criteria",
+                             WF_EXAM_CRITERIA_MAX);
     const char *to = ctl_address(WF_EXAM, "paper", ctl->words[0]);
     (void)snprintf(list, sizeof list, "%s", people);
     act.scores = rows;

@@ -13,8 +13,8 @@
 
 #include "exam_files_texts.def"
 
-/* The scores of a row that two readers gave: two domains, six traits. */
-enum { SCORES_OF_A_ROW = 2 + SCORES_TRAITS };
+/* The scores of a row that two readers gave: two domains, and the traits. */
+enum { SCORES_OF_A_ROW = 2 + WF_EXAM_CRITERIA_MAX };
 
 static int32_t score_of(const struct scores_row *row, int reader, int score)
 {

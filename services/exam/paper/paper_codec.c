@@ -10,7 +10,7 @@
 static void take_rubric(struct wf_payload_reader *reader, const Endorse__V1__PaperSealed *from,
                         struct rubric *rubric)
 {
-    if (from->n_criteria > ADJUDICATE_CRITERIA_MAX || from->pass_percent > 100)
+    if (from->n_criteria > WF_EXAM_CRITERIA_MAX || from->pass_percent > 100)
         exam_complain(reader, "the rubric has too many criteria, or an invalid pass mark");
     for (size_t i = 0; i < from->n_criteria && !reader->bad; i++) {
         struct rubric_criterion *criterion = &rubric->criteria[rubric->criterion_count++];

@@ -58,7 +58,7 @@ void paper_drop_former_votes(struct paper *paper, const char *seated)
 }
 
 enum paper_reason paper_take_points(const struct paper *paper, const struct exam_scores *scores,
-                                    int32_t points[static ADJUDICATE_CRITERIA_MAX])
+                                    int32_t points[static WF_EXAM_CRITERIA_MAX])
 {
     static const enum paper_reason reasons[] = {[EXAM_SCORES_OK] = PAPER_BECAUSE_NONE,
                                                 [EXAM_SCORES_UNKNOWN] = PAPER_BECAUSE_CRITERION,

@@ -74,7 +74,7 @@ struct paper_result {
     enum adjudicate_path path;
     bool by_committee, kept; /* kept: the earlier, higher result stands */
     int64_t score;           /* hundredths */
-    int64_t criteria[ADJUDICATE_CRITERIA_MAX];
+    int64_t criteria[WF_EXAM_CRITERIA_MAX];
     bool passed;
 };
 
@@ -100,7 +100,7 @@ enum paper_wait {
 struct paper_proposal {
     uint32_t number; /* of the latest proposal, even if it was dropped */
     bool stands;
-    int32_t points[ADJUDICATE_CRITERIA_MAX];
+    int32_t points[WF_EXAM_CRITERIA_MAX];
     char reason[PAPER_REASON_MAX + 1];
 };
 
@@ -147,7 +147,7 @@ struct paper {
     int32_t vote_count; /* for the proposal */
     struct paper_operator votes[PAPER_MEMBERS_MAX];
     bool has_split;
-    int32_t split[ADJUDICATE_CRITERIA_MAX];
+    int32_t split[WF_EXAM_CRITERIA_MAX];
     struct paper_result result, earlier; /* of this round; and the one released before */
     int32_t token_count;
     struct exam_token tokens[EXAM_TOKENS_MAX];
@@ -303,7 +303,7 @@ void paper_drop_former_votes(struct paper *paper, const char *seated);
 /* Takes a proposal or a confirmation. */
 struct wf_verdict paper_vote(struct paper *paper, const struct paper_event *event);
 enum paper_reason paper_take_points(const struct paper *paper, const struct exam_scores *scores,
-                                    int32_t points[static ADJUDICATE_CRITERIA_MAX]);
+                                    int32_t points[static WF_EXAM_CRITERIA_MAX]);
 
 /* ---- paper_feedback_core.c ---- */
 /* Whether the seat's words may be shown to the chief reader. */

@@ -279,7 +279,7 @@ static void send_result(const struct outgoing *out)
     const struct paper *paper = out->after;
     const struct adjudicate_pack *pack = &paper->pack;
     Endorse__V1__ExamResolved message = ENDORSE__V1__EXAM_RESOLVED__INIT;
-    Endorse__V1__CriterionResult criteria[ADJUDICATE_CRITERIA_MAX], *rows[ADJUDICATE_CRITERIA_MAX];
+    Endorse__V1__CriterionResult criteria[WF_EXAM_CRITERIA_MAX], *rows[WF_EXAM_CRITERIA_MAX];
     char *comments[EXAM_SLOTS * EXAM_COMMENTS_MAX];
     uint8_t proof[32];
     int32_t scale = paper_max(pack) / pack->total_max;

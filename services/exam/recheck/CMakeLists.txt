@@ -1,2 +1,2 @@
-# The second implementation of an exam's result (SPEC.md): jansson, and nothing of services/exam.
-wf_library(exam_recheck PRIVATE PkgConfig::JANSSON)
+# The second implementation of an exam's result (SPEC.md): jansson, the limit of criteria, and nothing of services/exam.
+wf_library(exam_recheck PRIVATE wf_base PkgConfig::JANSSON)

@@ -3,13 +3,14 @@
 #ifndef RECHECK_INNER_H
 #define RECHECK_INNER_H
 
+#include "wf_exam_criteria.h"
+
 #include <jansson.h>
 #include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
 enum {
-    RECHECK_CRITERIA = 6,
     RECHECK_SLOTS = 3,
     RECHECK_ROUNDS = 16,
     RECHECK_SEATS = 256, /* far more than rounds times places: takeovers, declines */
@@ -25,7 +26,7 @@ struct recheck_criterion {
 };
 
 struct recheck_pack {
-    struct recheck_criterion criteria[RECHECK_CRITERIA];
+    struct recheck_criterion criteria[WF_EXAM_CRITERIA_MAX];
     size_t criteria_count;
     int64_t total_max, criterion_tolerance, total_tolerance, cusp_level, committee_span,
         pass_percent;
@@ -34,7 +35,7 @@ struct recheck_pack {
 };
 
 struct recheck_points {
-    int64_t of[RECHECK_CRITERIA]; /* in the pack's order */
+    int64_t of[WF_EXAM_CRITERIA_MAX]; /* in the pack's order */
 };
 
 struct recheck_seat {
@@ -69,7 +70,7 @@ struct recheck_result {
     const char *path;
     bool exists, passed, kept;
     int64_t score, max;
-    int64_t criteria[RECHECK_CRITERIA];
+    int64_t criteria[WF_EXAM_CRITERIA_MAX];
     const struct recheck_seat *counted[RECHECK_SLOTS];
     size_t counted_count;
 };

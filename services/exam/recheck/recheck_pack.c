@@ -63,8 +63,8 @@ static bool take_criteria(const json_t *json, struct recheck_exam *exam)
 {
     struct recheck_pack *pack = &exam->pack;
     size_t count = json_array_size(json);
-    if (count < 1 || count > RECHECK_CRITERIA)
-        return recheck_unsound(exam, "a pack has 1 to %d criteria", RECHECK_CRITERIA);
+    if (count < 1 || count > WF_EXAM_CRITERIA_MAX)
+        return recheck_unsound(exam, "a pack has 1 to %d criteria", WF_EXAM_CRITERIA_MAX);
     for (size_t i = 0; i < count; i++) {
         if (!take_criterion(json_array_get(json, i), exam, &pack->criteria[i]))
             return false;

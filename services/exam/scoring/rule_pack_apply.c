@@ -3,6 +3,7 @@
  * often the result matches the score that the file recorded.  See SPEC-files.md, "Score files". */
 #include "rule_pack_apply.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 static int check_points(const struct scores_file *file, const struct scores_row *row,
@@ -27,7 +28,8 @@ static int take_sheet(const struct adjudicate_pack *pack, struct scores_file *fi
     for (int32_t i = 0; i < pack->criteria_count; i++) {
         const struct adjudicate_criterion *criterion = &pack->criteria[i];
         /* A criterion is named for its column in the file: "trait1" is index 0. */
-        int32_t points = row->trait[reader][criterion->name[5] - '1'];
+        int32_t points =
+            row->trait[reader][strtol(criterion->name + strlen("trait"), NULL, 10) - 1];
         if (check_points(file, row, criterion->name, reader, points, criterion->min, criterion->max,
                          error))
             return -1;

@@ -93,10 +93,10 @@ static struct column column_named(const char *heading)
         return (struct column){COLUMN_READER, (size_t)reader - 1};
     if (reader <= 3 && (strcmp(name, "domain1") == 0 || strcmp(name, "domain2") == 0))
         return score_at(offsetof(struct scores_row, domain), 2 * (reader - 1) + name[6] - '1');
-    if (reader <= 3 && sscanf(name, "trait%1d%n", &number, &used) == 1 && !name[used] &&
-        number >= 1 && number <= SCORES_TRAITS)
+    if (reader <= 3 && sscanf(name, "trait%2d%n", &number, &used) == 1 && !name[used] &&
+        number >= 1 && number <= WF_EXAM_CRITERIA_MAX)
         return score_at(offsetof(struct scores_row, trait),
-                        SCORES_TRAITS * (reader - 1) + number - 1);
+                        WF_EXAM_CRITERIA_MAX * (reader - 1) + number - 1);
     return (struct column){0};
 }
 
@@ -265,7 +265,7 @@ static int read_recorded(struct reading *reading)
     const char *id = cell(reading, reading->label);
     for (size_t reader = 0; reader < 3; reader++) {
         row->domain[reader][0] = row->domain[reader][1] = SCORES_MISSING;
-        for (size_t i = 0; i < SCORES_TRAITS; i++)
+        for (size_t i = 0; i < WF_EXAM_CRITERIA_MAX; i++)
             row->trait[reader][i] = SCORES_MISSING;
     }
     row->recorded[0] = row->recorded[1] = SCORES_MISSING;

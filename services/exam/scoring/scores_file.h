@@ -1,13 +1,14 @@
 /* scores_file.h - files of readers' scores, row by row.  See SPEC-files.md, "Score files".
  *
  * Two shapes: recorded readings (essay_id, essay_set, rater<1-3>_domain<1-2>,
- * rater<1-3>_trait<1-6>, domain<1-2>_score) and fully crossed tables (a name, then rater_1 to
+ * rater<1-3>_trait<1-12>, domain<1-2>_score) and fully crossed tables (a name, then rater_1 to
  * rater_N).  Every error names the file and the line. */
 #ifndef SCORES_FILE_H
 #define SCORES_FILE_H
 
 #include "wf_bytes.h"
 #include "wf_error.h"
+#include "wf_exam_criteria.h"
 
 #include <stdbool.h>
 #include <stddef.h>
@@ -18,8 +19,7 @@ enum {
     SCORES_POINTS_MAX = 1000,
     SCORES_SETS_MAX = 64,
     SCORES_READERS_MAX = 100,
-    SCORES_ID = 32,
-    SCORES_TRAITS = 6
+    SCORES_ID = 32
 };
 
 struct scores_row {
@@ -27,7 +27,7 @@ struct scores_row {
     char essay[SCORES_ID + 1];
     int32_t set;
     int32_t domain[3][2]; /* reader, domain; SCORES_MISSING: the cell is empty */
-    int32_t trait[3][SCORES_TRAITS];
+    int32_t trait[3][WF_EXAM_CRITERIA_MAX];
     int32_t recorded[2]; /* the score that was given in the end */
 };
 

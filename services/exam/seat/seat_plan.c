@@ -18,7 +18,7 @@ static void format_last_day(wf_time until, char text[static WF_DATE_TEXT])
 
 struct pass_rule {
     Endorse__V1__PassRule message;
-    Endorse__V1__CriterionRule criteria[ADJUDICATE_CRITERIA_MAX], *rows[ADJUDICATE_CRITERIA_MAX];
+    Endorse__V1__CriterionRule criteria[WF_EXAM_CRITERIA_MAX], *rows[WF_EXAM_CRITERIA_MAX];
 };
 
 static Endorse__V1__PassRule *pass_rule_of(const struct adjudicate_pack *pack,
@@ -141,7 +141,7 @@ static void send_to_paper(const struct outgoing *out)
 {
     Endorse__V1__SeatTold message = ENDORSE__V1__SEAT_TOLD__INIT;
     Endorse__V1__SeatSubmitted sheet = ENDORSE__V1__SEAT_SUBMITTED__INIT;
-    Endorse__V1__SeatScore scores[ADJUDICATE_CRITERIA_MAX], *rows[ADJUDICATE_CRITERIA_MAX];
+    Endorse__V1__SeatScore scores[WF_EXAM_CRITERIA_MAX], *rows[WF_EXAM_CRITERIA_MAX];
     char *comments[EXAM_COMMENTS_MAX];
     if (out->effects->notice_kind == SEAT_NOTICE_NOTHING)
         return;

@@ -16,7 +16,7 @@
 #include <jansson.h>
 #include <string.h>
 
-enum { PAPERS_MAX = 4096, READERS_MAX = POOL_READERS_MAX, SCORES = ADJUDICATE_CRITERIA_MAX + 1 };
+enum { PAPERS_MAX = 4096, READERS_MAX = POOL_READERS_MAX, SCORES = WF_EXAM_CRITERIA_MAX + 1 };
 
 /* Double readings of one form on one scale; score 0 is the total, the others are its criteria. */
 struct form_stats {

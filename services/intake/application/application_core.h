@@ -8,6 +8,7 @@
 #include "intake_outcome.h"
 #include "intake_policy.h"
 #include "sanction.h"
+#include "wf_exam_criteria.h"
 #include "wf_exam_feedback.h"
 #include "wf_lists.h"
 #include "wf_payment.h"
@@ -130,7 +131,6 @@ enum {
     EXAM_EARLIER = 8, /* earlier attempts that are kept */
     EXAM_HANDLE = 26, /* characters in a paper's handle */
     EXAM_FORM = 40,
-    EXAM_CRITERIA = 6,
     EXAM_COMMENTS = 40,
     EXAM_CODE = 40
 };
@@ -167,7 +167,7 @@ struct application_exam {
     int32_t score_hundredths, max;
     int32_t pass_percent; /* by which the paper was judged; 0: not known */
     int32_t criterion_count, comment_count;
-    struct application_criterion criteria[EXAM_CRITERIA];
+    struct application_criterion criteria[WF_EXAM_CRITERIA_MAX];
     struct application_comment comments[EXAM_COMMENTS]; /* codes from the comment bank */
     int32_t parts;             /* a bit for each part to take; 0: from an earlier release */
     int32_t missed;            /* the parts for which the examinee was absent */
@@ -227,7 +227,7 @@ struct application_feedback {
     char paper[EXAM_HANDLE + 1];
     int32_t pass_percent; /* by which the paper was judged; 0: not known */
     int32_t criterion_count, comment_count;
-    struct application_criterion criteria[EXAM_CRITERIA];
+    struct application_criterion criteria[WF_EXAM_CRITERIA_MAX];
     struct application_comment comments[EXAM_COMMENTS];
 };
 
@@ -521,7 +521,7 @@ union application_content {
         int32_t score_hundredths, max;
         int32_t pass_percent; /* by which the paper was judged; 0: not known */
         int32_t criterion_count, comment_count;
-        struct application_criterion criteria[EXAM_CRITERIA];
+        struct application_criterion criteria[WF_EXAM_CRITERIA_MAX];
         struct application_comment comments[EXAM_COMMENTS];
     } paper_result;
     struct application_written_feedback written_feedback;

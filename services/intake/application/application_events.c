@@ -399,7 +399,7 @@ DECODING(paper_result, PaperResult)
     result->score_hundredths = from->score_hundredths;
     result->max = from->most;
     result->pass_percent = from->pass_percent;
-    for (size_t i = 0; i < from->n_criteria && i < EXAM_CRITERIA; i++) {
+    for (size_t i = 0; i < from->n_criteria && i < WF_EXAM_CRITERIA_MAX; i++) {
         PAYLOAD_TEXT(reader, result->criteria[i].id, from->criteria[i], criterion);
         result->criteria[i].hundredths = from->criteria[i]->hundredths;
         result->criteria[i].max = from->criteria[i]->most;

@@ -4,12 +4,9 @@
  * comes with the paper. */
 #include "papers.h"
 
-enum {
-    CRITERIA_MAX = 8,
-    POINTS_MAX = 1000,
-    PROPOSALS_MAX = 1000000,
-    REASON_MAX = 200
-}; /* as in fields.def */
+#include "wf_exam_criteria.h"
+
+enum { POINTS_MAX = 1000, PROPOSALS_MAX = 1000000, REASON_MAX = 200 }; /* as in fields.def */
 
 void committee_list(struct page *page)
 {
@@ -33,11 +30,12 @@ static guint64 number_field(struct page *page, const char *name, guint64 max, co
 static bool vote(struct page *page, const json_t *criteria)
 {
     Endorse__V1__CommitteeVoted voted = ENDORSE__V1__COMMITTEE_VOTED__INIT;
-    Endorse__V1__SeatScore scores[CRITERIA_MAX], *rows[CRITERIA_MAX];
+    Endorse__V1__SeatScore scores[WF_EXAM_CRITERIA_MAX], *rows[WF_EXAM_CRITERIA_MAX];
     bool proposes = strcmp(page_field(page, "do"), "confirm") != 0;
     voted.proposal = (uint32_t)number_field(page, "proposal", PROPOSALS_MAX, TEXT_USE_BUTTONS);
     voted.scores = rows;
-    voted.n_scores = proposes ? MIN(json_array_size(criteria), CRITERIA_MAX) : 0;
+    voted.n_scores = proposes ? json_array_size(criteria) : 0;
+    WF_ASSERT(voted.n_scores <= WF_EXAM_CRITERIA_MAX); /* Intake reads no form with more. */
     for (size_t i = 0; i < voted.n_scores; i++) {
         const json_t *criterion = json_array_get(criteria, i);
         rows[i] = &scores[i];

@@ -309,7 +309,7 @@ static void decode_resolved(struct wf_payload_reader *reader, const ProtobufCMes
     result->score_hundredths = from->score_hundredths;
     result->max = from->most;
     result->pass_percent = from->pass_percent;
-    for (size_t i = 0; i < from->n_criteria && i < EXAM_CRITERIA; i++) {
+    for (size_t i = 0; i < from->n_criteria && i < WF_EXAM_CRITERIA_MAX; i++) {
         PAYLOAD_TEXT(reader, result->criteria[i].id, from->criteria[i], criterion);
         result->criteria[i].hundredths = from->criteria[i]->hundredths;
         result->criteria[i].max = from->criteria[i]->most;

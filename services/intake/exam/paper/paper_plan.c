@@ -155,8 +155,8 @@ static void send_result(struct planning *planning)
 {
     const struct application_paper_result *result = &planning->effects->result;
     Endorse__V1__PaperResult message = ENDORSE__V1__PAPER_RESULT__INIT;
-    Endorse__V1__CriterionResult criteria[EXAM_CRITERIA];
-    Endorse__V1__CriterionResult *list[EXAM_CRITERIA];
+    Endorse__V1__CriterionResult criteria[WF_EXAM_CRITERIA_MAX];
+    Endorse__V1__CriterionResult *list[WF_EXAM_CRITERIA_MAX];
     char *comments[EXAM_COMMENTS];
     for (int32_t i = 0; i < result->criterion_count; i++) {
         endorse__v1__criterion_result__init(&criteria[i]);
