@@ -4,7 +4,7 @@ import os
 import re
 import signal
 
-from exam_house import ExamHouse
+from exam_house import DAY, ExamHouse
 from system import wait_until
 
 EMPLOYER = 2
@@ -256,6 +256,20 @@ def check_silent_readers(house):
     assert not house.results(handle)
 
 
+def check_later_offer(house):
+    """SPEC 6.2: offers that come together share an email, and one that follows minutes later gets its own."""
+    names = [house.reader(category=5) for _ in range(2)]
+    house.advance(1 - house.now_ms() % DAY / DAY)  # No midnight may part the offers.
+    for minutes, papers, emails in ((0, 2, 1), (2, 1, 2), (2, 1, 3)):
+        house.advance(minutes / (24 * 60))
+        known = set(house.offers())
+        for _ in range(papers):
+            house.seal(category=5)
+        house.wait_seats(2 * papers, known)
+        wait_until(f"{emails} emails each", lambda emails=emails: all(
+            len(house.intake.of("endorse.exam.reader.notice.v1", f"intake/reader/{name}")) == emails for name in names))
+
+
 def check_kept(house):
     """SPEC 5.4: the text is kept for an appeal, and then no more; who read it has it no more either."""
     known = set(house.offers())
@@ -429,4 +443,5 @@ with ExamHouse() as house:
     house.plans_repeat()
 with ExamHouse() as house:
     check_burst(house)
+    check_later_offer(house)
 print("ok")

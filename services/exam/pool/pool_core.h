@@ -106,6 +106,9 @@ struct pool_lent {
     bool opened;
 };
 
+/* Offers within this time share an email, as a calibration and its real work must. */
+#define POOL_OFFERS_TOGETHER WF_MINUTE
+
 struct pool_reader {
     char id[EXAM_ID_MAX + 1]; /* empty: free */
     struct pool_card card;
@@ -125,6 +128,7 @@ struct pool_reader {
     int32_t noticed_kind; /* proto enum ReaderNoticeKind, of the last notice */
     wf_date noticed_on, noticed_due;
     bool noticed_waiting; /* its email is late and has not left yet */
+    wf_time offered_at;   /* when the last offer was emailed */
 };
 
 struct pool_slot {
@@ -243,6 +247,7 @@ struct pool_event {
     int32_t lent;
     /* For a notice to a reader: */
     int32_t notice;
+    bool is_offer;
     wf_date due, scores_due;
     /* For a seat's report: */
     char handle[EXAM_ID_MAX + 1];

@@ -55,6 +55,7 @@ static const struct record_member reader_rows[] = {
     RECORD(26, INT, pool_reader, card.avoid_count),
     RECORD(27, INT, pool_reader, missed),
     RECORD(28, INT, pool_reader, silent_until),
+    RECORD(29, LONG, pool_reader, offered_at),
 };
 enum { TOKENS = 30, AUTHORS, AVOIDS }; /* field numbers of the lists that vary in length */
 
