@@ -130,6 +130,10 @@ struct desk_seat {
  * gone or cannot be read now.  Free `seat` in either case. */
 bool desk_seat_load(struct page *page, struct desk_seat *seat);
 void desk_seat_free(struct desk_seat *seat);
+/* Reads the exam and length of each seat on the visitor's list into zeroed `summaries`.  A seat that
+ * cannot be read keeps its line without them, and its own page says what is wrong. */
+void desk_seats_summarize(struct page *page,
+                          struct desk_summary summaries[static READER_SEATS_MAX]);
 /* How to show a seat: with what was posted, and what is wrong with it. */
 struct desk_shown {
     unsigned status;

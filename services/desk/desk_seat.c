@@ -158,6 +158,21 @@ void desk_seat_free(struct desk_seat *seat)
     wf_arena_fini(&seat->arena);
 }
 
+void desk_seats_summarize(struct page *page, struct desk_summary summaries[static READER_SEATS_MAX])
+{
+    for (size_t i = 0; i < READER_SEATS_MAX && page->state.seats[i].code[0]; i++) {
+        struct desk_seat seat;
+        struct wf_error error = {0};
+        int result = load(page->desk, page->state.seats[i].code, &seat, &error);
+        summaries[i] = (struct desk_summary){.form = seat.form, .has_text = seat.text != NULL};
+        if (seat.text)
+            summaries[i].length = desk_length_of(seat.form, seat.text);
+        desk_seat_free(&seat);
+        if (result && (error.code == WF_AGAIN || error.code == WF_UNKNOWN))
+            return; /* Redis is silent, and each further seat would wait for it again. */
+    }
+}
+
 /* ---- showing ---- */
 
 static const char *template_of(const struct seat_state *seat, const struct desk_shown *shown)

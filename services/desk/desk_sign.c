@@ -223,7 +223,10 @@ void serve_front(struct page *page)
     } else if (page->pass[0]) {
         serve_checks(page);
     } else {
+        struct desk_summary summaries[READER_SEATS_MAX] = {0};
+        desk_seats_summarize(page, summaries);
         page->is_home = true;
-        page_show(page, "list.html", TEXT_TITLE_LIST, desk_list_model(&page->state, page->csrf));
+        page_show(page, "list.html", TEXT_TITLE_LIST,
+                  desk_list_model(&page->state, summaries, page->csrf));
     }
 }

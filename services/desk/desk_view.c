@@ -59,22 +59,40 @@ static int64_t count_words(const char *text)
     return count;
 }
 
+struct desk_length desk_length_of(const struct wf_exam_form *form,
+                                  const Endorse__V1__PaperText *text)
+{
+    struct desk_length length = {0};
+    for (int32_t i = 0; i < form->prompt_count; i++) {
+        const char *answer = answer_of(text, form->prompts[i].id);
+        if (!answer)
+            continue;
+        length.written += count_words(answer);
+        length.given += count_words(form->prompts[i].vignette);
+    }
+    length.written = length.written < DESK_WORDS_STEP ? 0
+                                                      : (length.written + DESK_WORDS_STEP / 2) /
+                                                            DESK_WORDS_STEP * DESK_WORDS_STEP;
+    return length;
+}
+
+static void model_words(json_t *object, struct desk_length length)
+{
+    if (length.written)
+        wf_put_formatted(object, "words", TEXT_ABOUT_WORDS, {"count", wf_number(length.written)});
+    else
+        wf_put_formatted(object, "words", TEXT_FEW_WORDS, {"count", wf_number(DESK_WORDS_STEP)});
+}
+
 /* Estimates the work, rounded up to half hours.  It assumes that everything is read twice, and that
  * each criterion takes ten minutes. */
 static void add_length(json_t *model, const struct desk_view *view)
 {
     enum { WORDS_A_MINUTE = 150, CRITERION_MINUTES = 10 };
-    int64_t written = 0, given = 0;
-    for (int32_t i = 0; i < view->form->prompt_count; i++) {
-        const char *text = answer_of(view->text, view->form->prompts[i].id);
-        if (!text)
-            continue;
-        written += count_words(text);
-        given += count_words(view->form->prompts[i].vignette);
-    }
-    int64_t minutes = 2 * (written + given) / WORDS_A_MINUTE +
+    struct desk_length length = desk_length_of(view->form, view->text);
+    int64_t minutes = 2 * (length.written + length.given) / WORDS_A_MINUTE +
                       (int64_t)view->form->criterion_count * CRITERION_MINUTES;
-    wf_put_text(model, "words", wf_counted(written, TEXT_WORD, TEXT_WORDS));
+    model_words(model, length);
     /* Each half hour that is begun counts as 50 hundredths of an hour. */
     wf_put_text(model, "effort", wf_hundredths((minutes + 29) / 30 * 50, TEXT_HOUR, TEXT_HOURS));
 }
@@ -106,6 +124,8 @@ static json_t *answers_model(const struct desk_view *view)
         if (!text)
             continue;
         json_t *row = wf_exam_prompt_model(view->form, i);
+        /* A reader scores many answers to one vignette, so the answer comes into view first. */
+        wf_put_flag(row, "is_folded", !view->print);
         wf_put_text(row, "words", wf_counted(count_words(text), TEXT_WORD, TEXT_WORDS));
         wf_put(row, "paragraphs", numbered_paragraphs(view, text, &paragraphs));
         wf_append(answers, row);
@@ -320,6 +340,7 @@ json_t *desk_view_model(const struct desk_view *view)
 
 struct line {
     const struct reader_seat *seat;
+    const struct desk_summary *summary;
     uint8_t digest[32]; /* SHA-256 of the code */
 };
 
@@ -329,10 +350,13 @@ static int by_digest(const void *one, const void *other)
     return memcmp(first->digest, second->digest, sizeof first->digest);
 }
 
-static json_t *line_model(const struct reader_seat *seat)
+static json_t *line_model(const struct reader_seat *seat, const struct desk_summary *summary)
 {
     json_t *row = json_object();
     wf_put_text(row, "code", seat->code);
+    wf_put_optional(row, "form_title", summary->form ? summary->form->title : NULL);
+    if (summary->has_text)
+        model_words(row, summary->length);
     wf_put_text(row, "status", status_words(seat->state));
     wf_put_flag(row, "waits",
                 strcmp(seat->state, "locked") != 0 && strcmp(seat->state, "paused") != 0);
@@ -342,19 +366,21 @@ static json_t *line_model(const struct reader_seat *seat)
     return row;
 }
 
-json_t *desk_list_model(const struct reader_state *reader, const char *csrf)
+json_t *desk_list_model(const struct reader_state *reader, const struct desk_summary *summaries,
+                        const char *csrf)
 {
     struct line lines[READER_SEATS_MAX];
     size_t count = 0;
     for (; count < READER_SEATS_MAX && reader->seats[count].code[0]; count++) {
         const char *code = reader->seats[count].code;
         lines[count].seat = &reader->seats[count];
+        lines[count].summary = &summaries[count];
         wf_sha256(wf_bytes_of(code), lines[count].digest);
     }
     qsort(lines, count, sizeof lines[0], by_digest);
     json_t *model = json_object(), *rows = json_array();
     for (size_t i = 0; i < count; i++)
-        wf_append(rows, line_model(lines[i].seat));
+        wf_append(rows, line_model(lines[i].seat, lines[i].summary));
     wf_put(model, "seats", rows);
     wf_put_flag(model, "any", count > 0);
     wf_put_text(model, "csrf", csrf);

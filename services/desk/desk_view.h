@@ -54,8 +54,25 @@ struct desk_view {
 /* The model of every page of a seat; desk_view.def lists its fields. */
 json_t *desk_view_model(const struct desk_view *view);
 
-/* The reader's list. */
-json_t *desk_list_model(const struct reader_state *reader, const char *csrf);
+/* The words of a paper.  An exact count could be matched with a writer's, or with another reader's
+ * paper, so `written` is rounded. */
+enum { DESK_WORDS_STEP = 250 };
+struct desk_length {
+    int64_t written; /* in the answers, to the nearest step; 0: less than one step */
+    int64_t given;   /* in the vignettes that they answer */
+};
+struct desk_length desk_length_of(const struct wf_exam_form *form,
+                                  const Endorse__V1__PaperText *text);
+
+/* What a line of the list says of its paper. */
+struct desk_summary {
+    const struct wf_exam_form *form; /* NULL: the seat could not be read */
+    bool has_text;                   /* false during a pause */
+    struct desk_length length;
+};
+/* The reader's list.  `summaries` follow the order of the reader's seats. */
+json_t *desk_list_model(const struct reader_state *reader, const struct desk_summary *summaries,
+                        const char *csrf);
 
 /* ---- what was posted ---- */
 /* Fills a sheet from posted fields, whose strings it borrows.  A field that the exam form does not

@@ -1,5 +1,5 @@
 /* Decides the desk's side of a seat, which is one reader's work on one exam text, without any I/O.  Exam offers the
- * seat, and the reader accepts it, opens the text, saves drafts, and locks their sheet of scores.  Exam can pause,
+ * seat, and the reader accepts it, reads the text, saves drafts, and locks their sheet of scores.  Exam can pause,
  * extend, unlock, or close it.  The state has only the length and hash of the sealed text and sheet.
  *
  * seat_step runs the rule_ function that seat_cells.def names for the event and the state.  A rule changes
@@ -335,9 +335,10 @@ static struct wf_verdict rule_close(struct work *work)
     return leave(work, SEAT_CLOSED);
 }
 
+/* Accepting opens the paper.  During a pause its text is hidden, so the reader opens it later. */
 static struct wf_verdict rule_accept(struct work *work)
 {
-    return move_and_report(work, SEAT_ACCEPTED);
+    return move_and_report(work, work->after->paused ? SEAT_ACCEPTED : SEAT_OPENED);
 }
 
 /* ---- the grid ---- */

@@ -102,9 +102,9 @@ static void report(const struct seat_event *event, const struct seat_state *afte
     Endorse__V1__SeatAccepted accepted = ENDORSE__V1__SEAT_ACCEPTED__INIT;
     Endorse__V1__SeatOpened opened = ENDORSE__V1__SEAT_OPENED__INIT;
     Endorse__V1__SeatCorrectionRequested asked = ENDORSE__V1__SEAT_CORRECTION_REQUESTED__INIT;
-    if (event->kind == SEAT_EVENT_ACCEPT)
+    if (event->kind == SEAT_EVENT_ACCEPT && after->state == SEAT_ACCEPTED)
         wf_plan_send(plan, WF_MESSAGE_SEAT_ACCEPTED, code, &accepted.base);
-    else if (event->kind == SEAT_EVENT_OPEN)
+    else if (event->kind == SEAT_EVENT_ACCEPT || event->kind == SEAT_EVENT_OPEN)
         wf_plan_send(plan, WF_MESSAGE_SEAT_OPENED, code, &opened.base);
     else if (event->kind == SEAT_EVENT_CORRECT)
         wf_plan_send(plan, WF_MESSAGE_SEAT_CORRECTION_REQUESTED, code, &asked.base);

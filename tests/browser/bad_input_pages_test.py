@@ -154,7 +154,6 @@ def main():
         reader, other = (pages.reader(each) for each in exams.asked(2, before=mark))
         code = reader.enter().new_code()
         check_nothing_chosen(reader, code)
-        reader.open_text(code)
         for check in (check_missing, check_forged, check_too_much, check_session_ended, check_two_tabs):
             check(reader, code)
             print(f"{check.__name__}: ok", flush=True)

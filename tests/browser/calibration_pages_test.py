@@ -36,7 +36,6 @@ def seats(reader):
         reader.open(path)
         seen["offer"] = reader.shape(path)
         reader.press("Accept")
-        reader.press("Open the paper")
         seen["text"] = reader.shape(path)
         reader.fill(POINTS)
         reader.lock()

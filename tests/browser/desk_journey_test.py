@@ -76,7 +76,6 @@ def open_paper(exams, visitor, reader):
     assert len(mailed) == 2 and re.findall(DATE, visitor.text()) == mailed, mailed
     visitor.picture("offer")
     visitor.press("Accept")
-    visitor.press("Open the paper")
     visitor.kinds_seen.clear()  # the address is that of the offer
     visitor.look()
     visitor.picture("first-page")

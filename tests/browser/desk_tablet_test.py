@@ -1,11 +1,14 @@
 #!/usr/bin/python3
-"""On an upright tablet, the scores are one tap from any place in a long essay, and the way back keeps that place."""
+"""On a laptop and a phone, the essay begins on the first screen.
+On an upright tablet, the scores are one tap from any place in a long essay, and the way back keeps that place."""
 from browser import Browser
 from desk_pages import Pages
 from exam_installation import PLAIN, ExamInstallation
 from system import skip
 
 TABLET = 768
+LAPTOP, PHONE = (1366, 768), (390, 844)
+BROWSER_BARS, THREE_LINES = 130, 95  # pixels
 IN_VIEW = """const box = arguments[0].getBoundingClientRect(), x = box.left + box.width / 2, y = box.top + box.height / 2;
 return arguments[0].contains(document.elementFromPoint(x, y))"""
 
@@ -14,6 +17,18 @@ def tap(reader, selector):
     element = reader.find(selector)
     assert reader.driver.execute_script(IN_VIEW, element), f"{selector} is out of reach"
     element.click()
+
+
+def begins_with_the_essay(browser, reader):
+    """DESK 5.15"""
+    for width, height in (LAPTOP, PHONE):
+        browser.driver.execute_cdp_cmd("Emulation.setDeviceMetricsOverride",
+                                       {"width": width, "height": height, "deviceScaleFactor": 1, "mobile": width < 600})
+        top = reader.driver.execute_script("return arguments[0].getBoundingClientRect().top + scrollY", reader.find(".paragraph"))
+        assert top + THREE_LINES <= height - BROWSER_BARS, f"at {width} by {height}, the essay begins {top} pixels down"
+    assert "Do you know who wrote this?" in reader.text() and not reader.find(".question").is_displayed()
+    reader.unfold("The vignette and question")
+    assert reader.find(".question").is_displayed()
 
 
 def goes_and_comes_back(reader, place):
@@ -34,7 +49,7 @@ def main():
         reader.enter()
         code = reader.new_code()
         reader.accept(code)
-        reader.open_text(code)
+        begins_with_the_essay(browser, reader)
         browser.size(TABLET)
         browser.picture("tablet-top")
         for has_script in (False, True):

@@ -80,7 +80,6 @@ def to_the_text(walk, code):
     walk.look()
     assert "Would you read and score" in walk.driver.page_source
     walk.press("Accept")
-    walk.press("Open the paper")
     walk.open(f"/seat/{code}")
     titles = [element.text for element in walk.all(".answer h2")]
     assert titles == ["A visit that no one wants to end", "Two homes, two lullabies"], titles
@@ -176,7 +175,6 @@ def other_pages(house, browser):
     walk.open(f"/seat/{code}")
     walk.press("Accept")
     walk.open(f"/seat/{code}")
-    walk.press("Open the paper")
     for summary in walk.all("summary"):
         walk.driver.execute_script("arguments[0].parentNode.open = true", summary)
     walk.look()

@@ -78,7 +78,6 @@ def read(exams, reader, points, typing):
     kill(exams)
     press_twice(reader, "Accept")
     kill(exams, "desk.0")
-    press_twice(reader, "Open the paper")
     reader.fill(points)
     if typing:
         check_typing(exams, reader, code)

@@ -37,7 +37,6 @@ def main():
         code, others = first.new_code(), second.new_code()
         for reader, its in ((first, code), (second, others)):
             reader.accept(its)
-            reader.open_text(its)
             reader.fill("5555")
             reader.press("Save the draft")
         first.to_seat(code)

@@ -37,7 +37,6 @@ def seen(reader):
 
 def check(reader, code):
     reader.accept(code)
-    reader.open_text(code)
     answers, source, said = seen(reader)
     assert answers == [SHOWN, "[REMOVED]"], answers
     assert "Maud Achterberg must hear" in said and "[REMOVED]" in said, "the tree does not hold the text"

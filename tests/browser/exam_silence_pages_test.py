@@ -80,7 +80,6 @@ def main():
         codes = {reader: reader.new_code() for reader in (first, second)}
         for reader, code in codes.items():
             reader.accept(code)
-            reader.open_text(code)
             reader.fill("4444")
             reader.press("Save the draft")
         exams.wait_quiet()

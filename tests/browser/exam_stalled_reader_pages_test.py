@@ -79,7 +79,6 @@ def main():
         other = pages.reader(stalling).enter()
         codes = [code, other.new_code()]
         other.accept(codes[1])
-        other.open_text(codes[1])
         other.fill("3333")
         other.find("#remarks").send_keys(WORDS)
         other.press("Save the draft")
@@ -97,7 +96,6 @@ def main():
         assert len(set(codes)) == 4 and len(exams.mails(partner.examiner)) == before and exams.outcomes("college") == told, \
             "the partner or the portal was told"
         successor.accept(codes[3])
-        successor.open_text(codes[3])
         assert WORDS not in successor.driver.page_source and not successor.all("input:checked"), "a draft went to the successor"
         successor.fill("4444")
         successor.lock()

@@ -25,8 +25,6 @@ def journey(exams, pages, examiner, points):
     path = f"/seat/{code}"
     seen = {"mail": {"text": mail_of(exams, reader)}, "list": reader.shape("/"), "offer": reader.shape(path)}
     reader.accept(code)
-    seen["accepted"] = reader.shape(path)
-    reader.open_text(code)
     seen["score"] = reader.shape(path)
     reader.fill(points)
     reader.press("Review and lock")
@@ -47,7 +45,7 @@ def assert_same_journey(first, other, who):
 def check_control(seen):
     """Pages that do differ are told apart in every part."""
     for part in ("dom", "tree", "body", "length"):
-        assert seen["offer"][part] != seen["accepted"][part] != seen["score"][part] != seen["locked"][part], part
+        assert seen["offer"][part] != seen["score"][part] != seen["locked"][part], part
 
 
 def main():

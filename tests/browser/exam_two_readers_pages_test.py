@@ -21,15 +21,12 @@ def outside(exams):
 
 
 def check_before(reader, code):
-    """Before it is accepted a paper is a form's name and days; before it is opened there is no text."""
+    """Before it is accepted a paper is a form's name and days, without any text."""
     reader.to_seat(code)
     said = reader.text()
     assert "Would you read and score" in said and "Waiting for your answer" in said and "Maud" not in said, said
     reader.look("offer")
     reader.press("Accept")
-    assert "You have accepted" in reader.text() and "Maud" not in reader.text()
-    reader.look("accepted")
-    reader.press("Open the paper")
     reader.look("score")
     assert "Maud wants to reach more families" in reader.text()
 

@@ -334,7 +334,6 @@ class Journey:
         una.sign_in(first)
         una.press("Waiting for your answer")
         una.press("Accept")
-        una.press("Open the paper")
         una.kinds_seen.clear()  # The paper has the address of the offer.
         una.press("No, I do not")
         una.has([EXAM_TITLE, *VIGNETTES[0], "sit down with Marisol", *VIGNETTES[2], "whom Linnea lost", *RUBRIC],

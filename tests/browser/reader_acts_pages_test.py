@@ -72,7 +72,6 @@ def check_decline(exams, reader):
 def check_recuse(exams, reader):
     mark, code = exams.mark(), reader.new_code()
     reader.accept(code)
-    reader.open_text(code)
     reader.fill("1111")
     reader.press("Save the draft")
     reader.unfold("I have to step back from this paper")
@@ -91,7 +90,6 @@ def check_question(exams, first, second, handle):
     codes = {reader: reader.new_code() for reader in (first, second)}
     for reader, code in codes.items():
         reader.accept(code)
-        reader.open_text(code)
         assert LIGHTHOUSE in reader.answers()[0], "the control: it is there at first"
         reader.fill("4444")
         reader.press("Save the draft")

@@ -64,7 +64,7 @@ def readers_step_back(exams):
     one.submit("Decline")
     one.submit("Decline", reason="time")
     one.submit("Accept")
-    paper = offer_to(exams, exams.newcomer()).submit("Accept").submit("Open the paper")
+    paper = offer_to(exams, exams.newcomer()).submit("Accept")
     paper.submit("Step back")
     paper.submit("Step back", reason="family")
     desk = paper.member
@@ -78,7 +78,7 @@ def readers_step_back(exams):
 
 
 def a_reader_reports_a_detail(exams, offer, handle):
-    paper = offer.submit("Accept").submit("Open the paper")
+    paper = offer.submit("Accept")
     paper.submit("Report it")
     paper.submit("Report it", prompt="vignette-1")
     exams.seen.type(f"exam show {handle}\nexam redact show {handle} --as rob")
@@ -105,7 +105,7 @@ def three_readers_differ(exams, offer, handle):
     offer.member.get(offer.path).submit("Review and lock").submit("Lock my scores")
     for points in (5, 3):
         page = offer_to(exams, exams.newcomer())
-        page = page.member.unseen.get(page.path).submit("Accept").submit("Open the paper")
+        page = page.member.unseen.get(page.path).submit("Accept")
         page.submit("Review and lock", **sheet(*[points] * 4)).submit("Lock my scores").submit("Answer", known="no")
 
 

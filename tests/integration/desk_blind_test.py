@@ -115,6 +115,25 @@ def check_order(house):
     assert shown == sorted(codes, key=lambda code: hashlib.sha256(code.encode()).digest())
 
 
+def check_length(house):
+    """DESK 5.3 and 5.11: the list and the offer name the exam, and tell a paper's length only roughly."""
+    def shown(words, word="quokka", **fields):
+        name = random_name(26)
+        code = house.offer(name, answers={"vignette-1": f"{word} " * (words - 1), "vignette-2": word}, **fields)
+        reader = house.signed_in(name)
+        wait_listed(reader, code)
+        pages = [reader.get(path).text.replace(code, "CODE").replace(reader.hidden("csrf"), "") for path in ("/", f"/seat/{code}")]
+        assert word not in str(pages) and word in reader.open(code).text, "the text is shown from accepting on"
+        return pages
+
+    short, long = shown(1375), shown(1624, "wombats")
+    assert short == long and all("Part Two: Mentor - Clinical" in page and "About 1500 words" in page for page in short), short
+    assert shown(1) == shown(249) and "Under 250 words" in shown(1)[0]
+    # Controls: the next step of length, and another exam, show on both pages.
+    for other in (shown(1625), shown(1375, form="mentor-policy-1")):
+        assert other[0] != short[0] and other[1] != short[1]
+
+
 def main():
     with House() as house:
         trace = Trace(house)
@@ -123,7 +142,7 @@ def main():
             print("check_not_yours: ok", flush=True)
         finally:
             trace.close()
-        for check in (check_one_of_two, check_order):
+        for check in (check_one_of_two, check_order, check_length):
             check(house)
             print(f"{check.__name__}: ok", flush=True)
 

@@ -43,7 +43,6 @@ def opened(desk):
     code, = wait_until("an offer", lambda: re.findall(r'>(\w{13})</span><span class="words">Waiting', desk.get(desk.base)))
     assert "Fraiberg" not in desk.get(f"{desk.base}/seat/{code}/print") and "listen first" not in desk.page
     desk.press(code, "accept")
-    desk.press(code, "open")
     return code
 
 

@@ -60,6 +60,7 @@ def check_way(house):
     assert reader.act(code, "open").status == 422, "opened before it was accepted"
     page = reader.open(code)
     assert "I would begin with [NAME]." in page.text and "No text." in page.text
+    assert house.exam.wait_for("endorse.exam.seat.opened.v1"), "exam must know that the reader has seen the text"
     assert reader.act(code, "save", **sheet(3, remarks="Between\nus", note__trait1="hm")).status == 303
     page = reader.get(f"/seat/{code}")
     assert "Between\nus" in page.text and page.text.count(" checked>") == 4
@@ -160,6 +161,23 @@ def check_question(house):
     assert stale.status == 422 and "The paper was updated" in stale.text and "Ready to lock your scores?" not in stale.text, \
         "a page of the old text reviewed its way to the new one"
     assert reader.act(code, "submit", **sheet(2)).status == 303
+
+
+def check_accepted_on_hold(house):
+    """DESK 2.2: accepting shows no text that is on hold, and neither does its length."""
+    name = random_name(26)
+    code = house.offer(name)
+    reader = house.signed_in(name)
+    wait_listed(reader, code)
+    assert "250 words" in reader.get("/").text
+    assert house.exam.send("paused", code, house.exam_pb2.SeatPaused()) == "applied"
+    page = reader.open(code).text
+    assert "You have accepted" in page and "I would begin" not in page and reader.act(code, "open").status == 422
+    assert "Mentor - Clinical" in reader.get("/").text and "250 words" not in reader.get("/").text
+    assert house.exam.send("text.replaced", code, house.exam_pb2.SeatTextReplaced(**house.text(2))) == "applied"
+    assert "Open the paper" in reader.get(f"/seat/{code}").text and reader.act(code, "open").status == 303
+    assert "I would begin" in reader.get(f"/seat/{code}").text
+    assert house.exam.wait_for("endorse.exam.seat.accepted.v1")
 
 
 def check_bad_offers(house):
@@ -314,8 +332,8 @@ def check_full_store(house):
 
 def main():
     with House() as house:
-        for check in (check_links, check_way, check_leaving, check_question, check_bad_offers, check_script, check_two_tabs,
-                      check_demo_reader, check_restart, check_failed_page, check_full_store):
+        for check in (check_links, check_way, check_leaving, check_question, check_accepted_on_hold, check_bad_offers, check_script,
+                      check_two_tabs, check_demo_reader, check_restart, check_failed_page, check_full_store):
             check(house)
             print(f"{check.__name__}: ok", flush=True)
 

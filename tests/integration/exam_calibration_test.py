@@ -110,7 +110,7 @@ def check_first_five(house):
     seats = house.of_reader(name)
     assert 2 <= len(seats) <= 5, seats
     notices = house.intake.of("endorse.exam.reader.notice.v1", f"intake/reader/{name}")
-    assert len(notices) == 1, "the mails of a day told how many came"
+    assert len(notices) == 1, "offers that came together did not share a mail"
     row = house.workload(name)
     assert (row["seats"], row["given"], row["calibrations"], row["within"]) == (len(seats), len(seats), 0, 0), row
     measured = house.calibrations_of(name)[0]
@@ -140,7 +140,7 @@ def page_life(desk, offered, due_on):
     reader = desk.signed_in(name)
     wait_until("listed", lambda: code in reader.get("/").text)
     pages = [reader.get("/"), reader.get(f"/seat/{code}")]
-    for do, fields in (("accept", {}), ("open", {}), ("save", sheet(3)), ("submit", sheet(4)), ("known", {"known": "no"}),
+    for do, fields in (("accept", {}), ("save", sheet(3)), ("submit", sheet(4)), ("known", {"known": "no"}),
                        ("correct", {})):
         assert reader.act(code, do, **fields).status == 303, do
         pages += [reader.get(f"/seat/{code}"), reader.get("/")]

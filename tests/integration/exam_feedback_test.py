@@ -40,7 +40,7 @@ class Seat:
         self.desk = Member(types.SimpleNamespace(port=exams.port + 1))
         self.sign_in()
         self.path = wait_until("a seat", lambda: re.search(r"/seat/\w+", self.desk.get("/").html))[0]
-        self.page().submit("Accept").submit("Open the paper").submit("No, I do not")
+        self.page().submit("Accept").submit("No, I do not")
 
     def sign_in(self):
         self.desk.get(self.exams.fresh_link(self.reader)).submit("Sign in")

@@ -113,8 +113,7 @@ def check_third_reader_and_appeal(exams, readers):
     case = exams.cases[0]
     desk, code = wait_until("an offer", readers.find_offer)
     desk.get(f"{desk.base}/seat/{code}")
-    desk.press(code, "accept")
-    for page in (desk.press(code, "open"), desk.get(f"{desk.base}/seat/{code}/print")):
+    for page in (desk.press(code, "accept"), desk.get(f"{desk.base}/seat/{code}/print")):
         assert_only_answered(page)
         assert "Vignette 3: About Linnea" in page
         assert "<p>a) Who?</p><p>b) Why?</p>" in page and not re.search("Nowhereville|Feedback|invented sample", page)

@@ -21,7 +21,7 @@ class Seat:
     def __init__(self, exams, reader):
         self.exams, self.reader, self.desk = exams, reader, exams.at_desk(reader)
         self.code = wait_until("a seat", lambda: re.search(r"/seat/(\w+)", self.desk.unseen.get("/").html))[1]
-        self.desk.unseen.get(f"/seat/{self.code}").submit("Accept").submit("Open the paper")
+        self.desk.unseen.get(f"/seat/{self.code}").submit("Accept")
 
     def send(self, do, **fields):
         path = f"/seat/{self.code}"

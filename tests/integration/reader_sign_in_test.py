@@ -167,7 +167,6 @@ def an_erased_reader_holds_no_paper(office):
     code, = opener.codes()
     opener.get(f"{opener.base}/seat/{code}")
     opener.press(code, "accept")
-    opener.press(code, "open")
     scorer.score(scorer.codes()[0], POINTS)
     only_the_terminal_tells_who_reads(office, pair[0])
     for one in pair:

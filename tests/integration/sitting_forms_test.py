@@ -166,7 +166,6 @@ def score(exams, points):
     desk.sign_in(exams.fresh_link(exams.newcomer()))
     seat = wait_until("an offer", lambda: re.search(r"/seat/\w{13}", desk.get("/").html))[0]
     press(desk, seat, "accept")
-    press(desk, seat, "open")
     press(desk, seat, "submit", **{f"score:trait{number}": points for number in range(1, 6)})
 
 

@@ -107,8 +107,7 @@ def open_seats(exams, reader, count=12):
     desk, seats = Member(types.SimpleNamespace(port=exams.port + 1)), {}
     desk.sign_in(exams.fresh_link(reader))
     for path in wait_until("all offers", lambda: len(found := set(re.findall(r"/seat/\w{13}", desk.get("/").html))) == count and found):
-        press(desk, path, "accept")
-        page = press(desk, path, "open")
+        page = press(desk, path, "accept")
         assert "marzipan" not in page.html and "docx" not in page.html
         seats[int(re.search(r"listen to the (\d+) families", page.text)[1])] = path
     return desk, seats

@@ -43,8 +43,7 @@ def check_report(exams, registrar):
     desk = reader.sign_in(exams.fresh_link(exams.readers[0]))
     code, = wait_until("a seat", desk.codes)
     desk.get(f"{desk.base}/seat/{code}")
-    desk.press(code, "accept")
-    assert "lighthouse" in desk.press(code, "open")
+    assert "lighthouse" in desk.press(code, "accept")
     desk.press(code, "question", prompt="vignette-2")
     page = registrar.awaits(f"{BASE}/redaction", "Reported by a reader").follow(exams.cases[0].name)
     assert "A reader reported" in page.text and code not in page.html

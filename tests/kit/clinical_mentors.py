@@ -50,7 +50,7 @@ class Reader(Member):
             self.sign_in()
         seat, = wait_until("an offer", lambda: set(re.findall(r"/seat/\w{13}", self.get("/").html)) - self.seats)
         self.seats.add(seat)
-        return sees(self.get(seat).submit("Accept").submit("Open the paper").submit("No, I do not"))
+        return sees(self.get(seat).submit("Accept").submit("No, I do not"))
 
 
 def lock_scores(paper, points):

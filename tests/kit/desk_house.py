@@ -307,8 +307,7 @@ class Reader:
         return self.post(f"/seat/{code}", {key: value for key, value in values.items() if value != ""})
 
     def open(self, code):
-        for do in ("accept", "open"):
-            assert self.act(code, do).status == 303
+        assert self.act(code, "accept").status == 303
         return self.get(f"/seat/{code}")
 
 

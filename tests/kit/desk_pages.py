@@ -16,7 +16,7 @@ NOWHERE = "/seat/0000000000000"
 GONE = "This assignment is not on your list"
 TRAITS = ("trait1", "trait2", "trait3", "trait4")
 # Nearly every test passes these pages; one checks them.
-USUAL = ("sign-in", "list", "offer", "accepted", "score", "review", "locked")
+USUAL = ("sign-in", "list", "offer", "score", "review", "locked")
 # The driver's click takes a dozen round trips.  This one takes one, and also fails for what is hidden or covered.
 CLICK = """const element = arguments[0];
 element.scrollIntoView({block: 'center'});
@@ -215,10 +215,6 @@ class ReaderAtDesk:
         assert "Would you read and score" in self.text()
         self.look("offer")
         self.press("Accept")
-        self.look("accepted")
-
-    def open_text(self, code):
-        self.press("Open the paper")
         assert self.all(".reading .answer"), self.text()
         self.look("score")
 
@@ -246,7 +242,6 @@ class ReaderAtDesk:
     def read(self, code, points, known="no"):
         """From the offer to the last question."""
         self.accept(code)
-        self.open_text(code)
         self.fill(points)
         self.lock()
         if known:
