@@ -19,6 +19,7 @@ FEEDBACK, NOTES, PRIVATE = ("zebrafish", "marzipan", "tamarind"), ("kumquat", "p
 DRAFT, APPROVED, CORRECTED = "persimmon", "saffron", "juniper"
 MARKERS = (*FEEDBACK, *NOTES, PRIVATE, DRAFT, APPROVED, CORRECTED)
 EMPLOYER = "Quillhaven Family Center"
+OLD_FEEDBACK = "Exam feedback has waited a long time"
 LABELS = ("feedback", "committee-note", "edited-feedback")
 
 
@@ -132,7 +133,8 @@ def the_committee_reads_the_reasons(office):
     assert re.search(f"Sheet 1: 4 of 20, which does not pass For the committee: {NOTES[0]}", page.text), page
     page.submit("Propose", reason="It stays general.", **{f"trait{number}": "3" for number in range(1, 5)})
     for member in members[:2]:
-        member.get(path).submit("Confirm")
+        office.proposed = member.get(path)
+        office.proposed.submit("Confirm")
     assert members[0].get(office.paper + "/feedback").status == 404
 
 
@@ -186,6 +188,35 @@ def no_one_else_reads_any(office, seats):
     assert CORRECTED in blind and not any(word in blind for word in (case.id, case.person, case.name))
 
 
+def the_registrar_hears_of_old_feedback(office):
+    """The registrar knows the writer, so the line must not lead to the paper.  The chief reader's own line does."""
+    exams, today, path = office.exams, BASE + "/today", office.paper + "/feedback"
+    office.chief.get(path).follow("Change the text").submit("Save and preview", text=DRAFT)
+    office.sees(today, "1 paper has feedback")
+    exams.advance("29d")
+    assert OLD_FEEDBACK not in office.add("registrar").get(today).text
+    exams.advance("1d")
+    office.chief, office.registrar = office.add("chief-reader"), office.add("registrar")
+    chiefs, registrars = office.chief.get(today), office.registrar.get(today)
+    assert OLD_FEEDBACK not in chiefs.text + office.add("coordinator").get(today).text
+    assert OLD_FEEDBACK not in office.workspace.add("registrar", "VAIMH").get("/staff/VAIMH/today").text
+
+    def clues(page, title):
+        """What a line and the page behind it say of a count, a date, or the paper."""
+        line = next(item for item in re.findall("<li.*?</li>", page.html, re.S) if title in item)
+        behind = page.follow(title)
+        words = re.sub("<[^>]*>|&#\\w+;", " ", line + re.search("<h1.*</main>", behind.html, re.S)[0])
+        return {"figure": bool(re.search(r"\d|today|yesterday", words)), "paper": office.handle[:6].lower() in (page.html + behind.html).lower()}
+    assert clues(chiefs, "1 paper has feedback") == {"figure": True, "paper": True}
+    assert clues(registrars, OLD_FEEDBACK) == {"figure": False, "paper": False}
+    assert not markers_in(registrars.html + registrars.follow(OLD_FEEDBACK).html)
+    verdict = re.compile(r"12 of 20|not pass")
+    assert verdict.search(office.proposed.text), "the committee saw the verdict"
+    assert not verdict.search(chiefs.text + chiefs.follow("1 paper has feedback").text + office.chief.get(path).text)
+    office.chief.get(path).submit("Approve")
+    assert OLD_FEEDBACK not in office.registrar.get(today).text
+
+
 def an_erasure_leaves_none(office):
     exams, vault = office.exams, Vault(office.exams)
     journals, stored = vault.stored()
@@ -227,6 +258,7 @@ def main():
         the_committee_reads_the_reasons(office)
         it_goes_with_the_result(office, the_chief_reader_edits(office, third))
         no_one_else_reads_any(office, seats)
+        the_registrar_hears_of_old_feedback(office)
         an_erasure_leaves_none(office)
     print("exam_feedback_test: ok")
 

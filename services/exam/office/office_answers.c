@@ -10,7 +10,7 @@
 #include "wf_staff.h"
 #include "wf_views.h"
 
-enum { ROWS_MAX = 50, NEWS_MAX = 251 };
+enum { ROWS_MAX = 50, NEWS_MAX = 251, FEEDBACK_DAYS = 30 };
 /* The filters of the list of papers: each enum paper_wait, and then these. */
 enum {
     KIND_LATE = PAPER_WAIT_COUNT,
@@ -217,13 +217,20 @@ static json_t *view_list(void *context, const json_t *asked, struct wf_error *er
     return slice.answer;
 }
 
-/* Answers {chiefs: [{office, own}]} with {news}, which is 0 unless a paper needs a chief reader and
- * none can see it.  The askers know the writers, so they are not told which, how many, or why. */
+static bool has_old_feedback(const struct viewer *viewer, const struct board_paper *paper)
+{
+    return paper->waits >> PAPER_WAITS_FEEDBACK & 1 &&
+           viewer->now >= paper->released_at + FEEDBACK_DAYS * WF_DAY;
+}
+
+/* Answers {chiefs: [{office, own}]} with {news, hasOldFeedback}.  The news is 0 unless a paper needs a chief reader
+ * and none can see it.  The askers know the writers, so they are not told which, how many, since when, or why. */
 static json_t *view_unattended(void *context, const json_t *asked, struct wf_error *error)
 {
     const struct viewer *viewer = context;
     const json_t *chiefs = json_object_get(asked, "chiefs");
     uint32_t news = 0;
+    bool is_any_old = false;
     (void)error;
     for (GTreeNode *at = g_tree_node_first(viewer->papers); at; at = g_tree_node_next(at)) {
         const struct board_paper *paper = g_tree_node_value(at);
@@ -234,8 +241,9 @@ static json_t *view_unattended(void *context, const json_t *asked, struct wf_err
             is_unattended = !may_see(paper, json_array_get(chiefs, i));
         if (is_unattended)
             news = 1 + (news + g_str_hash(paper->handle)) % NEWS_MAX;
+        is_any_old |= has_old_feedback(viewer, paper) && may_see(paper, asked);
     }
-    return json_pack("{s:i}", "news", (int)news);
+    return json_pack("{s:i s:b}", "news", (int)news, "hasOldFeedback", is_any_old);
 }
 
 /* Answers {handle} with that paper, if the asker may see it. */

@@ -60,6 +60,7 @@ static void take_paper(struct office_board *board, const char *handle, const str
                                             << PAPER_WAITS_FEEDBACK;
     entry->takes_feedback = paper_takes_feedback(paper);
     entry->is_feedback_done = entry->takes_feedback && paper->feedback.is_done;
+    entry->released_at = paper->released_at;
     entry->may_call = paper_may_call(paper);
     entry->is_spent = paper->seat_count == PAPER_SEATS_MAX;
     entry->has_half_pin = entry->has_lost_sheet = false;

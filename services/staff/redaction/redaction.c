@@ -9,6 +9,8 @@
 
 #include "redaction_texts.def"
 
+enum { RETURN_DAYS = 30 };
+
 static json_t *ask_summary(struct page *page)
 {
     return page_ask(page, WF_MESSAGE_CHECKS_READ, "intake", json_pack("{s:s}", "view", "summary"));
@@ -21,14 +23,18 @@ static const char *day_of(struct page *page, wf_time time)
 
 /* ---- what waits ---- */
 
-/* Not 0 if a paper waits for a chief reader and has none.  An office without papers does not depend on exam. */
-static int ask_unattended(struct page *page, const json_t *summary)
+/* What no chief reader attends to.  An office without papers does not depend on exam, and gets NULL. */
+static const json_t *ask_unattended(struct page *page, const json_t *summary)
 {
     if (!wf_flag_in(summary, "hasPapers"))
-        return 0;
-    return (int)wf_number_in(page_ask(page, WF_MESSAGE_PAPERS_READ, "exam/office/papers",
-                                      json_pack("{s:s}", "view", "unattended")),
-                             "news");
+        return NULL;
+    return page_ask(page, WF_MESSAGE_PAPERS_READ, "exam/office/papers",
+                    json_pack("{s:s}", "view", "unattended"));
+}
+
+static bool has_old_feedback(const struct page *page, const json_t *unattended)
+{
+    return staff_roles_here(page) & STAFF_REGISTRAR && wf_flag_in(unattended, "hasOldFeedback");
 }
 
 static json_t *delays_model(struct page *page, const json_t *summary)
@@ -50,7 +56,9 @@ static void serve_delays(struct page *page)
     if (!summary)
         return;
     json_t *model = delays_model(page, summary);
-    wf_put_flag(model, "is_unattended", ask_unattended(page, summary));
+    const json_t *unattended = ask_unattended(page, summary);
+    wf_put_flag(model, "is_unattended", wf_number_in(unattended, "news"));
+    wf_put_flag(model, "has_old_feedback", has_old_feedback(page, unattended));
     page_show(page, "redaction_delays.html", TEXT_REDACTION_DELAYS, model);
 }
 
@@ -187,7 +195,8 @@ static void today(struct page *page)
                                  .button = TEXT_REDACTION_HELP,
                                  .since = wf_number_in(summary, "heldSince")},
              "/redaction/delays");
-    int news = ask_unattended(page, summary);
+    const json_t *unattended = ask_unattended(page, summary);
+    int news = (int)wf_number_in(unattended, "news");
     if (news)
         staff_todo(page,
                    &(struct staff_todo){.key = page_format(page, "redaction/unattended/%d", news),
@@ -195,6 +204,14 @@ static void today(struct page *page)
                                         .detail = TEXT_UNATTENDED_WHY,
                                         .button = TEXT_REDACTION_HELP,
                                         .url = staff_url(page, "/redaction/delays")});
+    /* A line that was set aside comes back by the calendar.  One that came back with each paper would count them. */
+    if (has_old_feedback(page, unattended))
+        staff_todo(page, &(struct staff_todo){.key = page_format(page, "redaction/feedback/%d",
+                                                                 page->today / RETURN_DAYS),
+                                              .title = TEXT_OLD_FEEDBACK,
+                                              .detail = TEXT_OLD_FEEDBACK_WHY,
+                                              .button = TEXT_REDACTION_HELP,
+                                              .url = staff_url(page, "/redaction/delays")});
 }
 
 static const struct staff_route routes[] = {
