@@ -125,7 +125,7 @@ members: |
   confirmedOn     date          The day of this proof.
   correct         integer       The number of correct answers.
   countable       boolean       The rating is complete and counts.
-  criteria        Criterion[]   The score for each criterion.
+  criteria        Criterion[]   The score for each criterion. They may not add up to `score`, because the total and each of them are settled separately. If you show both, please say so.
   decidedBy       string        The person ID of whoever decided. For the result of a review, `coordinator` unless the reviewers decided.
   decidedOn       date          The day of the decision.
   decisions       ReviewDecision[] The decisions of this round.

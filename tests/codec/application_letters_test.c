@@ -154,7 +154,7 @@ static void write_letter(const struct application_effect *effect, struct wf_buff
     const char *designation = json_string_value(json_object_get(letter.arguments, "designation"));
     g_autofree char *questions = g_strconcat("https://questions.example/", designation, NULL);
     g_autofree char *entry = g_strconcat("https://registry.example/", designation, NULL);
-    struct wf_value values[32] = {{"name", letter.to},
+    struct wf_value values[48] = {{"name", letter.to},
                                   {"about_name", letter.about},
                                   {"about-name-if-known", letter.about},
                                   {"association-name", "Example Society"},
@@ -165,7 +165,7 @@ static void write_letter(const struct application_effect *effect, struct wf_buff
                                   {"public-registry", "public registry"},
                                   {"questions-link", designation ? questions : ""},
                                   {"code-text", "(The Code of Ethics)"}};
-    char names[32][WF_PLACEHOLDER_MAX + 1], days[32][WF_LOCALE_DATE];
+    char names[48][WF_PLACEHOLDER_MAX + 1], days[48][WF_LOCALE_DATE];
     struct wf_buffer subject = {0}, body = {0};
     size_t count = 0, taken = 0;
     bool optional;

@@ -14,12 +14,18 @@ import mailbox_reader
 import reader
 
 CRITERIA = ("child", "adults", "setting", "use-of-self", "a-plan-that-is-safe-ethical-and-in-order")
+APART = "the total and each score are settled separately"
 ANSWERS = {"v3": "I would ask Linnea's mother, as we do in Nowhereville.", "v1": "I would listen to Marisol first."}
 
 
+def sentence(points):
+    """As long as a form allows, so that the letter needs several arguments."""
+    return f"Quillwort {points}.".ljust(599, "o") + "!"
+
+
 def install(exams, name="ours", top=4, head='rule_pack = "endorsement" pass_percent = 75', skill="Skill"):
-    levels = ", ".join(f'"Level {points}."' for points in range(1, top + 1))
-    lines = [f'name = "{name}" title = "Our exam" language = "en" categories = {{"MHM_P"}} answer = 2',
+    levels = ", ".join(f'"{sentence(points)}"' for points in range(1, top + 1))
+    lines = [f'name = "{name}" title = "Our exam" language = "en" categories = {{"MHM_P"}} answer = 2 rubric_in_letter = true',
              f'association = "{ASSOCIATION}" {head}']
     lines += [f'prompt "v{number}" {{ title = "About {who}" vignette = "{who} waits." names = {{"{who}"}}'
               f' question = "a) Who?\\nb) Why?" }}' for number, who in enumerate(("Marisol", "Wren", "Linnea"), 1)]
@@ -53,10 +59,11 @@ class Readers:
                 self.desks[person.key] = reader.sign_in(self.exams.fresh_link(person))
         return next(((desk, code) for desk in self.desks.values() for code in desk.codes(waiting=True) if code not in self.scored), None)
 
-    def score(self, *totals):
-        for total in totals:
+    def score(self, *sheets):
+        """A sheet is the score for each criterion, or only a total."""
+        for sheet in sheets:
             desk, code = wait_until("an offer", self.find_offer)
-            assert "You did not give any" in desk.score(code, spread(total))
+            assert "You did not give any" in desk.score(code, sheet if isinstance(sheet, dict) else spread(sheet))
             self.scored.add(code)
 
 
@@ -109,6 +116,20 @@ def check_examinees_get_nothing(exams):
     exams.wait_quiet()
 
 
+def check_only_the_letter_quotes_the_rubric(exams, case, handle):
+    """Each view is paired with words that show it to be about this result."""
+    workspace, base = Workspace(exams), f"/staff/{ASSOCIATION}"
+    registrar, coordinator, chief = (workspace.add(role, ASSOCIATION) for role in ("registrar", "coordinator", "chief-reader"))
+    for view, words in ((str(exams.told("exam.result.released", case)), "Skill child"),
+                        (str(HttpPortal(exams, PORTAL).get(f"/v1/applications/{case.id}").json), "Skill child"),
+                        (registrar.get(f"{base}/examinees/{case.id}").html, "14 of 20"),
+                        (coordinator.get(f"{base}/applications/{case.id}").html, case.id),
+                        (exams.said("people", "export", case.person, "--association", ASSOCIATION), APART)):
+        assert words in view and "Quillwort" not in view, view
+    paper = chief.get(f"{base}/papers/{handle}")
+    assert "Our exam" in paper.text and not re.search(f"Quillwort|{APART}|14 of 20|not passed", paper.text), paper
+
+
 def check_third_reader_and_appeal(exams, readers):
     case = exams.cases[0]
     desk, code = wait_until("an offer", readers.find_offer)
@@ -117,13 +138,18 @@ def check_third_reader_and_appeal(exams, readers):
         assert_only_answered(page)
         assert "Vignette 3: About Linnea" in page
         assert "<p>a) Who?</p><p>b) Why?</p>" in page and not re.search("Nowhereville|Feedback|invented sample", page)
-    readers.score(14, 15, 14)
+    readers.score(14, 15, spread(15) | {"adults": 2})
     assert result(exams, case) == ("not-passed", 14, 20, 75)
     letter = wait_until("the letter", lambda: [each.text for each in mailbox_reader.letters(exams.state) if "14 of 20" in each.text])[0]
-    assert "Passing takes 75 percent" in letter and "Skill child: 2 of 4" in letter and "Feedback" not in letter, letter
+    assert "Passing takes 75 percent" in letter and "Skill child: 3 of 4" in letter and "Feedback" not in letter, letter
+    assert APART in letter and letter.count(sentence(3)) == letter.count("Quillwort") == len(CRITERIA), letter
+    handle, = (each for each in exams.papers() if exams.doors.ctl("exam", "show", each).get("result"))
+    check_only_the_letter_quotes_the_rubric(exams, case, handle)
     exams.publish(case.event("exam.appeal.requested", {"examId": "EX-1", "kind": "APPEAL_RESCORE", "requestedOn": exams.sitting_day()}))
     readers.score(15, 15)
     assert result(exams, case, 2) == ("passed", 15, 20, 75)
+    letter = wait_until("the letter", lambda: [each.text for each in mailbox_reader.letters(exams.state) if "15 of 20" in each.text])[0]
+    assert APART not in letter and APART not in exams.said("people", "export", case.person, "--association", ASSOCIATION)
 
 
 def check_wrong_scale_and_committee(exams, readers):

@@ -70,6 +70,15 @@ def every_document_is_previewed(house):
     shows(shows(page, "We <b>listen</b>.").submit("Show", lang="es"), "Escuchamos.", without=["listen"])
 
 
+def a_box_keeps_the_rubric_out_of_letters(house):
+    quotes, kept_out = "results letter quotes the sentence", "kept out of results letters"
+    fresh = materials.id_of(shows(draft(house.chris, MASS, "exam", **EXAM), quotes, without=[kept_out]))
+    shows(draft(house.chris, MASS, fresh), quotes)
+    shows(draft(house.chris, MASS, fresh, keepsRubricOut="yes"), kept_out, without=[quotes])
+    shows(draft(house.chris, MASS, fresh), kept_out)
+    shows(draft(house.chris, MASS, fresh, keepsRubricOut=[]), quotes)
+
+
 def the_editors_examples_work(house):
     for kind, fields in ("ethics", {}), ("competencies", {}), ("rating", RATING), ("exam", EXAM):
         member = house.chris if kind == "exam" else house.robin
@@ -82,7 +91,7 @@ def the_editors_examples_work(house):
 def every_field_survives_another_save(house):
     rating = RATING | {"title": "Form", "categories": ["FA", "FS"], "ageLines": ["ECMH"], "spanishTitle": "Formulario",
                        "spanish": "# Escuchar\n- Escucha.\n- Cumple.", "spanishScale": "1 = Aún no\n2 = A menudo\n3 = Siempre"}
-    exam = EXAM | {"language": "es", "answer": "2", "required": "1", "names": "Ottoline"}
+    exam = EXAM | {"language": "es", "answer": "2", "required": "1", "names": "Ottoline", "keepsRubricOut": "yes"}
     for member, kind, fields in (house.robin, "rating", rating), (house.chris, "exam", exam):
         sent = draft(member, MASS, id_of(draft(member, MASS, kind, **fields))).follow("Edit the draft").fields("Save and preview")
         assert set(sent) == {*fields, "revision", "form-token"}, sent
@@ -287,6 +296,7 @@ def main():
         house.robin = house.workspace.add("coordinator", MASS)
         house.chris = house.workspace.add("chief-reader", MASS, name="Chris Markwell")
         for check in (samples_are_marked_and_adopted, every_document_is_previewed, the_editors_examples_work,
+                      a_box_keeps_the_rubric_out_of_letters,
                       every_field_survives_another_save, publishing_and_retiring_say_what_changes, a_change_in_one_language_is_questioned,
                       problems_and_bad_files_lose_nothing, colleagues_do_not_overwrite_each_other, the_largest_versions_come_back_whole,
                       a_corrected_exam_can_retire_the_old_one, an_exam_that_no_one_takes_says_so, exams_stay_secret,

@@ -30,11 +30,19 @@ def with_whole_story(found):
     return found
 
 
+def check_rubric_stays_out_of_letters(house, exam):
+    chief = house.staff(exam["who"])
+    assert "kept out of results letters" in chief.get(exam["path"]).text
+    assert 'name="keepsRubricOut" value="yes" checked' in chief.get(exam["path"] + "/edit").text
+
+
 def facts_with_the_pause(house, cast, names):
     """The recorded words of the incidents do not suffice: the page names every queue, and also learns of crashes elsewhere."""
     page = names["pages"]["incidents"]
     assert "paused the queue Ratings" in house.staff(page["who"]).get(page["path"]).text
-    return with_whole_story(facts(house, cast, names))
+    found = with_whole_story(facts(house, cast, names))
+    check_rubric_stays_out_of_letters(house, names["pages"]["exam version"])
+    return found
 
 
 if __name__ == "__main__":

@@ -66,7 +66,8 @@ struct wf_exam_form {
     int32_t answer_count; /* how many of the prompts an examinee answers */
     struct wf_exam_criterion criteria[WF_EXAM_CRITERIA_MAX];
     int32_t criterion_count;
-    int32_t pass_percent; /* 0: that of the rule pack */
+    int32_t pass_percent;      /* 0: that of the rule pack */
+    bool has_rubric_in_letter; /* the result's letter quotes the sentence for each score */
     struct wf_exam_comment comments[WF_EXAM_COMMENTS_MAX];
     int32_t comment_count;
 };

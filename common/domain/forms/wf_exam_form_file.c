@@ -152,6 +152,7 @@ static int read_criteria(cfg_t *cfg, struct wf_exam_form *form, struct wf_error 
         if (read_criterion(cfg_getnsec(cfg, "criterion", i), &form->criteria[i], error))
             return -1;
     form->criterion_count = (int32_t)count;
+    form->has_rubric_in_letter = cfg_getbool(cfg, "rubric_in_letter") == cfg_true;
     return read_pass_percent(cfg, form, error);
 }
 
@@ -230,6 +231,7 @@ static int read_source(struct wf_material *material, struct wf_error *error)
                                         CFG_SEC("criterion", criterion, LIST),
                                         CFG_SEC("comment", comment, LIST),
                                         CFG_STR("association", "", CFGF_NONE),
+                                        CFG_BOOL("rubric_in_letter", cfg_false, CFGF_NONE),
                                         CFG_INT("answer", 0, CFGF_NODEFAULT),
                                         CFG_INT("pass_percent", 0, CFGF_NODEFAULT),
                                         CFG_END()};

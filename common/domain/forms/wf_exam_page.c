@@ -203,6 +203,7 @@ json_t *wf_exam_preview(const struct wf_exam_form *form, const char *rules_dir)
     wf_put(model, "introduction", wf_exam_paragraphs(form->introduction));
     wf_put(model, "prompts", prompts);
     wf_put(model, "criteria", criteria);
+    wf_put_flag(model, "has_rubric_in_letter", form->has_rubric_in_letter);
     add_rules(model, form, rules_dir);
     return model;
 }

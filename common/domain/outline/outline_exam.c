@@ -255,6 +255,8 @@ static void write_head(struct outline *job)
     if (!outline_matches("(?-i)^(?:[a-z]{2}(?:-[A-Z]{2})?)?$", language))
         problem_report(job, FIELD("language"), TEXT_OUTLINE_BAD_LANGUAGE);
     outline_write(job->text, "language", language[0] ? language : "en");
+    if (!outline_field(job, "keepsRubricOut")[0])
+        g_string_append(job->text, "rubric_in_letter = true\n");
 }
 
 void outline_exam(struct outline *job)

@@ -179,6 +179,7 @@ static void fill_exam(struct outline *job, json_t *typed, const struct wf_exam_f
     fill(job, typed, "rubric");
     wf_put_text(typed, "language", form->language);
     wf_put_text(typed, "names", names);
+    wf_put_text(typed, "keepsRubricOut", form->has_rubric_in_letter ? "" : "yes");
     bool has_choice = form->answer_count < form->prompt_count;
     wf_put_text(typed, "required", has_choice && !required[0] ? "none" : required);
     wf_put_text(typed, "answer", has_choice ? wf_number(form->answer_count) : "all");

@@ -13,6 +13,7 @@
  *   answer                   how many vignettes an examinee answers: "2" or "all"
  *   required                 the numbers of the required vignettes: "1, 3" or "none"
  *   names                    the vignettes' people and places, between commas or on lines
+ *   keepsRubricOut           "yes": results letters do not quote the rubric
  *   guessed, spanishGuessed  no fields of the page: wf_outline_prepare() keeps the headings that it guessed here
  *
  * A finding is {field, line, quote, message}.  `line` counts from 1, and is 0 for a whole field.  `quote` is the start of

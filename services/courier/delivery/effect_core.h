@@ -9,7 +9,7 @@
 enum {
     EFFECT_ATTEMPTS_MAX = 9, /* not counting the relay's refusals of us */
     EFFECT_MISSING_MAX = 3,  /* attempts without an address */
-    EFFECT_ARGUMENTS_MAX = 24,
+    EFFECT_ARGUMENTS_MAX = 26,
     EFFECT_NAME_MAX = 48,    /* of a template or an argument */
     EFFECT_VALUE_MAX = 3000, /* of an argument: a whole list in words */
     EFFECT_DETAIL_MAX = 39,

@@ -343,12 +343,20 @@ static void write_values(const struct courier *courier, const struct mail_letter
         write_renewal_link(courier, letter, &out[VALUE_RENEWAL_LINK]);
 }
 
-/* In a Spanish letter, an argument "<name>-es" stands in for "<name>". */
-static const char *value_in(const char *locale, const struct effect_mail *mail,
-                            const struct effect_argument *argument)
+/* In a Spanish letter, an argument "<name>-es" stands in for "<name>".  In any letter, "<name>-more-1" and so on
+ * continue it.  Free the result with g_free(). */
+static char *value_in(const char *locale, const struct effect_mail *mail,
+                      const struct effect_argument *argument)
 {
     g_autofree char *other = g_strdup_printf("%s-%.2s", argument->name, locale);
-    return effect_value(mail, other) ? effect_value(mail, other) : argument->value;
+    GString *value =
+        g_string_new(effect_value(mail, other) ? effect_value(mail, other) : argument->value);
+    for (int number = 1;; number++) {
+        g_autofree char *more = g_strdup_printf("%s-more-%d", argument->name, number);
+        if (!effect_value(mail, more))
+            return g_string_free(value, FALSE);
+        g_string_append(value, effect_value(mail, more));
+    }
 }
 
 /* Dates and known phrases are written in the letter's language. */
@@ -479,8 +487,8 @@ static void add_arguments(const struct courier *courier, const struct mail_lette
     for (int32_t i = 0; i < filled->mail.argument_count && i < EFFECT_ARGUMENTS_MAX; i++) {
         const struct effect_argument *argument = &filled->mail.arguments[i];
         bool is_unsealed_words = letter->words && strcmp(argument->name, "sealed-words") == 0;
-        const char *value =
-            is_unsealed_words ? letter->words : value_in(locale, &filled->mail, argument);
+        g_autofree char *whole = value_in(locale, &filled->mail, argument);
+        const char *value = is_unsealed_words ? letter->words : whole;
         if (strcmp(argument->name, "by-hand") == 0 && leads_to_own_page(letter))
             value = TEXT_ANSWER_ON_OWN_PAGE;
         add_sending(letter->look, filled, argument->name);

@@ -84,8 +84,9 @@ bool mail_template_allows(const struct mail_template *which, const char *name, b
     if (common)
         return (common->in_subject || !in_subject) &&
                (which->has_link || strcmp(name, "link") != 0);
-    if (g_str_has_prefix(name, "sealed-") || g_str_has_suffix(name, "-es"))
-        return false; /* other forms of another argument */
+    if (g_str_has_prefix(name, "sealed-") || g_str_has_suffix(name, "-es") ||
+        strstr(name, "-more-"))
+        return false; /* other forms or parts of another argument */
     return has_argument(which, name) && !(in_subject && strcmp(name, "words") == 0);
 }
 

@@ -381,7 +381,7 @@ static void name_rater(const struct planning *planning, int32_t index,
 
 static void mail(struct planning *planning, const struct application_effect *effect)
 {
-    enum { ARGUMENTS = 20 }; /* the courier's limit */
+    enum { ARGUMENTS = 26 }; /* the courier's limit */
     struct application_letter letter =
         application_letter(&planning->intake->policy, planning->id, planning->after, effect,
                            wf_plan_now(planning->outcomes.plan));
@@ -394,6 +394,8 @@ static void mail(struct planning *planning, const struct application_effect *eff
         wf_put_text(letter.arguments, "reads-draft", "yes");
     if (effect->mail.id == APPLICATION_MAIL_RATER)
         name_rater(planning, effect->mail.rater, &letter);
+    if (effect->mail.id == APPLICATION_MAIL_EXAM_FEEDBACK)
+        application_letter_add_rubric(&planning->intake->policy, planning->after, effect, &letter);
     json_object_foreach(letter.arguments, name, value)
     {
         WF_ASSERT(message.n_arguments < ARGUMENTS);

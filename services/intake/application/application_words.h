@@ -45,5 +45,11 @@ struct application_letter {
 struct application_letter application_letter(const struct intake_policy *policy, const char *id,
                                              const struct application_state *state,
                                              const struct application_effect *effect, wf_time now);
+/* Adds the rubric's sentences to the letter with an exam's result.  This is a step of its own, because staff see
+ * previews of what application_letter() returns, and the sentences are only for the examinee. */
+void application_letter_add_rubric(const struct intake_policy *policy,
+                                   const struct application_state *state,
+                                   const struct application_effect *effect,
+                                   struct application_letter *letter);
 
 #endif

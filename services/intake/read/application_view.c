@@ -16,6 +16,7 @@
 #include "application_exam_plan.h"
 #include "application_outcomes.h"
 #include "application_retention.h"
+#include "application_scores.h"
 #include "application_staff.h"
 #include "application_words.h"
 #include "person_directory.h"
@@ -555,13 +556,18 @@ static json_t *involved(const struct application_state *state)
     return list;
 }
 
-/* The exam's result.  NULL before its release, and for operators. */
+/* False before the result's release, and for operators. */
+static bool has_exam_result(const SHOWING *at)
+{
+    const struct application_exam *exam = &at->state->exam;
+    return at->policy && exam->attempt && (exam->step == EXAM_FAILED || exam->step == EXAM_OVER);
+}
+
 static json_t *exam_result(const SHOWING *at)
 {
     static const struct application_effect result_effect = {.outcome.id =
                                                                 INTAKE_OUTCOME_EXAM_RESULT};
-    const struct application_exam *exam = &at->state->exam;
-    if (!at->policy || !exam->attempt || (exam->step != EXAM_FAILED && exam->step != EXAM_OVER))
+    if (!has_exam_result(at))
         return NULL;
     return application_exam_outcome(at->policy->materials, at->state, &result_effect);
 }

@@ -24,6 +24,7 @@ static const struct wf_value fields[] = {{"title", TEXT_FIELD_TITLE},
                                          {"answer", TEXT_FIELD_ANSWER},
                                          {"required", TEXT_FIELD_REQUIRED},
                                          {"names", TEXT_FIELD_NAMES},
+                                         {"keepsRubricOut", TEXT_FIELD_KEEPS_RUBRIC_OUT},
                                          {"spanishTitle", TEXT_FIELD_SPANISH_TITLE},
                                          {"spanish", TEXT_FIELD_SPANISH},
                                          {"spanishScale", TEXT_FIELD_SPANISH_SCALE},
@@ -44,6 +45,9 @@ static json_t *starting_fields(struct page *page, const struct materials_version
         (void)json_object_del(typed, "guessed");
         (void)json_object_del(typed, "spanishGuessed");
     }
+    /* The authors of an exam from before this box existed never agreed to letters that quote its rubric. */
+    if (version->kind == WF_MATERIAL_EXAM && !json_object_get(typed, "keepsRubricOut"))
+        wf_put_text(typed, "keepsRubricOut", json_object_size(typed) ? "yes" : "");
     if (version->kind == WF_MATERIAL_EXAM && version->head)
         wf_put_text(typed, "corrects", version->is_ours ? page->id : "");
     else if (version->head)
@@ -182,6 +186,7 @@ static void put_choices(struct page *page, json_t *model, enum wf_material_kind 
         wf_put_flag(staff_add_choice(ages, code, wf_label("ages", code, "")), "is_chosen",
                     has_code(typed, "ageLines", code));
     }
+    wf_put_flag(model, "keeps_rubric_out", !staff_is(typed, "keepsRubricOut", ""));
     wf_put_flag(model, "is_in_spanish", staff_is(typed, "language", "es"));
 }
 

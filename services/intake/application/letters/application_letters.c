@@ -12,6 +12,7 @@
 #include "application_exam.h"
 #include "application_judge.h"
 #include "application_outcomes.h"
+#include "application_scores.h"
 #include "application_statement.h"
 #include "outcome_plan.h"
 #include "requirements_words.h"
@@ -560,6 +561,9 @@ static void put_criteria(struct draft *draft, const char *name, const char *loca
                        {"score", wf_hundredths(criterion->hundredths, "", "")},
                        {"most", wf_number(criterion->max)});
     }
+    const char *note = application_scores_note(exam);
+    if (note[0])
+        wf_buffer_format(&draft->text, "\n%s", wf_in(locale, note));
     put_text(draft, name);
 }
 
@@ -1008,4 +1012,25 @@ struct application_letter application_letter(const struct intake_policy *policy,
                                        .to = to_advisor ? state->advisor : registration->person,
                                        .about = about,
                                        .arguments = draft.arguments};
+}
+
+/* The rubric is in the form's language, so one text continues both "criteria" and "criteria-es". */
+void application_letter_add_rubric(const struct intake_policy *policy,
+                                   const struct application_state *state,
+                                   const struct application_effect *effect,
+                                   struct application_letter *letter)
+{
+    const struct application_exam exam = application_exam_at(state, effect->attempt);
+    struct wf_buffer rubric = {0};
+    application_format_rubric(policy, &exam, &rubric);
+    const char *rest = wf_buffer_string(&rubric);
+    for (int number = 1; *rest; number++) {
+        g_autofree char *name = g_strdup_printf("criteria-more-%d", number);
+        const char *end = rest + strnlen(rest, VALUE_MAX);
+        if (*end)
+            end = g_utf8_prev_char(end + 1); /* An argument ends between two characters. */
+        wf_put(letter->arguments, name, json_stringn(rest, (size_t)(end - rest)));
+        rest = end;
+    }
+    wf_buffer_fini(&rubric);
 }
