@@ -47,8 +47,7 @@ class Readers:
         desk = Member(types.SimpleNamespace(port=exams.port + 1))
         desk.get(exams.fresh_link(reader)).submit("Sign in")
         path = wait_until("a seat", lambda: re.search(r"/seat/\w+", desk.get("/").html))[0]
-        page = desk.get(path).submit("Accept")
-        page = (page.submit("Open the paper") if "Open the paper" in page.text else page).submit("No, I do not")
+        page = desk.get(path).submit("Accept").submit("No, I do not")
         scores = {f"score:{each}": str(value) for each, value in zip(IDS, points)}
         assert page.submit("Review and lock", **dict(list(scores.items())[:-1])).status == 422, "the twelfth score is missing"
         review = desk.get(path).submit("Review and lock", **scores, **fields)
@@ -59,7 +58,7 @@ class Readers:
 def longest_words():
     """All that one sheet can hold."""
     return {"feedback": "f" * 6000, "committee_note": "c" * 3000, "remarks": "r" * 4000,
-            **{f"note:{each}": "n" * 1000 for each in IDS}, **{f"passage:{number}": "p" * 1000 for number in range(1, 21)}}
+            **{f"note:{each}": "n" * 1000 for each in IDS}, **{f"passage:{number}": "p" * 133 for number in range(1, 151)}}
 
 
 def check_result(exams, number, points, passed):
@@ -107,7 +106,7 @@ def main():
     with ExamInstallation(readers=6, check="never", settings="committee_members = 2\n") as exams:
         workspace, readers = Workspace(exams), Readers(exams)
         chief, member = workspace.add("chief-reader", ASSOCIATION, "Chris Markwell"), workspace.add("committee", ASSOCIATION, "Cam Votewell")
-        exams.sit(exams.cases[0], answers=["\n\n".join(["I would listen first."] * 10)] * 2, form=publish(exams, chief))
+        exams.sit(exams.cases[0], answers=["\n\n".join(["I would listen first."] * 75)] * 2, form=publish(exams, chief))
         handle = exams.sealed()
         readers.lock(LOW, **longest_words())
         readers.lock(HIGH)
