@@ -233,8 +233,9 @@ def main():
         case = reach_exam(system)
         wait_until("eligible", lambda: outcomes(system, "application.exam.eligible"))
         system.doors.publish(PORTAL, reader(case, 1, "Farfield Visitors") + reader(case, 2, "Nearfield Visitors") +
-                             reader(case, 3, "The Canary Hollow Family Collective, Inc.") +
-                             [line for number in range(4, 7) for line in reader(case, number, "Larkmoor Visitors")])
+                             reader(case, 3, "Canary Hollow, Canaryford") +
+                             reader(case, 4, "Larkmoor Visitors") + reader(case, 5, "Larkmoor Visitors of Finchley") +
+                             reader(case, 6, "Larkmoor Visitors (Finchley)"))
         system.wait_quiet()
         system.doors.publish(PORTAL, [case.event("exam.scheduled", {"examId": "EX-1", "sittingOn": today()})])
         check_refusals(system, case)

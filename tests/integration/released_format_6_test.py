@@ -4,6 +4,7 @@ published materials, questions, and cash books are as they were, and its open wo
 import released
 from released_checks import MISSING
 from released_season import check_opening, check_work_goes_on
+from system import wait_until
 
 from facts_b073f319 import afterwards, facts
 
@@ -45,6 +46,15 @@ def facts_with_the_pause(house, cast, names):
     return found
 
 
+def check_readers_get_short_names():
+    """The demo's readers had five tokens each, one of them for an employer.  No one has to do anything for the sixth."""
+    with released.opened(COMMIT) as system:
+        readers = [key for key in system.redis("KEYS", "{intake:*}:a:reader:*").split() if ":check-" not in key]
+        assert len(readers) == 4, readers
+        wait_until("a sixth token", lambda: all(system.redis("HEXISTS", key, "token:005") == "1" for key in readers))
+
+
 if __name__ == "__main__":
+    check_readers_get_short_names()
     check_opening(COMMIT, facts_with_the_pause, CORRECTED, [*SANCTIONED, *VISITORS])
     check_work_goes_on(COMMIT, afterwards, CORRECTED)

@@ -121,6 +121,7 @@ static int mark_member(struct own *member, json_t *operators, json_t *asked, boo
     }
     if (mark_as_reader(member, marks, &conflicts, error))
         return -1;
+    conflict_add_short_names(&conflicts, PAPER_TOKENS);
     mark_tokens(marks, &conflicts);
     wf_put_text(json_object_get(asked, "members"), account, marks->str);
     if (is_asker)

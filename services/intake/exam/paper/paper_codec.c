@@ -48,6 +48,7 @@ static const struct record_member head[] = {
     RECORD(33, BOOL, paper_state, unread),
     RECORD(34, BOOL, paper_state, read),
     RECORD(35, BOOL, paper_state, has_nickname_tokens),
+    RECORD(36, BOOL, paper_state, has_short_name_tokens),
 };
 static const struct record_member prompt_rows[] = {
     RECORD(1, TEXT, paper_prompt, id),

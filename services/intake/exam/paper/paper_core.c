@@ -127,7 +127,7 @@ static struct wf_verdict rule_received(struct work *work)
     after->person_count = event->is.received.person_count;
     memcpy(after->people, event->is.received.people, sizeof after->people);
     after->answers = event->is.received.answers;
-    after->has_nickname_tokens = true;
+    after->has_nickname_tokens = after->has_short_name_tokens = true;
     enter(work, PAPER_GATHERING);
     after->awaited = (uint32_t)after->person_count + 1;
     after->due = work->now + PAPER_JOB_TIMEOUT;

@@ -108,7 +108,7 @@ struct paper_state {
     bool unread;                    /* a person must read it, even if nothing was found */
     bool read;                      /* a person has read it */
     /* Papers of earlier releases have none, since a new token could leave out a locked sheet. */
-    bool has_nickname_tokens;
+    bool has_nickname_tokens, has_short_name_tokens;
     char waiting[EXAM_CODE + 1]; /* exam's state name */
     uint32_t resolution;
     bool passed;

@@ -130,8 +130,12 @@ static void learn_name(struct gathering *gathering, enum redact_kind kind, const
         gathering->without_profile = true;
     if (kind == REDACT_PERSON)
         conflict_of_supervisor(&gathering->tokens, name);
-    else if (kind != REDACT_PLACE)
+    else if (kind == REDACT_EMPLOYER)
         conflict_of_employer(&gathering->tokens, name);
+    else if (kind == REDACT_PROGRAMME)
+        conflict_of_school(&gathering->tokens, name);
+    else /* learn_identifiers() takes the towns after all employers */
+        conflict_drop_town(&gathering->tokens, name);
 }
 
 static void learn_identifiers(struct gathering *gathering, const json_t *identifiers)
@@ -233,6 +237,20 @@ static int gather_all_reviewers(struct gathering *gathering, struct wf_error *er
     return result;
 }
 
+/* Nicknames and employers' short names are guesses, so they come last and get only the room that is left. */
+static void add_guesses(struct gathering *gathering)
+{
+    const struct paper_state *state = gathering->state;
+    const struct paper_record *writer = g_hash_table_lookup(gathering->records, state->person);
+    if (state->has_nickname_tokens)
+        conflict_of_nicknames(&gathering->tokens, writer);
+    if (!state->has_short_name_tokens)
+        return;
+    for (size_t i = 0; i < writer->profile->n_places; i++)
+        conflict_drop_town(&gathering->tokens, writer->profile->places[i]);
+    conflict_add_short_names(&gathering->tokens, PAPER_TOKENS);
+}
+
 static int gather_people(struct gathering *gathering, struct wf_error *error)
 {
     const struct paper_state *state = gathering->state;
@@ -251,10 +269,7 @@ static int gather_people(struct gathering *gathering, struct wf_error *error)
     }
     if (gather_all_reviewers(gathering, error) < 0 || gather_portfolio(gathering, error) < 0)
         return -1;
-    /* Nicknames are guesses, so they come last and get only the room that is left. */
-    if (state->has_nickname_tokens)
-        conflict_of_nicknames(&gathering->tokens,
-                              g_hash_table_lookup(gathering->records, state->person));
+    add_guesses(gathering);
     return 0;
 }
 

@@ -127,10 +127,12 @@ static void count_application(void *context, const char *id, const struct read_b
 
 /* Rechecks all readers' tokens if their open applications have changed.  This has to be polled, because an invited
  * reader applies under another record, which sends no message to the reader.  A recheck is slow, so a checksum over
- * the lists in memory first says whether it is needed. */
+ * the lists in memory first says whether it is needed.  The first look after a start always rechecks, since an
+ * earlier release may have made fewer tokens. */
 int examinee_recheck_readers(struct intake *intake, struct wf_error *error)
 {
-    if (!has_secret_exam(intake))
+    bool has_secret = has_secret_exam(intake);
+    if (!has_secret && intake->exam->examinee_checksum)
         return 0;
     const GPtrArray *roll = reader_roll(intake, error);
     if (!roll || person_directory_refresh(intake, error))
@@ -144,7 +146,7 @@ int examinee_recheck_readers(struct intake *intake, struct wf_error *error)
              at = at->next)
             add_record(&search, ((const struct person_entry *)at->data)->id);
     }
-    if (read_files_each(intake, STAFF_NETWORK, count_application, &search, error))
+    if (has_secret && read_files_each(intake, STAFF_NETWORK, count_application, &search, error))
         return -1;
     if (search.checksum != intake->exam->examinee_checksum)
         reader_recheck(intake, NULL);

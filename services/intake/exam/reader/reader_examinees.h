@@ -13,7 +13,7 @@ int examinee_person_tokens(struct intake *intake, const char *person, const char
 /* WF_DENIED if this operator's own open application could need the form. */
 int examinee_check_redactor(struct intake *intake, const char *operator_id, const char *form,
                             struct wf_error *error) WF_MUST_CHECK;
-/* Renews readers' tokens if their open applications have changed. */
+/* Renews readers' tokens after a start, and if their open applications have changed. */
 int examinee_recheck_readers(struct intake *intake, struct wf_error *error) WF_MUST_CHECK;
 
 #endif

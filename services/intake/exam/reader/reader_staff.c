@@ -170,9 +170,12 @@ static int find_bars(struct intake *intake, GHashTable *team, const struct reade
         (state->office[0] && !state->erased &&
          add_other_records(intake, team, reader->card.email, bars, error)))
         return -1;
-    if (examinee_person_tokens(intake, state->person, reader->card.email, &bars->avoids, error))
+    if (examinee_person_tokens(intake, state->person, reader->card.email, &bars->avoids, error) ||
+        reader_knows_tokens(intake, &state->knows, &bars->avoids, error))
         return -1;
-    return reader_knows_tokens(intake, &state->knows, &bars->avoids, error);
+    conflict_add_short_names(&bars->conflicts, PAPER_TOKENS);
+    conflict_add_short_names(&bars->avoids, READER_AVOIDS);
+    return 0;
 }
 
 int reader_find_bars(struct intake *intake, const char *reader, struct reader_bars *bars,

@@ -6,6 +6,7 @@
  * "Conflict tokens". */
 #include "conflict_tokens.h"
 
+#include "conflict_short_name.h"
 #include "redact_fold.h"
 #include "wf_names.h"
 #include "wf_seal.h"
@@ -27,35 +28,38 @@ enum {
     NAME_PAIRS = 4
 };
 
-static bool knows(const struct conflict_set *set, const struct paper_token *token)
+/* Appends a token to a list of at most PAPER_TOKENS, unless the list has it or is full. */
+static void append(struct paper_token *tokens, int32_t *count, struct paper_token token)
 {
-    for (int32_t i = 0; i < set->count; i++) {
-        if (memcmp(&set->tokens[i], token, sizeof *token) == 0)
-            return true;
+    for (int32_t i = 0; i < *count; i++) {
+        if (memcmp(&tokens[i], &token, sizeof token) == 0)
+            return;
     }
-    return false;
+    if (*count < PAPER_TOKENS)
+        tokens[(*count)++] = token;
+}
+
+static struct paper_token token_of(const struct conflict_set *set, int32_t kind, const char *text)
+{
+    struct wf_buffer keyed = {0};
+    struct paper_token token = {.kind = kind};
+    uint8_t digest[32];
+    uint8_t kind_byte = (uint8_t)kind;
+    wf_buffer_append(&keyed, &kind_byte, 1);
+    wf_buffer_append(&keyed, "", 1);
+    wf_buffer_append(&keyed, text, strlen(text));
+    wf_hmac(set->key, wf_buffer_bytes(&keyed), digest);
+    wf_buffer_wipe(&keyed);
+    memcpy(token.bytes, digest, sizeof token.bytes);
+    return token;
 }
 
 /* Adds the token of an ID or of a text that is already normalized.  An empty text or a repeat adds nothing, and a
  * full set silently drops the token, so callers add the most important facts first. */
 static void add_exact(struct conflict_set *set, int32_t kind, const char *text)
 {
-    struct wf_buffer keyed = {0};
-    struct paper_token token;
-    uint8_t digest[32];
-    uint8_t kind_byte = (uint8_t)kind;
-    if (!text[0] || set->count == PAPER_TOKENS)
-        return;
-    wf_buffer_append(&keyed, &kind_byte, 1);
-    wf_buffer_append(&keyed, "", 1);
-    wf_buffer_append(&keyed, text, strlen(text));
-    wf_hmac(set->key, wf_buffer_bytes(&keyed), digest);
-    wf_buffer_wipe(&keyed);
-    memset(&token, 0, sizeof token);
-    token.kind = kind;
-    memcpy(token.bytes, digest, sizeof token.bytes);
-    if (!knows(set, &token))
-        set->tokens[set->count++] = token;
+    if (text[0])
+        append(set->tokens, &set->count, token_of(set, kind, text));
 }
 
 /* Optional words in company names, such as "inc". */
@@ -186,7 +190,7 @@ static void add_surroundings(struct conflict_set *set, const struct paper_record
 {
     const Endorse__V1__PersonProfileChanged *profile = record->profile;
     for (size_t i = 0; i < profile->n_employers; i++)
-        add_normal(set, EMPLOYER, "", profile->employers[i]);
+        conflict_of_employer(set, profile->employers[i]);
     for (size_t i = 0; i < profile->n_phones; i++)
         add_phone(set, profile->phones[i]);
     for (size_t i = 0; i < profile->n_addresses; i++)
@@ -252,9 +256,49 @@ void conflict_of_supervisor(struct conflict_set *set, const char *name)
     as_person(set, name);
 }
 
-void conflict_of_employer(struct conflict_set *set, const char *name)
+void conflict_of_school(struct conflict_set *set, const char *name)
 {
     add_normal(set, EMPLOYER, "", name);
+}
+
+/* Returns false if the name has no short name.  The prefix keeps the token from matching a whole name's, so that a
+ * reader's short names change nothing for the papers of earlier releases. */
+static bool find_short_name(const struct conflict_set *set, const char *name,
+                            struct paper_token *token)
+{
+    struct wf_buffer text = {0};
+    wf_buffer_format(&text, "short-name\n");
+    bool has_one = conflict_short_name(name, &text);
+    *token = token_of(set, EMPLOYER, wf_buffer_string(&text));
+    wf_buffer_wipe(&text);
+    return has_one;
+}
+
+void conflict_of_employer(struct conflict_set *set, const char *name)
+{
+    struct paper_token token;
+    add_normal(set, EMPLOYER, "", name);
+    if (find_short_name(set, name, &token))
+        append(set->waiting, &set->waiting_count, token);
+}
+
+void conflict_drop_town(struct conflict_set *set, const char *town)
+{
+    struct paper_token token;
+    int32_t kept = 0;
+    if (!find_short_name(set, town, &token))
+        return;
+    for (int32_t i = 0; i < set->waiting_count; i++) {
+        if (memcmp(&set->waiting[i], &token, sizeof token) != 0)
+            set->waiting[kept++] = set->waiting[i];
+    }
+    set->waiting_count = kept;
+}
+
+void conflict_add_short_names(struct conflict_set *set, int32_t max)
+{
+    for (int32_t i = 0; i < set->waiting_count && set->count < max; i++)
+        append(set->tokens, &set->count, set->waiting[i]);
 }
 
 void conflict_of_reader(struct conflict_set *set, const struct paper_record *reader)

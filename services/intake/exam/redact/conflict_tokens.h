@@ -10,6 +10,9 @@ struct conflict_set {
     const uint8_t *key; /* 32 bytes, borrowed */
     int32_t count;
     struct paper_token tokens[PAPER_TOKENS];
+    /* The tokens of employers' short names wait here for conflict_add_short_names(). */
+    int32_t waiting_count;
+    struct paper_token waiting[PAPER_TOKENS];
 };
 
 void conflict_of_writer(struct conflict_set *set, const struct paper_record *writer);
@@ -19,9 +22,15 @@ void conflict_of_nicknames(struct conflict_set *set, const struct paper_record *
 void conflict_of_companion(struct conflict_set *set, const struct paper_record *person);
 void conflict_of_id(struct conflict_set *set, const char *id);       /* of a person or an account */
 void conflict_of_email(struct conflict_set *set, const char *email); /* without its domain */
-/* A supervisor or an employer of the writer, as an entry of their application names it. */
+/* A supervisor, school, or employer, as an entry of an application or a reader's list names it. */
 void conflict_of_supervisor(struct conflict_set *set, const char *name);
+void conflict_of_school(struct conflict_set *set, const char *name);
 void conflict_of_employer(struct conflict_set *set, const char *name);
+/* Drops a waiting short name that is only this town's name, which other employers there begin with too. */
+void conflict_drop_town(struct conflict_set *set, const char *town);
+/* Adds the short names of the set's employers until it has `max` tokens.  Call it last, so that they displace
+ * nothing. */
+void conflict_add_short_names(struct conflict_set *set, int32_t max);
 void conflict_of_reader(struct conflict_set *set, const struct paper_record *reader);
 /* Adds the people whom a reader knows, one per line, until the set has `max` tokens.  These match
  * the papers that those people wrote, and not those on which they were a rater or supervisor. */

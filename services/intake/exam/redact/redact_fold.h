@@ -19,6 +19,9 @@ void redact_tokens_fini(struct redact_tokens *tokens);
 /* Adds what is known of each word of an answer.  `terms` are an association's own, between commas, or NULL. */
 void redact_look_up(struct wf_bytes text, const char *terms, struct redact_tokens *cut);
 void redact_mark_terms(const char *more, struct redact_tokens *answer);
+/* A bit for each list of redact_words.def that has the folded word, or a prefix of it followed by a star. */
+uint64_t redact_lists_of(const char *word);
+bool redact_is_english(const char *word); /* a folded word, so a proper name is not */
 /* Checks that the spelling dictionaries are installed; WF_CONFIG names a missing package. */
 int redact_find_spellers(struct wf_error *error) WF_MUST_CHECK;
 

@@ -66,8 +66,7 @@ static GHashTable *list_entries(void)
     return entries;
 }
 
-/* A bit for each list that has the word, or a prefix of it followed by a star. */
-static uint64_t lists_of(const char *word)
+uint64_t redact_lists_of(const char *word)
 {
     g_autoptr(GString) entry = g_string_new(word);
     uint64_t bits = 0;
@@ -82,6 +81,11 @@ static uint64_t lists_of(const char *word)
 static bool is_spelled(int language, const char *word)
 {
     return Hunspell_spell(speller(language), word);
+}
+
+bool redact_is_english(const char *word)
+{
+    return is_spelled(ENGLISH, word);
 }
 
 /* Whether the dictionary has the word as a proper name.  A spell checker accepts any word with a capital, so only
@@ -204,7 +208,7 @@ static void look_up_word(struct lookup *lookup, struct redact_token *token)
     g_autofree char *written =
         g_utf8_strdown((const char *)lookup->text.data + token->begin, token->end - token->begin);
     struct redact_knowledge *is = &token->is;
-    token->lists = word ? lists_of(word) : 0;
+    token->lists = word ? redact_lists_of(word) : 0;
     is->proper = token->lists >> LIST_SELDOM_WORD & 1;
     if (is->proper || token->kind != REDACT_LETTERS || !word || !word[0])
         return;
