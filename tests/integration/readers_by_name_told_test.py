@@ -90,10 +90,18 @@ def check_portal(exams, chief):
     assert "Reading." in chief.awaits(page.path, "of 9 in").text
 
 
-def check_others(seen, chief, ann):
-    path = page_of(chief, ann).path
-    other, network = seen.member("chief-reader", "VAIMH"), seen.member("chief-reader", "network")
+def check_too_few(other):
+    """The network has one reader, who cannot score a paper alone."""
     assert "no readers yet" in other.get("/staff/VAIMH/readers").text
+    assert "Invite at least three" in other.unseen.get("/staff/VAIMH/today").text
+
+
+def check_others(seen, chief, other, ann):
+    path = page_of(chief, ann).path
+    network = seen.member("chief-reader", "network")
+    page = other.get("/staff/VAIMH/readers")
+    assert "readers score your papers" in page.text and "no readers yet" not in page.text, page
+    assert "Invite at least three" not in other.unseen.get("/staff/VAIMH/today").text
     assert other.post(path.replace(ASSOCIATION, "VAIMH"), do="end").status == 404
     assert "already works" in invite(other, ann.name, ann.address, "/staff/VAIMH").text
     page = network.get("/staff/network/readers").submit("Search", find=ann.address).found(ann.name)
@@ -173,10 +181,12 @@ def main():
     with ToldExams("readers_by_name", readers=1, settings='trusted_proxies = "127.0.0.1"\n') as exams:
         seen, ann = exams.seen, Examiner(11)
         chief = seen.member("chief-reader", ASSOCIATION, email="chief@office.example")
+        other = seen.member("chief-reader", "VAIMH")
+        seen.play(check_too_few, other)
         anns = seen.play(check_invitation, exams, chief, ann)
         seen.play(check_names_tell_nothing, exams, chief, ann, anns)
         seen.play(check_portal, exams, chief)
-        seen.play(check_others, seen, chief, ann)
+        seen.play(check_others, seen, chief, other, ann)
         seen.play(check_double_and_erasure, exams, chief, ann, anns)
         seen.play(check_forms, exams, chief)
         check_limit(exams)

@@ -174,6 +174,7 @@ static void today(struct page *page)
     name_silent_readers(page);
     const json_t *counts =
         page_ask(page, WF_MESSAGE_READERS_READ, "intake", json_pack("{s:s}", "view", "counts"));
+    /* The answer is empty only if the office has no readers, and cannot rely on the network's. */
     if (counts && !json_object_size(counts))
         staff_beside(page, &(struct staff_beside){.side = STAFF_FIRST_STEPS,
                                                   .label = TEXT_FIRST_STEP,

@@ -18,7 +18,7 @@
 
 #include "reader_texts.def"
 
-enum { ROWS_MAX = 25 /* a row takes up to 3.5 KB */, ANSWER_DAYS = 7 };
+enum { ROWS_MAX = 25 /* a row takes up to 3.5 KB */, ANSWER_DAYS = 7, READERS_OF_A_PAPER = 2 };
 
 struct viewing {
     struct intake *intake;
@@ -118,7 +118,21 @@ static int by_name(const void *left, const void *right)
     return order ? order : strcmp(one->id, other->id);
 }
 
-/* Answers {find, status} with a slice of readers, and their {total}. */
+/* Whether the asker has no readers, but the pool has enough others to score a paper. */
+static bool relies_on_network(const struct viewing *viewing)
+{
+    int others = 0;
+    for (guint i = 0; i < viewing->roll->len; i++) {
+        const struct reader_entry *entry = viewing->roll->pdata[i];
+        if (is_theirs(viewing, entry))
+            return false;
+        others += is_reader(&entry->state) && !g_str_has_prefix(entry->state.person, "canary-") &&
+                  strcmp(status_of(viewing->intake, &entry->state), "reading") == 0;
+    }
+    return others >= READERS_OF_A_PAPER;
+}
+
+/* Answers {find, status} with a slice of readers, their {total}, and {reliesOnNetwork}. */
 static json_t *view_list(void *context, const json_t *asked, struct wf_error *error)
 {
     const struct viewing *viewing = context;
@@ -141,10 +155,11 @@ static json_t *view_list(void *context, const json_t *asked, struct wf_error *er
     for (size_t i = slice.from; i < slice.to; i++)
         wf_append(slice.rows, row_json(viewing, found->pdata[i]));
     wf_put_number(slice.answer, "total", found->len);
+    wf_put_flag(slice.answer, "reliesOnNetwork", relies_on_network(viewing));
     return slice.answer;
 }
 
-/* How many readers have each status. */
+/* How many readers have each status, or only {reliesOnNetwork}. */
 static json_t *view_counts(void *context, const json_t *asked, struct wf_error *error)
 {
     const struct viewing *viewing = context;
@@ -155,6 +170,8 @@ static json_t *view_counts(void *context, const json_t *asked, struct wf_error *
         if (is_theirs(viewing, entry))
             wf_put_more(counts, status_of(viewing->intake, &entry->state), 1);
     }
+    if (relies_on_network(viewing))
+        wf_put_flag(counts, "reliesOnNetwork", true);
     return counts;
 }
 
