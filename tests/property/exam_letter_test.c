@@ -48,6 +48,7 @@ static void invent_exam(bool is_longest)
     *pack = (struct adjudicate_pack){
         .name = "ours",
         .unit_criterion = true,
+        .unasked = ADJUDICATE_UNASKED_IGNORED,
         .criterion_tolerance = is_longest ? 1 : between(0, 2),
         .within = is_longest ? ADJUDICATE_WITHIN_MEAN : between(0, ADJUDICATE_WITHIN_FIRST),
         .combine = between(ADJUDICATE_COMBINE_MEDIAN, ADJUDICATE_COMBINE_NEAREST_PAIR),
@@ -282,6 +283,7 @@ START_LOOP_TEST(the_longest_rubric_arrives_whole, 0, 2)
 {
     begin(0, true);
     struct adjudicate_result halves = read_paper(true);
+    ck_assert_int_eq(halves.criteria[0] % 100, 50);
     (void)check_letter(deliver(&halves, 1), &halves, _i);
 }
 END_TEST
