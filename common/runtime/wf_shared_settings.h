@@ -33,6 +33,8 @@
     "anyway."}
 #define WF_SHARED_KEEP_TEXT_DAYS {"keep_text_days", WF_SETTING_NUMBER, "400", 0, 3650, \
     "Days to keep a paper for appeals after its result; 0: forever."}
+#define WF_SHARED_CALIBRATION_PERCENT {"calibration_percent", WF_SETTING_NUMBER, "0", 0, 50, \
+    "Percentage of an exam reader's papers that are finished ones, given for practice; 0: none."}
 
 /* A program that can do without one of these gives "" as its default. */
 #define WF_SHARED_ETHICS_DIR(fallback) {"ethics_dir", WF_SETTING_TEXT, fallback, 0, 0, \

@@ -15,6 +15,7 @@ const struct wf_setting desk_settings[] = {
     {"desk_port", WF_SETTING_NUMBER, "8081", 0, 65535, "Port of the readers' pages."},
     WF_SHARED_DESK_URL,
     WF_SHARED_EXAM_FORMS_DIR,
+    WF_SHARED_CALIBRATION_PERCENT,
 };
 const size_t desk_setting_count = sizeof desk_settings / sizeof desk_settings[0];
 

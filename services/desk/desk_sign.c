@@ -225,8 +225,10 @@ void serve_front(struct page *page)
     } else {
         struct desk_summary summaries[READER_SEATS_MAX] = {0};
         desk_seats_summarize(page, summaries);
+        json_t *model = desk_list_model(&page->state, summaries, page->csrf);
+        wf_put_flag(model, "has_practice",
+                    wf_config_number(page->desk->config, "calibration_percent") > 0);
         page->is_home = true;
-        page_show(page, "list.html", TEXT_TITLE_LIST,
-                  desk_list_model(&page->state, summaries, page->csrf));
+        page_show(page, "list.html", TEXT_TITLE_LIST, model);
     }
 }

@@ -133,7 +133,15 @@ static void publish_seed(const uint8_t sha256[static 32])
     wf_log(WF_LOG_EXAM_SEED, "sha256=%s", hex);
 }
 
-void exam_announce_seed(struct exam_service *service, struct wf_worker *worker)
+/* The pool learns the settings only from a plan.  Without one now, it could give out another calibration first. */
+static void end_calibration(struct exam_service *service, struct wf_worker *worker)
+{
+    const struct wf_address pool = {.service = WF_EXAM, .kind = "pool", .id = EXAM_POOL};
+    const struct exam_job job = {.kind = EXAM_JOB_PLAN, .is_due = true};
+    exam_perform(service, worker, &pool, &job, sizeof job);
+}
+
+void exam_start_pool(struct exam_service *service, struct wf_worker *worker)
 {
     const struct wf_config *config = wf_worker_config(worker);
     struct wf_error error = {0};
@@ -148,6 +156,8 @@ void exam_announce_seed(struct exam_service *service, struct wf_worker *worker)
     } else if (pool->seed_count > 0) {
         wf_sha256((struct wf_bytes){pool->seeds[pool->seed_count - 1].bytes, POOL_SEED}, digest);
         publish_seed(digest);
+        if (service->policy.calibration_percent == 0 && pool_is_calibrating(pool))
+            end_calibration(service, worker);
     }
 }
 

@@ -127,8 +127,9 @@ struct exam_job {
 };
 void exam_perform(void *service, struct wf_worker *worker, const struct wf_address *aggregate,
                   const void *job, size_t size);
-/* Logs the current seed's hash at startup, in case a crash lost the job that announces it. */
-void exam_announce_seed(struct exam_service *service, struct wf_worker *worker);
+/* At startup: logs the current seed's hash, in case a crash lost the job that announces it, and tells the pool if
+ * calibration was turned off. */
+void exam_start_pool(struct exam_service *service, struct wf_worker *worker);
 /* Chooses readers for the pool's empty places, as rows in `planned`.  It is deterministic.
  * See pool/SPEC.md, "The pool". */
 void pool_choose(const struct pool *pool, wf_date today, bool repair, struct pool_event *planned);

@@ -22,8 +22,7 @@ static const struct wf_setting settings[] = {
     {"gate_hold_hours", WF_SETTING_NUMBER, "0", 0, 8760,
      "shortest time between a result and its release"},
     {"committee_members", WF_SETTING_NUMBER, "3", 1, 8, "fewest members of a committee"},
-    {"calibration_percent", WF_SETTING_NUMBER, "5", 0, 50,
-     "percentage of a reader's papers that are calibrations; 0: none"},
+    WF_SHARED_CALIBRATION_PERCENT,
     WF_SHARED_KEEP_TEXT_DAYS,
 };
 
@@ -64,7 +63,7 @@ static int start(void *service, struct wf_worker *worker, struct wf_error *error
 {
     (void)error;
     ((struct exam_service *)service)->store = wf_worker_store(worker);
-    exam_announce_seed(service, worker);
+    exam_start_pool(service, worker);
     return 0;
 }
 

@@ -1,6 +1,7 @@
 #!/usr/bin/python3
 """Calibrations as they run (exam SPEC 6.9): a reader gets one among the first five seats, alike to work in every byte that
-desk, mail and pages see; two outside and there is no work, two within and there is; an appeal of the paper ends it."""
+desk, mail and pages see; two outside and there is no work, two within and there is; an appeal of the paper ends it,
+and so does turning calibration off."""
 import os
 import re
 
@@ -280,6 +281,24 @@ def check_appeal(house, done):
     assert house.wait_result(handle, 2).score_hundredths == 1700
 
 
+def check_turned_off(house):
+    """The start at 0 is enough: no paper has to arrive first."""
+    name, done = house.reader(capacity=60), set()
+    while not house.workload(name)["recalibrating"]:
+        read_calibrations(house, name, BAD, done)
+    house.at_rest()
+    unopened, = [code for code in house.calibrations_of(name) if code not in done]
+    house.calibration_percent = 0
+    house.kill_exam()
+    wait_until("taken back", lambda: unopened in house.closed())
+    assert not house.workload(name)["recalibrating"]
+    before, newcomer = set(house.offers()), house.reader(capacity=600)
+    handles = [house.write() for _ in range(5)]
+    work = {code for handle in handles for code in house.wait_pair(handle)}
+    house.at_rest()
+    assert len(house.of_reader(newcomer)) >= 4 and set(house.offers()) - before == work
+
+
 def main():
     with House() as desk, Exam(desk.text) as house:
         for number in range(8):
@@ -295,6 +314,7 @@ def main():
         done = {measured}
         check_recalibrating(house, name, done)
         check_appeal(house, done)
+        check_turned_off(house)
         house.plans_repeat()
     print("exam_calibration_test: ok")
 

@@ -66,6 +66,7 @@ def check_names_tell_nothing(exams, chief, ann, anns):
     wait_until("an offer", lambda: seats(bos))
     save(exams, bos, people=writer)
     page = page_of(chief, bo)
+    assert "practice" not in (page.text + bos.unseen.get("/").text).lower(), "calibration is off"
     assert seats(bos) == 1 and "1 of 10 in 30 days" in page.text, page
     assert "cannot be changed" in page.follow("Correct").submit("Save", name=writer).text
     page.submit("Pause")

@@ -537,4 +537,79 @@ START_TEST(two_in_a_row_within_and_work_comes_again)
 }
 END_TEST
 
+/* ---- turning it off ---- */
+
+static void plan_nothing(int32_t version, int percent)
+{
+    begin(POOL_EVENT_PLANNED);
+    event->plan = pool->changes;
+    event->made_on = WF_NO_DATE;
+    event->rules.version = version;
+    event->calibration_percent = percent;
+    step();
+}
+
+/* Reader 0 has opened a calibration after a miss, 1 is recalibrating and has an unopened one, and 2 is owed one. */
+static void begin_calibrating(void)
+{
+    begin_again();
+    pool->readers[1].recalibrating = true;
+    shelve("old-1");
+    shelve("old-2");
+    pool->readers[0].owed = true;
+    give_work("work", 0, PERCENT);
+    told(0, POOL_NOTICE_OPENED);
+    pool->readers[0].outside = 1;
+    pool->readers[2].owed = true;
+    ck_assert(pool->readers[0].lent.opened && pool->readers[1].lent.paper);
+}
+
+static const struct {
+    int32_t version, percent;
+    bool ends;
+} plans[] = {{POOL_RULES_NEWEST, 0, true},
+             {POOL_RULES_NEWEST, PERCENT, false},
+             {POOL_RULES_SILENT_UNTIL_ANSWER, 0, false}}; /* an old plan replays as it ran */
+
+START_LOOP_TEST(at_no_percent_no_one_is_owed_or_barred_or_keeps_an_unopened_one, 0, 3)
+{
+    bool ends = plans[_i].ends;
+    begin_calibrating();
+    plan_nothing(plans[_i].version, plans[_i].percent);
+    ck_assert_int_eq(effects->lending_count, ends);
+    ck_assert(!ends || (effects->lendings[0].reader == 1 &&
+                        effects->lendings[0].why == POOL_WHY_CALIBRATION_OFF));
+    ck_assert_int_eq(pool->readers[1].recalibrating, !ends);
+    ck_assert_int_eq(pool_load(&pool->readers[1], (wf_date)(now / WF_DAY)), !ends);
+    ck_assert_int_eq(pool->readers[2].owed, !ends);
+    judged(0, false);
+    ck_assert_int_eq(pool->readers[0].calibrations, 1);
+    ck_assert_int_eq(pool->readers[0].recalibrating, !ends);
+    ck_assert_int_eq(has_lent(), !ends);
+}
+END_TEST
+
+START_TEST(a_paper_that_lacked_a_barred_reader_is_planned_again)
+{
+    begin_calibrating();
+    give_work("waiting", 1, PERCENT);
+    struct pool_paper *waiting = &pool->papers[pool->paper_count - 1];
+    ck_assert(pool_is_open(waiting));
+    waiting->lacking = true;
+    plan_nothing(POOL_RULES_NEWEST, 0);
+    ck_assert(effects->plan && pool_may_read(pool, waiting, 1, (wf_date)(now / WF_DAY)));
+}
+END_TEST
+
+START_TEST(turned_on_again_it_bars_again)
+{
+    begin_calibrating();
+    plan_nothing(POOL_RULES_NEWEST, 0);
+    plan_nothing(POOL_RULES_NEWEST, PERCENT);
+    pool->readers[0].outside = 1;
+    judged(0, false);
+    ck_assert(pool->readers[0].recalibrating);
+}
+END_TEST
+
 TEST_MAIN("SPEC 6.9", .before_each = open_pool, .after_each = close_pool, .timeout = 60);

@@ -1,8 +1,7 @@
 /* Who may sit on a paper's committee, and their votes.  See office/SPEC.md, "The committee". */
 #include "paper_core.h"
 
-/* Whether `word` is one of the words in `marks`, which are separated by spaces. */
-static bool is_marked(const char *word, const char *marks)
+bool paper_is_marked(const char *word, const char *marks)
 {
     size_t length = strlen(word);
     for (const char *at = marks; *at; at++)
@@ -17,18 +16,18 @@ bool paper_token_is_marked(const struct exam_token *token, const char *marks)
     char hex[2 * EXAM_TOKEN + 1] = "";
     for (int i = 0; i < 2 * EXAM_TOKEN; i++)
         hex[i] = "0123456789abcdef"[token->bytes[i / 2] >> (i % 2 ? 0 : 4) & 15];
-    return is_marked(hex, marks);
+    return paper_is_marked(hex, marks);
 }
 
 bool paper_has_met(const struct paper *paper, const char *marks)
 {
     bool has_met = !marks[0];
     for (int32_t i = 0; i < paper->seat_count; i++)
-        has_met |= is_marked(paper->seats[i].reader, marks);
+        has_met |= paper_is_marked(paper->seats[i].reader, marks);
     for (int32_t i = 0; i < paper->lent_count; i++)
-        has_met |= is_marked(paper->lent[i].reader, marks);
+        has_met |= paper_is_marked(paper->lent[i].reader, marks);
     for (int32_t i = 0; i < paper->excluded_count; i++)
-        has_met |= is_marked(paper->excluded[i].id, marks);
+        has_met |= paper_is_marked(paper->excluded[i].id, marks);
     return has_met;
 }
 
@@ -52,7 +51,7 @@ void paper_drop_former_votes(struct paper *paper, const char *seated)
 {
     int32_t kept = 0;
     for (int32_t i = 0; i < paper->vote_count; i++)
-        if (!seated[0] || is_marked(paper->votes[i].id, seated))
+        if (!seated[0] || paper_is_marked(paper->votes[i].id, seated))
             paper->votes[kept++] = paper->votes[i];
     paper->vote_count = kept;
 }

@@ -292,6 +292,7 @@ void paper_note_waits(const struct paper *before, struct paper *after, wf_time n
 
 /* paper_committee_core.c.  A member's marks are their conflict tokens and random names, as words
  * separated by spaces. */
+bool paper_is_marked(const char *word, const char *marks);
 bool paper_token_is_marked(const struct exam_token *token, const char *marks);
 /* Whether someone with these marks had the paper as a reader, or was shown its writer. */
 bool paper_has_met(const struct paper *paper, const char *marks);

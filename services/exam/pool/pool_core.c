@@ -503,6 +503,47 @@ static void pool_vacate_lent(const struct pool_turn *turn)
     }
 }
 
+/* ---- calibration: turning it off ---- */
+
+static bool says_calibration_is_off(const struct pool_event *planned)
+{
+    return planned->rules.version >= POOL_RULES_CALIBRATION_ENDS &&
+           planned->calibration_percent == 0;
+}
+
+bool pool_is_calibrating(const struct pool *pool)
+{
+    for (int32_t i = 0; i < pool->reader_count && !pool->is_calibration_off; i++)
+        if (pool->readers[i].recalibrating || pool->readers[i].owed || pool->readers[i].lent.paper)
+            return true;
+    return false;
+}
+
+static bool ends_calibration(const struct pool *pool, const struct pool_event *planned)
+{
+    return says_calibration_is_off(planned) && pool_is_calibrating(pool);
+}
+
+/* Frees the readers who were kept from real work, and takes back the calibrations that no one has begun. */
+static struct wf_verdict end_calibration(const struct pool_turn *turn)
+{
+    struct pool *pool = turn->pool;
+    pool->is_calibration_off = true;
+    for (int32_t i = 0; i < pool->reader_count; i++) {
+        struct pool_reader *reader = &pool->readers[i];
+        reader->recalibrating = reader->owed = false;
+        reader->outside = 0;
+        if (reader->lent.paper && !reader->lent.opened) {
+            notify_lent_paper(turn, reader->lent.paper - 1, i, POOL_WHY_CALIBRATION_OFF);
+            forget_lent(reader);
+        }
+    }
+    pool_changed(turn);
+    pool_retry_lacking(pool);
+    pool_ask_plan(turn, pool->planning && pool->repairing);
+    return wf_applied();
+}
+
 /* ---- calibration: what seats tell ---- */
 
 static int32_t count_bits(int32_t bits)
@@ -519,6 +560,8 @@ static void judge(const struct pool_turn *turn, struct pool_reader *reader, bool
 {
     reader->calibrations++;
     reader->within += within;
+    if (turn->pool->is_calibration_off) /* it was begun before, and bars no one now */
+        return;
     reader->outside = (reader->outside << 1 | !within) & ((1 << POOL_CALIBRATIONS) - 1);
     reader->good_in_a_row = within ? reader->good_in_a_row + 1 : 0;
     if (reader->recalibrating && reader->good_in_a_row >= GOOD_TO_RESUME) {
@@ -622,13 +665,15 @@ static void note_lacks(const struct pool_turn *turn)
 
 bool pool_is_stale(const struct pool *pool, const struct pool_event *planned, wf_date today)
 {
-    return planned->plan != pool->changes ||
+    return planned->plan != pool->changes || ends_calibration(pool, planned) ||
            (planned->made_on != WF_NO_DATE && planned->made_on != today);
 }
 
 static struct wf_verdict rule_take_plan(const struct pool_turn *turn)
 {
     struct pool *pool = turn->pool;
+    if (ends_calibration(pool, turn->event))
+        return end_calibration(turn);
     if (pool_is_stale(pool, turn->event, turn->today)) { /* plan again */
         if (!pool->planning)
             return wf_ignored();
@@ -636,6 +681,7 @@ static struct wf_verdict rule_take_plan(const struct pool_turn *turn)
         return wf_applied();
     }
     pool->rules = turn->event->rules;
+    pool->is_calibration_off = says_calibration_is_off(turn->event);
     release_moved(turn);
     struct pool_placed placed[POOL_ROWS_MAX];
     int32_t count = place_rows(turn, placed);

@@ -39,7 +39,8 @@ enum {
     POOL_RULES_FREEING,
     POOL_RULES_SILENT_LAST,
     POOL_RULES_SILENT_UNTIL_ANSWER,
-    POOL_RULES_NEWEST = POOL_RULES_SILENT_UNTIL_ANSWER
+    POOL_RULES_CALIBRATION_ENDS,
+    POOL_RULES_NEWEST = POOL_RULES_CALIBRATION_ENDS
 };
 struct pool_rules {
     int32_t version, respond_days, due_days;
@@ -186,6 +187,7 @@ struct pool {
     bool repairing; /* the nightly repair */
     wf_time repaired_at;
     struct pool_rules rules; /* of the last plan */
+    bool is_calibration_off; /* by the last plan */
     int32_t seed_count;      /* the last seed is in use; earlier ones are public */
     struct pool_seed seeds[POOL_SEEDS_MAX];
     int32_t reader_count;
@@ -271,7 +273,8 @@ enum pool_why {
     POOL_WHY_UNQUALIFIED,
     POOL_WHY_MOVED,
     POOL_WHY_LEFT, /* for this and AVOIDS, the paper decides whether the place is lost */
-    POOL_WHY_AVOIDS
+    POOL_WHY_AVOIDS,
+    POOL_WHY_CALIBRATION_OFF
 };
 
 /* A calibration given to a reader, or taken away. */
@@ -302,7 +305,10 @@ wf_time pool_next_deadline(const void *policy, const void *state);
 bool pool_is_valid(const void *state, const char **broken);
 /* Copies only the rows in use.  `to` must be zeroed or hold another pool. */
 void pool_copy(const struct pool *from, struct pool *to);
-/* Whether the plan was made for another state or another day; eligibility changes at midnight. */
+/* Whether turning calibration off would change anything for a reader. */
+bool pool_is_calibrating(const struct pool *pool);
+/* Whether the plan was made for another state or another day; eligibility changes at midnight.  A plan that ends
+ * calibration is stale too, because it left out the readers whom that frees. */
 bool pool_is_stale(const struct pool *pool, const struct pool_event *planned, wf_date today);
 
 /* ---- pool_rules_core.c: the rules, also for the job ---- */

@@ -17,9 +17,26 @@ static json_t *load_json(const struct pool *pool, int32_t who, wf_date today)
     int holds = reader->lent.paper != 0;
     for (int32_t i = 0; i < pool->paper_count; i++)
         holds += pool->papers[i].handle[0] && pool_has_slot(&pool->papers[i], who);
-    return json_pack("{s:i s:i s:b s:b}", "given", pool_load(reader, today), "holds", holds,
-                     "isRecalibrating", reader->recalibrating, "isSilent",
+    return json_pack("{s:i s:i s:b}", "given", pool_load(reader, today), "holds", holds, "isSilent",
                      pool_is_silent(pool, reader, today));
+}
+
+/* A chief reader who also scores papers knows their own points.  If they learned that those were within the
+ * tolerance, they would know the paper's verdict.  So they get nothing of their own calibrations. */
+static void add_practice(json_t *load, const struct exam_policy *policy,
+                         const struct pool_reader *reader, const char *marks)
+{
+    bool is_on = policy->calibration_percent > 0;
+    if (paper_is_marked(reader->id, marks)) {
+        if (is_on)
+            wf_put(load, "practice", json_pack("{s:b}", "isOwn", true));
+        return;
+    }
+    wf_put_flag(load, "isRecalibrating", reader->recalibrating);
+    if (is_on || reader->calibrations > 0)
+        wf_put(load, "practice",
+               json_pack("{s:b s:i s:i}", "hasScored", reader->calibrations > 0, "scored",
+                         reader->calibrations, "within", reader->within));
 }
 
 /* The question names no paper, so the answer cannot depend on a conflict. */
@@ -63,13 +80,19 @@ int pool_answer_loads(void *service, struct wf_worker *worker, const ProtobufCMe
     json_auto_t *loads = json_object();
     const json_t *readers = json_object_get(asked, "readers");
     wf_date today = wf_time_to_utc_date(wf_worker_now(worker));
-    (void)service, (void)id, (void)error;
+    const struct exam_policy *policy = &((const struct exam_service *)service)->policy;
+    (void)id, (void)error;
     for (size_t i = 0; json_is_string(json_array_get(readers, i)); i++)
         wf_put(loads, json_string_value(json_array_get(readers, i)),
                json_pack("{s:i s:i}", "given", 0, "holds", 0));
-    for (int32_t i = 0; pool && i < pool->reader_count; i++)
-        if (json_object_get(loads, pool->readers[i].id))
-            wf_put(loads, pool->readers[i].id, load_json(pool, i, today));
+    for (int32_t i = 0; pool && i < pool->reader_count; i++) {
+        const struct pool_reader *reader = &pool->readers[i];
+        if (!json_object_get(loads, reader->id))
+            continue;
+        json_t *load = load_json(pool, i, today);
+        add_practice(load, policy, reader, wf_text_in(asked, "marks"));
+        wf_put(loads, reader->id, load);
+    }
     add_shortage(loads, pool, asked, today);
     if (wf_flag_in(asked, "wantsSilent"))
         wf_put(loads, "silentUntil", silent_readers(pool, today));

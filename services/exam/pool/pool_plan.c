@@ -8,7 +8,8 @@ static const char *const why_words[] = {[POOL_WHY_NONE] = "",
                                         [POOL_WHY_UNQUALIFIED] = "unqualified",
                                         [POOL_WHY_MOVED] = "moved",
                                         [POOL_WHY_LEFT] = "left",
-                                        [POOL_WHY_AVOIDS] = "avoids"};
+                                        [POOL_WHY_AVOIDS] = "avoids",
+                                        [POOL_WHY_CALIBRATION_OFF] = "calibration-off"};
 
 static void send_chosen_readers(const struct pool_event *event, const struct pool *pool,
                                 const struct pool_effects *effects, int32_t paper_index,

@@ -13,7 +13,7 @@ static const struct record_member head_rows[] = {
     RECORD(5, BOOL, pool, repairing),      RECORD(6, LONG, pool, repaired_at),
     RECORD(7, INT, pool, reader_count),    RECORD(8, INT, pool, paper_count),
     RECORD(9, INT, pool, rules.version),   RECORD(10, INT, pool, rules.respond_days),
-    RECORD(11, INT, pool, rules.due_days),
+    RECORD(11, INT, pool, rules.due_days), RECORD(12, BOOL, pool, is_calibration_off),
 };
 static const struct record_member seed_rows[] = {
     RECORD(1, BYTES, pool_seed, bytes),

@@ -50,13 +50,23 @@ static int check_paper(const struct own *own, const char *handle, json_t *asked,
     return 0;
 }
 
+static void pack_question(struct wf_staff_request *request, const json_t *asked)
+{
+    Endorse__V1__StaffQuestion question = *(const Endorse__V1__StaffQuestion *)request->payload;
+    question.association = (char *)"";
+    question.person = (char *)"";
+    question.json = json_dumps(asked, JSON_COMPACT);
+    wf_pack(&question.base, request->passed);
+    free(question.json);
+}
+
 static int pass_question(const struct own *own, struct wf_staff_request *request,
                          struct wf_error *error)
 {
-    Endorse__V1__StaffQuestion question = *(const Endorse__V1__StaffQuestion *)request->payload;
-    json_auto_t *given = json_loads(question.json, 0, NULL), *asked = json_object();
+    const Endorse__V1__StaffQuestion *question = (const void *)request->payload;
+    json_auto_t *given = json_loads(question->json, 0, NULL), *asked = json_object();
     const char *handle = wf_text_in(given, "handle");
-    if (question.role & STAFF_BLIND) {
+    if (question->role & STAFF_BLIND) {
         (void)json_object_update(asked, given);
         put_seated(own, own->scope, asked);
         if ((handle[0] && check_paper(own, handle, asked, error)) ||
@@ -68,11 +78,23 @@ static int pass_question(const struct own *own, struct wf_staff_request *request
     } else {
         return wf_fail(error, WF_DENIED, "%s", TEXT_OFFICE_NOT_THEIR_ROLE);
     }
-    question.association = (char *)"";
-    question.person = (char *)"";
-    question.json = json_dumps(asked, JSON_COMPACT);
-    wf_pack(&question.base, request->passed);
-    free(question.json);
+    pack_question(request, asked);
+    return 0;
+}
+
+/* Adds the asker's marks to a question about readers, so that exam can tell which of those is the asker. */
+static int pass_loads(const struct own *own, struct wf_staff_request *request,
+                      struct wf_error *error)
+{
+    const Endorse__V1__StaffQuestion *question = (const void *)request->payload;
+    json_auto_t *asked = json_loads(question->json, 0, NULL), *marks = json_object();
+    if (!json_object_get(asked, "readers"))
+        return 0;
+    if (office_mark_question(own, marks, error))
+        return -1;
+    wf_put_text(asked, "marks",
+                wf_text_in(json_object_get(marks, "members"), wf_staff_account(request->actor)));
+    pack_question(request, asked);
     return 0;
 }
 
@@ -126,6 +148,8 @@ int office_pass_on(const struct own *own, struct wf_staff_request *request, stru
         return report_pass_on(own->intake, request, error);
     if (request->message == WF_MESSAGE_PAPERS_READ)
         return pass_question(own, request, error);
+    if (request->message == WF_MESSAGE_READER_LOADS_READ)
+        return pass_loads(own, request, error);
     /* Only acts that have a member "seal" are checked and signed here. */
     if (!protobuf_c_message_descriptor_get_field_by_name(request->payload->descriptor, "seal"))
         return 0;
