@@ -241,3 +241,4 @@ shapes:
     title?    string  Its name.
     score     number  The applicant's score.
     most      integer The highest possible score.
+    minimum?  integer A score below this fails the essays, whatever their total.

@@ -47,6 +47,8 @@ static const struct {
     {"in exam-eligible; sit; miss", "part"},
     {"in exam-eligible; sit; miss; part", "S: unpart"},
     {"failed two; retake; sit ex2 2027-03-02; S: unpart ex1 2; essay", "result ex1 itemized"},
+    {"scoring", "result ex1 below-floor 1 1700"},
+    {"scoring", "result ex1 below-floor 1 1450"},
     {"failed two; @2026-05-01; S: record 4 2026-04-01", "S: unrecord"},
     {"failed two; result ex1 doubted 0", "appeal"},
     {"failed two; retake", "sit ex2 2027-03-02"},
@@ -245,6 +247,21 @@ START_TEST(a_list_that_is_too_long_says_so)
     ck_assert_uint_le(strlen(reasons), EFFECT_VALUE_MAX);
     ck_assert_ptr_nonnull(strstr(reasons, "end\nThe full list is too long"));
     json_decref(arguments);
+}
+END_TEST
+
+START_TEST(a_missed_minimum_is_named_in_spanish)
+{
+    application_script_reset(&script);
+    application_script_play(&script, "scoring; result ex1 below-floor 1 1700");
+    struct application_effect effect = {.mail.id = APPLICATION_MAIL_EXAM_FEEDBACK};
+    json_auto_t *arguments =
+        application_letter(&script.policy, "MA-1", &script.state, &effect, script.now).arguments;
+    const char *parts = json_string_value(json_object_get(arguments, "parts-es"));
+    ck_assert_msg(
+        g_regex_match_simple(
+            "Su total es suficiente, .*\n.* al menos 2 en \".*\", y el suyo es 1.5.$", parts, 0, 0),
+        "%s", parts);
 }
 END_TEST
 

@@ -91,7 +91,7 @@ def the_editors_examples_work(house):
 def every_field_survives_another_save(house):
     rating = RATING | {"title": "Form", "categories": ["FA", "FS"], "ageLines": ["ECMH"], "spanishTitle": "Formulario",
                        "spanish": "# Escuchar\n- Escucha.\n- Cumple.", "spanishScale": "1 = Aún no\n2 = A menudo\n3 = Siempre"}
-    exam = EXAM | {"language": "es", "answer": "2", "required": "1", "names": "Ottoline", "keepsRubricOut": "yes"}
+    exam = EXAM | {"language": "es", "answer": "2", "required": "1", "names": "Ottoline", "keepsRubricOut": "yes", "minimums": "Noticing: 2"}
     for member, kind, fields in (house.robin, "rating", rating), (house.chris, "exam", exam):
         sent = draft(member, MASS, id_of(draft(member, MASS, kind, **fields))).follow("Edit the draft").fields("Save and preview")
         assert set(sent) == {*fields, "revision", "form-token"}, sent

@@ -185,7 +185,8 @@ static struct application_attempt row_of(int number)
 
 static void read_essays(const char *id, bool passes)
 {
-    int number = number_of(id), points = (passes ? 1600 : 1100) + 100 * roll(5);
+    /* The two ranges overlap, since a high total can fail by a criterion's floor. */
+    int number = number_of(id), points = (passes ? 1600 : 1400) + 100 * roll(5);
     struct application_attempt was = row_of(number);
     bool was_out = is_out[number] &= was.part_two != EXAM_OPEN || !was.number;
     if (!play("result %s %s %d %d", id, passes ? "pass" : "fail", ++readings, points))
@@ -195,8 +196,13 @@ static void read_essays(const char *id, bool passes)
     if (!row.number || !was.number)
         return;
     HOLDS(was_out || row.score_hundredths == points, "an unsent result outlasts a new reading");
-    HOLDS(!was_out || (row.score_hundredths >= was.score_hundredths &&
-                       (row.part_two == EXAM_PASSED || was.part_two != EXAM_PASSED)),
+    bool had_passed = was.part_two == EXAM_PASSED;
+    HOLDS(passes == had_passed || !was_out ||
+              row.score_hundredths == (passes ? points : was.score_hundredths),
+          "a pass shows the scores of a reading that failed");
+    HOLDS(!was_out || (passes && !had_passed) ||
+              (row.score_hundredths >= was.score_hundredths &&
+               (row.part_two == EXAM_PASSED || !had_passed)),
           "a result that went out is lowered");
     HOLDS(!row.result_on || row.first_result_on, "a result has no first day");
     HOLDS(!was.first_result_on || row.first_result_on == was.first_result_on,

@@ -119,6 +119,7 @@ static const struct application_effect *deliver(const struct adjudicate_result *
         memcpy(result->criteria[i].id, form.criteria[i].id, sizeof form.criteria[i].id);
         result->criteria[i].hundredths = (int32_t)scored->criteria[i];
         result->criteria[i].max = sheets_summed() * form.criteria[i].max;
+        result->criteria[i].floor = adjudicate_result_floor(pack, i);
     }
     result->comment_count = form.comment_count;
     for (int32_t i = 0; i < form.comment_count; i++)
@@ -272,7 +273,8 @@ START_TEST(the_lines_add_up_or_the_letter_says_why_not)
             continue;
         appeals++;
         application_script_play(&script, "appeal");
-        (void)check_letter(deliver(&second, 2), second.score < first.score ? &first : &second,
+        (void)check_letter(deliver(&second, 2),
+                           !second.passed && second.score < first.score ? &first : &second,
                            seed % 2);
     }
     ck_assert(adding_up > SEEDS / 10 && adding_up < SEEDS - SEEDS / 10 && appeals > SEEDS / 10);
@@ -285,6 +287,17 @@ START_LOOP_TEST(the_longest_rubric_arrives_whole, 0, 2)
     struct adjudicate_result halves = read_paper(true);
     ck_assert_int_eq(halves.criteria[0] % 100, 50);
     (void)check_letter(deliver(&halves, 1), &halves, _i);
+}
+END_TEST
+
+START_TEST(the_longest_letter_has_room_for_its_missed_minimums)
+{
+    begin(0, true);
+    for (int32_t i = 0; i < pack->criteria_count; i++)
+        pack->criteria[i].floor = pack->criteria[i].max;
+    struct adjudicate_result halves = read_paper(true);
+    g_autofree char *body = body_of(deliver(&halves, 1), "es");
+    ck_assert(strstr(body, "Obtuvo") && strstr(body, "un puntaje de al menos"));
 }
 END_TEST
 

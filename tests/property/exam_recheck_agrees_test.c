@@ -218,9 +218,8 @@ START_TEST(SPEC_7_4_both_say_the_same_of_an_appeal)
         if (!first.decided || !second.decided)
             continue;
         json_t *theirs = ask(&pack, (const struct adjudicate_sheet(*)[3])sheets, 2);
-        bool stands = pack.never_lower && second.score < first.score;
-        ck_assert_int_eq(adjudicate_appeal(&pack, first.score, second.score),
-                         json_integer_value(json_object_get(theirs, "score")));
+        bool stands =
+            adjudicate_keeps_earlier(&pack, first.passed, first.score, second.passed, second.score);
         compare_scores(&pack, stands ? &first : &second, theirs);
         ck_assert_int_eq(stands, json_is_true(json_object_get(theirs, "kept")));
         kept += stands;

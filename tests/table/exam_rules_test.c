@@ -103,10 +103,13 @@ START_TEST(spec_1_6_appeal)
     struct adjudicate_pack pack;
     struct wf_error error;
     ck_assert_int_eq(rules_file_read(PACKS "endorsement.conf", &pack, &error), 0);
-    ck_assert_int_eq(adjudicate_appeal(&pack, 1500, 1400), 1500);
-    ck_assert_int_eq(adjudicate_appeal(&pack, 1500, 1600), 1600);
+    ck_assert(adjudicate_keeps_earlier(&pack, false, 1500, false, 1400));
+    ck_assert(!adjudicate_keeps_earlier(&pack, false, 1500, true, 1600));
+    /* In the next two, the higher total fails by a floor. */
+    ck_assert(!adjudicate_keeps_earlier(&pack, false, 1700, true, 1600));
+    ck_assert(adjudicate_keeps_earlier(&pack, true, 1600, false, 1700));
     pack.never_lower = false;
-    ck_assert_int_eq(adjudicate_appeal(&pack, 1500, 1400), 1400);
+    ck_assert(!adjudicate_keeps_earlier(&pack, false, 1500, false, 1400));
 }
 END_TEST
 

@@ -120,6 +120,24 @@ START_TEST(only_a_matching_pack_keeps_its_weights_and_floors)
 }
 END_TEST
 
+START_TEST(a_forms_floor_holds_on_any_scale_and_for_the_average)
+{
+    const struct adjudicate_pack shipped = read_pack(SHIPPED "/endorsement.conf");
+    for (int min = 0; min <= 1; min++) { /* From 0, the scale is the pack's own. */
+        make_form("endorsement", 4, min, 5, 50);
+        struct adjudicate_pack without = laid_over(shipped);
+        form.criteria[0].floor = 3;
+        struct adjudicate_pack pack = laid_over(shipped);
+        struct rubric rubric = wf_exam_rubric(&form);
+        ck_assert(rubric_is_applied(&rubric, &pack) && !rubric_is_applied(&rubric, &without));
+        pack.cusp = without.cusp = ADJUDICATE_CUSP_OFF;
+        ck_assert_int_eq(result_of(&pack, 11, 12, 0).criteria[0], 250);
+        ck_assert(!result_of(&pack, 11, 12, 0).passed && result_of(&without, 11, 12, 0).passed);
+        ck_assert(result_of(&pack, 12, 12, 0).passed);
+    }
+}
+END_TEST
+
 START_TEST(a_form_needs_a_pack_and_a_pass_mark)
 {
     static const char *const packs[] = {"absent", "asap-1"};

@@ -573,6 +573,24 @@ static const struct {
                            "Care | a | b | c"},
                 {"pass", "2 points"}},
      .published = {"pass", "66%"}},
+    {"minimums", WF_MATERIAL_EXAM, "# A\nAda cries.\nWhy?",
+     .fields = {{"rubric", "Criterion | 1 | 2 | 3\nA child’s view | a | b | c\nCare | a | b | "
+                           "c\nLaw: Part 2 | a | b | c"},
+                {"minimums", "law: part 2 = 3 points\n\nA child's view: 2"}},
+     .published = {"minimums", "A child’s view: 2\nLaw: Part 2: 3"}},
+    {"minimums that cannot apply", WF_MATERIAL_EXAM, "# A\nAda cries.\nWhy?",
+     .fields =
+         {{"rubric", "Criterion | 1 | 2\nCare | a | b\nLaw | a | b\nPlay | a | b\nRest | a | "
+                     "b\nRest | a | b"},
+          {"minimums",
+           "Care: 1\nLaw: 3\nPlay: 2\nPlay: 2\nRest: 2\nFood: 2\nA 1 in Law fails\nLaw: 1.5"}},
+     .problems = "minimums:1 minimums:2 minimums:4 minimums:5 minimums:6 minimums:7 minimums:8"},
+    {"a minimum in a sentence", WF_MATERIAL_EXAM, "# A\nAda cries.\nWhy?",
+     .fields = {{"rubric", "Criterion | 1 | 2\nCare | a | b\nA 1 in Care fails."}},
+     .unused = "rubric:3", .published = {"minimums", ""}},
+    {"a minimum in a column", WF_MATERIAL_EXAM, "# A\nAda cries.\nWhy?",
+     .fields = {{"rubric", "Criterion | Minimum | 1 | 2\nCare | 2 | a | b"}},
+     .problems = "rubric:1"},
     {"points of another total", WF_MATERIAL_EXAM,
      "# One\n"
      "Ada cries.\n"

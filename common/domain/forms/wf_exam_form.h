@@ -43,6 +43,7 @@ struct wf_exam_criterion {
     char title[WF_EXAM_TITLE_MAX + 1];
     char guidance[1201]; /* may be empty */
     int32_t min, max;
+    int32_t floor; /* its minimum: a combined score below it fails the paper; 0: none */
     char levels[WF_EXAM_LEVELS_MAX][601]; /* what each score means, from least to most */
 };
 

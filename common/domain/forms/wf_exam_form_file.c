@@ -122,6 +122,10 @@ static int read_criterion(cfg_t *section, struct wf_exam_criterion *criterion,
                              WF_EXAM_LEVELS_MAX);
     criterion->min = (int32_t)min;
     criterion->max = (int32_t)max;
+    long floor = cfg_getint(section, "floor");
+    if (floor && (floor <= min || floor > max))
+        return wf_conf_wrong(section, error, "floor must be %ld to %ld", min + 1, max);
+    criterion->floor = (int32_t)floor;
     if (cfg_size(section, "levels") != (unsigned)(max - min + 1))
         return wf_conf_wrong(section, error, "levels: one sentence for each of %ld to %ld points",
                              min, max);
@@ -215,10 +219,13 @@ static int read_source(struct wf_material *material, struct wf_error *error)
         CFG_STR("title", NULL, CFGF_NONE),          CFG_STR("vignette", NULL, CFGF_NONE),
         CFG_STR("question", NULL, CFGF_NONE),       CFG_STR_LIST("names", NULL, CFGF_NONE),
         CFG_BOOL("required", cfg_false, CFGF_NONE), CFG_END()};
-    static cfg_opt_t criterion[] = {
-        CFG_STR("title", NULL, CFGF_NONE),       CFG_STR("guidance", NULL, CFGF_NONE),
-        CFG_INT("least", 0, CFGF_NONE),          CFG_INT("most", 0, CFGF_NONE),
-        CFG_STR_LIST("levels", NULL, CFGF_NONE), CFG_END()};
+    static cfg_opt_t criterion[] = {CFG_STR("title", NULL, CFGF_NONE),
+                                    CFG_STR("guidance", NULL, CFGF_NONE),
+                                    CFG_INT("least", 0, CFGF_NONE),
+                                    CFG_INT("most", 0, CFGF_NONE),
+                                    CFG_STR_LIST("levels", NULL, CFGF_NONE),
+                                    CFG_INT("floor", 0, CFGF_NONE),
+                                    CFG_END()};
     static cfg_opt_t comment[] = {CFG_STR("criterion", NULL, CFGF_NONE),
                                   CFG_STR("text", NULL, CFGF_NONE), CFG_END()};
     static const cfg_opt_t options[] = {CFG_STR("name", NULL, CFGF_NONE),

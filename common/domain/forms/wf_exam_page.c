@@ -109,9 +109,9 @@ static void describe_pass(const struct wf_exam_form *form, const struct adjudica
         if (criterion->weight != 1)
             wf_format_text(separate(rules, "\n\n"), TEXT_EXAM_WEIGHT, {"title", title},
                            {"weight", wf_number(criterion->weight)});
-        if (criterion->floor > criterion->min)
+        if (adjudicate_result_floor(pack, i))
             wf_format_text(separate(rules, "\n\n"), TEXT_EXAM_FLOOR, {"title", title},
-                           {"points", POINTS(sheets * criterion->floor)});
+                           {"points", POINTS(adjudicate_result_floor(pack, i))});
     }
 }
 

@@ -12,6 +12,7 @@ struct rubric wf_exam_rubric(const struct wf_exam_form *form)
         memcpy(rubric.criteria[i].name, form->criteria[i].id, sizeof rubric.criteria[i].name);
         rubric.criteria[i].min = form->criteria[i].min;
         rubric.criteria[i].max = form->criteria[i].max;
+        rubric.criteria[i].floor = form->criteria[i].floor;
     }
     return rubric;
 }

@@ -183,6 +183,12 @@ static void fill_exam(struct outline *job, json_t *typed, const struct wf_exam_f
     bool has_choice = form->answer_count < form->prompt_count;
     wf_put_text(typed, "required", has_choice && !required[0] ? "none" : required);
     wf_put_text(typed, "answer", has_choice ? wf_number(form->answer_count) : "all");
+    for (int32_t i = 0; i < form->criterion_count; i++)
+        if (form->criteria[i].floor)
+            g_string_append_printf(job->text, "%s: %d\n",
+                                   outline_one_line(job, form->criteria[i].title),
+                                   form->criteria[i].floor);
+    fill(job, typed, "minimums");
     if (form->pass_percent)
         wf_put_text(typed, "pass", outline_format(job, "%d%%", form->pass_percent));
 }

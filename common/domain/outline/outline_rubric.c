@@ -1,4 +1,4 @@
-/* Converts the rubric of an exam's outline into the criteria, the comment bank, and the pass mark of an exam form.  The
+/* Converts the rubric of an exam's outline into an exam form's criteria, minimums, comment bank, and pass mark.  The
  * rubric is a table with a row for each criterion.  Its header names a column for each score, and may name others for
  * guidance and for comments.  The pass mark is typed as points or as a percentage, is written as a percentage, and must
  * agree with any that the introduction or the rubric states. */
@@ -12,6 +12,8 @@
 #define SCORE                                                                                      \
     "^(?:level |score )?([^0-9]*?)[ (:=–—-]*+([0-9]{1,2})(?: ?(?:points?|pts?|puntos?)\\b)?[ " \
     "():.=–—-]*+([^0-9%]*?)\\)?$"
+/* "Ethics: 2": a criterion's name, and its minimum. */
+#define MINIMUM "^(?:- )?(.+?) ?[:=|] ?([0-9]{1,3})(?: points?)?$"
 #define COMMENT "^(?:comment|comentario)"
 
 enum { SCORES = 100 };
@@ -19,6 +21,7 @@ enum { SCORES = 100 };
 /* Column 0 is never that of a score or of the guidance, so it stands for none. */
 struct rubric {
     const struct line *header;
+    struct line *minimums; /* each is marked as removed once a criterion has taken it */
     size_t title, guidance, scores[SCORES];
     int criteria, comments, total_min, total_max;
 };
@@ -84,6 +87,8 @@ static void read_header(struct outline *job, struct rubric *rubric, const struct
             rubric->scores[previous = score] = i;
         else if (outline_matches("weight|\\bpeso", name))
             problem_report(job, header, TEXT_OUTLINE_WEIGHTS, {"column", name});
+        else if (outline_matches("^m[ií]nim(?:um|o|a)s?\\b", name))
+            problem_report(job, header, TEXT_OUTLINE_MINIMUM_COLUMN, {"column", name});
         else if (outline_matches(COMMENT, name) || !name[0])
             continue;
         else if (!rubric->guidance && !outline_matches("\\d|score|points", name) &&
@@ -101,6 +106,34 @@ static bool has_score(const struct rubric *rubric, const struct line *row, int s
     return rubric->scores[score] && strcmp(outline_cell(row, rubric->scores[score]), "-") != 0;
 }
 
+/* Capitals do not count, and neither does the kind of apostrophe, since Word curls what a browser leaves straight. */
+static const char *comparable(struct outline *job, const char *name)
+{
+    return outline_keep(job, g_utf8_casefold(outline_replace(job, "’", name, "'"), -1));
+}
+
+static void write_minimum(struct outline *job, struct rubric *rubric, const char *title, int min,
+                          int max)
+{
+    bool has_one = false;
+    for (struct line *line = rubric->minimums; line->type; line++) {
+        const char *name = outline_capture(job, MINIMUM, line->whole, 1);
+        if (!name || strcmp(comparable(job, name), comparable(job, title)) != 0)
+            continue;
+        int points = outline_number(outline_capture(job, MINIMUM, line->whole, 2));
+        if (line->is_removed)
+            problem_report(job, line, TEXT_OUTLINE_MINIMUM_OF_TWO);
+        else if (has_one)
+            problem_report(job, line, TEXT_OUTLINE_SECOND_MINIMUM);
+        else if (points <= min || points > max)
+            problem_report(job, line, TEXT_OUTLINE_BAD_MINIMUM, {"least", wf_number(min)},
+                           {"min", wf_number(min + 1)}, {"max", wf_number(max)});
+        else
+            g_string_append_printf(job->text, "floor = %d\n", points);
+        line->is_removed = has_one = true;
+    }
+}
+
 static void write_levels(struct outline *job, struct rubric *rubric, const struct line *row)
 {
     int min = 0, max = SCORES - 1;
@@ -111,6 +144,7 @@ static void write_levels(struct outline *job, struct rubric *rubric, const struc
     if (min == max || max - min >= WF_EXAM_LEVELS_MAX)
         problem_report(job, row, TEXT_OUTLINE_LEVELS, {"max", wf_number(WF_EXAM_LEVELS_MAX)});
     g_string_append_printf(job->text, "least = %d\nmost = %d\n", min, max);
+    write_minimum(job, rubric, outline_cell(row, rubric->title), min, max);
     rubric->total_min += min;
     rubric->total_max += max;
     for (int score = min; score <= max; score++) {
@@ -250,7 +284,7 @@ static void write_pass(struct outline *job, const struct rubric *rubric)
 
 void outline_rubric(struct outline *job)
 {
-    struct rubric rubric = {0};
+    struct rubric rubric = {.minimums = outline_lines(job, "minimums")};
     for (const struct line *line = outline_lines(job, "rubric"); line->type; line++) {
         if (outline_stated_pass(job, line) ||
             (rubric.header && strcmp(line->whole, rubric.header->whole) == 0))
@@ -280,4 +314,7 @@ void outline_rubric(struct outline *job)
     outline_count(job, (size_t)rubric.comments, "comment for results letters",
                   "comments for results letters");
     write_pass(job, &rubric);
+    for (const struct line *line = rubric.minimums; line->type; line++)
+        if (!line->is_removed)
+            problem_report(job, line, TEXT_OUTLINE_NO_SUCH_MINIMUM);
 }

@@ -10,6 +10,7 @@
  *   language                 exams, like all below: "en" (if empty) or "es"
  *   rubric                   the row "Criterion | Look for | 1 | 2 | 3", then a row for each criterion
  *   pass                     "75%" or "15 of 20"
+ *   minimums                 a line such as "Ethics: 2" for each criterion that has one
  *   answer                   how many vignettes an examinee answers: "2" or "all"
  *   required                 the numbers of the required vignettes: "1, 3" or "none"
  *   names                    the vignettes' people and places, between commas or on lines

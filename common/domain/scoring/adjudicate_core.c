@@ -117,6 +117,12 @@ static int64_t scale_of(const struct adjudicate_pack *pack)
     return pack->within == ADJUDICATE_WITHIN_SUM ? 2 : 1;
 }
 
+int32_t adjudicate_result_floor(const struct adjudicate_pack *pack, int32_t index)
+{
+    const struct adjudicate_criterion *criterion = &pack->criteria[index];
+    return criterion->floor > criterion->min ? (int32_t)scale_of(pack) * criterion->floor : 0;
+}
+
 static int64_t combine_three(const struct adjudicate_pack *pack, int32_t a, int32_t b, int32_t c)
 {
     int32_t high = greater(a, b), low = lesser(a, b);
@@ -217,7 +223,8 @@ void adjudicate(const struct adjudicate_pack *pack, const struct adjudicate_shee
     decide(pack, sheets, uses_third, result);
 }
 
-int64_t adjudicate_appeal(const struct adjudicate_pack *pack, int64_t before, int64_t after)
+bool adjudicate_keeps_earlier(const struct adjudicate_pack *pack, bool had_passed,
+                              int64_t had_score, bool passed, int64_t score)
 {
-    return pack->never_lower && after < before ? before : after;
+    return pack->never_lower && (passed == had_passed ? score < had_score : had_passed);
 }

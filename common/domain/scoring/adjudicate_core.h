@@ -121,13 +121,17 @@ struct adjudicate_result {
 int32_t adjudicate_total(const struct adjudicate_pack *pack, const int32_t *criteria);
 /* The lowest total with which a sheet passes. */
 int32_t adjudicate_pass_mark(const struct adjudicate_pack *pack);
+/* The points that a result needs for that criterion, or 0 if its lowest score is enough. */
+int32_t adjudicate_result_floor(const struct adjudicate_pack *pack, int32_t index);
 /* Whether one sheet reaches the pass mark and every floor. */
 bool adjudicate_passes(const struct adjudicate_pack *pack, const struct adjudicate_sheet *sheet);
 /* Combines the sheets, or says that a third reader or a committee is needed.  sheets: reader 1,
  * reader 2, and the third, complete or not. */
 void adjudicate(const struct adjudicate_pack *pack, const struct adjudicate_sheet sheets[3],
                 struct adjudicate_result *result);
-/* The score that stands after an appeal: the pack may forbid lowering it. */
-int64_t adjudicate_appeal(const struct adjudicate_pack *pack, int64_t before, int64_t after);
+/* Whether the earlier result stands after an appeal, since the pack forbids lowering it.  A pass ranks above any
+ * failure, because a higher total can fail by a floor. */
+bool adjudicate_keeps_earlier(const struct adjudicate_pack *pack, bool had_passed,
+                              int64_t had_score, bool passed, int64_t score);
 
 #endif

@@ -10,13 +10,16 @@ struct rubric {
     struct rubric_criterion {
         char name[ADJUDICATE_CRITERION_NAME];
         int32_t min, max;
+        int32_t floor; /* 0: the rubric sets none */
     } criteria[WF_EXAM_CRITERIA_MAX];
     int32_t pass_percent; /* 0: the pack's */
 };
 
 /* Whether the pack adds up the same criteria, in any order, with the same ranges. */
 bool rubric_matches(const struct rubric *rubric, const struct adjudicate_pack *pack);
-/* Gives the pack the rubric's pass mark, and its scale unless they match. */
+/* Whether the pack already has all that rubric_apply() would give it. */
+bool rubric_is_applied(const struct rubric *rubric, const struct adjudicate_pack *pack);
+/* Gives the pack the rubric's pass mark and floors, and its scale unless they match. */
 void rubric_apply(const struct rubric *rubric, struct adjudicate_pack *pack);
 
 #endif

@@ -318,6 +318,11 @@ static void add_proposal(json_t *answer, const struct paper *paper)
         wf_append(voters, json_string(paper->votes[i].id));
     wf_put(answer, "voters", voters);
     wf_put_number(answer, "passMark", adjudicate_pass_mark(&paper->pack));
+    json_t *floors = json_object();
+    for (int32_t i = 0; i < paper->pack.criteria_count; i++)
+        if (adjudicate_result_floor(&paper->pack, i))
+            wf_put_number(floors, paper->pack.criteria[i].name, paper->pack.criteria[i].floor);
+    wf_put(answer, "floors", floors);
     wf_put_number(answer, "proposal", paper->proposal.number);
     if (paper->proposal.stands)
         wf_put(answer, "proposed", sheet_json(paper, paper->proposal.points));

@@ -57,11 +57,7 @@ static bool differs(const struct exam_scales *scales, const struct board_paper *
 {
     const struct form_scale *scale =
         scales ? g_hash_table_lookup(scales->forms, paper->form) : NULL;
-    if (!scale || paper->state == PAPER_VOID)
-        return false;
-    int32_t percent = scale->rubric.pass_percent;
-    return !rubric_matches(&scale->rubric, &paper->pack) ||
-           (percent && percent != paper->pack.pass_percent);
+    return scale && paper->state != PAPER_VOID && !rubric_is_applied(&scale->rubric, &paper->pack);
 }
 
 void office_scales_mark(const struct exam_service *service, const struct board_paper *paper,

@@ -17,8 +17,9 @@ static void take_rubric(struct wf_payload_reader *reader, const Endorse__V1__Pap
         EXAM_NEED(reader, criterion->name, from->criteria[i], criterion);
         criterion->min = from->criteria[i]->min;
         criterion->max = from->criteria[i]->max;
-        if (criterion->min < 0 || criterion->max < MAX(criterion->min, 1) ||
-            criterion->max > ADJUDICATE_POINTS_MAX)
+        criterion->floor = from->criteria[i]->floor;
+        if (criterion->floor < 0 || criterion->floor > criterion->max || criterion->min < 0 ||
+            criterion->max < MAX(criterion->min, 1) || criterion->max > ADJUDICATE_POINTS_MAX)
             exam_complain(reader, "a criterion has an invalid range");
     }
     rubric->pass_percent = (int32_t)from->pass_percent;

@@ -288,6 +288,7 @@ static void send_result(const struct outgoing *out)
         criteria[i].criterion = (char *)pack->criteria[i].name;
         criteria[i].hundredths = (int32_t)paper->result.criteria[i];
         criteria[i].most = pack->criteria[i].max * scale;
+        criteria[i].floor = adjudicate_result_floor(pack, i);
         rows[i] = &criteria[i];
     }
     hash_result(out, proof);

@@ -66,7 +66,8 @@ void paper_settle(struct paper *paper)
     const struct paper_result *earlier = &paper->earlier;
     struct paper_result *result = &paper->result;
     if (!earlier->decided ||
-        adjudicate_appeal(&paper->pack, earlier->score, result->score) == result->score)
+        !adjudicate_keeps_earlier(&paper->pack, earlier->passed, earlier->score, result->passed,
+                                  result->score))
         return;
     result->kept = true;
     result->score = earlier->score;

@@ -234,8 +234,15 @@ static struct recheck_result of_round(const struct recheck_pack *pack,
     return result;
 }
 
-/* Returns the last round's result.  `standing` is the latest earlier result: with `never_lower`, its score is kept
- * if it is higher.  A round that the office dropped voids its own result and all earlier ones. */
+static bool is_lower(const struct recheck_result *result, const struct recheck_result *before)
+{
+    if (result->passed != before->passed)
+        return !result->passed;
+    return result->score < before->score;
+}
+
+/* Returns the last round's result.  `standing` is the latest earlier result: with `never_lower`, it is kept
+ * if the new one is lower.  A round that the office dropped voids its own result and all earlier ones. */
 struct recheck_result recheck_rules(const struct recheck_exam *exam)
 {
     struct recheck_result standing = {.path = "incomplete"}, last = standing;
@@ -245,7 +252,7 @@ struct recheck_result recheck_rules(const struct recheck_exam *exam)
             standing.exists = last.exists = false;
         if (!last.exists)
             continue;
-        if (standing.exists && exam->pack.never_lower && last.score < standing.score) {
+        if (standing.exists && exam->pack.never_lower && is_lower(&last, &standing)) {
             last.kept = true;
             last.score = standing.score;
             last.passed = standing.passed;

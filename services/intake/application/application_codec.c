@@ -221,6 +221,7 @@ static const struct record_member criterion[] = {
     RECORD(1, TEXT, application_criterion, id),
     RECORD(2, INT, application_criterion, hundredths),
     RECORD(3, INT, application_criterion, max),
+    RECORD(4, INT, application_criterion, floor),
 };
 static const struct record_member comment[] = {
     RECORD(1, TEXT, application_comment, code),

@@ -137,6 +137,7 @@ enum {
 struct application_criterion {
     char id[EXAM_CODE + 1];
     int32_t hundredths, max;
+    int32_t floor; /* the points that passing takes here; 0: none, or not known */
 };
 struct application_comment {
     char code[EXAM_CODE + 1];

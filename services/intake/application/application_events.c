@@ -403,6 +403,7 @@ DECODING(paper_result, PaperResult)
         PAYLOAD_TEXT(reader, result->criteria[i].id, from->criteria[i], criterion);
         result->criteria[i].hundredths = from->criteria[i]->hundredths;
         result->criteria[i].max = from->criteria[i]->most;
+        result->criteria[i].floor = from->criteria[i]->floor;
         result->criterion_count++;
     }
     for (size_t i = 0; i < from->n_comments && i < EXAM_COMMENTS; i++) {

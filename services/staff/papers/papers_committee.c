@@ -74,6 +74,9 @@ static void add_scores(struct page *page, json_t *paper)
                                        json_object_get(json_object_get(sheet, "scores"), id)));
         }
         wf_put(criterion, "given", given);
+        int64_t floor = wf_number_in(json_object_get(paper, "floors"), id);
+        wf_put_flag(criterion, "has_floor", floor > 0);
+        wf_put_number(criterion, "floor", floor);
         wf_put_number(criterion, "proposed_points", wf_number_in(proposed, id));
         wf_put_text(criterion, "mistake", page_error_of(page, id));
     }

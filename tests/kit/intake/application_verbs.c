@@ -379,7 +379,10 @@ static void verb_result(const struct words *words, struct application_event *eve
     result->pass_percent = 80;
     if (strcmp(word_or(words, 2, ""), "itemized") == 0)
         result->criteria[result->criterion_count++] =
-            (struct application_criterion){"trait1", 350, 5};
+            (struct application_criterion){.id = "trait1", .hundredths = 350, .max = 5};
+    if (strcmp(word_or(words, 2, ""), "below-floor") == 0)
+        result->criteria[result->criterion_count++] =
+            (struct application_criterion){.id = "trait1", .hundredths = 150, .max = 5, .floor = 2};
 }
 /* feedback <exam> <text>; "-" withdraws it */
 static void verb_feedback(const struct words *words, struct application_event *event)

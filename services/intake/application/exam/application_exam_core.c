@@ -1159,6 +1159,14 @@ static void settle(struct application_work *work)
         extend_eligibility_for_retake(work);
 }
 
+/* A pass ranks above any failure, because a higher total can fail by a criterion's floor. */
+static bool is_lower(const struct application_paper_result *result, int32_t part_two,
+                     int32_t score_hundredths)
+{
+    bool had_passed = part_two == EXAM_PASSED;
+    return result->passed == had_passed ? result->score_hundredths < score_hundredths : had_passed;
+}
+
 /* Applies a paper's result; false if it is for another paper or outdated.  A new reading never
  * lowers a released result, but replaces an unreleased one. */
 static bool take_result(struct application_work *work, struct application_exam *exam)
@@ -1179,9 +1187,10 @@ static bool take_result(struct application_work *work, struct application_exam *
     exam->resolution = exam->lost_resolutions + result->resolution;
     exam->appealed_on = 0;
     exam->resolved_on = application_today(work);
+    bool is_kept = was_released && is_lower(result, exam->part_two, exam->score_hundredths);
     if (result->passed || !was_released)
         exam->part_two = result->passed ? EXAM_PASSED : EXAM_NOT_PASSED;
-    if (was_released && result->score_hundredths < exam->score_hundredths)
+    if (is_kept)
         return true;
     if (exam_is_finished(exam) && result->score_hundredths != exam->score_hundredths)
         exam->result_on = application_today(work);
@@ -1213,13 +1222,14 @@ static const struct application_attempt *take_earlier_result(struct application_
         attempt->resolved_on = application_today(work);
         if (attempt->is_appealed)
             attempt->unsent_news |= EXAM_NEWS_APPEAL;
+        bool is_kept = is_lower(result, attempt->part_two, attempt->score_hundredths);
         if (result->passed && attempt->part_two != EXAM_PASSED) {
             attempt->unsent_news |= EXAM_NEWS_PASS;
             attempt->part_two = EXAM_PASSED;
         }
         attempt->is_appealed = false;
         attempt->resolution = result->resolution;
-        if (result->score_hundredths >= attempt->score_hundredths) {
+        if (!is_kept) {
             attempt->score_hundredths = result->score_hundredths;
             memcpy(work->after->feedback.paper, attempt->paper, sizeof attempt->paper);
             EXAM_COPY_FEEDBACK(&work->after->feedback, result);

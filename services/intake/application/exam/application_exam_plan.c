@@ -108,6 +108,8 @@ static json_t *criteria_json(const struct wf_exam_form *form, const struct appli
             wf_put(object, "title", json_string(form->criteria[index].title));
         wf_put(object, "score", points(criterion->hundredths));
         wf_put_number(object, "most", criterion->max);
+        if (criterion->floor)
+            wf_put_number(object, "minimum", criterion->floor);
         wf_append(list, object);
     }
     return list;

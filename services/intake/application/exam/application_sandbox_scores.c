@@ -32,6 +32,7 @@ static void pack_scores(const struct application_exam *exam, const struct adjudi
         endorse__v1__criterion_result__init(&rows[i]);
         rows[i].criterion = (char *)criterion->name;
         rows[i].most = sheets * criterion->max;
+        rows[i].floor = adjudicate_result_floor(pack, i);
         rows[i].hundredths = MAX(100 * sheets * (passed ? criterion->max : criterion->min),
                                  exam->criteria[i].hundredths);
         result.score_hundredths += criterion->weight * rows[i].hundredths;

@@ -517,15 +517,57 @@ static void format_part(struct draft *draft, const char *locale, const char *tex
                          wf_in(locale, exam->missed ? TEXT_PART_MISSED : TEXT_PART_ABSENT));
 }
 
+static const struct wf_exam_form *form_of(const struct draft *draft)
+{
+    const struct intake_policy *policy = draft->policy;
+    return policy->materials ? wf_exam_form_named(policy->materials, draft->exam.form) : NULL;
+}
+
+static const char *title_of(const struct draft *draft,
+                            const struct application_criterion *criterion)
+{
+    const struct wf_exam_form *form = form_of(draft);
+    int32_t index = form ? wf_exam_criterion_find(form, criterion->id) : -1;
+    return index >= 0 ? form->criteria[index].title : criterion->id;
+}
+
+static void format_missed_minimums(const struct draft *draft, const char *locale,
+                                   struct wf_buffer *out)
+{
+    for (int32_t i = 0; i < draft->exam.criterion_count; i++) {
+        const struct application_criterion *criterion = &draft->exam.criteria[i];
+        if (criterion->hundredths >= 100 * criterion->floor)
+            continue;
+        wf_buffer_text(out, "\n");
+        wf_format_text(out, wf_in(locale, TEXT_MINIMUM_MISSED),
+                       {"title", title_of(draft, criterion)},
+                       {"minimum", wf_number(criterion->floor)},
+                       {"score", wf_hundredths(criterion->hundredths, "", "")});
+    }
+}
+
+static void format_part_two(struct draft *draft, const char *locale)
+{
+    const struct application_exam *exam = &draft->exam;
+    struct wf_buffer missed = {0};
+    bool has_passed = exam->part_two == EXAM_PASSED;
+    bool has_total = exam->score_hundredths >= exam->pass_percent * exam->max;
+    if (!has_passed)
+        format_missed_minimums(draft, locale, &missed);
+    /* A result of an earlier release does not name the floor that failed it, and the mark alone would mislead. */
+    bool is_explained = has_total == has_passed || missed.length;
+    format_part(draft, locale, TEXT_PART_TWO, exam->part_two, exam->score_hundredths, exam->max,
+                is_explained ? exam->pass_percent : 0);
+    if (missed.length && has_total)
+        wf_buffer_format(&draft->text, " %s", wf_in(locale, TEXT_ONLY_MINIMUM_MISSED));
+    wf_buffer_text(&draft->text, wf_buffer_string(&missed));
+    wf_buffer_fini(&missed);
+}
+
 static void put_parts(struct draft *draft, const char *name, const char *locale, bool is_appeal)
 {
     const struct application_exam *exam = &draft->exam;
     const struct wf_edition *edition = edition_on(draft, exam->sitting_on);
-    int32_t percent = exam->pass_percent;
-    /* Leaves out the pass mark if the score and the verdict disagree.  A paper can reach the mark and still fail by
-     * a criterion's floor, and stating the mark would then mislead. */
-    if ((exam->score_hundredths >= percent * exam->max) != (exam->part_two == EXAM_PASSED))
-        percent = 0;
     if (draft->earlier) {
         wf_format_text(
             &draft->text, wf_in(locale, TEXT_OF_EARLIER),
@@ -538,28 +580,24 @@ static void put_parts(struct draft *draft, const char *name, const char *locale,
     format_part(draft, locale, TEXT_PART_ONE, exam->part_one, 100 * exam->correct, exam->items,
                 edition && exam->sat_one == exam->attempt ? edition->exam_part1_pass : 0);
     wf_buffer_text(&draft->text, "\n");
-    format_part(draft, locale, TEXT_PART_TWO, exam->part_two, exam->score_hundredths, exam->max,
-                percent);
+    format_part_two(draft, locale);
     put_text(draft, name);
-}
-
-static const struct wf_exam_form *form_of(const struct draft *draft)
-{
-    const struct intake_policy *policy = draft->policy;
-    return policy->materials ? wf_exam_form_named(policy->materials, draft->exam.form) : NULL;
 }
 
 static void put_criteria(struct draft *draft, const char *name, const char *locale)
 {
     const struct application_exam *exam = &draft->exam;
-    const struct wf_exam_form *form = form_of(draft);
     for (int32_t i = 0; i < exam->criterion_count; i++) {
         const struct application_criterion *criterion = &exam->criteria[i];
-        int32_t index = form ? wf_exam_criterion_find(form, criterion->id) : -1;
         wf_format_text(next_item(draft), wf_in(locale, TEXT_CRITERION),
-                       {"title", index >= 0 ? form->criteria[index].title : criterion->id},
+                       {"title", title_of(draft, criterion)},
                        {"score", wf_hundredths(criterion->hundredths, "", "")},
                        {"most", wf_number(criterion->max)});
+        if (!criterion->floor)
+            continue;
+        wf_buffer_text(&draft->text, " ");
+        wf_format_text(&draft->text, wf_in(locale, TEXT_MINIMUM),
+                       {"minimum", wf_number(criterion->floor)});
     }
     const char *note = application_scores_note(exam);
     if (note[0])

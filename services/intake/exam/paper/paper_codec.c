@@ -314,6 +314,7 @@ static void decode_resolved(struct wf_payload_reader *reader, const ProtobufCMes
         PAYLOAD_TEXT(reader, result->criteria[i].id, from->criteria[i], criterion);
         result->criteria[i].hundredths = from->criteria[i]->hundredths;
         result->criteria[i].max = from->criteria[i]->most;
+        result->criteria[i].floor = from->criteria[i]->floor;
         result->criterion_count++;
     }
     for (size_t i = 0; i < from->n_comments && i < EXAM_COMMENTS; i++) {

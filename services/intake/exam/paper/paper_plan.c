@@ -68,6 +68,7 @@ static void add_scale(Endorse__V1__PaperSealed *message, const struct wf_exam_fo
         scale->rows[i].criterion = (char *)form->criteria[i].id;
         scale->rows[i].min = form->criteria[i].min;
         scale->rows[i].max = form->criteria[i].max;
+        scale->rows[i].floor = form->criteria[i].floor;
         scale->list[i] = &scale->rows[i];
     }
     message->criteria = scale->list;
@@ -163,6 +164,7 @@ static void send_result(struct planning *planning)
         criteria[i].criterion = (char *)result->criteria[i].id;
         criteria[i].hundredths = result->criteria[i].hundredths;
         criteria[i].most = result->criteria[i].max;
+        criteria[i].floor = result->criteria[i].floor;
         list[i] = &criteria[i];
     }
     for (int32_t i = 0; i < result->comment_count; i++)
