@@ -126,11 +126,12 @@ def check_length(house):
         assert word not in str(pages) and word in reader.open(code).text, "the text is shown from accepting on"
         return pages
 
-    short, long = shown(1375), shown(1624, "wombats")
-    assert short == long and all("Part Two: Mentor - Clinical" in page and "About 1500 words" in page for page in short), short
+    # By their exact counts, these two would also differ in the time to plan.
+    short, long = shown(1125), shown(1374, "wombats")
+    assert short == long and all("Part Two: Mentor - Clinical" in page and "About 1250 words" in page for page in short), short
     assert shown(1) == shown(249) and "Under 250 words" in shown(1)[0]
     # Controls: the next step of length, and another exam, show on both pages.
-    for other in (shown(1625), shown(1375, form="mentor-policy-1")):
+    for other in (shown(1375), shown(1125, form="mentor-policy-1")):
         assert other[0] != short[0] and other[1] != short[1]
 
 
