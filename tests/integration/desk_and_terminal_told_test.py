@@ -154,12 +154,12 @@ def readers_change(exams):
 
 def one_thing_is_wrong(exams):
     """There is no paper P, so a command that is well formed gets as far as hearing that."""
-    why, eight = "--reason Why --as ann", ",".join(f"t{n}=1" for n in range(8))
+    why, twelve = "--reason Why --as ann", ",".join(f"t{n}=1" for n in range(12))
     pathlib.Path("short.key").write_text("abcd\n", encoding="ascii")
     pathlib.Path("empty.key").touch()
     for line in ("pin P R --reason Why", f"pin ! R {why}", f"pin P ! {why}", "split P t=1 --members a --reason Why",
                  "split P t=1 --members a --as ann", f"split P t=1 {why}", f"split ! t=1 --members a {why}",
-                 *(f"split P {scores} --members a,b,c {why}" for scores in ("t", "=1", ",", "t=0", eight, eight + ",u=1")),
+                 *(f"split P {scores} --members a,b,c {why}" for scores in ("t", "=1", ",", "t=0", twelve, twelve + ",u=1")),
                  *(f"split P t=1 --members {members} {why}" for members in (",".join("abcdefgh"), "a,b,c".ljust(499, ","), "a,b,c".ljust(500, ","))),
                  "correct P", "correct ! --as ann", "correct P --decline --as ann", "correct P --rescore --as ann",
                  "hold P --reason Why", f"hold ! {why}", f"hold P {why}", f"hold P {why} --key short.key", f"hold P {why} --key empty.key",
