@@ -5,8 +5,8 @@
 #include "lines/people_lines.h"
 
 #include "people_form.h"
-#include "wf_payload.h"
 #include "wf_json.h"
+#include "wf_payload.h"
 
 #include "people_texts.def"
 
