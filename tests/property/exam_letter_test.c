@@ -233,6 +233,8 @@ static bool check_letter(const struct application_effect *effect,
     ck_assert_msg(!strstr(body, is_spanish ? "por separado" : "settled separately") ==
                       (sum == total),
                   "%.3000s", body);
+    ck_assert(!strstr(body, is_spanish ? "se aplica al total" : "applies to your stated total") ==
+              (sum == total));
     ck_assert(
         !strstr(body, is_spanish ? "Lo que dice la rúbrica" : "What the scoring rubric says") ==
         !form.has_rubric_in_letter);

@@ -5,7 +5,7 @@
 #include "application_core.h"
 #include "wf_bytes.h"
 
-/* The sentence for whatever shows the total beside criteria that do not add up to it.  "" if they do.  It is the same
+/* The note for whatever shows the total beside criteria that do not add up to it.  "" if they do.  It is the same
  * for every cause, because the cause would tell how many readers the paper had. */
 const char *application_scores_note(const struct application_exam *exam);
 
