@@ -116,16 +116,71 @@ START_TEST(an_approved_text_waits_and_goes_once_even_during_an_appeal)
 }
 END_TEST
 
-START_LOOP_TEST(a_new_round_has_its_own_feedback_unless_the_earlier_result_stands, 0, 2)
+/* A new reading up to its release.  Returns the seat of a reader who writes nothing. */
+static struct paper_seat *read_on_appeal(bool is_earlier_kept)
+{
+    event.rescore = true;
+    ck_assert(applies(PAPER_EVENT_APPEALED));
+    struct paper_seat *seat = add_sheet(true);
+    seat->has_feedback = false;
+    paper.result.kept = is_earlier_kept;
+    release();
+    return seat;
+}
+
+enum progress { UNTOUCHED, DRAFTED, SKIPPED, APPROVED, GONE_OUT, PROGRESS_COUNT };
+
+static void edit_until(enum progress progress)
+{
+    ck_assert(progress == UNTOUCHED || edits(PAPER_FEEDBACK_SAVE, "one"));
+    ck_assert(progress != SKIPPED || edits(PAPER_FEEDBACK_SKIP, ""));
+    ck_assert(progress < APPROVED || edits(PAPER_FEEDBACK_SEND, ""));
+    ck_assert(progress != GONE_OUT || sends_after(WF_DAY));
+}
+
+/* Each row has the same outcome for both verdicts, which the chief reader must not learn. */
+START_LOOP_TEST(an_appeal_loses_no_words_that_have_not_gone_out, 0, 2 * PROGRESS_COUNT)
+{
+    enum progress progress = _i / 2;
+    release();
+    edit_until(progress);
+    uint32_t version = paper.feedback.version;
+    struct paper_seat *later = read_on_appeal(_i % 2);
+    ck_assert_int_eq(paper_gives_feedback(paper.seats), progress != GONE_OUT);
+    ck_assert_int_eq(paper_awaits_feedback(&paper), progress != GONE_OUT);
+    ck_assert_str_eq(paper.feedback.text, progress == DRAFTED || progress == APPROVED ? "one" : "");
+    ck_assert_uint_eq(paper.feedback.version, version + 1 + (progress == GONE_OUT));
+    ck_assert(!paper.feedback.is_done && !sends_after(WF_DAY));
+    later->has_feedback = true;
+    ck_assert(paper_gives_feedback(later) && paper_awaits_feedback(&paper));
+}
+END_TEST
+
+START_TEST(an_appeal_brings_back_no_reader_with_a_conflict)
+{
+    const struct paper_seat *uncounted = add_sheet(false);
+    struct paper_seat *aside = add_sheet(true), *avoiding = add_sheet(true);
+    release();
+    paper.seats[1].known = EXAM_KNOWN_YES;
+    aside->state = PAPER_SEAT_ASIDE;
+    avoiding->avoids = true;
+    read_on_appeal(false);
+    ck_assert(paper_gives_feedback(paper.seats) && !paper_gives_feedback(&paper.seats[1]));
+    ck_assert(!paper_gives_feedback(uncounted));
+    ck_assert(!paper_gives_feedback(aside) && !paper_gives_feedback(avoiding));
+}
+END_TEST
+
+START_TEST(an_appeal_brings_back_no_reading_that_the_office_dropped)
 {
     release();
-    ck_assert(edits(PAPER_FEEDBACK_SAVE, "one"));
-    paper.round++;
-    const struct paper_seat *later = add_sheet(true);
-    paper.result.kept = _i;
+    paper.seats[0].is_late_doubt = true;
+    strcpy(event.meta.from.id, "S1");
+    ck_assert(applies(PAPER_EVENT_RESCORE));
+    const struct paper_seat *rescorer = add_sheet(true);
     release();
-    ck_assert_str_eq(paper.feedback.text, _i ? "one" : "");
-    ck_assert(paper_gives_feedback(paper.seats) == _i && paper_gives_feedback(later) != _i);
+    read_on_appeal(false);
+    ck_assert(paper_gives_feedback(rescorer) && !paper_gives_feedback(&paper.seats[1]));
 }
 END_TEST
 

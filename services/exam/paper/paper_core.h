@@ -58,7 +58,7 @@ struct paper_seat {
     bool doubts;        /* the chief reader has not answered that yet */
     bool avoids;        /* its reader has listed the writer among the people they know */
     bool has_feedback;  /* its reader wrote some; the seat has the words */
-    bool is_source;     /* its sheet counted in the result that the paper's feedback is about */
+    bool is_source;     /* its sheet counted in a result that the paper's feedback is about */
     int32_t known;      /* proto enum WriterKnown; 0: not said yet */
     struct exam_sheet sheet;
 };
@@ -106,7 +106,7 @@ struct paper_proposal {
 
 /* The chief reader's text for the examinee.  See office/SPEC.md, "Written feedback". */
 struct paper_feedback {
-    uint32_t round;   /* whose result it is about; 0: there is none */
+    uint32_t round;   /* the latest whose result it is about; 0: there is none */
     uint32_t version; /* changes with the text, and with the round */
     bool is_done;     /* it was approved, or the chief reader chose to send none */
     bool was_sent;    /* intake has a text of this paper */
@@ -312,7 +312,7 @@ bool paper_gives_feedback(const struct paper_seat *seat);
 /* Whether a chief reader can write feedback now, and whether the paper waits for that. */
 bool paper_takes_feedback(const struct paper *paper);
 bool paper_awaits_feedback(const struct paper *paper);
-/* Follows a release.  Feedback about an earlier round gives way, unless that round's result stands. */
+/* Follows a release.  A new round adds its readers' words to feedback that has not gone out. */
 void paper_open_feedback(struct paper *paper);
 /* Forgets the text and its sources. */
 void paper_drop_feedback(struct paper *paper);

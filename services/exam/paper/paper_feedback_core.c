@@ -30,15 +30,23 @@ void paper_drop_feedback(struct paper *paper)
         paper->seats[i].is_source = false;
 }
 
+/* The chief reader sees what this does, so it must not depend on whether an appeal was won. */
 void paper_open_feedback(struct paper *paper)
 {
-    if (paper->result.kept || paper->feedback.round == paper->round)
+    struct paper_feedback *feedback = &paper->feedback;
+    if (feedback->round == paper->round)
         return;
-    paper_drop_feedback(paper);
-    paper->feedback.round = paper->round;
-    paper->feedback.version++;
-    for (int32_t i = 0; i < paper->seat_count; i++)
-        paper->seats[i].is_source = paper_rests_on(paper, &paper->seats[i]);
+    bool has_gone_out = feedback->is_done && feedback->text[0] && !feedback->send_at;
+    if (has_gone_out)
+        paper_drop_feedback(paper);
+    feedback->round = paper->round;
+    feedback->version++;
+    feedback->is_done = false;
+    feedback->send_at = 0;
+    for (struct paper_seat *seat = paper->seats; seat < paper->seats + paper->seat_count; seat++) {
+        bool stays = seat->is_source && seat->state == PAPER_SEAT_LOCKED && !seat->avoids;
+        seat->is_source = stays || paper_rests_on(paper, seat);
+    }
 }
 
 struct wf_verdict paper_edit_feedback(struct paper *paper, const struct paper_event *event,
