@@ -9,7 +9,8 @@
 #include <protobuf-c/protobuf-c.h>
 
 enum {
-    WF_ASSOCIATION_MAX = 16, /* "<association>~<person>" is the id of a standing: */
+    WF_ASSOCIATIONS_MAX = 64, /* in one installation; a portal can serve them all */
+    WF_ASSOCIATION_MAX = 16,  /* "<association>~<person>" is the id of a standing: */
     WF_PERSON_MAX = WF_ID_MAX - 1 - WF_ASSOCIATION_MAX,
     WF_SUBJECT_MAX = WF_KIND_MAX + 1 + WF_ID_MAX,
     WF_LINK_MAX = 159

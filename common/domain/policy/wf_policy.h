@@ -11,13 +11,13 @@
 #define WF_POLICY_H
 
 #include "wf_error.h"
+#include "wf_fields.h"
 #include "wf_time.h"
 
 #include <stdbool.h>
 #include <stdint.h>
 
 enum {
-    WF_ASSOCIATIONS_MAX = 40,
     WF_EDITIONS_MAX = 64,
     WF_CATEGORIES = 9, /* indexed by the proto enum Category; 0 unused */
     WF_REMINDERS_MAX = 6,

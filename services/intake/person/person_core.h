@@ -28,7 +28,7 @@ enum {
     PERSON_OPPOSED = 64,
     PERSON_OPPOSED_SENT_MAX = 8, /* as many as PersonFacts can carry */
     PERSON_PORTALS = 16,
-    PERSON_ASSOCIATIONS = 48, /* more than a portal can serve */
+    PERSON_ASSOCIATIONS = WF_ASSOCIATIONS_MAX + 8, /* more than a portal can serve */
     PERSON_CLAIMS = 24,
     PERSON_ERASURES = 16,
     PERSON_DEATHS = 16, /* associations that recorded the death */
@@ -227,7 +227,8 @@ struct person_erasure { /* at one association */
     wf_time key_due; /* when to retry destroying the association's key; 0: not now */
     bool is_owed;    /* the association's portals have yet to hear of it */
     char portal[WF_ID_MAX + 1], event[WF_ID_MAX + 1]; /* that asked for it; empty: by hand */
-    char keeper_serves[PERSON_ASSOCIATIONS * 12];     /* the keeper's associations, until `due` */
+    /* The keeper's associations, each with a space behind it, until `due`. */
+    char keeper_serves[WF_ASSOCIATIONS_MAX * (WF_ASSOCIATION_MAX + 1) + 1];
     wf_date done_on; /* 0: still pending, or done by a release that kept no periods */
 };
 

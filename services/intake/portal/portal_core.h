@@ -10,7 +10,7 @@
 
 enum {
     PORTAL_ID_MAX = 48, /* "portal/<id>" must fit an actor, "log:<id>" a name */
-    PORTAL_ASSOCIATIONS = 40,
+    PORTAL_ASSOCIATIONS = WF_ASSOCIATIONS_MAX,
     PORTAL_TYPES = 32,
     PORTAL_PREFIX = 16,
     PORTAL_GOOD = 2, /* keys and tokens valid at once: the newest two */
