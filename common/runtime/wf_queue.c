@@ -1,7 +1,5 @@
 #include "wf_queue.h"
 
-#include "wf_format_text.h"
-
 #include <glib.h>
 
 #include "wf_queue_texts.def"
@@ -28,4 +26,31 @@ enum wf_queue wf_queue_find(const char *word)
             return queue;
     }
     return WF_QUEUE_NONE;
+}
+
+unsigned wf_queue_programs(enum wf_queue queue)
+{
+    unsigned programs = 0;
+    FOR_EACH_QUEUE (each) {
+        if (!queue || each == queue)
+            programs |= 1U << rows[each].first | 1U << rows[each].last;
+    }
+    return programs;
+}
+
+const char *wf_queue_names_text(unsigned programs, char text[static WF_FIGURE])
+{
+    const char *names[WF_QUEUE_COUNT];
+    struct wf_buffer list = {0};
+    size_t count = 0;
+    FOR_EACH_QUEUE (queue) {
+        if (programs & wf_queue_programs(queue))
+            names[count++] = rows[queue].name;
+    }
+    if (count == WF_QUEUE_COUNT - WF_QUEUE_APPLICATIONS)
+        return TEXT_ALL_QUEUES;
+    wf_format_list(&list, names, count);
+    (void)g_strlcpy(text, wf_buffer_string(&list), WF_FIGURE);
+    wf_buffer_fini(&list);
+    return text;
 }

@@ -3,6 +3,7 @@
 #define WF_QUEUE_H
 
 #include "wf_address.h"
+#include "wf_format_text.h"
 #include "wf_time.h"
 
 enum wf_queue {
@@ -28,6 +29,12 @@ struct wf_queue_row {
 const struct wf_queue_row *wf_queue_row(enum wf_queue queue);
 /* By its word, in any letter case; WF_QUEUE_NONE if there is no such queue. */
 enum wf_queue wf_queue_find(const char *word);
+
+/* The queues whose work these programs do, as people read them: "Ratings", "Email and Webhooks", or "All queues".
+ * `programs` has the bit 1 << service for each.  The text lives until the end of the enclosing block. */
+#define wf_queue_names(programs) wf_queue_names_text(programs, (char[WF_FIGURE]){0})
+const char *wf_queue_names_text(unsigned programs, char text[static WF_FIGURE]);
+unsigned wf_queue_programs(enum wf_queue queue); /* as such bits; all for WF_QUEUE_NONE */
 
 /* What an aggregate still has to send to the outside. */
 struct wf_pending {

@@ -99,6 +99,26 @@ def the_morning(system, sam):
     assert blind.status == 200 and "queue=exams" not in blind.html, blind
 
 
+def one_name_everywhere(system, sam):
+    """Whichever name a command is given, people read the queue's, and scripts the programs'."""
+    def printed(*words):
+        return subprocess.run([system.doors.endorsectl, "--state", system.state, *words], text=True, stdout=subprocess.PIPE).stdout
+
+    for word, name, programs in (("intake", "Applications", ["intake"]), ("reference", "Ratings", ["reference"]),
+                                 ("RENEWALS", "Renewals", ["renewal"]), ("exams", "Exams", ["exam", "desk"]),
+                                 ("courier", "Email and Webhooks", ["courier"])):
+        assert printed("queues", "pause", word, "--reason", "Names").startswith(f"{name}: paused.\n")
+        wait_until(f"{name} in status", lambda: re.search(rf"deadlines wait\.\s+{name}\n", printed("status")))
+        wait_until("its programs", lambda: set(system.conditions()["paused"]["detail"].split(", ")) == set(programs))
+        wait_until("the plain page", lambda: f">{name}, since" in fetch(system.http + "/ops?plain=yes").body.decode())
+        wait_until("the workspace", lambda: f"Paused by operations: {name}." in sam.get("/staff/ops").text)
+        assert system.doors.ctl("queues", "resume", name.split()[0])["programs"] == programs
+        record = sam.get("/staff/ops/record").text
+        assert f"{name}: paused Names" in record and f"{name}: running again" in record, record
+    assert printed("queues", "resume", "exam") == "Exams (without the program desk): running again.\n"
+    assert printed("queues", "resume", "--all") == "All queues: running again.\n"
+
+
 def the_exam_leaves_no_trace():
     """A paper goes to exam and the desk, and its readers' emails wait and then leave."""
     with ExamInstallation(readers=2) as exams:
@@ -128,6 +148,7 @@ def main():
         system.wait_quiet()
         the_night(system, relay, sam, pathlib.Path(relay.folder, "status"))
         the_morning(system, sam)
+        one_name_everywhere(system, sam)
 
 
 if __name__ == "__main__":

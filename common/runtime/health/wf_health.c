@@ -346,6 +346,21 @@ static enum rank rank_of(enum wf_condition condition)
     return wf_condition_row(condition)->is_trouble ? TROUBLE : WATCH;
 }
 
+/* The detail of a pause names programs, and scripts rely on that. People read the names of their queues. */
+static json_t *paused_queues(const struct wf_finding *paused)
+{
+    unsigned programs = 0;
+    for (enum wf_service service = WF_INTAKE; service < WF_ANY; service++)
+        programs |= list_contains(paused->detail, wf_service_name(service)) ? 1U << service : 0;
+    return json_string(wf_queue_names(programs));
+}
+
+const char *wf_health_detail(const json_t *finding)
+{
+    return *wf_text_in(finding, "queues") ? wf_text_in(finding, "queues")
+                                          : wf_text_in(finding, "detail");
+}
+
 json_t *wf_health_list(const struct wf_health *health)
 {
     json_t *list = json_array();
@@ -356,11 +371,12 @@ json_t *wf_health_list(const struct wf_health *health)
         const struct wf_condition_row *row = wf_condition_row(condition);
         if (finding->applies && rank_of(condition) == i / WF_CONDITION_COUNT)
             wf_append(list,
-                      json_pack("{s:s,s:s,s:s,s:s,s:I,s:s,s:o*}", "id", row->id, "kind",
+                      json_pack("{s:s,s:s,s:s,s:s,s:I,s:s,s:o*,s:o*}", "id", row->id, "kind",
                                 row->is_trouble ? "trouble" : "watch", "sentence", row->sentence,
                                 "detail", finding->detail, "since", (json_int_t)finding->since,
                                 "remedy", wf_health_remedy(condition, health->is_container),
-                                "is_note", row->is_note ? json_true() : NULL));
+                                "is_note", row->is_note ? json_true() : NULL, "queues",
+                                condition == WF_CONDITION_PAUSED ? paused_queues(finding) : NULL));
     }
     return list;
 }

@@ -91,8 +91,10 @@ const json_t *wf_health_live_row(const struct wf_health *health, enum wf_service
 /* True if all its instances are live. */
 bool wf_health_is_running(const struct wf_health *health, enum wf_service service);
 /* The findings as people read them, trouble first: [{"id","kind","sentence","detail","since","remedy"}], `since`
- * in milliseconds, 0 where it is unknown; a note also has "is_note".  The caller owns it. */
+ * in milliseconds, 0 where it is unknown; a note also has "is_note", and a pause "queues".  The caller owns it. */
 json_t *wf_health_list(const struct wf_health *health);
+/* What to show beside the sentence of a finding in that list. */
+const char *wf_health_detail(const json_t *finding);
 const char *wf_health_remedy(enum wf_condition condition, bool is_container);
 
 /* ---- wf_health_queues.c ---- */

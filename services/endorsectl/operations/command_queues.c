@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "repair_texts.def"
+#include "wf_queue_texts.def"
 
 #define MODE(name) ENDORSE__V1__FLOW_MODE__FLOW_##name
 
@@ -54,6 +55,24 @@ static const char *first_unknown(int count, char **names)
     return NULL;
 }
 
+/* The queues of these programs by name. Exams has two programs, so a change that reached only one of them says so. */
+static const char *in_words(const json_t *programs)
+{
+    unsigned bits = 0, whole = 0;
+    const char *left_out = NULL;
+    for (size_t i = 0; i < sizeof owners / sizeof *owners; i++)
+        bits |= wf_list_has(programs, wf_service_name(owners[i])) ? 1U << owners[i] : 0;
+    FOR_EACH_QUEUE (queue)
+        whole |= bits & wf_queue_programs(queue) ? wf_queue_programs(queue) : 0;
+    for (size_t i = 0; i < sizeof owners / sizeof *owners; i++) {
+        if (whole & ~bits & 1U << owners[i])
+            left_out = wf_service_name(owners[i]);
+    }
+    return left_out ? ctl_fill(TEXT_PART_OF_QUEUE, {"queues", wf_queue_names(bits)},
+                               {"program", left_out})
+                    : ctl_format("%s", wf_queue_names(bits));
+}
+
 /* Sends the change to each program. One that does not answer does not stop the others. */
 static int send_each(struct ctl *ctl, const json_t *programs, const Endorse__V1__FlowSet *set,
                      json_t *changed, struct wf_error *error)
@@ -85,13 +104,13 @@ static int set_flow(struct ctl *ctl, Endorse__V1__FlowMode mode, const char *log
     set.mode = mode;
     set.reason = (char *)(reason ? reason : "");
     int code = send_each(ctl, programs, &set, changed, error);
-    const char *done = ctl_fill(logged, {"programs", ctl_list(changed)});
+    const char *done = ctl_fill(logged, {"queue", in_words(changed)});
     if (json_array_size(changed))
         ctl_record(ctl, "ops", done, "", set.reason);
     if (ctl->json)
         ctl_json_new(json_pack("{s:b,s:O}", "done", code == CTL_OK, "programs", changed));
-    else
-        ctl_line(0, done);
+    else if (json_array_size(changed))
+        ctl_line(0, ctl_format("%s.", done));
     if (!ctl->json && mode == MODE(PAUSED) && !is_all && wf_list_has(changed, "courier"))
         ctl_line(0, TEXT_PAUSE_COURIER);
     return code;
@@ -99,15 +118,15 @@ static int set_flow(struct ctl *ctl, Endorse__V1__FlowMode mode, const char *log
 
 int ctl_queues_pause(struct ctl *ctl, struct wf_error *error)
 {
-    return set_flow(ctl, MODE(PAUSED), TEXT_RECORD_PAUSE, error);
+    return set_flow(ctl, MODE(PAUSED), TEXT_DID_PAUSE, error);
 }
 
 int ctl_queues_drain(struct ctl *ctl, struct wf_error *error)
 {
-    return set_flow(ctl, MODE(DRAINING), TEXT_RECORD_DRAIN, error);
+    return set_flow(ctl, MODE(DRAINING), TEXT_DID_DRAIN, error);
 }
 
 int ctl_queues_resume(struct ctl *ctl, struct wf_error *error)
 {
-    return set_flow(ctl, MODE(RUNNING), TEXT_RECORD_RESUME, error);
+    return set_flow(ctl, MODE(RUNNING), TEXT_DID_RESUME, error);
 }

@@ -167,7 +167,7 @@ static void print_finding(const json_t *finding, wf_time now)
                  : wf_flag_in(finding, "is_note") ? "NOTE"
                                                   : "WATCH",
                  wf_text_in(finding, "sentence"));
-    ctl_line(MARGIN, wf_text_in(finding, "detail"));
+    ctl_line(MARGIN, wf_health_detail(finding));
     if (since)
         ctl_line(MARGIN, ctl_fill(TEXT_SINCE, {"duration", wf_age(now - since)},
                                   {"time", ctl_moment(since)}));

@@ -57,7 +57,7 @@ static const char *time_of_day(wf_time time, size_t length, char text[static WF_
 static void explain(json_t *finding, wf_time now)
 {
     char at[WF_TIME_TEXT];
-    const char *detail = wf_text_in(finding, "detail");
+    const char *detail = wf_health_detail(finding);
     wf_time since = wf_number_in(finding, "since");
     bool is_trouble = strcmp(wf_text_in(finding, "kind"), "trouble") == 0;
     wf_put_text(finding, "kind_word", is_trouble ? TEXT_TROUBLE : TEXT_NOTICE);

@@ -9,6 +9,7 @@
 #include "endorse/v1/ops.pb-c.h"
 
 #include "ops_texts.def"
+#include "wf_queue_texts.def"
 
 /* After an act, a page looks this often and this long for what became of it. */
 enum { OPS_LOOKS = 12, OPS_LOOK_MS = 400 };

@@ -3,10 +3,6 @@
 
 #define MODE(name) ENDORSE__V1__FLOW_MODE__FLOW_##name
 
-static const struct wf_queue_row everything = {"all", TEXT_ALL_QUEUES, WF_INTAKE, WF_COURIER,
-                                               false},
-                                 courier = {"email", TEXT_OUTGOING, WF_COURIER, WF_COURIER, false};
-
 static const struct change {
     const char *word;
     Endorse__V1__FlowMode mode;
@@ -55,21 +51,15 @@ void ops_queues(struct page *page)
 
 void ops_queues_alarm(struct page *page, const struct wf_health *health)
 {
-    const char *names[WF_QUEUE_COUNT];
-    struct wf_buffer list = {0};
-    size_t count = 0;
-    FOR_EACH_QUEUE (queue) {
-        if (health->queues[queue].halt)
-            names[count++] = wf_queue_row(queue)->name;
-    }
-    if (!count)
+    unsigned halted = 0;
+    FOR_EACH_QUEUE (queue)
+        halted |= health->queues[queue].halt ? wf_queue_programs(queue) : 0;
+    if (!halted)
         return;
-    wf_format_list(&list, names, count);
     const char *headline =
-        count == WF_QUEUE_COUNT - WF_QUEUE_APPLICATIONS
+        halted == wf_queue_programs(WF_QUEUE_NONE)
             ? TEXT_ALL_HALTED
-            : page_format_text(page, TEXT_HALTED, {"queues", wf_buffer_string(&list)});
-    wf_buffer_fini(&list);
+            : page_format_text(page, TEXT_HALTED, {"queues", wf_queue_names(halted)});
     if (!staff_is_at_ops(page))
         staff_alarm(page, headline, TEXT_HALTED_MEANS, NULL);
     else
@@ -79,56 +69,50 @@ void ops_queues_alarm(struct page *page, const struct wf_health *health)
 /* ---- changing ---- */
 
 /* What people type may hold a name, so it goes to the Record, which is sealed, and into no journal. */
-static bool set_flow(struct page *page, const struct wf_queue_row *queue,
-                     Endorse__V1__FlowMode mode)
+static bool set_flow(struct page *page, unsigned programs, Endorse__V1__FlowMode mode)
 {
     Endorse__V1__FlowSet set = ENDORSE__V1__FLOW_SET__INIT;
     struct page_call call = {.message = WF_MESSAGE_FLOW_SET, .payload = &set.base};
     bool is_ok = true;
     set.mode = mode;
     set.reason = (char *)TEXT_REASON_ON_RECORD;
-    for (enum wf_service service = queue->first; service <= queue->last; service++) {
+    for (enum wf_service service = WF_INTAKE; service < WF_ANY; service++) {
+        if (!(programs & 1U << service))
+            continue;
         call.to = page_format(page, "%s/queue/all", wf_service_name(service));
         is_ok &= page_act(page, &call)->is_ok;
     }
     return is_ok;
 }
 
-static void serve_change(struct page *page, const struct wf_queue_row *queue,
-                         const struct change *change)
+static void serve_change(struct page *page, unsigned programs, const struct change *change)
 {
+    const char *names = wf_queue_names(programs);
     if (page->web.is_post) {
-        const char *logged = page_format_text(page, change->logged, {"queue", queue->name});
+        const char *logged = page_format_text(page, change->logged, {"queue", names});
         staff_record(page, &(struct staff_record_entry){.what = logged,
                                                         .reason = change->mode == MODE(RUNNING)
                                                                       ? NULL
                                                                       : staff_reason(page)});
-        if (set_flow(page, queue, change->mode)) {
+        if (set_flow(page, programs, change->mode)) {
             page_done(page, staff_url(page, "/queues"), page_format(page, "%s.", logged));
             return;
         }
     }
     page_show(page, "ops_queue_change.html", change->title,
               json_pack("{s:b,s:s,s:s,s:b,s:b,s:b}", "narrow", true, "heading", change->title,
-                        "queue", queue->name, change->word, true, "has_door",
-                        queue->first == WF_INTAKE, "has_mail", queue->last == WF_COURIER));
-}
-
-static const struct wf_queue_row *find_queue(const char *word)
-{
-    enum wf_queue queue = wf_queue_find(word);
-    /* One program sends email and webhooks, so they stop together. */
-    if (queue)
-        return wf_queue_row(queue)->first == WF_COURIER ? &courier : wf_queue_row(queue);
-    return strcmp(everything.word, word) == 0 ? &everything : NULL;
+                        "queue", names, change->word, true, "has_door",
+                        (programs & 1U << WF_INTAKE) != 0, "has_mail",
+                        (programs & 1U << WF_COURIER) != 0));
 }
 
 void ops_queue_change(struct page *page)
 {
-    const struct wf_queue_row *queue = find_queue(page->id);
-    for (size_t i = 0; queue && i < G_N_ELEMENTS(changes); i++) {
+    enum wf_queue queue = wf_queue_find(page->id);
+    bool is_known = queue || strcmp(page->id, "all") == 0;
+    for (size_t i = 0; is_known && i < G_N_ELEMENTS(changes); i++) {
         if (strcmp(changes[i].word, page->second_id) == 0) {
-            serve_change(page, queue, &changes[i]);
+            serve_change(page, wf_queue_programs(queue), &changes[i]);
             return;
         }
     }
