@@ -42,14 +42,37 @@ def comes_to_show(member, path, phrase):
 
 # ---- in the browser ----
 
+def check_health_is_short(visitor):
+    """Five things are wrong.  Each has its remedy, and the tables and their acts are a link away."""
+    for width, most in ((1280, 1100), (390, 1900)):
+        visitor.browser.size(width)
+        height = visitor.driver.execute_script("return document.documentElement.scrollHeight")
+        assert height <= most, f"Health is {height} pixels high at a width of {width}"
+    visitor.browser.size(visitor.variant.width)
+    assert not visitor.driver.find_elements("css selector", "main table, main form")
+    for question, remedy, path in (("Can every message be applied?", "A trial shows", "/dead"),
+                                   ("Does email leave?", "send them again", "/mail"),
+                                   ("Do all programs run?", "See its log", "/history")):
+        item = visitor.part("li", question)
+        assert remedy in item.text and item.find_element("tag name", "a").get_attribute("href").endswith(path), item.text
+    assert "is in use" not in visitor.text()
+    visitor.toggle("What is fine")
+    visitor.sees("is in use")
+
+
 def mend_the_morning(visitor, operator):
     comes_to_show(operator, "/staff/ops", "13 messages could not be applied")
-    visitor.clicks = 0
     visitor.open(operator.link())
     visitor.press("Sign in")
-    visitor.sees("13 messages could not be applied", "Given up after nine tries", "3 to raters")
-    assert "minute" in visitor.part("tr", PORTAL).text, "events that were parked were heard too"
+    visitor.sees("13 messages could not be applied", "3 emails could not be delivered")
     visitor.picture("ops-health")
+    check_health_is_short(visitor)
+    visitor.press("Portals")
+    assert "minute" in visitor.part("tr", PORTAL).text, "events that were parked were heard too"
+    visitor.press("Health")
+    visitor.clicks = 1  # to sign in
+    visitor.press("See the emails")
+    visitor.sees("Given up after nine tries", "3 to raters")
     visitor.press("Send again")
     comes_to_show(operator, visitor.driver.current_url, "The mail server accepted 3 of 3.")
     visitor.picture("ops-mail")
@@ -63,14 +86,14 @@ def mend_the_morning(visitor, operator):
     visitor.sees("13 of 13 went through. 4 that waited behind them followed.", "No dead letters.")
     comes_to_show(operator, "/staff/ops", "no email needs you")
     visitor.press("Health")
-    visitor.sees("There are no dead letters", "No email is stuck")
+    visitor.toggle("What is fine")
+    visitor.sees("There are no dead letters", "no email needs you")
     assert visitor.clicks <= 10, visitor.clicks
     print(f"mended in {visitor.clicks} clicks")
     visitor.press("See what happened")
     visitor.press("Stop refreshing")
     visitor.sees("intake.0 crashed", "Some messages could not be applied")
     visitor.picture("ops-history")
-    visitor.press("Health")
 
 
 def discard_and_bring_back(visitor, system, operator):
@@ -93,6 +116,8 @@ def discard_and_bring_back(visitor, system, operator):
 
 def pause_and_go_on(visitor, system, coordinator):
     portal, event = HttpPortal(system, PORTAL), training("paused", "2026-100", "T-9")
+    visitor.press("Queues")
+    visitor.press("Stop refreshing")
     visitor.press("Pause everything")
     visitor.picture("ops-pause")
     visitor.fill("Reason", "Moving the disk")
@@ -265,7 +290,7 @@ def check_old_address(system, workspace):
 def check_store_away(system, operator):
     subprocess.run(["s6-svc", "-wD", "-d", os.path.join(system.state, "run", "service", "redis")], check=True)
     page = comes_to_show(operator, "/staff/ops", "Redis is not answering")
-    assert "Unknown" in page.text and "Fine" not in page.text, page.text
+    assert page.text.count("cannot be checked") == 1 and "is fine" not in page.text, page.text
 
 
 def one_morning(visitor, system, relay, receiver):

@@ -61,13 +61,17 @@ def the_night(system, relay, sam, answer):
     wait_until("the outage", lambda: "the mail server refused us" in sam.get(HISTORY).text)
     health = sam.get("/staff/ops").text
     assert "webhook failed at its last try" in health and "Not over yet: " in health, health
-    assert "Failing" in health and "Failing" in sam.get(f"/staff/ops/portals/{PORTAL}").text
+    assert f"({PORTAL})" in health and "Failing" in sam.get(f"/staff/ops/portals/{PORTAL}").text
     before = table(system)
     for _ in range(2):
         crash(system, "courier.0")
         assert table(system) == before, (table(system), before)
     pass_hours(system, 1)
     wait_until("late work", lambda: "The oldest work in Email has waited 1 hour" in sam.get("/staff/ops").text)
+    system.doors.ctl("queues", "pause", "Renewals", "--reason", "A trial")
+    health = wait_until("the pause", lambda: "has stopped a queue" in (text := sam.get("/staff/ops").text) and text)
+    assert all(f"The oldest work in {name} has waited" in health for name in ("Email", "Webhooks")), health
+    system.doors.ctl("queues", "resume", "Renewals")
 
     with remedy("webhook-failing", system):
         relay.mend()

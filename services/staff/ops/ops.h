@@ -49,7 +49,7 @@ void ops_add_weeks(struct page *page, json_t *counts, json_t *model);
 void ops_show_live(struct page *page, const char *name, const char *title, const char *query,
                    json_t *model);
 
-/* ---- pages, and their parts as HTML ---- */
+/* ---- pages ---- */
 
 page_f ops_health;
 
@@ -64,19 +64,16 @@ const char *ops_dead_summary(struct page *page, const json_t *all);
 page_f ops_mail, ops_mail_resend, ops_undelivered;
 void ops_mail_today(struct page *page, const struct wf_health *health);
 page_f ops_mail_probe_send, ops_mail_probe;
-const char *ops_mail_part(struct page *page, const struct wf_health *health);
 /* The finding that says no email leaves, or NULL. */
 const struct wf_finding *ops_mail_trouble(const struct wf_health *health);
 
 page_f ops_portals, ops_portals_resend, ops_portal, ops_portal_change;
-const char *ops_portals_part(struct page *page, const struct wf_health *health, size_t max);
 
 page_f ops_history;
 /* A sentence that counts the last day's incidents; "" if there were none. */
 const char *ops_history_summary(struct page *page, wf_time now);
 
 page_f ops_queues, ops_queue_change;
-const char *ops_queues_part(struct page *page, const struct wf_health *health);
 void ops_queues_alarm(struct page *page, const struct wf_health *health);
 
 #endif

@@ -2,10 +2,12 @@
  * about programs, email, backups, and so on.  Eight questions are always shown, and four only when something is wrong.
  *
  * A question is answered by those of its conditions that hold.  If none does, its `fact` function says what is known
- * instead, such as the age of the last backup.  Each question gets a verdict, and the worst come first. */
+ * instead, such as the age of the last backup.  Each question gets a verdict, and the worst come first.
+ *
+ * Health must stay short on a bad night.  So it has no tables and no acts, and links to the pages that have them. */
 #include "ops.h"
 
-enum { PORTALS_SHOWN = 4, FEW_EMAILS = 3 };
+enum { FEW_EMAILS = 3 };
 enum verdict { FINE, UNKNOWN, WATCH, TROUBLE, VERDICTS };
 static const wf_time late_after = 5 * WF_MINUTE;
 /* Last night's copy of the backups is good enough while tonight's is under way. */
@@ -69,25 +71,37 @@ static struct fact storage_fact(struct page *page, const struct wf_health *healt
                          FINE};
 }
 
+/* A recipient's full mailbox is retried for days, and operations can do nothing about it. */
+static bool are_few_emails(const struct wf_health *health, enum wf_queue queue)
+{
+    const struct wf_queue_health *its = &health->queues[queue];
+    return queue == WF_QUEUE_EMAIL && !its->ready && its->retry <= FEW_EMAILS &&
+           !ops_mail_trouble(health);
+}
+
+/* A sentence for each queue that is late; "" if none is. */
+static const char *late_work(struct page *page, const struct wf_health *health)
+{
+    const char *all = "";
+    FOR_EACH_QUEUE (queue) {
+        wf_time oldest = health->queues[queue].oldest;
+        if (oldest >= late_after && !are_few_emails(health, queue))
+            all = page_format(page, "%s%s%s", all, *all ? " " : "",
+                              page_format_text(page, TEXT_WORK_LATE,
+                                               {"queue", wf_queue_row(queue)->name},
+                                               {"age", wf_age_words(oldest)}));
+    }
+    return all;
+}
+
 static struct fact work_fact(struct page *page, const struct wf_health *health)
 {
-    const char *fine = TEXT_WORK_FINE;
-    FOR_EACH_QUEUE (queue) {
-        const struct wf_queue_health *its = &health->queues[queue];
-        if (its->oldest < late_after)
-            continue;
-        /* A recipient's full mailbox is retried for days, and operations can do nothing about it. */
-        if (queue == WF_QUEUE_EMAIL && !its->ready && its->retry <= FEW_EMAILS &&
-            !ops_mail_trouble(health))
-            fine =
-                page_format_text(page, TEXT_WORK_FEW_EMAILS,
-                                 {"emails", wf_counted(its->retry, TEXT_ONE_EMAIL, TEXT_EMAILS)});
-        else
-            return (struct fact){page_format_text(page, TEXT_WORK_LATE,
-                                                  {"queue", wf_queue_row(queue)->name},
-                                                  {"age", wf_age_words(its->oldest)}),
-                                 WATCH};
-    }
+    const struct wf_queue_health *email = &health->queues[WF_QUEUE_EMAIL];
+    const char *fine =
+        email->oldest < late_after
+            ? TEXT_WORK_FINE
+            : page_format_text(page, TEXT_WORK_FEW_EMAILS,
+                               {"emails", wf_counted(email->retry, TEXT_ONE_EMAIL, TEXT_EMAILS)});
     return (struct fact){are_all_running(health) ? fine : NULL, FINE};
 }
 
@@ -140,51 +154,41 @@ static struct fact audit_fact(struct page *page, const struct wf_health *health)
 static const struct question {
     const char *text;
     const char *conditions[16];
-    fact_f *fact; /* NULL: shown only while a condition holds */
-    const char *if_unknown, *path, *button;
+    fact_f *fact;              /* NULL: shown only while a condition holds */
+    const char *path, *button; /* NULL: no page shows more or can help */
 } questions[] = {
     {TEXT_ASK_PROGRAMS,
      {"program-", "stopped", "store-away"},
      programs_fact,
-     TEXT_NOT_CHECKED,
      "/history",
      TEXT_SHOW_HISTORY},
-    {TEXT_ASK_MAIL,
-     {"mail", "desk-mails", "bounces-"},
-     mail_fact,
-     TEXT_NOT_CHECKED,
-     "/mail",
-     TEXT_FIX_MAIL},
-    {TEXT_ASK_DEAD, {"parked"}, dead_fact, TEXT_NOT_CHECKED, "/dead", TEXT_FIX_DEAD},
-    {TEXT_ASK_PORTALS,
-     {"webhook-", "portal-silent"},
-     portals_fact,
-     TEXT_NOT_CHECKED,
-     "/portals",
-     TEXT_SHOW_PORTALS},
+    {TEXT_ASK_MAIL, {"mail", "desk-mails", "bounces-"}, mail_fact, "/mail", TEXT_FIX_MAIL},
+    {TEXT_ASK_DEAD, {"parked"}, dead_fact, "/dead", TEXT_FIX_DEAD},
+    {TEXT_ASK_PORTALS, {"webhook-", "portal-silent"}, portals_fact, "/portals", TEXT_SHOW_PORTALS},
     {TEXT_ASK_STORAGE,
      {"disk-", "store-", "portal-share", "record-lost", "contact-damaged"},
      storage_fact,
-     TEXT_NOT_CHECKED,
+     "/history",
+     TEXT_SHOW_HISTORY},
+    {TEXT_ASK_BACKUP, {"backup"}, backup_fact, "/history", TEXT_SHOW_HISTORY},
+    {TEXT_ASK_AUDIT, {"audit-"}, audit_fact, "/history", TEXT_SHOW_HISTORY},
+    {TEXT_ASK_FILES,
+     {"files-", "folder-", "secrets-", "active-damaged"},
      NULL,
-     NULL},
-    {TEXT_ASK_BACKUP, {"backup"}, backup_fact, TEXT_HELP_BACKUP, NULL, NULL},
-    {TEXT_ASK_AUDIT, {"audit-"}, audit_fact, TEXT_NOT_CHECKED, NULL, NULL},
-    {TEXT_ASK_FILES, {"files-", "folder-", "secrets-", "active-damaged"}, NULL, NULL, NULL, NULL},
-    {TEXT_ASK_PAGES, {"page-"}, NULL, NULL, NULL, NULL},
-    {TEXT_ASK_LINKS, {"public-url-"}, NULL, NULL, NULL, NULL},
-    {TEXT_ASK_CARDS, {"stripe-"}, NULL, NULL, NULL, NULL},
+     "/history",
+     TEXT_SHOW_HISTORY},
+    {TEXT_ASK_PAGES, {"page-"}, NULL, NULL, NULL},
+    {TEXT_ASK_LINKS, {"public-url-"}, NULL, NULL, NULL},
+    {TEXT_ASK_CARDS, {"stripe-"}, NULL, "/history", TEXT_SHOW_HISTORY},
     {TEXT_ASK_MACHINES,
      {"copies-", "copy-", "agent-", "two-machines", "chain-"},
      NULL,
-     NULL,
-     NULL,
-     NULL},
+     "/history",
+     TEXT_SHOW_HISTORY},
     {TEXT_ASK_WORK,
      {"clock-", "events-", "rules-", "paused", "raters-", "reviewer-", "exam-", "people-",
       "namesake-", "limit-", "paper-", "only-doubts-", "desk-", ""},
      work_fact,
-     TEXT_NOT_CHECKED,
      "/queues",
      TEXT_SHOW_QUEUES},
 };
@@ -257,11 +261,18 @@ static enum verdict answer(struct page *page, const struct wf_health *health,
         add_finding(page, health, condition, item);
         verdict = row->is_trouble || verdict == TROUBLE ? TROUBLE : WATCH;
     }
+    /* No condition reports late work, and another line under its question must not hide it. */
+    const char *late = question->fact == work_fact ? late_work(page, health) : "";
+    if (*late) {
+        add_line(item, late, "", TEXT_HELP_LATE);
+        verdict = MAX(verdict, WATCH);
+    }
     if (verdict != FINE || !question->fact)
         return verdict;
     struct fact fact = question->fact(page, health);
     verdict = fact.sentence ? fact.verdict : UNKNOWN;
-    add_line(item, fact.sentence, "", verdict == UNKNOWN ? question->if_unknown : "");
+    wf_put_flag(item, "is_unchecked", !fact.sentence);
+    add_line(item, fact.sentence, "", question->fact == backup_fact ? TEXT_HELP_BACKUP : "");
     return verdict;
 }
 
@@ -300,7 +311,7 @@ static json_t *questions_model(struct page *page, const struct wf_health *health
 {
     static const char *const tags[VERDICTS] = {"ok", "none", "watch", "bad"};
     static const char *const words[VERDICTS] = {"", TEXT_UNKNOWN, TEXT_WATCH, TEXT_TROUBLE};
-    json_t *items[VERDICTS], *open = json_array();
+    json_t *items[VERDICTS], *open = json_array(), *unchecked = json_array();
     for (int verdict = 0; verdict < VERDICTS; verdict++)
         items[verdict] = page_keep(page, json_array());
     for (size_t i = 0; i < G_N_ELEMENTS(questions); i++) {
@@ -313,10 +324,14 @@ static json_t *questions_model(struct page *page, const struct wf_health *health
         if (verdict != FINE || questions[i].fact)
             (void)json_array_append(items[verdict], item);
     }
-    for (int verdict = TROUBLE; verdict > FINE; verdict--)
-        (void)json_array_extend(open, items[verdict]);
-    return json_pack("{s:s,s:o,s:O}", "summary", summary(page, items), "open", open, "fine",
-                     items[FINE]);
+    /* One silent program leaves many questions unchecked, so they share a line. */
+    for (int verdict = TROUBLE; verdict > FINE; verdict--) {
+        FOR_EACH_IN (item, items[verdict])
+            (void)json_array_append(wf_flag_in(item, "is_unchecked") ? unchecked : open, item);
+    }
+    return json_pack("{s:s,s:b,s:o,s:o,s:O}", "summary", summary(page, items), "all_fine",
+                     !json_array_size(open) && !json_array_size(unchecked), "open", open,
+                     "unchecked", unchecked, "fine", items[FINE]);
 }
 
 void ops_health(struct page *page)
@@ -326,9 +341,7 @@ void ops_health(struct page *page)
     json_t *model = questions_model(page, &health);
     add_notes(&health, model);
     wf_put_text(model, "checked", ops_moment(page, health.now));
+    wf_put_text(model, "not_checked", TEXT_NOT_CHECKED);
     wf_put_text(model, "recent", ops_history_summary(page, health.now));
-    wf_put_text(model, "mail", ops_mail_part(page, &health));
-    wf_put_text(model, "portals", ops_portals_part(page, &health, PORTALS_SHOWN));
-    wf_put_text(model, "queues", ops_queues_part(page, &health));
     page_show(page, "ops_health.html", TEXT_HEALTH, model);
 }

@@ -187,7 +187,7 @@ static void add_cause(struct page *page, json_t *found, json_t *model)
     }
 }
 
-const char *ops_mail_part(struct page *page, const struct wf_health *health)
+static const char *mail_part(struct page *page, const struct wf_health *health)
 {
     json_t *all = wf_health_is_running(health, WF_COURIER)
                       ? ask_causes(page, page_field(page, "run"), 0)
@@ -214,7 +214,7 @@ void ops_mail(struct page *page)
     ops_look(page, &health);
     page_show(page, "ops_part.html", TEXT_MAILS_STUCK,
               json_pack("{s:s,s:b,s:s}", "heading", TEXT_MAILS_STUCK, "offers_test", true, "part",
-                        ops_mail_part(page, &health)));
+                        mail_part(page, &health)));
 }
 
 /* ---- for a coordinator ---- */

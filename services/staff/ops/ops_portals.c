@@ -129,17 +129,14 @@ static void describe(struct page *page, const portal_row *portal, json_t *row)
                                 (unsigned long long)portal->outcomes));
 }
 
-const char *ops_portals_part(struct page *page, const struct wf_health *health, size_t max)
+static const char *portals_part(struct page *page, const struct wf_health *health)
 {
     g_autoptr(GPtrArray) portals = portals_to_show(page, health);
     json_auto_t *model =
         json_pack("{s:b,s:b}", "known", portals != NULL, "any", portals && portals->len);
     for (guint i = 0; portals && i < portals->len; i++) {
         const portal_row *portal = g_ptr_array_index(portals, i);
-        if (i < max || is_troubled(portal))
-            describe(page, portal, ops_add_row(model, "rows"));
-        else
-            wf_put_number(model, "total", portals->len);
+        describe(page, portal, ops_add_row(model, "rows"));
         if (is_troubled(portal))
             wf_put_flag(model, "any_troubled", true);
     }
@@ -151,8 +148,7 @@ void ops_portals(struct page *page)
     struct wf_health health;
     ops_look(page, &health);
     page_show(page, "ops_part.html", TEXT_PORTALS,
-              json_pack("{s:s,s:s}", "heading", TEXT_PORTALS, "part",
-                        ops_portals_part(page, &health, SIZE_MAX)));
+              json_pack("{s:s,s:s}", "heading", TEXT_PORTALS, "part", portals_part(page, &health)));
 }
 
 /* Takes the model. */

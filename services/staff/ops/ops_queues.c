@@ -33,7 +33,7 @@ static void add_queue(const struct wf_health *health, enum wf_queue queue, json_
     wf_put_text(row, "age", wf_age_words(health->now - wf_number_in(halt, "since")));
 }
 
-const char *ops_queues_part(struct page *page, const struct wf_health *health)
+static const char *queues_part(struct page *page, const struct wf_health *health)
 {
     json_auto_t *model = json_pack("{s:b}", "known", json_array_size(health->rows) > 0);
     FOR_EACH_QUEUE (queue)
@@ -46,7 +46,7 @@ void ops_queues(struct page *page)
     struct wf_health health;
     ops_look(page, &health);
     ops_show_live(page, "ops_queues_page.html", TEXT_QUEUES, "",
-                  json_pack("{s:s}", "part", ops_queues_part(page, &health)));
+                  json_pack("{s:s}", "part", queues_part(page, &health)));
 }
 
 void ops_queues_alarm(struct page *page, const struct wf_health *health)
