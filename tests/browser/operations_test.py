@@ -291,6 +291,7 @@ def check_store_away(system, operator):
     subprocess.run(["s6-svc", "-wD", "-d", os.path.join(system.state, "run", "service", "redis")], check=True)
     page = comes_to_show(operator, "/staff/ops", "Redis is not answering")
     assert page.text.count("cannot be checked") == 1 and "is fine" not in page.text, page.text
+    assert "Could we restore everything?" in page.text and "No backup is known" not in page.text, page.text
 
 
 def one_morning(visitor, system, relay, receiver):

@@ -123,6 +123,8 @@ static struct fact backup_fact(struct page *page, const struct wf_health *health
 {
     const json_t *backup = json_object_get(wf_health_live_row(health, WF_AUDIT, 0), "backup");
     wf_time saved = wf_number_in(backup, "saved_ms"), checked = wf_number_in(backup, "checked_ms");
+    if (!wf_health_live_row(health, WF_AUDIT, 0))
+        return (struct fact){0};
     if (!saved)
         return (struct fact){TEXT_NO_BACKUP_KNOWN, UNKNOWN};
     const char *here = page_format_text(page, checked ? TEXT_BACKUP_CHECKED : TEXT_BACKUP_UNCHECKED,
