@@ -10,6 +10,8 @@ if [[ $share == */share/endorse ]]; then
 else
     is_installed="" bin=${ENDORSE_BUILD:-$root/build}/bin run_command=deploy/run
 fi
+# shellcheck source=deploy/redis/programs.sh
+. "$share/redis/programs.sh"
 
 # Never fails: with a closed terminal or a full disk, the work must go on.
 say() { printf '%s\n' "$*" >&2 || true; }
@@ -52,7 +54,8 @@ packages_of() { # packages_of GROUP...
 }
 
 # Prints the packages of the given groups that are not installed.  Node and npm need not be
-# Debian's packages: having the commands is enough.
+# Debian's packages: having the commands is enough.  Redis is not installed beside Valkey, because it would take
+# Valkey's place and might not read its data.
 missing_packages() {
     local wanted=() installed package
     mapfile -t wanted < <(packages_of "$@")
@@ -64,6 +67,7 @@ missing_packages() {
         case $package in
         nodejs) command -v node >/dev/null && continue ;;
         npm) command -v npm >/dev/null && continue ;;
+        redis-tools | redis-server) has_valkey && continue ;;
         esac
         echo "$package"
     done

@@ -67,7 +67,7 @@ refuse_fleeting_backups() {
 }
 
 # The release's number does not change with every build, so images are told apart by their programs and their Redis.
-image_digest() { cat "$bin"/endorse* "$share/redis/endorse.lua" "$(command -v redis-check-rdb)" | cksum; }
+image_digest() { cat "$bin"/endorse* "$share/redis/endorse.lua" "$(redis_program check-rdb)" | cksum; }
 
 # What the package does before an upgrade.  Only copies of the data are opened.  The backup comes last, so that a container
 # that fails and is restarted all night does not fill the volume.

@@ -108,7 +108,7 @@ write_run_file() { # write_run_file NAME [OWNER] <CONTENT
 data_is_free() {
     [ -d "$state_dir/redis" ] || return 0
     (exec 9>>"$state_dir/redis/lock" && flock -n 9) 2>/dev/null &&
-        ! redis-cli -s "$state_dir/run/redis.sock" PING >/dev/null 2>&1 # the first release held no lock
+        ! "$(redis_program cli)" -s "$state_dir/run/redis.sock" PING >/dev/null 2>&1 # the first release held no lock
 }
 
 # In MiB: the setting, or half of the memory of the machine or of our cgroup.
@@ -140,7 +140,7 @@ configure_store() {
 admin_redis() {
     local secret=""
     has_secret redis-password "$state_dir/secrets/admin.secrets" || secret=""
-    REDISCLI_AUTH=$secret redis-cli --no-auth-warning -s "$run_dir/redis.sock" --user admin "$@"
+    REDISCLI_AUTH=$secret "$(redis_program cli)" --no-auth-warning -s "$run_dir/redis.sock" --user admin "$@"
 }
 
 # An inactive registry that a new store has from its first day needs no coordinator's confirmation

@@ -33,6 +33,12 @@ def call(*command: str | Path, **options: Any) -> str:
     return str(done.stdout).strip()
 
 
+def redis_program(name: str) -> str:
+    """Redis's "cli", "check-rdb", or "check-aof", or Valkey's where there is no Redis.  For the shell, deploy/redis/programs.sh
+    does the same."""
+    return next(filter(shutil.which, (f"redis-{name}", f"valkey-{name}")), f"redis-{name}")
+
+
 def release() -> str:
     if IS_INSTALLED:
         return (SHARE / "release").read_text().strip()
@@ -111,7 +117,7 @@ class Installation:
         """Waits for the end of a stop that is under way."""
         while self.is_stopping():
             time.sleep(0.2)
-        return subprocess.run(["redis-cli", "-s", self.run / "redis.sock", "PING"], capture_output=True, check=False,
+        return subprocess.run([redis_program("cli"), "-s", self.run / "redis.sock", "PING"], capture_output=True, check=False,
                               timeout=seconds).returncode == 0
 
     def is_loading(self) -> bool:
@@ -163,7 +169,7 @@ class Installation:
         return {name: value for name, value, *_ in rows_of(self.state / f"secrets/{user}.secrets")}["redis-password"]
 
     def redis(self, *words: str | Path, script: str = "") -> str:
-        return call("redis-cli", "-e", "-s", self.run / "redis.sock", "--user", "admin", *words, input=script,
+        return call(redis_program("cli"), "-e", "-s", self.run / "redis.sock", "--user", "admin", *words, input=script,
                     env=os.environ | {"REDISCLI_AUTH": self.redis_password("admin")})
 
     def ctl(self, *words: str, text: str = "") -> Any:

@@ -84,6 +84,7 @@ static _Noreturn void become_server(const struct redis_fixture *fixture, int log
     (void)dup2(log, STDOUT_FILENO);
     (void)dup2(log, STDERR_FILENO);
     execlp("redis-server", "redis-server", settings, (char *)NULL);
+    execlp("valkey-server", "valkey-server", settings, (char *)NULL);
     _exit(127);
 }
 

@@ -12,8 +12,8 @@ import time
 from pathlib import Path
 from typing import IO, Iterator
 
-from ..installation import Installation, Refused, call
-from ..repair import small_files
+from ..installation import Installation, Refused, call, redis_program
+from ..repair import newer_server, small_files
 from ..repair.notes import Site
 from . import marks
 
@@ -97,6 +97,7 @@ def refuse_if_trimmed(folder: Path, copied: dict[Path, int]) -> None:
 def add_store(tar: tarfile.TarFile, source: Installation, work: Path) -> None:
     folder = "state/redis/appendonlydir"
     if not source.await_redis():
+        newer_server.refuse(newer_server.snapshots_in(source.state))
         with source.kept_stopped():
             tar.add(source.state / "redis/appendonlydir", folder)
         return
@@ -104,7 +105,8 @@ def add_store(tar: tarfile.TarFile, source: Installation, work: Path) -> None:
         source.redis("--rdb", work / "snapshot")
     except Refused as error:
         raise Disturbed(f"Redis did not hand over its data: {str(error).splitlines()[-1]}") from None
-    call("redis-check-rdb", work / "snapshot")
+    newer_server.refuse([work / "snapshot"])  # the server may have been replaced while it runs
+    call(redis_program("check-rdb"), work / "snapshot")
     # With an append-only file, Redis ignores a dump.rdb and would start empty.
     tar.add(work / "snapshot", f"{folder}/appendonly.aof.1.base.rdb")
     (work / "snapshot").unlink()

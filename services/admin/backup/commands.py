@@ -13,7 +13,7 @@ from typing import Iterator
 
 from ..command_line import Parser, Result, moment, note
 from ..installation import SHARE, Installation, Refused, call
-from ..repair import notes, slow_pass
+from ..repair import newer_server, notes, slow_pass
 from . import archive, catalog, erasures, far_copy, lost, marks, proof, restore, retention, standing, trial
 
 FOLDER_SETTINGS = ("policy_dir", "forms_dir", "ethics_dir", "mail_dir", "rules_dir", "exam_forms_dir")
@@ -216,7 +216,7 @@ def check(here: Installation, file: Path | None, key: Path | None) -> Result:
         except (Refused, OSError, ValueError) as error:
             known = catalog.reread(catalog.read(file))
             is_changed = bool(known.proved_ms and known.failure)
-            if isinstance(error, PermissionError) or isinstance(error, archive.WrongKey) and not is_changed:
+            if isinstance(error, (PermissionError, newer_server.NewerData)) or isinstance(error, archive.WrongKey) and not is_changed:
                 raise
             failure = known.failure if is_changed else str(error)
             if not known.is_proven():  # the same bytes passed before, so a lack of room or memory must not cost them their place
@@ -294,6 +294,8 @@ def with_next_step(here: Installation, file: Path, key: Path | None) -> Iterator
     """Around the steps of a restore that fail if the backup is bad."""
     try:
         yield
+    except newer_server.NewerData as error:
+        raise Refused(f"{error}\nNothing was restored. With that server, run this again.") from None
     except Refused as error:
         if not file.is_file():
             raise Refused(f"{error} `endorsectl backup list` shows the backups.") from None

@@ -10,7 +10,7 @@ from pathlib import Path
 from typing import Any, Callable, Iterator
 
 from ..installation import SHARE, Installation, Refused, call
-from ..repair import damage, documents
+from ..repair import damage, documents, newer_server
 
 
 class Trial(Installation):
@@ -116,6 +116,7 @@ class Trial(Installation):
 
 @contextlib.contextmanager
 def started(state: Path, endorsectl: Path) -> Iterator[Trial]:
+    newer_server.refuse(newer_server.snapshots_in(state))
     with tempfile.TemporaryDirectory(prefix="endorse-") as run:  # a socket's path must be short
         trial = Trial(state, endorsectl, Path(run))
         try:

@@ -6,7 +6,7 @@ from pathlib import Path
 from ..backup import standing
 from ..command_line import Parser, Result
 from ..installation import Refused
-from . import folders, notes, slow_pass, small_files
+from . import folders, newer_server, notes, redis_files, slow_pass, small_files
 from .mending import Mending, paths_of
 from .notes import Site
 from .sources import Sources
@@ -96,6 +96,15 @@ def report(done: Mending) -> Result:
                    "unchecked": done.unchecked, "problems": problems, "replaced": aside, "advice": advice(done)}, is_good)
 
 
+def refuse_newer_data(here: Site) -> None:
+    """Before anything is mended or given up."""
+    newer = redis_files.check_server(here)
+    with contextlib.suppress(OSError):  # such as a full disk
+        notes.tell(here, lambda path: path == notes.NEWER, newer)
+    if newer:
+        raise newer_server.NewerData(f"{newer_server.explain(newer[0].why)} Nothing was checked or changed.")
+
+
 def repair(here: Site, source: Path | None, key: Path | None, check: bool, give_up: bool, sources_gone: bool, disk_gone: bool) -> Result:
     if check and (source or key or give_up):
         raise Refused("--check only looks at this installation, so it takes no source, --key, or --give-up.")
@@ -105,6 +114,7 @@ def repair(here: Site, source: Path | None, key: Path | None, check: bool, give_
     if not check and not disk_gone and (mounts := folders.unmounted(here)):
         raise Refused(f"The disk that was mounted at {mounts[0]} is not there, so nothing was changed. Mount it, or a new one, and run "
                       "this again. To go on without that disk, add --disk-gone.")
+    refuse_newer_data(here)
     is_running = here.await_redis()
     if give_up and is_running:
         here.refuse_standby()

@@ -14,6 +14,7 @@ from ..installation import Installation
 from .damage import CHANGED, Damage, digest, read
 
 FOLDERS = ("audit", "documents", "redis")
+NEWER = "redis/"  # stands in place of a path for data that only a newer server reads, which is no damage
 NAMED = 2  # files in a condition's detail
 
 
@@ -135,12 +136,13 @@ def conditions_of(found: dict[str, Any]) -> list[dict[str, object]]:
     """The path "" stands for the check itself."""
     groups: dict[str, list[str]] = {
         "folder-lost": [path for path in found if path in FOLDERS],
-        "files-damaged": [path for path in found if path and path not in FOLDERS and not is_audit_file(path)],
+        "files-damaged": [path for path in found if path not in ("", NEWER, *FOLDERS) and not is_audit_file(path)],
+        "files-newer": [path for path in found if path == NEWER],
         "audit-damaged": [path for path in found if is_audit_file(path)],
         "files-unchecked": [path for path in found if not path]}
     return [{"id": condition, "since": min(found[path]["since"] for path in paths),
              "detail": (f"{len(paths)} files, such as: " if len(paths) > NAMED else "")
-             + "; ".join(f"{path} is {found[path]['why']}" if path else found[path]["why"] for path in sorted(paths)[:NAMED])}
+             + "; ".join(f"{path} is " * (path not in ("", NEWER)) + found[path]["why"] for path in sorted(paths)[:NAMED])}
             for condition, paths in groups.items() if paths]
 
 

@@ -11,8 +11,8 @@ import tempfile
 import time
 from pathlib import Path
 
-from ..installation import Refused
-from . import notes
+from ..installation import Refused, redis_program
+from . import newer_server, notes
 from .damage import CHANGED, MISSING, Damage
 from .notes import Site
 
@@ -46,8 +46,8 @@ def run_check(path: Path, *options: str) -> subprocess.CompletedProcess[bytes]:
     with tempfile.TemporaryDirectory() as folder:
         Path(folder, "log").symlink_to(path)
         Path(folder, "manifest").write_text("file log seq 1 type i\n")
-        return subprocess.run([f"redis-check-{path.suffix[1:]}", *options, Path(folder, "manifest") if path.suffix == ".aof" else path],
-                              input=b"y\n", capture_output=True, check=False)
+        return subprocess.run([redis_program(f"check-{path.suffix[1:]}"), *options,
+                               Path(folder, "manifest") if path.suffix == ".aof" else path], input=b"y\n", capture_output=True, check=False)
 
 
 def is_sound(path: Path) -> bool:
@@ -92,7 +92,14 @@ def judge(path: Path, known: list[object] | None, takes_notes: bool) -> tuple[li
         return None, CHANGED if path.exists() else MISSING
 
 
+def check_server(here: Site) -> list[Damage]:
+    found = newer_server.mismatch(newer_server.snapshots_in(here.state))
+    return [Damage(notes.NEWER, found)] if found else []
+
+
 def check(here: Site, takes_notes: bool = True) -> list[Damage]:
+    if newer := check_server(here):  # the tools of an older server cannot judge these files
+        return newer
     manifest, before = here.read(MANIFEST), notes.recall(here, "redis")
     paths = listed(here, (manifest or b"").decode("latin-1"))
     damages = [Damage(MANIFEST, MISSING if manifest is None else CHANGED)] if not paths and (manifest or files(here)) else []

@@ -4,7 +4,7 @@ import os
 import sys
 from pathlib import Path
 
-from . import folders, notes, redis_files, small_files
+from . import folders, newer_server, notes, redis_files, small_files
 from .damage import CHANGED, Damage
 from .notes import Site
 
@@ -16,10 +16,15 @@ def stops_start(damage: Damage) -> bool:
 
 def refuse(here: Site) -> None:
     reads_store = not here.is_member() and not here.is_running()
-    damages = folders.outside(folders.check(here) + small_files.check(here) + (redis_files.check(here, False) if reads_store else []))
+    of_store = redis_files.check(here, False) if reads_store else redis_files.check_server(here)
+    damages = folders.outside(folders.check(here) + small_files.check(here) + of_store)
     lost = [each.path for each in damages if each.path in notes.FOLDERS]
     with contextlib.suppress(OSError):  # such as a full disk
-        notes.tell(here, lambda path: path in notes.FOLDERS or small_files.kind_of(path) or reads_store and path.startswith("redis/"), damages)
+        notes.tell(here, lambda path: path in (*notes.FOLDERS, notes.NEWER) or small_files.kind_of(path) or reads_store and path.startswith("redis/"),
+                   damages)
+    if newer := [each.why for each in damages if each.path == notes.NEWER]:  # first, because a repair needs that server too
+        print("endorse:", newer_server.explain(newer[0]), "Then start Endorse again.", file=sys.stderr)
+        sys.exit(os.EX_CONFIG)
     if not (damages := list(filter(stops_start, damages))):
         return
     said = [f"{here.path(each.path)} is {each.why}." for each in damages]
