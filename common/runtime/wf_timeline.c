@@ -15,7 +15,9 @@ enum { ROWS_MAX = 200 }; /* so that an answer fits a frame */
 
 bool wf_type_is_of_exam(const char *type)
 {
-    return strstr(type, ".exam.") || strstr(type, ".paper.") || strstr(type, ".reader.");
+    /* A renewal that came on paper is no exam paper. */
+    return strstr(type, ".exam.") || strstr(type, ".reader.") ||
+           (strstr(type, ".paper.") && !strstr(type, ".renewal.paper."));
 }
 
 /* Admission to the exam is a review's decision, which a missing email would give away. */
@@ -61,6 +63,20 @@ json_t *wf_timeline_email(const char *id, const char *template_name, uint32_t ra
     return row;
 }
 
+void wf_timeline_add_waiting(json_t *rows, enum wf_queue queue, wf_time at)
+{
+    const struct wf_queue_row *its = wf_queue_row(queue);
+    json_t *row = wf_list_find(rows, "queue", its->word);
+    if (row) {
+        wf_put_number(row, "at", MIN(at, wf_number_in(row, "at")));
+        return;
+    }
+    row = json_pack("{s:s s:I s:s s:s s:s}", "queue", its->word, "at", (json_int_t)at, "state",
+                    TEXT_WORK_WAITING, "tone", "watch", "cause", TEXT_WORK_NOT_REACHED);
+    wf_put_formatted(row, "what", TEXT_WORK_IN_QUEUE, {"queue", its->name});
+    wf_append(rows, row);
+}
+
 static gint oldest_first(gconstpointer one, gconstpointer other)
 {
     const json_t *left = *(json_t *const *)one, *right = *(json_t *const *)other;
@@ -94,7 +110,10 @@ void wf_timeline_merge(json_t *rows, const json_t *answer)
     FOR_EACH_IN (row, json_object_get(answer, "rows")) {
         const char *id = wf_text_in(row, "email");
         json_t *known = *id ? wf_list_find(rows, "email", id) : NULL;
-        if (known)
+        enum wf_queue queue = wf_queue_find(wf_text_in(row, "queue"));
+        if (queue)
+            wf_timeline_add_waiting(rows, queue, wf_number_in(row, "at"));
+        else if (known)
             (void)json_object_update(known, row);
         else
             wf_append(rows, json_copy(row));

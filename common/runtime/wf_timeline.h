@@ -6,12 +6,20 @@
  *   cause          why it has not left, as sentences
  *   ended, nextTry when it reached a final state, and when it is tried next
  *   email          an email's ID; with canRetry, MailResend takes it
+ *   queue          the word of the queue in which other work of the record waits
  *   portal         who sent an event, or gets an update; with retryFrom, its oldest waiting one */
 #ifndef WF_TIMELINE_H
 #define WF_TIMELINE_H
 
 #include "wf_member.h"
+#include "wf_queue.h"
 #include "wf_worker.h"
+
+/* The programs whose outboxes can hold a message from or for an application or a person. */
+#define WF_TIMELINE_SENDERS                                                                        \
+    {                                                                                              \
+        WF_INTAKE, WF_REFERENCE, WF_RENEWAL, WF_COURIER                                            \
+    }
 
 /* Whether such a message or email could reveal something about an exam paper or its readers. */
 bool wf_type_is_of_exam(const char *type);
@@ -23,6 +31,8 @@ char *wf_timeline_record(const struct wf_address *aggregate);
 const char *wf_timeline_kind(const char *name);
 /* A new row, for an email that has not reached the courier. */
 json_t *wf_timeline_email(const char *id, const char *template_name, uint32_t rater, wf_time at);
+/* Notes a message that waits. A queue has one row, with its oldest time, since a count could reveal a decision. */
+void wf_timeline_add_waiting(json_t *rows, enum wf_queue queue, wf_time at);
 /* Writes the answer with the newest of `rows`. It leaves out those that are marked "isOfExam", and
  * those of the same instant, since they would tell of the same step. */
 void wf_timeline_reply(json_t *answer, const json_t *rows, struct wf_buffer *reply);

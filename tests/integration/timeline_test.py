@@ -2,10 +2,13 @@
 """Operations follows one file through a relay outage, a failing webhook, and a pause: services/staff/timeline/SPEC.md."""
 import contextlib
 import re
+import subprocess
 import types
 
 import bad_morning
 from bad_morning import ASSOCIATION, PORTAL, person
+from exam_feedback_test import Seat
+from exam_installation import PORTAL as EXAM_PORTAL, ExamInstallation
 from owners import Owners, word_of
 from portals import cloud_event, day
 from remedy import remedy
@@ -79,12 +82,50 @@ def check_pause_and_bounce(system, sam):
     comes_to_show(sam, "request to rater 3 .* Replaced")
 
 
+def queued(system, record=FILE):
+    return {row["queue"]: row["cause"] for row in system.doors.ctl("show", record, may_fail=True).get("queued", [])}
+
+
+def check_waiting_work(system, sam):
+    """Work that the file sent, and work on its way to the file, for a pause and for a program that is down."""
+    bad_morning.register(system, ["1" + FILE])
+    system.doors.ctl("queues", "pause", "ratings", "--reason", "A test")
+    name_rater(system, "R-6")
+    name_rater(system, "R-7")
+    page = comes_to_show(sam, f"Work in the queue Ratings See Queues {MOMENT} Waiting The queue is paused")
+    assert page.text.count("Work in the queue Ratings") == 1 and "too long to search" not in page.text, page
+    assert "is paused" in queued(system)["ratings"]
+    assert re.search("Work in the queue Ratings .* is paused", run(system, "show", FILE)[1])
+    assert "Work in the queue" not in find(sam, "1" + FILE).text and not queued(system, "1" + FILE)
+
+    system.doors.ctl("queues", "pause", "applications", "--reason", "A test")
+    system.doors.ctl("queues", "resume", "ratings")
+    comes_to_show(sam, "Work in the queue Applications .* The queue is paused")
+    assert "is paused" in queued(system)["applications"]
+    system.doors.ctl("queues", "resume", "--all")
+    system.wait_quiet()
+    assert "Work in the queue" not in find(sam).text and not queued(system)
+
+    reference = f"{system.state}/run/service/reference.0"
+    subprocess.run(["s6-svc", "-wD", "-d", reference], check=True)
+    name_rater(system, "R-8")
+    assert "did not answer" in comes_to_show(sam, "Work in the queue Ratings .* is down").text
+    subprocess.run(["s6-svc", "-wU", "-u", reference], check=True)
+    system.wait_quiet()
+
+
 def check_searches(sam):
     assert "Rater named The event you searched for" in find(sam, f" {PORTAL}  named-R-2 ").text
     assert re.search(f"That event arrived on {MOMENT}", find(sam, f"{PORTAL} named-R-2").text)
     assert all("Contact details" in find(sam, words).text for words in (f"P-{FILE}", f"{ASSOCIATION}~P-{FILE}"))
+    for words in ("application/", "intake/application/", "ratings/", "reference/ratings/"):
+        assert f"File {FILE}" in find(sam, words + FILE).text, words
+    for words in ("person/", "intake/person/", f"standing/{ASSOCIATION}~", f"renewal/standing/{ASSOCIATION}~"):
+        assert "Contact details" in find(sam, f"{words}P-{FILE}").text, words
+    assert "The event you searched for" in find(sam, f"portal/{PORTAL} named-R-2").text
     assert "for several records" in find(sam, f"{PORTAL} name").text
-    for words in ("2026", PORTAL, f"{PORTAL} R-2", "other named-R-2", "<b>", "a " + "é" * 90, "a é b", "a~", "a~b~c"):
+    for words in ("2026", PORTAL, f"{PORTAL} R-2", "other named-R-2", "<b>", "a " + "é" * 90, "a é b", "a~", "a~b~c",
+                  "/", "application/", f"person/{FILE}", f"paper/{FILE}", f"reader/P-{FILE}", "standing/a~", "a/b/c/d", "portal/ a"):
         text = find(sam, words).text
         assert NOTHING in text and "You can type" in text and "did not answer" not in text, (words, text)
 
@@ -162,6 +203,42 @@ def check_without_webhook_or_relay():
         assert "kept on this machine" in sam.get("/staff/ops").text
 
 
+def wait_for_work(system, queue):
+    wait_until(f"work in {queue}", lambda: re.search(f"(?m)^{queue} +paused +[1-9]", run(system, "queues")[1]))
+
+
+def check_exam_email_is_reported_unseen(exams, sam):
+    case = exams.cases[0]
+    exams.doors.ctl("queues", "pause", "email", "--reason", "A test")
+    exams.publish(case.event("exam.scheduled", {"examId": "EX-1", "sittingOn": exams.sitting_day()}))
+    wait_for_work(exams, "Email")
+    exams.doors.ctl("queues", "pause", "applications", "--reason", "A test")
+    exams.doors.ctl("queues", "resume", "email")
+    wait_for_work(exams, "Applications")
+    assert "Work in the queue" not in find(sam, case.id).text and not queued(exams, case.id)
+    exams.doors.ctl("queues", "resume", "--all")
+
+
+def check_exam_result_waits_unseen():
+    """An endorsement that waits in Renewals would show that the exam was passed."""
+    with ExamInstallation(readers=2) as exams:
+        case, sam = exams.cases[0], Workspace(exams).add("operations")
+        check_exam_email_is_reported_unseen(exams, sam)
+        exams.sit(case)
+        seats = [Seat(exams, reader) for reader in exams.readers]
+        exams.doors.ctl("queues", "pause", "renewals", "--reason", "A test")
+        for seat in seats:
+            seat.review(5).submit("Lock my scores").submit("Answer", known="no")
+        wait_for_work(exams, "Renewals")
+        for record in (case.id, case.person):
+            page = find(sam, record)
+            assert rows(page) and "queue Renewals" not in page.text and "renewals" not in queued(exams, record), page
+        # The control: other work for the same person in the same queue does show.
+        exams.doors.publish(EXAM_PORTAL, [cloud_event(
+            "e-1", "standing.sanction.reported", f"person/{case.person}", association="MassAIMH", reportedOn=day(0))])
+        assert "Work in the queue Renewals" in find(sam, case.person).text and "renewals" in queued(exams, case.person)
+
+
 def main():
     with contextlib.ExitStack() as stack:
         receiver = Receiver()
@@ -173,6 +250,7 @@ def main():
         bad_morning.register(system, [FILE])
         check_outage(system, relay, receiver, sam)
         check_pause_and_bounce(system, sam)
+        check_waiting_work(system, sam)
         check_searches(sam)
         check_blindness(system, sam)
         check_owners(system, sam)
@@ -183,3 +261,4 @@ def main():
 if __name__ == "__main__":
     main()
     check_without_webhook_or_relay()
+    check_exam_result_waits_unseen()

@@ -64,6 +64,7 @@ static void add(const char *application, uint64_t sequence)
                                                 .sequence = sequence,
                                                 .entry = wf_plan_entry(from, to, 1, sequence),
                                                 .envelope = wf_buffer_bytes(&packed),
+                                                .queue = WF_QUEUE_RATINGS,
                                                 .since = now});
     wf_buffer_fini(&packed);
 }
@@ -243,6 +244,39 @@ START_TEST(spec_3_7_an_entry_is_named_after_its_lane)
     ck_assert_str_ne(text, other);
     wf_plan_entry_text(wf_plan_entry("intake/application/A", "reference/ratings/A", 2, 2), other);
     ck_assert_str_ne(text, other);
+}
+END_TEST
+
+static void count_visit(void *visits, enum wf_queue queue, struct wf_bytes envelope)
+{
+    ck_assert(queue == WF_QUEUE_RATINGS && envelope.length);
+    ++*(int *)visits;
+}
+
+START_TEST(a_search_stops_at_its_limit_and_says_so)
+{
+    int visits = 0;
+    add("A", 1);
+    add("A", 2);
+    add("B", 1);
+    ck_assert(wf_outbox_visit(&outbox, "A", 4, count_visit, &visits)); /* 2 lanes and 2 entries */
+    ck_assert_int_eq(visits, 2);
+    ck_assert(!wf_outbox_visit(&outbox, "A", 3, count_visit, &visits));
+    visits = 0;
+    ck_assert(!wf_outbox_visit(&outbox, "A", 1, count_visit, &visits));
+    ck_assert_int_eq(visits, 0);
+}
+END_TEST
+
+START_TEST(a_search_says_that_it_could_not_read_an_entry)
+{
+    int visits = 0;
+    outbox.budget = 0;
+    add("A", 1);
+    add("A", 2);
+    ck_assert(!wf_outbox_visit(&outbox, "A", 100, count_visit, &visits));
+    ck_assert_int_eq(visits, 1);
+    ck_assert(wf_outbox_visit(&outbox, "B", 100, count_visit, &visits));
 }
 END_TEST
 

@@ -1,7 +1,8 @@
-/* links: wf_courier wf_courier_core wf_wire wf_base PkgConfig::JANSSON */
+/* links: wf_courier wf_courier_core wf_health wf_wire wf_base PkgConfig::JANSSON */
 /* services/staff/timeline/SPEC.md: what a row says about an email, and which rows stay out. */
 #include "check_main.h"
 #include "deliveries.h"
+#include "wf_health.h"
 
 #include <glib.h>
 #include <string.h>
@@ -69,6 +70,52 @@ START_TEST(an_exam_result_leaves_no_row)
 {
     g_autofree char *told = answer_for("application-endorsed", "exam-feedback");
     ck_assert_str_eq(told, "{\"rows\":[]}");
+}
+END_TEST
+
+static const struct {
+    bool is_running;
+    const char *mode;
+    int64_t ready;
+    const char *words;
+} waits[] = {{false, "paused", 9, "is down"},
+             {true, "paused", 9, "is paused"},
+             {true, "draining", 9, "backlog of 9 messages"},
+             {true, NULL, 9, "backlog of 9 messages"},
+             {true, NULL, 0, "has not reached it"}};
+
+START_LOOP_TEST(waiting_work_has_its_true_cause, 0, G_N_ELEMENTS(waits))
+{
+    static struct wf_health health;
+    json_auto_t *rows = json_array(), *beats = json_pack("[{}]");
+    json_auto_t *halt = json_pack("{s:s*}", "mode", waits[_i].mode);
+    health.rows = beats;
+    health.queues[WF_QUEUE_RATINGS] = (struct wf_queue_health){
+        .is_running = waits[_i].is_running, .halt = halt, .ready = waits[_i].ready};
+    wf_timeline_add_waiting(rows, WF_QUEUE_RATINGS, 1);
+    wf_health_explain_waiting(&health, rows);
+    const char *cause = wf_text_in(json_array_get(rows, 0), "cause");
+    ck_assert_msg(strstr(cause, waits[_i].words), "%s", cause);
+}
+END_TEST
+
+START_TEST(a_queue_has_one_row_whoever_sent_how_many_messages)
+{
+    json_auto_t *rows = json_array(), *others = json_array(), *one = json_array();
+    json_auto_t *answer = json_pack("{s:O}", "rows", others);
+    wf_timeline_add_waiting(rows, WF_QUEUE_APPLICATIONS, 7);
+    wf_timeline_add_waiting(rows, WF_QUEUE_APPLICATIONS, 9);
+    wf_timeline_add_waiting(others, WF_QUEUE_APPLICATIONS, 5);
+    wf_timeline_merge(rows, answer);
+    wf_timeline_add_waiting(one, WF_QUEUE_APPLICATIONS, 5);
+    ck_assert(json_equal(rows, one));
+}
+END_TEST
+
+START_TEST(a_renewal_on_paper_is_not_of_the_exam)
+{
+    ck_assert(!wf_type_is_of_exam("endorse.renewal.paper.entered.v1"));
+    ck_assert(wf_type_is_of_exam("endorse.paper.result.v1"));
 }
 END_TEST
 

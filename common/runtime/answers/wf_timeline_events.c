@@ -1,4 +1,4 @@
-/* An owner's part of a timeline: what came from outside, and the emails still in its outbox. */
+/* An owner's part of a timeline: what came from outside, and what of the record is still in its outbox. */
 #include "wf_answers.h"
 #include "wf_staff.h"
 #include "wf_timeline.h"
@@ -7,12 +7,15 @@
 
 #include "timeline_row_texts.def"
 
+enum { OUTBOX_LOOKS_MAX = 50000 }; /* lanes and entries: services/staff/timeline/SPEC.md */
+
 struct timeline {
     struct wf_worker *worker;
     const Endorse__V1__TimelineAsked *asked;
-    const char *record, *address;
-    wf_time accepted; /* when the sought event came for that record */
-    unsigned matches; /* records with an event of that ID */
+    const char *record;
+    const char *whole; /* the application or person that the record is part of */
+    wf_time accepted;  /* when the sought event came for that record */
+    unsigned matches;  /* records with an event of that ID */
     json_t *rows;
 };
 
@@ -76,20 +79,40 @@ static void take_event(void *context, const Endorse__V1__JournalLine *line)
     wf_append(timeline->rows, row);
 }
 
-static void take_outgoing(void *context, unsigned partition, struct wf_entry entry,
-                          struct wf_bytes packed)
+static bool is_part(const struct timeline *timeline, const struct wf_address *aggregate)
+{
+    g_autofree char *whole = wf_timeline_record(aggregate);
+    return g_strcmp0(whole, timeline->whole) == 0;
+}
+
+/* The courier's report on an email of the exam follows no step of the exam, but would show that the email exists. */
+static bool reports_exam_email(const Endorse__V1__Envelope *envelope, struct wf_arena *arena)
+{
+    const ProtobufCMessageDescriptor *report = &endorse__v1__mail_reported__descriptor;
+    if (wf_message_row(wf_message_find(envelope->type))->descriptor != report)
+        return false;
+    const Endorse__V1__MailReported *reported = (const void *)wf_unpack(
+        report, (struct wf_bytes){envelope->payload.data, envelope->payload.len}, arena);
+    return !reported || wf_template_is_of_exam(reported->template_name);
+}
+
+static void take_outgoing(void *context, enum wf_queue queue, struct wf_bytes packed)
 {
     const struct timeline *timeline = context;
     struct wf_arena *arena = &timeline->worker->payload;
-    struct wf_address to;
-    (void)partition, (void)entry;
+    struct wf_address from, to;
     wf_arena_clear(arena);
     const Endorse__V1__Envelope *envelope =
         (const void *)wf_unpack(&endorse__v1__envelope__descriptor, packed, arena);
-    if (!envelope || strcmp(envelope->from, timeline->address) != 0 ||
-        wf_message_find(envelope->type) != WF_MESSAGE_MAIL_REQUESTED ||
-        !wf_address_parse(envelope->to, &to))
+    if (!envelope || !wf_address_parse(envelope->from, &from) ||
+        !wf_address_parse(envelope->to, &to) ||
+        (!is_part(timeline, &from) && !is_part(timeline, &to)))
         return;
+    if (queue != WF_QUEUE_EMAIL) {
+        if (!envelope->follows_exam && !reports_exam_email(envelope, arena))
+            wf_timeline_add_waiting(timeline->rows, queue, envelope->time_ms);
+        return;
+    }
     const Endorse__V1__MailRequested *mail = (const void *)wf_unpack(
         &endorse__v1__mail_requested__descriptor,
         (struct wf_bytes){envelope->payload.data, envelope->payload.len}, arena);
@@ -109,12 +132,14 @@ static int answer(struct timeline *timeline, const struct wf_ask_in *ask, struct
     struct wf_worker *worker = timeline->worker;
     struct wf_story_reader reader = {.each = take_event, .context = timeline};
     struct wf_address self;
-    timeline->address = wf_pool_format(&worker->pool, "%s/%s",
-                                       wf_service_name(worker->domain->service), timeline->record);
-    g_autofree char *whole =
-        wf_address_parse(timeline->address, &self) ? wf_timeline_record(&self) : NULL;
-    if (!whole || !wf_work_machine(worker, self.kind))
+    const char *address = wf_pool_format(
+        &worker->pool, "%s/%s", wf_service_name(worker->domain->service), timeline->record);
+    g_autofree char *whole = wf_address_parse(address, &self) ? wf_timeline_record(&self) : NULL;
+    /* Any outbox may hold a message for the record, but only its owner has its journal. */
+    if (!whole || worker->domain->is_discreet ||
+        (!timeline->asked->only_emails && !wf_work_machine(worker, self.kind)))
         return fail_unknown(error);
+    timeline->whole = wf_pool_text(&worker->pool, whole);
     int result =
         timeline->asked->only_emails ? 0 : wf_story_read(worker, ask, &self, &reader, error);
     if (result)
@@ -122,10 +147,11 @@ static int answer(struct timeline *timeline, const struct wf_ask_in *ask, struct
     /* An event of the exam must look like one that never came. */
     if (timeline->asked->event[0] && !ANY_IN(row, timeline->rows, wf_flag_in(row, "isSought")))
         return fail_unknown(error);
-    if (wf_store_outbox(worker->store, wf_partition(self.id), take_outgoing, timeline, error))
-        return -1;
-    json_auto_t *summary = json_pack("{s:s s:b s:b}", "record", timeline->record, "isCut",
-                                     reader.is_cut, "isAmbiguous", timeline->matches > 1);
+    bool is_whole = wf_outbox_visit(&worker->outbox, strchr(whole, '/') + 1, OUTBOX_LOOKS_MAX,
+                                    take_outgoing, timeline);
+    json_auto_t *summary =
+        json_pack("{s:s s:b s:b s:b}", "record", timeline->record, "isCut", reader.is_cut,
+                  "isAmbiguous", timeline->matches > 1, "isOutboxCut", !is_whole);
     wf_timeline_reply(summary, timeline->rows, reply);
     return 0;
 }

@@ -154,6 +154,7 @@ void wf_plan_send(struct wf_plan *plan, enum wf_message message, const char *id,
     envelope.sequence = send->sequence;
     if (!crosses_blind_border(work->self.service, row->to)) {
         envelope.origin = (char *)wf_plan_origin(plan, origin);
+        envelope.follows_exam = wf_work_follows_exam(work);
         envelope.causation_id = (char *)work->message_id;
         envelope.correlation_id =
             (char *)(work->correlation[0] ? work->correlation : work->message_id);

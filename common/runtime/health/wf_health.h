@@ -106,6 +106,11 @@ void wf_health_sum_queues(struct wf_health *health);
 json_t *wf_health_queue(const struct wf_health *health, enum wf_queue queue);
 json_t *wf_health_queues(const struct wf_health *health); /* a list of all */
 
+/* ---- wf_waiting.c ---- */
+
+/* Gives its "cause" to each row of a timeline (wf_timeline.h) that waits in an outbox. */
+void wf_health_explain_waiting(const struct wf_health *health, json_t *timeline);
+
 /* ---- wf_snapshot.c: gathers the observations, on the machine where the programs run ---- */
 
 /* Appends the rows for struct wf_snapshot.  False: the store does not answer. */

@@ -148,6 +148,7 @@ static bool read_envelope(struct wf_worker *worker, const Endorse__V1__Envelope 
     work->causation = envelope->causation_id;
     work->correlation = envelope->correlation_id;
     work->origin = strlen(envelope->origin) < WF_ORIGIN ? envelope->origin : "";
+    work->follows_exam = envelope->follows_exam;
     work->traceparent = envelope->traceparent;
     work->happened = envelope->time_ms;
     work->payload =

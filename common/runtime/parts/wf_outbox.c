@@ -301,6 +301,29 @@ void wf_outbox_forget(struct wf_outbox *outbox)
     outbox->bytes = 0;
 }
 
+bool wf_outbox_visit(const struct wf_outbox *outbox, const char *id, size_t max,
+                     wf_outbox_visit_f *each, void *context)
+{
+    GHashTableIter iterator;
+    gpointer key;
+    size_t looks = 0;
+    bool is_whole = true;
+    g_hash_table_iter_init(&iterator, outbox->lanes);
+    while (looks <= max && g_hash_table_iter_next(&iterator, &key, NULL)) {
+        const struct wf_lane *lane = key;
+        if (++looks > max || (!g_str_has_suffix(lane->from, id) && !g_str_has_suffix(lane->to, id)))
+            continue;
+        for (size_t i = 0; i < lane->count && ++looks <= max; i++) {
+            const struct wf_known_entry *row = &wf_lane_head(lane)[i];
+            if (row->queue && row->bytes)
+                each(context, row->queue, (struct wf_bytes){row->bytes, row->length});
+            else if (row->queue)
+                is_whole = false;
+        }
+    }
+    return is_whole && looks <= max;
+}
+
 static void count_by_queue(const struct wf_lane *lane, wf_time now, struct wf_outbox_totals *totals)
 {
     for (size_t i = 0; i < lane->count; i++) {

@@ -105,6 +105,12 @@ wf_time wf_outbox_wake(const struct wf_outbox *outbox, wf_time now);
 const struct wf_entry *wf_outbox_trims(struct wf_outbox *outbox, unsigned partition, size_t *count);
 void wf_outbox_trimmed(struct wf_outbox *outbox, unsigned partition, bool done);
 
+/* Visits the entries that count under a queue, in the lanes with an end whose address ends with `id`. It looks at no
+ * more than `max` lanes and entries together. False: it stopped there, or the bytes of an entry are not cached. */
+typedef void wf_outbox_visit_f(void *context, enum wf_queue queue, struct wf_bytes envelope);
+bool wf_outbox_visit(const struct wf_outbox *outbox, const char *id, size_t max,
+                     wf_outbox_visit_f *each, void *context) WF_MUST_CHECK;
+
 /* Forgets everything but the trims, to be resumed from the store. */
 void wf_outbox_forget(struct wf_outbox *outbox);
 /* Appends {"<service>":{"ready":n,"in_flight":n,"oldest_ms":n},...}; sums in totals. */

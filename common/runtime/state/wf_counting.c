@@ -20,6 +20,12 @@ bool wf_is_confidential(const struct wf_worker *worker, const char *type,
            is_of_exam(to) || wf_type_is_of_exam(type);
 }
 
+bool wf_work_follows_exam(const struct wf_work *work)
+{
+    return work->follows_exam || is_of_exam(&work->self) || is_of_exam(&work->from) ||
+           (work->type && wf_type_is_of_exam(work->type));
+}
+
 enum wf_queue wf_queue_of(const struct wf_worker *worker, const char *type,
                           const struct wf_address *from, const struct wf_address *to)
 {

@@ -56,6 +56,7 @@ struct wf_work {
     const char *type;
     const char *message_id, *causation, *correlation, *traceparent;
     const char *origin; /* of a lane's message; NULL or "": it brought none */
+    bool follows_exam;  /* as the envelope of a lane's message says */
     wf_time happened;
     struct wf_bytes payload;
     struct wf_bytes aside; /* what domain.aside took out of it */

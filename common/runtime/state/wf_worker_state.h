@@ -243,6 +243,8 @@ void wf_work_hold_tick(struct wf_worker *worker, struct wf_work *work);
  * if no aggregate sent it. */
 bool wf_is_confidential(const struct wf_worker *worker, const char *type,
                         const struct wf_address *from, const struct wf_address *to);
+/* Whether the work is a step of the exam, or follows from one through any number of messages. */
+bool wf_work_follows_exam(const struct wf_work *work);
 /* The queue under which a message counts while it waits. */
 enum wf_queue wf_queue_of(const struct wf_worker *worker, const char *type,
                           const struct wf_address *from, const struct wf_address *to);

@@ -1,9 +1,11 @@
 /* endorsectl show: the history of a record, what it is waiting for, and which requirements it meets.  An ID does not
  * say what kind of record it names, so every possible "home" is asked.  Each one that knows the ID returns a
- * "story": its state, and its journal in sentences.  The lines of all stories are merged by time, and emails that
- * have not left are listed too.  If some program does not answer, the rest is printed with a warning. */
+ * "story": its state, and its journal in sentences.  The lines of all stories are merged by time, and unsent emails
+ * and work in queues are listed too.  If some program does not answer, the rest is printed with a warning. */
 #include "ctl_judged.h"
 #include "ctl_locale.h"
+#include "ctl_rows.h"
+#include "wf_health.h"
 #include "wf_sealed_text.h"
 #include "wf_timeline.h"
 
@@ -111,36 +113,99 @@ static int ask_home(struct ctl *ctl, size_t home, const char *id, json_t *storie
     return result;
 }
 
-static int add_emails(struct ctl *ctl, enum wf_message message, const char *to, const char *record,
-                      json_t *emails, struct wf_error *error)
+/* What has not left or has not been taken, as operations' timeline has it. */
+struct pending {
+    json_t *rows;
+    bool is_silent[WF_SERVICE_COUNT]; /* a program that did not answer is not waited for again */
+};
+
+static int add_rows(struct ctl *ctl, enum wf_message message, enum wf_service service,
+                    unsigned instance, const char *record, struct pending *pending,
+                    struct wf_error *error)
 {
     Endorse__V1__TimelineAsked question = ENDORSE__V1__TIMELINE_ASKED__INIT;
     question.record = (char *)record;
     question.only_emails = true;
-    json_auto_t *answer = ctl_ask_json(ctl, message, to, 0, NULL, &question.base, error);
-    wf_timeline_merge(emails, answer);
+    if (pending->is_silent[service])
+        return -1;
+    json_auto_t *answer =
+        ctl_ask_json(ctl, message, wf_service_name(service), instance, NULL, &question.base, error);
+    wf_timeline_merge(pending->rows, answer);
+    pending->is_silent[service] = !answer;
+    if (wf_flag_in(answer, "isOutboxCut"))
+        return wf_fail(error, WF_LIMIT, "%s", TEXT_QUEUES_TOO_LONG);
     return answer ? 0 : -1;
 }
 
-/* Gathers the emails that have not left, as operations' timeline has them. */
-static int ask_unsent(struct ctl *ctl, const json_t *stories, json_t *unsent,
-                      struct wf_error *error)
+static int add_outboxes(struct ctl *ctl, const char *record, struct pending *pending,
+                        struct wf_error *error)
 {
-    json_auto_t *emails = json_array();
+    static const enum wf_service senders[] = WF_TIMELINE_SENDERS;
+    int result = 0;
+    for (size_t i = 0; i < G_N_ELEMENTS(senders); i++) {
+        for (unsigned n = 0; n < ctl_instances(ctl, senders[i]); n++)
+            result |=
+                add_rows(ctl, WF_MESSAGE_TIMELINE_EVENTS, senders[i], n, record, pending, error);
+    }
+    return result;
+}
+
+/* Every program is asked for its health, so this is done only if something waits in an outbox. */
+static int explain_waiting(struct ctl *ctl, json_t *timeline, struct wf_error *error)
+{
+    struct wf_health health;
+    json_auto_t *rows = json_array();
+    if (!ANY_IN(row, timeline, *wf_text_in(row, "queue") || wf_flag_in(row, "isInOutbox")))
+        return 0;
+    if (ctl_rows_collect(ctl, rows, error) < 0)
+        return -1;
+    wf_health_judge(&(struct wf_snapshot){.now = ctl_wall_clock(), .rows = rows, .disk_free = -1},
+                    &health);
+    wf_health_explain_waiting(&health, timeline);
+    return 0;
+}
+
+static int ask_pending(struct ctl *ctl, const json_t *stories, struct pending *pending,
+                       struct wf_error *error)
+{
+    json_auto_t *asked = json_object();
     int result = 0;
     FOR_EACH_IN (story, stories) {
-        const char *to = wf_text_in(story, "aggregate"), *record = strchr(to, '/') + 1;
+        const char *to = wf_text_in(story, "aggregate");
         struct wf_address address;
         WF_ASSERT(wf_address_parse(to, &address));
         g_autofree char *whole = wf_timeline_record(&address);
+        const char *record = whole ? whole : strchr(to, '/') + 1;
+        if ((!whole && address.service != WF_COURIER) || wf_flag_in(asked, record))
+            continue;
+        wf_put_flag(asked, record, true);
         if (whole)
-            result |= add_emails(ctl, WF_MESSAGE_TIMELINE_EVENTS, to, record, emails, error);
-        if (!result && (whole || address.service == WF_COURIER))
-            result = add_emails(ctl, WF_MESSAGE_TIMELINE_DELIVERIES, "courier",
-                                whole ? whole : record, emails, error);
+            result |= add_outboxes(ctl, whole, pending, error);
+        result |=
+            add_rows(ctl, WF_MESSAGE_TIMELINE_DELIVERIES, WF_COURIER, 0, record, pending, error);
     }
-    FOR_EACH_IN (email, emails) {
-        if (strcmp(wf_text_in(email, "tone"), "ok") != 0)
+    return result | explain_waiting(ctl, pending->rows, error);
+}
+
+static json_t *queued_of(const json_t *timeline)
+{
+    json_t *queued = json_array();
+    FOR_EACH_IN (row, timeline) {
+        if (*wf_text_in(row, "queue"))
+            wf_append(queued,
+                      json_pack("{s:s,s:I,s:s,s:s}", "queue", wf_text_in(row, "queue"), "time_ms",
+                                (json_int_t)wf_number_in(row, "at"), "what",
+                                wf_text_in(row, "what"), "cause", wf_text_in(row, "cause")));
+    }
+    ctl_sort(queued, "time_ms");
+    return queued;
+}
+
+static json_t *unsent_of(const json_t *timeline)
+{
+    json_t *unsent = json_array();
+    FOR_EACH_IN (email, timeline) {
+        if (*wf_text_in(email, "email") && strcmp(wf_text_in(email, "tone"), "ok") != 0)
             wf_append(unsent,
                       json_pack("{s:s,s:I,s:s,s:s,s:s,s:O*}", "id", wf_text_in(email, "email"),
                                 "time_ms", (json_int_t)wf_number_in(email, "at"), "what",
@@ -150,7 +215,19 @@ static int ask_unsent(struct ctl *ctl, const json_t *stories, json_t *unsent,
     }
     ctl_sort(unsent, "what");
     ctl_sort(unsent, "time_ms");
-    return result;
+    return unsent;
+}
+
+static void print_queued(struct ctl *ctl, json_t *queued)
+{
+    static const char *const columns[] = {"what",  "waiting", "since", "since",
+                                          "cause", "cause",   NULL};
+    if (!json_array_size(queued))
+        return;
+    FOR_EACH_IN (row, queued)
+        wf_put_text(row, "since", ctl_locale_moment(ctl, wf_number_in(row, "time_ms")));
+    (void)puts("");
+    ctl_table(ctl, queued, "", columns);
 }
 
 static void print_unsent(struct ctl *ctl, json_t *unsent)
@@ -193,16 +270,18 @@ static const char *association_of(const json_t *stories)
 }
 
 static void print_story(struct ctl *ctl, const char *id, json_t *stories, json_t *lines,
-                        json_t *unsent)
+                        const json_t *timeline)
 {
     static const char *const columns[] = {"time",   "time", "record",        "record", "result",
                                           "result", "text", "what happened", NULL};
     /* A row begins with its address: `audit show` takes it, and scripts look for it. */
     static const char *const waits[] = {"aggregate", "address",         "record", "record",
                                         "waiting",   "what comes next", NULL};
+    json_auto_t *unsent = unsent_of(timeline), *queued = queued_of(timeline);
     if (ctl->json) {
-        ctl_json_new(json_pack("{s:s,s:O,s:O,s:O*}", "id", id, "stories", stories, "lines", lines,
-                               "unsent", json_array_size(unsent) ? unsent : NULL));
+        ctl_json_new(json_pack("{s:s,s:O,s:O,s:O*,s:O*}", "id", id, "stories", stories, "lines",
+                               lines, "unsent", json_array_size(unsent) ? unsent : NULL, "queued",
+                               json_array_size(queued) ? queued : NULL));
         return;
     }
     ctl_locale_use(ctl, association_of(stories));
@@ -219,6 +298,7 @@ static void print_story(struct ctl *ctl, const char *id, json_t *stories, json_t
     ctl_table(ctl, lines, TEXT_NO_HISTORY, columns);
     (void)puts("");
     ctl_table(ctl, stories, "", waits);
+    print_queued(ctl, queued);
     print_unsent(ctl, unsent);
     FOR_EACH_IN (story, stories) {
         ctl_print_requirements(ctl, json_object_get(story, "requirements"), false);
@@ -235,6 +315,8 @@ int ctl_show(struct ctl *ctl, struct wf_error *error)
     if (!wf_id_is_valid(id))
         return ctl_usage(ctl);
     json_auto_t *stories = json_array(), *lines = json_array();
+    json_auto_t *timeline = json_array();
+    struct pending pending = {.rows = timeline};
     int unanswered = 0;
     for (size_t home = 0; home < sizeof homes / sizeof *homes; home++)
         unanswered += ask_home(ctl, home, id, stories, lines, error) < 0;
@@ -242,9 +324,8 @@ int ctl_show(struct ctl *ctl, struct wf_error *error)
     ctl_sort(lines, "time_ms");
     if (json_array_size(stories) == 0)
         return unanswered ? -1 : ctl_refuse(CTL_NO, ctl_fill(TEXT_NO_RECORD, {"id", id}));
-    json_auto_t *unsent = json_array();
-    unanswered += ask_unsent(ctl, stories, unsent, error) < 0;
-    print_story(ctl, id, stories, lines, unsent);
+    unanswered += ask_pending(ctl, stories, &pending, error) < 0;
+    print_story(ctl, id, stories, lines, timeline);
     if (unanswered)
         (void)fprintf(stderr, "%s\n", ctl_fill(TEXT_PARTIAL, {"reason", error->text}));
     return CTL_OK;

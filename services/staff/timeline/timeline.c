@@ -1,6 +1,6 @@
 /* Operations' page Find.  It takes the ID of an application or a person, or a portal's name and an event's ID, and
- * shows one timeline of that record's events, emails, and webhooks.  gather() finds the record at intake, adds the rows
- * of reference or renewal, and asks the courier last.  A program that is silent leaves the timeline marked as
+ * shows one timeline of that record's events, emails, webhooks, and waiting work.  gather() finds the record at intake,
+ * adds the rows of reference and of every outbox, and asks the courier for its deliveries last.  A program that is silent leaves the timeline marked as
  * incomplete.  A failed delivery can be tried again from its row.  See SPEC.md in this folder. */
 #include "ops/ops.h"
 #include "ops/ops_mail.h"
@@ -18,11 +18,11 @@ struct timeline {
 
 /* ---- asking ---- */
 
-static const json_t *ask(struct timeline *timeline, enum wf_service service, unsigned instance,
+static const json_t *ask(struct timeline *timeline, enum wf_message message,
+                         enum wf_service service, unsigned instance,
                          const Endorse__V1__TimelineAsked *question)
 {
-    const struct page_call call = {.message = service == WF_COURIER ? WF_MESSAGE_TIMELINE_DELIVERIES
-                                                                    : WF_MESSAGE_TIMELINE_EVENTS,
+    const struct page_call call = {.message = message,
                                    .to = wf_service_name(service),
                                    .instance = instance,
                                    .payload = &question->base,
@@ -33,6 +33,8 @@ static const json_t *ask(struct timeline *timeline, enum wf_service service, uns
         wf_put_flag(timeline->model, "incomplete", true);
     if (wf_flag_in(answer->json, "isCut"))
         wf_put_flag(timeline->model, "is_cut", true);
+    if (wf_flag_in(answer->json, "isOutboxCut"))
+        wf_put_flag(timeline->model, "is_outbox_cut", true);
     return answer->json;
 }
 
@@ -44,8 +46,23 @@ static void add(struct timeline *timeline, enum wf_service service, const char *
         wf_partition(strchr(record, '/') + 1) % page_instances(timeline->page, service);
     question.record = (char *)record;
     question.portal = (char *)portal;
-    question.only_emails = service == WF_RENEWAL; /* its events come through the person */
-    wf_timeline_merge(timeline->rows, ask(timeline, service, instance, &question));
+    enum wf_message message =
+        service == WF_COURIER ? WF_MESSAGE_TIMELINE_DELIVERIES : WF_MESSAGE_TIMELINE_EVENTS;
+    wf_timeline_merge(timeline->rows, ask(timeline, message, service, instance, &question));
+}
+
+/* A message for the record may wait at any instance of any sender. */
+static void add_outboxes(struct timeline *timeline)
+{
+    static const enum wf_service senders[] = WF_TIMELINE_SENDERS;
+    Endorse__V1__TimelineAsked question = ENDORSE__V1__TIMELINE_ASKED__INIT;
+    question.record = (char *)timeline->record;
+    question.only_emails = true;
+    for (size_t i = 0; i < G_N_ELEMENTS(senders); i++) {
+        for (unsigned n = 0; n < page_instances(timeline->page, senders[i]); n++)
+            wf_timeline_merge(timeline->rows,
+                              ask(timeline, WF_MESSAGE_TIMELINE_EVENTS, senders[i], n, &question));
+    }
 }
 
 static void find_event(struct timeline *timeline, char *portal, char *event)
@@ -54,7 +71,7 @@ static void find_event(struct timeline *timeline, char *portal, char *event)
     question.portal = portal;
     question.event = event;
     for (unsigned i = 0; i < page_instances(timeline->page, WF_INTAKE); i++) {
-        const json_t *answer = ask(timeline, WF_INTAKE, i, &question);
+        const json_t *answer = ask(timeline, WF_MESSAGE_TIMELINE_EVENTS, WF_INTAKE, i, &question);
         if (answer && (timeline->record || wf_flag_in(answer, "isAmbiguous")))
             wf_put_flag(timeline->model, "is_ambiguous", true);
         if (answer && !timeline->record) {
@@ -76,20 +93,46 @@ static void find_id(struct timeline *timeline, const char *kind, const char *id)
         timeline->record = record;
 }
 
+/* Commands print a record as "intake/application/ID" or "application/ID", and its parts likewise. */
+static void find_address(struct timeline *timeline, const char *text)
+{
+    struct wf_address address;
+    if (!wf_address_parse(text, &address) &&
+        !wf_address_parse(page_format(timeline->page, "any/%s", text), &address))
+        return;
+    g_autofree char *record = wf_timeline_record(&address);
+    g_auto(GStrv) parts = record ? g_strsplit(record, "/", 2) : NULL;
+    if (parts)
+        find_id(timeline, parts[0], parts[1]);
+}
+
+/* Commands print the portal that sent an event as "portal/NAME". */
+static char *first_word(struct timeline *timeline)
+{
+    const char *word = timeline->find;
+    if (g_str_has_prefix(word, "portal/"))
+        word += strlen("portal/");
+    return (char *)page_format(timeline->page, "%.*s", (int)strcspn(word, " "), word);
+}
+
 static void find_record(struct timeline *timeline)
 {
     g_auto(GStrv) words = g_strsplit(timeline->find, " ", 2);
     if (!words[0])
         return;
-    if (!words[1]) {
+    if (words[1]) {
+        char *portal = first_word(timeline);
+        if (wf_id_is_valid(portal) && strlen(g_strstrip(words[1])) <= WF_ID_MAX)
+            find_event(timeline, portal, words[1]);
+    } else if (strchr(words[0], '/')) {
+        find_address(timeline, words[0]);
+    } else {
         /* `endorsectl mails list` names a renewer as ASSOCIATION~PERSON. */
         const char *tilde = strchr(words[0], '~');
         if (!tilde)
             find_id(timeline, "application", words[0]);
         if (!json_array_size(timeline->rows) && !page_is_waiting(timeline->page))
             find_id(timeline, "person", tilde ? tilde + 1 : words[0]);
-    } else if (wf_id_is_valid(words[0]) && strlen(g_strstrip(words[1])) <= WF_ID_MAX) {
-        find_event(timeline, words[0], words[1]);
     }
 }
 
@@ -126,9 +169,7 @@ static void gather(struct page *page, struct timeline *timeline)
     const char *id = strchr(timeline->record, '/') + 1;
     if (file_of(timeline))
         add(timeline, WF_REFERENCE, page_format(page, "ratings/%s", id), "");
-    for (int32_t i = 0; !file_of(timeline) && i < page->book->count; i++)
-        add(timeline, WF_RENEWAL,
-            page_format(page, "standing/%s~%s", page->book->associations[i].id, id), "");
+    add_outboxes(timeline);
     /* The courier is asked last, so that an email on its way there is not missed. */
     if (!page_is_waiting(page))
         add_deliveries(timeline);
@@ -142,19 +183,13 @@ static const char *url_of(const struct timeline *timeline)
     return staff_url(timeline->page, "/find?find=%s", escaped);
 }
 
-static void put_dead_letters(struct timeline *timeline)
+static void put_dead_letters(struct timeline *timeline, const struct wf_health *health)
 {
-    struct page *page = timeline->page;
-    struct wf_health health;
     /* An event that was parked is in no timeline, but among the dead letters of its portal. */
-    const char *sought =
-        file_of(timeline)
-            ? file_of(timeline)
-            : page_format(page, "%.*s", (int)strcspn(timeline->find, " "), timeline->find);
-    if (!wf_id_is_valid(sought))
-        return;
-    ops_look(page, &health);
-    if (json_object_get(ops_dead_letters(page, &health, sought), "letters"))
+    bool names_record = file_of(timeline) || (timeline->record && !strchr(timeline->find, ' '));
+    const char *sought = names_record ? strchr(timeline->record, '/') + 1 : first_word(timeline);
+    if (wf_id_is_valid(sought) &&
+        json_object_get(ops_dead_letters(timeline->page, health, sought), "letters"))
         wf_put_text(timeline->model, "dead", sought);
 }
 
@@ -176,7 +211,10 @@ static void show(struct timeline *timeline)
             wf_put_flag(row, "can_push", true);
         }
     }
-    put_dead_letters(timeline);
+    struct wf_health health;
+    ops_look(page, &health);
+    wf_health_explain_waiting(&health, rows);
+    put_dead_letters(timeline, &health);
     wf_put(model, "rows", json_incref(rows));
     wf_put_flag(model, "any", json_array_size(rows) > 0);
     wf_put_text(model, "heading", title);
