@@ -39,8 +39,10 @@ unsigned wf_queue_programs(enum wf_queue queue); /* as such bits; all for WF_QUE
 /* What an aggregate still has to send to the outside. */
 struct wf_pending {
     enum wf_queue queue;
-    int64_t ready, retry;
-    wf_time since; /* business time */
+    int64_t ready, retry, given_up;
+    wf_time since;      /* of the ready work and the retries, in business time */
+    bool is_failing;    /* its own destination has not succeeded since it failed */
+    bool server_failed; /* this step showed that the server of the whole queue is failing */
 };
 
 #endif

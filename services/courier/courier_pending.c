@@ -1,15 +1,21 @@
 /* Counts the letters and webhook updates that still have to leave, for the queues that operators see.  Each plan
  * reports the count of its own letter (an "effect") or webhook (an "endpoint").  At a start, courier_find_pending
- * rebuilds the counts from the stored timers and from the list of queued letters.  See proto/SPEC-operations.md,
- * "Queues". */
+ * rebuilds the counts from the stored timers and from the lists of queued letters and of webhooks that were given up.
+ * See proto/SPEC-operations.md, "Queues". */
 #include "courier_pending.h"
 
 #include "effect_codec.h"
 #include "endpoint_codec.h"
 #include "pace_queue_stored.h"
 #include "wf_config.h"
+#include "wf_mail_cause.h"
 
 #include <string.h>
+
+#define GIVEN_UP "given-up-webhooks"
+
+/* A server that greylists turns the first tries of a letter away. */
+enum { FAILING_FROM_ATTEMPT = 3 };
 
 /* No retry is further away than a day and its jitter. Looking no further skips nearly all letters
  * that have left, whose deadline is the end of their retention. */
@@ -28,16 +34,39 @@ struct wf_pending effect_pending(const struct effect *effect, wf_time now)
                                .since = MIN(effect->asked, now)};
 }
 
+bool effect_shows_server_failing(const struct effect_event *event, const struct effect *after)
+{
+    enum wf_mail_cause cause = wf_mail_cause_of(effect_state_name(EFFECT_WAITING), after->detail);
+    return event->kind == EFFECT_ON_REFUSED_US ||
+           (event->kind == EFFECT_ON_FAILED && after->attempt >= FAILING_FROM_ATTEMPT &&
+            (cause == WF_CAUSE_NONE || cause == WF_CAUSE_BLOCKED));
+}
+
 /* Updates leave in order, so all wait for the retry of the first. Its true age is known once the
  * sender has read it. */
 struct wf_pending endpoint_pending(const struct endpoint *endpoint, wf_time now)
 {
     bool is_on = endpoint->state == ENDPOINT_SENDING || endpoint->state == ENDPOINT_WAITING;
-    int64_t behind = is_on ? (int64_t)(endpoint->latest - endpoint->delivered) : 0;
+    int64_t owed = MAX((int64_t)(endpoint->latest - endpoint->delivered), 0);
+    int64_t behind = is_on ? owed : 0;
     return (struct wf_pending){.queue = WF_QUEUE_WEBHOOKS,
                                .ready = endpoint->failures ? 0 : behind,
                                .retry = endpoint->failures ? behind : 0,
+                               .given_up = endpoint_is_given_up(endpoint) ? owed : 0,
+                               .is_failing = endpoint_is_failing(endpoint),
                                .since = endpoint->failing_since ? endpoint->failing_since : now};
+}
+
+/* Every step puts the row anew, because an earlier release wrote none. */
+void endpoint_list_if_given_up(const char *id, const struct endpoint *before,
+                               const struct endpoint *after, struct wf_plan *plan)
+{
+    bool is_listed = endpoint_is_given_up(after);
+    if (is_listed || endpoint_is_given_up(before))
+        wf_plan_index(plan,
+                      &(struct wf_index){.op = is_listed ? WF_INDEX_ZSET_PUT : WF_INDEX_ZSET_DROP,
+                                         .name = wf_bytes_of(GIVEN_UP),
+                                         .member = wf_bytes_of(id)});
 }
 
 static void count_letter(void *worker, const char *id, const struct effect *effect)
@@ -67,12 +96,20 @@ static void add_load(void *loads, const char *kind, const char *id, wf_time due)
     g_array_append_val(loads, load);
 }
 
+static void add_given_up(void *loads, struct wf_bytes member, int64_t score)
+{
+    g_autofree char *id = g_strndup((const char *)member.data, member.length);
+    add_load(loads, endpoint_machine.kind, id, score);
+}
+
 static int count_partition(struct wf_worker *worker, unsigned partition, struct wf_error *error)
 {
     struct wf_store *store = wf_worker_store(worker);
     g_autoptr(GArray) loads = g_array_new(FALSE, FALSE, sizeof(struct wf_load));
     int result = wf_store_timers(store, partition, wf_worker_now(worker) + furthest_retry,
                                  INT32_MAX, add_load, loads, error);
+    if (!result)
+        result = wf_store_zset(store, partition, GIVEN_UP, 0, SIZE_MAX, add_given_up, loads, error);
     if (!result && loads->len)
         result = wf_store_load(store, &g_array_index(loads, struct wf_load, 0), loads->len, error);
     for (guint i = 0; i < loads->len; i++) {

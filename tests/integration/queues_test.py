@@ -7,14 +7,14 @@ import re
 import subprocess
 import sys
 
-from bad_morning import PORTAL, installation, pass_hours, person
+from bad_morning import HOURS_BETWEEN_TRIES, PORTAL, damage, installation, pass_hours, person, undelivered
 from exam_installation import ExamInstallation
-from portals import fetch, registration
+from portals import fetch, registration, training
 from remedy import remedy
 from system import ROOT, wait_until
 from workspace import Workspace
 
-HISTORY = "/staff/ops/history"
+HISTORY, QUEUES = "/staff/ops/history", "/staff/ops/queues"
 FIGURES = {"ready": "ready", "retry": "retry", "done_24h": "recently_done"}  # JSON keys, and their metrics
 
 
@@ -23,17 +23,29 @@ def table(system):
     return {row["name"]: tuple(row.get(key) for key in FIGURES) for row in rows}
 
 
-def everywhere(system, sam, name, *figures):
-    wait_until(f"{name} has {figures}", lambda: table(system)[name] == figures)
+def row_of(system, name):
+    return next(row for row in system.doors.ctl("status", may_fail=True)["queues"] if row["name"] == name)
+
+
+def everywhere(system, sam, name, *figures, given_up=0, state="running"):
+    def is_so():
+        row = row_of(system, name)
+        return (*(row[key] for key in FIGURES), row["given_up"], row["shown_state"]) == (*figures, given_up, state)
+
+    wait_until(f"{name} is {state} and has {figures}, with {given_up} given up", is_so)
+    assert row_of(system, name)["state"] == state.replace("failing", "running")
     served = [queue for row in system.doors.ctl("queues") for queue in row["serves"] if queue["name"] == name]
     assert [tuple(queue[key] for key in FIGURES) for queue in served] == [figures]
-    wait_until("the metrics", lambda: figures == tuple(
-        system.metric(f"endorse_work_{metric}", queue=name.lower()) for metric in FIGURES.values()))
+    wait_until("the metrics", lambda: (*figures, given_up, state == "failing") == tuple(
+        system.metric(f"endorse_work_{metric}", queue=name.lower()) for metric in (*FIGURES.values(), "given_up", "failing")))
     printed = subprocess.check_output([system.doors.endorsectl, "--state", system.state, "queues"], text=True)
     plain = re.sub("<[^>]*>", " ", fetch(system.http + "/ops?plain=yes").body.decode())
-    row = r"{} \D+ {} {} (less than a minute |\d+ \w+ )?{} ".format(name, *figures)
-    for text in (printed, plain, sam.get("/staff/ops/queues").text):
+    ready, retry, done = figures
+    row = (rf"(?i){name} {state} (\D+ |\d+ owed to \S+ )?{ready} {retry} {given_up} (given up in \w+ )?"
+           rf"(less than a minute |\d+ \w+ )?{done} ")
+    for text in (printed, plain):
         assert re.search(row, " ".join(text.split())), (row, text)
+    wait_until(f"the page has {row}", lambda: re.search(row, " ".join(sam.get(QUEUES).text.split())))
 
 
 def crash(system, name):
@@ -52,11 +64,11 @@ def the_night(system, relay, sam, answer):
     wait_until("intake's part", lambda: list(system.row("intake.0")["queues"]) == ["courier"])
     letters, updates = table(system)["Email"][0], len(system.outcomes(PORTAL))
     assert letters >= 3 and updates >= 3 and table(system)["Applications"][0] == 0
-    everywhere(system, sam, "Webhooks", updates, 0, 0)
+    everywhere(system, sam, "Webhooks", updates, 0, 0, state="paused")
     assert "paused the queue Webhooks" in sam.get(HISTORY).text
     system.doors.ctl("queues", "resume", "email")
-    everywhere(system, sam, "Email", 0, letters, sent)
-    everywhere(system, sam, "Webhooks", 0, updates, 0)
+    everywhere(system, sam, "Email", 0, letters, sent, state="failing")
+    everywhere(system, sam, "Webhooks", 0, updates, 0, state="failing")
 
     wait_until("the outage", lambda: "the mail server refused us" in sam.get(HISTORY).text)
     health = sam.get("/staff/ops").text
@@ -66,6 +78,7 @@ def the_night(system, relay, sam, answer):
     for _ in range(2):
         crash(system, "courier.0")
         assert table(system) == before, (table(system), before)
+        assert row_of(system, "Email")["failing"] and row_of(system, "Webhooks")["failing"]
     pass_hours(system, 1)
     wait_until("late work", lambda: "The oldest work in Email has waited 1 hour" in sam.get("/staff/ops").text)
     system.doors.ctl("queues", "pause", "Renewals", "--reason", "A trial")
@@ -123,6 +136,87 @@ def one_name_everywhere(system, sam):
     assert printed("queues", "resume", "--all") == "All queues: running again.\n"
 
 
+def register(system, file):
+    system.doors.publish(PORTAL, [*person(f"P-{file}"), registration("registered", file, f"P-{file}")])
+
+
+def a_webhook_is_given_up(system, sam, answer):
+    """What it owes stays in the table through new updates, a crash, and retries by hand, until it arrives or is ended."""
+    def owes():
+        portal = system.doors.ctl("portals", "show", PORTAL)
+        owed = portal["outcomes"] - portal["delivered"]
+        assert owed > 0
+        everywhere(system, sam, "Webhooks", 0, 0, done, given_up=owed, state="failing")
+        assert f"{owed} owed to {PORTAL}" in sam.get(QUEUES).text
+        return owed
+
+    def give_up(file):
+        answer.write_text("410")
+        register(system, file)
+        wait_until("giving up", lambda: system.doors.ctl("portals", "show", PORTAL)["webhook_off"])
+        system.wait_quiet()
+
+    done = table(system)["Webhooks"][2]
+    give_up("D")
+    owed = owes()
+    register(system, "E")
+    system.wait_quiet()
+    crash(system, "courier.0")
+    assert owes() > owed
+    owed = owes()
+    assert "Send the waiting updates again" in sam.get(QUEUES).follow(f"{owed} given up in Webhooks").text
+    status = subprocess.run([system.doors.endorsectl, "--state", system.state, "status"], text=True, capture_output=True).stdout
+    assert f"Webhooks: {owed} given up" in status and f"{PORTAL} lacks {owed} updates" in status, status
+
+    # The receiver leaves the retry without an answer, so only the earlier failures can make the queue fail.
+    url = system.doors.ctl("portals", "show", PORTAL)["webhook"]
+    system.doors.ctl("portals", "set", PORTAL, "--webhook", url.replace("/switch", "/hang"))
+    wait_until("the retry", lambda: table(system)["Webhooks"][0] == owed)
+    assert row_of(system, "Webhooks")["failing"]
+    answer.unlink()
+    system.doors.ctl("portals", "set", PORTAL, "--webhook", url)
+    crash(system, "courier.0")
+    pass_hours(system, 1)
+    done += owed
+    everywhere(system, sam, "Webhooks", 0, 0, done)
+
+    give_up("F")
+    owes()
+    system.doors.ctl("portals", "set", PORTAL, "--webhook", "none")
+    everywhere(system, sam, "Webhooks", 0, 0, done)
+
+
+def an_email_is_given_up(system, relay, sam):
+    system.wait_quiet()
+    done = table(system)["Email"][2]
+    relay.refuse_all("451 4.2.0 Please try again later")
+    register(system, "G")
+    for attempt, hours in enumerate(HOURS_BETWEEN_TRIES, 1):
+        wait_until(f"try {attempt}", lambda: undelivered(system) == [("waiting", attempt)])
+        assert row_of(system, "Email")["failing"] == (attempt >= 3), attempt
+        pass_hours(system, hours)
+    everywhere(system, sam, "Email", 0, 0, done, given_up=1, state="failing")
+    assert "Given up after nine tries" in sam.get(QUEUES).follow("1 given up in Email").text
+    system.doors.ctl("mails", "retry", "--failed", may_fail=True)
+    everywhere(system, sam, "Email", 0, 1, done, state="failing")
+    relay.mend()
+    pass_hours(system, 1)
+    wait_until("the email", lambda: not undelivered(system))
+    everywhere(system, sam, "Email", 0, 0, done + 1)
+
+
+def a_dead_letter_is_given_up(system, sam):
+    damage(system, "application:G")
+    system.doors.publish(PORTAL, [training("first", "G")])
+    wait_until("the dead letter", lambda: row_of(system, "Applications")["given_up"] == 1)
+    crash(system, "intake.0")
+    wait_until("the page", lambda: "1 given up in Applications" in sam.get(QUEUES).text)
+    assert 'href="/staff/ops/dead">1<' in sam.get(QUEUES).html
+    letter, = system.doors.ctl("dead", "list")
+    system.doors.ctl("dead", "discard", letter["id"], "--reason", "A trial")
+    wait_until("its end", lambda: row_of(system, "Applications")["given_up"] == 0)
+
+
 def the_exam_leaves_no_trace():
     """A paper goes to exam and the desk, and its readers' emails wait and then leave."""
     with ExamInstallation(readers=2) as exams:
@@ -153,6 +247,9 @@ def main():
         the_night(system, relay, sam, pathlib.Path(relay.folder, "status"))
         the_morning(system, sam)
         one_name_everywhere(system, sam)
+        a_webhook_is_given_up(system, sam, pathlib.Path(relay.folder, "status"))
+        an_email_is_given_up(system, relay, sam)
+        a_dead_letter_is_given_up(system, sam)
 
 
 if __name__ == "__main__":

@@ -16,6 +16,11 @@ START_TEST(the_next_oldest_follows_one_that_has_left)
     ck_assert_int_eq(wf_tally_since(&tally), 20);
     wf_tally_put(&tally, "new", (struct wf_pending){0});
     ck_assert(tally.ready == 0 && wf_tally_since(&tally) == 25);
+    wf_tally_put(&tally, "old", (struct wf_pending){.given_up = 4, .since = 30});
+    wf_tally_set_since(&tally, "old", 25);
+    ck_assert(tally.retry == 0 && tally.given_up == 4 && wf_tally_since(&tally) == WF_NEVER);
+    wf_tally_put(&tally, "old", (struct wf_pending){.ready = 4, .since = 40});
+    ck_assert(tally.given_up == 0 && wf_tally_since(&tally) == 40);
     wf_tally_fini(&tally);
 }
 END_TEST

@@ -122,6 +122,8 @@ static void settle_written(struct wf_worker *worker, struct wf_work *work)
         worker->stuck_since = 0;
     else if (!worker->stuck_since)
         worker->stuck_since = worker->clock->wall(worker->clock);
+    if (commit->dead_id)
+        wf_count_dead_letter(worker, commit->dead_id, commit->dead_letter);
     worker->has_open_dead &= worker->dead_count > 0;
     if (commit->dead_id && !commit->dead_drop) {
         wf_count(&worker->metrics, WF_METRIC_DEAD);

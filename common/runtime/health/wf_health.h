@@ -61,7 +61,8 @@ struct wf_queue_health {
     int64_t ready, retry;
     wf_time oldest;      /* the age of the oldest of both */
     int64_t done, total; /* in the last WF_DONE_HOURS, and ever */
-    bool is_running;
+    int64_t given_up;    /* owed, but no longer tried */
+    bool is_running, is_failing;
     const json_t *halt; /* of one of its programs */
 };
 
@@ -101,7 +102,9 @@ const char *wf_health_remedy(enum wf_condition condition, bool is_container);
 
 /* A step of wf_health_judge. */
 void wf_health_sum_queues(struct wf_health *health);
-/* {"queue", "name", "state", "blind"}, and unless it is blind {"reported", "ready", "retry", "oldest_ms", "oldest", "done_24h"}.
+/* {"queue", "name", "state", "shown_state", "blind"}, and unless it is blind {"reported", "ready", "retry", "given_up",
+ * "oldest_ms", "oldest", "done_24h", "failing", "failing_portals": [{"portal", "owed"}]}.  "state" tells only whether
+ * its programs work; "shown_state" is the same, but says "failing" where a running queue fails.
  * What only a program knows that has not reported is null.  The caller owns it. */
 json_t *wf_health_queue(const struct wf_health *health, enum wf_queue queue);
 json_t *wf_health_queues(const struct wf_health *health); /* a list of all */

@@ -4,7 +4,7 @@ void wf_tally_init(struct wf_tally *tally)
 {
     tally->entries = g_sequence_new(g_free);
     tally->indexes = g_hash_table_new(g_str_hash, g_str_equal);
-    tally->ready = tally->retry = 0;
+    tally->ready = tally->retry = tally->given_up = 0;
 }
 
 void wf_tally_fini(struct wf_tally *tally)
@@ -33,17 +33,22 @@ void wf_tally_put(struct wf_tally *tally, const char *id, struct wf_pending pend
         const struct wf_pending *old = g_sequence_get(place);
         tally->ready -= old->ready;
         tally->retry -= old->retry;
+        tally->given_up -= old->given_up;
         pending.since = MIN(pending.since, old->since);
         (void)g_hash_table_remove(tally->indexes, id);
         g_sequence_remove(place);
     }
-    if (!pending.ready && !pending.retry)
+    tally->server_failed |= pending.server_failed;
+    if (!pending.ready && !pending.retry && !pending.given_up)
         return;
+    if (!pending.ready && !pending.retry)
+        pending.since = WF_NEVER;
     struct wf_tally_entry *entry = g_new(struct wf_tally_entry, 1);
     entry->pending = pending;
     (void)g_strlcpy(entry->id, id, sizeof entry->id);
     tally->ready += pending.ready;
     tally->retry += pending.retry;
+    tally->given_up += pending.given_up;
     (void)g_hash_table_insert(tally->indexes, entry->id,
                               g_sequence_insert_sorted(tally->entries, entry, by_age, NULL));
 }
@@ -51,9 +56,10 @@ void wf_tally_put(struct wf_tally *tally, const char *id, struct wf_pending pend
 void wf_tally_set_since(struct wf_tally *tally, const char *id, wf_time since)
 {
     GSequenceIter *place = g_hash_table_lookup(tally->indexes, id);
-    if (!place)
+    struct wf_pending *pending = place ? g_sequence_get(place) : NULL;
+    if (!pending || pending->given_up)
         return;
-    ((struct wf_pending *)g_sequence_get(place))->since = since;
+    pending->since = since;
     g_sequence_sort_changed(place, by_age, NULL);
 }
 
@@ -73,4 +79,5 @@ void wf_tally_count_done(struct wf_tally *tally, wf_time wall)
     tally->hour += passed;
     tally->hours[0]++;
     tally->total++;
+    tally->server_failed = false;
 }

@@ -44,6 +44,25 @@ enum wf_queue wf_queue_of(const struct wf_worker *worker, const char *type,
     return WF_QUEUE_NONE;
 }
 
+/* The courier's dead letters count nowhere, because a damaged email does not show whether it was for an exam reader. */
+void wf_count_dead_letter(struct wf_worker *worker, const char *dead_id, struct wf_bytes bytes)
+{
+    struct wf_address from = {0}, to = {0};
+    Endorse__V1__DeadLetter *letter =
+        bytes.length ? endorse__v1__dead_letter__unpack(NULL, bytes.length, bytes.data) : NULL;
+    FOR_EACH_QUEUE (queue)
+        wf_tally_put(&worker->tallies[queue], dead_id, (struct wf_pending){0});
+    if (!letter)
+        return;
+    (void)wf_address_parse(letter->from, &from); /* an actor is no address */
+    if (wf_address_parse(letter->aggregate, &to) && to.service != WF_COURIER)
+        wf_worker_pending(
+            worker, dead_id,
+            (struct wf_pending){.queue = wf_queue_of(worker, letter->type, &from, &to),
+                                .given_up = 1});
+    endorse__v1__dead_letter__free_unpacked(letter, NULL);
+}
+
 void wf_worker_pending(struct wf_worker *worker, const char *id, struct wf_pending pending)
 {
     if (pending.queue)

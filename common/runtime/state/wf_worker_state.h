@@ -248,6 +248,8 @@ bool wf_work_follows_exam(const struct wf_work *work);
 /* The queue under which a message counts while it waits. */
 enum wf_queue wf_queue_of(const struct wf_worker *worker, const char *type,
                           const struct wf_address *from, const struct wf_address *to);
+/* Counts a packed DeadLetter as given up in its queue.  Without bytes, the letter is gone. */
+void wf_count_dead_letter(struct wf_worker *worker, const char *dead_id, struct wf_bytes bytes);
 
 /* ---- wf_acts.c ---- */
 void wf_acts_release(struct wf_work *work);

@@ -89,6 +89,27 @@ static void write_deadlines(const struct wf_worker *worker, wf_time next_due,
         wf_buffer_format(json, ",\"next_due_ms\":%" PRId64, next_due == WF_NEVER ? 0 : next_due);
 }
 
+static void add_owed_if_failing(void *entry_at, void *owed)
+{
+    const struct wf_tally_entry *entry = entry_at;
+    const struct wf_pending *its = &entry->pending;
+    if (its->is_failing)
+        wf_put_number(owed, entry->id, its->ready + its->retry + its->given_up);
+}
+
+static void put_trouble(const struct wf_tally *tally, enum wf_queue queue, json_t *share)
+{
+    json_auto_t *owed = json_object();
+    if (queue == WF_QUEUE_WEBHOOKS)
+        g_sequence_foreach(tally->entries, add_owed_if_failing, owed);
+    if (json_object_size(owed))
+        wf_put(share, "failing_portals", json_incref(owed));
+    if (tally->given_up)
+        wf_put_number(share, "given_up", tally->given_up);
+    if (tally->server_failed)
+        wf_put_flag(share, "server_failed", true);
+}
+
 /* This instance's share of each queue: what its outbox holds for that queue, and its own work. */
 static void write_work(const struct wf_worker *worker, const struct wf_outbox_totals *outbox,
                        struct wf_buffer *json)
@@ -97,11 +118,12 @@ static void write_work(const struct wf_worker *worker, const struct wf_outbox_to
     FOR_EACH_QUEUE (queue) {
         const struct wf_tally *tally = &worker->tallies[queue];
         int64_t ready = tally->ready + outbox->queues[queue].count;
-        if (!ready && !tally->retry && !tally->total)
+        if (!ready && !tally->retry && !tally->given_up && !tally->server_failed && !tally->total)
             continue;
         json_t *share = json_object(), *hours = json_array();
         wf_put_number(share, "ready", ready);
         wf_put_number(share, "retry", tally->retry);
+        put_trouble(tally, queue, share);
         wf_put_number(
             share, "oldest_ms",
             MAX(outbox->queues[queue].oldest_ms, worker->business - wf_tally_since(tally)));
@@ -118,7 +140,7 @@ static void write_work(const struct wf_worker *worker, const struct wf_outbox_to
 static void add_if_failing(void *entry_at, void *portals)
 {
     const struct wf_tally_entry *entry = entry_at;
-    if (entry->pending.retry)
+    if (entry->pending.is_failing && !entry->pending.given_up)
         wf_append(portals, json_string(entry->id));
 }
 
@@ -211,6 +233,7 @@ static void recall_done(struct wf_worker *worker, const json_t *work)
     FOR_EACH_QUEUE (queue) {
         const json_t *share = json_object_get(work, wf_queue_row(queue)->word);
         struct wf_tally *tally = &worker->tallies[queue];
+        tally->server_failed = wf_flag_in(share, "server_failed");
         tally->total = wf_number_in(share, "total");
         tally->hour = wf_number_in(share, "hour");
         for (size_t i = 0; i < WF_DONE_HOURS; i++)

@@ -103,8 +103,8 @@ static void take_dead(void *context, const char *dead_id, struct wf_bytes bytes)
     struct dead *dead = context;
     struct wf_worker *worker = dead->worker;
     struct wf_address aggregate;
-    (void)dead_id;
     worker->dead_count++;
+    wf_count_dead_letter(worker, dead_id, bytes);
     wf_arena_clear(&worker->payload);
     Endorse__V1__DeadLetter *letter = (Endorse__V1__DeadLetter *)wf_unpack(
         &endorse__v1__dead_letter__descriptor, bytes, &worker->payload);

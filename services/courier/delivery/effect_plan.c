@@ -297,8 +297,9 @@ int effect_plan(void *service, const void *before, const void *event_at, struct 
                effect_is_queued(((const struct effect *)before)->state)) {
         wf_plan_perform(plan, after, sizeof *after); /* for the queue and mail_erasure.c */
     }
-    wf_plan_pending(plan, effect_pending(after, wf_plan_now(plan)),
-                    event->kind == EFFECT_ON_ACCEPTED);
+    struct wf_pending pending = effect_pending(after, wf_plan_now(plan));
+    pending.server_failed = effect_shows_server_failing(event, after);
+    wf_plan_pending(plan, pending, event->kind == EFFECT_ON_ACCEPTED);
     pace_queue_stored_plan(event, before, after, plan);
     effect_unsent_plan(event->meta.self.id, before, after, plan);
     deliveries_plan(event, after, effects->end, plan);

@@ -116,6 +116,7 @@ static const struct record_member head[] = {
     RECORD(9, TEXT, endpoint, detail),
     RECORD(10, LONG, endpoint, latest),
     RECORD(11, LONG, endpoint, requests),
+    RECORD(12, BOOL, endpoint, was_failing),
 };
 
 static void write_endpoint(const void *state, struct wf_fields *fields)
@@ -168,6 +169,7 @@ static int plan_endpoint(void *service, const void *before, const void *event_at
     bool has_moved = after->delivered > ((const struct endpoint *)before)->delivered;
     wf_plan_pending(plan, endpoint_pending(after, wf_plan_now(plan)),
                     has_moved && event->kind == ENDPOINT_ON_ACCEPTED);
+    endpoint_list_if_given_up(event->meta.self.id, before, after, plan);
     if (effects->send)
         perform(after, "", plan);
     if (effects->test)

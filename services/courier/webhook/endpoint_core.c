@@ -21,6 +21,16 @@ struct work {
     struct endpoint_effects *effects;
 };
 
+bool endpoint_is_given_up(const struct endpoint *endpoint)
+{
+    return endpoint->state == ENDPOINT_OFF && endpoint->url[0];
+}
+
+bool endpoint_is_failing(const struct endpoint *endpoint)
+{
+    return endpoint->failures || endpoint->was_failing || endpoint_is_given_up(endpoint);
+}
+
 static wf_time delay_after(uint32_t failures)
 {
     return delays[failures < DELAY_COUNT ? failures : DELAY_COUNT - 1];
@@ -44,6 +54,7 @@ static struct wf_verdict go_on(const struct work *work)
     if (work->after->delivered < work->after->latest)
         return attempt(work);
     work->after->state = ENDPOINT_IDLE;
+    work->after->was_failing = false;
     work->after->due = 0;
     return wf_applied();
 }
@@ -52,6 +63,7 @@ static void clear_failures(struct endpoint *after)
 {
     after->failures = 0;
     after->failing_since = 0;
+    after->was_failing = false;
 }
 
 static void report(const struct work *work)
@@ -120,8 +132,10 @@ static struct wf_verdict rule_set_on(const struct work *work)
     struct endpoint *after = work->after;
     const struct endpoint_event *event = work->event;
     bool is_unchanged = !event->next && strcmp(after->url, event->url) == 0;
+    bool was_failing = endpoint_is_failing(after);
     memcpy(after->url, event->url, sizeof after->url);
     clear_failures(after);
+    after->was_failing = was_failing;
     if (after->latest < event->latest)
         after->latest = event->latest;
     if (event->next) {
@@ -148,6 +162,18 @@ static struct wf_verdict rule_hear(const struct work *work)
         after->delivered = sequence - 1;
     after->latest = sequence;
     return after->state == ENDPOINT_IDLE ? go_on(work) : wf_applied();
+}
+
+/* A webhook that was given up sends nothing, but keeps count of what it owes. */
+static struct wf_verdict rule_owe(const struct work *work)
+{
+    bool counts = endpoint_is_given_up(work->after) && work->after->latest;
+    return counts ? rule_hear(work) : wf_ignored();
+}
+
+static struct wf_verdict rule_forget(const struct work *work)
+{
+    return endpoint_is_given_up(work->after) ? rule_switch_off(work) : wf_ignored();
 }
 
 /* Moves the cursor to the delivered outcome.  The result of an earlier attempt counts too if it is for the next

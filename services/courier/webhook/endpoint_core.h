@@ -36,6 +36,7 @@ struct endpoint {
     uint32_t attempt;               /* never reset; each result names its attempt */
     uint32_t failures;              /* in a row */
     wf_time failing_since;          /* the first of these failures; 0 if none */
+    bool was_failing;               /* when it was set again, and nothing has arrived since */
     wf_time due;                    /* SENDING: overdue; WAITING: next attempt */
     uint64_t delivered;             /* the cursor: the outcome after it is sent next */
     uint64_t latest;                /* the newest outcome that we heard of */
@@ -75,6 +76,10 @@ struct endpoint_effects {
 struct wf_verdict endpoint_step(const void *policy, const void *before, const void *event,
                                 wf_time now, void *after, void *effects);
 wf_time endpoint_next_deadline(const void *policy, const void *state);
+/* Whether it is off although the portal still wants it. */
+bool endpoint_is_given_up(const struct endpoint *endpoint);
+/* A retry by hand does not end this; a delivery does, and so does the webhook's removal. */
+bool endpoint_is_failing(const struct endpoint *endpoint);
 bool endpoint_is_valid(const void *state, const char **broken);
 
 #endif

@@ -51,9 +51,13 @@ static void explain_silence(struct ctl *ctl, const json_t *rows)
 /* The JSON is a list of workers, so each queue goes under "serves" of its first worker. */
 static void show_queues(struct ctl *ctl, json_t *rows)
 {
-    static const char *const columns[] = {"name",   "queue",  "state",    "state",
-                                          "ready",  "ready",  "retry",    "waiting for a retry",
-                                          "oldest", "oldest", "done_24h", "done in 24 hours",
+    static const char *const columns[] = {"name",        "queue",
+                                          "shown_state", "state",
+                                          "ready",       "ready",
+                                          "retry",       "waiting for a retry",
+                                          "given_up",    "given up",
+                                          "oldest",      "oldest",
+                                          "done_24h",    "done in 24 hours",
                                           NULL};
     struct wf_health health;
     wf_health_judge(&(struct wf_snapshot){.now = ctl_wall_clock(), .rows = rows, .disk_free = -1},
@@ -208,11 +212,24 @@ static void print_count(const struct wf_health *health, const char *part, const 
                                             : "unknown");
 }
 
+static void print_failing(const struct wf_health *health, enum wf_queue queue)
+{
+    json_auto_t *row = wf_health_queue(health, queue);
+    if (wf_flag_in(row, "failing"))
+        print_part("", ctl_fill(TEXT_QUEUE_FAILING, {"queue", wf_queue_row(queue)->name}));
+    FOR_EACH_IN (portal, json_object_get(row, "failing_portals"))
+        print_part("", ctl_fill(TEXT_PORTAL_OWED, {"portal", wf_text_in(portal, "portal")},
+                                {"updates",
+                                 wf_counted(wf_number_in(portal, "owed"), "update", "updates")}));
+}
+
 static void print_waiting(const struct wf_health *health)
 {
     int64_t count = 0;
-    FOR_EACH_QUEUE (queue)
-        count += health->queues[queue].ready + health->queues[queue].retry;
+    FOR_EACH_QUEUE (queue) {
+        const struct wf_queue_health *its = &health->queues[queue];
+        count += its->ready + its->retry + its->given_up;
+    }
     print_count(health, "waiting", wf_counted(count, "message", "messages"));
     FOR_EACH_QUEUE (queue) {
         const struct wf_queue_health *its = &health->queues[queue];
@@ -221,6 +238,10 @@ static void print_waiting(const struct wf_health *health)
                        ctl_fill(TEXT_QUEUE_WAITS, {"queue", wf_queue_row(queue)->name},
                                 {"ready", wf_number(its->ready)}, {"retry", wf_number(its->retry)},
                                 {"age", wf_age_words(its->oldest)}));
+        if (its->given_up)
+            print_part("", ctl_fill(TEXT_QUEUE_GIVEN_UP, {"queue", wf_queue_row(queue)->name},
+                                    {"count", wf_number(its->given_up)}));
+        print_failing(health, queue);
     }
 }
 

@@ -35,6 +35,8 @@ static void work(const struct wf_health *health, struct wf_buffer *text)
     } rows[] = {
         {"work_ready", "gauge", "Work that waits for its turn in a queue, or is being done."},
         {"work_retry", "gauge", "Work that waits for a retry."},
+        {"work_given_up", "gauge", "Work that is owed, but no longer tried."},
+        {"work_failing", "gauge", "1 while a destination of a queue keeps failing."},
         {"work_oldest_age_seconds", "gauge", "How long the oldest work of a queue has waited."},
         {"work_recently_done", "gauge", "Work that a queue has done in the last 24 hours."},
         {"work_done_total", "counter", "Work that a queue has done, also before a restart."}};
@@ -43,8 +45,9 @@ static void work(const struct wf_health *health, struct wf_buffer *text)
         FOR_EACH_QUEUE (queue) {
             const struct wf_queue_row *its = wf_queue_row(queue);
             const struct wf_queue_health *sum = &health->queues[queue];
-            const int64_t values[] = {sum->ready, sum->retry, sum->oldest / WF_SECOND, sum->done,
-                                      sum->total};
+            const int64_t values[] = {
+                sum->ready, sum->retry, sum->given_up, sum->is_failing, sum->oldest / WF_SECOND,
+                sum->done,  sum->total};
             if (!its->is_blind && health->programs[its->first].own.reported)
                 wf_buffer_format(text, "endorse_%s{queue=\"%s\"} %lld\n", rows[i].name, its->word,
                                  (long long)values[i]);

@@ -20,12 +20,22 @@ static const char *state_in_words(const json_t *halt, bool is_anything_moving)
     return is_anything_moving ? TEXT_FINISHING : TEXT_STOPPED;
 }
 
+/* The page where an operator deals with what a queue has given up. */
+static const char *remedy_of(enum wf_queue queue)
+{
+    return queue == WF_QUEUE_WEBHOOKS ? "portals" : queue == WF_QUEUE_EMAIL ? "mail" : "dead";
+}
+
 static void add_queue(const struct wf_health *health, enum wf_queue queue, json_t *model)
 {
     const json_t *halt = health->queues[queue].halt;
     json_t *row = wf_health_queue(health, queue);
     wf_append(staff_list_in(model, "rows"), row);
     wf_put_flag(row, "silent", !health->queues[queue].is_running);
+    wf_put_text(row, "remedy", remedy_of(queue));
+    wf_put_flag(row, "any_given_up", health->queues[queue].given_up > 0);
+    if (health->queues[queue].given_up)
+        wf_put_flag(model, "explains_given_up", true);
     wf_put_flag(model, halt ? "any_halted" : "any_running", true);
     if (!halt)
         return;
