@@ -191,18 +191,20 @@ def an_email_is_given_up(system, relay, sam):
     done = table(system)["Email"][2]
     relay.refuse_all("451 4.2.0 Please try again later")
     register(system, "G")
+    letters = 2  # a welcome, and the Code of Ethics
     for attempt, hours in enumerate(HOURS_BETWEEN_TRIES, 1):
-        wait_until(f"try {attempt}", lambda: undelivered(system) == [("waiting", attempt)])
+        wait_until(f"try {attempt}", lambda: undelivered(system) == [("waiting", attempt)] * letters)
         assert row_of(system, "Email")["failing"] == (attempt >= 3), attempt
         pass_hours(system, hours)
-    everywhere(system, sam, "Email", 0, 0, done, given_up=1, state="failing")
-    assert "Given up after nine tries" in sam.get(QUEUES).follow("1 given up in Email").text
+    everywhere(system, sam, "Email", 0, 0, done, given_up=letters, state="failing")
+    causes = sam.get(QUEUES).follow(f"{letters} given up in Email").text
+    assert "Given up after nine tries" in causes and f"{letters} for MassAIMH" in causes, causes
     system.doors.ctl("mails", "retry", "--failed", may_fail=True)
-    everywhere(system, sam, "Email", 0, 1, done, state="failing")
+    everywhere(system, sam, "Email", 0, letters, done, state="failing")
     relay.mend()
     pass_hours(system, 1)
-    wait_until("the email", lambda: not undelivered(system))
-    everywhere(system, sam, "Email", 0, 0, done + 1)
+    wait_until("the emails", lambda: not undelivered(system))
+    everywhere(system, sam, "Email", 0, 0, done + letters)
 
 
 def a_dead_letter_is_given_up(system, sam):

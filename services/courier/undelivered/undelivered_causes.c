@@ -90,11 +90,13 @@ static void count_cause(json_t *causes, const Endorse__V1__MailRow *row)
     g_autofree char *key = g_strconcat(row->state, " ", code, NULL);
     if (!json_object_get(causes, key))
         wf_put(causes, key,
-               json_pack("{s:s,s:s,s:I}", "state", row->state, "code", code, "since",
-                         (json_int_t)row->at_ms));
+               json_pack("{s:s,s:s,s:I,s:{}}", "state", row->state, "code", code, "since",
+                         (json_int_t)row->at_ms, "associations"));
     json_t *cause = json_object_get(causes, key), *since = json_object_get(cause, "since");
     (void)json_integer_set(since, MIN(json_integer_value(since), row->at_ms));
     wf_put_more(cause, "count", 1);
+    if (row->association[0])
+        wf_put_more(json_object_get(cause, "associations"), row->association, 1);
     if (g_str_has_prefix(row->asker, "reference/"))
         wf_put_more(cause, "raters", 1);
 }

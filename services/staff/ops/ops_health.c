@@ -102,6 +102,8 @@ static struct fact work_fact(struct page *page, const struct wf_health *health)
             ? TEXT_WORK_FINE
             : page_format_text(page, TEXT_WORK_FEW_EMAILS,
                                {"emails", wf_counted(email->retry, TEXT_ONE_EMAIL, TEXT_EMAILS)});
+    FOR_EACH_QUEUE (queue)
+        fine = health->queues[queue].given_up ? TEXT_WORK_BUT_GIVEN_UP : fine;
     return (struct fact){are_all_running(health) ? fine : NULL, FINE};
 }
 

@@ -67,6 +67,13 @@ const struct wf_finding *ops_mail_trouble(const struct wf_health *health)
 
 /* ---- asking the couriers ---- */
 
+static void add_counts(json_t *sums, json_t *counts)
+{
+    const char *key = NULL;
+    const json_t *count = NULL;
+    json_object_foreach(counts, key, count) wf_put_more(sums, key, json_integer_value(count));
+}
+
 static void merge(json_t *all, const json_t *answer)
 {
     json_t *known = json_object_get(all, "causes"), *value = NULL;
@@ -76,16 +83,14 @@ static void merge(json_t *all, const json_t *answer)
         json_t *cause = json_object_get(known, key);
         wf_put_more(all, "count", wf_number_in(value, "count"));
         if (!cause) {
-            wf_put(known, key, json_copy(value));
+            wf_put(known, key, json_deep_copy(value));
             continue;
         }
         wf_put_more(cause, "count", wf_number_in(value, "count"));
         wf_put_more(cause, "raters", wf_number_in(value, "raters"));
+        add_counts(json_object_get(cause, "associations"), json_object_get(value, "associations"));
     }
-    json_object_foreach(json_object_get(answer, "run"), key, value)
-    {
-        wf_put_more(json_object_get(all, "run"), key, json_integer_value(value));
-    }
+    add_counts(json_object_get(all, "run"), json_object_get(answer, "run"));
     wf_put_more(all, "paced", wf_number_in(answer, "paced"));
     (void)json_array_extend(json_object_get(all, "letters"), json_object_get(answer, "letters"));
     (void)json_object_set(all, "now", json_object_get(answer, "now"));
@@ -170,12 +175,26 @@ static void put_outage(const struct wf_health *health, const char *if_trouble, j
 
 /* ---- for operations ---- */
 
+/* Operations learns whose emails wait only by association; its coordinators see the people. */
+static void put_associations(const struct page *page, json_t *counts, json_t *row)
+{
+    const char *id = NULL;
+    json_t *count = NULL;
+    json_object_foreach(counts, id, count)
+    {
+        if (wf_policy_association(page->book, id))
+            wf_append(staff_list_in(row, "owed_for"),
+                      json_pack("{s:s,s:O}", "whose", id, "emails", count));
+    }
+}
+
 static void add_cause(struct page *page, json_t *found, json_t *model)
 {
     const struct cause *cause = cause_of(found);
     json_t *row = ops_add_row(model, "rows");
     (void)json_object_update(row, found);
     wf_put_text(row, "raters", ops_unless_zero(page, wf_number_in(found, "raters")));
+    put_associations(page, json_object_get(found, "associations"), row);
     wf_put_text(row, "text", cause->text);
     wf_put_text(row, "help", cause->help);
     wf_put_flag(row, "tries_again", tries_again(found));
