@@ -4,6 +4,7 @@
 
 static const char *const refused[] = {"refused-us", NULL};
 static const char *const failed[] = {"waiting", "given-up", "no-address", NULL};
+static const char *const uncertain[] = {"uncertain", NULL};
 static const char *const withdrawn[] = {"withdrawn", NULL};
 
 /* The first row that fits counts. */
@@ -26,7 +27,9 @@ static const struct {
     {failed, "no address", WF_CAUSE_NO_ADDRESS},
     {failed, "no template", WF_CAUSE_NO_TEMPLATE},
     {failed, "records not readable", WF_CAUSE_UNREADABLE},
+    {failed, "could not start", WF_CAUSE_NOT_STARTED},
     {failed, "no result", WF_CAUSE_NO_RESULT},
+    {uncertain, "no result", WF_CAUSE_NO_RESULT},
     {failed, "letter refused*", WF_CAUSE_UNFIT},
     {failed, "sender refused*", WF_CAUSE_BLOCKED},
     {failed, "* ?.2.2", WF_CAUSE_FULL},

@@ -98,15 +98,32 @@ void wf_webhook_derived_secret(const uint8_t ring_key[static 32], const char *po
     sodium_memzero(secret, sizeof secret);
 }
 
-void wf_webhook_secret(const uint8_t webhook_key[static 32], const char *portal, uint32_t number,
-                       const char *sealed, char text[static WF_WEBHOOK_SECRET_TEXT])
+static bool open_secret(const uint8_t webhook_key[static 32], const char *portal,
+                        const char *sealed, char text[static WF_WEBHOOK_SECRET_TEXT])
 {
     struct wf_keyring ring = wf_keyring_of(webhook_key, WF_KEY_SEALS);
     for (unsigned i = 0; sealed[0] && i < ring.count; i++) {
         if (unseal(ring.keys[i], portal, sealed, text))
-            return;
+            return true;
     }
-    wf_webhook_derived_secret(wf_keyring_newest(webhook_key, WF_KEY_SIGNS), portal, number, text);
+    return false;
+}
+
+bool wf_webhook_secret_opens(const uint8_t webhook_key[static 32], const char *portal,
+                             const char *sealed)
+{
+    char text[WF_WEBHOOK_SECRET_TEXT];
+    bool opens = open_secret(webhook_key, portal, sealed, text);
+    sodium_memzero(text, sizeof text);
+    return opens;
+}
+
+void wf_webhook_secret(const uint8_t webhook_key[static 32], const char *portal, uint32_t number,
+                       const char *sealed, char text[static WF_WEBHOOK_SECRET_TEXT])
+{
+    if (!open_secret(webhook_key, portal, sealed, text))
+        wf_webhook_derived_secret(wf_keyring_newest(webhook_key, WF_KEY_SIGNS), portal, number,
+                                  text);
 }
 
 static struct wf_buffer signed_content(const char *id, int64_t seconds, struct wf_bytes body)

@@ -19,6 +19,9 @@ enum {
     WF_WEBHOOK_SIGNATURE_TEXT = 93   /* "v1," or "v1a,", up to 64 bytes in base64, NUL */
 };
 
+/* If a chosen secret does not open, wf_webhook_secret gives the derived one. */
+bool wf_webhook_secret_opens(const uint8_t webhook_key[static 32], const char *portal,
+                             const char *sealed);
 /* What the portal's own library is given: "whsec_<base64>".  `sealed` is "" unless the portal chose it. */
 void wf_webhook_secret(const uint8_t webhook_key[static 32], const char *portal, uint32_t number,
                        const char *sealed, char text[static WF_WEBHOOK_SECRET_TEXT]);

@@ -15,4 +15,14 @@ static inline wf_time courier_jittered(wf_time delay, const uint8_t entropy[stat
     return delay + (wf_time)(number % (uint64_t)(delay / 4 + 1));
 }
 
+/* A "stall" is an attempt that failed or lost its result through Endorse's own trouble.  After this many in a row, the
+ * trouble is a lasting one, and operations are told.  See SPEC.md, "Our own trouble". */
+enum { COURIER_STALLS_LASTING = 5 };
+
+/* Lasting trouble is tried less often, so that it neither fills the journal nor crashes the courier every minute. */
+static inline wf_time courier_wait_after_stalls(uint32_t stalls)
+{
+    return stalls < COURIER_STALLS_LASTING ? WF_MINUTE : 15 * WF_MINUTE;
+}
+
 #endif

@@ -250,14 +250,15 @@ START_TEST(results_of_attempts_are_read)
         [ENDORSE__V1__ATTEMPT_RESULT__ATTEMPT_UNDERWAY] = EFFECT_ON_UNDERWAY,
         [ENDORSE__V1__ATTEMPT_RESULT__ATTEMPT_UNWANTED] = EFFECT_ON_NO_ADDRESS,
         [ENDORSE__V1__ATTEMPT_RESULT__ATTEMPT_PACED] = EFFECT_ON_PACED,
-        [ENDORSE__V1__ATTEMPT_RESULT__ATTEMPT_UNFIT] = EFFECT_ON_REJECTED};
-    for (unsigned i = 0; i <= 12; i++) {
+        [ENDORSE__V1__ATTEMPT_RESULT__ATTEMPT_UNFIT] = EFFECT_ON_REJECTED,
+        [ENDORSE__V1__ATTEMPT_RESULT__ATTEMPT_STALLED] = EFFECT_ON_STALLED};
+    for (unsigned i = 0; i <= 13; i++) {
         struct effect_event event = {0};
         Endorse__V1__MailAttempted attempted = ENDORSE__V1__MAIL_ATTEMPTED__INIT;
         attempted.attempt = 4;
         attempted.result = (Endorse__V1__AttemptResult)i;
         attempted.detail = (char *)"451 4.3.0";
-        bool known = i >= 1 && i <= 11;
+        bool known = i >= 1 && i <= 12;
         ck_assert_int_eq(effect_decode_attempted(&courier, &attempted.base, &event, &error),
                          known ? 0 : -1);
         if (known) {

@@ -395,8 +395,21 @@ START_TEST(spec_3_2_a_revoked_portal_gets_nothing_more)
     courier_bench_switch(&bench, 200);
     courier_bench_card(&bench, "MA", NULL, 0, 0);
     courier_bench_advance(&bench, 10 * WF_SECOND);
-    courier_bench_until_shown(&bench, "endpoint", "MA", "\"detail\":\"no webhook wanted\"");
+    courier_bench_until_shown(&bench, "endpoint", "MA", "\"trouble\":\"no webhook wanted\"");
     ck_assert_uint_eq(count_path("/switch"), 1);
+}
+END_TEST
+
+/* Only a receiver that refuses the signature of a secret that we cannot open is not to blame. */
+START_LOOP_TEST(spec_3_4_a_secret_that_does_not_open_is_our_own_trouble, 0, 3)
+{
+    const char *path = _i == 1 ? "/status/503" : "/status/401";
+    courier_bench_endpoint(&bench, "MA", path);
+    if (_i < 2)
+        courier_bench_damaged_secret(&bench, "MA", path);
+    courier_bench_push(&bench, "MA", 1);
+    courier_bench_until_shown(&bench, "endpoint", "MA",
+                              _i ? "\"failures\":1" : "\"trouble\":\"secret not readable\"");
 }
 END_TEST
 
@@ -498,11 +511,11 @@ START_TEST(spec_3_3_three_days_of_failures_switch_off)
     courier_bench_push(&bench, "MA", 1);
     for (unsigned i = 1; lane_peer_count(bench.intake, WF_MESSAGE_WEBHOOK_REPORTED) < 2; i++) {
         char shown[32];
-        ck_assert_uint_lt(i, 15);
+        ck_assert_uint_lt(i, 50);
         (void)snprintf(shown, sizeof shown, "\"attempt\":%u,", i);
         courier_bench_until_shown(&bench, "endpoint", "MA", shown);
         courier_bench_until_settled(&bench, "MA");
-        courier_bench_advance(&bench, 31 * WF_HOUR);
+        courier_bench_advance(&bench, 150 * WF_MINUTE); /* the longest wait, with its jitter */
     }
     ck_assert(courier_bench_webhook_report(&bench, 0)->failing);
     ck_assert(courier_bench_webhook_report(&bench, 1)->disabled);

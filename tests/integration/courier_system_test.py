@@ -1,5 +1,6 @@
 #!/usr/bin/python3
-"""Every program with an SMTP relay: mail leaves by it, a bounce reaches the rating, a kill in mid-mail is repaired."""
+"""Every program with an SMTP relay: mail leaves by it, a bounce reaches the rating, a kill in mid-mail is repaired,
+and our own trouble is blamed on no one else."""
 import json
 import os
 import subprocess
@@ -7,7 +8,9 @@ import urllib.error
 import urllib.request
 
 from relay import Relay
+from remedy import remedy
 from system import System, wait_until
+from webhooks_test import Receiver
 
 PORTAL = "mail-portal"
 
@@ -79,6 +82,40 @@ def a_kill_in_mid_mail_is_repaired(system, relay):
     print("a kill in mid-mail is repaired, and counted")
 
 
+def our_own_trouble_blames_no_one(system, relay, receiver):
+    """The courier is killed during a letter and a webhook.  Then it cannot read the records of either."""
+    address = "slowonce.stalled@mail.example"
+    system.doors.ctl("portals", "set", PORTAL, "--webhook", receiver.url + "/hang")
+    Case(system, "stalled").open(address, {})
+    wait_until("both attempts", lambda: address in relay.lines("recipients.jsonl") and receiver.received("/hang"))
+    key = system.redis("KEYS", "{intake:*}:s:person:stalled-applicant")
+    system.redis("RENAME", key, "intact")
+    system.redis("SET", key, "garbage")
+    cards, = [each for each in system.redis("--scan", "--pattern", "{intake:*}:x:h:portals").split()
+              if system.redis("HEXISTS", each, PORTAL) == "1"]
+    system.redis("HSET", cards, PORTAL, "garbage")
+    starts = system.log("courier.0").count('"READY"')
+    assert system.kill("courier.0")
+    wait_until("another courier", lambda: system.log("courier.0").count('"READY"') > starts)
+    system.doors.ctl("clock", "advance", "3h")
+
+    with remedy("mails-stalled", system), remedy("webhook-stalled", system):
+        assert not {"webhook-failing", "webhook-dead", "mails-failed", "mail-unreachable"} & set(system.conditions())
+        metrics = wait_until("the counts", lambda: (found := system.row("courier.0")["metrics"])["attempts_stalled_total"] and found)
+        assert (metrics["mails_failed_total"], metrics["webhooks_failed_total"]) == (0, 0), metrics
+        mails = [mail for mail in system.doors.ctl("mails", "list")["mails"] if mail["code"] == "records not readable"]
+        assert mails and all(mail["attempt"] > 9 and mail["state"] == "waiting" for mail in mails), mails
+        shown = subprocess.run([system.doors.endorsectl, "--state", system.state, "portals", "show", PORTAL],
+                               capture_output=True, text=True, check=True).stdout
+        assert "on our side since" in shown and "records not readable" in shown, shown
+        system.redis("RENAME", "intact", key)
+        system.doors.ctl("portals", "set", PORTAL, "--webhook", receiver.url + "/ok")
+        system.doors.ctl("clock", "advance", "20m")
+        wait_until("both deliveries", lambda: relay.accepted(address) and receiver.received("/ok"))
+        system.doors.ctl("clock", "advance", "1h")  # The condition about letters is recounted each hour.
+    print("our own trouble blames neither the relay nor the portal, and reaches operations")
+
+
 def nothing_personal_is_kept(system):
     for folder in ("log", "redis"):
         done = subprocess.run(["grep", "-r", "-l", "-a", "-F", "mail.example", os.path.join(system.state, folder)],
@@ -88,15 +125,17 @@ def nothing_personal_is_kept(system):
 
 
 def main():
-    relay = Relay()
+    relay, receiver = Relay(), Receiver()
     try:
         with System(settings=relay.settings()) as system:
             system.add_portal(PORTAL, "MassAIMH")
             mail_leaves_by_the_relay(system, relay)
             a_kill_in_mid_mail_is_repaired(system, relay)
+            our_own_trouble_blames_no_one(system, relay, receiver)
             nothing_personal_is_kept(system)
     finally:
         relay.close()
+        receiver.stop()
 
 
 main()

@@ -301,6 +301,59 @@ START_TEST(spec_2_4_no_result_is_resent_or_held)
 }
 END_TEST
 
+/* The last attempt that counts is still to come after ten days of our own trouble. */
+START_TEST(our_own_trouble_uses_up_no_attempt)
+{
+    struct effect state = given(EFFECT_SENDING, EFFECT_ATTEMPTS_MAX);
+    struct effect_effects effects;
+    const struct effect_event tick = event_of(EFFECT_ON_TICK, 0);
+    wf_time now = AT;
+    for (uint32_t stalls = 1; now < AT + 10 * WF_DAY; stalls++) {
+        struct effect_event event = event_of(EFFECT_ON_STALLED, state.attempt);
+        step(&state, &event, now, &effects);
+        ck_assert(state.state == EFFECT_WAITING && !effects.report && !state.possibly_twice);
+        ck_assert_int_eq(state.due - now, stalls < 5 ? WF_MINUTE : 15 * WF_MINUTE);
+        ck_assert_int_eq(effect_is_stalled(&state), stalls >= 5);
+        now = state.due;
+        step(&state, &tick, now, &effects);
+    }
+    struct effect_event failed = event_of(EFFECT_ON_FAILED, state.attempt);
+    step(&state, &failed, now, &effects);
+    ck_assert(state.state == EFFECT_GIVEN_UP && !effect_is_stalled(&state));
+}
+END_TEST
+
+START_LOOP_TEST(our_own_trouble_lengthens_no_wait, 0, 2)
+{
+    struct effect state = given(EFFECT_SENDING, 1);
+    struct effect_effects effects;
+    const struct effect_event tick = event_of(EFFECT_ON_TICK, 0);
+    for (unsigned i = 0; i < 6; i++) {
+        struct effect_event event = event_of(EFFECT_ON_STALLED, state.attempt);
+        step(&state, _i ? &tick : &event, state.due, &effects);
+        step(&state, &tick, state.due, &effects);
+    }
+    wf_time now = state.begun;
+    struct effect_event failed = event_of(EFFECT_ON_FAILED, state.attempt);
+    ck_assert(effect_is_stalled(&state));
+    step(&state, &failed, now, &effects);
+    ck_assert_int_eq(state.due - now, WF_MINUTE);
+    ck_assert(!effect_is_stalled(&state));
+}
+END_TEST
+
+START_TEST(spec_2_4_a_letter_that_always_crashes_the_courier_ends_on_the_list)
+{
+    struct effect state = given(EFFECT_SENDING, 1);
+    struct effect_effects effects;
+    const struct effect_event tick = event_of(EFFECT_ON_TICK, 0);
+    while (!effect_ended(state.state) && state.attempt <= EFFECT_ATTEMPTS_MAX)
+        step(&state, &tick, state.due, &effects);
+    ck_assert_uint_eq(state.attempt, EFFECT_ATTEMPTS_MAX);
+    ck_assert(state.state == EFFECT_UNCERTAIN && state.listed && effect_failed(state.state));
+}
+END_TEST
+
 START_TEST(spec_2_5_no_address_three_times)
 {
     struct effect before = given(EFFECT_SENDING, 3), after = {0};

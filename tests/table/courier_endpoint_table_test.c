@@ -53,9 +53,14 @@ static enum wf_step when(enum endpoint_kind kind, wf_time now)
 static bool figures_hold(const char *then)
 {
     wf_time min = courier_case_number(then, "waits", 0) * WF_SECOND, wait = after.due - AT;
+    wf_time pause = courier_case_number(then, "pauses", 0) * WF_SECOND;
+    if (pause && (wait < pause || wait > pause + pause / 4 || after.failures != before.failures ||
+                  after.failing_since != before.failing_since || after.stalls != before.stalls + 1))
+        return false;
     return after.delivered == courier_case_number(then, "delivered", (uint32_t)after.delivered) &&
            (!min || (wait >= min && wait <= min + min / 4 && after.failing_since == AT)) &&
-           (!strstr(then, "forgiven") || (!after.failures && !after.failing_since));
+           (!strstr(then, "forgiven") ||
+            (!after.failures && !after.failing_since && !after.stalls));
 }
 
 static const char *const states[] = {
@@ -87,6 +92,7 @@ START_LOOP_TEST(a_case_holds, 0, table.count)
     uint32_t days = courier_case_number(was, "days", 0);
     given(state, courier_case_number(was, "behind", state >= ENDPOINT_SENDING));
     before.failures = courier_case_number(was, "failures", 0);
+    before.stalls = courier_case_number(was, "stalls", 0);
     before.failing_since = days ? AT - days * WF_DAY : 0;
     uint32_t outcome = kind == ENDPOINT_ON_REQUESTED ? (uint32_t)before.latest + 1 : 101;
     event = (struct endpoint_event){.kind = kind,
@@ -191,8 +197,45 @@ START_TEST(spec_3_3_without_an_answer_nothing_is_given_up)
     ck_assert_int_eq(when(ENDPOINT_ON_TICK, AT), WF_APPLIED);
     ck_assert_int_eq(after.state, ENDPOINT_SENDING);
     ck_assert(effects.send);
-    ck_assert_str_eq(after.detail, "no result");
-    ck_assert_int_eq(after.due, AT + 2 * WF_HOUR); /* one stop of that clock, not two */
+    ck_assert_str_eq(after.trouble, "no result");
+    ck_assert_str_eq(after.detail, "");
+}
+END_TEST
+
+/* Applies an event of the current attempt, and goes on from its result. */
+static void then(enum endpoint_kind kind, wf_time now, wf_time happened)
+{
+    event = (struct endpoint_event){.kind = kind, .attempt = before.attempt, .sequence = 101};
+    event.meta.happened = happened;
+    ck_assert_int_eq(step(now), WF_APPLIED);
+    before = after;
+}
+
+enum { RECORDS_UNREADABLE, RESULTS_LOST, COURIER_STOPPED, REDIS_AWAY, TROUBLES };
+
+/* The receiver has failed for two days when four days of our own trouble begin. */
+START_LOOP_TEST(spec_3_4_our_own_trouble_brings_giving_up_no_nearer, 0, TROUBLES)
+{
+    wf_time now = AT + 4 * WF_DAY;
+    given(ENDPOINT_WAITING, 1);
+    before.failures = 9;
+    before.failing_since = AT - 2 * WF_DAY;
+    then(ENDPOINT_ON_TICK, _i == COURIER_STOPPED ? now : AT, 0);
+    while (_i <= RESULTS_LOST && before.due < now) {
+        if (_i == RECORDS_UNREADABLE)
+            then(ENDPOINT_ON_STALLED, before.due, 0);
+        then(ENDPOINT_ON_TICK, before.due, 0);
+    }
+    ck_assert_int_eq(endpoint_is_stalled(&before), _i <= RESULTS_LOST);
+    then(ENDPOINT_ON_FAILED, now, _i == REDIS_AWAY ? AT : now);
+    ck_assert(after.state == ENDPOINT_WAITING && after.failures == 10 && !after.stalls);
+    wf_time last = now;
+    while (after.state != ENDPOINT_OFF && last < now + 2 * WF_DAY) {
+        last = before.due;
+        then(ENDPOINT_ON_TICK, last, 0);
+        then(ENDPOINT_ON_FAILED, last, last);
+    }
+    ck_assert_int_eq(last - now, WF_DAY);
 }
 END_TEST
 

@@ -161,17 +161,13 @@ bool effect_is_alert(const char *type, struct wf_bytes payload, struct wf_arena 
 int effect_decode_attempted(void *service, const ProtobufCMessage *payload, void *event_at,
                             struct wf_error *error)
 {
-    static const enum effect_kind kinds[] = {[ATTEMPT(ACCEPTED)] = EFFECT_ON_ACCEPTED,
-                                             [ATTEMPT(FAILED)] = EFFECT_ON_FAILED,
-                                             [ATTEMPT(REJECTED)] = EFFECT_ON_REJECTED,
-                                             [ATTEMPT(UNFIT)] = EFFECT_ON_REJECTED,
-                                             [ATTEMPT(NO_ADDRESS)] = EFFECT_ON_NO_ADDRESS,
-                                             [ATTEMPT(UNWANTED)] = EFFECT_ON_NO_ADDRESS,
-                                             [ATTEMPT(UNCERTAIN)] = EFFECT_ON_UNCERTAIN,
-                                             [ATTEMPT(REFUSED_US)] = EFFECT_ON_REFUSED_US,
-                                             [ATTEMPT(UNDERWAY)] = EFFECT_ON_UNDERWAY,
-                                             [ATTEMPT(RETURNED)] = EFFECT_ON_RETURNED,
-                                             [ATTEMPT(PACED)] = EFFECT_ON_PACED};
+    static const enum effect_kind kinds[] = {
+        [ATTEMPT(ACCEPTED)] = EFFECT_ON_ACCEPTED,     [ATTEMPT(FAILED)] = EFFECT_ON_FAILED,
+        [ATTEMPT(REJECTED)] = EFFECT_ON_REJECTED,     [ATTEMPT(UNFIT)] = EFFECT_ON_REJECTED,
+        [ATTEMPT(NO_ADDRESS)] = EFFECT_ON_NO_ADDRESS, [ATTEMPT(UNWANTED)] = EFFECT_ON_NO_ADDRESS,
+        [ATTEMPT(UNCERTAIN)] = EFFECT_ON_UNCERTAIN,   [ATTEMPT(REFUSED_US)] = EFFECT_ON_REFUSED_US,
+        [ATTEMPT(UNDERWAY)] = EFFECT_ON_UNDERWAY,     [ATTEMPT(RETURNED)] = EFFECT_ON_RETURNED,
+        [ATTEMPT(PACED)] = EFFECT_ON_PACED,           [ATTEMPT(STALLED)] = EFFECT_ON_STALLED};
     (void)service;
     const mail_attempted *message = (const mail_attempted *)payload;
     struct effect_event *event = event_at;
@@ -256,6 +252,7 @@ static const struct record_member head[] = {
     RECORD(11, BOOL, effect, late),
     RECORD(12, BOOL, effect, unwanted),
     RECORD(13, BOOL, effect, listed),
+    RECORD(14, INT, effect, stalls),
 };
 static const struct record_member mail[] = {
     RECORD(1, TEXT, effect, mail.template_name),
@@ -361,7 +358,9 @@ static void format_waiting(const void *policy, const void *state, struct wf_buff
     const struct effect *effect = state;
     struct wf_buffer time = {0};
     (void)policy;
-    wf_format_text(out, texts[effect->state], {"time", courier_moment(effect->due, &time)},
+    bool has_stalled = effect->state == EFFECT_WAITING && effect->stalls;
+    wf_format_text(out, has_stalled ? TEXT_MAIL_STALLED : texts[effect->state],
+                   {"time", courier_moment(effect->due, &time)},
                    {"attempt", wf_number(effect->attempt - effect->uncounted)},
                    {"attempts", wf_number(EFFECT_ATTEMPTS_MAX)});
     wf_buffer_fini(&time);
@@ -376,6 +375,8 @@ static void show(const void *state, struct wf_buffer *json)
 {
     const struct effect *effect = state;
     json_t *object = head_json(effect);
+    if (effect->stalls)
+        wf_put_number(object, "stalls", effect->stalls);
     wf_put(object, "mail", mail_json(&effect->mail));
     courier_show(object, json);
 }

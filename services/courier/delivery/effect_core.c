@@ -57,6 +57,11 @@ bool effect_failed(enum effect_state state)
            state == EFFECT_UNCERTAIN;
 }
 
+bool effect_is_stalled(const struct effect *effect)
+{
+    return effect->stalls >= COURIER_STALLS_LASTING && !effect_ended(effect->state);
+}
+
 int32_t effect_days_late(const struct effect *effect)
 {
     return effect->mail.announces && effect->asked ? wf_days_lost(effect->asked, effect->begun) : 0;
@@ -86,6 +91,7 @@ static struct wf_verdict finish(const struct work *work, enum effect_state state
     work->after->state = state;
     work->after->due = work->now + EFFECT_RETENTION;
     work->after->unwanted = false;
+    work->after->stalls = 0;
     work->effects->report = true;
     return wf_applied();
 }
@@ -101,6 +107,15 @@ static void report_late_once(const struct work *work, bool is_late)
     work->effects->notifies_late = true;
 }
 
+static struct wf_verdict wait_for(const struct work *work, wf_time delay)
+{
+    struct effect *after = work->after;
+    after->state = EFFECT_WAITING;
+    after->due = work->now + courier_jittered(delay, work->event->meta.entropy);
+    report_late_once(work, work->now - after->asked >= EFFECT_LATE_AFTER);
+    return wf_applied();
+}
+
 /* After a temporary failure, retry on the schedule; give up after the last attempt. */
 static struct wf_verdict wait_or_give_up(const struct work *work)
 {
@@ -110,20 +125,26 @@ static struct wf_verdict wait_or_give_up(const struct work *work)
         return finish(work, EFFECT_WITHDRAWN);
     if (counted >= EFFECT_ATTEMPTS_MAX)
         return finish(work, EFFECT_GIVEN_UP);
-    after->state = EFFECT_WAITING;
-    after->due = work->now + courier_jittered(delays[counted - 1], work->event->meta.entropy);
-    report_late_once(work, work->now - after->asked >= EFFECT_LATE_AFTER);
-    return wf_applied();
+    after->stalls = 0;
+    return wait_for(work, delays[counted - 1]);
 }
 
-/* The result is unknown, so the letter may have arrived.  Resend it unless its template forbids
- * that.  See SPEC-mail.md, "Unknown results". */
-static struct wf_verdict handle_unknown_result(const struct work *work)
+/* Our own trouble says nothing about the relay, so the letter keeps its place in the schedule. */
+static struct wf_verdict wait_after_stall(const struct work *work)
 {
-    work->after->possibly_twice++;
-    if (work->after->mail.never_resends || work->after->unwanted)
-        return finish(work, EFFECT_UNCERTAIN);
-    return wait_or_give_up(work);
+    struct effect *after = work->after;
+    if (after->unwanted)
+        return finish(work, EFFECT_WITHDRAWN);
+    after->stalls++;
+    return wait_for(work, courier_wait_after_stalls(after->stalls));
+}
+
+/* Whether a letter that may have arrived is sent again.  The limit also ends a letter that crashes the courier each
+ * time.  See SPEC-mail.md, "Unknown results". */
+static bool may_resend(const struct effect *effect)
+{
+    return !effect->mail.never_resends && !effect->unwanted &&
+           effect->possibly_twice < EFFECT_ATTEMPTS_MAX;
 }
 
 /* Queues the letter until pace_queue.c releases it.  Its timer is only for reporting it late, or
@@ -256,15 +277,29 @@ static struct wf_verdict rule_bounce(const struct work *work)
 
 static struct wf_verdict rule_doubt(const struct work *work)
 {
-    return take_result(work) ? handle_unknown_result(work) : wf_ignored();
+    if (!take_result(work))
+        return wf_ignored();
+    work->after->possibly_twice++;
+    return may_resend(work->after) ? wait_or_give_up(work) : finish(work, EFFECT_UNCERTAIN);
 }
 
+static struct wf_verdict rule_stall(const struct work *work)
+{
+    if (!take_result(work))
+        return wf_ignored();
+    work->after->uncounted++;
+    return wait_after_stall(work);
+}
+
+/* The sender reports on an attempt for as long as the relay takes, so only we can have lost its result. */
 static struct wf_verdict rule_overdue(const struct work *work)
 {
     if (!is_due(work))
         return wf_ignored();
     memcpy(work->after->detail, "no result", sizeof "no result");
-    return handle_unknown_result(work);
+    work->after->uncounted++;
+    work->after->possibly_twice++;
+    return may_resend(work->after) ? wait_after_stall(work) : finish(work, EFFECT_UNCERTAIN);
 }
 
 /* The address may still arrive, so try three times.  A letter with a link does not wait: a first
@@ -291,6 +326,7 @@ static struct wf_verdict rule_stand_back(const struct work *work)
     after->uncounted++;
     if (after->unwanted)
         return finish(work, EFFECT_WITHDRAWN);
+    after->stalls = 0;
     after->state = EFFECT_REFUSED;
     after->due = work->now + courier_jittered(EFFECT_REFUSED_MAX, work->event->meta.entropy);
     report_late_once(work, true);
@@ -457,7 +493,8 @@ bool effect_is_valid(const void *state, const char **broken)
         *broken = "attempts that count are at most 9";
     else if (effect->mail.argument_count > EFFECT_ARGUMENTS_MAX)
         *broken = "too many arguments";
-    else if (effect->missing > effect->attempt || effect->possibly_twice > effect->attempt)
+    else if (effect->missing > effect->attempt || effect->possibly_twice > effect->attempt ||
+             effect->stalls > effect->attempt)
         *broken = "more failures than attempts";
     else if (effect->unwanted && effect->state != EFFECT_SENDING)
         *broken = "only what is in hand is withdrawn later";

@@ -7,7 +7,7 @@
 #include "wf_step.h"
 
 enum {
-    EFFECT_ATTEMPTS_MAX = 9, /* not counting the relay's refusals of us */
+    EFFECT_ATTEMPTS_MAX = 9, /* not counting stalls, or the relay's refusals of us */
     EFFECT_MISSING_MAX = 3,  /* attempts without an address */
     EFFECT_ARGUMENTS_MAX = 26,
     EFFECT_NAME_MAX = 48,    /* of a template or an argument */
@@ -67,7 +67,8 @@ struct effect_mail {
 struct effect {
     enum effect_state state;
     uint32_t attempt;        /* made so far, including the current one */
-    uint32_t uncounted;      /* attempts that were refusals of us, or before an operator's retry */
+    uint32_t uncounted;      /* stalls, refusals of us, and attempts before an operator's retry */
+    uint32_t stalls;         /* attempts in a row that ended in our own trouble */
     uint32_t missing;        /* attempts that found no address */
     uint32_t possibly_twice; /* attempts with an unknown result */
     wf_time requested;
@@ -122,6 +123,8 @@ bool effect_ended(enum effect_state state);
 bool effect_is_queued(enum effect_state state);
 /* Whether a letter in this state ended undelivered and can be retried. */
 bool effect_failed(enum effect_state state);
+/* Whether our own trouble has held this letter long enough to tell operations. */
+bool effect_is_stalled(const struct effect *effect);
 /* Days that its recipient lost; 0 for a letter that announces nothing. */
 int32_t effect_days_late(const struct effect *effect);
 

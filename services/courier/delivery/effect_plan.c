@@ -191,6 +191,12 @@ static wf_time returned_since(const struct effect *effect)
     return waits ? effect->begun : WF_NEVER;
 }
 
+/* The index needs only a time that has passed and that stays the same. */
+static wf_time stalled_since(const struct effect *effect)
+{
+    return effect_is_stalled(effect) ? effect->asked : WF_NEVER;
+}
+
 /* Whether a coordinator has to find another address.  Operations staff have no coordinator. */
 static bool is_misaddressed(const struct effect *effect)
 {
@@ -308,6 +314,7 @@ int effect_plan(void *service, const void *before, const void *event_at, struct 
         effect_news_keep_days(event->meta.self.id, after, plan);
     if (effects->end)
         wf_plan_end(plan);
+    wf_plan_watch(plan, WF_CONDITION_MAILS_STALLED, stalled_since(before), stalled_since(after));
     if (effect_is_to_former(&after->mail))
         return 0; /* its failure says nothing about the current address */
     report_bounce(before, after, plan);

@@ -100,7 +100,9 @@ static void report(const struct job *job, attempt_result result, const char *det
     bool failed =
         !accepted && result != ATTEMPT(UNWANTED) && (result != ATTEMPT(PACED) || detail[0]);
     if (accepted || failed)
-        wf_worker_count(worker, accepted ? WF_METRIC_MAILS_ACCEPTED : WF_METRIC_MAILS_FAILED);
+        wf_worker_count(worker, accepted                     ? WF_METRIC_MAILS_ACCEPTED
+                                : result == ATTEMPT(STALLED) ? WF_METRIC_ATTEMPTS_STALLED
+                                                             : WF_METRIC_MAILS_FAILED);
     if (failed) {
         char word[WF_MAIL_DETAIL];
         (void)snprintf(word, sizeof word, "%s", detail);
@@ -324,7 +326,7 @@ static bool write_letter(const struct job *job, struct mail_letter letter,
     wf_buffer_fini(&typed);
     wf_buffer_fini(&words);
     if (!is_read)
-        return end_early(job, ATTEMPT(FAILED), "records not readable");
+        return end_early(job, ATTEMPT(STALLED), "records not readable");
     return is_written || end_early(job, ATTEMPT(UNFIT), "no template");
 }
 
@@ -354,7 +356,7 @@ static bool check_news(struct mail_sender *sender, struct job *job)
 {
     if (effect_news_judge(sender->courier, job->id, &job->effect, &job->news,
                           &(struct wf_error){0}))
-        return end_early(job, ATTEMPT(FAILED), "records not readable");
+        return end_early(job, ATTEMPT(STALLED), "records not readable");
     return !job->news.is_dropped || end_early(job, ATTEMPT(UNWANTED), "outdated");
 }
 
@@ -398,7 +400,7 @@ static bool send_one(struct mail_sender *sender, struct job *job, const struct w
     if (failed && error.code == WF_INVALID)
         return end_early(job, ATTEMPT(REJECTED), "address refused");
     if (failed)
-        return end_early(job, ATTEMPT(FAILED), wf_error_name(error.code));
+        return end_early(job, ATTEMPT(STALLED), "could not start");
     (void)g_strlcpy(job->address, address, sizeof job->address);
     return true;
 }
@@ -440,7 +442,7 @@ static void send_batch(struct mail_sender *sender, struct job *const *jobs, size
                        !read_cards(sender->courier, &cards[2 * i], 2, &(struct wf_error){0}));
         opened = opened && !choose_address(sender->courier, &jobs[i]->effect.mail, &cards[2 * i]);
         if (!opened)
-            (void)end_early(jobs[i], ATTEMPT(FAILED), "records not readable");
+            (void)end_early(jobs[i], ATTEMPT(STALLED), "records not readable");
         if (opened && check_news(sender, jobs[i]) &&
             send_one(sender, jobs[i], &cards[2 * i], &cards[2 * i + 1])) {
             g_queue_push_tail(&sender->on_the_way, jobs[i]);

@@ -32,12 +32,13 @@ static void put_waiting(json_t *row, const struct updates *updates)
     wf_put_formatted(row, "cause",
                      is_off               ? TEXT_UPDATE_OFF
                      : updates->is_paused ? TEXT_WHY_PAUSED
+                     : endpoint->stalls   ? TEXT_UPDATE_STALLED
                      : endpoint->failures ? TEXT_UPDATE_FAILING
                                           : TEXT_UPDATE_IN_LINE,
-                     {"result", endpoint->detail});
+                     {"result", endpoint->detail}, {"trouble", endpoint->trouble});
     if (endpoint->state == ENDPOINT_WAITING && !updates->is_paused)
         wf_put_number(row, "nextTry", endpoint->due);
-    if (is_off || endpoint->failures)
+    if (is_off || endpoint->failures || endpoint->stalls)
         wf_put_number(row, "retryFrom", (int64_t)endpoint->delivered + 1);
 }
 

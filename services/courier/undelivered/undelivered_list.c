@@ -155,6 +155,9 @@ const struct wf_watched effect_watched[] = {
     {.condition = WF_CONDITION_MAILS_RETURNED, .noun = "letter"},
     {.condition = WF_CONDITION_MAILS_PACED, .noun = "letter"},
     {.condition = WF_CONDITION_DESK_MAILS_FAILED, .is_number_secret = true},
+    /* Letters of the exam desk are among these. */
+    {.condition = WF_CONDITION_MAILS_STALLED, .is_number_secret = true},
+    {.condition = WF_CONDITION_WEBHOOK_STALLED, .noun = "webhook"},
 };
 const size_t effect_watched_count = sizeof effect_watched / sizeof effect_watched[0];
 const size_t effect_question_count = sizeof effect_questions / sizeof effect_questions[0];

@@ -78,7 +78,8 @@ int endpoint_decode_attempted(void *service, const ProtobufCMessage *payload, vo
     static const enum endpoint_kind kinds[] = {[ATTEMPT(ACCEPTED)] = ENDPOINT_ON_ACCEPTED,
                                                [ATTEMPT(FAILED)] = ENDPOINT_ON_FAILED,
                                                [ATTEMPT(UNCERTAIN)] = ENDPOINT_ON_FAILED,
-                                               [ATTEMPT(REJECTED)] = ENDPOINT_ON_REJECTED};
+                                               [ATTEMPT(REJECTED)] = ENDPOINT_ON_REJECTED,
+                                               [ATTEMPT(STALLED)] = ENDPOINT_ON_STALLED};
     (void)service;
     const webhook_attempted *message = (const webhook_attempted *)payload;
     struct endpoint_event *event = event_at;
@@ -116,7 +117,11 @@ static const struct record_member head[] = {
     RECORD(9, TEXT, endpoint, detail),
     RECORD(10, LONG, endpoint, latest),
     RECORD(11, LONG, endpoint, requests),
-    RECORD(12, BOOL, endpoint, was_failing),
+    RECORD(12, LONG, endpoint, excused),
+    RECORD(13, INT, endpoint, stalls),
+    RECORD(14, LONG, endpoint, stalled_since),
+    RECORD(15, TEXT, endpoint, trouble),
+    RECORD(16, BOOL, endpoint, was_failing),
 };
 
 static void write_endpoint(const void *state, struct wf_fields *fields)
@@ -155,6 +160,11 @@ static void perform(const struct endpoint *after, const char *test_id, struct wf
     wf_plan_perform(plan, &job, sizeof job);
 }
 
+static wf_time stalled_since(const struct endpoint *endpoint)
+{
+    return endpoint_is_stalled(endpoint) ? endpoint->stalled_since : WF_NEVER;
+}
+
 static int plan_endpoint(void *service, const void *before, const void *event_at,
                          struct wf_verdict verdict, const void *after_at, const void *effects_at,
                          struct wf_plan *plan, struct wf_error *error)
@@ -170,6 +180,7 @@ static int plan_endpoint(void *service, const void *before, const void *event_at
     wf_plan_pending(plan, endpoint_pending(after, wf_plan_now(plan)),
                     has_moved && event->kind == ENDPOINT_ON_ACCEPTED);
     endpoint_list_if_given_up(event->meta.self.id, before, after, plan);
+    wf_plan_watch(plan, WF_CONDITION_WEBHOOK_STALLED, stalled_since(before), stalled_since(after));
     if (effects->send)
         perform(after, "", plan);
     if (effects->test)
@@ -225,6 +236,11 @@ static void show(const void *state, struct wf_buffer *json)
     uint64_t behind =
         endpoint->latest > endpoint->delivered ? endpoint->latest - endpoint->delivered : 0;
     wf_put_number(object, "queued", (json_int_t)behind);
+    if (endpoint->stalls) {
+        wf_put_number(object, "stalls", endpoint->stalls);
+        wf_put_number(object, "stalledSinceMs", endpoint->stalled_since);
+        wf_put_text(object, "trouble", endpoint->trouble);
+    }
     courier_show(object, json);
 }
 

@@ -1,6 +1,7 @@
 /* Decides the deliveries to one portal's webhook (an "endpoint"), without any I/O.  The portal's outcomes are numbered,
  * so the state needs no queue: `latest` is the newest, `delivered` is the last that arrived, and each attempt sends the
- * next one.  Failures are retried on a schedule, until the webhook is given up and switched off.  endpoint_step runs
+ * next one.  Failures are retried on a schedule, until the webhook is given up and switched off.  An attempt that
+ * ends in our own trouble is a "stall", and is counted apart from the receiver's failures.  endpoint_step runs
  * the rule_ function that endpoint_cells.def names for the event and the state. */
 #include "endpoint_core.h"
 
@@ -36,15 +37,20 @@ static wf_time delay_after(uint32_t failures)
     return delays[failures < DELAY_COUNT ? failures : DELAY_COUNT - 1];
 }
 
-/* Starts an attempt, and sets the time at which it is repeated if no result comes, as after a crash.  That is no
- * sooner than the wait after the latest failure. */
+/* How long an attempt may go without a result. */
+static wf_time patience(const struct endpoint *endpoint)
+{
+    return endpoint_is_stalled(endpoint) ? courier_wait_after_stalls(endpoint->stalls)
+                                         : ENDPOINT_OVERDUE;
+}
+
+/* Starts an attempt, and sets the time at which it is repeated if no result comes, as after a crash. */
 static struct wf_verdict attempt(const struct work *work)
 {
     struct endpoint *after = work->after;
-    wf_time timeout = after->failures ? delay_after(after->failures - 1) : 0;
     after->state = ENDPOINT_SENDING;
     after->attempt++;
-    after->due = work->now + (timeout < ENDPOINT_OVERDUE ? ENDPOINT_OVERDUE : timeout);
+    after->due = work->now + patience(after);
     work->effects->send = true;
     return wf_applied();
 }
@@ -59,11 +65,37 @@ static struct wf_verdict go_on(const struct work *work)
     return wf_applied();
 }
 
+static void clear_stalls(struct endpoint *after)
+{
+    after->stalls = 0;
+    after->stalled_since = 0;
+    memset(after->trouble, 0, sizeof after->trouble);
+}
+
 static void clear_failures(struct endpoint *after)
 {
     after->failures = 0;
     after->failing_since = 0;
     after->was_failing = false;
+    after->excused = 0;
+    clear_stalls(after);
+}
+
+/* The time from `since` until now was lost on our side, so it brings giving up no nearer. */
+static void excuse(const struct work *work, wf_time since)
+{
+    if (work->after->failing_since && since && since < work->now)
+        work->after->excused += work->now - since;
+}
+
+static void count_stall(const struct work *work, const char *trouble)
+{
+    struct endpoint *after = work->after;
+    if (!after->stalls)
+        after->stalled_since = after->due - ENDPOINT_OVERDUE;
+    after->stalls++;
+    memset(after->trouble, 0, sizeof after->trouble);
+    memcpy(after->trouble, trouble, strlen(trouble));
 }
 
 static void report(const struct work *work)
@@ -101,6 +133,8 @@ static void count_failure(const struct work *work)
     struct endpoint *after = work->after;
     if (!after->failing_since)
         after->failing_since = work->now;
+    take_detail(work);
+    clear_stalls(after);
     after->failures++;
     if (after->failures == ENDPOINT_NOTIFY_AFTER) {
         report(work);
@@ -198,15 +232,20 @@ static struct wf_verdict rule_delivered(const struct work *work)
     return go_on(work);
 }
 
-/* Retry on the schedule, or later if the receiver asks; give up after three days.  For giving up,
- * an earlier attempt counts too, because a sandbox's clock can overtake every attempt. */
+/* Retry on the schedule, or later if the receiver asks; give up after three days that were not lost on our side.  An
+ * earlier attempt counts if it had been taken for lost, because a sandbox's clock can overtake every attempt. */
 static struct wf_verdict rule_failed(const struct work *work)
 {
     struct endpoint *after = work->after;
-    bool is_hopeless = after->failing_since && work->now - after->failing_since >= ENDPOINT_TIMEOUT;
-    if (is_hopeless && (is_current_attempt(work) || is_next_outcome(work)))
+    bool is_current = is_current_attempt(work);
+    if (!is_current && !is_next_outcome(work))
+        return wf_ignored();
+    /* A result itself waits while Redis is away. */
+    excuse(work, is_current && after->stalls ? after->stalled_since : work->event->meta.happened);
+    if (after->failing_since &&
+        work->now - after->failing_since - after->excused >= ENDPOINT_TIMEOUT)
         return disable(work);
-    if (!is_current_attempt(work))
+    if (!is_current && !after->stalls)
         return wf_ignored();
     wf_time delay = delay_after(after->failures);
     wf_time asked = (wf_time)work->event->retry_after_s * WF_SECOND;
@@ -214,8 +253,9 @@ static struct wf_verdict rule_failed(const struct work *work)
         asked = ENDPOINT_RETRY_AFTER_MAX;
     if (delay < asked)
         delay = asked;
-    take_detail(work);
     count_failure(work);
+    if (!is_current)
+        return wf_applied();
     after->state = ENDPOINT_WAITING;
     after->due = work->now + courier_jittered(delay, work->event->meta.entropy);
     return wf_applied();
@@ -226,19 +266,36 @@ static struct wf_verdict rule_rejected(const struct work *work)
     return is_current_attempt(work) ? disable(work) : wf_ignored();
 }
 
-/* Never give up without a result: we may have crashed, or the clock may have jumped. */
+/* The first stall is often only a connection to Redis that broke while idle, so its retry comes soon. */
+static struct wf_verdict rule_stalled(const struct work *work)
+{
+    struct endpoint *after = work->after;
+    if (!is_current_attempt(work))
+        return wf_ignored();
+    count_stall(work, work->event->detail);
+    wf_time delay = after->stalls == 1 ? delays[0] : courier_wait_after_stalls(after->stalls);
+    after->state = ENDPOINT_WAITING;
+    after->due = work->now + courier_jittered(delay, work->event->meta.entropy);
+    return wf_applied();
+}
+
+/* A silent receiver gives a result too, after the request's timeout.  So only we can have lost this one. */
 static struct wf_verdict rule_overdue(const struct work *work)
 {
     if (work->now < work->after->due)
         return wf_ignored();
-    memcpy(work->after->detail, "no result", sizeof "no result");
-    count_failure(work);
+    count_stall(work, "no result");
     return attempt(work);
 }
 
+/* A retry is late if the courier was stopped or paused.  The time of stalls is excused as a whole, when they end. */
 static struct wf_verdict rule_send_again(const struct work *work)
 {
-    return work->now >= work->after->due ? attempt(work) : wf_ignored();
+    if (work->now < work->after->due)
+        return wf_ignored();
+    if (!work->after->stalls)
+        excuse(work, work->after->due);
+    return attempt(work);
 }
 
 /* A test is sent once, even to a webhook that was given up, and its result decides nothing. */
@@ -277,6 +334,11 @@ wf_time endpoint_next_deadline(const void *policy, const void *state)
     const struct endpoint *endpoint = state;
     bool waits = endpoint->state == ENDPOINT_SENDING || endpoint->state == ENDPOINT_WAITING;
     return waits ? endpoint->due : WF_NEVER;
+}
+
+bool endpoint_is_stalled(const struct endpoint *endpoint)
+{
+    return endpoint->stalls >= COURIER_STALLS_LASTING;
 }
 
 bool endpoint_is_valid(const void *state, const char **broken)

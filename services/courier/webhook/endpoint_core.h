@@ -32,17 +32,21 @@ enum endpoint_kind {
 
 struct endpoint {
     enum endpoint_state state;
-    char url[ENDPOINT_URL_MAX + 1]; /* as last set; the portal's current URL wins */
-    uint32_t attempt;               /* never reset; each result names its attempt */
-    uint32_t failures;              /* in a row */
-    wf_time failing_since;          /* the first of these failures; 0 if none */
-    bool was_failing;               /* when it was set again, and nothing has arrived since */
-    wf_time due;                    /* SENDING: overdue; WAITING: next attempt */
-    uint64_t delivered;             /* the cursor: the outcome after it is sent next */
-    uint64_t latest;                /* the newest outcome that we heard of */
-    uint32_t unreported;            /* deliveries since the last report */
-    uint64_t requests;              /* listed so far; numbers the list of deliveries */
-    char detail[ENDPOINT_DETAIL_MAX + 1];
+    char url[ENDPOINT_URL_MAX + 1];       /* as last set; the portal's current URL wins */
+    uint32_t attempt;                     /* never reset; each result names its attempt */
+    uint32_t failures;                    /* of the receiver, in a row */
+    wf_time failing_since;                /* the first of these failures; 0 if none */
+    wf_time due;                          /* SENDING: overdue; WAITING: next attempt */
+    uint64_t delivered;                   /* the cursor: the outcome after it is sent next */
+    uint64_t latest;                      /* the newest outcome that we heard of */
+    uint32_t unreported;                  /* deliveries since the last report */
+    uint64_t requests;                    /* listed so far; numbers the list of deliveries */
+    char detail[ENDPOINT_DETAIL_MAX + 1]; /* the receiver's last result */
+    wf_time excused;       /* how much of the time since `failing_since` was lost on our side */
+    uint32_t stalls;       /* attempts in a row that ended in our own trouble */
+    wf_time stalled_since; /* when the first of these began; 0 if none */
+    char trouble[ENDPOINT_DETAIL_MAX + 1]; /* the cause of the last of them */
+    bool was_failing; /* when it was set again, and nothing has arrived since */
 };
 
 /* A request that was made, for the list of deliveries. */
@@ -80,6 +84,8 @@ wf_time endpoint_next_deadline(const void *policy, const void *state);
 bool endpoint_is_given_up(const struct endpoint *endpoint);
 /* A retry by hand does not end this; a delivery does, and so does the webhook's removal. */
 bool endpoint_is_failing(const struct endpoint *endpoint);
+/* Whether our own trouble has held this webhook long enough to tell operations. */
+bool endpoint_is_stalled(const struct endpoint *endpoint);
 bool endpoint_is_valid(const void *state, const char **broken);
 
 #endif

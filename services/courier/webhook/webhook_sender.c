@@ -29,6 +29,7 @@ struct call {
     struct endpoint_request request;
     wf_time posted; /* monotonic */
     bool on_the_way;
+    bool lacks_secret; /* the portal's own secret did not open, so a derived one signed */
     struct call *next;
 };
 
@@ -88,11 +89,12 @@ static void take_out(struct webhook_sender *sender, struct call *call)
         sender->calm_since = monotonic(sender);
 }
 
-static void report(struct call *call, const struct wf_http_answer *answer)
+static void report(struct call *call, Endorse__V1__AttemptResult result,
+                   const struct wf_http_answer *answer)
 {
     Endorse__V1__WebhookAttempted payload = ENDORSE__V1__WEBHOOK_ATTEMPTED__INIT;
     payload.attempt = call->job.attempt;
-    payload.result = judge(answer);
+    payload.result = result;
     payload.retry_after_s = waiting_time(answer);
     payload.detail = (char *)answer->detail;
     payload.sequence = call->sequence;
@@ -106,8 +108,10 @@ static void report(struct call *call, const struct wf_http_answer *answer)
     payload.delivery = call->request.at ? &delivery : NULL;
     bool delivered = payload.result == ATTEMPT(ACCEPTED);
     if (!payload.is_test)
-        wf_worker_count(call->sender->courier->worker,
-                        delivered ? WF_METRIC_WEBHOOKS_DELIVERED : WF_METRIC_WEBHOOKS_FAILED);
+        wf_worker_count(call->sender->courier->worker, delivered ? WF_METRIC_WEBHOOKS_DELIVERED
+                                                       : result == ATTEMPT(STALLED)
+                                                           ? WF_METRIC_ATTEMPTS_STALLED
+                                                           : WF_METRIC_WEBHOOKS_FAILED);
     if (!payload.is_test && !delivered)
         wf_log(WF_LOG_EFFECT_FAILED, "endpoint=%s attempt=%u status=%d portal=%s cause=%s",
                call->portal, call->job.attempt, answer->status, call->portal, answer->detail);
@@ -115,13 +119,32 @@ static void report(struct call *call, const struct wf_http_answer *answer)
                    call->portal, call->job.attempt, &payload.base);
 }
 
-static void answered(void *context, const struct wf_http_answer *answer)
+static void end_call(struct call *call, Endorse__V1__AttemptResult result,
+                     const struct wf_http_answer *answer)
 {
-    struct call *call = context;
-    report(call, answer);
+    report(call, result, answer);
     call->sender->on_the_way--;
     take_out(call->sender, call);
     free(call);
+}
+
+/* Ends a call that failed through our own trouble.  `status` is 0 unless the receiver answered. */
+static void stall(struct call *call, int status, const char *trouble)
+{
+    struct wf_http_answer answer = {.status = status};
+    (void)g_strlcpy(answer.detail, trouble, sizeof answer.detail);
+    end_call(call, ATTEMPT(STALLED), &answer);
+}
+
+/* A receiver is right to refuse a signature that is not by its own secret. */
+static void answered(void *context, const struct wf_http_answer *answer)
+{
+    struct call *call = context;
+    bool is_refusal = answer->status == 400 || answer->status == 401 || answer->status == 403;
+    if (call->lacks_secret && is_refusal)
+        stall(call, answer->status, "secret not readable");
+    else
+        end_call(call, judge(answer), answer);
 }
 
 /* Appends signatures by the portal's current secret, or by its former one if `is_former`.  A sealed secret gives one
@@ -168,6 +191,8 @@ static int post(struct call *call, const struct webhook_push *push, struct wf_er
     struct wf_clock *clock = wf_worker_clock(courier->worker);
     if (push->time)
         wf_worker_pending_since(courier->worker, WF_QUEUE_WEBHOOKS, call->portal, push->time);
+    call->lacks_secret = push->sealed[0] &&
+                         !wf_webhook_secret_opens(courier->webhook_key, call->portal, push->sealed);
     call->posted = monotonic(call->sender);
     call->request.at = clock->wall(clock);
     memcpy(call->request.id, push->id, sizeof push->id);
@@ -186,15 +211,9 @@ static int post(struct call *call, const struct webhook_push *push, struct wf_er
                                 .body = wf_buffer_bytes(&push->body)};
     int result = wf_http_client_post(courier->client, &what, answered, call, error);
     wf_buffer_fini(&signatures);
+    if (result && !call->job.test_id[0])
+        call->request.at = 0; /* the portal's list of deliveries has no request that never left */
     return result;
-}
-
-/* Reports a call that could not start as a failed attempt. */
-static void fail(struct call *call, const char *word)
-{
-    struct wf_http_answer answer = {.result = WF_HTTP_FAILED};
-    (void)g_strlcpy(answer.detail, word, sizeof answer.detail);
-    answered(call, &answer);
 }
 
 /* Reads the portal's webhook and the outcome into `push`.  For a test (`outcome` is NULL), a failed read is repeated
@@ -221,8 +240,10 @@ static void send_outcome(struct call *call, const struct wf_outcome_row *outcome
     else
         webhook_source_test(call->portal, call->job.test_id,
                             wf_worker_now(call->sender->courier->worker), &push);
-    if (read_source(call, outcome, &push, &error) || post(call, &push, &error))
-        fail(call, error.code == WF_DENIED ? "no webhook wanted" : wf_error_name(error.code));
+    if (read_source(call, outcome, &push, &error))
+        stall(call, 0, error.code == WF_DENIED ? "no webhook wanted" : "records not readable");
+    else if (post(call, &push, &error))
+        stall(call, 0, "could not start");
     wf_buffer_fini(&push.body);
 }
 
@@ -240,7 +261,7 @@ static void outcome_read(void *context, const struct wf_outcome_rows *rows,
         wf_log(WF_LOG_STORE_LOST, "cause=%s", reconnect_error.text);
     char lost[64];
     (void)snprintf(lost, sizeof lost, WF_OUTCOMES_LOST "%" PRIu64, rows->after_lost);
-    fail(call, rows->is_lost ? lost : "outcome not readable");
+    stall(call, 0, rows->is_lost ? lost : "outcome not readable");
 }
 
 static bool is_calling(const struct webhook_sender *sender, const char *portal)

@@ -18,7 +18,7 @@ struct reading {
     const char *portal;
     struct webhook_push *push;
     struct wf_arena arena;
-    bool is_denied;
+    bool is_denied, is_damaged;
 };
 
 static void copy(char *to, size_t size, const char *from)
@@ -37,7 +37,9 @@ static void take_card(void *context, struct wf_bytes member, struct wf_bytes val
     wf_arena_clear(&reading->arena);
     const Endorse__V1__PortalCard *card = (const Endorse__V1__PortalCard *)wf_unpack(
         &endorse__v1__portal_card__descriptor, value, &reading->arena);
-    if (!card || card->revoked || (card->webhook && !card->webhook->url[0])) {
+    if (!card) {
+        reading->is_damaged = true;
+    } else if (card->revoked || (card->webhook && !card->webhook->url[0])) {
         reading->is_denied = true;
     } else if (card->webhook) {
         copy(reading->push->url, sizeof reading->push->url, card->webhook->url);
@@ -72,6 +74,8 @@ int webhook_source_read(struct wf_store *intake, const char *portal,
     struct reading reading = {.portal = portal, .push = push};
     wf_arena_init(&reading.arena, ARENA);
     int result = wf_store_hash(intake, wf_partition(portal), "portals", take_card, &reading, error);
+    if (!result && reading.is_damaged)
+        result = wf_fail(error, WF_BROKEN, "the portal's card is damaged");
     if (!result && reading.is_denied)
         result = wf_fail(error, WF_DENIED, "the portal wants no webhook");
     if (!result && outcome)

@@ -23,7 +23,7 @@ struct webhook_push {
 };
 
 /* Fills `push` with an outcome and with what the portal's card says now.  WF_DENIED: the portal is revoked or has no
- * webhook any more; WF_BROKEN: this is no outcome; WF_AGAIN: the store does not answer.  Without
+ * webhook any more; WF_BROKEN: the card or the outcome is damaged; WF_AGAIN: the store does not answer.  Without
  * an outcome, it reads only the card. */
 int webhook_source_read(struct wf_store *intake, const char *portal,
                         const struct wf_outcome_row *outcome, struct webhook_push *push,

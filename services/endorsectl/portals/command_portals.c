@@ -136,8 +136,12 @@ static void print_webhook(const json_t *row, const json_t *endpoint)
         (void)printf("  NOT delivered outcome %lld\n", (long long)last);
     else
         (void)printf("  NOT delivered outcomes %lld to %lld\n", (long long)from, (long long)last);
-    const char *answer = wf_text_in(endpoint, "detail");
-    bool is_stuck = wf_flag_in(row, "webhook_off") || wf_number_in(endpoint, "failures");
+    /* Earlier releases stored our own trouble as the receiver's answer. */
+    bool has_stalled = wf_number_in(endpoint, "stalls") > 0;
+    const char *answer =
+        has_stalled ? wf_text_in(endpoint, "trouble") : wf_text_in(endpoint, "detail");
+    bool is_stuck =
+        has_stalled || wf_flag_in(row, "webhook_off") || wf_number_in(endpoint, "failures");
     if (is_stuck && strncmp(answer, WF_OUTCOMES_LOST, strlen(WF_OUTCOMES_LOST)) == 0)
         (void)printf(
             "  held up       The audit copy lacked the next outcome. After a repair, push from "
@@ -149,6 +153,10 @@ static void print_webhook(const json_t *row, const json_t *endpoint)
         (void)printf("  given up      The last answer was \"%s\". Fix the cause, then run:\n       "
                      "         endorsectl portals push %s --from %lld\n",
                      wf_text_in(row, "webhook_answer"), portal, (long long)from);
+    else if (has_stalled)
+        (void)printf("  held up       on our side since %s: \"%s\"; next attempt at %s\n",
+                     ctl_moment(wf_number_in(endpoint, "stalledSinceMs")), answer,
+                     ctl_moment(wf_number_in(endpoint, "dueMs")));
     else if (wf_number_in(endpoint, "failures"))
         (void)printf("  failing       since %s: \"%s\"; next attempt at %s\n",
                      ctl_moment(wf_number_in(endpoint, "failingSinceMs")),

@@ -82,10 +82,10 @@ def webhook_skips_the_gap(system):
         system.doors.ctl("portals", "set", PORTAL, "--webhook", receiver.url + "/ok")
         system.doors.ctl("portals", "push", PORTAL, "--from", "1")
         wait_until("the advice", lambda: "skip the gap" in said(system, "portals", "show", PORTAL))
-        wait_until("three failures", lambda: system.doors.run("clock", "advance", "4m") == 0 and "webhook-dead" in system.conditions())
-        with remedy("webhook-dead", system) as shown:
-            number = re.search(r"--from (\d+)", shown["detail"])[1]
-            assert said(system, "portals", "show", PORTAL).endswith(f"--from {number}")
+        wait_until("five stalls", lambda: system.doors.run("clock", "advance", "4m") == 0 and "webhook-stalled" in system.conditions())
+        assert not {"webhook-failing", "webhook-dead"} & set(system.conditions())
+        with remedy("webhook-stalled", system):
+            number = re.search(r"--from (\d+)$", said(system, "portals", "show", PORTAL))[1]
             system.doors.ctl("portals", "push", PORTAL, "--from", number)
         wait_until("the rest", lambda: row_of(system, PORTAL)["undelivered_from"] is None, 120)
         assert json.loads(receiver.received("/ok")[0]["body"])["sequence"] == int(number)

@@ -50,6 +50,9 @@ void courier_bench_endpoint(struct courier_bench *bench, const char *portal, con
 /* What intake's index says of the portal; path NULL: revoked. */
 void courier_bench_card(struct courier_bench *bench, const char *portal, const char *path,
                         uint32_t secret, wf_time former_until);
+/* A card with a chosen secret that no key opens. */
+void courier_bench_damaged_secret(struct courier_bench *bench, const char *portal,
+                                  const char *path);
 /* Outcome `sequence` into the portal's log; push tells the endpoint too. */
 void courier_bench_log(struct courier_bench *bench, const char *portal, unsigned sequence);
 uint64_t courier_bench_push(struct courier_bench *bench, const char *portal, unsigned sequence);

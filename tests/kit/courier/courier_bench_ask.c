@@ -104,8 +104,8 @@ static void write_index(struct courier_bench *bench, const char *portal, struct 
     wf_buffer_fini(&commit.prior);
 }
 
-void courier_bench_card(struct courier_bench *bench, const char *portal, const char *path,
-                        uint32_t secret, wf_time former_until)
+static void write_card(struct courier_bench *bench, const char *portal, const char *path,
+                       uint32_t secret, wf_time former_until, const char *sealed)
 {
     char url[128] = "";
     struct wf_buffer packed = {0};
@@ -116,6 +116,7 @@ void courier_bench_card(struct courier_bench *bench, const char *portal, const c
         (void)snprintf(url, sizeof url, "http://127.0.0.1:%u%s", bench->http.port, path);
     webhook.url = url;
     webhook.secret = secret;
+    webhook.sealed_secret = (char *)sealed;
     webhook.former_until_ms = former_until;
     card.webhook = path ? &webhook : NULL; /* as release 0.1 wrote it */
     wf_pack(&card.base, &packed);
@@ -125,6 +126,17 @@ void courier_bench_card(struct courier_bench *bench, const char *portal, const c
                              .value = wf_buffer_bytes(&packed)};
     write_index(bench, portal, &index);
     wf_buffer_fini(&packed);
+}
+
+void courier_bench_card(struct courier_bench *bench, const char *portal, const char *path,
+                        uint32_t secret, wf_time former_until)
+{
+    write_card(bench, portal, path, secret, former_until, "");
+}
+
+void courier_bench_damaged_secret(struct courier_bench *bench, const char *portal, const char *path)
+{
+    write_card(bench, portal, path, 1, 0, "damaged");
 }
 
 static void make_outcome(unsigned sequence, char id[static 32], Endorse__V1__Outcome *outcome)
