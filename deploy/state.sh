@@ -130,7 +130,7 @@ configure_store() {
     printf '%s\nmaxmemory %smb\n' "${text//@DATA_DIR@/"$state_dir/redis"}" "$(redis_memory)" |
         write_run_file redis.conf endorse-redis
     "$share/redis/make-acl" "$state_dir/secrets" | write_run_file redis.acl endorse-redis
-    rm -f "$run_dir"/{active,audit-held,documents-held,machines.json}
+    rm -f "$run_dir"/{active,audit-held,documents-held,machines.json,redis.crashes}
     is_member || return 0
     echo '{}' | write_run_file machines.json # reads as an agent that does not run
     "$share/machines/commands.py" --state "$state_dir" configure "$(redis_memory)"

@@ -266,6 +266,8 @@ void wf_plan_index(struct wf_plan *plan, const struct wf_index *index);
 void wf_plan_watch(struct wf_plan *plan, enum wf_condition condition, wf_time was_due, wf_time due);
 /* For the queues' figures: what the aggregate has left to send, and whether this step finished one. */
 void wf_plan_pending(struct wf_plan *plan, struct wf_pending pending, bool is_one_done);
+/* For operations' history, which names the aggregate: this step passes over work that was owed (wf_loss.h). */
+void wf_plan_skip(struct wf_plan *plan);
 /* Copied; handed to domain.perform after the commit. */
 void wf_plan_perform(struct wf_plan *plan, const void *job, size_t size);
 /* What became of the act that `actor` sent under `key`, as an EventResult (door.proto).  That of the act in

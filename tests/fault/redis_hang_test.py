@@ -1,7 +1,8 @@
 #!/usr/bin/python3
 """deploy/redis/watched ends a Redis that hangs, and never one that is loading or saving.  Its rounds are shortened, so
-that it would strike after about a second."""
+that it would strike after about a second.  It notes a crash, and neither a hang nor a shutdown."""
 import contextlib
+import json
 import os
 import pathlib
 import signal
@@ -53,6 +54,19 @@ def main(folder):
         wait_until("the end of both hangs", server.poll)
 
 
+def crashes_are_noted(folder):
+    noted = folder / "redis.crashes"
+    with redis(folder, "--dbfilename", "other.rdb") as server:
+        server.terminate()
+        server.wait()
+    for crashes in range(3):
+        with redis(folder, "--dbfilename", "other.rdb"):
+            assert len(json.loads(noted.read_text()) if noted.exists() else []) == crashes
+    assert noted.stat().st_mode & 0o044 == 0o044, "the programs run as other users"
+
+
 if __name__ == "__main__":
     with tempfile.TemporaryDirectory() as made:
+        os.umask(0o077)  # as under systemd
         main(pathlib.Path(made))
+        crashes_are_noted(pathlib.Path(made))

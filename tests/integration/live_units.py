@@ -144,6 +144,7 @@ def crash(machine):
     wait_until("another gateway", lambda: pid(machine, "gateway") not in (0, gateway), pause=3)
     wait_well(machine)
     assert pid(machine, "intake") == intake
+    assert "redis, gateway.0" in machine.run("endorsectl status"), "both crashes are told"
 
 
 def hang(machine):

@@ -6,8 +6,9 @@ import pathlib
 import re
 import subprocess
 import sys
+import tempfile
 
-from bad_morning import HOURS_BETWEEN_TRIES, PORTAL, damage, installation, pass_hours, person, undelivered
+from bad_morning import HOURS_BETWEEN_TRIES, PORTAL, damage, installation, pass_hours, register, undelivered
 from exam_installation import ExamInstallation
 from portals import fetch, registration, training
 from remedy import remedy
@@ -65,7 +66,7 @@ def the_night(system, relay, sam, answer):
     letters, updates = table(system)["Email"][0], len(system.outcomes(PORTAL))
     assert letters >= 3 and updates >= 3 and table(system)["Applications"][0] == 0
     everywhere(system, sam, "Webhooks", updates, 0, 0, state="paused")
-    assert "paused the queue Webhooks" in sam.get(HISTORY).text
+    assert "paused the queues Email and Webhooks" in sam.get(HISTORY).text
     system.doors.ctl("queues", "resume", "email")
     everywhere(system, sam, "Email", 0, letters, sent, state="failing")
     everywhere(system, sam, "Webhooks", 0, updates, 0, state="failing")
@@ -101,15 +102,16 @@ def the_morning(system, sam):
         row.get("healthy") and row["metrics"]["store_lost_total"] for row in system.doors.ctl("workers", may_fail=True)))
     before = table(system)
     with remedy("program-crashed", system) as shown:
-        assert shown["detail"] == "courier.0 2 times" and shown["kind"] == "watch", shown
+        assert shown["detail"] == "redis, courier.0 2 times" and shown["kind"] == "watch", shown
         system.stop()
         system.start()
     assert table(system) == before and before["Applications"][2] > 0, (table(system), before)
     page = sam.get("/staff/ops").follow("See what happened")
-    for words in ("the mail server refused us", f"webhook of the portal {PORTAL} failed", "paused the queue Email", "Redis, which",
+    for words in ("the mail server refused us", f"webhook of the portal {PORTAL} failed", "Operations paused", "Redis",
+                  "Redis, which stores the data, crashed and started again.",
                   "courier.0 crashed and started again. This happened 2 times.", "All of Endorse shut down"):
         assert page.text.count(words) == 1, (words, page)
-    assert "Not yet" not in page.text and page.headers["Refresh"], page
+    assert "did not answer" not in page.text and "Not yet" not in page.text and page.headers["Refresh"], page
     still = page.follow("Stop refreshing").follow("Webhooks").follow("Last 30 days")
     assert f"most in 6 hours The highest bar is {before['Webhooks'][2]}," in still.text and not still.headers["Refresh"], still.text
     blind = sam.get(HISTORY + "?span=x&queue=exams")
@@ -134,10 +136,6 @@ def one_name_everywhere(system, sam):
         assert f"{name}: paused Names" in record and f"{name}: running again" in record, record
     assert printed("queues", "resume", "exam") == "Exams (without the program desk): running again.\n"
     assert printed("queues", "resume", "--all") == "All queues: running again.\n"
-
-
-def register(system, file):
-    system.doors.publish(PORTAL, [*person(f"P-{file}"), registration("registered", file, f"P-{file}")])
 
 
 def a_webhook_is_given_up(system, sam, answer):
@@ -219,6 +217,34 @@ def a_dead_letter_is_given_up(system, sam):
     wait_until("its end", lambda: row_of(system, "Applications")["given_up"] == 0)
 
 
+def what_operations_give_up(system, sam, answer):
+    """Each act is one line, and sending updates again is none."""
+    def told(words):
+        return wait_until(words, lambda: sam.get(HISTORY).text.count(words))
+
+    ctl = system.doors.ctl
+    ctl("portals", "push", PORTAL, "--from", "1")
+    system.wait_quiet()
+    assert "skipped updates" not in sam.get(HISTORY).text
+    answer.write_text("503")
+    register(system, "H")
+    ctl("portals", "push", PORTAL, "--from", str(len(system.outcomes(PORTAL))))
+    assert told(f"portal {PORTAL} was moved ahead, so it skipped updates that were owed.") == 1
+    with tempfile.TemporaryDirectory() as safe:
+        ctl("backup", "save", f"{safe}/one.age")
+        damage(system, "application:[AB]")
+        system.doors.publish(PORTAL, [training("second", file, "T-2") for file in "AB"])
+        wait_until("two dead letters", lambda: len(ctl("dead", "list")) == 2)
+        ctl("dead", "discard", *(letter["id"] for letter in ctl("dead", "list")), "--reason", "A trial")
+        assert told("discarded a message that could not be applied. This happened 2 times.") == 1
+        system.stop()
+        ctl("backup", "restore", f"{safe}/one.age")
+    system.start()
+    system.wait_quiet()
+    sam.sign_in()
+    assert told("Operations restored a backup") == told("shut down") == 1 and "intake.0" not in sam.get(HISTORY).text, sam.get(HISTORY)
+
+
 def the_exam_leaves_no_trace():
     """A paper goes to exam and the desk, and its readers' emails wait and then leave."""
     with ExamInstallation(readers=2) as exams:
@@ -252,6 +278,7 @@ def main():
         a_webhook_is_given_up(system, sam, pathlib.Path(relay.folder, "status"))
         an_email_is_given_up(system, relay, sam)
         a_dead_letter_is_given_up(system, sam)
+        what_operations_give_up(system, sam, pathlib.Path(relay.folder, "status"))
 
 
 if __name__ == "__main__":

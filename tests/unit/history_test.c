@@ -7,16 +7,38 @@
 #include <glib.h>
 
 static json_t *history;
+static struct wf_snapshot seen; /* what the samples observe besides the row */
 static struct wf_health health;
 
 static void setup(void)
 {
     history = json_object();
+    seen = (struct wf_snapshot){.hangs = json_object(), .disk_free = -1};
 }
 
 static void teardown(void)
 {
     json_decref(history);
+    json_decref(seen.hangs);
+}
+
+/* Of JSON that is written with single quotes. */
+static json_t *parsed(const char *quoted)
+{
+    g_autofree char *text = g_strdup(quoted);
+    json_t *value = json_loads(g_strdelimit(text, "'", '"'), 0, NULL);
+    ck_assert(value);
+    return value;
+}
+
+static enum wf_history_news note_rows(wf_time seconds, const char *text)
+{
+    json_auto_t *rows = parsed(text);
+    seen.now = seconds * WF_SECOND;
+    seen.rows = rows;
+    seen.is_store_silent = !json_array_size(rows);
+    wf_health_judge(&seen, &health);
+    return wf_history_note(history, &health);
 }
 
 /* A sample in which the one row has these members, written with single quotes. */
@@ -24,11 +46,7 @@ static enum wf_history_news note(wf_time seconds, const char *members)
 {
     g_autofree char *text = g_strdup_printf("[{'name':'staff.0','at':%lld000%s%s}]",
                                             (long long)seconds, *members ? "," : "", members);
-    json_auto_t *rows = json_loads(g_strdelimit(text, "'", '"'), 0, NULL);
-    ck_assert(rows);
-    wf_health_judge(
-        &(struct wf_snapshot){.now = seconds * WF_SECOND, .rows = rows, .disk_free = -1}, &health);
-    return wf_history_note(history, &health);
+    return note_rows(seconds, text);
 }
 
 static size_t count(void)
@@ -69,6 +87,97 @@ START_TEST(a_crash_replaces_the_silence_and_is_watched_for_a_day)
     note(200 + 86400, back);
     ck_assert(!health.findings[WF_CONDITION_PROGRAM_CRASHED].applies);
     expect_only(WF_INCIDENT_CRASH, 100, 195);
+}
+END_TEST
+
+static int64_t times_of(const char *name)
+{
+    return wf_number_in(
+        json_object_get(json_array_get(json_object_get(history, "incidents"), 0), "who"), name);
+}
+
+START_TEST(crashes_of_redis_replace_its_outage_and_are_watched_for_a_day)
+{
+    json_auto_t *crashes = parsed("[112000,200000]");
+    const struct wf_finding *crashed = &health.findings[WF_CONDITION_PROGRAM_CRASHED];
+    note(100, "");
+    for (wf_time at = 110; at < 300; at += 10) {
+        seen.store_crashes = at > 200 ? crashes : NULL;
+        note_rows(at, "[]");
+    }
+    expect_only("store-away", 110, 0);
+    note(300, "'at':100000"); /* the row is from before the outage */
+    ck_assert_int_eq(note(310, ""), WF_NEWS_NONE);
+    expect_only(WF_INCIDENT_CRASH, 110, 300);
+    ck_assert_int_eq(times_of("redis"), 2);
+    ck_assert_str_eq(crashed->detail, "redis 2 times");
+    note(200 + 86400, "");
+    ck_assert(!crashed->applies);
+}
+END_TEST
+
+START_TEST(redis_and_a_program_that_crash_together_are_one_incident)
+{
+    json_auto_t *crashes = parsed("[102000]");
+    seen.store_crashes = crashes;
+    note(110, "'stops':[{'from':95000,'until':104000,'crashes':1}]");
+    expect_only(WF_INCIDENT_CRASH, 95, 104);
+    ck_assert(times_of("redis") == 1 && times_of("staff.0") == 1);
+}
+END_TEST
+
+START_TEST(a_hang_is_one_incident)
+{
+    json_auto_t *supervisor = parsed("{'conditions':[{'id':'program-hung','detail':'staff.0'}]}");
+    seen.supervisor = supervisor;
+    for (wf_time at = 100; at < 170; at += 10)
+        note(at, "'at':100000");
+    expect_only("program-silent", 100, 0);
+    seen.supervisor = NULL;
+    wf_put_number(seen.hangs, "staff.0", 160000);
+    note(170, "'stops':[{'from':100000,'until':162000,'crashes':1}]");
+    expect_only(WF_INCIDENT_HANG, 100, 162);
+}
+END_TEST
+
+START_TEST(a_restore_is_entered_once_and_includes_its_stops)
+{
+    json_auto_t *losses = parsed("[{'kind':'restore','from':50000,'until':90000}]");
+    ck_assert(wf_history_note_losses(history, losses, 100000));
+    note(100, "'stops':[{'from':89000,'until':99000}]");
+    ck_assert(!wf_history_note_losses(history, losses, 110000));
+    expect_only(WF_INCIDENT_RESTORE, 50, 90);
+    note(31 * 86400, "");
+    ck_assert(!wf_history_note_losses(history, losses, 31 * WF_DAY) && !count());
+}
+END_TEST
+
+START_TEST(discards_in_a_row_are_one_incident)
+{
+    note(100, "'losses':[{'kind':'discard','from':99000,'until':99000,'times':1}]");
+    for (wf_time at = 110; at <= 120; at += 10)
+        ck_assert_int_eq(
+            note(at, "'losses':[{'kind':'discard','from':99000,'until':105000,'times':7}]"),
+            at == 110 ? WF_NEWS_INCIDENT : WF_NEWS_NONE);
+    expect_only(WF_LOSS_DISCARD, 99, 105);
+    ck_assert_int_eq(times_of(""), 7);
+}
+END_TEST
+
+static size_t count_events(void)
+{
+    json_auto_t *events = wf_history_events(history);
+    return json_array_size(events);
+}
+
+START_TEST(queues_that_are_paused_together_are_one_event_until_one_resumes)
+{
+    note_rows(
+        100,
+        "[{'name':'courier.0','at':100000,'halt':{}},{'name':'renewal.0','at':100000,'halt':{}}]");
+    ck_assert(count() == 3 && count_events() == 1);
+    note_rows(110, "[{'name':'courier.0','at':110000,'halt':{}},{'name':'renewal.0','at':110000}]");
+    ck_assert_uint_eq(count_events(), 2);
 }
 END_TEST
 

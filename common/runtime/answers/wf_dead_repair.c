@@ -146,6 +146,8 @@ static void prepare_discard(struct repair *repair, struct wf_work *work)
     struct wf_work parked = wf_work_blank;
     char key[WF_ACT_KEY];
     work->operator_act = WF_OPERATOR_DISCARDS;
+    work->is_open_discard = !repair->letter.is_confidential &&
+                            !wf_plan_is_one_shot(work->self.service, work->self.kind);
     if (wf_parking_restore(worker, repair->letter.frame, &parked) && parked.key[0]) {
         wf_work_act_key(parked.actor, &parked.self, parked.key, key);
         work->dead_act = wf_pool_text(&worker->pool, key);

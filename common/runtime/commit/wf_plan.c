@@ -192,6 +192,11 @@ void wf_plan_pending(struct wf_plan *plan, struct wf_pending pending, bool is_on
     plan->is_one_done = is_one_done;
 }
 
+void wf_plan_skip(struct wf_plan *plan)
+{
+    plan->skips_work = true;
+}
+
 void wf_plan_perform(struct wf_plan *plan, const void *job, size_t size)
 {
     struct wf_plan_job *added = wf_pool_take(plan->pool, sizeof *added);

@@ -40,7 +40,7 @@ struct wf_plan {
     struct wf_index *ends;  /* later results of earlier acts */
     size_t end_count, end_capacity;
     struct wf_pending pending;
-    bool is_one_done, is_ending, is_erasing;
+    bool is_one_done, skips_work, is_ending, is_erasing;
 };
 
 struct wf_plan *wf_plan_begin(struct wf_pool *pool, const struct wf_work *work,

@@ -79,6 +79,29 @@ static void settle_tally(struct wf_worker *worker, const struct wf_work *work)
         wf_tally_count_done(&worker->tallies[queue], worker->clock->wall(worker->clock));
 }
 
+static void note_loss(struct wf_worker *worker, const char *kind, const char *who)
+{
+    struct wf_loss *newest = &worker->losses[0];
+    wf_time now = worker->clock->wall(worker->clock);
+    if (strcmp(newest->kind, kind) != 0 || strcmp(newest->who, who) != 0 ||
+        now - newest->until >= WF_MINUTE) {
+        memmove(newest + 1, newest, sizeof worker->losses - sizeof *newest);
+        *newest = (struct wf_loss){.from = now};
+        (void)g_strlcpy(newest->kind, kind, sizeof newest->kind);
+        (void)g_strlcpy(newest->who, who, sizeof newest->who);
+    }
+    newest->until = now;
+    newest->times++;
+}
+
+static void settle_losses(struct wf_worker *worker, const struct wf_work *work)
+{
+    if (work->is_open_discard)
+        note_loss(worker, WF_LOSS_DISCARD, "");
+    if (work->plan && work->plan->skips_work && work->end != WF_END_PARKED)
+        note_loss(worker, WF_LOSS_SKIP, work->self.id);
+}
+
 static void settle_jobs(struct wf_worker *worker, const struct wf_work *work)
 {
     for (const struct wf_plan_job *job = work->plan ? work->plan->first_job : NULL; job;
@@ -142,6 +165,7 @@ static void settle_written(struct wf_worker *worker, struct wf_work *work)
     settle_timer(worker, work);
     settle_sends(worker, work);
     settle_tally(worker, work);
+    settle_losses(worker, work);
 }
 
 void wf_settle_repeated(struct wf_worker *worker, struct wf_work *work, struct wf_bytes prior)

@@ -251,28 +251,52 @@ static void judge_hangs(const struct wf_snapshot *snapshot, struct wf_health *he
     const json_t *at = NULL;
     json_object_foreach(snapshot->hangs, name, at)
     {
+        for (enum wf_service service = WF_INTAKE; service < WF_ANY; service++) {
+            if (is_of(name, service))
+                health->programs[service].hung =
+                    MAX(health->programs[service].hung, json_integer_value(at));
+        }
         if (snapshot->now - json_integer_value(at) < WF_DAY)
             (void)raise_condition(health, WF_CONDITION_PROGRAM_RESTARTED, json_integer_value(at),
                                   name);
     }
 }
 
-/* Raises a condition for each program whose newest stop had crashes and ended within a day. A hang since that stop
- * began takes one off the count, because the kill that ends a hang has a condition of its own. */
+/* `crashes` came in a row, and `name` was back from the last of them at `back`. */
+static void raise_crashed(struct wf_health *health, const char *name, int64_t crashes, wf_time back)
+{
+    if (crashes <= 0 || health->now - back >= WF_DAY)
+        return;
+    g_autofree char *repeated_detail = g_strdup_printf("%s %lld times", name, (long long)crashes);
+    (void)raise_condition(health, WF_CONDITION_PROGRAM_CRASHED, crashes > 1 ? 0 : back,
+                          crashes > 1 ? repeated_detail : name);
+}
+
+/* As for a program, crashes that are less than a day apart add up. */
+static void judge_store_crashes(const struct wf_snapshot *snapshot, struct wf_health *health)
+{
+    int64_t crashes = 0;
+    wf_time back = 0;
+    for (size_t i = 0; i < MIN(json_array_size(snapshot->store_crashes), WF_STORE_CRASHES_MAX);
+         i++) {
+        health->store_crashes[i] = json_integer_value(json_array_get(snapshot->store_crashes, i));
+        crashes = 1 + (health->store_crashes[i] - back < WF_DAY ? crashes : 0);
+        back = health->store_crashes[i];
+    }
+    raise_crashed(health, WF_STORE_NAME, crashes, back);
+}
+
+/* Judges each program by its newest stop. A hang since that stop began takes one off the count, because the kill that
+ * ends a hang has a condition of its own. */
 static void judge_crashes(const struct wf_snapshot *snapshot, struct wf_health *health)
 {
+    judge_store_crashes(snapshot, health);
     FOR_EACH_IN (row, snapshot->rows) {
         const char *name = wf_text_in(row, "name");
         const json_t *stop = json_array_get(json_object_get(row, "stops"), 0);
-        int64_t crashes = wf_number_in(stop, "crashes") -
-                          (wf_number_in(snapshot->hangs, name) > wf_number_in(stop, "from"));
-        if (crashes <= 0 || snapshot->now - wf_number_in(stop, "until") >= WF_DAY)
-            continue;
-        g_autofree char *repeated_detail =
-            g_strdup_printf("%s %lld times", name, (long long)crashes);
-        (void)raise_condition(health, WF_CONDITION_PROGRAM_CRASHED,
-                              crashes > 1 ? 0 : wf_number_in(stop, "until"),
-                              crashes > 1 ? repeated_detail : name);
+        bool has_hung = wf_number_in(snapshot->hangs, name) > wf_number_in(stop, "from");
+        raise_crashed(health, name, wf_number_in(stop, "crashes") - has_hung,
+                      wf_number_in(stop, "until"));
     }
 }
 

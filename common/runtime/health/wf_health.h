@@ -15,8 +15,12 @@
 
 #include <jansson.h>
 
+/* The name of Redis among those of the programs. */
+#define WF_STORE_NAME "redis"
+
 enum {
     WF_HEALTH_DETAIL = 400,
+    WF_STORE_CRASHES_MAX = 100,     /* as many as deploy/redis/watched lists */
     WF_HEALTH_STALE_MS = 15 * 1000, /* a worker writes its row every 10 s at least */
 };
 
@@ -28,12 +32,13 @@ struct wf_snapshot {
     const json_t *rows;
     const json_t *supervisor; /* what the supervisor and the agent of this machine say */
     json_t *hangs;            /* by name, when a program or Redis was last restarted for a hang */
-    bool is_store_silent;     /* the caller cannot reach Redis, so the rows are stale */
-    wf_time store_heard;      /* when Redis last answered; 0: unknown */
-    int64_t disk_free;        /* bytes for the state folder; -1: unknown */
-    int disk_used_percent;    /* of that disk, rounded down */
-    const char *lost_secret;  /* file of secrets that is missing, or NULL */
-    const json_t *damage;     /* what the checks of the files have found, or NULL */
+    const json_t *store_crashes; /* when Redis started again after a crash, the oldest first */
+    bool is_store_silent;        /* the caller cannot reach Redis, so the rows are stale */
+    wf_time store_heard;         /* when Redis last answered; 0: unknown */
+    int64_t disk_free;           /* bytes for the state folder; -1: unknown */
+    int disk_used_percent;       /* of that disk, rounded down */
+    const char *lost_secret;     /* file of secrets that is missing, or NULL */
+    const json_t *damage;        /* what the checks of the files have found, or NULL */
 };
 
 struct wf_finding {
@@ -55,6 +60,7 @@ struct wf_sums {
 struct wf_program_health {
     struct wf_sums own;
     const json_t *halt; /* {"mode", "since"} while an operator has stopped it */
+    wf_time hung;       /* when an instance was last restarted for a hang; 0: never */
 };
 
 struct wf_queue_health {
@@ -77,6 +83,7 @@ struct wf_health {
     bool is_sandbox;
     bool is_container; /* wf_health_look sets it */
     struct wf_finding findings[WF_CONDITION_COUNT];
+    wf_time store_crashes[WF_STORE_CRASHES_MAX]; /* as in the snapshot, and then zeros */
     int disk_used_percent;
     unsigned troubles, watches;
     char starting[WF_HEALTH_DETAIL]; /* programs that are coming up; "": none */
@@ -121,6 +128,8 @@ bool wf_snapshot_read(struct wf_store *store, const struct wf_config *config, js
 /* Replaces the row of the same name with this heartbeat. The heartbeat of an instance that was
  * removed stays in Redis, matches no row, and is ignored. */
 void wf_snapshot_take(void *rows, const char *field, struct wf_bytes json);
+/* What restores and repairs on this machine gave up, for wf_history_note_losses; or NULL.  The caller owns it. */
+json_t *wf_snapshot_losses(const char *state_dir);
 bool wf_snapshot_is_container(void);
 /* Whether the supervisor says that the program, such as "intake.0", is coming up. */
 bool wf_snapshot_is_starting(const char *run_dir, const char *name);

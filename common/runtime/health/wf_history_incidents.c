@@ -3,7 +3,8 @@
  * which counts the times for each name.
  *
  * In each sample, confirm() opens or continues an incident for everything that is wrong, and end_the_rest() closes the
- * others.  Restarts and crashes are entered afterward, from what a program reports once it is back.  Nothing is
+ * others.  Restarts and crashes are entered afterward, from what a program reports once it is back, and take the
+ * place of the silence that they explain.  Losses, such as a restore, are entered as their makers report them.  Nothing is
  * recorded that could reveal activity in the blind exam.  See proto/SPEC-operations.md, "History". */
 #include "wf_history.h"
 
@@ -21,6 +22,9 @@ static const wf_time same_stop = 6 * WF_MINUTE;
 /* By then a relay that refuses us has raised its own condition. */
 static const wf_time email_timeout = 30 * WF_SECOND;
 
+/* Programs hear of one pause, or of its end, within this time: a heartbeat and a sample. */
+static const wf_time same_pause = 2 * (wf_time)WF_HEALTH_STALE_MS;
+
 struct sample {
     const struct wf_health *health;
     json_t *incidents;
@@ -37,6 +41,13 @@ static bool is_kind(const json_t *incident, const char *kind)
 static bool involves(const json_t *incident, const char *name)
 {
     return wf_number_in(json_object_get(incident, "who"), name) > 0;
+}
+
+static json_t *incidents_of(json_t *history)
+{
+    if (!json_is_array(json_object_get(history, "incidents")))
+        (void)json_object_update_new(history, json_pack("{s:[],s:{}}", "incidents", "taken"));
+    return json_object_get(history, "incidents");
 }
 
 /* Counts one more time in the incident, or in a new one if it is NULL. */
@@ -99,7 +110,8 @@ static bool is_recorded(const struct wf_health *health, enum wf_condition condit
     if (condition == WF_CONDITION_RECORD_LOST)
         return false;
     /* confirm_programs() has a line for each program instead. */
-    if (condition == WF_CONDITION_PROGRAM_SILENT || condition == WF_CONDITION_STOPPED)
+    if (condition == WF_CONDITION_PROGRAM_SILENT || condition == WF_CONDITION_PROGRAM_HUNG ||
+        condition == WF_CONDITION_STOPPED)
         return false;
     for (size_t i = 0; i < G_N_ELEMENTS(watched); i++) {
         if (g_str_has_prefix(row->id, watched[i]))
@@ -182,7 +194,8 @@ static void confirm_programs(struct sample *sample, wf_time listening_since)
         const char *name = wf_text_in(row, "name");
         wf_time heard = MAX(wf_number_in(row, "at"), listening_since);
         const json_t *halt = json_object_get(row, "halt");
-        if (health->now - heard > WF_HEALTH_STALE_MS)
+        if (health->now - heard > WF_HEALTH_STALE_MS &&
+            !strstr(health->findings[WF_CONDITION_PROGRAM_MISCONFIGURED].detail, name))
             confirm(sample, wf_condition_row(WF_CONDITION_PROGRAM_SILENT)->id, name, heard);
         confirm_webhooks(sample, row);
         FOR_EACH_QUEUE (queue) {
@@ -223,20 +236,80 @@ static bool stop_belongs_to(const json_t *incident, const char *name, wf_time fr
            ABS(until - end) < soon && ABS(from - wf_number_in(incident, "from")) < same_stop;
 }
 
-static void take_stop(struct sample *sample, const char *name, const json_t *stop)
+/* Removes the incidents of that condition and name that lasted beyond `since`, because a stop explains them and
+ * takes their place.  Returns the start of the earliest, or WF_NEVER. */
+static wf_time remove_explained(struct sample *sample, enum wf_condition condition,
+                                const char *name, wf_time since)
 {
-    const char *kind = wf_number_in(stop, "crashes") ? WF_INCIDENT_CRASH : WF_INCIDENT_RESTART;
-    wf_time from = wf_number_in(stop, "from"), until = wf_number_in(stop, "until");
-    /* The stop explains the program's silence, and takes its place. */
+    wf_time from = WF_NEVER;
     for (size_t i = json_array_size(sample->incidents); i-- > 0;) {
         const json_t *each = json_array_get(sample->incidents, i);
-        if (is_kind(each, wf_condition_row(WF_CONDITION_PROGRAM_SILENT)->id) &&
-            involves(each, name) && wf_number_in(each, "from") >= from)
+        wf_time end = wf_number_in(each, "until");
+        if (is_kind(each, wf_condition_row(condition)->id) && involves(each, name) &&
+            (!end || end > since)) {
+            from = MIN(from, wf_number_in(each, "from"));
             (void)json_array_remove(sample->incidents, i);
+        }
     }
+    return from;
+}
+
+static void enter_stop(struct sample *sample, const char *kind, const char *name, wf_time from,
+                       wf_time until)
+{
     json_t *incident = FIRST_IN(each, sample->incidents,
                                 is_kind(each, kind) && stop_belongs_to(each, name, from, until));
     (void)enter(sample, incident, kind, name, from, MAX(until, wf_number_in(incident, "until")));
+}
+
+/* A restore runs intake for a moment, to tell the portals.  That stop, and any other that spans its end, is a part of it. */
+static bool spans_a_restore(const struct sample *sample, wf_time from, wf_time until)
+{
+    return ANY_IN(each, sample->incidents,
+                  (is_kind(each, WF_INCIDENT_RESTORE) || is_kind(each, WF_INCIDENT_WENT_ALONE)) &&
+                      from <= wf_number_in(each, "until") && wf_number_in(each, "until") <= until);
+}
+
+static const char *kind_of_stop(const struct wf_health *health, const char *name,
+                                const json_t *stop)
+{
+    if (!wf_number_in(stop, "crashes"))
+        return WF_INCIDENT_RESTART;
+    for (enum wf_service service = WF_INTAKE; service < WF_ANY; service++) {
+        wf_time hung = health->programs[service].hung;
+        if (g_str_has_prefix(name, wf_service_name(service)) && wf_number_in(stop, "from") < hung &&
+            hung <= wf_number_in(stop, "until"))
+            return WF_INCIDENT_HANG;
+    }
+    return WF_INCIDENT_CRASH;
+}
+
+static void take_stop(struct sample *sample, const char *name, const json_t *stop)
+{
+    wf_time from = wf_number_in(stop, "from"), until = wf_number_in(stop, "until");
+    /* An earlier silence ends with the first sample after the program's last row. */
+    (void)remove_explained(sample, WF_CONDITION_PROGRAM_SILENT, name, from + WF_HEALTH_STALE_MS);
+    if (!spans_a_restore(sample, from, until))
+        enter_stop(sample, kind_of_stop(sample->health, name, stop), name, from, until);
+}
+
+/* Records Redis's new crashes, once it answers again.  Only the start after each is known, so the outage that the
+ * workspace saw, if it ran, says when they began and ended. */
+static void take_store_crashes(struct sample *sample, json_t *taken)
+{
+    const struct wf_health *health = sample->health;
+    wf_time end = 0; /* of the outage */
+    for (size_t i = 0; i < WF_STORE_CRASHES_MAX; i++) {
+        wf_time back = health->store_crashes[i];
+        if (back <= wf_number_in(taken, WF_STORE_NAME) || back > health->now)
+            continue;
+        wf_time outage = remove_explained(sample, WF_CONDITION_STORE_AWAY, "", back);
+        wf_time from = end ? end : MIN(outage, back);
+        if (outage != WF_NEVER)
+            end = health->now;
+        enter_stop(sample, WF_INCIDENT_CRASH, WF_STORE_NAME, from, MAX(end, back));
+        wf_put_number(taken, WF_STORE_NAME, back);
+    }
 }
 
 /* Records each program's new stops, oldest first; its row lists them newest first. `taken` has, for each program,
@@ -257,6 +330,51 @@ static void take_stops(struct sample *sample, json_t *taken)
     }
 }
 
+/* ---- losses, which someone chose ---- */
+
+bool wf_history_note_losses(json_t *history, const json_t *losses, wf_time now)
+{
+    struct sample sample = {.incidents = incidents_of(history)};
+    FOR_EACH_IN (loss, losses) {
+        const char *kind = wf_text_in(loss, "kind"), *name = wf_text_in(loss, "who");
+        wf_time from = wf_number_in(loss, "from"), until = wf_number_in(loss, "until");
+        json_t *known = FIRST_IN(each, sample.incidents,
+                                 is_kind(each, kind) && involves(each, name) &&
+                                     wf_number_in(each, "from") == from);
+        int64_t times = MAX(wf_number_in(loss, "times"), 1);
+        if (now - until <= retention && (until > wf_number_in(known, "until") ||
+                                         times > wf_number_in(json_object_get(known, "who"), name)))
+            wf_put_number(json_object_get(enter(&sample, known, kind, name, from, until), "who"),
+                          name, times);
+    }
+    return sample.has_news;
+}
+
+/* ---- the list ---- */
+
+/* Each queue has an incident of its own, since it may be resumed alone. */
+static bool is_same_pause(const json_t *one, const json_t *other)
+{
+    const char *paused = wf_condition_row(WF_CONDITION_PAUSED)->id;
+    return is_kind(one, paused) && is_kind(other, paused) &&
+           ABS(wf_number_in(one, "from") - wf_number_in(other, "from")) < same_pause &&
+           ABS(wf_number_in(one, "until") - wf_number_in(other, "until")) < same_pause;
+}
+
+json_t *wf_history_events(const json_t *history)
+{
+    json_t *events = json_array();
+    FOR_EACH_IN (incident, json_object_get(history, "incidents")) {
+        json_t *same = FIRST_IN(each, events, is_same_pause(each, incident));
+        if (same)
+            (void)json_object_update(json_object_get(same, "who"),
+                                     json_object_get(incident, "who"));
+        else
+            wf_append(events, json_deep_copy(incident));
+    }
+    return events;
+}
+
 static void forget_old(json_t *incidents, wf_time now)
 {
     for (size_t i = 0; i < json_array_size(incidents);) {
@@ -270,16 +388,19 @@ static void forget_old(json_t *incidents, wf_time now)
 
 bool wf_history_note_incidents(json_t *history, const struct wf_health *health)
 {
-    if (!json_is_array(json_object_get(history, "incidents")))
-        (void)json_object_update_new(history, json_pack("{s:[],s:{}}", "incidents", "taken"));
     g_autoptr(GPtrArray) confirmed = g_ptr_array_new();
-    struct sample sample = {health, json_object_get(history, "incidents"), confirmed,
-                            wf_number_in(history, "at"), false};
+    struct sample sample = {health, incidents_of(history), confirmed, wf_number_in(history, "at"),
+                            false};
     bool is_heard = json_array_size(health->rows) > 0;
     /* After an outage, every row is old until its program has had time to write again. */
     if (!is_heard || ABS(health->now - sample.previous) > WF_HEALTH_STALE_MS)
         wf_put_number(history, "listening", health->now);
     take_stops(&sample, json_object_get(history, "taken"));
+    if (is_heard && !health->findings[WF_CONDITION_STORE_AWAY].applies)
+        take_store_crashes(&sample, json_object_get(history, "taken"));
+    FOR_EACH_IN (row, health->rows)
+        sample.has_news |=
+            wf_history_note_losses(history, json_object_get(row, "losses"), health->now);
     confirm_conditions(&sample);
     confirm_email(&sample);
     confirm_programs(&sample, wf_number_in(history, "listening"));

@@ -92,6 +92,11 @@ static void add_hang(json_t *hangs, const char *run_dir, const char *name)
         wf_put(hangs, name, json_integer(status.st_mtime * WF_SECOND));
 }
 
+json_t *wf_snapshot_losses(const char *state_dir)
+{
+    return read_report(state_dir, "damage/losses.json");
+}
+
 bool wf_snapshot_is_container(void)
 {
     return getenv("ENDORSE_CONTAINER") != NULL;
@@ -111,10 +116,12 @@ void wf_health_look(struct wf_snapshot snapshot, const char *run_dir, const char
     json_auto_t *supervisor = read_supervisor(run_dir);
     bool is_known = statvfs(state_dir, &disk) == 0 && disk.f_blocks > 0;
     json_auto_t *hangs = json_object();
-    add_hang(hangs, run_dir, "redis");
+    add_hang(hangs, run_dir, WF_STORE_NAME);
     for (size_t i = 0; i < json_array_size(snapshot.rows); i++)
         add_hang(hangs, run_dir, wf_text_in(json_array_get(snapshot.rows, i), "name"));
     snapshot.hangs = hangs;
+    json_auto_t *store_crashes = read_report(run_dir, "redis.crashes");
+    snapshot.store_crashes = store_crashes;
     snapshot.supervisor = supervisor;
     snapshot.disk_free = is_known ? (int64_t)disk.f_bavail * (int64_t)disk.f_frsize : -1;
     snapshot.disk_used_percent = is_known ? used_percent(&disk) : 0;

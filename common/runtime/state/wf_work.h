@@ -79,6 +79,8 @@ struct wf_work {
     size_t index_count;
     struct wf_bytes restored; /* the dead letter that an operator brings back, or empty */
     const char *dead_id;
+    bool
+        is_open_discard; /* DISCARDS: the letter is neither confidential nor an email's, so history may tell of it */
     const char *dead_act; /* DISCARDS: wf_work_act_key() of the act that is given up, or NULL */
     wf_time dead_since;   /* of the dead letter that is retried; 0: it has none yet */
 

@@ -6,6 +6,7 @@
 #include "wf_cache.h"
 #include "wf_config.h"
 #include "wf_log.h"
+#include "wf_loss.h"
 #include "wf_metrics.h"
 #include "wf_outbox.h"
 #include "wf_pool.h"
@@ -169,6 +170,7 @@ struct wf_worker {
         wf_time from, until; /* the last row of one process, and the start of the next */
         int64_t crashes;     /* in a row, none a day after the one before; 0: it stopped cleanly */
     } stops[WF_STOPS_MAX];   /* the newest first */
+    struct wf_loss losses[WF_LOSSES_MAX]; /* the newest first */
     struct {
         wf_time since;   /* wall clock; 0: does not hold */
         wf_time earlier; /* `since` before the restart, until the condition is judged again */

@@ -144,6 +144,20 @@ static void add_if_failing(void *entry_at, void *portals)
         wf_append(portals, json_string(entry->id));
 }
 
+static void write_losses(const struct wf_worker *worker, struct wf_buffer *json)
+{
+    if (!worker->losses[0].times)
+        return;
+    json_t *losses = json_array();
+    for (size_t i = 0; i < WF_LOSSES_MAX && worker->losses[i].times; i++) {
+        const struct wf_loss *loss = &worker->losses[i];
+        wf_append(losses, json_pack("{s:s,s:s,s:I,s:I,s:I}", "kind", loss->kind, "who", loss->who,
+                                    "from", (json_int_t)loss->from, "until",
+                                    (json_int_t)loss->until, "times", (json_int_t)loss->times));
+    }
+    write_member(json, "losses", losses);
+}
+
 /* What operations' history needs besides the conditions. */
 static void write_incidents(const struct wf_worker *worker, struct wf_buffer *json)
 {
@@ -154,6 +168,7 @@ static void write_incidents(const struct wf_worker *worker, struct wf_buffer *js
                                    (json_int_t)stop->until, "crashes", (json_int_t)stop->crashes));
     }
     write_member(json, "stops", stops);
+    write_losses(worker, json);
     g_sequence_foreach(worker->tallies[WF_QUEUE_WEBHOOKS].entries, add_if_failing, portals);
     write_member(json, "failing", portals);
     if (worker->has_open_dead && worker->dead_count)
@@ -262,6 +277,19 @@ static void recall_stops(struct wf_worker *worker, const json_t *row)
         newest->crashes = 1 + (newest->until - before->until < WF_DAY ? before->crashes : 0);
 }
 
+static void recall_losses(struct wf_worker *worker, const json_t *losses)
+{
+    for (size_t i = 0; i < MIN(json_array_size(losses), WF_LOSSES_MAX); i++) {
+        const json_t *stored = json_array_get(losses, i);
+        struct wf_loss *loss = &worker->losses[i];
+        *loss = (struct wf_loss){.from = wf_number_in(stored, "from"),
+                                 .until = wf_number_in(stored, "until"),
+                                 .times = wf_number_in(stored, "times")};
+        (void)g_strlcpy(loss->kind, wf_text_in(stored, "kind"), sizeof loss->kind);
+        (void)g_strlcpy(loss->who, wf_text_in(stored, "who"), sizeof loss->who);
+    }
+}
+
 static void recall_row(void *context, const char *field, struct wf_bytes json)
 {
     struct wf_worker *worker = context;
@@ -270,6 +298,7 @@ static void recall_row(void *context, const char *field, struct wf_bytes json)
     json_auto_t *row = json_loadb((const char *)json.data, json.length, 0, NULL);
     worker->has_open_dead = wf_flag_in(row, "open_dead");
     recall_done(worker, json_object_get(row, "work"));
+    recall_losses(worker, json_object_get(row, "losses"));
     /* The rest of a row from before a restore is ignored, since its conditions may have ended after the
      * backup. */
     if (worker->config && wf_number_in(row, "at") < wf_config_number(worker->config, "restored_ms"))

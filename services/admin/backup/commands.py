@@ -367,6 +367,7 @@ def go_back(here: Installation, file: Path, key: Path | None, force: bool, keep_
             with restore.restored_settings(here, work, aside, not (keep_settings or settings)):
                 done = restore.announce(here, copy, data_ms, newer)
         restore.exchange(here, work / "state", aside)
+        notes.tell_history(notes.Site(here.state), "restore", since_ms=data_ms, earlier=notes.losses(notes.Site(aside / "state")))
         restore.keep_lists(here, entries)
         of_backups = settle_backups(here, backup)
         call("sync", "--file-system", here.state)

@@ -10,6 +10,7 @@ from ..backup.lost import only_in, refuse_foreign, row_of
 from ..command_line import Result, moment, note
 from ..disk import put
 from ..installation import Refused, call
+from ..repair import notes
 from . import chain, joining, rules, supervisor, terminal
 from .audit_files import Line, drop_index, lines_of, logs_in
 from .channel import gather
@@ -111,6 +112,7 @@ def start_alone(here: Machine, brought: list[Path]) -> str:
         folders = other_copies(here, brought)
         done = restore.announce(here, private, newest_ms, aftermath.Newer([folder / "erasures" for folder in folders], folders, brought))
         portals = [row["id"] for row in private.ctl("portals", "list") if not row["revoked"]]
+    notes.tell_history(notes.Site(here.state), "went-alone", since_ms=newest_ms)
     told = resend_advice(newest_ms - restore.CLOCKS_DIFFER_MS)
     return "\n".join([*(f"Told {portal} {told}." for portal in portals), f"Erasures that were repeated: {done.erased}.",
                       *done.lines, joining.go_on_alone(here)])

@@ -30,6 +30,7 @@ class Mending:
         self.mended: dict[str, str] = {}  # path: source
         self.unchecked: dict[str, str] = {}  # folder: why
         self.problems: list[str] = []
+        self.given_up_now: set[str] = set()  # paths; `left` also has what an earlier repair gave up
 
     @property
     def gives_up(self) -> bool:
@@ -55,7 +56,9 @@ class Mending:
             mend(HERE, None)
             for source, folder in self.sources.copies(self.work, lambda: (names := paths_of(find())) and names | {"secrets/pending-keys"}):
                 mend(source, folder)
-        self.left += [each._replace(is_given_up=self.gives_up and small_files.give_up(self.here, each.path)) for each in find()]
+        left = [each._replace(is_given_up=self.gives_up and small_files.give_up(self.here, each.path)) for each in find()]
+        self.given_up_now |= {each.path for each in left if each.is_given_up}
+        self.left += left
 
     def list_beside_backups(self) -> None:
         """It is no part of the data, so it raises no condition: each save and each copy also writes it anew."""
@@ -120,6 +123,7 @@ class Mending:
                     self.mended |= dict.fromkeys(tried - {each.path for each in found}, source)
             if self.gives_up and paths_of(found):
                 found = damage.of_audit_report(self.ask_audit("give-up"))
+                self.given_up_now.add("audit")
         finally:
             self.left += [each for each in found if each.path != "audit"]
         if was_lost and not self.is_lost("audit"):
@@ -172,6 +176,7 @@ class Mending:
         if self.gives_up and self.sources and not self.sources.backups() and not self.here.is_member():
             for keeps_snapshot, keeps_log in ((True, True), (True, False), (False, False)):
                 redis_files.give_up(self.here, keeps_snapshot, keeps_log)
+                self.given_up_now.add("redis")
                 if store := self.try_store(stack):
                     self.left = [each._replace(is_given_up=True) if each.path.startswith("redis") else each for each in self.left]
                     return store
@@ -204,6 +209,7 @@ class Mending:
             self.mended |= {"documents": HERE} if not found and self.is_lost("documents") else {}
             documents.make_folders(self.here)
             documents.give_up(self.here, store, paths_of(left) if self.gives_up else set())
+            self.given_up_now |= paths_of(left) if self.gives_up else set()
         return [each._replace(is_given_up=True) for each in left] if self.gives_up else left
 
     def documents(self) -> None:
@@ -228,6 +234,8 @@ class Mending:
                 part()
             except Refused as error:
                 self.unchecked[folder] = str(error)
+        if self.given_up_now:  # only the folders, since a file's name may be a record's
+            notes.tell_history(self.here, "gave-up", ", ".join(sorted({path.partition("/")[0] for path in self.given_up_now})))
         lost = folders.check(self.here)
         given_up = [each for each in self.left if each.is_given_up]
         self.left = folders.outside(lost + [each for each in self.left if not each.is_given_up and each.path not in notes.FOLDERS]) + given_up

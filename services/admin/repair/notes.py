@@ -16,6 +16,7 @@ from .damage import CHANGED, Damage, digest, read
 FOLDERS = ("audit", "documents", "redis")
 NEWER = "redis/"  # stands in place of a path for data that only a newer server reads, which is no damage
 NAMED = 2  # files in a condition's detail
+LOSSES, LOSSES_KEPT = "damage/losses.json", 20
 
 
 class Site(Installation):
@@ -126,6 +127,22 @@ def changing(here: Site, name: str) -> Iterator[dict[str, Any]]:
 def keep(here: Site, name: str, content: bytes, mode: int = 0o600) -> None:
     if here.read(name) != content:
         here.write(name, content, mode)
+
+
+def losses(here: Site) -> list[object]:
+    try:
+        listed = json.loads(here.read(LOSSES) or b"[]")
+    except ValueError:
+        return []
+    return listed if isinstance(listed, list) else []
+
+
+def tell_history(here: Site, kind: str, who: str = "", since_ms: int = 0, earlier: list[object] | None = None) -> None:
+    """Of a loss that ends now (wf_history.h).  The act stands even if a full disk refuses this."""
+    now = int(time.time() * 1000)
+    with contextlib.suppress(OSError), turn(here, "damage"):
+        listed = [*(earlier or losses(here)), {"kind": kind, "who": who, "from": min(since_ms or now, now), "until": now}]
+        keep(here, LOSSES, json.dumps(listed[-LOSSES_KEPT:]).encode(), 0o644)
 
 
 def is_audit_file(path: str) -> bool:

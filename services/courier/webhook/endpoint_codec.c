@@ -176,11 +176,14 @@ static int plan_endpoint(void *service, const void *before, const void *event_at
     const struct endpoint_effects *effects = effects_at;
     if (verdict.step != WF_APPLIED)
         return 0;
-    bool has_moved = after->delivered > ((const struct endpoint *)before)->delivered;
+    const struct endpoint *was = before;
+    bool has_moved = after->delivered > was->delivered;
     wf_plan_pending(plan, endpoint_pending(after, wf_plan_now(plan)),
                     has_moved && event->kind == ENDPOINT_ON_ACCEPTED);
     endpoint_list_if_given_up(event->meta.self.id, before, after, plan);
     wf_plan_watch(plan, WF_CONDITION_WEBHOOK_STALLED, stalled_since(before), stalled_since(after));
+    if (has_moved && event->kind == ENDPOINT_ON_SET_ON && was->latest > was->delivered)
+        wf_plan_skip(plan);
     if (effects->send)
         perform(after, "", plan);
     if (effects->test)

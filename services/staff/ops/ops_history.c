@@ -5,7 +5,13 @@
 
 /* The sentence for each kind of incident.  Any other kind gets the sentence of its condition. */
 static const struct wf_value sentences[] = {{WF_INCIDENT_CRASH, TEXT_WAS_CRASH},
+                                            {WF_INCIDENT_HANG, TEXT_WAS_HANG},
                                             {WF_INCIDENT_RESTART, TEXT_WAS_RESTART},
+                                            {WF_INCIDENT_RESTORE, TEXT_WAS_RESTORE},
+                                            {WF_INCIDENT_WENT_ALONE, TEXT_WAS_WENT_ALONE},
+                                            {WF_INCIDENT_GAVE_UP, TEXT_WAS_GAVE_UP},
+                                            {WF_LOSS_DISCARD, TEXT_WAS_DISCARD},
+                                            {WF_LOSS_SKIP, TEXT_WAS_SKIP},
                                             {WF_INCIDENT_WEBHOOK, TEXT_WAS_WEBHOOK},
                                             {WF_INCIDENT_EMAIL, TEXT_WAS_EMAIL},
                                             {"paused", TEXT_WAS_PAUSED},
@@ -24,7 +30,8 @@ static bool reaches(const json_t *incident, wf_time since)
 const char *ops_history_summary(struct page *page, wf_time now)
 {
     int64_t count = 0, open = 0;
-    FOR_EACH_IN (incident, json_object_get(ops_recorded(), "incidents")) {
+    json_auto_t *events = wf_history_events(ops_recorded());
+    FOR_EACH_IN (incident, events) {
         count += reaches(incident, now - WF_DAY);
         open += !wf_number_in(incident, "until");
     }
@@ -74,16 +81,19 @@ static void put_sentence(const struct wf_health *health, const json_t *incident,
             wf_put_number(row, "times", json_integer_value(times));
     }
     wf_format_list(&list, (const char **)names->pdata, names->len);
-    bool is_all = names->len > 1 && names->len == health->all.instances;
+    bool has_store = wf_number_in(json_object_get(incident, "who"), WF_STORE_NAME) > 0;
+    bool is_all = names->len > 1 && names->len - has_store == health->all.instances;
     const char *who = wf_buffer_string(&list);
     wf_put_optional(row, "job", job_of(health, who));
     struct wf_buffer programs = {0};
     wf_format_text(&programs,
                    is_all           ? TEXT_ALL_PROGRAMS
                    : names->len > 1 ? TEXT_THE_PROGRAMS
+                   : has_store      ? TEXT_THE_STORE
                                     : TEXT_THE_PROGRAM,
                    {"who", who});
     wf_put_formatted(row, "what", staff_look_up(sentences, kind), {"who", who},
+                     {"queues", names->len > 1 ? TEXT_THE_QUEUES : TEXT_THE_QUEUE},
                      {"programs", wf_buffer_string(&programs)},
                      {"sentence", wf_condition_find(kind, &condition)
                                       ? wf_condition_row(condition)->sentence
@@ -95,8 +105,10 @@ static void put_sentence(const struct wf_health *health, const json_t *incident,
 static void add_incidents(struct page *page, const struct wf_health *health, wf_time since,
                           json_t *model)
 {
-    const json_t *all = staff_sorted(page, json_object_get(ops_recorded(), "incidents"), "from");
-    wf_put_flag(model, "is_full", json_array_size(all) >= WF_INCIDENTS_MAX);
+    const json_t *all =
+        staff_sorted(page, page_keep(page, wf_history_events(ops_recorded())), "from");
+    wf_put_flag(model, "is_full",
+                json_array_size(json_object_get(ops_recorded(), "incidents")) >= WF_INCIDENTS_MAX);
     for (size_t i = json_array_size(all); i-- > 0;) {
         const json_t *incident = json_array_get(all, i);
         wf_time from = wf_number_in(incident, "from"), until = wf_number_in(incident, "until");

@@ -62,6 +62,9 @@ static void look(struct wf_worker *worker, json_t *rows, struct wf_health *healt
         ops_alerts_note(&alerts, health);
     if (has_snapshot && !history)
         load_history(worker);
+    json_auto_t *losses = wf_snapshot_losses(wf_config_text(config, "state_dir"));
+    if (history && wf_history_note_losses(history, losses, health->now))
+        unsaved = WF_NEWS_INCIDENT;
     enum wf_history_news news = history ? wf_history_note(history, health) : WF_NEWS_NONE;
     unsaved = MAX(unsaved, news);
 }
