@@ -2,6 +2,7 @@
 """Runs the benchmarks, and writes their rows and plots into tests/bench/README.md.  All of them take 30 to 45 minutes."""
 import argparse
 import json
+import math
 import os
 import re
 import statistics
@@ -12,9 +13,17 @@ from pathlib import Path
 from typing import Any, NamedTuple
 
 HERE = Path(__file__).resolve().parent
-HEAD = "| Command | Result | Runs |\n|---|---|---|\n"
+HEAD = "| Command | Result | Goal | Runs |\n|---|---|---|---|\n"
 SETTING = re.compile(r"(?m)^Measured (at .*)\.$")
 Line = dict[str, Any]
+
+
+class Goal(NamedTuple):
+    """The median of `field` should lie between `least` and `most`.  In `words`, {} is the bound."""
+    field: str
+    words: str
+    least: float = 0
+    most: float = math.inf
 
 
 class Bench(NamedTuple):
@@ -58,18 +67,41 @@ BENCHES = {bench.command.split()[0]: bench for bench in (
     Bench("desk", 1, '"not yours" takes {first_p50_us} µs and "not there" {absent_p50_us} µs; Mann-Whitney p = {mann_whitney_p}'),
     Bench("redaction", 1, "{essays} essays: {caught} of {details} details caught, {covered_whole} of them whole; {false_alarms} false alarms"),
 )}
+GOALS = {
+    "start": (Goal("versions_share", "at most {} times as long", most=1.25),),
+    "today": (Goal("again_growth", "at most {} of their growth", most=1), Goal("first_growth", "the first at most {}", most=1)),
+    "path": (Goal("ratio", "at least {} of the limit", least=0.7), Goal("p99_ratio", "p99 at most {} times the limit's", most=3),
+             Goal("wait_ratio", "with `WAIT 1`, at least {} of one machine", least=0.5)),
+    "doors": (Goal("whole_http_share", "whole files at least {} over HTTP", least=0.7),
+              Goal("whole_zeromq_share", "at least {} over ZeroMQ", least=0.7)),
+    "outcomes": (Goal("one_worker[share]", "at most {} times as long", most=3), Goal("two_workers[share]", "with two, at most {}", most=3)),
+    "store": (Goal("bytes_per_application", "at most {} bytes", most=12 * 1024),),
+    "assign": (Goal("sizes[2][cpu_ms]", "at most {} ms", most=500),),
+}
 
 
 def shown(value: float) -> str:
     return f"{value:,.0f}" if value >= 100 else f"{value:.{2 if value < 1 else 3}g}"
 
 
+def values_of(field: str, runs: list[Line]) -> list[float]:
+    return [string.Formatter().get_field(field, (), run)[0] for run in runs]
+
+
 def result_of(result: str, runs: list[Line]) -> str:
     def figure(match: re.Match[str]) -> str:
-        values = [string.Formatter().get_field(match[1], (), run)[0] for run in runs]
+        values = values_of(match[1], runs)
         spread = f" ({shown(min(values))} to {shown(max(values))})" if match[2] and len(runs) > 1 else ""
         return shown(statistics.median(values)) + spread
     return re.sub(r"\{([^}~]+)(~?)\}", figure, result)
+
+
+def goals_of(goals: tuple[Goal, ...], runs: list[Line]) -> str:
+    def judged(goal: Goal) -> str:
+        words = goal.words.format(shown(goal.least or goal.most))
+        is_met = goal.least <= statistics.median(values_of(goal.field, runs)) <= goal.most
+        return words if is_met else f"**{words} (missed)**"
+    return "; ".join(map(judged, goals)) or "none"
 
 
 def with_row(page: str, row: str) -> str:
@@ -128,7 +160,8 @@ def report(name: str, count: int) -> bool:
     verdict = "" if is_good else ". **It failed**"
     page = HERE / "README.md"
     text = page.read_text()
-    page.write_text(with_row(text, f"| `{bench.command}` | {result_of(bench.result, runs)}{verdict} | {runs_of(text, count, setting())} |"))
+    cells = (f"`{bench.command}`", result_of(bench.result, runs) + verdict, goals_of(GOALS.get(name, ()), runs), runs_of(text, count, setting()))
+    page.write_text(with_row(text, f"| {' | '.join(cells)} |"))
     return is_good
 
 
