@@ -8,7 +8,7 @@ import subprocess
 import sys
 import tempfile
 
-from bad_morning import HOURS_BETWEEN_TRIES, PORTAL, damage, installation, pass_hours, register, undelivered
+from bad_morning import HOURS_BETWEEN_TRIES, PORTAL, damage, installation, pass_hours, person, register, undelivered
 from exam_installation import ExamInstallation
 from portals import fetch, registration, training
 from remedy import remedy
@@ -182,6 +182,8 @@ def a_webhook_is_given_up(system, sam, answer):
     owes()
     system.doors.ctl("portals", "set", PORTAL, "--webhook", "none")
     everywhere(system, sam, "Webhooks", 0, 0, done)
+    answer.unlink()
+    system.doors.ctl("portals", "set", PORTAL, "--webhook", url)
 
 
 def an_email_is_given_up(system, relay, sam):
@@ -207,7 +209,7 @@ def an_email_is_given_up(system, relay, sam):
 
 def a_dead_letter_is_given_up(system, sam):
     damage(system, "application:G")
-    system.doors.publish(PORTAL, [training("first", "G")])
+    system.doors.publish(PORTAL, [training("second", "G", "T-2")])
     wait_until("the dead letter", lambda: row_of(system, "Applications")["given_up"] == 1)
     crash(system, "intake.0")
     wait_until("the page", lambda: "1 given up in Applications" in sam.get(QUEUES).text)
@@ -227,7 +229,7 @@ def what_operations_give_up(system, sam, answer):
     system.wait_quiet()
     assert "skipped updates" not in sam.get(HISTORY).text
     answer.write_text("503")
-    register(system, "H")
+    register(system, "HI")
     ctl("portals", "push", PORTAL, "--from", str(len(system.outcomes(PORTAL))))
     assert told(f"portal {PORTAL} was moved ahead, so it skipped updates that were owed.") == 1
     with tempfile.TemporaryDirectory() as safe:
@@ -277,8 +279,8 @@ def main():
         one_name_everywhere(system, sam)
         a_webhook_is_given_up(system, sam, pathlib.Path(relay.folder, "status"))
         an_email_is_given_up(system, relay, sam)
-        a_dead_letter_is_given_up(system, sam)
         what_operations_give_up(system, sam, pathlib.Path(relay.folder, "status"))
+        a_dead_letter_is_given_up(system, sam)
 
 
 if __name__ == "__main__":

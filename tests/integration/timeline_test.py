@@ -210,7 +210,7 @@ def wait_for_work(system, queue):
 def check_exam_email_is_reported_unseen(exams, sam):
     case = exams.cases[0]
     exams.doors.ctl("queues", "pause", "email", "--reason", "A test")
-    exams.publish(case.event("exam.scheduled", {"examId": "EX-1", "sittingOn": exams.sitting_day()}))
+    exams.publish(case.event("exam.scheduled", {"examId": "EX-1", "sittingOn": day(-10)}))  # one for today has no letter
     wait_for_work(exams, "Email")
     exams.doors.ctl("queues", "pause", "applications", "--reason", "A test")
     exams.doors.ctl("queues", "resume", "email")
