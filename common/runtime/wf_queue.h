@@ -40,9 +40,12 @@ unsigned wf_queue_programs(enum wf_queue queue); /* as such bits; all for WF_QUE
 struct wf_pending {
     enum wf_queue queue;
     int64_t ready, retry, given_up;
-    wf_time since;      /* of the ready work and the retries, in business time */
+    wf_time since;      /* of that work, in business time */
     bool is_failing;    /* its own destination has not succeeded since it failed */
     bool server_failed; /* this step showed that the server of the whole queue is failing */
+    /* Of a webhook that is failing.  The times are business time, or 0 if there is none. */
+    wf_time next_try, gives_up;
+    char answer[64];
 };
 
 #endif

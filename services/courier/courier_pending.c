@@ -49,12 +49,18 @@ struct wf_pending endpoint_pending(const struct endpoint *endpoint, wf_time now)
     bool is_on = endpoint->state == ENDPOINT_SENDING || endpoint->state == ENDPOINT_WAITING;
     int64_t owed = MAX((int64_t)(endpoint->latest - endpoint->delivered), 0);
     int64_t behind = is_on ? owed : 0;
-    return (struct wf_pending){.queue = WF_QUEUE_WEBHOOKS,
-                               .ready = endpoint->failures ? 0 : behind,
-                               .retry = endpoint->failures ? behind : 0,
-                               .given_up = endpoint_is_given_up(endpoint) ? owed : 0,
-                               .is_failing = endpoint_is_failing(endpoint),
-                               .since = endpoint->failing_since ? endpoint->failing_since : now};
+    struct wf_pending pending = {.queue = WF_QUEUE_WEBHOOKS,
+                                 .ready = endpoint->failures ? 0 : behind,
+                                 .retry = endpoint->failures ? behind : 0,
+                                 .given_up = endpoint_is_given_up(endpoint) ? owed : 0,
+                                 .is_failing = endpoint_is_failing(endpoint),
+                                 .since = endpoint->failing_since ? endpoint->failing_since : now};
+    if (endpoint->state == ENDPOINT_WAITING)
+        pending.next_try = endpoint->due;
+    if (endpoint->failures)
+        pending.gives_up = endpoint->failing_since + endpoint->excused + ENDPOINT_TIMEOUT;
+    (void)g_strlcpy(pending.answer, endpoint->detail, sizeof pending.answer);
+    return pending;
 }
 
 /* Every step puts the row anew, because an earlier release wrote none. */

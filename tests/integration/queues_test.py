@@ -74,7 +74,8 @@ def the_night(system, relay, sam, answer):
     wait_until("the outage", lambda: "the mail server refused us" in sam.get(HISTORY).text)
     health = sam.get("/staff/ops").text
     assert "webhook failed at its last try" in health and "Not over yet: " in health, health
-    assert f"({PORTAL})" in health and "Failing" in sam.get(f"/staff/ops/portals/{PORTAL}").text
+    assert f"({PORTAL})" in health and "Failing" in (page := sam.get(f"/staff/ops/portals/{PORTAL}").text)
+    assert all(words in page for words in ("Without updates for", "Next try In ", "Endorse gives up In ")), page
     before = table(system)
     for _ in range(2):
         crash(system, "courier.0")
@@ -163,8 +164,16 @@ def a_webhook_is_given_up(system, sam, answer):
     assert owes() > owed
     owed = owes()
     assert "Send the waiting updates again" in sam.get(QUEUES).follow(f"{owed} given up in Webhooks").text
+    health = sam.get("/staff/ops").text
+    assert "no longer tries" in health and f"{PORTAL} lacks {owed} updates" in health and "keeps failing" not in health, health
+    assert row_of(system, "Webhooks")["oldest_owed"] and "None, until you send" in sam.get(f"/staff/ops/portals/{PORTAL}").text
+    wait_until("History", lambda: sam.get(HISTORY).text.count("Endorse gave up on the webhook") == 1)
     status = subprocess.run([system.doors.endorsectl, "--state", system.state, "status"], text=True, capture_output=True).stdout
     assert f"Webhooks: {owed} given up" in status and f"{PORTAL} lacks {owed} updates" in status, status
+
+    answer.write_text("502")
+    page = sam.get(f"/staff/ops/portals/{PORTAL}").submit("Send the waiting updates again").text
+    assert "We keep trying" in page and "Failing: an error on its side (502)" in page, page
 
     # The receiver leaves the retry without an answer, so only the earlier failures can make the queue fail.
     url = system.doors.ctl("portals", "show", PORTAL)["webhook"]

@@ -100,9 +100,10 @@ def check_dead_webhook(system):
     system.doors.publish(PORTAL, application(8604, PORTAL).opening())
     for _ in range(12):
         assert system.doors.run("clock", "advance", "1d") == 0
-        if "webhook-dead" in status(system)[1]:
+        if "webhook-given-up" in status(system)[1]:
             break
-    named(system, "webhook-dead", 0, PORTAL, 60)
+    named(system, "webhook-given-up", 1, PORTAL, 60)
+    named(system, "webhook-dead", 1, PORTAL, 60)
 
 
 def side_by_side(*checks):
@@ -119,10 +120,6 @@ def check_troubles(system):
     check_lost_secrets(system)
     check_store_away(system)
     check_hung(system)
-
-
-def check_watches(system):
-    check_silent_raters(system)
     check_dead_webhook(system)
 
 
@@ -130,7 +127,7 @@ def main():
     """A full store, a full disk, and a relay that refuses us have tests of their own in tests/fault."""
     with concurrent.futures.ThreadPoolExecutor() as pool:
         troubles = pool.submit(side_by_side, check_troubles)
-        side_by_side(check_watches, check_unchecked_paper)
+        side_by_side(check_silent_raters, check_unchecked_paper)
         troubles.result()
 
 

@@ -70,6 +70,10 @@ def publish_one(system, portal, key):
     assert HttpPortal(system, portal).post(event).status == 202, event
 
 
+def dead_webhooks(system):
+    return system.conditions().get("webhook-dead", {}).get("detail", "")
+
+
 def row_of(system, portal):
     return next(row for row in system.doors.ctl("portals", "list") if row["id"] == portal)
 
@@ -131,8 +135,9 @@ def check_gone(receiver, system):
     wait_until("the late one", lambda: row_of(system, "gone")["outcomes"] == OUTCOMES + 2)
     row = row_of(system, "gone")
     assert (row["delivered"], row["undelivered_from"], row["webhook_answer"]) == (0, 1, "410"), row
-    code, said = wait_until("operators are told", lambda: "gone from outcome 1 on" in (told := run(system, "status"))[1] and told)
-    assert code == 0 and "WATCH" in said, said
+    code, said = wait_until("operators are told", lambda: "gone lacks" in (told := run(system, "status"))[1] and told)
+    assert code == 1 and "TROUBLE  Endorse gave up" in said and "keeps failing" not in said, said
+    wait_until("scripts are told", lambda: "gone from outcome 1 on" in dead_webhooks(system))
     code, said = run(system, "portals", "show", "gone")
     assert code == 0 and f"NOT delivered outcomes 1 to {OUTCOMES + 2}" in said and '"410"' in said, said
     outcomes = HttpPortal(system, "gone").outcomes()
@@ -146,7 +151,7 @@ def check_gone(receiver, system):
     assert [json.loads(row["body"])["sequence"] for row in rows] == list(range(1, OUTCOMES + 3)), "in order, no gap"
     check_as_polled(system, "gone", rows)
     wait_until("all is told", lambda: row_of(system, "gone")["undelivered_from"] is None)
-    wait_until("no trouble any more", lambda: "gone from outcome" not in run(system, "status")[1])
+    wait_until("no trouble any more", lambda: "gone lacks" not in run(system, "status")[1] and "gone from outcome" not in dead_webhooks(system))
 
 
 def check_pushed_again(receiver, system):
@@ -188,7 +193,9 @@ def check_revoked(receiver, system):
     publish(system, "leaving")
     wait_for(receiver, "/status/503", 1)
     assert run(system, "clock", "advance", "1h")[0] == 0
-    wait_until("operators are told in the first hour", lambda: "leaving from outcome 1 on" in run(system, "status")[1])
+    wait_until("operators are told in the first hour", lambda: "leaving from outcome 1 on" in dead_webhooks(system))
+    said = run(system, "status")[1]
+    assert "failed at its last try" in said and "leaving" in said and "keeps failing" not in said, said
     system.doors.ctl("portals", "revoke", "leaving", "--reason", "the contract ended")
     count = len(receiver.received("/status/503"))
     assert run(system, "clock", "advance", "2d")[0] == 0

@@ -178,6 +178,7 @@ START_TEST(spec_3_3_three_days_of_failure_switch_off_and_lose_nothing)
     ck_assert_int_eq(after.state, ENDPOINT_OFF);
     ck_assert(effects.report && effects.disabled);
     ck_assert_uint_eq(after.delivered, 100);
+    ck_assert_int_eq(after.failing_since, before.failing_since);
     before = after; /* set again a week later, when there are five more */
     event.latest = 107;
     ck_assert_int_eq(when(ENDPOINT_ON_SET_ON, AT), WF_APPLIED);

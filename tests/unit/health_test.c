@@ -89,6 +89,10 @@ static const struct row table[] = {
          "{\"id\":\"mail-refused\",\"since\":2,\"detail\":\"550 5.7.1\"}]},{\"name\":\"a.1\"," FRESH
          ",\"conditions\":[{\"id\":\"mail-refused\",\"since\":1,\"detail\":\"550 5.7.1\"}]}",
      .found = "mail-refused(550 5.7.1)@1 webhook-dead(P)@3"},
+    {.name = "a webhook that was given up is trouble, and says who lacks what since when",
+     .rows = "{\"name\":\"a.0\",\"state\":\"running\",\"at\":1795000000000,"
+             "\"webhooks\":{\"shop\":{\"given_up\":16,\"oldest_ms\":1000}}}",
+     .found = "webhook-given-up(shop lacks 16 updates)@1794999999000"},
     {.name = "counts of instances add up",
      .rows = "{\"name\":\"a.0\"," FRESH
              ",\"conditions\":[{\"id\":\"raters-silent\",\"since\":3,\"detail\":"
@@ -156,6 +160,27 @@ START_LOOP_TEST(every_case, 0, sizeof table / sizeof table[0])
                   row->name, health.starting);
     json_decref(rows);
     json_decref(supervisor);
+}
+END_TEST
+
+START_TEST(a_webhook_is_shown_once_and_keeps_its_age)
+{
+    static const char *const details[] = {"shop from outcome 2 on",
+                                          "shop from outcome 2 on, mall from outcome 1 on",
+                                          "shop from outcome 2 on (our audit copy lacks it)"};
+    struct wf_health health;
+    for (size_t i = 0; i < sizeof details / sizeof details[0]; i++) {
+        json_t *rows =
+            json_pack("[{s:s,s:s,s:I,s:[{s:s,s:s}],s:{s:{s:i,s:i}}}]", "name", "a.0", "state",
+                      "running", "at", (json_int_t)NOW, "conditions", "id", "webhook-dead",
+                      "detail", details[i], "webhooks", "shop", "given_up", 1, "oldest_ms", 5000);
+        wf_health_judge(&(struct wf_snapshot){.now = NOW, .rows = rows, .disk_free = -1}, &health);
+        const struct wf_queue_health *queue = &health.queues[WF_QUEUE_WEBHOOKS];
+        ck_assert(health.troubles == 1 && health.watches == (i > 0));
+        ck_assert(health.findings[WF_CONDITION_WEBHOOK_DEAD].applies);
+        ck_assert(queue->oldest == 0 && queue->oldest_owed == 5000);
+        json_decref(rows);
+    }
 }
 END_TEST
 

@@ -217,6 +217,14 @@ START_TEST(a_webhook_that_is_given_up_still_fails)
 }
 END_TEST
 
+START_TEST(giving_up_a_webhook_is_one_event)
+{
+    note(100, "'webhooks':{'shop':{'given_up':2}}");
+    note(110, "'webhooks':{'shop':{'given_up':3}}");
+    expect_only("webhook-given-up", 100, 0);
+}
+END_TEST
+
 START_TEST(emails_that_fail_without_a_condition_are_an_incident)
 {
     note(100, "'work':{'email':{'retry':1,'oldest_ms':30000}}");

@@ -180,6 +180,40 @@ static void judge_audit(struct wf_health *health, const json_t *row)
     (void)raise_condition(health, WF_CONDITION_AUDIT_ALARM, wf_number_in(audit, "since"), first);
 }
 
+static void judge_webhooks(struct wf_health *health, const json_t *row)
+{
+    const char *id = NULL;
+    const json_t *webhook = NULL;
+    FOR_EACH_IN (portal, json_object_get(row, "failing"))
+        (void)raise_condition(health, WF_CONDITION_WEBHOOK_FAILING, 0,
+                              json_is_string(portal) ? json_string_value(portal) : "");
+    json_object_foreach(json_object_get(row, "webhooks"), id, webhook)
+    {
+        long long owed = wf_number_in(webhook, "given_up");
+        if (!owed)
+            continue;
+        g_autofree char *detail =
+            g_strdup_printf("%s lacks %lld update%s", id, owed, owed == 1 ? "" : "s");
+        (void)raise_condition(health, WF_CONDITION_WEBHOOK_GIVEN_UP,
+                              wf_number_in(row, "at") - wf_number_in(webhook, "oldest_ms"), detail);
+    }
+}
+
+/* Intake's webhook-dead, with a detail such as "shop from outcome 7 on, mall from outcome 2 on", does not tell failing
+ * from given up.  It is a repeat if the courier tells that of each portal, unless it has advice in parentheses. */
+static void judge_dead_webhooks(struct wf_health *health)
+{
+    struct wf_finding *dead = &health->findings[WF_CONDITION_WEBHOOK_DEAD];
+    g_auto(GStrv) portals = g_strsplit(dead->detail, ", ", -1);
+    dead->is_repeat = portals[0] && !strchr(dead->detail, '(');
+    for (char **portal = portals; *portal; portal++) {
+        (*portal)[strcspn(*portal, " ")] = '\0';
+        dead->is_repeat &= ANY_IN(row, health->rows,
+                                  wf_health_is_live(health, row) &&
+                                      json_object_get(json_object_get(row, "webhooks"), *portal));
+    }
+}
+
 static void judge_row(struct wf_health *health, const json_t *row)
 {
     const json_t *healthy = json_object_get(row, "healthy");
@@ -191,9 +225,7 @@ static void judge_row(struct wf_health *health, const json_t *row)
     raise_with_count(health, WF_CONDITION_PARKED, stuck,
                      MAX(wf_number_in(row, "parked"), wf_number_in(row, "dead")), "message");
     health->is_sandbox |= wf_flag_in(row, "sandbox");
-    FOR_EACH_IN (portal, json_object_get(row, "failing"))
-        (void)raise_condition(health, WF_CONDITION_WEBHOOK_FAILING, 0,
-                              json_is_string(portal) ? json_string_value(portal) : "");
+    judge_webhooks(health, row);
     judge_rules(health, row);
     judge_audit(health, row);
     take_reported(health, row);
@@ -309,7 +341,8 @@ static void count_up(struct wf_health *health)
         char number_and_rest[WF_HEALTH_DETAIL];
         const struct wf_condition_row *row = wf_condition_row((enum wf_condition)i);
         health->troubles += finding->applies && row->is_trouble;
-        health->watches += finding->applies && !row->is_trouble && !row->is_note;
+        health->watches +=
+            finding->applies && !row->is_trouble && !row->is_note && !finding->is_repeat;
         if (finding->count <= 0)
             continue;
         (void)snprintf(number_and_rest, sizeof number_and_rest, "%lld %.*s%s",
@@ -335,6 +368,7 @@ void wf_health_judge(const struct wf_snapshot *snapshot, struct wf_health *healt
     if (snapshot->is_store_silent)
         (void)raise_condition(health, WF_CONDITION_STORE_AWAY, snapshot->store_heard, "");
     judge_rows(snapshot, health);
+    judge_dead_webhooks(health);
     judge_damage(snapshot, health);
     judge_disk(snapshot, health);
     judge_hangs(snapshot, health);
@@ -395,11 +429,12 @@ json_t *wf_health_list(const struct wf_health *health)
         const struct wf_condition_row *row = wf_condition_row(condition);
         if (finding->applies && rank_of(condition) == i / WF_CONDITION_COUNT)
             wf_append(list,
-                      json_pack("{s:s,s:s,s:s,s:s,s:I,s:s,s:o*,s:o*}", "id", row->id, "kind",
+                      json_pack("{s:s,s:s,s:s,s:s,s:I,s:s,s:o*,s:o*,s:o*}", "id", row->id, "kind",
                                 row->is_trouble ? "trouble" : "watch", "sentence", row->sentence,
                                 "detail", finding->detail, "since", (json_int_t)finding->since,
                                 "remedy", wf_health_remedy(condition, health->is_container),
-                                "is_note", row->is_note ? json_true() : NULL, "queues",
+                                "is_note", row->is_note ? json_true() : NULL, "is_repeat",
+                                finding->is_repeat ? json_true() : NULL, "queues",
                                 condition == WF_CONDITION_PAUSED ? paused_queues(finding) : NULL));
     }
     return list;

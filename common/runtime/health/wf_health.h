@@ -46,6 +46,7 @@ struct wf_finding {
     wf_time since; /* 0: unknown */
     int64_t count; /* sum of the counts that programs reported */
     char detail[WF_HEALTH_DETAIL];
+    bool is_repeat; /* other findings say the same more exactly, so only scripts get this one */
 };
 
 /* Sums over the rows of one program, or of all. */
@@ -66,6 +67,7 @@ struct wf_program_health {
 struct wf_queue_health {
     int64_t ready, retry;
     wf_time oldest;      /* the age of the oldest of both */
+    wf_time oldest_owed; /* the same, with the webhooks that were given up */
     int64_t done, total; /* in the last WF_DONE_HOURS, and ever */
     int64_t given_up;    /* owed, but no longer tried */
     bool is_running, is_failing;
@@ -99,7 +101,8 @@ const json_t *wf_health_live_row(const struct wf_health *health, enum wf_service
 /* True if all its instances are live. */
 bool wf_health_is_running(const struct wf_health *health, enum wf_service service);
 /* The findings as people read them, trouble first: [{"id","kind","sentence","detail","since","remedy"}], `since`
- * in milliseconds, 0 where it is unknown; a note also has "is_note", and a pause "queues".  The caller owns it. */
+ * in milliseconds, 0 where it is unknown; a note also has "is_note", a repeat "is_repeat", and a pause "queues".
+ * The caller owns it. */
 json_t *wf_health_list(const struct wf_health *health);
 /* What to show beside the sentence of a finding in that list. */
 const char *wf_health_detail(const json_t *finding);
@@ -110,7 +113,7 @@ const char *wf_health_remedy(enum wf_condition condition, bool is_container);
 /* A step of wf_health_judge. */
 void wf_health_sum_queues(struct wf_health *health);
 /* {"queue", "name", "state", "shown_state", "blind"}, and unless it is blind {"reported", "ready", "retry", "given_up",
- * "oldest_ms", "oldest", "done_24h", "failing", "failing_portals": [{"portal", "owed"}]}.  "state" tells only whether
+ * "oldest_ms", "oldest", "oldest_owed", "done_24h", "failing", "failing_portals": [{"portal", "owed"}]}.  "state" tells only whether
  * its programs work; "shown_state" is the same, but says "failing" where a running queue fails.
  * What only a program knows that has not reported is null.  The caller owns it. */
 json_t *wf_health_queue(const struct wf_health *health, enum wf_queue queue);

@@ -49,6 +49,15 @@ static void add_share(const json_t *row, enum wf_queue queue, wf_time now,
     sum->total += wf_number_in(share, "total");
     if (ready || retry)
         sum->oldest = MAX(sum->oldest, wf_number_in(share, "oldest_ms") + now - written);
+    sum->oldest_owed = MAX(sum->oldest_owed, sum->oldest);
+    const char *portal = NULL;
+    const json_t *webhook = NULL;
+    json_object_foreach(json_object_get(row, "webhooks"), portal, webhook)
+    {
+        if (queue == WF_QUEUE_WEBHOOKS)
+            sum->oldest_owed =
+                MAX(sum->oldest_owed, wf_number_in(webhook, "oldest_ms") + now - written);
+    }
     FOR_EACH_IN (count, json_object_get(share, "hours")) {
         if (hour-- > now / WF_HOUR - WF_DONE_HOURS)
             sum->done += json_integer_value(count);
@@ -102,6 +111,8 @@ json_t *wf_health_queue(const struct wf_health *health, enum wf_queue queue)
     wf_put(row, "failing_portals", failing_portals(health, queue));
     wf_put_number(row, "oldest_ms", sum->oldest);
     wf_put_text(row, "oldest", sum->ready || sum->retry ? wf_age_words(sum->oldest) : "");
+    wf_put_text(row, "oldest_owed",
+                sum->ready || sum->retry || sum->oldest_owed ? wf_age_words(sum->oldest_owed) : "");
     wf_put(row, "done_24h", is_known ? json_integer(sum->done) : json_null());
     return row;
 }

@@ -109,9 +109,9 @@ static bool is_recorded(const struct wf_health *health, enum wf_condition condit
         return ANY_IN(each, health->rows, wf_flag_in(each, "open_dead"));
     if (condition == WF_CONDITION_RECORD_LOST)
         return false;
-    /* confirm_programs() has a line for each program instead. */
+    /* confirm_programs() has a line for each program or portal instead. */
     if (condition == WF_CONDITION_PROGRAM_SILENT || condition == WF_CONDITION_PROGRAM_HUNG ||
-        condition == WF_CONDITION_STOPPED)
+        condition == WF_CONDITION_STOPPED || condition == WF_CONDITION_WEBHOOK_GIVEN_UP)
         return false;
     for (size_t i = 0; i < G_N_ELEMENTS(watched); i++) {
         if (g_str_has_prefix(row->id, watched[i]))
@@ -171,8 +171,8 @@ static void confirm_email(struct sample *sample)
         confirm(sample, WF_INCIDENT_EMAIL, "", now - email_timeout);
 }
 
-/* Confirms an incident for each portal whose webhook fails. The courier lists those that it retries under "failing".
- * Only intake names those that were given up, in a detail such as "shop from outcome 7 on". */
+/* Confirms an incident for each portal whose webhook fails, and another once it is given up. The courier lists those
+ * that it retries under "failing". Intake also names the others, in a detail such as "shop from outcome 7 on". */
 static void confirm_webhooks(struct sample *sample, const json_t *row)
 {
     const json_t *dead = wf_list_find(json_object_get(row, "conditions"), "id",
@@ -185,6 +185,13 @@ static void confirm_webhooks(struct sample *sample, const json_t *row)
     FOR_EACH_IN (portal, json_object_get(row, "failing"))
         confirm(sample, WF_INCIDENT_WEBHOOK,
                 json_is_string(portal) ? json_string_value(portal) : "", 0);
+    const char *id = NULL;
+    const json_t *webhook = NULL;
+    json_object_foreach(json_object_get(row, "webhooks"), id, webhook)
+    {
+        if (wf_number_in(webhook, "given_up"))
+            confirm(sample, wf_condition_row(WF_CONDITION_WEBHOOK_GIVEN_UP)->id, id, 0);
+    }
 }
 
 static void confirm_programs(struct sample *sample, wf_time listening_since)

@@ -29,8 +29,11 @@ static int by_age(const void *one_at, const void *other_at, void *unused)
 void wf_tally_put(struct wf_tally *tally, const char *id, struct wf_pending pending)
 {
     GSequenceIter *place = g_hash_table_lookup(tally->indexes, id);
+    wf_time owed_since = pending.since;
     if (place) {
-        const struct wf_pending *old = g_sequence_get(place);
+        const struct wf_tally_entry *before = g_sequence_get(place);
+        const struct wf_pending *old = &before->pending;
+        owed_since = MIN(owed_since, before->owed_since);
         tally->ready -= old->ready;
         tally->retry -= old->retry;
         tally->given_up -= old->given_up;
@@ -45,6 +48,7 @@ void wf_tally_put(struct wf_tally *tally, const char *id, struct wf_pending pend
         pending.since = WF_NEVER;
     struct wf_tally_entry *entry = g_new(struct wf_tally_entry, 1);
     entry->pending = pending;
+    entry->owed_since = owed_since;
     (void)g_strlcpy(entry->id, id, sizeof entry->id);
     tally->ready += pending.ready;
     tally->retry += pending.retry;
@@ -56,10 +60,10 @@ void wf_tally_put(struct wf_tally *tally, const char *id, struct wf_pending pend
 void wf_tally_set_since(struct wf_tally *tally, const char *id, wf_time since)
 {
     GSequenceIter *place = g_hash_table_lookup(tally->indexes, id);
-    struct wf_pending *pending = place ? g_sequence_get(place) : NULL;
-    if (!pending || pending->given_up)
+    struct wf_tally_entry *entry = place ? g_sequence_get(place) : NULL;
+    if (!entry || entry->pending.given_up)
         return;
-    pending->since = since;
+    entry->pending.since = entry->owed_since = since;
     g_sequence_sort_changed(place, by_age, NULL);
 }
 

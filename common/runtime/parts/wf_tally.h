@@ -9,6 +9,7 @@
 
 struct wf_tally_entry {
     struct wf_pending pending;
+    wf_time owed_since; /* as `pending.since`, which is WF_NEVER once all is given up */
     char id[WF_ID_MAX + 1];
 };
 

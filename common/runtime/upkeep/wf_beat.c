@@ -137,11 +137,30 @@ static void write_work(const struct wf_worker *worker, const struct wf_outbox_to
     write_member(json, "work", work);
 }
 
-static void add_if_failing(void *entry_at, void *portals)
+/* The webhooks that fail or were given up.  Times are lengths, counted from this row. */
+static void write_webhooks(const struct wf_worker *worker, struct wf_buffer *json)
 {
-    const struct wf_tally_entry *entry = entry_at;
-    if (entry->pending.is_failing && !entry->pending.given_up)
-        wf_append(portals, json_string(entry->id));
+    json_t *failing = json_array(), *webhooks = json_object();
+    GSequenceIter *at = g_sequence_get_begin_iter(worker->tallies[WF_QUEUE_WEBHOOKS].entries);
+    for (; !g_sequence_iter_is_end(at); at = g_sequence_iter_next(at)) {
+        const struct wf_tally_entry *entry = g_sequence_get(at);
+        const struct wf_pending *its = &entry->pending;
+        if (!its->is_failing)
+            continue;
+        if (!its->given_up)
+            wf_append(failing, json_string(entry->id));
+        json_t *webhook = json_object();
+        wf_put_number(webhook, "given_up", its->given_up);
+        wf_put_text(webhook, "answer", its->answer);
+        wf_put_number(webhook, "oldest_ms", worker->business - entry->owed_since);
+        wf_put_number(webhook, "next_try_ms", MAX(its->next_try - worker->business, 0));
+        if (its->gives_up)
+            wf_put_number(webhook, "gives_up_ms",
+                          MAX(its->gives_up, its->next_try) - worker->business);
+        wf_put(webhooks, entry->id, webhook);
+    }
+    write_member(json, "failing", failing);
+    write_member(json, "webhooks", webhooks);
 }
 
 static void write_losses(const struct wf_worker *worker, struct wf_buffer *json)
@@ -161,7 +180,7 @@ static void write_losses(const struct wf_worker *worker, struct wf_buffer *json)
 /* What operations' history needs besides the conditions. */
 static void write_incidents(const struct wf_worker *worker, struct wf_buffer *json)
 {
-    json_t *stops = json_array(), *portals = json_array();
+    json_t *stops = json_array();
     for (size_t i = 0; i < WF_STOPS_MAX && worker->stops[i].until; i++) {
         const struct wf_stop *stop = &worker->stops[i];
         wf_append(stops, json_pack("{s:I,s:I,s:I}", "from", (json_int_t)stop->from, "until",
@@ -169,8 +188,7 @@ static void write_incidents(const struct wf_worker *worker, struct wf_buffer *js
     }
     write_member(json, "stops", stops);
     write_losses(worker, json);
-    g_sequence_foreach(worker->tallies[WF_QUEUE_WEBHOOKS].entries, add_if_failing, portals);
-    write_member(json, "failing", portals);
+    write_webhooks(worker, json);
     if (worker->has_open_dead && worker->dead_count)
         wf_buffer_text(json, ",\"open_dead\":true");
 }

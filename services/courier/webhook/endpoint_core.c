@@ -120,12 +120,16 @@ static struct wf_verdict switch_off(const struct work *work)
     return wf_applied();
 }
 
+/* The time of the first failure stays, so that operators see how long the portal has lacked its updates. */
 static struct wf_verdict disable(const struct work *work)
 {
+    wf_time since = work->after->failing_since ? work->after->failing_since : work->now;
     take_detail(work);
     report(work);
     work->effects->disabled = true;
-    return switch_off(work);
+    struct wf_verdict verdict = switch_off(work);
+    work->after->failing_since = since;
+    return verdict;
 }
 
 static void count_failure(const struct work *work)

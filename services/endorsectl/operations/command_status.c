@@ -56,7 +56,7 @@ static void show_queues(struct ctl *ctl, json_t *rows)
                                           "ready",       "ready",
                                           "retry",       "waiting for a retry",
                                           "given_up",    "given up",
-                                          "oldest",      "oldest",
+                                          "oldest_owed", "oldest",
                                           "done_24h",    "done in 24 hours",
                                           NULL};
     struct wf_health health;
@@ -166,6 +166,8 @@ static void print_finding(const json_t *finding, wf_time now)
     enum { MARGIN = 9 };
     wf_time since = wf_number_in(finding, "since");
     bool is_trouble = strcmp(wf_text_in(finding, "kind"), "trouble") == 0;
+    if (wf_flag_in(finding, "is_repeat"))
+        return;
     (void)printf("\n%-*s%s\n", MARGIN,
                  is_trouble                       ? "TROUBLE"
                  : wf_flag_in(finding, "is_note") ? "NOTE"

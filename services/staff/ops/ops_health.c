@@ -84,7 +84,7 @@ static const char *late_work(struct page *page, const struct wf_health *health)
 {
     const char *all = "";
     FOR_EACH_QUEUE (queue) {
-        wf_time oldest = health->queues[queue].oldest;
+        wf_time oldest = health->queues[queue].oldest_owed;
         if (oldest >= late_after && !are_few_emails(health, queue))
             all = page_format(page, "%s%s%s", all, *all ? " " : "",
                               page_format_text(page, TEXT_WORK_LATE,
@@ -223,6 +223,7 @@ static void add_finding(struct page *page, const struct wf_health *health,
     static const char *const helps[WF_CONDITION_COUNT] = {
         [WF_CONDITION_MAILS_FAILED] = TEXT_HELP_MAILS,
         [WF_CONDITION_DESK_MAILS_FAILED] = TEXT_HELP_MAILS,
+        [WF_CONDITION_WEBHOOK_GIVEN_UP] = TEXT_HELP_WEBHOOK,
         [WF_CONDITION_WEBHOOK_DEAD] = TEXT_HELP_WEBHOOK,
         [WF_CONDITION_PAUSED] = TEXT_HELP_PAUSED};
     const struct wf_condition_row *row = wf_condition_row(condition);
@@ -259,8 +260,8 @@ static enum verdict answer(struct page *page, const struct wf_health *health,
     for (unsigned i = 0; i < WF_CONDITION_COUNT; i++) {
         enum wf_condition condition = (enum wf_condition)i;
         const struct wf_condition_row *row = wf_condition_row(condition);
-        if (!health->findings[condition].applies || row->is_note ||
-            question_of(row->id) != question)
+        if (!health->findings[condition].applies || health->findings[condition].is_repeat ||
+            row->is_note || question_of(row->id) != question)
             continue;
         add_finding(page, health, condition, item);
         verdict = row->is_trouble || verdict == TROUBLE ? TROUBLE : WATCH;

@@ -53,17 +53,28 @@ static GPtrArray *ask_portals(struct page *page, unsigned look)
     return is_whole ? g_steal_pointer(&portals) : NULL;
 }
 
+/* The courier's heartbeat row, if it says that this webhook fails or was given up. */
+static const json_t *row_that_names(const struct wf_health *health, const char *id)
+{
+    return FIRST_IN(row, health->rows, json_object_get(json_object_get(row, "webhooks"), id));
+}
+
 /* Intake hears of a failing webhook only after several tries, but the courier's heartbeat names it at once. */
 static GPtrArray *portals_to_show(struct page *page, const struct wf_health *health)
 {
-    GPtrArray *portals = wf_health_is_running(health, WF_INTAKE) ? ask_portals(page, 0) : NULL;
+    /* After a retry that brought nothing, the first look is outdated. */
+    unsigned look = page_has_problems(page) ? OPS_LOOKS : 0;
+    GPtrArray *portals = wf_health_is_running(health, WF_INTAKE) ? ask_portals(page, look) : NULL;
     if (!portals)
         return NULL;
     for (guint i = 0; i < portals->len; i++) {
         portal_row *portal = g_ptr_array_index(portals, i);
-        portal->webhook_failing |=
-            portal->delivered < portal->outcomes &&
-            ANY_IN(row, health->rows, wf_list_has(json_object_get(row, "failing"), portal->id));
+        const json_t *row = row_that_names(health, portal->id);
+        if (!row || portal->delivered >= portal->outcomes)
+            continue;
+        portal->webhook_failing = true;
+        portal->webhook_answer = (char *)wf_text_in(
+            json_object_get(json_object_get(row, "webhooks"), portal->id), "answer");
     }
     g_ptr_array_sort(portals, troubled_first);
     return portals;
@@ -129,6 +140,24 @@ static void describe(struct page *page, const portal_row *portal, json_t *row)
                                 (unsigned long long)portal->outcomes));
 }
 
+/* What the portal's team will ask.  Just after a retry, the heartbeat may still say that it was given up. */
+static void describe_tries(const struct wf_health *health, const portal_row *portal, json_t *model)
+{
+    const json_t *row = row_that_names(health, portal->id);
+    const json_t *webhook = json_object_get(json_object_get(row, "webhooks"), portal->id);
+    wf_time passed = health->now - wf_number_in(row, "at");
+    if (!webhook || !is_troubled(portal))
+        return;
+    wf_put_text(model, "failing_for", wf_age_words(wf_number_in(webhook, "oldest_ms") + passed));
+    wf_put_flag(model, "is_given_up", portal->webhook_off);
+    if (portal->webhook_off || !json_object_get(webhook, "gives_up_ms"))
+        return;
+    wf_put_text(model, "next_try",
+                wf_age_words(MAX(wf_number_in(webhook, "next_try_ms") - passed, 0)));
+    wf_time left = MAX(wf_number_in(webhook, "gives_up_ms") - passed, 0);
+    wf_put_text(model, "gives_up", wf_age_words(left < WF_DAY ? left : left + WF_DAY / 2));
+}
+
 static const char *portals_part(struct page *page, const struct wf_health *health)
 {
     g_autoptr(GPtrArray) portals = portals_to_show(page, health);
@@ -167,6 +196,7 @@ static void show_portal(struct page *page, const char *template, const char *tit
         return;
     }
     describe(page, portal, model);
+    describe_tries(&health, portal, model);
     for (size_t i = 0; i < portal->n_associations; i++) {
         const struct wf_association *association =
             wf_policy_association(page->book, portal->associations[i]);

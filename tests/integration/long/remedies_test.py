@@ -237,7 +237,7 @@ def portals():
         answer.write_text("410")
         ctl("portals", "set", PORTAL, "--webhook", f"http://127.0.0.1:{int(receiver.stdout.readline())}/switch")
         system.doors.publish(PORTAL, application(1, PORTAL).opening())
-        with remedy("webhook-dead", system) as shown:
+        with remedy("webhook-given-up", system), remedy("webhook-dead", system) as shown:
             answer.unlink()
             ctl("portals", "push", PORTAL, "--from", re.search(r"outcome (\d+)", shown["detail"])[1])
 
