@@ -6,6 +6,7 @@
  *
  * Health must stay short on a bad night.  So it has no tables and no acts, and links to the pages that have them. */
 #include "ops.h"
+#include "restores/restores_ops.h"
 
 enum { FEW_EMAILS = 3 };
 enum verdict { FINE, UNKNOWN, WATCH, TROUBLE, VERDICTS };
@@ -345,6 +346,8 @@ void ops_health(struct page *page)
     ops_look(page, &health);
     json_t *model = questions_model(page, &health);
     add_notes(&health, model);
+    if (wf_health_is_running(&health, WF_INTAKE))
+        restores_add_since(page, health.now - RESTORES_RECENT, model);
     wf_put_text(model, "checked", ops_moment(page, health.now));
     wf_put_text(model, "not_checked", TEXT_NOT_CHECKED);
     wf_put_text(model, "recent", ops_history_summary(page, health.now));

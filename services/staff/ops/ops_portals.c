@@ -90,6 +90,23 @@ static const portal_row *find(const GPtrArray *portals, const char *id)
     return NULL;
 }
 
+const json_t *ops_portals_progress(struct page *page)
+{
+    g_autoptr(GPtrArray) portals = ask_portals(page, 0);
+    if (!portals)
+        return NULL;
+    json_t *rows = page_keep(page, json_array());
+    g_ptr_array_sort(portals, troubled_first);
+    for (guint i = 0; i < portals->len; i++) {
+        const portal_row *portal = g_ptr_array_index(portals, i);
+        wf_append(rows,
+                  json_pack("{s:s,s:b,s:I,s:I}", "id", portal->id, "has_webhook",
+                            portal->webhook_url[0] != 0, "delivered", (json_int_t)portal->delivered,
+                            "outcomes", (json_int_t)portal->outcomes));
+    }
+    return rows;
+}
+
 /* ---- showing ---- */
 
 static const char *webhook_in_words(const portal_row *portal)

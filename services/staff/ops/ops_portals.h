@@ -1,4 +1,4 @@
-/* ops_portals.h - the retry of one webhook, for other areas. */
+/* ops_portals.h - what other areas need of webhooks. */
 #ifndef OPS_PORTALS_H
 #define OPS_PORTALS_H
 
@@ -6,5 +6,7 @@
 
 /* True if intake took the order. It waits a few seconds for the update `from` to arrive. */
 bool ops_portals_retry(struct page *page, const char *portal, uint64_t from);
+/* [{"id", "has_webhook", "delivered", "outcomes"}], which belongs to the page.  NULL while an answer is missing. */
+const json_t *ops_portals_progress(struct page *page);
 
 #endif

@@ -1,6 +1,7 @@
 /* A restore from a backup loses the work that was done after that backup.  Intake keeps a notice of each restore, whose
  * time is its ID.  Here it becomes a line on Today, the home page, and a page that lists the lost acts, so that staff
  * can do them again.  Each role marks the notice as settled for itself.  See services/intake/staff/restores/SPEC.md. */
+#include "restores_ops.h"
 #include "staff_subject.h"
 
 #include "lost_texts.def"
@@ -119,6 +120,8 @@ static void show_restore(struct page *page)
     wf_put_flag(model, "is_office", page->role & STAFF_EXAM_OFFICE);
     if (!(page->role & STAFF_EXAM_OFFICE))
         add_list(page, model);
+    if (staff_is_at_ops(page))
+        restores_add_others(page, model);
     page_show(page, "restore.html", TEXT_TITLE, model);
 }
 

@@ -5,6 +5,7 @@
 #include "ops/ops.h"
 #include "ops/ops_mail.h"
 #include "ops/ops_portals.h"
+#include "restores/restores_ops.h"
 #include "wf_timeline.h"
 
 #include "timeline_texts.def"
@@ -215,6 +216,11 @@ static void show(struct timeline *timeline)
     ops_look(page, &health);
     wf_health_explain_waiting(&health, rows);
     put_dead_letters(timeline, &health);
+    /* A record that is not found may have been lost as a whole. */
+    if (json_array_size(rows))
+        restores_add_since(page, wf_number_in(json_array_get(rows, 0), "at"), model);
+    else if (*timeline->find)
+        restores_add_since(page, health.now - RESTORES_RECENT, model);
     wf_put(model, "rows", json_incref(rows));
     wf_put_flag(model, "any", json_array_size(rows) > 0);
     wf_put_text(model, "heading", title);

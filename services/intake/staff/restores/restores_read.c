@@ -1,10 +1,13 @@
 /* Answers the workspace's question about restores from a backup.  Without arguments, the answer is {rows}, the scope's
  * notices.  With {at, after?}, it is the work that this restore lost, oldest first and in slices (wf_slice.h).  Acts
- * about an erased person or the asker's own case are left out. */
+ * about an erased person or the asker's own case are left out.
+ *
+ * Operations may ask about any association, and gets empty rows, which it can only count. */
 #include "restores.h"
 
 #include "own_case.h"
 #include "person_directory.h"
+#include "portal_cards.h"
 #include "wf_arena.h"
 #include "wf_json.h"
 #include "wf_member.h"
@@ -23,6 +26,11 @@ static void take_part(void *context, uint64_t number, struct wf_bytes packed)
     (void)number;
     part->listed =
         (const void *)wf_unpack(&endorse__v1__lost_work_listed__descriptor, packed, &part->arena);
+}
+
+static bool is_from_ops(const Endorse__V1__StaffQuestion *question)
+{
+    return strcmp(question->association, STAFF_OPS) == 0;
 }
 
 static int find_erasure(const struct own *own, const char *subject, const char *person,
@@ -53,6 +61,10 @@ static int add_act(const struct own *own, const Endorse__V1__StaffQuestion *ques
      * is about no person. */
     if (is_erased || (person[0] ? own_person(own, person) != OWN_OTHER : own->served != NULL))
         return 0;
+    if (strcmp(own->scope, question->association) != 0) {
+        wf_append(rows, json_object());
+        return 0;
+    }
     const struct person_entry *entry =
         person_directory_get(own->intake, person_directory_continued(own->intake, person));
     bool is_known = person_entry_is_known_at(entry, own->scope);
@@ -74,9 +86,9 @@ static int add_act(const struct own *own, const Endorse__V1__StaffQuestion *ques
 }
 
 static int add_lost_work(struct intake *intake, const Endorse__V1__StaffQuestion *question,
-                         const json_t *asked, json_t *answer, struct wf_error *error)
+                         const char *scope, const json_t *asked, json_t *answer,
+                         struct wf_error *error)
 {
-    const char *scope = question->association;
     g_autofree char *name = restores_log(scope, wf_number_in(asked, "at"));
     uint64_t after = (uint64_t)wf_number_in(asked, "after"), last = 0;
     struct part part = {0};
@@ -100,14 +112,33 @@ static int add_lost_work(struct intake *intake, const Endorse__V1__StaffQuestion
     return result;
 }
 
-static void add_notices(const struct restores_state *state, json_t *rows)
+static void add_notices(const struct restores_state *state, uint32_t shown_roles, json_t *rows)
 {
     for (int32_t i = 0; i < state->count; i++) {
         const struct restores_notice *notice = &state->notices[i];
-        wf_append(rows, json_pack("{s:I, s:I, s:b, s:b, s:i}", "at", (json_int_t)notice->at,
-                                  "since", (json_int_t)notice->since, "isListed", notice->is_listed,
-                                  "replaces", notice->replaces, "settled", (int)notice->settled));
+        wf_append(rows,
+                  json_pack("{s:I, s:I, s:b, s:b, s:i}", "at", (json_int_t)notice->at, "since",
+                            (json_int_t)notice->since, "isListed", notice->is_listed, "replaces",
+                            notice->replaces, "settled", (int)(notice->settled & shown_roles)));
     }
+}
+
+/* A portal's card knows only the latest restore, so only that notice gets "lastKept", by portal, and "resendSince". */
+static int add_portals(struct intake *intake, json_t *notice, struct wf_error *error)
+{
+    const struct portal_cards *cards = portal_cards_now(intake, error);
+    if (!cards)
+        return -1;
+    json_t *last_kept = json_object();
+    for (size_t i = 0; i < cards->count; i++) {
+        const struct portal_card *card = &cards->list[i];
+        if (card->revoked || card->restored.at != wf_number_in(notice, "at"))
+            continue;
+        wf_put_number(last_kept, card->id, (int64_t)card->restored.last_kept);
+        wf_put_number(notice, "resendSince", card->restored.resend_since);
+    }
+    wf_put(notice, "lastKept", last_kept);
+    return 0;
 }
 
 int restores_answer(void *service, struct wf_worker *worker, const ProtobufCMessage *payload,
@@ -118,12 +149,19 @@ int restores_answer(void *service, struct wf_worker *worker, const ProtobufCMess
     json_auto_t *asked = json_loads(question->json, 0, NULL);
     json_auto_t *answer = json_pack("{s:[]}", "rows");
     (void)worker;
-    if (strcmp(id, question->association) != 0 || question->role & (STAFF_REVIEWER | STAFF_ADVISOR))
+    json_t *rows = json_object_get(answer, "rows");
+    bool is_own = strcmp(id, question->association) == 0;
+    if (!(is_own || is_from_ops(question)) || question->role & (STAFF_REVIEWER | STAFF_ADVISOR))
         return wf_fail(error, WF_DENIED, "these notices are not yours");
-    if (!json_object_get(asked, "at"))
-        add_notices(state, json_object_get(answer, "rows"));
-    else if (add_lost_work(service, question, asked, answer, error))
-        return -1;
+    if (json_object_get(asked, "at")) {
+        if (add_lost_work(service, question, id, asked, answer, error))
+            return -1;
+    } else {
+        add_notices(state, is_own ? UINT32_MAX : STAFF_COORDINATOR, rows);
+        if (strcmp(id, STAFF_OPS) == 0 && json_array_size(rows) &&
+            add_portals(service, json_array_get(rows, 0), error))
+            return -1;
+    }
     wf_json_dump(answer, reply);
     return 0;
 }
