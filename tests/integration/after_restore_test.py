@@ -2,11 +2,10 @@
 """Operations sees what a restore left to do: services/intake/staff/restores/SPEC.md."""
 import json
 import re
-import subprocess
 
 from backup_test import SETTINGS, backup, erasure, publish
 from portals import registration
-from system import PATIENCE, System, wait_until
+from system import System, wait_until
 from webhooks_test import Receiver
 from workspace import Workspace
 
@@ -41,13 +40,6 @@ def check_operations(system, receiver, robin):
         assert ("A restore undid the time from" in page.text) == is_marked, page.text
 
 
-def check_clock(system):
-    system.doors.ctl("queues", "pause", "ratings", "--reason", "A test")
-    said = subprocess.run([system.doors.endorsectl, "--state", system.state, "clock", "advance", "1d"], capture_output=True, text=True,
-                          timeout=PATIENCE, check=False).stderr
-    assert "paused: Ratings. Run `endorsectl queues resume ratings`" in said, said
-
-
 def main(receiver):
     with System(settings=SETTINGS) as system:
         for portal in ("MA", "deaf"):
@@ -65,7 +57,6 @@ def main(receiver):
         system.wait_quiet()
         robin.sign_in()
         check_operations(system, receiver, robin)
-        check_clock(system)
 
 
 if __name__ == "__main__":

@@ -6,7 +6,6 @@
 #include "endorse/v1/internal.pb-c.h"
 #include "wf_advance.h"
 #include "wf_condition.h"
-#include "wf_queue.h"
 
 #include <glib.h>
 #include <poll.h>
@@ -79,32 +78,6 @@ static int set_offset(struct ctl *ctl, wf_time offset, bool only_asks, struct wf
     return send_clock(ctl, &set, error);
 }
 
-/* Work for a paused program is never done, so the clock would stop on its way, after a wait in vain. */
-static int refuse_if_paused(struct ctl *ctl, struct wf_error *error)
-{
-    json_auto_t *rows = json_array();
-    unsigned paused = 0;
-    if (ctl_rows_collect(ctl, rows, error) < 0)
-        return -1;
-    FOR_EACH_IN (row, rows) {
-        enum wf_service service;
-        if (strcmp(wf_text_in(json_object_get(row, "halt"), "mode"), "paused") == 0 &&
-            wf_service_find(wf_text_in(row, "program"), &service))
-            paused |= 1U << service;
-    }
-    if (!paused)
-        return 0;
-    const char *word = "--all";
-    FOR_EACH_QUEUE (queue) {
-        if (wf_queue_programs(queue) == paused)
-            word = wf_queue_row(queue)->word;
-    }
-    return wf_fail(error, WF_AGAIN,
-                   "The clock cannot move while a queue is paused: %s. "
-                   "Run `endorsectl queues resume %s` first.",
-                   wf_queue_names(paused), word);
-}
-
 int ctl_clock_advance(struct ctl *ctl, struct wf_error *error)
 {
     struct wf_quiet quiet;
@@ -117,8 +90,7 @@ int ctl_clock_advance(struct ctl *ctl, struct wf_error *error)
     wf_time offset = quiet.offset;
     wf_time target = ctl_wall_clock() + offset + by;
     /* Ask about the whole distance first, so that a refusal leaves the clock where it was. */
-    if (set_offset(ctl, offset + by, true, error) < 0 || refuse_if_paused(ctl, error) < 0 ||
-        settle(ctl, offset, &quiet, error) < 0)
+    if (set_offset(ctl, offset + by, true, error) < 0 || settle(ctl, offset, &quiet, error) < 0)
         return -1;
     for (;;) {
         wf_time now = ctl_wall_clock() + offset;
