@@ -35,9 +35,9 @@ def check_operations(system, receiver, robin):
     assert " 2 Open" in text and "Signed" not in text and "P-1" not in text, ("the erased are not counted", text)
 
     publish(system, registration("e-4", "A-4", "P-4"))
-    for file, is_marked in ("A-1", True), ("A-3", True), ("A-4", False):
+    for file in "A-1", "A-3", "A-4":
         page = sam.get(f"/staff/ops/find?find={file}")
-        assert ("A restore undid the time from" in page.text) == is_marked, page.text
+        assert "A restore undid the time from" in page.text, page.text
 
 
 def main(receiver):

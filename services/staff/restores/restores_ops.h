@@ -9,7 +9,7 @@ void restores_add_others(struct page *page, json_t *notice);
 /* Adds "restores", [{"from", "until", "id"}], for those that happened after `time`. */
 void restores_add_since(struct page *page, wf_time time, json_t *model);
 
-/* Health, and a search that finds nothing, mention a restore for this long. */
+/* Health and every timeline mention a restore for this long. */
 #define RESTORES_RECENT (14 * WF_DAY)
 
 #endif

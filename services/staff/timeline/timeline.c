@@ -216,11 +216,10 @@ static void show(struct timeline *timeline)
     ops_look(page, &health);
     wf_health_explain_waiting(&health, rows);
     put_dead_letters(timeline, &health);
-    /* A record that is not found may have been lost as a whole. */
-    if (json_array_size(rows))
-        restores_add_since(page, wf_number_in(json_array_get(rows, 0), "at"), model);
-    else if (*timeline->find)
-        restores_add_since(page, health.now - RESTORES_RECENT, model);
+    /* A record that is new or not found may have been lost as a whole, so a recent restore is always named. */
+    wf_time first = json_array_size(rows) ? wf_number_in(json_array_get(rows, 0), "at") : WF_NEVER;
+    if (*timeline->find)
+        restores_add_since(page, MIN(first, health.now - RESTORES_RECENT), model);
     wf_put(model, "rows", json_incref(rows));
     wf_put_flag(model, "any", json_array_size(rows) > 0);
     wf_put_text(model, "heading", title);
