@@ -2,6 +2,7 @@
 """Operations sees what a restore left to do: services/intake/staff/restores/SPEC.md."""
 import json
 import re
+import subprocess
 
 from backup_test import SETTINGS, backup, erasure, publish
 from portals import registration
