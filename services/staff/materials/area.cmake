@@ -1,3 +1,5 @@
+add_subdirectory(materials/outline)
+list(FILTER sources EXCLUDE REGEX "/materials/outline/")
 list(APPEND staff_libraries wf_branding wf_materials wf_outline)
 # A preview uses the templates of the pages that applicants, raters, and readers get.
 foreach(folder ethics forms)
