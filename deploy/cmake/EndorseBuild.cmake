@@ -87,7 +87,7 @@ function(wf_library name)
     target_link_libraries(${name} PUBLIC ${A_DEPENDS} PRIVATE ${A_PRIVATE} wf_instrument wf_warnings)
     file(RELATIVE_PATH folder ${CMAKE_SOURCE_DIR} ${CMAKE_CURRENT_SOURCE_DIR})
     # Of a service or an import, only the cores and the search for exam readers compute enough to pay for full optimization.
-    if(folder MATCHES "^(services|tests|common/domain/import)" AND NOT name MATCHES "_core$|^wf_exam$")
+    if(folder MATCHES "^(services|tests|common/import)" AND NOT name MATCHES "_core$|^wf_exam$")
       wf_optimize(${name} light)
     else()
       wf_optimize(${name} full)

@@ -15,6 +15,8 @@ NOT_FOR_OPERATORS = re.compile(r"state_dir|run_dir|redis_socket|instances?|secre
 # The default of these is worked out at each start, as the manual page's introduction says.
 DERIVED = re.compile(r"(policy|forms|ethics|mail|rules|exam_forms)_dir|door_endpoint")
 LINK = re.compile(r"(?P<picture>!?)\[(?P<text>[^][]*)\]\((?P<path>[^):#]+)(?P<anchor>(#[^)]*)?)\)")  # to another file, in Markdown
+# An installed document keeps the path at which it was released.
+RELEASED_AS = {"common/import/SPEC.md": "common/domain/import/SPEC.md"}
 
 Files = Iterator[tuple[str, str | bytes]]  # path below the prefix, and content
 
@@ -148,7 +150,8 @@ def manual() -> Files:
     for page in list(places):
         for link in LINK.finditer(page.read_text(encoding="utf-8")):
             target = (page.parent / link["path"]).resolve()
-            places.setdefault(target, f"reference/{target.relative_to(DEPLOY.parent)}")
+            source = str(target.relative_to(DEPLOY.parent))
+            places.setdefault(target, f"reference/{RELEASED_AS.get(source, source)}")
 
     for page, place in places.items():
         def installed(link: re.Match[str]) -> str:

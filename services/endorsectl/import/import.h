@@ -1,5 +1,5 @@
 /* import.h - the terminal's way to ask and to send for an import.  What the answers mean, and what is
- * sent, is in common/domain/import. */
+ * sent, is in common/import. */
 #ifndef IMPORT_H
 #define IMPORT_H
 
