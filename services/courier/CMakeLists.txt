@@ -8,7 +8,7 @@ list(FILTER sources EXCLUDE REGEX "/(main|[a-z_]+_core)\\.c$")
 wf_library(
   wf_courier
   SOURCES ${sources}
-  DEPENDS wf_courier_core wf_mailbox wf_record wf_materials wf_branding wf_language wf_policy wf_runtime wf_people
+  DEPENDS wf_courier_core wf_mailbox wf_record wf_materials wf_branding wf_locale_choice wf_policy wf_runtime wf_people
   PRIVATE wf_conf wf_template PkgConfig::GLIB PkgConfig::JANSSON PkgConfig::SODIUM)
 file(GLOB letters CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/deploy/mail/*.txt letter/templates/letter.html)
 file(GLOB spanish CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/deploy/mail/es/*.txt)

@@ -3,6 +3,7 @@
 #include "gateway.h"
 
 #include "wf_applicant.h"
+#include "wf_locale_choice.h"
 
 #include <glib.h>
 #include <string.h>
@@ -36,7 +37,7 @@ struct gateway_frame gateway_visitor_frame(const struct gateway *gateway,
         http_cookie(wf_http_header(request, "Cookie"), "lang", remembered, sizeof remembered))
         frame.chosen = wf_language_known(remembered);
     frame.browser = wf_language_accepted(wf_http_header(request, "Accept-Language"));
-    frame.locale = wf_language_locale(frame.chosen, NULL, frame.browser);
+    frame.locale = wf_locale_choose(frame.chosen, NULL, frame.browser);
     return frame;
 }
 
@@ -48,7 +49,7 @@ void gateway_page_for(struct page *page, const struct wf_association *associatio
     const char *language =
         frame->chosen || !frame->branding ? frame->chosen : frame->branding->language;
     if (frame->locale)
-        frame->locale = wf_language_locale(language, association, frame->browser);
+        frame->locale = wf_locale_choose(language, association, frame->browser);
     page->web.locale = frame->locale;
 }
 
@@ -59,7 +60,7 @@ bool gateway_share_language(struct page *page, const json_t *person)
     const char *own = wf_language_known(wf_text_in(person, "language"));
     const char *letters = own ? own : wf_language_known(frame->branding->language);
     if (own && !frame->chosen)
-        page->web.locale = frame->locale = wf_language_locale(own, frame->policy, NULL);
+        page->web.locale = frame->locale = wf_locale_choose(own, frame->policy, NULL);
     if (page->web.is_post || !frame->chosen ||
         strcmp(frame->chosen, letters ? letters : "en") == 0 ||
         !gateway_take(page, LIMIT_FORMS, wf_text_in(person, "email"), 1))

@@ -7,6 +7,6 @@ target_include_directories(standing_core PUBLIC fees figures letters registry re
 wf_library(
   wf_renewal
   SOURCES ${shell}
-  DEPENDS standing_core wf_language wf_materials wf_record wf_renewal_hours wf_wire wf_port wf_mirror wf_runtime PkgConfig::GLIB
+  DEPENDS standing_core wf_locale_choice wf_materials wf_record wf_renewal_hours wf_wire wf_port wf_mirror wf_runtime PkgConfig::GLIB
   PRIVATE PkgConfig::JANSSON)
 wf_program(endorse-renewal LINKS wf_renewal wf_policy_rules wf_program_main)

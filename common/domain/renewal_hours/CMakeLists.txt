@@ -1,1 +1,1 @@
-wf_library(wf_renewal_hours DEPENDS wf_language wf_policy)
+wf_library(wf_renewal_hours DEPENDS wf_locale_choice)

@@ -3,6 +3,7 @@
 #include "wf_format_text.h"
 #include "wf_language.h"
 #include "wf_locale.h"
+#include "wf_locale_choice.h"
 
 #include "renewal_hours_texts.def"
 
@@ -39,7 +40,7 @@ void wf_renewal_hours_period(wf_date first, wf_date last, const struct wf_associ
                              const char *language, struct wf_buffer *lines)
 {
     const char *locale =
-        language ? wf_language_locale(language, association, NULL) : association->locale;
+        language ? wf_locale_choose(language, association, NULL) : association->locale;
     if (lines->length == 0)
         return;
     wf_buffer_text(lines, "\n\n");

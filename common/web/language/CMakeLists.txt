@@ -8,5 +8,5 @@ add_custom_command(
   COMMAND ${MSGCAT} --use-first -o es.po ${spanish}
   COMMAND ${MSGFMT} --no-hash --endianness=little -o es.mo es.po
   VERBATIM)
-wf_library(wf_language DEPENDS wf_policy PRIVATE wf_template PkgConfig::GLIB)
+wf_library(wf_language DEPENDS wf_base PRIVATE wf_template PkgConfig::GLIB)
 wf_embed(wf_language language_assets ${CMAKE_CURRENT_BINARY_DIR}/es.mo)

@@ -5,16 +5,15 @@
 
 #include "language_assets.h"
 #include "wf_format_text.h"
-#include "wf_policy.h"
 
 #include <glib.h>
 #include <string.h>
 
-static const char *const tags[] = {[WF_LANGUAGE_ENGLISH] = "en", [WF_LANGUAGE_SPANISH] = "es"};
+static const char *const tags[] = {"en", "es"};
 
 const char *wf_language_known(const char *tag)
 {
-    for (size_t i = WF_LANGUAGE_ENGLISH; tag && i < G_N_ELEMENTS(tags); i++) {
+    for (size_t i = 0; tag && i < G_N_ELEMENTS(tags); i++) {
         if (g_ascii_strncasecmp(tag, tags[i], 2) == 0 && !g_ascii_isalnum(tag[2]))
             return tags[i];
     }
@@ -23,7 +22,7 @@ const char *wf_language_known(const char *tag)
 
 static bool is_spanish(const char *tag)
 {
-    return wf_language_known(tag) == tags[WF_LANGUAGE_SPANISH];
+    return g_strcmp0(wf_language_known(tag), "es") == 0;
 }
 
 /* gettext() takes its language from the process and needs installed locales, while ours changes with each
@@ -109,15 +108,4 @@ const char *wf_language_accepted(const char *header)
     }
     g_strfreev(ranges);
     return best;
-}
-
-const char *wf_language_locale(const char *person, const struct wf_association *association,
-                               const char *browser)
-{
-    const char *language = wf_language_known(person);
-    if (!language && association)
-        language = tags[association->language];
-    if (is_spanish(language ? language : browser))
-        return "es-US";
-    return association && strcmp(association->locale, "en-AU") == 0 ? "en-AU" : "en-US";
 }

@@ -13,8 +13,6 @@
 
 #include "wf_bytes.h"
 
-struct wf_association;
-
 /* The translation, or `english` itself if there is none.  A NULL locale is English. */
 const char *wf_in(const char *locale, const char *english);
 /* As wf_format_list(), which is English: "a, b y c".  No part may be NULL. */
@@ -27,8 +25,5 @@ void wf_language_template(const char *locale, struct wf_bytes text, struct wf_bu
 const char *wf_language_known(const char *tag);
 /* The known language that an Accept-Language header likes best, or NULL.  The header may be NULL. */
 const char *wf_language_accepted(const char *header);
-/* The person's choice comes first, then the association's, then the browser's.  Each may be NULL. */
-const char *wf_language_locale(const char *person, const struct wf_association *association,
-                               const char *browser);
 
 #endif

@@ -5,6 +5,7 @@
 
 #include "mail_own_wording.h"
 #include "wf_language.h"
+#include "wf_locale_choice.h"
 #include "wf_staff.h"
 
 #include <glib.h>
@@ -29,7 +30,7 @@ static void choose_language(const struct courier *courier, const struct effect_m
     const char *wanted = mail->language[0] ? mail->language : look->branding.language;
     bool is_spanish = english && english->spanish && strcmp(wanted, "es") == 0;
     look->standard = is_spanish ? english->spanish : english;
-    look->locale = wf_language_locale(is_spanish ? "es" : "en", look->association, NULL);
+    look->locale = wf_locale_choose(is_spanish ? "es" : "en", look->association, NULL);
 }
 
 void mail_look_standard(const struct courier *courier, const struct effect_mail *mail,

@@ -10,6 +10,7 @@
 #include "wf_format_text.h"
 #include "wf_language.h"
 #include "wf_locale.h"
+#include "wf_locale_choice.h"
 
 #include <string.h>
 
@@ -85,7 +86,7 @@ static void list_text(struct standing_items *items, bool is_missing, const char 
 
 static const char *locale_of(const struct standing_items *items, const struct standing_case *at)
 {
-    return items->language != NULL ? wf_language_locale(items->language, at->association, NULL)
+    return items->language != NULL ? wf_locale_choose(items->language, at->association, NULL)
                                    : at->association->locale;
 }
 
