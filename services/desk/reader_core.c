@@ -1,6 +1,6 @@
 /* Decides what the desk stores about one exam reader, without any I/O: the list of their seats, their sessions, and
  * which sign-in links are used.  Links are numbered and work once; bit n of `links_used` stands for link number
- * `link_highest` - n, and any older link counts as used.  reader_step runs the rule_ function that reader_cells.def
+ * `link_highest` - n, and any older link counts as used.  reader_step runs the rule_ function that reader_transitions.def
  * names for the event and the state.  See SPEC.md, "A reader". */
 #include "reader_core.h"
 
@@ -204,10 +204,10 @@ static struct wf_verdict rule_nothing(const struct work *work)
 }
 
 typedef struct wf_verdict rule_f(const struct work *work);
-static rule_f *const cells[READER_EVENT_COUNT][READER_STATE_COUNT] = {
-#define WF_CELLS(event, ...) WF_ROW(READER_STATE_COUNT, rule_, __VA_ARGS__),
-#include "reader_cells.def"
-#undef WF_CELLS
+static rule_f *const transitions[READER_EVENT_COUNT][READER_STATE_COUNT] = {
+#define WF_TRANSITIONS(event, ...) WF_ROW(READER_STATE_COUNT, rule_, __VA_ARGS__),
+#include "reader_transitions.def"
+#undef WF_TRANSITIONS
 };
 
 struct wf_verdict reader_step(const void *policy, const void *before, const void *event,
@@ -217,7 +217,7 @@ struct wf_verdict reader_step(const void *policy, const void *before, const void
     struct reader_effects done = {0};
     const struct work work = {.event = event, .now = now, .after = &next, .effects = &done};
     (void)policy;
-    struct wf_verdict verdict = cells[work.event->kind][next.state](&work);
+    struct wf_verdict verdict = transitions[work.event->kind][next.state](&work);
     if (verdict.step == WF_APPLIED) {
         next.state = READER_KNOWN;
         *(struct reader_state *)after = next;

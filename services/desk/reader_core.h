@@ -20,9 +20,9 @@ enum reader_state_name { READER_NEW, READER_KNOWN, READER_STATE_COUNT };
 
 /* Kind 0 is TICK, so a zeroed event means that a deadline has passed. */
 enum reader_event_kind {
-#define WF_CELLS(event, ...) READER_EVENT_##event,
-#include "reader_cells.def"
-#undef WF_CELLS
+#define WF_TRANSITIONS(event, ...) READER_EVENT_##event,
+#include "reader_transitions.def"
+#undef WF_TRANSITIONS
     READER_EVENT_COUNT
 };
 

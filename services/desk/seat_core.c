@@ -2,7 +2,7 @@
  * seat, and the reader accepts it, reads the text, saves drafts, and locks their sheet of scores.  Exam can pause,
  * extend, unlock, or close it.  The state has only the length and hash of the sealed text and sheet.
  *
- * seat_step runs the rule_ function that seat_cells.def names for the event and the state.  A rule changes
+ * seat_step runs the rule_ function that seat_transitions.def names for the event and the state.  A rule changes
  * `work->after`, and notes in `work->effects` what seat_plan.c must do: `report` tells exam, and `list` updates the
  * reader's list.  See SPEC.md, "A seat". */
 #include "seat_core.h"
@@ -386,10 +386,10 @@ static struct wf_verdict rule_refuse_unlocked(struct work *work)
 }
 
 typedef struct wf_verdict rule_f(struct work *work);
-static rule_f *const cells[SEAT_EVENT_COUNT][SEAT_STATE_COUNT] = {
-#define WF_CELLS(event, ...) WF_ROW(SEAT_STATE_COUNT, rule_, __VA_ARGS__),
-#include "seat_cells.def"
-#undef WF_CELLS
+static rule_f *const transitions[SEAT_EVENT_COUNT][SEAT_STATE_COUNT] = {
+#define WF_TRANSITIONS(event, ...) WF_ROW(SEAT_STATE_COUNT, rule_, __VA_ARGS__),
+#include "seat_transitions.def"
+#undef WF_TRANSITIONS
 };
 
 struct wf_verdict seat_step(const void *policy, const void *before, const void *event, wf_time now,
@@ -405,7 +405,7 @@ struct wf_verdict seat_step(const void *policy, const void *before, const void *
         wf_exam_form_named(rules->book, what->kind == SEAT_EVENT_OFFERED ? what->form : next.form);
     if (is_act && (strcmp(what->reader, next.reader) != 0 || !next.reader[0]))
         return wf_refused(SEAT_GONE);
-    struct wf_verdict verdict = cells[what->kind][next.state](&work);
+    struct wf_verdict verdict = transitions[what->kind][next.state](&work);
     if (verdict.step == WF_APPLIED) {
         *(struct seat_state *)after = next;
         *(struct seat_effects *)effects = done;

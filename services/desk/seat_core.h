@@ -28,9 +28,9 @@ enum seat_state_name {
 
 /* Kind 0 is TICK, so a zeroed event means that a deadline has passed. */
 enum seat_event_kind {
-#define WF_CELLS(event, ...) SEAT_EVENT_##event,
-#include "seat_cells.def"
-#undef WF_CELLS
+#define WF_TRANSITIONS(event, ...) SEAT_EVENT_##event,
+#include "seat_transitions.def"
+#undef WF_TRANSITIONS
     SEAT_EVENT_COUNT
 };
 

@@ -1,6 +1,6 @@
 /* The pure rules of the machine `ratings`, whose state is all the rating requests of one application. A request emails
  * a rater a link to a form, reminds them, and judges whether their answer counts. ratings_step() finds the requests
- * that an event is about, and for each runs the rule_...() that the grid in ratings_cells.def names for the event and
+ * that an event is about, and for each runs the rule_...() that the grid in ratings_transitions.def names for the event and
  * the request's state. A tick visits every request. A link works only while its `generation` is the request's. A
  * "paper" is a rater's sealed draft or answer, of which the state keeps only the length and the hash. See SPEC.md,
  * "States and events". */
@@ -671,15 +671,15 @@ FIXED_CELL(refuse_unanswered, wf_refused(RATINGS_NOT_ANSWERED))
 #undef FIXED_CELL
 
 typedef struct wf_verdict rule_f(struct rater_step *step);
-static rule_f *const cells[RATINGS_EVENT_COUNT][RATINGS_STATE_COUNT] = {
-#define WF_CELLS(event, ...) WF_ROW(RATINGS_STATE_COUNT, rule_, __VA_ARGS__),
-#include "ratings_cells.def"
-#undef WF_CELLS
+static rule_f *const transitions[RATINGS_EVENT_COUNT][RATINGS_STATE_COUNT] = {
+#define WF_TRANSITIONS(event, ...) WF_ROW(RATINGS_STATE_COUNT, rule_, __VA_ARGS__),
+#include "ratings_transitions.def"
+#undef WF_TRANSITIONS
 };
 
 bool ratings_may_read(const struct ratings_request *request, const char *reader, wf_time now)
 {
-    return cells[RATINGS_EVENT_READ][request->state] == rule_note_reader &&
+    return transitions[RATINGS_EVENT_READ][request->state] == rule_note_reader &&
            strcmp(request->reader, reader) == 0 && request->read_at != 0 &&
            now - request->read_at <= RATINGS_READ_MINUTES * WF_MINUTE;
 }
@@ -711,7 +711,7 @@ static struct wf_verdict step_one(struct rater_step *step)
     if (index >= 0 && event->language[0])
         memcpy(request_of(step)->language, event->language, sizeof event->language);
     bool has_noted_delay = index >= 0 && extend_by_lost_days(step);
-    struct wf_verdict verdict = cells[event->kind][state](step);
+    struct wf_verdict verdict = transitions[event->kind][state](step);
     return has_noted_delay && verdict.step == WF_IGNORED ? wf_applied() : verdict;
 }
 
@@ -720,7 +720,7 @@ static struct wf_verdict step_all(struct rater_step *step, struct wf_verdict who
 {
     for (int32_t i = 0; i < step->after->request_count; i++) {
         step->index = i;
-        if (cells[step->event->kind][request_of(step)->state](step).step == WF_APPLIED)
+        if (transitions[step->event->kind][request_of(step)->state](step).step == WF_APPLIED)
             whole = wf_applied();
     }
     return whole;
@@ -738,7 +738,7 @@ static struct wf_verdict step_rater(struct rater_step *step)
             (!is_latest && request->state != RATINGS_DECLINED))
             continue;
         step->index = i;
-        struct wf_verdict verdict = cells[step->event->kind][request->state](step);
+        struct wf_verdict verdict = transitions[step->event->kind][request->state](step);
         if (is_latest || verdict.step == WF_APPLIED)
             whole = verdict;
         is_latest = false;

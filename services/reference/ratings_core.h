@@ -30,9 +30,9 @@ enum ratings_state_name {
 
 /* A zeroed event is a tick. */
 enum ratings_event_kind {
-#define WF_CELLS(event, ...) RATINGS_EVENT_##event,
-#include "ratings_cells.def"
-#undef WF_CELLS
+#define WF_TRANSITIONS(event, ...) RATINGS_EVENT_##event,
+#include "ratings_transitions.def"
+#undef WF_TRANSITIONS
     RATINGS_EVENT_COUNT
 };
 

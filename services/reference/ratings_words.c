@@ -55,9 +55,9 @@ const char *ratings_locale(const void *policy, const void *state)
 void ratings_format_event(const void *event, const char *locale, struct wf_buffer *out)
 {
     static const char *const texts[RATINGS_EVENT_COUNT] = {
-#define WF_CELLS(name, ...) TEXT_ON_##name,
-#include "ratings_cells.def"
-#undef WF_CELLS
+#define WF_TRANSITIONS(name, ...) TEXT_ON_##name,
+#include "ratings_transitions.def"
+#undef WF_TRANSITIONS
     };
     const struct ratings_event *what = event;
     bool reads_all = what->kind == RATINGS_EVENT_READ && !what->request;

@@ -1,6 +1,6 @@
 /* The step function of a standing, which holds one person's endorsements (designations) at one association, with their
  * renewals. standing_step() is pure: it takes a state and an event, and gives the next state and its effects, such as
- * letters and reports. It works on a copy, `work->after`. The table in standing_cells.def picks the rule for the event
+ * letters and reports. It works on a copy, `work->after`. The table in standing_transitions.def picks the rule for the event
  * and the phase. If that rule applies, a fixed series of follow-ups adjusts audits, paused deadlines, and letters. Most
  * rules are in the *_core.c files of the subfolders. This file ends with the invariants of a stored state. */
 #include "standing_rules.h"
@@ -171,10 +171,10 @@ static struct wf_verdict standing_pass_time(struct standing_work *work)
 FIXED_CELLS(STANDING_X)
 #undef STANDING_X
 
-static standing_rule_f *const cells[STANDING_EVENT_COUNT][STANDING_STATE_COUNT] = {
-#define WF_CELLS(event, ...) WF_ROW(STANDING_STATE_COUNT, standing_, __VA_ARGS__),
-#include "standing_cells.def"
-#undef WF_CELLS
+static standing_rule_f *const transitions[STANDING_EVENT_COUNT][STANDING_STATE_COUNT] = {
+#define WF_TRANSITIONS(event, ...) WF_ROW(STANDING_STATE_COUNT, standing_, __VA_ARGS__),
+#include "standing_transitions.def"
+#undef WF_TRANSITIONS
 };
 
 /* Only the rules listed here can run when the association has no policy file. */
@@ -218,7 +218,7 @@ static void note_behind(struct standing_work *work)
 static enum standing_reason early_refusal(const struct standing_work *work,
                                           struct standing_event *event)
 {
-    if (work->association == NULL && needs_policy(cells[event->kind][work->before->phase]))
+    if (work->association == NULL && needs_policy(transitions[event->kind][work->before->phase]))
         return STANDING_BECAUSE_ASSOCIATION_UNKNOWN;
     enum standing_reason ended = standing_ended_refusal(work);
     if (ended != STANDING_BECAUSE_NONE)
@@ -237,7 +237,7 @@ static struct wf_verdict decide(struct standing_work *work, struct standing_even
         standing_price_stored(work);
     bool has_moved_due_dates = work->association != NULL && standing_realign_due_dates(work);
     standing_spend_notice(work);
-    struct wf_verdict verdict = cells[event->kind][work->after->phase](work);
+    struct wf_verdict verdict = transitions[event->kind][work->after->phase](work);
     if (verdict.step == WF_IGNORED && has_moved_due_dates && event->kind == STANDING_ON_TICK)
         return wf_applied();
     /* Someone who has transferred or archived everything rests in LAPSED, but nothing of theirs has lapsed. */

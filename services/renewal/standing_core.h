@@ -49,9 +49,9 @@ enum standing_phase {
 };
 
 enum standing_kind {
-#define WF_CELLS(event, ...) STANDING_ON_##event,
-#include "standing_cells.def"
-#undef WF_CELLS
+#define WF_TRANSITIONS(event, ...) STANDING_ON_##event,
+#include "standing_transitions.def"
+#undef WF_TRANSITIONS
     STANDING_EVENT_COUNT
 };
 

@@ -11,9 +11,9 @@ PRODUCT = r"(common|services)/.*\.(c|h|def)"
 FOLDER_FILES_MOST = 40
 # In which files, what must not stand there, and the way to take.
 FORBIDDEN = [
-    (r".*_cells\.def", r"^(?!WF_CELLS\()[A-Z#]\w+", "a row of a grid is WF_CELLS(EVENT, rule, ...): wf_grid.h"),
-    (r".*_cells\.def", r",\s*[A-Z_]{2,}\s*[,)]", "cells name functions: wf_grid.h"),
-    (PRODUCT, r"\bcells\[\w*STATE\w*\]|\benum \w*action\b", "a grid has a row of functions for each event: wf_grid.h"),
+    (r".*_transitions\.def", r"^(?!WF_TRANSITIONS\()[A-Z#]\w+", "a row of a grid is WF_TRANSITIONS(EVENT, rule, ...): wf_grid.h"),
+    (r".*_transitions\.def", r",\s*[A-Z_]{2,}\s*[,)]", "cells name functions: wf_grid.h"),
+    (PRODUCT, r"\btransitions\[\w*STATE\w*\]|\benum \w*action\b", "a grid has a row of functions for each event: wf_grid.h"),
     (r"services/(?!endorsectl/).*\.c", r"\bwf_policy_(open|read)\(|struct wf_rules \w", "the worker holds the book: wf_policy_rules"),
     (r"services/.*\.(c|h|def)", r'\*group, \*code\b|^\w+_(NAME|LABEL)\("[\w -]+", "|"(\w+/)*labels\.def"|\bSTATUS_UNDER_REVIEW\b',
      "the words for a code: a row in labels.def, and wf_label"),
@@ -52,7 +52,7 @@ FORBIDDEN = [
     (r"services/endorsectl/.*\.c", r"\bwhile \([\w.]*\b(after|cursor)\[0\]\)", "the terminal follows a cursor with ctl_query_slices"),
     (r"services/.*\.c", r'(?<!wf_slice_page\()\b(page_field|text_of)\(\w+, "page"\)', "?page= is read by wf_slice_page"),
     (r"services/intake/(?!main\.c|intake_service\.)[^/]*", r"\A", "a file of intake belongs to a floor: services/README.md"),
-    (r"tests/table/.*_(table|cells)_test\.c", r"\A(?![\s\S]*\.cases)", "the cells of a machine are tested by a .cases file"),
+    (r"tests/table/.*_(table|transitions)_test\.c", r"\A(?![\s\S]*\.cases)", "the cells of a machine are tested by a .cases file"),
     (r"tests/(.*_test\.c|.*(?<!check_main)\.h)", r"\bmain\s*\(|\b(suite|srunner)_create\(", "a C test ends with TEST_MAIN: check_main.h"),
     (r"deploy/(backup|keys|machines|canary)/.*\.py", r"^(def|class) ", "an entry script only starts a part of services/admin"),
     (r"services/admin/.*\.py", r"\bsys\.path\b", "the parts of admin import each other as one package"),

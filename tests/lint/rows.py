@@ -292,10 +292,10 @@ def personal_texts():
 def machines():
     for path, text in FILES.items():
         folder = path.rpartition("/")[0]
-        if re.fullmatch(r"services/.*_cells\.def", path):
-            prefix = re.search(r"define WF_CELLS.* (\w+)##", code(path.replace("_cells.def", "_core.h")))[1]
-            facts = re.findall(r"^FACT\(\w+, (\w+),", FILES.get(path.replace("_cells.", "_facts."), ""), re.M)
-            for event, *_ in rows(path, "WF_CELLS")[1:]:  # the first is the tick
+        if re.fullmatch(r"services/.*_transitions\.def", path):
+            prefix = re.search(r"define WF_TRANSITIONS.* (\w+)##", code(path.replace("_transitions.def", "_core.h")))[1]
+            facts = re.findall(r"^FACT\(\w+, (\w+),", FILES.get(path.replace("_transitions.", "_facts."), ""), re.M)
+            for event, *_ in rows(path, "WF_TRANSITIONS")[1:]:  # the first is the tick
                 if event not in facts and prefix + event not in words(code(rf"{folder}/.*(?<!_core)(?<!_words)\.c")):
                     yield f"{path}: no message is decoded to {event}"
         for effects in re.findall(r"enum \w+_effect_id {(.*?)}", text, re.S):

@@ -42,11 +42,11 @@ static void make_branding_event(const char *verb, const char *value, bool is_sta
 static void make_wording_event(const char *verb, const char *value, bool is_stale)
 {
     strcpy(event.meta.self.id, "MI-AIMH~en~rating-request");
-#define WF_CELLS(name, ...)                                                                        \
+#define WF_TRANSITIONS(name, ...)                                                                  \
     if (g_ascii_strcasecmp(verb, #name) == 0)                                                      \
         event.wording.kind = WORDING_EVENT_##name;
-#include "wording_cells.def"
-#undef WF_CELLS
+#include "wording_transitions.def"
+#undef WF_TRANSITIONS
     event.wording.version = state.wording.version - is_stale;
     (void)g_strlcpy(event.wording.text, value, sizeof event.wording.text);
 }

@@ -41,9 +41,9 @@ static const char *const states[] = {
 #undef EFFECT_STATE
 };
 static const char *const events[] = {
-#define WF_CELLS(event, ...) #event,
-#include "effect_cells.def"
-#undef WF_CELLS
+#define WF_TRANSITIONS(event, ...) #event,
+#include "effect_transitions.def"
+#undef WF_TRANSITIONS
 };
 static struct case_table table;
 

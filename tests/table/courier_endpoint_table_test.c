@@ -69,9 +69,9 @@ static const char *const states[] = {
 #undef ENDPOINT_STATE
 };
 static const char *const events[] = {
-#define WF_CELLS(event, ...) #event,
-#include "endpoint_cells.def"
-#undef WF_CELLS
+#define WF_TRANSITIONS(event, ...) #event,
+#include "endpoint_transitions.def"
+#undef WF_TRANSITIONS
 };
 static struct case_table table;
 

@@ -13,9 +13,9 @@
 static const char *const states[] = {"unknown", "queued",   "creating", "open",
                                      "paid",    "recorded", "ended"};
 static const char *const events[] = {
-#define WF_CELLS(event, ...) #event,
-#include "payer_cells.def"
-#undef WF_CELLS
+#define WF_TRANSITIONS(event, ...) #event,
+#include "payer_transitions.def"
+#undef WF_TRANSITIONS
 };
 static struct case_table table;
 static struct payer payer;

@@ -1,4 +1,4 @@
-/* links: desk_witness cells_kit desk_core */
+/* links: desk_witness transitions_kit desk_core */
 /* DESK 2.2 and 3, every cell: what happens to a seat and to a reader in that state. */
 #include "check_main.h"
 #include "reader_core.h"
@@ -21,9 +21,9 @@ static const char *const states[] = {
 #undef SEAT_STATE
     NULL};
 static const char *const events[] = {
-#define WF_CELLS(event, ...) #event,
-#include "seat_cells.def"
-#undef WF_CELLS
+#define WF_TRANSITIONS(event, ...) #event,
+#include "seat_transitions.def"
+#undef WF_TRANSITIONS
     NULL};
 static const char *const codes[] = {
 #define SEAT_REASON(symbol, code, text) code,
@@ -32,9 +32,9 @@ static const char *const codes[] = {
     NULL};
 static const char *const reader_states[] = {"new", "known", NULL};
 static const char *const reader_events[] = {
-#define WF_CELLS(event, ...) #event,
-#include "reader_cells.def"
-#undef WF_CELLS
+#define WF_TRANSITIONS(event, ...) #event,
+#include "reader_transitions.def"
+#undef WF_TRANSITIONS
     NULL};
 static const char *const reader_codes[] = {
 #define READER_REASON(symbol, code, text) code,

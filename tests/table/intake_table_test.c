@@ -243,15 +243,15 @@ static const char *tell_operator(struct wf_buffer *did, struct wf_buffer *facts)
 /* ---- playing a table ---- */
 
 #define SEALED "received; touched writer answers; touched rater answers; gathered 1"
-#define WF_CELLS(name, ...) #name,
+#define WF_TRANSITIONS(name, ...) #name,
 static const char *const paper_events[] = {
-#include "paper_cells.def"
+#include "paper_transitions.def"
 };
 static const char *const reader_events[] = {
-#include "reader_cells.def"
+#include "reader_transitions.def"
 };
 static const char *const operator_events[] = {
-#include "operator_cells.def"
+#include "operator_transitions.def"
 };
 
 static const struct subject {

@@ -1,16 +1,16 @@
 /* wf_grid.h - the one way to write which rule handles an event in a state.
  *
- * <machine>_cells.def has a row for each event and a column for each state, in the order of
+ * <machine>_transitions.def has a row for each event and a column for each state, in the order of
  * <machine>_states.def.  A cell is the name of a function, without the prefix that all of them share:
  *
- *     WF_CELLS(REVOKE, refuse_unknown, revoke, nothing)
+ *     WF_TRANSITIONS(REVOKE, refuse_unknown, revoke, nothing)
  *
  * The rows are also the machine's list of events, so no event can lack one.  The core makes its table so:
  *
- *     static rule_f *const cells[OPERATOR_EVENT_COUNT][OPERATOR_STATE_COUNT] = {
- *     #define WF_CELLS(event, ...) WF_ROW(OPERATOR_STATE_COUNT, rule_, __VA_ARGS__),
- *     #include "operator_cells.def"
- *     #undef WF_CELLS
+ *     static rule_f *const transitions[OPERATOR_EVENT_COUNT][OPERATOR_STATE_COUNT] = {
+ *     #define WF_TRANSITIONS(event, ...) WF_ROW(OPERATOR_STATE_COUNT, rule_, __VA_ARGS__),
+ *     #include "operator_transitions.def"
+ *     #undef WF_TRANSITIONS
  *     };
  *
  * A row with too few or too many cells does not compile. */

@@ -161,9 +161,9 @@ static int plan_payer(void *service, const void *before, const void *event,
 static void format_event(const void *event, const char *locale, struct wf_buffer *out)
 {
     static const char *const texts[] = {
-#define WF_CELLS(event, ...) TEXT_CARD_ON_##event,
-#include "payer_cells.def"
-#undef WF_CELLS
+#define WF_TRANSITIONS(event, ...) TEXT_CARD_ON_##event,
+#include "payer_transitions.def"
+#undef WF_TRANSITIONS
     };
     (void)locale;
     wf_buffer_text(out, texts[((const struct payer_event *)event)->kind]);

@@ -1,7 +1,7 @@
 /* Decides what happens to the card orders of one application or account, without any I/O.  An order is queued, gets a
  * checkout at Stripe, is paid, and is recorded at intake one fee at a time; an unpaid one ends.  Only one checkout can
  * be open.  A "task" is a refused fee, a refund, or a dispute that the coordinator should look at.  payer_step finds
- * the event's order and runs the rule_ function that payer_cells.def names for the event and the order's state.  Then
+ * the event's order and runs the rule_ function that payer_transitions.def names for the event and the order's state.  Then
  * advance() asks for the next call that is due.  See SPEC.md, "An order". */
 #include "payer_core.h"
 
@@ -364,15 +364,16 @@ static void advance(const struct work *work, struct payer_effects *effects)
 struct wf_verdict payer_step(const void *policy, const void *before, const void *event, wf_time now,
                              void *after, void *effects)
 {
-    static struct wf_verdict (*const cells[][ORDER_ENDED + 1])(struct work *) = {
-#define WF_CELLS(event, ...) WF_ROW(ORDER_ENDED + 1, rule_, __VA_ARGS__),
-#include "payer_cells.def"
-#undef WF_CELLS
+    static struct wf_verdict (*const transitions[][ORDER_ENDED + 1])(struct work *) = {
+#define WF_TRANSITIONS(event, ...) WF_ROW(ORDER_ENDED + 1, rule_, __VA_ARGS__),
+#include "payer_transitions.def"
+#undef WF_TRANSITIONS
     };
     struct payer payer = *(const struct payer *)before;
     struct work work = {event, now, &payer, order_of(&payer, event, now)};
     (void)policy;
-    struct wf_verdict verdict = cells[work.event->kind][work.order ? work.order->state : 0](&work);
+    struct wf_verdict verdict =
+        transitions[work.event->kind][work.order ? work.order->state : 0](&work);
     if (verdict.step != WF_APPLIED)
         return verdict;
     COPY(((struct payer_effects *)effects)->changed, work.order->id);

@@ -70,9 +70,9 @@ struct payer {
 #define COUNT_OF_fees fee_count
 
 enum payer_kind {
-#define WF_CELLS(event, ...) PAYER_ON_##event,
-#include "payer_cells.def"
-#undef WF_CELLS
+#define WF_TRANSITIONS(event, ...) PAYER_ON_##event,
+#include "payer_transitions.def"
+#undef WF_TRANSITIONS
     PAYER_KIND_COUNT
 };
 

@@ -337,9 +337,9 @@ static json_t *mail_json(const struct effect_mail *sent)
 static void format_event(const void *event_at, const char *locale, struct wf_buffer *out)
 {
     static const char *const texts[] = {
-#define WF_CELLS(event, ...) TEXT_MAIL_ON_##event,
-#include "effect_cells.def"
-#undef WF_CELLS
+#define WF_TRANSITIONS(event, ...) TEXT_MAIL_ON_##event,
+#include "effect_transitions.def"
+#undef WF_TRANSITIONS
     };
     const struct effect_event *event = event_at;
     (void)locale;

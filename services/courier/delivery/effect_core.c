@@ -1,7 +1,7 @@
 /* Decides the life of one letter (an "effect"), without any I/O.  A letter may be held until a time or queued under a
  * sending limit.  Then it is attempted, and retried on a schedule, until it is sent, bounces, is withdrawn, or is given
  * up.  Its "asker" is the aggregate that requested it, and hears how it ended.  effect_step runs the rule_ function
- * that effect_cells.def names for the event and the state.  A rule changes a copy of the state, and sets flags in
+ * that effect_transitions.def names for the event and the state.  A rule changes a copy of the state, and sets flags in
  * `effects` that effect_plan.c carries out. */
 #include "effect_core.h"
 
@@ -441,10 +441,10 @@ static struct wf_verdict rule_remove(const struct work *work)
 }
 
 typedef struct wf_verdict rule_f(const struct work *work);
-static rule_f *const cells[EFFECT_KIND_COUNT][EFFECT_STATE_COUNT] = {
-#define WF_CELLS(event, ...) WF_ROW(EFFECT_STATE_COUNT, rule_, __VA_ARGS__),
-#include "effect_cells.def"
-#undef WF_CELLS
+static rule_f *const transitions[EFFECT_KIND_COUNT][EFFECT_STATE_COUNT] = {
+#define WF_TRANSITIONS(event, ...) WF_ROW(EFFECT_STATE_COUNT, rule_, __VA_ARGS__),
+#include "effect_transitions.def"
+#undef WF_TRANSITIONS
 };
 
 /* A letter that did not leave at once is listed for operators until it has left. */
@@ -462,7 +462,7 @@ struct wf_verdict effect_step(const void *policy, const void *before, const void
     struct effect_effects done = {0};
     struct work work = {
         .policy = policy, .event = event, .now = now, .after = &next, .effects = &done};
-    struct wf_verdict verdict = cells[work.event->kind][next.state](&work);
+    struct wf_verdict verdict = transitions[work.event->kind][next.state](&work);
     if (verdict.step != WF_APPLIED)
         return verdict;
     update_listed(&next);

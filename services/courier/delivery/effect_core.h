@@ -32,9 +32,9 @@ enum effect_state {
 };
 
 enum effect_kind {
-#define WF_CELLS(event, ...) EFFECT_ON_##event,
-#include "effect_cells.def"
-#undef WF_CELLS
+#define WF_TRANSITIONS(event, ...) EFFECT_ON_##event,
+#include "effect_transitions.def"
+#undef WF_TRANSITIONS
     EFFECT_KIND_COUNT
 };
 

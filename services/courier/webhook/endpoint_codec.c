@@ -206,9 +206,9 @@ static int plan_endpoint(void *service, const void *before, const void *event_at
 static void format_event(const void *event_at, const char *locale, struct wf_buffer *out)
 {
     static const char *const texts[] = {
-#define WF_CELLS(event, ...) TEXT_HOOK_ON_##event,
-#include "endpoint_cells.def"
-#undef WF_CELLS
+#define WF_TRANSITIONS(event, ...) TEXT_HOOK_ON_##event,
+#include "endpoint_transitions.def"
+#undef WF_TRANSITIONS
     };
     const struct endpoint_event *event = event_at;
     (void)locale;

@@ -2,7 +2,7 @@
  * so the state needs no queue: `latest` is the newest, `delivered` is the last that arrived, and each attempt sends the
  * next one.  Failures are retried on a schedule, until the webhook is given up and switched off.  An attempt that
  * ends in our own trouble is a "stall", and is counted apart from the receiver's failures.  endpoint_step runs
- * the rule_ function that endpoint_cells.def names for the event and the state. */
+ * the rule_ function that endpoint_transitions.def names for the event and the state. */
 #include "endpoint_core.h"
 
 #include "courier_retry_schedule.h"
@@ -310,10 +310,10 @@ static struct wf_verdict rule_test(const struct work *work)
 }
 
 typedef struct wf_verdict rule_f(const struct work *work);
-static rule_f *const cells[ENDPOINT_KIND_COUNT][ENDPOINT_STATE_COUNT] = {
-#define WF_CELLS(event, ...) WF_ROW(ENDPOINT_STATE_COUNT, rule_, __VA_ARGS__),
-#include "endpoint_cells.def"
-#undef WF_CELLS
+static rule_f *const transitions[ENDPOINT_KIND_COUNT][ENDPOINT_STATE_COUNT] = {
+#define WF_TRANSITIONS(event, ...) WF_ROW(ENDPOINT_STATE_COUNT, rule_, __VA_ARGS__),
+#include "endpoint_transitions.def"
+#undef WF_TRANSITIONS
 };
 
 struct wf_verdict endpoint_step(const void *policy, const void *before, const void *event,
@@ -322,7 +322,7 @@ struct wf_verdict endpoint_step(const void *policy, const void *before, const vo
     (void)policy;
     struct endpoint next = *(const struct endpoint *)before;
     struct work work = {.event = event, .now = now, .after = &next, .effects = effects};
-    struct wf_verdict verdict = cells[work.event->kind][next.state](&work);
+    struct wf_verdict verdict = transitions[work.event->kind][next.state](&work);
     if (work.event->request.at) { /* a result that decides nothing is listed too */
         next.requests++;
         verdict = wf_applied();

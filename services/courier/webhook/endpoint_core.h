@@ -24,9 +24,9 @@ enum endpoint_state {
 };
 
 enum endpoint_kind {
-#define WF_CELLS(event, ...) ENDPOINT_ON_##event,
-#include "endpoint_cells.def"
-#undef WF_CELLS
+#define WF_TRANSITIONS(event, ...) ENDPOINT_ON_##event,
+#include "endpoint_transitions.def"
+#undef WF_TRANSITIONS
     ENDPOINT_KIND_COUNT
 };
 

@@ -3,7 +3,7 @@
  * third reader or a committee decides.  After a hold, the release gate recomputes the result, and the paper is
  * released.  An appeal can start a new round, and a released paper can be "lent" to other readers to calibrate them.
  *
- * paper_step runs the rule_ function that paper_cells.def names for the event and the state.  A rule changes
+ * paper_step runs the rule_ function that paper_transitions.def names for the event and the state.  A rule changes
  * `turn->after` and notes in `turn->effects` what paper_plan.c must send: "orders" go to seats, and `needs` sends the
  * pool the paper's current places.  See SPEC.md, "The paper". */
 #include "paper_core.h"
@@ -1096,10 +1096,10 @@ static struct wf_verdict rule_refuse_ended(const struct paper_turn *turn)
 }
 
 typedef struct wf_verdict rule_f(const struct paper_turn *turn);
-static rule_f *const cells[PAPER_EVENT_COUNT][PAPER_STATE_COUNT] = {
-#define WF_CELLS(event, ...) WF_ROW(PAPER_STATE_COUNT, rule_, __VA_ARGS__),
-#include "paper_cells.def"
-#undef WF_CELLS
+static rule_f *const transitions[PAPER_EVENT_COUNT][PAPER_STATE_COUNT] = {
+#define WF_TRANSITIONS(event, ...) WF_ROW(PAPER_STATE_COUNT, rule_, __VA_ARGS__),
+#include "paper_transitions.def"
+#undef WF_TRANSITIONS
 };
 
 struct wf_verdict paper_step(const void *policy, const void *before, const void *event, wf_time now,
@@ -1112,7 +1112,7 @@ struct wf_verdict paper_step(const void *policy, const void *before, const void 
     bool is_feedback_due =
         turn.event->kind == PAPER_EVENT_TICK && now >= deadline_of_feedback(&next);
     struct wf_verdict verdict =
-        is_feedback_due ? send_feedback(&turn) : cells[turn.event->kind][next.state](&turn);
+        is_feedback_due ? send_feedback(&turn) : transitions[turn.event->kind][next.state](&turn);
     if (verdict.step != WF_APPLIED)
         return verdict;
     if (next.state != PAPER_COMMITTEE) {

@@ -25,9 +25,9 @@ const char *paper_state_name(int state);
 
 /* Kind 0 is TICK, so a zeroed event means that a deadline has passed. */
 enum paper_event_kind {
-#define WF_CELLS(event, ...) PAPER_EVENT_##event,
-#include "paper_cells.def"
-#undef WF_CELLS
+#define WF_TRANSITIONS(event, ...) PAPER_EVENT_##event,
+#include "paper_transitions.def"
+#undef WF_TRANSITIONS
     PAPER_EVENT_COUNT
 };
 

@@ -3,7 +3,7 @@
  * job computes (pool_choose_readers.c).  The plan comes back as an event, and is used only if the pool has not changed
  * meanwhile.  Released papers stay on a "shelf", and are "lent" to readers as calibrations that look like real work.
  *
- * pool_step runs the rule_ function that pool_cells.def names for the event.  By convention, `at` is an index in
+ * pool_step runs the rule_ function that pool_transitions.def names for the event.  By convention, `at` is an index in
  * pool->papers and `who` one in pool->readers; `lent.paper` is such an index plus 1, or 0 for none.  See SPEC.md, "The
  * pool" and "Calibration". */
 #include "pool_core.h"
@@ -1183,10 +1183,10 @@ static struct wf_verdict rule_pass_time(const struct pool_turn *turn)
 
 enum { POOL_STATE_COUNT = 1 };
 typedef struct wf_verdict rule_f(const struct pool_turn *turn);
-static rule_f *const cells[POOL_EVENT_COUNT][POOL_STATE_COUNT] = {
-#define WF_CELLS(event, ...) WF_ROW(POOL_STATE_COUNT, rule_, __VA_ARGS__),
-#include "pool_cells.def"
-#undef WF_CELLS
+static rule_f *const transitions[POOL_EVENT_COUNT][POOL_STATE_COUNT] = {
+#define WF_TRANSITIONS(event, ...) WF_ROW(POOL_STATE_COUNT, rule_, __VA_ARGS__),
+#include "pool_transitions.def"
+#undef WF_TRANSITIONS
 };
 
 static void copy_rows(void *to, int32_t before, const void *from, int32_t count, size_t size)
@@ -1229,7 +1229,7 @@ struct wf_verdict pool_step(const void *policy, const void *before, const void *
                              .effects = effects};
     (void)policy;
     pool_copy(before, after);
-    struct wf_verdict verdict = cells[turn.event->kind][0](&turn);
+    struct wf_verdict verdict = transitions[turn.event->kind][0](&turn);
     if (verdict.step != WF_APPLIED) {
         clear_pool(after);
         memset(effects, 0, sizeof *turn.effects);

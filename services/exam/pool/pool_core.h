@@ -48,9 +48,9 @@ struct pool_rules {
 
 /* Kind 0 is TICK, so a zeroed event means that a deadline has passed. */
 enum pool_event_kind {
-#define WF_CELLS(event, ...) POOL_EVENT_##event,
-#include "pool_cells.def"
-#undef WF_CELLS
+#define WF_TRANSITIONS(event, ...) POOL_EVENT_##event,
+#include "pool_transitions.def"
+#undef WF_TRANSITIONS
     POOL_EVENT_COUNT
 };
 

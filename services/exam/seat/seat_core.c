@@ -3,7 +3,7 @@
  * reader's acts come from the desk, and orders come from the paper.  The seat keeps the deadlines and reminders.  A
  * calibration is a seat on a released paper: it looks the same to the reader, but its result goes to the pool.
  *
- * seat_step runs the rule_ function that seat_cells.def names for the event and the state.  A rule changes
+ * seat_step runs the rule_ function that seat_transitions.def names for the event and the state.  A rule changes
  * `step->after`, and notes in `step->effects` what seat_plan.c must send.  See SPEC.md, "The seat". */
 #include "seat_core.h"
 
@@ -676,10 +676,10 @@ static struct wf_verdict rule_refuse_late(const struct step *step)
 }
 
 typedef struct wf_verdict rule_f(const struct step *step);
-static rule_f *const cells[SEAT_EVENT_COUNT][SEAT_STATE_COUNT] = {
-#define WF_CELLS(event, ...) WF_ROW(SEAT_STATE_COUNT, rule_, __VA_ARGS__),
-#include "seat_cells.def"
-#undef WF_CELLS
+static rule_f *const transitions[SEAT_EVENT_COUNT][SEAT_STATE_COUNT] = {
+#define WF_TRANSITIONS(event, ...) WF_ROW(SEAT_STATE_COUNT, rule_, __VA_ARGS__),
+#include "seat_transitions.def"
+#undef WF_TRANSITIONS
 };
 
 struct wf_verdict seat_step(const void *policy, const void *before, const void *event, wf_time now,
@@ -689,7 +689,7 @@ struct wf_verdict seat_step(const void *policy, const void *before, const void *
     struct seat_effects done = {0};
     struct step step = {
         .policy = policy, .event = event, .now = now, .after = &next, .effects = &done};
-    struct wf_verdict verdict = cells[step.event->kind][next.state](&step);
+    struct wf_verdict verdict = transitions[step.event->kind][next.state](&step);
     if (next.overdue_at && (next.state != SEAT_OPENED || !is_still_overdue(&step)))
         next.overdue_at = 0;
     if (verdict.step == WF_APPLIED) {

@@ -2,7 +2,7 @@
  * association, operations, or the network's exam office.  The sections below give and end roles, record ties (which
  * people's records are the holder's own), erase an account, sign in by an emailed link that works once, and keep what
  * Today, the page of waiting work, remembers.  A line is the number of one item of that work.  Links and sessions go by
- * the event's `wall` time, because a sandbox can move `now`.  account_cells.def names the rule for each event and
+ * the event's `wall` time, because a sandbox can move `now`.  account_transitions.def names the rule for each event and
  * state. */
 #include "account_core.h"
 
@@ -647,10 +647,10 @@ static struct wf_verdict rule_tell_others(struct work *work)
 }
 
 typedef struct wf_verdict rule_f(struct work *work);
-static rule_f *const cells[ACCOUNT_EVENT_COUNT][ACCOUNT_STATE_COUNT] = {
-#define WF_CELLS(event, ...) WF_ROW(ACCOUNT_STATE_COUNT, rule_, __VA_ARGS__),
-#include "account_cells.def"
-#undef WF_CELLS
+static rule_f *const transitions[ACCOUNT_EVENT_COUNT][ACCOUNT_STATE_COUNT] = {
+#define WF_TRANSITIONS(event, ...) WF_ROW(ACCOUNT_STATE_COUNT, rule_, __VA_ARGS__),
+#include "account_transitions.def"
+#undef WF_TRANSITIONS
 };
 
 struct wf_verdict account_step(const void *policy, const void *before, const void *event,
@@ -660,7 +660,7 @@ struct wf_verdict account_step(const void *policy, const void *before, const voi
         .policy = policy, .event = event, .now = now, .after = after, .effects = effects};
     *work.after = *(const struct account_state *)before;
     enum account_state_id state = work.after->grant_count ? ACCOUNT_ACTIVE : ACCOUNT_NONE;
-    struct wf_verdict verdict = cells[work.event->kind][state](&work);
+    struct wf_verdict verdict = transitions[work.event->kind][state](&work);
     if (verdict.step != WF_APPLIED)
         memset(after, 0, sizeof *work.after);
     else if (work.event->is_quiet)

@@ -24,9 +24,9 @@ enum account_state_id {
     ACCOUNT_STATE_COUNT
 };
 enum account_event_id {
-#define WF_CELLS(event, ...) ACCOUNT_EVENT_##event,
-#include "account_cells.def"
-#undef WF_CELLS
+#define WF_TRANSITIONS(event, ...) ACCOUNT_EVENT_##event,
+#include "account_transitions.def"
+#undef WF_TRANSITIONS
     ACCOUNT_EVENT_COUNT
 };
 enum account_reason_id {

@@ -1,6 +1,6 @@
 /* The state machine of an application.  application_step() takes a state and an event, and gives the next state and
  * a list of effects, which application_plan.c turns into messages.  It is pure.  application_apply() checks the
- * sender and calls the rule that application_cells.def names for the event and the state.  A rule changes
+ * sender and calls the rule that application_transitions.def names for the event and the state.  A rule changes
  * work->after, a copy of work->before, and the copy is discarded unless the event is applied.  A TICK is the event
  * that a deadline brings.
  *
@@ -31,10 +31,10 @@ static const struct state_row states[APPLICATION_STATE_COUNT] = {
 #undef APPLICATION_STATE
 };
 
-static application_rule_f *const cells[APPLICATION_EVENT_COUNT][APPLICATION_STATE_COUNT] = {
-#define WF_CELLS(event, ...) WF_ROW(APPLICATION_STATE_COUNT, application_rule_, __VA_ARGS__),
-#include "application_cells.def"
-#undef WF_CELLS
+static application_rule_f *const transitions[APPLICATION_EVENT_COUNT][APPLICATION_STATE_COUNT] = {
+#define WF_TRANSITIONS(event, ...) WF_ROW(APPLICATION_STATE_COUNT, application_rule_, __VA_ARGS__),
+#include "application_transitions.def"
+#undef WF_TRANSITIONS
 };
 
 const char *application_state_name(enum application_state_id state)
@@ -244,7 +244,7 @@ struct wf_verdict application_rule_staff_amends(struct application_work *work)
 {
     if (!application_by_staff(work))
         return application_refuse(APPLICATION_REASON_SUBMITTED);
-    struct wf_verdict verdict = cells[work->event->kind][APPLICATION_REGISTERED](work);
+    struct wf_verdict verdict = transitions[work->event->kind][APPLICATION_REGISTERED](work);
     work->after->recheck |= verdict.step == WF_APPLIED;
     return verdict;
 }
@@ -674,7 +674,7 @@ struct wf_verdict application_apply(struct application_work *work)
     if (reason != APPLICATION_REASON_NONE)
         return application_refuse(reason);
     work->after->takes_later_checks |= work->event->has_findings;
-    struct wf_verdict verdict = cells[work->event->kind][work->after->state](work);
+    struct wf_verdict verdict = transitions[work->event->kind][work->after->state](work);
     reason =
         verdict.step == WF_APPLIED ? application_why_grant_stays(work) : APPLICATION_REASON_NONE;
     if (reason != APPLICATION_REASON_NONE)

@@ -51,9 +51,9 @@ enum application_state_id {
 };
 
 enum application_event_id {
-#define WF_CELLS(symbol, ...) APPLICATION_EVENT_##symbol,
-#include "application_cells.def"
-#undef WF_CELLS
+#define WF_TRANSITIONS(symbol, ...) APPLICATION_EVENT_##symbol,
+#include "application_transitions.def"
+#undef WF_TRANSITIONS
     APPLICATION_EVENT_COUNT
 };
 

@@ -17,7 +17,7 @@ struct application_work {
 };
 typedef struct wf_verdict application_rule_f(struct application_work *work);
 
-/* The rules that application_cells.def names, by file. */
+/* The rules that application_transitions.def names, by file. */
 /* application_core.c */
 application_rule_f application_rule_nothing_new, application_rule_hold, application_rule_tick_held,
     application_rule_registered_again, application_rule_registration, application_rule_category,

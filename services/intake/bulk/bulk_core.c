@@ -1,6 +1,6 @@
 /* The state machine of a bulk act, such as an import.  It is pure and only counts progress; bulk_run.c does the work
  * whenever a step sets the effect `goes_on`.  A bulk act is STORING while its parts arrive, RUNNING from its begin
- * until the parts have been reported in order, and then DONE.  bulk_cells.def names the rule for each event and
+ * until the parts have been reported in order, and then DONE.  bulk_transitions.def names the rule for each event and
  * state.  Each of these states has a deadline, which abandons, resumes, or finally deletes the bulk act.  See
  * SPEC.md. */
 #include "bulk_core.h"
@@ -132,10 +132,10 @@ static struct wf_verdict rule_expire(struct work *work)
     return wf_applied();
 }
 
-static rule_f *const cells[BULK_EVENT_COUNT][BULK_STATE_COUNT] = {
-#define WF_CELLS(event, ...) WF_ROW(BULK_STATE_COUNT, rule_, __VA_ARGS__),
-#include "bulk_cells.def"
-#undef WF_CELLS
+static rule_f *const transitions[BULK_EVENT_COUNT][BULK_STATE_COUNT] = {
+#define WF_TRANSITIONS(event, ...) WF_ROW(BULK_STATE_COUNT, rule_, __VA_ARGS__),
+#include "bulk_transitions.def"
+#undef WF_TRANSITIONS
 };
 
 struct wf_verdict bulk_step(const void *policy, const void *before, const void *event, wf_time now,
@@ -145,7 +145,7 @@ struct wf_verdict bulk_step(const void *policy, const void *before, const void *
     struct work work = {event, &bulk, effects, now};
     if (work.event->kind == BULK_EVENT_TICK && now < bulk_next_deadline(policy, before))
         return wf_ignored();
-    struct wf_verdict verdict = cells[work.event->kind][bulk.state](&work);
+    struct wf_verdict verdict = transitions[work.event->kind][bulk.state](&work);
     bulk.touched_at = now;
     if (verdict.step == WF_APPLIED)
         *(struct bulk *)after = bulk;

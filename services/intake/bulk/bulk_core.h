@@ -15,9 +15,9 @@ enum bulk_state_id {
     BULK_STATE_COUNT
 };
 enum bulk_event_id {
-#define WF_CELLS(event, ...) BULK_EVENT_##event,
-#include "bulk_cells.def"
-#undef WF_CELLS
+#define WF_TRANSITIONS(event, ...) BULK_EVENT_##event,
+#include "bulk_transitions.def"
+#undef WF_TRANSITIONS
     BULK_EVENT_COUNT
 };
 enum bulk_reason_id {

@@ -1,7 +1,7 @@
 /* The pure rules for a shelf: the uploaded documents of one application, or of one person at an association.  The
  * state describes the documents, whose contents are files on disk.  A document is COMING during its upload, then
  * KEPT.  A REMOVED one can be restored for a while.  A GOING one has lost its key, and leaves the list when its file
- * is deleted.  documents_cells.def picks the rule by the event and the state of the document that it names.  See
+ * is deleted.  documents_transitions.def picks the rule by the event and the state of the document that it names.  See
  * SPEC.md. */
 #include "documents_core.h"
 
@@ -234,10 +234,10 @@ static struct wf_verdict rule_erase(struct work *work)
     return wf_applied();
 }
 
-static rule_f *const cells[DOCUMENTS_EVENT_COUNT][DOCUMENT_STATE_COUNT] = {
-#define WF_CELLS(event, ...) WF_ROW(DOCUMENT_STATE_COUNT, rule_, __VA_ARGS__),
-#include "documents_cells.def"
-#undef WF_CELLS
+static rule_f *const transitions[DOCUMENTS_EVENT_COUNT][DOCUMENT_STATE_COUNT] = {
+#define WF_TRANSITIONS(event, ...) WF_ROW(DOCUMENT_STATE_COUNT, rule_, __VA_ARGS__),
+#include "documents_transitions.def"
+#undef WF_TRANSITIONS
 };
 
 struct wf_verdict documents_step(const void *policy, const void *before, const void *event,
@@ -252,7 +252,7 @@ struct wf_verdict documents_step(const void *policy, const void *before, const v
     if (work.known && wf_is_applicant(work.event->meta.actor) &&
         !wf_is_applicant(work.known->added_by))
         return rule_refuse_unknown(&work);
-    return cells[work.event->kind][work.known ? work.known->state : DOCUMENT_NONE](&work);
+    return transitions[work.event->kind][work.known ? work.known->state : DOCUMENT_NONE](&work);
 }
 
 wf_time documents_next_deadline(const void *policy, const void *state)

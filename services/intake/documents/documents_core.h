@@ -23,9 +23,9 @@ enum document_state_id {
     DOCUMENT_STATE_COUNT
 };
 enum documents_event_id {
-#define WF_CELLS(event, ...) DOCUMENTS_EVENT_##event,
-#include "documents_cells.def"
-#undef WF_CELLS
+#define WF_TRANSITIONS(event, ...) DOCUMENTS_EVENT_##event,
+#include "documents_transitions.def"
+#undef WF_TRANSITIONS
     DOCUMENTS_EVENT_COUNT
 };
 enum documents_reason_id {

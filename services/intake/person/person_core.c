@@ -1,6 +1,6 @@
 /* The entry point of the machine for a person's record.  person_step() is pure: it takes a state and an event, and
  * gives the next state and a list of effects, which person_plan.c turns into messages.  It checks that the sender may
- * send the event, runs the rule that person_cells.def names for the event and the state, and then does what all rules
+ * send the event, runs the rule that person_transitions.def names for the event and the state, and then does what all rules
  * share in finish().  The rules are in the subfolders.  A name or an address from a portal that may not change the
  * record is only compared with the stored one, to learn whether that portal means the same person by the ID. */
 
@@ -67,10 +67,10 @@ struct wf_verdict person_rule_refuse_unknown(struct person_work *work)
     return person_refuse(PERSON_REASON_UNKNOWN);
 }
 
-static person_rule *const cells[PERSON_EVENT_COUNT][PERSON_STATE_COUNT] = {
-#define WF_CELLS(event, ...) WF_ROW(PERSON_STATE_COUNT, person_rule_, __VA_ARGS__),
-#include "person_cells.def"
-#undef WF_CELLS
+static person_rule *const transitions[PERSON_EVENT_COUNT][PERSON_STATE_COUNT] = {
+#define WF_TRANSITIONS(event, ...) WF_ROW(PERSON_STATE_COUNT, person_rule_, __VA_ARGS__),
+#include "person_transitions.def"
+#undef WF_TRANSITIONS
 };
 
 /* STATES_FACT: the event states a fact about the person, so sending it twice changes nothing.  SHARED:
@@ -226,8 +226,9 @@ struct wf_verdict person_step(const void *policy, const void *before, const void
         person_push(&work, PERSON_NOTIFY_UNCHANGED, 0)->is_outdated = true;
         return wf_applied();
     }
-    struct wf_verdict verdict = is_only_compared ? person_compare_only(&work)
-                                                 : cells[work.event->kind][person->state](&work);
+    struct wf_verdict verdict = is_only_compared
+                                    ? person_compare_only(&work)
+                                    : transitions[work.event->kind][person->state](&work);
     if (verdict.step != WF_APPLIED)
         wf_sparse_clear(&person_layout, after);
     else if (!is_only_compared)

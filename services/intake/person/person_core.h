@@ -61,9 +61,9 @@ enum person_state_id {
     PERSON_STATE_COUNT
 };
 enum person_event_id {
-#define WF_CELLS(event, ...) PERSON_EVENT_##event,
-#include "person_cells.def"
-#undef WF_CELLS
+#define WF_TRANSITIONS(event, ...) PERSON_EVENT_##event,
+#include "person_transitions.def"
+#undef WF_TRANSITIONS
     PERSON_EVENT_COUNT
 };
 enum person_reason_id {

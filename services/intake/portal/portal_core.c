@@ -1,7 +1,7 @@
 /* The pure machine of a portal, an outside system that sends events and reads outcomes.  Its state has the portal's
  * ZeroMQ keys and HTTP tokens, what it may send, and its webhook.  Every outcome for the portal passes through here and
  * gets the next number (`outcomes`), and the courier reports how far the webhook has come (`delivered`).  The effect
- * PORTAL_CARD rewrites the summary of keys and rights that the doors read.  portal_cells.def names the rule for each
+ * PORTAL_CARD rewrites the summary of keys and rights that the doors read.  portal_transitions.def names the rule for each
  * event and state. */
 #include "portal_core.h"
 
@@ -395,10 +395,10 @@ static struct wf_verdict rule_webhook_reported(struct work *work)
 }
 
 typedef struct wf_verdict rule_f(struct work *work);
-static rule_f *const cells[PORTAL_EVENT_COUNT][PORTAL_STATE_COUNT] = {
-#define WF_CELLS(event, ...) WF_ROW(PORTAL_STATE_COUNT, rule_, __VA_ARGS__),
-#include "portal_cells.def"
-#undef WF_CELLS
+static rule_f *const transitions[PORTAL_EVENT_COUNT][PORTAL_STATE_COUNT] = {
+#define WF_TRANSITIONS(event, ...) WF_ROW(PORTAL_STATE_COUNT, rule_, __VA_ARGS__),
+#include "portal_transitions.def"
+#undef WF_TRANSITIONS
 };
 
 struct wf_verdict portal_step(const void *policy, const void *before, const void *event,
@@ -408,7 +408,7 @@ struct wf_verdict portal_step(const void *policy, const void *before, const void
     struct work work = {
         .policy = policy, .event = event, .after = after, .effects = effects, .now = now};
     *work.after = *portal;
-    struct wf_verdict verdict = cells[work.event->kind][portal->state](&work);
+    struct wf_verdict verdict = transitions[work.event->kind][portal->state](&work);
     if (verdict.step != WF_APPLIED)
         memset(after, 0, sizeof *work.after);
     return verdict;

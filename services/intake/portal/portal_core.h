@@ -30,9 +30,9 @@ enum portal_state_id {
     PORTAL_STATE_COUNT
 };
 enum portal_event_id {
-#define WF_CELLS(event, ...) PORTAL_EVENT_##event,
-#include "portal_cells.def"
-#undef WF_CELLS
+#define WF_TRANSITIONS(event, ...) PORTAL_EVENT_##event,
+#include "portal_transitions.def"
+#undef WF_TRANSITIONS
     PORTAL_EVENT_COUNT
 };
 enum portal_reason_id {

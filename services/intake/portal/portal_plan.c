@@ -237,9 +237,9 @@ int portal_plan(void *service, const void *before, const void *event, struct wf_
 static void format_event(const void *event, const char *locale, struct wf_buffer *out)
 {
     static const char *const texts[PORTAL_EVENT_COUNT] = {
-#define WF_CELLS(event, ...) TEXT_##event,
-#include "portal_cells.def"
-#undef WF_CELLS
+#define WF_TRANSITIONS(event, ...) TEXT_##event,
+#include "portal_transitions.def"
+#undef WF_TRANSITIONS
     };
     static const char *const orders[] = {[PORTAL_ORDER_NONE] = TEXT_ORDER,
                                          [PORTAL_ORDER_ENDPOINT] = TEXT_ORDER,

@@ -27,9 +27,9 @@ const char *standing_locale(const void *policy, const void *state)
 static const char *text_of(const struct standing_event *event)
 {
     static const char *const texts[STANDING_EVENT_COUNT] = {
-#define WF_CELLS(name, ...) TEXT_ON_##name,
-#include "standing_cells.def"
-#undef WF_CELLS
+#define WF_TRANSITIONS(name, ...) TEXT_ON_##name,
+#include "standing_transitions.def"
+#undef WF_TRANSITIONS
     };
     static const char *const changes[] = {[STANDING_CHANGE_LIFT] = TEXT_LIFT_WITHDRAWN,
                                           [STANDING_CHANGE_LEAVE] = TEXT_LEAVE_WITHDRAWN,

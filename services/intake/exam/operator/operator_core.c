@@ -1,7 +1,7 @@
 /* The pure machine that adds, confirms, and revokes exam operators, who sign their acts with a key.  operator_seal.c
  * has verified the signature before an event gets here, so the rules only ask whether the signer's roles allow the act.
  * No one can change their own entry.  To confirm a redactor is to vouch for the email address to which their sign-in
- * links go.  operator_cells.def names the rule for each event and state.  See SPEC.md, "Operators". */
+ * links go.  operator_transitions.def names the rule for each event and state.  See SPEC.md, "Operators". */
 #include "operator_core.h"
 
 #include "wf_grid.h"
@@ -123,10 +123,10 @@ static struct wf_verdict rule_confirm(struct work *work)
 }
 
 typedef struct wf_verdict rule_f(struct work *work);
-static rule_f *const cells[OPERATOR_EVENT_COUNT][OPERATOR_STATE_COUNT] = {
-#define WF_CELLS(event, ...) WF_ROW(OPERATOR_STATE_COUNT, rule_, __VA_ARGS__),
-#include "operator_cells.def"
-#undef WF_CELLS
+static rule_f *const transitions[OPERATOR_EVENT_COUNT][OPERATOR_STATE_COUNT] = {
+#define WF_TRANSITIONS(event, ...) WF_ROW(OPERATOR_STATE_COUNT, rule_, __VA_ARGS__),
+#include "operator_transitions.def"
+#undef WF_TRANSITIONS
 };
 
 struct wf_verdict operator_step(const void *policy, const void *before, const void *event,
@@ -136,7 +136,7 @@ struct wf_verdict operator_step(const void *policy, const void *before, const vo
     struct work work = {.event = event, .now = now, .after = after, .effects = effects};
     (void)policy;
     *work.after = *known;
-    struct wf_verdict verdict = cells[work.event->kind][known->state](&work);
+    struct wf_verdict verdict = transitions[work.event->kind][known->state](&work);
     if (verdict.step != WF_APPLIED)
         memset(after, 0, sizeof *work.after);
     return verdict;

@@ -13,9 +13,9 @@ enum operator_state_id {
     OPERATOR_STATE_COUNT
 };
 enum operator_event_id {
-#define WF_CELLS(event, ...) OPERATOR_EVENT_##event,
-#include "operator_cells.def"
-#undef WF_CELLS
+#define WF_TRANSITIONS(event, ...) OPERATOR_EVENT_##event,
+#include "operator_transitions.def"
+#undef WF_TRANSITIONS
     OPERATOR_EVENT_COUNT
 };
 enum operator_reason_id {

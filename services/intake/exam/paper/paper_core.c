@@ -3,7 +3,7 @@
  * then "gathers": it redacts the answers, and reports the text, the passages that may identify someone (hits), and the
  * conflict tokens.  If a hit is uncertain or the policy asks for a check, the paper waits for a redactor; otherwise the
  * text goes to the exam program.  A change in one of the records starts the job again, and each run has a number, so
- * that a late report is ignored.  Results from exam are passed to the application.  paper_cells.def names the rule for
+ * that a late report is ignored.  Results from exam are passed to the application.  paper_transitions.def names the rule for
  * each event and state.  See SPEC.md, "Paper". */
 #include "paper_core.h"
 
@@ -561,10 +561,10 @@ bool paper_is_unblinded_for(const struct paper_state *state, const char *operato
 /* ---- the machine ---- */
 
 typedef struct wf_verdict rule_f(struct work *work);
-static rule_f *const cells[PAPER_EVENT_COUNT][PAPER_STATE_COUNT] = {
-#define WF_CELLS(event, ...) WF_ROW(PAPER_STATE_COUNT, rule_, __VA_ARGS__),
-#include "paper_cells.def"
-#undef WF_CELLS
+static rule_f *const transitions[PAPER_EVENT_COUNT][PAPER_STATE_COUNT] = {
+#define WF_TRANSITIONS(event, ...) WF_ROW(PAPER_STATE_COUNT, rule_, __VA_ARGS__),
+#include "paper_transitions.def"
+#undef WF_TRANSITIONS
 };
 
 struct wf_verdict paper_step(const void *policy, const void *before, const void *event, wf_time now,
@@ -574,7 +574,7 @@ struct wf_verdict paper_step(const void *policy, const void *before, const void 
     struct work work = {.event = event, .now = now, .after = after, .effects = effects};
     (void)policy;
     *work.after = *paper;
-    struct wf_verdict verdict = cells[work.event->kind][paper->state](&work);
+    struct wf_verdict verdict = transitions[work.event->kind][paper->state](&work);
     if (verdict.step != WF_APPLIED) {
         memset(after, 0, sizeof *work.after);
         memset(effects, 0, sizeof *work.effects);

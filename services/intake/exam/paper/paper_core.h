@@ -32,9 +32,9 @@ enum paper_state_id {
     PAPER_STATE_COUNT
 };
 enum paper_event_id {
-#define WF_CELLS(event, ...) PAPER_EVENT_##event,
-#include "paper_cells.def"
-#undef WF_CELLS
+#define WF_TRANSITIONS(event, ...) PAPER_EVENT_##event,
+#include "paper_transitions.def"
+#undef WF_TRANSITIONS
     PAPER_EVENT_COUNT
 };
 enum paper_reason_id {

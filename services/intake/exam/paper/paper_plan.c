@@ -328,9 +328,9 @@ static int paper_plan(void *service, const void *before, const void *event,
 static void format_event(const void *event, const char *locale, struct wf_buffer *out)
 {
     static const char *const texts[PAPER_EVENT_COUNT] = {
-#define WF_CELLS(event, ...) TEXT_##event,
-#include "paper_cells.def"
-#undef WF_CELLS
+#define WF_TRANSITIONS(event, ...) TEXT_##event,
+#include "paper_transitions.def"
+#undef WF_TRANSITIONS
     };
     (void)locale;
     wf_buffer_text(out, texts[((const struct paper_event *)event)->kind]);

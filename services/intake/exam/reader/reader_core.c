@@ -2,7 +2,7 @@
  * enrollment, and sends every email with a sign-in link for the desk.  After a change, gather() requests a job that
  * computes the reader's conflict tokens, the keyed hashes that keep them from the papers of people they know.  The
  * job's report sends exam the reader's card, and a deadline repeats a job that does not report.  A redactor's desk
- * account is a reader with `redacts` set, which only sends emails.  reader_cells.def names the rule for each event and
+ * account is a reader with `redacts` set, which only sends emails.  reader_transitions.def names the rule for each event and
  * state.  See SPEC.md, "Reader". */
 #include "reader_core.h"
 
@@ -341,10 +341,10 @@ static struct wf_verdict rule_pass_time(struct work *work)
 }
 
 typedef struct wf_verdict rule_f(struct work *work);
-static rule_f *const cells[READER_EVENT_COUNT][READER_STATE_COUNT] = {
-#define WF_CELLS(event, ...) WF_ROW(READER_STATE_COUNT, rule_, __VA_ARGS__),
-#include "reader_cells.def"
-#undef WF_CELLS
+static rule_f *const transitions[READER_EVENT_COUNT][READER_STATE_COUNT] = {
+#define WF_TRANSITIONS(event, ...) WF_ROW(READER_STATE_COUNT, rule_, __VA_ARGS__),
+#include "reader_transitions.def"
+#undef WF_TRANSITIONS
 };
 
 struct wf_verdict reader_step(const void *policy, const void *before, const void *event,
@@ -354,7 +354,7 @@ struct wf_verdict reader_step(const void *policy, const void *before, const void
     struct work work = {.event = event, .now = now, .after = after, .effects = effects};
     (void)policy;
     *work.after = *reader;
-    struct wf_verdict verdict = cells[work.event->kind][reader->state](&work);
+    struct wf_verdict verdict = transitions[work.event->kind][reader->state](&work);
     if (verdict.step != WF_APPLIED)
         memset(after, 0, sizeof *work.after);
     return verdict;

@@ -27,9 +27,9 @@ enum reader_state_id {
     READER_STATE_COUNT
 };
 enum reader_event_id {
-#define WF_CELLS(symbol, ...) READER_EVENT_##symbol,
-#include "reader_cells.def"
-#undef WF_CELLS
+#define WF_TRANSITIONS(symbol, ...) READER_EVENT_##symbol,
+#include "reader_transitions.def"
+#undef WF_TRANSITIONS
     READER_EVENT_COUNT
 };
 enum reader_notice_id { /* the protocol's ReaderNoticeKind */

@@ -70,10 +70,10 @@ static struct wf_verdict rule_choose(struct work *work)
     return wf_applied();
 }
 
-static rule_f *const cells[LISTING_EVENT_COUNT][LISTING_STATE_COUNT] = {
-#define WF_CELLS(event, ...) WF_ROW(LISTING_STATE_COUNT, rule_, __VA_ARGS__),
-#include "listing_cells.def"
-#undef WF_CELLS
+static rule_f *const transitions[LISTING_EVENT_COUNT][LISTING_STATE_COUNT] = {
+#define WF_TRANSITIONS(event, ...) WF_ROW(LISTING_STATE_COUNT, rule_, __VA_ARGS__),
+#include "listing_transitions.def"
+#undef WF_TRANSITIONS
 };
 
 struct wf_verdict listing_step(const void *policy, const void *before, const void *event,
@@ -81,7 +81,8 @@ struct wf_verdict listing_step(const void *policy, const void *before, const voi
 {
     struct work work = {.before = before, .event = event, .now = now, .after = after};
     (void)policy, (void)effects;
-    return cells[work.event->kind][work.before->link_until ? LISTING_KNOWN : LISTING_NONE](&work);
+    return transitions[work.event->kind][work.before->link_until ? LISTING_KNOWN : LISTING_NONE](
+        &work);
 }
 
 bool listing_is_valid(const void *state, const char **broken)

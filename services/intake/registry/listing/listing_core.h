@@ -10,9 +10,9 @@ enum { LISTING_SEALED = WF_SEALED_MAX(120) + 1 };
 
 enum listing_state_id { LISTING_NONE, LISTING_KNOWN, LISTING_STATE_COUNT };
 enum listing_event_id {
-#define WF_CELLS(event, ...) LISTING_EVENT_##event,
-#include "listing_cells.def"
-#undef WF_CELLS
+#define WF_TRANSITIONS(event, ...) LISTING_EVENT_##event,
+#include "listing_transitions.def"
+#undef WF_TRANSITIONS
     LISTING_EVENT_COUNT
 };
 enum listing_reason_id {

@@ -2,7 +2,7 @@
  * address, so a watch counts only once a mailed link has confirmed it, and unanswered letters are limited.  Watches
  * expire, and when none is left and `quiet_at` has passed, the address and its key are destroyed.  The same machine
  * numbers the sign-in links for applicants' pages, which also go to a typed address; a link up to `spent` no longer
- * works.  watcher_cells.def names the rule for each event and state. */
+ * works.  watcher_transitions.def names the rule for each event and state. */
 #include "watcher_core.h"
 
 #include "wf_grid.h"
@@ -254,10 +254,10 @@ static struct wf_verdict rule_end(struct work *work)
     return wf_applied();
 }
 
-static rule_f *const cells[WATCHER_EVENT_COUNT][WATCHER_STATE_COUNT] = {
-#define WF_CELLS(event, ...) WF_ROW(WATCHER_STATE_COUNT, rule_, __VA_ARGS__),
-#include "watcher_cells.def"
-#undef WF_CELLS
+static rule_f *const transitions[WATCHER_EVENT_COUNT][WATCHER_STATE_COUNT] = {
+#define WF_TRANSITIONS(event, ...) WF_ROW(WATCHER_STATE_COUNT, rule_, __VA_ARGS__),
+#include "watcher_transitions.def"
+#undef WF_TRANSITIONS
 };
 
 struct wf_verdict watcher_step(const void *policy, const void *before, const void *event,
@@ -266,7 +266,7 @@ struct wf_verdict watcher_step(const void *policy, const void *before, const voi
     struct watcher draft = *(const struct watcher *)before;
     struct work work = {.event = event, .now = now, .after = &draft, .effects = effects};
     (void)policy;
-    struct wf_verdict verdict = cells[work.event->kind][draft.state](&work);
+    struct wf_verdict verdict = transitions[work.event->kind][draft.state](&work);
     if (verdict.step == WF_APPLIED)
         *(struct watcher *)after = draft;
     return verdict;

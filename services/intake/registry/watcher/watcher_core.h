@@ -17,9 +17,9 @@ enum watcher_state_id {
     WATCHER_STATE_COUNT
 };
 enum watcher_event_id {
-#define WF_CELLS(event, ...) WATCHER_EVENT_##event,
-#include "watcher_cells.def"
-#undef WF_CELLS
+#define WF_TRANSITIONS(event, ...) WATCHER_EVENT_##event,
+#include "watcher_transitions.def"
+#undef WF_TRANSITIONS
     WATCHER_EVENT_COUNT
 };
 enum watcher_reason_id {

@@ -71,10 +71,10 @@ static struct wf_verdict rule_pages(const struct work *work)
 }
 
 typedef struct wf_verdict rule_f(const struct work *work);
-static rule_f *const cells[BRANDING_EVENT_COUNT][BRANDING_STATE_COUNT] = {
-#define WF_CELLS(event, ...) WF_ROW(BRANDING_STATE_COUNT, rule_, __VA_ARGS__),
-#include "branding_cells.def"
-#undef WF_CELLS
+static rule_f *const transitions[BRANDING_EVENT_COUNT][BRANDING_STATE_COUNT] = {
+#define WF_TRANSITIONS(event, ...) WF_ROW(BRANDING_STATE_COUNT, rule_, __VA_ARGS__),
+#include "branding_transitions.def"
+#undef WF_TRANSITIONS
 };
 
 struct wf_verdict branding_step(const void *policy, const void *before, const void *event,
@@ -84,7 +84,8 @@ struct wf_verdict branding_step(const void *policy, const void *before, const vo
     (void)policy;
     (void)now;
     (void)effects;
-    return cells[work.event->kind][work.before->version ? BRANDING_OWN : BRANDING_STANDARD](&work);
+    return transitions[work.event->kind][work.before->version ? BRANDING_OWN : BRANDING_STANDARD](
+        &work);
 }
 
 bool branding_is_valid(const void *state, const char **broken)

@@ -18,9 +18,9 @@ enum branding_reason_id {
 /* ---- intake/face/<association>: the state is a struct wf_branding that holds only what was set ---- */
 
 enum branding_event_id {
-#define WF_CELLS(event, ...) BRANDING_EVENT_##event,
-#include "branding_cells.def"
-#undef WF_CELLS
+#define WF_TRANSITIONS(event, ...) BRANDING_EVENT_##event,
+#include "branding_transitions.def"
+#undef WF_TRANSITIONS
     BRANDING_EVENT_COUNT
 };
 struct branding_event {

@@ -77,10 +77,10 @@ static struct wf_verdict rule_paying(const struct work *work)
 }
 
 typedef struct wf_verdict rule_f(const struct work *work);
-static rule_f *const cells[FEES_EVENT_COUNT][BRANDING_STATE_COUNT] = {
-#define WF_CELLS(event, ...) WF_ROW(BRANDING_STATE_COUNT, rule_, __VA_ARGS__),
-#include "fees_cells.def"
-#undef WF_CELLS
+static rule_f *const transitions[FEES_EVENT_COUNT][BRANDING_STATE_COUNT] = {
+#define WF_TRANSITIONS(event, ...) WF_ROW(BRANDING_STATE_COUNT, rule_, __VA_ARGS__),
+#include "fees_transitions.def"
+#undef WF_TRANSITIONS
 };
 
 struct wf_verdict fees_step(const void *policy, const void *before, const void *event, wf_time now,
@@ -99,7 +99,8 @@ struct wf_verdict fees_step(const void *policy, const void *before, const void *
     memcpy(work.deed.actor, meta->actor, sizeof work.deed.actor);
     memcpy(work.deed.reason, work.event->reason, sizeof work.deed.reason);
     memcpy(after, before, sizeof *work.after);
-    return cells[work.event->kind][work.after->version ? BRANDING_OWN : BRANDING_STANDARD](&work);
+    return transitions[work.event->kind][work.after->version ? BRANDING_OWN : BRANDING_STANDARD](
+        &work);
 }
 
 bool fees_is_valid(const void *state, const char **broken)

@@ -29,9 +29,9 @@ struct fees_state {
 };
 
 enum fees_event_id {
-#define WF_CELLS(event, ...) FEES_EVENT_##event,
-#include "fees_cells.def"
-#undef WF_CELLS
+#define WF_TRANSITIONS(event, ...) FEES_EVENT_##event,
+#include "fees_transitions.def"
+#undef WF_TRANSITIONS
     FEES_EVENT_COUNT
 };
 struct fees_event {

@@ -60,10 +60,10 @@ static struct wf_verdict rule_use(const struct work *work)
 }
 
 typedef struct wf_verdict rule_f(const struct work *work);
-static rule_f *const cells[WORDING_EVENT_COUNT][BRANDING_STATE_COUNT] = {
-#define WF_CELLS(event, ...) WF_ROW(BRANDING_STATE_COUNT, rule_, __VA_ARGS__),
-#include "wording_cells.def"
-#undef WF_CELLS
+static rule_f *const transitions[WORDING_EVENT_COUNT][BRANDING_STATE_COUNT] = {
+#define WF_TRANSITIONS(event, ...) WF_ROW(BRANDING_STATE_COUNT, rule_, __VA_ARGS__),
+#include "wording_transitions.def"
+#undef WF_TRANSITIONS
 };
 
 struct wf_verdict wording_step(const void *policy, const void *before, const void *event,
@@ -81,7 +81,8 @@ struct wf_verdict wording_step(const void *policy, const void *before, const voi
     *work.after = *known;
     work.after->version++;
     struct wf_verdict verdict =
-        cells[work.event->kind][known->texts[0].text[0] ? BRANDING_OWN : BRANDING_STANDARD](&work);
+        transitions[work.event->kind][known->texts[0].text[0] ? BRANDING_OWN : BRANDING_STANDARD](
+            &work);
     if (verdict.step == WF_APPLIED && work.event->version != known->version)
         verdict = wf_refused(BRANDING_REASON_CHANGED);
     if (verdict.step != WF_APPLIED)

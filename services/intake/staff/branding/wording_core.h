@@ -7,9 +7,9 @@
 enum { WORDING_KEPT = 10 };
 
 enum wording_event_id {
-#define WF_CELLS(event, ...) WORDING_EVENT_##event,
-#include "wording_cells.def"
-#undef WF_CELLS
+#define WF_TRANSITIONS(event, ...) WORDING_EVENT_##event,
+#include "wording_transitions.def"
+#undef WF_TRANSITIONS
     WORDING_EVENT_COUNT
 };
 struct wording_text {

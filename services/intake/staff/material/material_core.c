@@ -86,10 +86,10 @@ static struct wf_verdict rule_retire(const struct work *work)
 }
 
 typedef struct wf_verdict rule_f(const struct work *work);
-static rule_f *const cells[MATERIAL_EVENT_COUNT][MATERIAL_STATE_COUNT] = {
-#define WF_CELLS(event, ...) WF_ROW(MATERIAL_STATE_COUNT, rule_, __VA_ARGS__),
-#include "material_cells.def"
-#undef WF_CELLS
+static rule_f *const transitions[MATERIAL_EVENT_COUNT][MATERIAL_STATE_COUNT] = {
+#define WF_TRANSITIONS(event, ...) WF_ROW(MATERIAL_STATE_COUNT, rule_, __VA_ARGS__),
+#include "material_transitions.def"
+#undef WF_TRANSITIONS
 };
 
 struct wf_verdict material_step(const void *policy, const void *before, const void *event,
@@ -103,7 +103,7 @@ struct wf_verdict material_step(const void *policy, const void *before, const vo
     if (!may_act && work.event->kind != MATERIAL_EVENT_TICK)
         return wf_refused(MATERIAL_REASON_NOT_YOURS);
     *work.after = *state;
-    return cells[work.event->kind][material_state_of(state)](&work);
+    return transitions[work.event->kind][material_state_of(state)](&work);
 }
 
 bool material_is_valid(const void *state, const char **broken)

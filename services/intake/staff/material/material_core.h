@@ -44,9 +44,9 @@ enum material_state_id material_state_of(const struct material_state *state);
 const char *material_association(const char *scope);
 
 enum material_event_id {
-#define WF_CELLS(event, ...) MATERIAL_EVENT_##event,
-#include "material_cells.def"
-#undef WF_CELLS
+#define WF_TRANSITIONS(event, ...) MATERIAL_EVENT_##event,
+#include "material_transitions.def"
+#undef WF_TRANSITIONS
     MATERIAL_EVENT_COUNT
 };
 struct material_event {

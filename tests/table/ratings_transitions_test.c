@@ -16,9 +16,9 @@ static const char *const state_names[] = {
 #undef RATINGS_STATE
 };
 static const char *const event_names[] = {
-#define WF_CELLS(event, ...) #event,
-#include "ratings_cells.def"
-#undef WF_CELLS
+#define WF_TRANSITIONS(event, ...) #event,
+#include "ratings_transitions.def"
+#undef WF_TRANSITIONS
 };
 static struct case_table cases;
 
@@ -147,9 +147,9 @@ END_TEST
 START_TEST(every_cell_has_a_case_and_only_empty_cells_ignore)
 {
     static const char *const rows[] = {
-#define WF_CELLS(event, ...) #__VA_ARGS__,
-#include "ratings_cells.def"
-#undef WF_CELLS
+#define WF_TRANSITIONS(event, ...) #__VA_ARGS__,
+#include "ratings_transitions.def"
+#undef WF_TRANSITIONS
     };
     const char *outcomes[RATINGS_EVENT_COUNT][RATINGS_STATE_COUNT] = {{NULL}};
     for (int i = 0; i < cases.count; i++) {

@@ -1,4 +1,4 @@
-/* links: exam_witness cells_kit wf_exam_service */
+/* links: exam_witness transitions_kit wf_exam_service */
 /* SPEC 6.2 of endorse-exam, every cell: what happens to a seat in that state. */
 #include "check_main.h"
 #include "seat_core.h"
@@ -15,9 +15,9 @@ static const char *const states[] = {
 #undef SEAT_STATE
     NULL};
 static const char *const events[] = {
-#define WF_CELLS(event, ...) #event,
-#include "seat_cells.def"
-#undef WF_CELLS
+#define WF_TRANSITIONS(event, ...) #event,
+#include "seat_transitions.def"
+#undef WF_TRANSITIONS
     NULL};
 static const char *const codes[] = {
 #define SEAT_REASON(symbol, code, text) code,

@@ -1,1 +1,0 @@
-wf_library(cells_kit DEPENDS case_table_kit wf_core wf_base)

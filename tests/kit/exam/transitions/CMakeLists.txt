@@ -1,0 +1,1 @@
+wf_library(transitions_kit DEPENDS case_table_kit wf_core wf_base)
