@@ -1,4 +1,4 @@
-/* The service as the runtime takes it: its parts, its settings, and the floors' functions that serve all of it. */
+/* The service as the runtime takes it: its parts, its settings, and the tiers' functions that serve all of it. */
 #include "intake_service.h"
 
 #include "application_essay.h"
@@ -15,14 +15,14 @@
 #include "wf_materials.h"
 #include "wf_shared_settings.h"
 
-#define INTAKE_FLOOR(name) extern const struct intake_part name##_part;
-#include "intake_floors.def"
-#undef INTAKE_FLOOR
+#define INTAKE_TIER(name) extern const struct intake_part name##_part;
+#include "intake_tiers.def"
+#undef INTAKE_TIER
 
-const struct intake_part *const intake_parts[INTAKE_FLOORS] = {
-#define INTAKE_FLOOR(name) &name##_part,
-#include "intake_floors.def"
-#undef INTAKE_FLOOR
+const struct intake_part *const intake_parts[INTAKE_TIERS] = {
+#define INTAKE_TIER(name) &name##_part,
+#include "intake_tiers.def"
+#undef INTAKE_TIER
 };
 
 static const struct wf_setting settings[] = {
@@ -63,7 +63,7 @@ static int open_intake(struct wf_worker *worker, void **service, struct wf_error
 {
     struct intake *intake = *service = g_new0(struct intake, 1);
     intake->worker = worker;
-    intake_add_floors(intake, intake_parts);
+    intake_add_tiers(intake, intake_parts);
     return intake_open(intake, error) ? -1 : reload(intake, error);
 }
 

@@ -4,7 +4,7 @@
 
 #include "intake_part.h"
 
-extern const struct intake_part *const intake_parts[INTAKE_FLOORS];
+extern const struct intake_part *const intake_parts[INTAKE_TIERS];
 
 /* The service definition; there is one per process. */
 const struct wf_domain *intake_domain(void);

@@ -35,7 +35,7 @@ static const struct wf_machine *quietly(const struct wf_machine *machine)
 /* What a floor's row names for an event of a person, without the check of the sender. */
 static intake_seal_f *seal_of_person(const struct wf_handler *handler)
 {
-    for (size_t i = 0; i < INTAKE_FLOORS && strcmp(handler->machine->kind, "person") == 0; i++) {
+    for (size_t i = 0; i < INTAKE_TIERS && strcmp(handler->machine->kind, "person") == 0; i++) {
         for (const struct wf_handler *row = intake_parts[i]->handlers; row && row->message; row++) {
             if (row->message == handler->message)
                 return row->seal;
@@ -67,7 +67,7 @@ static void setup(void)
 {
     struct wf_error error = {0};
     if (!intake.parts)
-        intake_add_floors(&intake, intake_parts);
+        intake_add_tiers(&intake, intake_parts);
     intake.materials = wf_materials_new();
     struct wf_material_folders folders = {.ethics = WF_SOURCE_DIR "/deploy/ethics",
                                           .exam = WF_SOURCE_DIR "/deploy/exam/forms"};

@@ -38,7 +38,7 @@ static void setup(void)
 {
     struct wf_error error = {0};
     if (!intake.parts)
-        intake_add_floors(&intake, intake_parts);
+        intake_add_tiers(&intake, intake_parts);
     intake.materials = calloc(1, sizeof *intake.materials);
     intake.exam_office = "MassAIMH";
     ck_assert_msg(

@@ -1,6 +1,6 @@
 /* links: wf_intake wf_kit wf_gateway */
 /* services/intake/registry/badge/SPEC.md 9: places in the status lists, their bits; what the gateway keeps of it. */
-#include "../../services/intake/registry/private/registry_floor.h"
+#include "../../services/intake/registry/private/registry_tier.h"
 #include "badge.h"
 #include "badge_cache.h"
 #include "check_main.h"
@@ -263,7 +263,7 @@ END_TEST
 START_TEST(spec_9_6_a_name_that_is_no_text_is_no_issuer)
 {
     static struct wf_policy_book book = {.count = 1};
-    static struct registry_floor registry = {.badge.is_able = true};
+    static struct registry_tier registry = {.badge.is_able = true};
     static struct intake intake = {.policy.book = &book, .registry = &registry};
     Endorse__V1__BadgeDocumentAsked asked = ENDORSE__V1__BADGE_DOCUMENT_ASKED__INIT;
     struct wf_buffer reply = {0};

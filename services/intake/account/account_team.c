@@ -7,7 +7,7 @@
 #include "wf_member.h"
 #include "wf_mirror.h"
 
-struct account_floor {
+struct account_tier {
     struct wf_mirror *mirror;
     GHashTable *members;
 };
@@ -163,5 +163,5 @@ static void close_team(struct intake *intake)
 }
 
 /* The account machine is declared in staff/, because its steps read cases and exam readers. */
-const struct intake_part account_part = {.state_size = sizeof(struct account_floor),
+const struct intake_part account_part = {.state_size = sizeof(struct account_tier),
                                          .closes = {close_team}};

@@ -1,7 +1,7 @@
 /* What is looked up in other records before an event reaches its machine. */
 #include "intake_part.h"
 
-#include "admission_floor.h"
+#include "admission_tier.h"
 #include "application_codec.h"
 #include "person_codec.h"
 #include "person_sender_check.h"
@@ -17,5 +17,5 @@ static const struct wf_question questions[] = {
 const struct intake_part admission_part = {
     .questions = questions,
     .guard = person_check_add,
-    .state_size = sizeof(struct admission_floor),
+    .state_size = sizeof(struct admission_tier),
 };

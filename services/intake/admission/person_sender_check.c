@@ -9,7 +9,7 @@
  * See person/SPEC.md, "Whose person it is". */
 #include "person_sender_check.h"
 
-#include "admission_floor.h"
+#include "admission_tier.h"
 #include "application_codec.h"
 #include "application_core.h"
 #include "application_same_reviewer.h"

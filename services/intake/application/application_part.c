@@ -5,9 +5,9 @@
 #include "application_codec.h"
 #include "application_details.h"
 #include "application_essay.h"
-#include "application_floor.h"
 #include "application_retention.h"
 #include "application_staff.h"
+#include "application_tier.h"
 
 static const struct intake_machine machines[] = {
     {&application_machine, .decode = application_decode, .find_owner = application_find_owner},
@@ -31,7 +31,7 @@ static const struct wf_handler handlers[] = {
 const struct intake_part application_part = {
     .machines = machines,
     .handlers = handlers,
-    .state_size = sizeof(struct application_floor),
+    .state_size = sizeof(struct application_tier),
     .turns = {read_files_turn, application_retention_turn},
     .closes = {read_files_close, application_retention_close},
 };

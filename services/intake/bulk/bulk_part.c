@@ -2,7 +2,7 @@
 #include "intake_part.h"
 
 #include "bulk.h"
-#include "bulk_floor.h"
+#include "bulk_tier.h"
 
 static const struct intake_machine machines[] = {
     {&bulk_machine, .decode = bulk_decode, .perform = bulk_perform},
@@ -24,7 +24,7 @@ const struct intake_part bulk_part = {
     .machines = machines,
     .handlers = handlers,
     .questions = questions,
-    .state_size = sizeof(struct bulk_floor),
+    .state_size = sizeof(struct bulk_tier),
     .turns = {bulk_runs_turn},
     .closes = {bulk_runs_close, bulk_list_close},
 };

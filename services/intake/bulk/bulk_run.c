@@ -7,7 +7,7 @@
  * their idempotency keys. */
 #include "bulk.h"
 
-#include "bulk_floor.h"
+#include "bulk_tier.h"
 #include "person_directory.h"
 #include "wf_bulk_key.h"
 #include "wf_format_text.h"

@@ -6,7 +6,7 @@
 #include "bulk.h"
 
 #include "application_briefs.h"
-#include "bulk_floor.h"
+#include "bulk_tier.h"
 #include "person_log.h"
 #include "wf_slice.h"
 #include "wf_staff.h"

@@ -8,7 +8,7 @@
 #include "application_briefs.h"
 #include "application_codec.h"
 #include "documents.h"
-#include "erasure_floor.h"
+#include "erasure_tier.h"
 #include "record_collection.h"
 #include "wf_current.h"
 

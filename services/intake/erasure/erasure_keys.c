@@ -1,7 +1,7 @@
 /* Destroys the key of a person's record, and has the store rewrite its log, which still holds destroyed keys. */
 #include "erasure.h"
 
-#include "erasure_floor.h"
+#include "erasure_tier.h"
 #include "person_codec.h"
 #include "person_plan.h"
 #include "wf_current.h"
@@ -77,7 +77,7 @@ void erasure_rewrite_soon(struct intake *intake)
  * person/SPEC-erasure.md, "Erasure". */
 wf_time erasure_rewrite_turn(struct intake *intake, wf_time now)
 {
-    struct erasure_floor *own = intake->erasure;
+    struct erasure_tier *own = intake->erasure;
     struct wf_error error = {0};
     if (!own->rewrite_at)
         own->rewrite_at = now + WF_HOUR;

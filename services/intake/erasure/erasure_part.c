@@ -2,7 +2,7 @@
 #include "intake_part.h"
 
 #include "erasure.h"
-#include "erasure_floor.h"
+#include "erasure_tier.h"
 #include "person_codec.h"
 
 static const struct intake_machine machines[] = {
@@ -25,7 +25,7 @@ const struct intake_part erasure_part = {
     .machines = machines,
     .handlers = handlers,
     .questions = questions,
-    .state_size = sizeof(struct erasure_floor),
+    .state_size = sizeof(struct erasure_tier),
     .turns = {erasure_removed_turn, erasure_sweep_turn, erasure_rewrite_turn},
     .closes = {erasure_sweep_close},
 };

@@ -3,7 +3,7 @@
 #include "erasure.h"
 
 #include "application_codec.h"
-#include "erasure_floor.h"
+#include "erasure_tier.h"
 #include "person_codec.h"
 #include "wf_config.h"
 #include "wf_log.h"

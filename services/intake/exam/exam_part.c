@@ -1,7 +1,7 @@
 /* The side of the exam that knows who is who: papers, readers, and operators. */
 #include "intake_part.h"
 
-#include "exam_floor.h"
+#include "exam_tier.h"
 #include "office.h"
 #include "operator_codec.h"
 #include "operator_desk.h"
@@ -21,7 +21,7 @@
 #include "report.h"
 #include "wf_config.h"
 
-static int open_floor(struct intake *intake, const struct wf_config *config, struct wf_error *error)
+static int open_tier(struct intake *intake, const struct wf_config *config, struct wf_error *error)
 {
     if (wf_config_key(config, "conflict-key", intake->exam->conflict_key, error) < 0)
         return -1;
@@ -74,9 +74,9 @@ const struct intake_part exam_part = {
     .machines = machines,
     .handlers = handlers,
     .questions = questions,
-    .state_size = sizeof(struct exam_floor),
+    .state_size = sizeof(struct exam_tier),
     .meet_person = meet_person,
-    .open = open_floor,
+    .open = open_tier,
     .door_turns = {reader_people_turn},
     .closes = {paper_queue_close, reader_roll_close},
 };

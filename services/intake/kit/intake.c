@@ -1,4 +1,4 @@
-/* What the floors share: opening, closing, and the acts that intake gives itself. */
+/* What the tiers share: opening, closing, and the acts that intake gives itself. */
 #include "intake_part.h"
 
 #include "rule_pack_file.h"
@@ -9,11 +9,11 @@
 #include <glib.h>
 #include <string.h>
 
-void intake_add_floors(struct intake *intake, const struct intake_part *const *parts)
+void intake_add_tiers(struct intake *intake, const struct intake_part *const *parts)
 {
     intake->parts = parts;
-    for (size_t i = 0; i < INTAKE_FLOORS; i++)
-        intake->floors[i] = g_malloc0(parts[i]->state_size);
+    for (size_t i = 0; i < INTAKE_TIERS; i++)
+        intake->tiers[i] = g_malloc0(parts[i]->state_size);
 }
 
 static const char *folder_or_none(const struct wf_config *config, const char *setting)
@@ -56,7 +56,7 @@ int intake_open(struct intake *intake, struct wf_error *error)
         wf_config_key(config, "essay-key", intake->essay_key, error) < 0 ||
         wf_config_key(config, "desk-key", intake->desk_key, error) < 0)
         return -1;
-    for (size_t i = 0; i < INTAKE_FLOORS; i++) {
+    for (size_t i = 0; i < INTAKE_TIERS; i++) {
         if (intake->parts[i]->open && intake->parts[i]->open(intake, config, error) < 0)
             return -1;
     }
@@ -66,7 +66,7 @@ int intake_open(struct intake *intake, struct wf_error *error)
 int intake_start(void *service, struct wf_worker *worker, struct wf_error *error)
 {
     struct intake *intake = service;
-    for (size_t i = 0; i < INTAKE_FLOORS; i++) {
+    for (size_t i = 0; i < INTAKE_TIERS; i++) {
         if (intake->parts[i]->start &&
             intake->parts[i]->start(intake, wf_worker_config(worker), error) < 0)
             return -1;
@@ -79,13 +79,13 @@ void intake_close(void **service)
     struct intake *intake = *service;
     if (!intake)
         return;
-    for (size_t i = INTAKE_FLOORS; i-- > 0;) {
+    for (size_t i = INTAKE_TIERS; i-- > 0;) {
         const struct intake_part *part = intake->parts[i];
         for (size_t k = 0; k < INTAKE_STEPS && part->closes[k]; k++)
             part->closes[k](intake);
         if (part->state_size)
-            explicit_bzero(intake->floors[i], part->state_size);
-        g_free(intake->floors[i]);
+            explicit_bzero(intake->tiers[i], part->state_size);
+        g_free(intake->tiers[i]);
     }
     wf_materials_free(intake->materials);
     g_free(intake->policy.packs);

@@ -1,4 +1,4 @@
-/* intake.h - what all floors of intake share: the policy, the keys, and the worker. */
+/* intake.h - what all tiers of intake share: the policy, the keys, and the worker. */
 #ifndef INTAKE_H
 #define INTAKE_H
 
@@ -7,10 +7,10 @@
 #include "wf_worker.h"
 
 enum {
-#define INTAKE_FLOOR(name) INTAKE_FLOOR_##name,
-#include "intake_floors.def"
-#undef INTAKE_FLOOR
-    INTAKE_FLOORS
+#define INTAKE_TIER(name) INTAKE_TIER_##name,
+#include "intake_tiers.def"
+#undef INTAKE_TIER
+    INTAKE_TIERS
 };
 
 struct intake {
@@ -23,15 +23,15 @@ struct intake {
     uint8_t desk_key[32];           /* seals exams, and wraps the text keys that go to the desk */
     bool owns_door;                 /* this instance runs the door and other singleton work */
     wf_time page_asked_at;          /* monotonic: the workspace's last request */
-    const struct intake_part *const *parts; /* one for each floor */
-    /* Each floor's own state.  Its members are in the floor's private/ folder, which no other floor can include. */
+    const struct intake_part *const *parts; /* one for each tier */
+    /* Each tier's own state.  Its members are in the tier's private/ folder, which no other tier can include. */
     union {
         struct {
-#define INTAKE_FLOOR(name) struct name##_floor *name;
-#include "intake_floors.def"
-#undef INTAKE_FLOOR
+#define INTAKE_TIER(name) struct name##_tier *name;
+#include "intake_tiers.def"
+#undef INTAKE_TIER
         };
-        void *floors[INTAKE_FLOORS];
+        void *tiers[INTAKE_TIERS];
     };
 };
 

@@ -1,20 +1,20 @@
-/* Intake is built of floors: folders that each declare their machines, handlers, questions, and hooks in a struct
+/* Intake is built of tiers: folders that each declare their machines, handlers, questions, and hooks in a struct
  * intake_part.  intake_declare() joins these into the tables that the runtime takes.  Each message for a machine
- * gets a handler with that machine's decoder, unless it is a question.  A floor's own row can then change the
- * handler, and any floor's guard can wrap it.  The other functions pass a call on to the floors that have a hook for
+ * gets a handler with that machine's decoder, unless it is a question.  A tier's own row can then change the
+ * handler, and any tier's guard can wrap it.  The other functions pass a call on to the tiers that have a hook for
  * it. */
 #include "intake_part.h"
 
 #include <string.h>
 
-/* Loops over the array `list` of every floor.  An array may be NULL, and ends at a row whose member `first` is 0. */
+/* Loops over the array `list` of every tier.  An array may be NULL, and ends at a row whose member `first` is 0. */
 #define EACH_ROW(row, parts, list, first)                                                          \
-    for (size_t at = 0; at < INTAKE_FLOORS; at++)                                                  \
+    for (size_t at = 0; at < INTAKE_TIERS; at++)                                                   \
         for (__typeof__(*(*(parts))->list) *row = (parts)[at]->list; (row) && (row)->first; (row)++)
 
 enum { MACHINES_MAX = 32 };
 
-/* Copies a machine for the runtime, and gives each of its messages a handler.  It is a copy so that a higher floor
+/* Copies a machine for the runtime, and gives each of its messages a handler.  It is a copy so that a higher tier
  * can replace its `show`. */
 static void add_machine(const struct intake_part *const *parts,
                         const struct intake_machine *declared, struct wf_machine *copy,
@@ -65,7 +65,7 @@ void intake_declare(const struct intake_part *const *parts, struct wf_domain *do
     for (size_t message = 0; message < WF_MESSAGE_COUNT; message++) {
         if (!by_message[message].machine)
             continue;
-        for (size_t i = 0; i < INTAKE_FLOORS; i++) {
+        for (size_t i = 0; i < INTAKE_TIERS; i++) {
             if (parts[i]->guard)
                 parts[i]->guard(&by_message[message]);
         }
@@ -87,7 +87,7 @@ intake_owner_f *intake_owner_finder(const struct intake *intake, const char *kin
 
 void intake_meet_person(struct intake *intake, const struct person_state *person)
 {
-    for (size_t i = 0; i < INTAKE_FLOORS; i++) {
+    for (size_t i = 0; i < INTAKE_TIERS; i++) {
         if (intake->parts[i]->meet_person)
             intake->parts[i]->meet_person(intake, person);
     }
@@ -124,7 +124,7 @@ wf_time intake_turn(void *service, struct wf_worker *worker, wf_time now)
     struct intake *intake = service;
     wf_time next = WF_NEVER;
     (void)worker;
-    for (size_t i = 0; i < INTAKE_FLOORS; i++) {
+    for (size_t i = 0; i < INTAKE_TIERS; i++) {
         next = take_turns(intake, intake->parts[i]->turns, now, next);
         if (intake->owns_door)
             next = take_turns(intake, intake->parts[i]->door_turns, now, next);

@@ -1,4 +1,4 @@
-/* intake_part.h - what each floor declares.  Any member may be left out, and each list ends with {0}. */
+/* intake_part.h - what each tier declares.  Any member may be left out, and each list ends with {0}. */
 #ifndef INTAKE_PART_H
 #define INTAKE_PART_H
 
@@ -6,8 +6,8 @@
 
 struct person_state;
 
-/* The row with `decode` declares the machine.  A higher floor may have another row, for what the machine's own
- * floor cannot do. */
+/* The row with `decode` declares the machine.  A higher tier may have another row, for what the machine's own
+ * tier cannot do. */
 struct intake_machine {
     const struct wf_machine *machine;
     intake_decode_f *decode;
@@ -28,12 +28,11 @@ struct intake_part {
      * `seal`, and perhaps a `decode` of its own, needs a row. */
     const struct wf_handler *handlers;
     const struct wf_question *questions;
-    void (*guard)(struct wf_handler *handler); /* may wrap the seal step of any floor's handler */
+    void (*guard)(struct wf_handler *handler); /* may wrap the seal step of any tier's handler */
     void (*meet_person)(struct intake *intake,
                         const struct person_state *person); /* the directory has read them */
-    size_t
-        state_size; /* of its struct <floor>_floor, which begins zeroed and is wiped at the end */
-    /* Floors open, start, and take turns from the bottom up.  They close from the top down, also if `open` failed. */
+    size_t state_size; /* of its struct <tier>_tier, which begins zeroed and is wiped at the end */
+    /* Tiers open, start, and take turns from the bottom up.  They close from the top down, also if `open` failed. */
     int (*open)(struct intake *intake, const struct wf_config *config, struct wf_error *error);
     int (*start)(struct intake *intake, const struct wf_config *config, struct wf_error *error);
     intake_turn_f *turns[INTAKE_STEPS];
@@ -41,7 +40,7 @@ struct intake_part {
     void (*closes[INTAKE_STEPS])(struct intake *intake);
 };
 
-/* ---- how a floor reaches those above it ---- */
+/* ---- how a tier reaches those above it ---- */
 
 intake_owner_f *intake_owner_finder(const struct intake *intake, const char *kind); /* or NULL */
 void intake_meet_person(struct intake *intake, const struct person_state *person);
@@ -50,8 +49,8 @@ void intake_meet_person(struct intake *intake, const struct person_state *person
 
 /* Sets its handlers and questions. */
 void intake_declare(const struct intake_part *const *parts, struct wf_domain *domain);
-/* Gives each floor its state. */
-void intake_add_floors(struct intake *intake, const struct intake_part *const *parts);
+/* Gives each tier its state. */
+void intake_add_tiers(struct intake *intake, const struct intake_part *const *parts);
 int intake_open(struct intake *intake, struct wf_error *error) WF_MUST_CHECK;
 /* Reads the files beside the policies: all take effect, or none. */
 int intake_read_texts(struct intake *intake, struct wf_error *error) WF_MUST_CHECK;

@@ -1,14 +1,14 @@
-/* People's records.  Higher floors seal hours and readers' terms, destroy keys, and show a record. */
+/* People's records.  Higher tiers seal hours and readers' terms, destroy keys, and show a record. */
 #include "intake_part.h"
 
 #include "person_codec.h"
 #include "person_death_plan.h"
 #include "person_directory.h"
-#include "person_floor.h"
 #include "person_import_ids.h"
 #include "person_mixed_records.h"
 #include "person_plan.h"
 #include "person_seal.h"
+#include "person_tier.h"
 #include "policy_watch.h"
 
 static const struct intake_machine machines[] = {
@@ -40,7 +40,7 @@ const struct intake_part person_part = {
     .machines = machines,
     .handlers = handlers,
     .questions = questions,
-    .state_size = sizeof(struct person_floor),
+    .state_size = sizeof(struct person_tier),
     .turns = {person_directory_turn},
     .door_turns = {policy_watch_turn, person_doubts_turn},
     .closes = {person_directory_close, person_doubts_close, policy_watch_close,

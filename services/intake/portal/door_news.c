@@ -2,7 +2,7 @@
  * than the door's sends one query a turn for each such portal.  See proto/SPEC-doors.md, "Waiting for outcomes". */
 #include "door.h"
 
-#include "portal_floor.h"
+#include "portal_tier.h"
 
 #include "endorse/v1/internal.pb-c.h"
 
@@ -10,11 +10,11 @@ static const wf_time news_timeout = 2 * WF_SECOND;
 
 void door_news_add(struct intake *intake, const char *portal)
 {
-    struct portal_floor *floor = intake->portal;
+    struct portal_tier *tier = intake->portal;
     if (intake->owns_door)
-        door_portal_changed(floor->door, portal);
-    else if (floor->changed && !g_hash_table_contains(floor->changed, portal))
-        (void)g_hash_table_add(floor->changed, g_strdup(portal));
+        door_portal_changed(tier->door, portal);
+    else if (tier->changed && !g_hash_table_contains(tier->changed, portal))
+        (void)g_hash_table_add(tier->changed, g_strdup(portal));
 }
 
 /* A door that does not answer has stopped or has lost the store, and so has no request that still waits for this. */
@@ -45,17 +45,17 @@ static gboolean send_news(void *portal, void *unused, void *worker)
 /* After a start, or a loss of the store, any portal may have a commit of which no one was notified. */
 wf_time door_news_turn(struct intake *intake, wf_time now)
 {
-    struct portal_floor *floor = intake->portal;
+    struct portal_tier *tier = intake->portal;
     (void)now;
-    if (!floor->had_store && wf_worker_has_store(intake->worker)) {
+    if (!tier->had_store && wf_worker_has_store(intake->worker)) {
         portal_cards_doubt(intake);
         if (intake->owns_door)
-            door_cards_changed(floor->door);
+            door_cards_changed(tier->door);
         door_news_add(intake, "");
     }
-    floor->had_store = wf_worker_has_store(intake->worker);
-    if (floor->changed && !wf_worker_is_draining(intake->worker))
-        (void)g_hash_table_foreach_remove(floor->changed, send_news, intake->worker);
+    tier->had_store = wf_worker_has_store(intake->worker);
+    if (tier->changed && !wf_worker_is_draining(intake->worker))
+        (void)g_hash_table_foreach_remove(tier->changed, send_news, intake->worker);
     return WF_NEVER;
 }
 

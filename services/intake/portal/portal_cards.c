@@ -4,7 +4,7 @@
  * lives. */
 #include "portal_cards.h"
 
-#include "portal_floor.h"
+#include "portal_tier.h"
 #include "wf_arena.h"
 #include "wf_clock.h"
 #include "wf_config.h"

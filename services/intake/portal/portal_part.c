@@ -3,8 +3,8 @@
 
 #include "door.h"
 #include "portal_codec.h"
-#include "portal_floor.h"
 #include "portal_plan.h"
+#include "portal_tier.h"
 #include "wf_config.h"
 #include "wf_log.h"
 
@@ -61,7 +61,7 @@ static wf_time turn(struct intake *intake, wf_time now)
     return door < silence ? door : silence;
 }
 
-static void close_floor(struct intake *intake)
+static void close_tier(struct intake *intake)
 {
     door_close(&intake->portal->door);
     portal_cards_fini(&intake->portal->served);
@@ -91,9 +91,9 @@ const struct intake_part portal_part = {
     .machines = machines,
     .handlers = handlers,
     .questions = questions,
-    .state_size = sizeof(struct portal_floor),
+    .state_size = sizeof(struct portal_tier),
     .start = start,
     .turns = {door_news_turn},
     .door_turns = {turn},
-    .closes = {close_floor},
+    .closes = {close_tier},
 };

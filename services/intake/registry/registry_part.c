@@ -3,7 +3,7 @@
 
 #include "listing_codec.h"
 #include "person_codec.h"
-#include "registry_floor.h"
+#include "registry_tier.h"
 #include "watcher_codec.h"
 #include "wf_config.h"
 
@@ -56,6 +56,6 @@ const struct intake_part registry_part = {
     .machines = machines,
     .handlers = handlers,
     .questions = questions,
-    .state_size = sizeof(struct registry_floor),
+    .state_size = sizeof(struct registry_tier),
     .open = open_badges,
 };

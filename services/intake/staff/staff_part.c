@@ -6,10 +6,10 @@
 #include "material.h"
 #include "own_witness.h"
 #include "restores.h"
-#include "staff_floor.h"
 #include "staff_log.h"
+#include "staff_tier.h"
 
-static void close_floor(struct intake *intake)
+static void close_tier(struct intake *intake)
 {
     g_strfreev(intake->staff->gate_closed);
 }
@@ -55,7 +55,7 @@ const struct intake_part staff_part = {
     .machines = machines,
     .handlers = handlers,
     .questions = questions,
-    .state_size = sizeof(struct staff_floor),
+    .state_size = sizeof(struct staff_tier),
     .turns = {own_turn},
-    .closes = {close_floor},
+    .closes = {close_tier},
 };

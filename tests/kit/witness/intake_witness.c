@@ -96,7 +96,7 @@ enum wf_service witness_open(void)
     static struct intake_world world;
     static struct wf_materials forms;
     intake_world_open(&world);
-    intake_add_floors(&intake, intake_parts);
+    intake_add_tiers(&intake, intake_parts);
     intake.worker = world.worker;
     intake.materials = &forms;
     WF_ASSERT(person_directory_refresh(&intake, &(struct wf_error){0}) == 0);

@@ -6,7 +6,7 @@
 #include "application_briefs.h"
 
 #include "application_codec.h"
-#include "application_floor.h"
+#include "application_tier.h"
 #include "wf_loading.h"
 #include "wf_mirror.h"
 #include "wf_staff.h"

@@ -9,8 +9,8 @@
 #include "application_details.h"
 
 #include "application_codec.h"
-#include "application_floor.h"
 #include "application_judge.h"
+#include "application_tier.h"
 #include "erasure_texts.h"
 #include "wf_current.h"
 #include "wf_json.h"

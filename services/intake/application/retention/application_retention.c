@@ -8,7 +8,7 @@
 
 #include "application_briefs.h"
 #include "application_exam_plan.h"
-#include "application_floor.h"
+#include "application_tier.h"
 #include "wf_config.h"
 #include "wf_log.h"
 

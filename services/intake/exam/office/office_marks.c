@@ -6,7 +6,7 @@
  * "The committee". */
 #include "office.h"
 
-#include "exam_floor.h"
+#include "exam_tier.h"
 #include "operator_seal.h"
 #include "person_core.h"
 #include "reader_knows.h"

@@ -4,7 +4,7 @@
  * See services/exam/office/SPEC.md, "The committee". */
 #include "office.h"
 
-#include "exam_floor.h"
+#include "exam_tier.h"
 #include "paper_gather.h"
 #include "paper_key.h"
 #include "wf_seal.h"

@@ -12,7 +12,7 @@
 #include "application_staff.h"
 #include "conflict_tokens.h"
 #include "erasure.h"
-#include "exam_floor.h"
+#include "exam_tier.h"
 #include "operator_desk.h"
 #include "paper_codec.h"
 #include "paper_key.h"

@@ -6,7 +6,7 @@
 #include "paper_queue.h"
 
 #include "account.h"
-#include "exam_floor.h"
+#include "exam_tier.h"
 #include "operator_desk.h"
 #include "paper_gather.h"
 #include "wf_seal.h"

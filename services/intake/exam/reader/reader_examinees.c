@@ -6,7 +6,7 @@
 
 #include "application_briefs.h"
 #include "application_codec.h"
-#include "exam_floor.h"
+#include "exam_tier.h"
 #include "operator_seal.h"
 #include "person_core.h"
 #include "person_directory.h"

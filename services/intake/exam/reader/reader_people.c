@@ -5,7 +5,7 @@
 #include "reader_people.h"
 
 #include "application_briefs.h"
-#include "exam_floor.h"
+#include "exam_tier.h"
 #include "operator_desk.h"
 #include "operator_seal.h"
 #include "paper_queue.h"

@@ -3,7 +3,7 @@
  * the job that computes those tokens after the commit, and reports them to the reader as an event.  See SPEC.md,
  * "Reader". */
 #include "conflict_tokens.h"
-#include "exam_floor.h"
+#include "exam_tier.h"
 #include "operator_desk.h"
 #include "outcome_plan.h"
 #include "paper_codec.h"

@@ -4,7 +4,7 @@
  * are the same person.  See SPEC.md, "The chief reader's readers". */
 #include "reader_roll.h"
 
-#include "exam_floor.h"
+#include "exam_tier.h"
 #include "person_belonging_core.h"
 #include "person_codec.h"
 #include "reader_codec.h"

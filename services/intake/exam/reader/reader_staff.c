@@ -6,7 +6,7 @@
 #include "reader_staff.h"
 
 #include "account.h"
-#include "exam_floor.h"
+#include "exam_tier.h"
 #include "person_directory.h"
 #include "reader_examinees.h"
 #include "reader_knows.h"

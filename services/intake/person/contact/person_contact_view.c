@@ -4,7 +4,7 @@
 
 #include "intake.h"
 #include "person_core.h"
-#include "person_floor.h"
+#include "person_tier.h"
 #include "wf_member.h"
 #include "wf_personal.h"
 

@@ -3,7 +3,7 @@
  * listings is told that its mailed link has ended.  The address stays sealed throughout. */
 #include "person_email_change_plan.h"
 
-#include "person_floor.h"
+#include "person_tier.h"
 #include "wf_people.h"
 
 #include "endorse/v1/internal.pb-c.h"

@@ -6,8 +6,8 @@
 
 #include "intake.h"
 #include "person_directory.h"
-#include "person_floor.h"
 #include "person_rules.h"
+#include "person_tier.h"
 #include "wf_member.h"
 #include "wf_personal.h"
 #include "wf_staff.h"

@@ -4,7 +4,7 @@
 #include "person_death_plan.h"
 
 #include "intake.h"
-#include "person_floor.h"
+#include "person_tier.h"
 #include "wf_arena.h"
 #include "wf_entry.h"
 #include "wf_messages.h"

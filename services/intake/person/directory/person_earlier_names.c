@@ -5,7 +5,7 @@
 #include "person_directory.h"
 
 #include "person_core.h"
-#include "person_floor.h"
+#include "person_tier.h"
 #include "wf_mirror.h"
 #include "wf_names.h"
 #include "wf_people.h"

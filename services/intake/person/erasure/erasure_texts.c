@@ -6,7 +6,7 @@
 
 #include "intake_part.h"
 #include "person_codec.h"
-#include "person_floor.h"
+#include "person_tier.h"
 #include "portal_codec.h"
 #include "wf_arena.h"
 #include "wf_people.h"

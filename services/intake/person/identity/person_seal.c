@@ -5,7 +5,7 @@
 #include "person_seal.h"
 
 #include "intake.h"
-#include "person_floor.h"
+#include "person_tier.h"
 #include "wf_arena.h"
 #include "wf_current.h"
 #include "wf_messages.h"

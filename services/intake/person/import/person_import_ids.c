@@ -7,8 +7,8 @@
 
 #include "person_belonging_core.h"
 #include "person_codec.h"
-#include "person_floor.h"
 #include "person_sender.h"
+#include "person_tier.h"
 #include "portal_cards.h"
 #include "wf_people.h"
 #include "wf_views.h"

@@ -7,7 +7,7 @@
 #include "account.h"
 #include "intake.h"
 #include "person_belonging_core.h"
-#include "person_floor.h"
+#include "person_tier.h"
 #include "wf_config.h"
 #include "wf_member.h"
 #include "wf_policy_figures.h"

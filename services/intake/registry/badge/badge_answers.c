@@ -5,7 +5,7 @@
 #include "badge.h"
 
 #include "intake.h"
-#include "registry_floor.h"
+#include "registry_tier.h"
 #include "wf_arena.h"
 #include "wf_category_names.h"
 #include "wf_people.h"

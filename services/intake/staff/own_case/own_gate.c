@@ -10,7 +10,7 @@
 #include "office.h"
 #include "person_core.h"
 #include "person_directory.h"
-#include "staff_floor.h"
+#include "staff_tier.h"
 #include "wf_format_text.h"
 #include "wf_named_field.h"
 #include "wf_views.h"

@@ -5,7 +5,7 @@
 #include "own_witness.h"
 
 #include "person_directory.h"
-#include "staff_floor.h"
+#include "staff_tier.h"
 #include "wf_log.h"
 
 enum { NAMED_MAX = 8 };

@@ -1,11 +1,11 @@
-/* application_floor.h - what the application floor keeps outside its machines. */
-#ifndef APPLICATION_FLOOR_H
-#define APPLICATION_FLOOR_H
+/* application_tier.h - what the application tier keeps outside its machines. */
+#ifndef APPLICATION_TIER_H
+#define APPLICATION_TIER_H
 
 #include "application_core.h"
 #include "intake.h"
 
-struct application_floor {
+struct application_tier {
     struct read_shelves *files;              /* owned; NULL until someone needs the briefs */
     struct application_retention *retention; /* owned; NULL until a policy limits what is kept */
     struct application_state looked_up;      /* room that each lookup reuses (wf_sparse.h) */

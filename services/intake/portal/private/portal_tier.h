@@ -1,13 +1,13 @@
-/* portal_floor.h - what the portal floor keeps outside its machines. */
-#ifndef PORTAL_FLOOR_H
-#define PORTAL_FLOOR_H
+/* portal_tier.h - what the portal tier keeps outside its machines. */
+#ifndef PORTAL_TIER_H
+#define PORTAL_TIER_H
 
 #include "portal_cards.h"
 #include "portal_silence.h"
 
 #include <glib.h>
 
-struct portal_floor {
+struct portal_tier {
     struct door *door; /* owned; NULL where another instance holds it */
     /* The portals of which the door's worker has yet to hear.  NULL in that worker, or without a door. */
     GHashTable *changed;

@@ -1,10 +1,10 @@
-/* exam_floor.h - what the exam floor keeps outside its machines. */
-#ifndef EXAM_FLOOR_H
-#define EXAM_FLOOR_H
+/* exam_tier.h - what the exam tier keeps outside its machines. */
+#ifndef EXAM_TIER_H
+#define EXAM_TIER_H
 
 #include "intake.h"
 
-struct exam_floor {
+struct exam_tier {
     uint8_t conflict_key[32];    /* of conflict tokens */
     struct reader_roll *readers; /* owned; made when first needed */
     struct paper_queue *checks;  /* owned; NULL until first read */

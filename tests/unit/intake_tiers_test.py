@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""A floor of intake can include and call only the floors below it.  services/README.md has the order."""
+"""A tier of intake can include and call only the tiers below it.  services/README.md has the order."""
 import json
 import pathlib
 import re
@@ -9,13 +9,13 @@ import sys
 
 BUILD = pathlib.Path.cwd().parent
 INTAKE = pathlib.Path(__file__).resolve().parents[2] / "services/intake"
-FLOORS = ["kit", *re.findall(r"^INTAKE_FLOOR\((\w+)\)", (INTAKE / "kit/intake_floors.def").read_text(), re.M)]
-TOP = len(FLOORS)
+TIERS = ["kit", *re.findall(r"^INTAKE_TIER\((\w+)\)", (INTAKE / "kit/intake_tiers.def").read_text(), re.M)]
+TOP = len(TIERS)
 
 
 def height(path):
     folder, *rest = path.relative_to(INTAKE).parts
-    return FLOORS.index(folder) if rest else TOP
+    return TIERS.index(folder) if rest else TOP
 
 
 def compilations():
@@ -58,7 +58,7 @@ def calls(compiled):
 def main():
     compiled = list(compilations())
     missing = set(INTAKE.rglob("*.c")) - {source for source, _, _ in compiled} - {INTAKE / "main.c"}
-    return "\n".join([*(f"{path} is in no floor" for path in sorted(missing)), *includes(compiled), *calls(compiled)]) or 0
+    return "\n".join([*(f"{path} is in no tier" for path in sorted(missing)), *includes(compiled), *calls(compiled)]) or 0
 
 
 if __name__ == "__main__":

@@ -1,10 +1,10 @@
-/* staff_floor.h - what the staff floor keeps outside its machines. */
-#ifndef STAFF_FLOOR_H
-#define STAFF_FLOOR_H
+/* staff_tier.h - what the staff tier keeps outside its machines. */
+#ifndef STAFF_TIER_H
+#define STAFF_TIER_H
 
 #include "intake.h"
 
-struct staff_floor {
+struct staff_tier {
     wf_time gate_read_at;   /* when own_admit last read what has changed */
     char **gate_closed;     /* owned: the last bulk step's actor, and their closed records */
     wf_time gate_closed_at; /* the refresh that `gate_closed` is from */

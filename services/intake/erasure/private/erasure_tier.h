@@ -1,12 +1,12 @@
-/* erasure_floor.h - what the erasure floor keeps outside its machines. */
-#ifndef ERASURE_FLOOR_H
-#define ERASURE_FLOOR_H
+/* erasure_tier.h - what the erasure tier keeps outside its machines. */
+#ifndef ERASURE_TIER_H
+#define ERASURE_TIER_H
 
 #include "intake.h"
 
 #include <glib.h>
 
-struct erasure_floor {
+struct erasure_tier {
     struct erasure_sweep *sweep; /* owned; NULL before the first turn */
     GSList *removed;             /* owned: IDs of the people whom an Undo removed in this turn */
     wf_time rewrite_at;          /* monotonic: next rewrite of the store's log, or 0 */
