@@ -4,7 +4,7 @@
 #include "wf_timeline.h"
 
 #include "wf_json.h"
-#include "wf_list.h"
+#include "wf_json_array.h"
 
 #include <glib.h>
 #include <string.h>
@@ -66,7 +66,7 @@ json_t *wf_timeline_email(const char *id, const char *template_name, uint32_t ra
 void wf_timeline_add_waiting(json_t *rows, enum wf_queue queue, wf_time at)
 {
     const struct wf_queue_row *its = wf_queue_row(queue);
-    json_t *row = wf_list_find(rows, "queue", its->word);
+    json_t *row = wf_array_find(rows, "queue", its->word);
     if (row) {
         wf_put_number(row, "at", MIN(at, wf_number_in(row, "at")));
         return;
@@ -109,7 +109,7 @@ void wf_timeline_merge(json_t *rows, const json_t *answer)
 {
     FOR_EACH_IN (row, json_object_get(answer, "rows")) {
         const char *id = wf_text_in(row, "email");
-        json_t *known = *id ? wf_list_find(rows, "email", id) : NULL;
+        json_t *known = *id ? wf_array_find(rows, "email", id) : NULL;
         enum wf_queue queue = wf_queue_find(wf_text_in(row, "queue"));
         if (queue)
             wf_timeline_add_waiting(rows, queue, wf_number_in(row, "at"));

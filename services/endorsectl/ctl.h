@@ -9,7 +9,7 @@
 #include "wf_bytes.h"
 #include "wf_error.h"
 #include "wf_format_text.h"
-#include "wf_list.h"
+#include "wf_json_array.h"
 #include "wf_member.h"
 #include "wf_messages.h"
 

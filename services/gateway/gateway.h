@@ -12,7 +12,7 @@
 #include "wf_ethics.h"
 #include "wf_form.h"
 #include "wf_http.h"
-#include "wf_list.h"
+#include "wf_json_array.h"
 #include "wf_policy.h"
 #include "wf_worker.h"
 

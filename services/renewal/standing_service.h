@@ -129,7 +129,7 @@ void standing_notify_applications(const struct standing_case *at, const struct s
                                   const struct standing_event *event, struct wf_verdict verdict,
                                   struct wf_plan *plan);
 
-/* ---- standing_log.c: the steps and letters on a person's page (wf_steps.h) ---- */
+/* ---- standing_log.c: the steps and letters on a person's page (wf_activity.h) ---- */
 void standing_log_plan(const struct standing_case *at, const struct standing *before,
                        const struct standing_event *event, const struct standing_effects *effects,
                        struct wf_plan *plan);

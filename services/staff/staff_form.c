@@ -200,7 +200,7 @@ bool staff_form_send(struct staff_form *form)
  * an edit must not lose it. */
 static void select_stored_choice(json_t *choices, const char *value)
 {
-    json_t *chosen = wf_list_find(choices, "value", value);
+    json_t *chosen = wf_array_find(choices, "value", value);
     wf_put_flag(chosen ? chosen : staff_add_choice(choices, value, TEXT_AS_IT_IS), "is_as_entered",
                 true);
 }

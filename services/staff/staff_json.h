@@ -1,8 +1,8 @@
-/* staff_json.h - small things about JSON that pages need beside wf_member.h and wf_list.h. */
+/* staff_json.h - small things about JSON that pages need beside wf_member.h and wf_json_array.h. */
 #ifndef STAFF_JSON_H
 #define STAFF_JSON_H
 
-#include "wf_list.h"
+#include "wf_json_array.h"
 
 bool staff_is(const json_t *object, const char *name, const char *text);
 wf_date staff_date_in(const json_t *object, const char *name, wf_date otherwise); /* "2026-12-31" */

@@ -28,7 +28,7 @@ static void report_changes(struct page *page, const char *about)
                  page_format(page, "intake/deeds/%s", page->association), arguments),
         "rows");
     bool has_changed = false;
-    if (wf_list_find(rows, "id", page->web.form_id))
+    if (wf_array_find(rows, "id", page->web.form_id))
         return; /* this very form has passed before */
     for (size_t i = json_array_size(rows); i-- > 0;) {
         const json_t *row = json_array_get(rows, i);

@@ -7,7 +7,7 @@
 #include "wf_check.h"
 
 #include "wf_format_text.h"
-#include "wf_list.h"
+#include "wf_json_array.h"
 
 #include <glib.h>
 #include <stdlib.h>
@@ -35,7 +35,7 @@ static bool is_advised(const Endorse__V1__RedactionHit *hit)
 static bool was_posted(const json_t *post, const char *name, size_t number)
 {
     g_autofree char *value = g_strdup_printf("%zu", number);
-    return wf_list_has(json_object_get(post, name), value);
+    return wf_array_has(json_object_get(post, name), value);
 }
 
 static void add_span(struct check_choice *choice, char *prompt, uint32_t begin, uint32_t end,

@@ -9,7 +9,7 @@
 
 #include "page_site.h"
 #include "wf_config.h"
-#include "wf_list.h"
+#include "wf_json_array.h"
 #include "wf_log.h"
 #include "wf_seal.h"
 
@@ -355,7 +355,7 @@ static bool identify(struct wf_document_visit *visit, struct upload *upload,
              id);
     begin->document_id = (char *)page_format(visit->page, "%s", id);
     const json_t *list = wf_documents_list(visit);
-    const json_t *known = wf_list_find(json_object_get(list, "documents"), "documentId", id);
+    const json_t *known = wf_array_find(json_object_get(list, "documents"), "documentId", id);
     if (known)
         begin->name = (char *)wf_text_in(known, "name");
     upload->was_removed |= wf_flag_in(known, "removed");

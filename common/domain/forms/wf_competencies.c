@@ -10,8 +10,8 @@
 #include "wf_address.h"
 #include "wf_form.h"
 #include "wf_format_text.h"
+#include "wf_json_array.h"
 #include "wf_language.h"
-#include "wf_list.h"
 #include "wf_member.h"
 
 #include "endorse/v1/events.pb-c.h"
@@ -137,7 +137,7 @@ static const json_t *find_elsewhere(const struct wf_materials *book,
     const struct wf_material *latest = NULL;
     FOR_EACH_MATERIAL (list, book, WF_MATERIAL_COMPETENCIES) {
         if (!wf_material_serves(list, need->association) ||
-            !wf_list_find(items_of(list), "code", code))
+            !wf_array_find(items_of(list), "code", code))
             continue;
         struct wf_material *copy = g_memdup2(list, sizeof *list);
         copy->categories = copy->age_lines = 0;
@@ -148,7 +148,7 @@ static const json_t *find_elsewhere(const struct wf_materials *book,
     struct wf_materials having = {.all = (struct wf_material **)copies->pdata,
                                   .count = copies->len};
     const struct wf_material *chosen = wf_material_choose(&having, WF_MATERIAL_COMPETENCIES, need);
-    return wf_list_find(items_of(chosen ? chosen : latest), "code", code);
+    return wf_array_find(items_of(chosen ? chosen : latest), "code", code);
 }
 
 void wf_competencies_format(const struct wf_materials *book, const struct wf_material *list,
@@ -157,7 +157,7 @@ void wf_competencies_format(const struct wf_materials *book, const struct wf_mat
 {
     for (size_t i = 0; i < json_array_size(codes); i++) {
         const char *code = json_string_value(json_array_get(codes, i));
-        const json_t *item = wf_list_find(items_of(list), "code", code);
+        const json_t *item = wf_array_find(items_of(list), "code", code);
         if (!item)
             item = find_elsewhere(book, need, code);
         wf_buffer_format(text, "%s%s", i ? "; " : "", item ? wf_text_in(item, "text") : code);
@@ -221,7 +221,7 @@ static int read_item(cfg_t *file, unsigned index, const json_t *list, struct wf_
                              "item \"%.40s\": a code is 1 to %d letters, digits, dots, and "
                              "hyphens, such as 1.1 or TF-3",
                              code, WF_COMPETENCY_CODE_MAX);
-    if (!wf_list_find(json_object_get(list, "areas"), "code", area))
+    if (!wf_array_find(json_object_get(list, "areas"), "code", area))
         return wf_conf_wrong(section, error, "item \"%s\": there is no area \"%.40s\"", code, area);
     if (form_read_bits(section, "categories", &endorse__v1__category__descriptor, &categories,
                        error) ||

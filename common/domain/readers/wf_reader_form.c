@@ -2,7 +2,7 @@
  * they are away.  wf_reader_form_draw() fills a page's model from the stored terms, or from what was posted.
  * wf_reader_form_read() reads the post, and notes each problem at its field. */
 #include "wf_reader_form.h"
-#include "wf_list.h"
+#include "wf_json_array.h"
 
 #include "page_site.h"
 
@@ -21,7 +21,7 @@ const char *wf_reader_language(struct page *page, const char *tag)
 
 static void add_once(json_t *texts, const char *text)
 {
-    if (text[0] && !wf_list_has(texts, text))
+    if (text[0] && !wf_array_has(texts, text))
         wf_append(texts, json_string(text));
 }
 
@@ -43,7 +43,7 @@ static json_t *language_rows(struct page *page, json_t *stored)
         const char *tag = json_string_value(json_array_get(tags, i));
         wf_append(rows,
                   json_pack("{s:s s:s s:b}", "tag", tag, "label", wf_reader_language(page, tag),
-                            "is_chosen", wf_list_has(chosen, tag)));
+                            "is_chosen", wf_array_has(chosen, tag)));
     }
     return rows;
 }

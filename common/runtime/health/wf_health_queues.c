@@ -1,7 +1,7 @@
 /* The one table of queues. See proto/SPEC-operations.md, "Queues". */
 #include "wf_health.h"
 
-#include "wf_list.h"
+#include "wf_json_array.h"
 #include "wf_member.h"
 
 #include <glib.h>
@@ -13,7 +13,7 @@ static const json_t *share_of(const json_t *row, enum wf_queue queue)
 
 static const json_t *condition_in(const json_t *row, enum wf_condition condition)
 {
-    return wf_list_find(json_object_get(row, "conditions"), "id", wf_condition_row(condition)->id);
+    return wf_array_find(json_object_get(row, "conditions"), "id", wf_condition_row(condition)->id);
 }
 
 /* The courier counts the emails that it no longer tries for two conditions, and neither includes the exam's. */

@@ -4,7 +4,7 @@
  * without samples is absent, and so is a queue with nothing to count. */
 #include "wf_history.h"
 
-#include "wf_list.h"
+#include "wf_json_array.h"
 #include "wf_member.h"
 
 #include <glib.h>
@@ -72,7 +72,7 @@ static void fill(json_t *history, wf_time from, wf_time until, const json_t *don
 static void catch_up(json_t *history, const struct wf_health *health)
 {
     wf_time at = wf_number_in(history, "at"), stopped = 0;
-    const json_t *stops = json_object_get(wf_list_find(health->rows, "name", "staff.0"), "stops");
+    const json_t *stops = json_object_get(wf_array_find(health->rows, "name", "staff.0"), "stops");
     FOR_EACH_IN (stop, stops) {
         if (wf_number_in(stop, "until") > at && wf_number_in(stop, "until") <= health->now)
             stopped = wf_number_in(stop, "from");

@@ -8,7 +8,7 @@
  * recorded that could reveal activity in the blind exam.  See proto/SPEC-operations.md, "History". */
 #include "wf_history.h"
 
-#include "wf_list.h"
+#include "wf_json_array.h"
 #include "wf_member.h"
 
 #include <glib.h>
@@ -125,8 +125,8 @@ static bool is_recorded(const struct wf_health *health, enum wf_condition condit
 static bool is_in_a_heartbeat(const struct wf_health *health, const char *id)
 {
     return ANY_IN(row, health->rows,
-                  wf_list_find(json_object_get(row, "conditions"), "id", id) ||
-                      wf_list_find(json_object_get(row, "earlier"), "id", id));
+                  wf_array_find(json_object_get(row, "conditions"), "id", id) ||
+                      wf_array_find(json_object_get(row, "earlier"), "id", id));
 }
 
 /* Whether this is the general mail-refused, and another condition of the relay names its cause. One incident is
@@ -175,8 +175,8 @@ static void confirm_email(struct sample *sample)
  * that it retries under "failing". Intake also names the others, in a detail such as "shop from outcome 7 on". */
 static void confirm_webhooks(struct sample *sample, const json_t *row)
 {
-    const json_t *dead = wf_list_find(json_object_get(row, "conditions"), "id",
-                                      wf_condition_row(WF_CONDITION_WEBHOOK_DEAD)->id);
+    const json_t *dead = wf_array_find(json_object_get(row, "conditions"), "id",
+                                       wf_condition_row(WF_CONDITION_WEBHOOK_DEAD)->id);
     g_auto(GStrv) words = g_strsplit(wf_text_in(dead, "detail"), " ", -1);
     for (size_t i = 0; words[i]; i++) {
         if (g_strcmp0(words[i + 1], "from") == 0)

@@ -4,8 +4,8 @@
  * they were sent, so that a form with a problem comes back as it was filled in. */
 #include "page_site.h"
 
+#include "wf_json_array.h"
 #include "wf_language.h"
-#include "wf_list.h"
 #include "wf_template.h"
 
 const char *page_escape(struct page *page, const char *text)
@@ -21,7 +21,7 @@ const char *page_escape(struct page *page, const char *text)
 
 static const char *problem_of(struct page *page, const char *field)
 {
-    const json_t *problem = wf_list_find(page_base(page)->run.problems, "field", field);
+    const json_t *problem = wf_array_find(page_base(page)->run.problems, "field", field);
     return problem ? wf_text_in(problem, "sentence") : NULL;
 }
 

@@ -6,8 +6,8 @@
 
 #include "http_multipart.h"
 #include "wf_json.h"
+#include "wf_json_array.h"
 #include "wf_language.h"
-#include "wf_list.h"
 #include "wf_text.h"
 
 #include "page_kit_texts.def"
@@ -285,7 +285,7 @@ void page_problem(struct page *page, const char *field, const char *sentence)
     json_auto_t *problem = json_object();
     wf_put_text(problem, "field", field);
     wf_put_text(problem, "sentence", wf_in(page_base(page)->locale, sentence));
-    if (!wf_list_has_value(problems, problem))
+    if (!wf_array_has_value(problems, problem))
         json_array_append(problems, problem);
 }
 

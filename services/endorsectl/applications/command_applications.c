@@ -33,7 +33,7 @@ struct filter {
 /* Prints the choices if `given` is none of them, and releases them. */
 static bool is_choice(const char *option, const char *given, json_t *choices)
 {
-    bool found = !given || wf_list_has(choices, given);
+    bool found = !given || wf_array_has(choices, given);
     if (!found)
         (void)ctl_refuse(CTL_USAGE, ctl_fill(TEXT_NO_SUCH_CHOICE, {"option", option},
                                              {"choices", ctl_list(choices)}));

@@ -169,7 +169,7 @@ int ctl_exam_reader(struct ctl *ctl, const char *reader, struct wf_error *error)
     json_auto_t *workload = ask_pool(ctl, "workload", error);
     if (!workload)
         return -1;
-    if (wf_list_find(workload, "reader", reader))
+    if (wf_array_find(workload, "reader", reader))
         return 0;
     return wf_fail(error, WF_INVALID,
                    "In this pool, no reader is called %s. See `endorsectl exam workload`.", reader);

@@ -117,8 +117,8 @@ static int look_for_jump(struct ctl *ctl, char detail[static JUMP_TEXT], struct 
     *detail = '\0';
     for (size_t i = 0; i < json_array_size(rows); i++) {
         const json_t *condition =
-            wf_list_find(json_object_get(json_array_get(rows, i), "conditions"), "id",
-                         wf_condition_row(WF_CONDITION_CLOCK_MOVED)->id);
+            wf_array_find(json_object_get(json_array_get(rows, i), "conditions"), "id",
+                          wf_condition_row(WF_CONDITION_CLOCK_MOVED)->id);
         if (condition)
             (void)g_strlcpy(detail, wf_text_in(condition, "detail"), JUMP_TEXT);
     }

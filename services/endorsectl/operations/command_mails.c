@@ -123,7 +123,7 @@ static void add_pace(json_t *pace, const void *answer)
 static int ask_pace(struct ctl *ctl, const json_t *rows, json_t *pace, struct wf_error *error)
 {
     static const Endorse__V1__MailPace question = ENDORSE__V1__MAIL_PACE__INIT;
-    if (!wf_list_find(rows, "state", "paced"))
+    if (!wf_array_find(rows, "state", "paced"))
         return 0;
     return ctl_query_each(ctl, WF_MESSAGE_MAIL_PACE, WF_COURIER, &question.base,
                           &endorse__v1__mail_pace_told__descriptor, add_pace, pace, error);
@@ -246,8 +246,8 @@ static void count_code(struct outcome *outcome, const char *code)
 /* Finds the email or its replacement.  NULL means that it was sent or withdrawn. */
 static const json_t *find_now(const json_t *now, const char *id)
 {
-    const json_t *replacement = wf_list_find(now, "insteadOf", id);
-    return replacement ? replacement : wf_list_find(now, "id", id);
+    const json_t *replacement = wf_array_find(now, "insteadOf", id);
+    return replacement ? replacement : wf_array_find(now, "id", id);
 }
 
 /* Asks the courier for the state of an email that has left the list of undelivered ones. A final

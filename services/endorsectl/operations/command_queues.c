@@ -61,7 +61,7 @@ static const char *in_words(const json_t *programs)
     unsigned bits = 0, whole = 0;
     const char *left_out = NULL;
     for (size_t i = 0; i < sizeof owners / sizeof *owners; i++)
-        bits |= wf_list_has(programs, wf_service_name(owners[i])) ? 1U << owners[i] : 0;
+        bits |= wf_array_has(programs, wf_service_name(owners[i])) ? 1U << owners[i] : 0;
     FOR_EACH_QUEUE (queue)
         whole |= bits & wf_queue_programs(queue) ? wf_queue_programs(queue) : 0;
     for (size_t i = 0; i < sizeof owners / sizeof *owners; i++) {
@@ -111,7 +111,7 @@ static int set_flow(struct ctl *ctl, Endorse__V1__FlowMode mode, const char *log
         ctl_json_new(json_pack("{s:b,s:O}", "done", code == CTL_OK, "programs", changed));
     else if (json_array_size(changed))
         ctl_line(0, ctl_format("%s.", done));
-    if (!ctl->json && mode == MODE(PAUSED) && !is_all && wf_list_has(changed, "courier"))
+    if (!ctl->json && mode == MODE(PAUSED) && !is_all && wf_array_has(changed, "courier"))
         ctl_line(0, TEXT_PAUSE_COURIER);
     return code;
 }

@@ -38,7 +38,7 @@ static void add_time_texts(json_t *rows)
 /* If a program did not answer, says why on standard error, since its row shows only dashes. */
 static void explain_silence(struct ctl *ctl, const json_t *rows)
 {
-    const json_t *silent = wf_list_find(rows, "state", "silent");
+    const json_t *silent = wf_array_find(rows, "state", "silent");
     if (!silent || ctl->json)
         return;
     const char *loading = ctl_store_loading(ctl);
@@ -66,7 +66,7 @@ static void show_queues(struct ctl *ctl, json_t *rows)
         wf_put(row, "serves", json_array());
     FOR_EACH_QUEUE (queue) {
         const json_t *row =
-            wf_list_find(rows, "program", wf_service_name(wf_queue_row(queue)->first));
+            wf_array_find(rows, "program", wf_service_name(wf_queue_row(queue)->first));
         wf_append(json_object_get(row, "serves"), wf_health_queue(&health, queue));
     }
     if (ctl->json)

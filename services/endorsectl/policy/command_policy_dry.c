@@ -89,7 +89,7 @@ static json_t *rules_behind(const json_t *was, const json_t *now)
     const json_t *other = shown == now ? was : now;
     FOR_EACH_IN (rule, json_object_get(shown, "rules")) {
         /* If only one side has a judgement, all its rules count as differences. */
-        if (wf_list_has_value(json_object_get(other, "rules"), rule))
+        if (wf_array_has_value(json_object_get(other, "rules"), rule))
             continue;
         ctl_judged_rule_words(rule, text, sizeof text);
         wf_append(words, json_string(text));
@@ -109,7 +109,7 @@ static void add_case(json_t *cases, json_t *added)
 
 static json_t *find_case(json_t *cases, const json_t *row)
 {
-    json_t *found = wf_list_find(cases, "aggregate", wf_text_in(row, "aggregate"));
+    json_t *found = wf_array_find(cases, "aggregate", wf_text_in(row, "aggregate"));
     if (found)
         return found;
     found = json_pack("{s:O,s:O}", "program", json_object_get(row, "program"), "aggregate",

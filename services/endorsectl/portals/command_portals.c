@@ -69,7 +69,7 @@ static int portals_find(struct ctl *ctl, const char *portal, json_t **row, struc
 {
     json_auto_t *rows = json_array();
     int result = portals_collect(ctl, rows, error);
-    *row = json_incref(wf_list_find(rows, "id", portal));
+    *row = json_incref(wf_array_find(rows, "id", portal));
     return result;
 }
 

@@ -345,7 +345,7 @@ static void choose_sheet(struct wf_table *table, const struct visit *visit)
     }
     wf_table_choose(table, chosen);
     const char *name = wf_table_sheet(table, chosen)->name;
-    json_t *read = wf_list_find(others, "other", name);
+    json_t *read = wf_array_find(others, "other", name);
     if (read)
         wf_put_text(read, "other", "");
     wf_put_text(visit->model, "sheet", name);

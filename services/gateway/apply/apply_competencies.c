@@ -37,7 +37,7 @@ json_t *apply_add_competencies(struct visit *visit, bool is_counted)
 
 static bool covers(const json_t *entry, const char *code)
 {
-    return wf_list_has(json_object_get(entry, "competencies"), code) &&
+    return wf_array_has(json_object_get(entry, "competencies"), code) &&
            !wf_flag_in(entry, "dropped");
 }
 
@@ -78,13 +78,13 @@ static json_t *codes_wanted(struct page *page, const json_t *entry, const json_t
     const char *id = wf_text_in(entry, "entryId");
     const json_t *had = json_object_get(entry, "competencies");
     json_auto_t *changed = THOSE_IN(item, items,
-                                    wf_list_has(boxes_of(page, "entry", item), id) !=
-                                            wf_list_has(boxes_of(page, "was", item), id) &&
-                                        wf_list_has(boxes_of(page, "entry", item), id) !=
+                                    wf_array_has(boxes_of(page, "entry", item), id) !=
+                                            wf_array_has(boxes_of(page, "was", item), id) &&
+                                        wf_array_has(boxes_of(page, "entry", item), id) !=
                                             covers(entry, wf_text_in(item, "code")));
     if (json_array_size(changed) == 0)
         return NULL;
-    json_t *codes = THOSE_IN(code, had, !wf_list_find(changed, "code", json_string_value(code)));
+    json_t *codes = THOSE_IN(code, had, !wf_array_find(changed, "code", json_string_value(code)));
     FOR_EACH_IN (item, changed) {
         if (!covers(entry, wf_text_in(item, "code")))
             (void)json_array_append(codes, json_object_get(item, "code"));
@@ -111,7 +111,7 @@ static void save_and_go_on(struct visit *visit, const json_t *entries, const jso
     FOR_EACH_IN (item, items) {
         const json_t *checked = boxes_of(visit->page, "entry", item);
         if (ANY_IN(id, checked,
-                   !can_change(wf_list_find(entries, "entryId", json_string_value(id)))))
+                   !can_change(wf_array_find(entries, "entryId", json_string_value(id)))))
             sentence = TEXT_CHECKED_IS_REMOVED;
     }
     if (save(visit, entries, items))
@@ -131,10 +131,10 @@ static int latest_first(const void *one, const void *other)
 
 static void add_box(json_t *groups, const char *title, json_t *entry, const char *line)
 {
-    if (!wf_list_find(groups, "group_title", title))
+    if (!wf_array_find(groups, "group_title", title))
         wf_append(groups, json_pack("{s:s s:[]}", "group_title", title, "boxes"));
     wf_put_text(entry, "line", line);
-    wf_append(json_object_get(wf_list_find(groups, "group_title", title), "boxes"),
+    wf_append(json_object_get(wf_array_find(groups, "group_title", title), "boxes"),
               json_incref(entry));
 }
 
@@ -218,7 +218,7 @@ static void add_picked(struct visit *visit, const json_t *entries, const json_t 
     json_t *picked = THOSE_IN(
         one, entries,
         can_change(one) && (takes_all || covers_any(one, items) ||
-                            wf_list_has(page_fields(page, "pick"), wf_text_in(one, "entryId"))));
+                            wf_array_has(page_fields(page, "pick"), wf_text_in(one, "entryId"))));
     FOR_EACH_IN (item, items) {
         const char *code = wf_text_in(item, "code");
         if (!page_field(page, "save")[0]) {

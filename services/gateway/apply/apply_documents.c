@@ -71,8 +71,8 @@ static bool is_transcript(const json_t *document)
 static bool is_last_transcript(const struct visit *visit, const json_t *document)
 {
     const json_t *all = json_object_get(visit->model, "documents");
-    const json_t *degree = wf_list_find(json_object_get(visit->model, "degrees"), "entryId",
-                                        wf_text_in(document, "entryId"));
+    const json_t *degree = wf_array_find(json_object_get(visit->model, "degrees"), "entryId",
+                                         wf_text_in(document, "entryId"));
     return is_transcript(document) && wf_flag_in(degree, "unofficial") &&
            !ANY_IN(other, all,
                    other != document && is_transcript(other) &&
@@ -83,8 +83,8 @@ static bool remove_or_restore(struct visit *visit, struct wf_document_visit *she
 {
     struct page *page = visit->page;
     const char *removed = page_field(page, "remove");
-    if (is_last_transcript(visit, wf_list_find(json_object_get(visit->model, "documents"),
-                                               "documentId", removed))) {
+    if (is_last_transcript(visit, wf_array_find(json_object_get(visit->model, "documents"),
+                                                "documentId", removed))) {
         page_problem(page, "file", TEXT_LAST_TRANSCRIPT);
         return false;
     }
@@ -110,7 +110,8 @@ static bool upload(struct visit *visit, struct wf_document_visit *shelf)
     struct page *page = visit->page;
     const char *what = page_field(page, "what");
     const char *degree = g_str_has_prefix(what, "of:") ? what + strlen("of:") : "";
-    const json_t *entry = wf_list_find(json_object_get(visit->model, "degrees"), "entryId", degree);
+    const json_t *entry =
+        wf_array_find(json_object_get(visit->model, "degrees"), "entryId", degree);
     struct wf_document_upload upload = {NULL, degree[0] ? "DOCUMENT_TRANSCRIPT" : what, degree};
     if (degree[0] && !entry) {
         page_problem(page, "what", TEXT_CHOOSE_ONE);
@@ -122,7 +123,7 @@ static bool upload(struct visit *visit, struct wf_document_visit *shelf)
     const char *id = wf_text_in(document, "documentId");
     /* A file that is listed already must not make an official transcript unofficial. */
     bool is_settled = wf_flag_in(entry, "official") &&
-                      wf_list_find(json_object_get(visit->model, "documents"), "documentId", id);
+                      wf_array_find(json_object_get(visit->model, "documents"), "documentId", id);
     return document &&
            (!degree[0] || is_settled ||
             apply_act(visit, (struct page_call){.message = WF_MESSAGE_TRANSCRIPT_RECEIVED,

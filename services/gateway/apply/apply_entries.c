@@ -142,8 +142,8 @@ static bool name_supervisor(struct visit *visit, const json_t *old, json_t *data
             return false;
         const char *found = wf_text_in(known, "person"),
                    *record = apply_supervisor_record(visit, known,
-                                                     wf_list_find(all, "providerId", found) ||
-                                                         wf_list_find(all, "supervisorId", found));
+                                                     wf_array_find(all, "providerId", found) ||
+                                                         wf_array_find(all, "supervisorId", found));
         if (wf_flag_in(known, "is_applicants"))
             page_problem(page, "providerEmail", TEXT_OWN_PROVIDER);
         *needs_record = !record[0];
@@ -151,7 +151,7 @@ static bool name_supervisor(struct visit *visit, const json_t *old, json_t *data
                  ? apply_id_for(visit, page_own(page, g_utf8_casefold(typed.name, -1)), email)
                  : record;
         bool was_picked =
-            wf_is_pick(wf_text_in(wf_list_find(all, "providerName", typed.name), "providerId"));
+            wf_is_pick(wf_text_in(wf_array_find(all, "providerName", typed.name), "providerId"));
         if (*needs_record || has_answer)
             *pick = apply_read_pick(visit, person, own_name, typed.name, "",
                                     old || !is_rsc || was_picked);
@@ -366,7 +366,7 @@ void apply_entries(struct page *page)
     if (kind->message == WF_MESSAGE_TRAINING_ADDED)
         apply_compare_copies(&visit, all);
     bool copy_stays =
-        wf_flag_in(wf_list_find(all, "entryId", page_field(page, "remove")), "counts_for_renewal");
+        wf_flag_in(wf_array_find(all, "entryId", page_field(page, "remove")), "counts_for_renewal");
     if (page->web.is_post && !page_is_waiting(page) &&
         apply_send(&visit, ENTRY_WITHDRAWN,
                    json_pack("{s:s}", "entryId", page_field(page, "remove"))))
@@ -387,7 +387,7 @@ static void mark_chosen(struct page *page, const json_t *areas)
     const json_t *chosen = page_fields(page, "competencies");
     FOR_EACH_IN (area, areas) {
         FOR_EACH_IN (value, chosen) {
-            if (wf_list_find(json_object_get(area, "items"), "code", json_string_value(value)))
+            if (wf_array_find(json_object_get(area, "items"), "code", json_string_value(value)))
                 wf_put_flag(area, "has_chosen", true);
         }
     }
@@ -412,7 +412,7 @@ void apply_entry(struct page *page)
         return;
     const char *item = page_field(page, "item");
     const json_t *all = item[0] ? apply_some_entries(&visit, kind->name, item) : NULL;
-    const json_t *old = wf_list_find(all, "entryId", item);
+    const json_t *old = wf_array_find(all, "entryId", item);
     (void)apply_add_competencies(&visit, false);
     add_uncounted(&visit, kind);
     if (page_is_waiting(page))

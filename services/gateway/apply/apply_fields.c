@@ -155,7 +155,7 @@ static void read_choice(struct visit *visit, const struct field *field, const ch
 {
     json_auto_t *choices = choices_of(visit, field);
     const char *line = strchr(typed, '-');
-    if (!wf_list_find(choices, "value", typed)) {
+    if (!wf_array_find(choices, "value", typed)) {
         complain(visit, field, TEXT_CHOOSE_ONE);
     } else if (field->type == YES_NO) {
         wf_put_flag(data, field->name, strcmp(typed, "yes") == 0);

@@ -48,8 +48,8 @@ bool apply_open_file(struct page *page, struct visit *visit)
 {
     if (!apply_open(page, visit))
         return false;
-    if (!wf_list_find(json_object_get(visit->person, "applications"), "id",
-                      page->web.params.values[1])) {
+    if (!wf_array_find(json_object_get(visit->person, "applications"), "id",
+                       page->web.params.values[1])) {
         apply_done(visit, "", TEXT_NOT_YOURS);
         return false;
     }
@@ -82,7 +82,7 @@ bool apply_open_draft(struct page *page, struct visit *visit)
 
 json_t *apply_requirement(const struct visit *visit, const char *code)
 {
-    return wf_list_find(json_object_get(visit->model, "requirements"), "code", code);
+    return wf_array_find(json_object_get(visit->model, "requirements"), "code", code);
 }
 
 /* ---- the task list ---- */
@@ -151,12 +151,12 @@ static void add_notice(struct visit *visit, const struct section *section, json_
     const json_t *advice = json_object_get(visit->model, "advice");
     wf_put_text(row, "topic", section->topic);
     json_t *notice =
-        wf_list_find(json_object_get(visit->model, "notices"), "topic", section->topic);
+        wf_array_find(json_object_get(visit->model, "notices"), "topic", section->topic);
     wf_put(row, "notice", notice ? json_incref(notice) : json_false());
     wf_put_flag(row, "is_reported",
                 notice && !wf_flag_in(notice, "answered") &&
                     strstr("fees membership documents", section->name));
-    json_t *comment = wf_list_find(advice, "section", section->name);
+    json_t *comment = wf_array_find(advice, "section", section->name);
     wf_put(row, "comment", comment ? json_incref(comment) : json_false());
 }
 
@@ -314,7 +314,7 @@ void apply_file(struct page *page)
     wf_put_flag(model, g_strdelimit((char *)page_format(page, "in_%s", state), "-", '_'), true);
     wf_put_flag(model, "is_sent_back", json_object_get(model, "reasons"));
     wf_put(model, "overall",
-           json_incref(wf_list_find(json_object_get(model, "advice"), "section", "overall")));
+           json_incref(wf_array_find(json_object_get(model, "advice"), "section", "overall")));
     if (lead && !wf_flag_in(lead, "met"))
         wf_put_text(model, "submitFromOn",
                     apply_iso(&visit, visit.today + (wf_date)(wf_number_in(lead, "needed") -

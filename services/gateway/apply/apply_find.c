@@ -196,12 +196,12 @@ json_t *find_fees_model(struct page *page, const json_t *answer, int category)
     static const struct wf_value kinds[] = {{"FEE_REGISTRATION", TEXT_FIND_REGISTRATION_FEE},
                                             {"FEE_PROCESSING", TEXT_FIND_PROCESSING_FEE},
                                             {"FEE_RENEWAL", TEXT_FIND_RENEWAL_FEE}};
-    const json_t *category_fit =
-        wf_list_find(json_object_get(answer, "categories"), "category", wf_category_code(category));
+    const json_t *category_fit = wf_array_find(json_object_get(answer, "categories"), "category",
+                                               wf_category_code(category));
     json_t *rows = json_array();
     for (size_t i = 0; i < G_N_ELEMENTS(kinds); i++) {
         const json_t *fee =
-            wf_list_find(json_object_get(category_fit, "fees"), "kind", kinds[i].name);
+            wf_array_find(json_object_get(category_fit, "fees"), "kind", kinds[i].name);
         if (fee)
             wf_append(rows,
                       json_pack("{s:s s:s}", "what", wf_in(page->web.locale, kinds[i].value),
@@ -267,7 +267,7 @@ static unsigned put_works(struct page *page, const struct wf_edition *edition, j
         supervising |= (unsigned)(own->rsc_given_months || own->training_rsc_hundredths) << i;
     }
     for (const struct work *one = works; one < works + G_N_ELEMENTS(works); one++) {
-        bool is_checked = wf_list_has(checked, one->value);
+        bool is_checked = wf_array_has(checked, one->value);
         chosen |= is_checked ? one->categories : 0;
         if (offered & (one->categories ? one->categories : supervising))
             wf_append(rows,
@@ -275,7 +275,7 @@ static unsigned put_works(struct page *page, const struct wf_edition *edition, j
                                 wf_in(page->web.locale, one->label), "is_checked", is_checked));
     }
     wf_put(model, "works", rows);
-    if (!wf_list_has(checked, "supervising"))
+    if (!wf_array_has(checked, "supervising"))
         return offered & chosen & ~supervising;
     return offered & (chosen ? chosen : supervising);
 }
@@ -340,9 +340,9 @@ static json_t *category_model(struct page *page, const struct wf_edition *editio
     if (own->rsc_months_max && has_supervision &&
         figure_of(profile, FIGURE_rscMonths) > own->rsc_months_max)
         wf_put_number(model, "within", own->rsc_months_max);
-    if (wf_list_find(others, "requirement", "ratings"))
+    if (wf_array_find(others, "requirement", "ratings"))
         wf_put_number(model, "ratings",
-                      wf_number_in(wf_list_find(others, "requirement", "ratings"), "needed"));
+                      wf_number_in(wf_array_find(others, "requirement", "ratings"), "needed"));
     wf_put(model, "fees", find_fees_model(page, answer, category));
     return model;
 }

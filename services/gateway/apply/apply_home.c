@@ -176,7 +176,7 @@ static const json_t *open_application(struct visit *visit, const char *code)
 void apply_check_standing(struct visit *visit)
 {
     json_t *standing =
-        wf_list_find(with_titles(visit, "standings"), "code", page_field(visit->page, "category"));
+        wf_array_find(with_titles(visit, "standings"), "code", page_field(visit->page, "category"));
     if (visit->page->web.is_post && wf_flag_in(standing, "is_active"))
         page_problem(visit->page, "category", TEXT_HOLDS_IT);
 }
@@ -195,8 +195,8 @@ static void add_ways_back(struct visit *visit)
 static bool take_way_back(struct visit *visit, json_t *data)
 {
     struct page *page = visit->page;
-    const json_t *held = wf_list_find(json_object_get(visit->model, "ways_back"), "code",
-                                      page_field(page, "category"));
+    const json_t *held = wf_array_find(json_object_get(visit->model, "ways_back"), "code",
+                                       page_field(page, "category"));
     if (!held || strcmp(page_field(page, "way"), "new") == 0)
         return true;
     if (wf_flag_in(held, "by_application"))

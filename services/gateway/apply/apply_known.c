@@ -113,7 +113,7 @@ static bool are_alike(const json_t *one, const json_t *other)
  * last matched. */
 static bool target_has(json_t *entry, const json_t *target_entries, const char *source)
 {
-    json_t *twin = wf_list_find(target_entries, "id", wf_text_in(entry, "id"));
+    json_t *twin = wf_array_find(target_entries, "id", wf_text_in(entry, "id"));
     for (size_t i = 0; !twin && i < json_array_size(target_entries); i++) {
         json_t *one = json_array_get(target_entries, i);
         if (!are_alike(one, entry) ||
@@ -347,10 +347,10 @@ static const json_t *list_of(struct page *page, const char *application)
  * something else: then the result is NULL. */
 static const char *code_in(const json_t *to, const json_t *from, const char *code)
 {
-    const json_t *was = wf_list_find(from, "code", code), *is = wf_list_find(to, "code", code);
+    const json_t *was = wf_array_find(from, "code", code), *is = wf_array_find(to, "code", code);
     if (!was || are_same(was, is, "text"))
         return code;
-    const json_t *moved = wf_list_find(to, "text", wf_text_in(was, "text"));
+    const json_t *moved = wf_array_find(to, "text", wf_text_in(was, "text"));
     if (moved)
         return wf_text_in(moved, "code");
     return is && strpbrk(code, G_CSET_DIGITS) ? NULL : code;

@@ -185,7 +185,7 @@ json_t *apply_categories(const struct visit *visit)
 bool apply_read_category(const struct visit *visit, json_t *data)
 {
     json_auto_t *offered = apply_categories(visit);
-    const json_t *row = wf_list_find(offered, "value", page_field(visit->page, "category"));
+    const json_t *row = wf_array_find(offered, "value", page_field(visit->page, "category"));
     if (!row) {
         page_problem(visit->page, "category", TEXT_CHOOSE_CATEGORY);
         return false;

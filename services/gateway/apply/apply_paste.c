@@ -212,14 +212,14 @@ static const json_t *topic_from_words(struct paste *paste, enum import_topic *re
     static const char *const codes[IMPORT_TOPIC_COUNT] = {
         [IMPORT_DIVERSITY] = "TRAINING_DEI", [IMPORT_PROVIDING] = "TRAINING_GIVING_RSC"};
     const char *said = cell_of(paste, "said"), *title = cell_of(paste, "title");
-    const json_t *by_label = wf_list_find(paste->topics, "label", said);
+    const json_t *by_label = wf_array_find(paste->topics, "label", said);
     *read = import_pasted_topic(said, title);
     if (!paste->renewal)
-        return codes[*read] ? wf_list_find(paste->topics, "value", codes[*read]) : by_label;
+        return codes[*read] ? wf_array_find(paste->topics, "value", codes[*read]) : by_label;
     enum import_topic kind = import_pasted_kind(said, title);
     if (!kind && *read == IMPORT_NO_TOPIC && by_label == json_array_get(paste->topics, 0))
         return NULL; /* It is called a training, but its title suggests a special topic. */
-    return by_label ? by_label : wf_list_find(paste->topics, "value", import_topic_name(kind));
+    return by_label ? by_label : wf_array_find(paste->topics, "value", import_topic_name(kind));
 }
 
 /* Takes the row's topic from the first of these that applies:
@@ -232,17 +232,17 @@ static void read_topic(struct paste *paste)
     struct visit *visit = paste->visit;
     enum import_topic read = IMPORT_NO_TOPIC;
     const json_t *from_words = topic_from_words(paste, &read),
-                 *topic = wf_list_find(paste->topics, "value", cell_of(paste, "topic"));
+                 *topic = wf_array_find(paste->topics, "value", cell_of(paste, "topic"));
     topic = topic ? topic : from_words;
     wf_put_flag(paste->row, "own_topic", topic != NULL);
     if (!topic && read == IMPORT_NO_TOPIC) {
         complain(paste, "topic", paste->renewal ? TEXT_ROW_WHICH_KIND : TEXT_ROW_OWN_TOPIC);
     } else if (!topic && paste->renewal && !cell_of(paste, "title")[0]) {
-        topic = wf_list_find(paste->topics, "value", page_field(visit->page, "untitled"));
+        topic = wf_array_find(paste->topics, "value", page_field(visit->page, "untitled"));
         paste->lacks_topic |= !topic;
         wf_put_flag(visit->model, "asks_untitled", true);
     } else if (!topic) {
-        topic = wf_list_find(paste->topics, "value", page_field(visit->page, "topic"));
+        topic = wf_array_find(paste->topics, "value", page_field(visit->page, "topic"));
         topic = topic ? topic : json_array_get(paste->topics, 0);
         wf_put_flag(visit->model, "asks_topic", true);
     }
@@ -262,7 +262,7 @@ static json_t *question_about(struct paste *paste, const char *name)
     struct page *page = visit->page;
     const char *suffix =
         apply_id_for(visit, page_own(page, g_utf8_casefold(name, -1)), "") + strlen("P");
-    json_t *question = wf_list_find(paste->supervisor_questions, "suffix", suffix);
+    json_t *question = wf_array_find(paste->supervisor_questions, "suffix", suffix);
     FOR_EACH_IN (other, paste->supervisor_questions) {
         if (!question && wf_names_differ_only_in_titles(name, wf_text_in(other, "as_written")))
             question = other;

@@ -53,7 +53,7 @@ static json_t *offers_for(const struct visit *visit, const char *person, const c
             const struct registry_entry *entry = found.rows[i];
             if (wf_names_lead_to_one(name, entry->name) && strcmp(entry->row.person, person) != 0 &&
                 !wf_names_differ_only_in_titles(own_name, entry->name) &&
-                !wf_list_find(offers, "value", entry->handle))
+                !wf_array_find(offers, "value", entry->handle))
                 (void)json_array_insert_new(offers,
                                             wf_names_differ_only_in_titles(name, entry->name)
                                                 ? exact++
@@ -68,8 +68,8 @@ const char *apply_supervisor_record(const struct visit *visit, const json_t *kno
 {
     const json_t *registered = json_object_get(known, "registered");
     bool is_hidden = registered && !is_named &&
-                     !wf_list_find(offers_for(visit, "", "", wf_text_in(registered, "name")),
-                                   "picked_record", wf_text_in(registered, "id"));
+                     !wf_array_find(offers_for(visit, "", "", wf_text_in(registered, "name")),
+                                    "picked_record", wf_text_in(registered, "id"));
     return is_hidden ? wf_text_in(registered, "otherwise") : wf_text_in(known, "person");
 }
 
@@ -118,13 +118,13 @@ const json_t *apply_read_pick(struct visit *visit, const char *person, const cha
     const char *field = page_format(page, "supervisor_listed%s", suffix),
                *answer = page_field(page, field);
     json_t *offers = offers_for(visit, person, own_name, name),
-           *picked = wf_list_find(offers, "value", answer);
+           *picked = wf_array_find(offers, "value", answer);
     bool is_other = strcmp(answer, someone_else(visit, name)) == 0,
          needs_answer = must_ask || answer[0] || page_field(page, "offered")[0];
     show_offers(visit, field, name, offers);
     const char *record = wf_text_in(picked, "picked_record");
     /* Someone on a renewer's own list keeps that record, so that overlapping hours are found. */
-    if (picked && wf_list_find(json_object_get(visit->model, "supervisors"), "id", record))
+    if (picked && wf_array_find(json_object_get(visit->model, "supervisors"), "id", record))
         wf_put_text(picked, "id", record);
     else if (picked)
         wf_put_text(picked, "id", pick_id(visit, person, record));

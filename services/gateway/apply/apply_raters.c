@@ -78,7 +78,7 @@ void apply_add_raters(struct visit *visit)
         wf_put_flag(rater, "has_answered",
                     strcmp(wf_text_in(rater, "state"), "RATING_COMPLETED") == 0);
     }
-    wf_put_flag(visit->model, "awaits_rating", wf_list_find(raters, "tone", "waits"));
+    wf_put_flag(visit->model, "awaits_rating", wf_array_find(raters, "tone", "waits"));
 }
 
 static bool open_raters(struct page *page, struct visit *visit)
@@ -207,8 +207,8 @@ static bool name_rater(struct visit *visit, const json_t *replaced)
 static bool is_repeat(struct visit *visit)
 {
     struct page *page = visit->page;
-    const json_t *rater =
-        wf_list_find(json_object_get(visit->model, "raters"), "address", page_field(page, "email"));
+    const json_t *rater = wf_array_find(json_object_get(visit->model, "raters"), "address",
+                                        page_field(page, "email"));
     return wf_flag_in(rater, "is_awaited") &&
            strcmp(wf_text_in(rater, "rater"), page_field(page, "name")) == 0 &&
            strcmp(wf_text_in(rater, "role"), page_field(page, "role")) == 0;

@@ -210,7 +210,7 @@ static bool ask_session(struct visit *visit)
     visit->people = json_object_get(answer, "people");
     visit->person = json_array_size(visit->people) == 1
                         ? json_array_get(visit->people, 0)
-                        : wf_list_find(visit->people, "id", session->chosen);
+                        : wf_array_find(visit->people, "id", session->chosen);
     session->person = wf_text_in(visit->person, "id");
     if (visit->person)
         apply_act_as(visit, session->person);

@@ -409,9 +409,9 @@ void apply_exam(struct page *page)
     const char *back = !retakes && wf_date_parse(sitting, &(wf_date){0})
                            ? page_format(page, "/exam?sitting=%s", sitting)
                            : "/exam";
-    wf_put(
-        visit.model, "notice",
-        json_incref(wf_list_find(json_object_get(visit.model, "notices"), "topic", "NOTICE_EXAM")));
+    wf_put(visit.model, "notice",
+           json_incref(
+               wf_array_find(json_object_get(visit.model, "notices"), "topic", "NOTICE_EXAM")));
     offer_waiting_note(&visit);
     if (!exam || wf_required_flag(visit.model, "is_portals"))
         apply_done(&visit, "", NULL);

@@ -198,8 +198,8 @@ void serve_person(struct page *page)
     json_t *person = read_case(&request, WF_MESSAGE_READ_PERSON, "person");
     json_t *renewals = page_keep(page, json_array());
     for (size_t i = 0; person && i < request.question.n_associations; i++) {
-        if (wf_list_find(json_object_get(person, "standings"), "association",
-                         request.associations[i]))
+        if (wf_array_find(json_object_get(person, "standings"), "association",
+                          request.associations[i]))
             (void)json_array_append(
                 renewals, ask(&request, WF_MESSAGE_READ_STANDING,
                               page_format(page, "renewal/standing/%s~%s", request.associations[i],

@@ -201,7 +201,7 @@ void serve_webhook_test(struct page *page)
     struct page_call call = call_of(page, WF_MESSAGE_DELIVERIES_WANTED, &wanted.base);
     const json_t *deliveries =
         json_object_get(page_keep(page, json_of(page_query(page, &call))), "deliveries");
-    json_t *delivery = wf_list_find(deliveries, "id", key);
+    json_t *delivery = wf_array_find(deliveries, "id", key);
     if (delivery)
         api_send(page, 200, json_incref(delivery));
     if (page->gateway->monotonic - page->arrived >= API_TIMEOUT)

@@ -8,7 +8,7 @@
 #include "wf_category_names.h"
 #include "wf_form_page.h"
 #include "wf_format_text.h"
-#include "wf_list.h"
+#include "wf_json_array.h"
 #include "wf_locale.h"
 #include "wf_policy.h"
 

@@ -62,7 +62,7 @@ json_t *renew_topics(const struct renewal *renewal, const char *kind)
 
 static const json_t *find_hours(const struct renewal *renewal, const char *id)
 {
-    return wf_list_find(renewal->hours, "id", id);
+    return wf_array_find(renewal->hours, "id", id);
 }
 
 static bool can_remove(const struct renewal *renewal, const json_t *hours)
@@ -412,7 +412,7 @@ static void follow_saved(struct renewal *renewal, const char *kind)
         return;
     json_auto_t *entry = entry_of(renewal, saved, kind);
     const json_t *same =
-        wf_list_find(json_object_get(model, "supervisors"), "id", wf_text_in(saved, "providerId"));
+        wf_array_find(json_object_get(model, "supervisors"), "id", wf_text_in(saved, "providerId"));
     wf_put_flag(model, "is_saved", true);
     if (wf_text_in(entry, "doubt")[0] && !wf_flag_in(entry, "is_partial"))
         wf_put(model, "uncounted", json_incref(entry));

@@ -115,7 +115,7 @@ static json_t *find_supervisor(struct renewal *renewal, const char *suffix)
                               : NULL;
     const char *id = apply_supervisor_record(
                    &renewal->visit, found,
-                   wf_list_find(supervisors_of(renewal), "id", wf_text_in(found, "person"))),
+                   wf_array_find(supervisors_of(renewal), "id", wf_text_in(found, "person"))),
                *unknown = unknown_supervisor(renewal, name, email);
     if (!found)
         return NULL;
@@ -123,7 +123,7 @@ static json_t *find_supervisor(struct renewal *renewal, const char *suffix)
         (!id[0] && wf_names_are_same(name, wf_text_in(renewal->person, "name"))))
         return refuse(page, "supervisor", suffix, TEXT_RENEW_OWN_SUPERVISOR);
     bool was_picked =
-        wf_is_pick(wf_text_in(wf_list_find(supervisors_of(renewal), "name", name), "id"));
+        wf_is_pick(wf_text_in(wf_array_find(supervisors_of(renewal), "name", name), "id"));
     const json_t *pick = id[0] && !apply_has_pick_answer(page, suffix)
                              ? NULL
                              : apply_read_pick(&renewal->visit, renew_person(renewal),
@@ -142,7 +142,7 @@ json_t *renew_read_supervisor(struct renewal *renewal, const char *suffix)
 {
     struct page *page = renewal->page;
     const char *pick = typed_in(page, "supervisor_pick", suffix);
-    const json_t *picked = wf_list_find(supervisors_of(renewal), "value", pick);
+    const json_t *picked = wf_array_find(supervisors_of(renewal), "value", pick);
     if (!pick[0])
         return find_supervisor(renewal, suffix);
     if (!supervisors_of(renewal))

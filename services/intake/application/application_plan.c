@@ -29,7 +29,7 @@
 #include "wf_arena.h"
 #include "wf_current.h"
 #include "wf_documents.h"
-#include "wf_list.h"
+#include "wf_json_array.h"
 #include "wf_member.h"
 
 #include "endorse/v1/internal.pb-c.h"
@@ -355,7 +355,7 @@ static bool advisor_reads(const struct planning *planning)
         return false;
     json_auto_t *team = account_team(planning->intake, state->registration.association,
                                      STAFF_ADVISOR, &(struct wf_error){0});
-    return wf_list_find(team, "person", state->advisor) != NULL;
+    return wf_array_find(team, "person", state->advisor) != NULL;
 }
 
 /* Has the courier name the rater as the applicant typed it, from the sealed text in the log.  If the log cannot be

@@ -8,9 +8,9 @@
 #include "application_briefs.h"
 #include "bulk_tier.h"
 #include "person_log.h"
+#include "wf_activity.h"
 #include "wf_slice.h"
 #include "wf_staff.h"
-#include "wf_steps.h"
 #include "wf_views.h"
 
 #include <glib.h>
@@ -174,7 +174,7 @@ static int add_letters(const struct viewing *viewing, const struct bulk *bulk, j
     json_t *letters = json_array();
     wf_put(row, "letters", letters);
     return wf_flag_in(row, "isApplication")
-               ? wf_steps_letters(store, "file", id, bulk->begun_at, letters, error)
+               ? wf_activity_letters(store, "file", id, bulk->begun_at, letters, error)
                : person_log_letters(store, bulk->head.association, id, bulk->begun_at, letters,
                                     error);
 }

@@ -3,7 +3,7 @@
 #include "door_inner.h"
 
 #include "wf_json.h"
-#include "wf_list.h"
+#include "wf_json_array.h"
 #include "wf_personal.h"
 #include "wf_validate.h"
 
@@ -102,7 +102,8 @@ static bool ask_next_renewal(struct record_call *asked)
     while (is_person(asked) && asked->next_association < book->count) {
         const char *association = book->associations[asked->next_association++].id;
         if (portal_card_allows_association(card_of(asked), association) &&
-            wf_list_find(json_object_get(asked->record, "standings"), "association", association)) {
+            wf_array_find(json_object_get(asked->record, "standings"), "association",
+                          association)) {
             g_autofree char *to =
                 g_strdup_printf("renewal/standing/%s~%s", association, asked->subject.id);
             ask_owner(asked, WF_MESSAGE_READ_STANDING, to);

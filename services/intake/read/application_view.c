@@ -24,8 +24,8 @@
 #include "requirements_words.h"
 #include "wf_category_names.h"
 #include "wf_json.h"
+#include "wf_json_array.h"
 #include "wf_labels.h"
-#include "wf_list.h"
 #include "wf_material.h"
 #include "wf_people.h"
 #include "wf_personal.h"
@@ -372,7 +372,7 @@ static bool advisor_reads(SHOWING *at)
         return false;
     json_auto_t *team = account_team(at->intake, at->state->registration.association, STAFF_ADVISOR,
                                      &(struct wf_error){0});
-    return wf_list_find(team, "person", at->state->advisor) != NULL;
+    return wf_array_find(team, "person", at->state->advisor) != NULL;
 }
 
 /* Ratings are among these, because even a count of them can tell what a rater answered. */

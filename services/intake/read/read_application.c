@@ -8,7 +8,7 @@
 #include "application_codec.h"
 #include "application_staff.h"
 #include "wf_format_text.h"
-#include "wf_list.h"
+#include "wf_json_array.h"
 
 #include <glib.h>
 
@@ -32,7 +32,7 @@ static const char *const exam_waits[EXAM_OVER + 1] = {
 
 static void add_once(json_t *codes, const char *code)
 {
-    if (code && !wf_list_has(codes, code))
+    if (code && !wf_array_has(codes, code))
         wf_append(codes, json_string(code));
 }
 

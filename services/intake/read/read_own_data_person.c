@@ -13,7 +13,7 @@
 #include "person_sender.h"
 #include "wf_arena.h"
 #include "wf_json.h"
-#include "wf_list.h"
+#include "wf_json_array.h"
 #include "wf_people.h"
 #include "wf_personal.h"
 
@@ -54,7 +54,7 @@ static int add_profile(const struct person_showing *at, json_t *person, struct w
 /* Appends `text` to the list `name`, unless it is empty, equals `unless`, or is there already. */
 static void add_once(json_t *person, const char *name, const char *text, const char *unless)
 {
-    if (!text[0] || strcmp(text, unless) == 0 || wf_list_has(json_object_get(person, name), text))
+    if (!text[0] || strcmp(text, unless) == 0 || wf_array_has(json_object_get(person, name), text))
         return;
     if (!json_object_get(person, name))
         wf_put(person, name, json_array());

@@ -1,13 +1,13 @@
-/* Writes and reads the log of steps and letters that staff see on a person's page (wf_steps.h). For an applied step,
+/* Writes and reads the log of steps and letters that staff see on a person's page (wf_activity.h). For an applied step,
  * standing_log_plan() stores one JSON entry: a sentence for the event, one for each renewal, reopening, or lapse that
  * followed, the names of the letters, and what the page needs to offer an Undo. A step with nothing to say gets no
  * entry. The functions at the end answer questions from the log. */
 #include "standing_roster.h"
 #include "standing_rules.h"
+#include "wf_activity.h"
 #include "wf_category_names.h"
 #include "wf_format_text.h"
 #include "wf_locale.h"
-#include "wf_steps.h"
 
 #include <string.h>
 
@@ -220,16 +220,16 @@ void standing_log_plan(const struct standing_case *at, const struct standing *be
         wf_put_text(entry, "failed", standing_template_name(event->mail.letter));
         wf_put_text(entry, "failed_id", event->mail.id);
     }
-    wf_steps_put(plan, LOG, event->meta.self.id, NULL, LOG_STEPS, entry);
+    wf_activity_put(plan, LOG, event->meta.self.id, NULL, LOG_STEPS, entry);
 }
 
 json_t *standing_log_answer(struct wf_store *store, const struct standing *standing, const char *id,
                             const json_t *asked, struct wf_error *error)
 {
     json_auto_t *steps = json_array();
-    if (standing->phase != STANDING_ERASED && wf_steps_read(store, LOG, id, steps, error))
+    if (standing->phase != STANDING_ERASED && wf_activity_read(store, LOG, id, steps, error))
         return NULL;
-    return wf_steps_slice(asked, steps, SLICE_ROWS);
+    return wf_activity_slice(asked, steps, SLICE_ROWS);
 }
 
 /* Appends the time of each return since `since`. */
@@ -237,7 +237,7 @@ static int find_returns(struct wf_store *store, const char *kind, const char *id
                         json_t *returns, struct wf_error *error)
 {
     json_auto_t *steps = json_array();
-    int result = wf_steps_read(store, kind, id, steps, error);
+    int result = wf_activity_read(store, kind, id, steps, error);
     FOR_EACH_IN (step, steps) {
         if (wf_flag_in(step, "isReturn") && wf_number_in(step, "at") >= since)
             (void)json_array_append(returns, json_object_get(step, "at"));
@@ -277,7 +277,7 @@ json_t *standing_view_letters(void *context, const json_t *asked, struct wf_erro
             continue;
         if (wf_flag_in(asked, "moves"))
             append_move_time(&roster->at, found);
-        else if ((wf_flag_in(asked, "returns") ? find_returns : wf_steps_letters)(
+        else if ((wf_flag_in(asked, "returns") ? find_returns : wf_activity_letters)(
                      roster->store, LOG, id, wf_number_in(asked, "since"), found, error))
             return NULL;
     }

@@ -91,7 +91,7 @@ static void add_words(struct page *page, json_t *part, const json_t *first)
     wf_put_number(part, "minor", json_integer_value(json_array_get(paid, 2)));
     wf_put_text(part, "amount", book_money(page, wf_required_number(part, "minor")));
     wf_put_flag(part, "is_chosen",
-                page->web.is_post ? wf_list_has(page_fields(page, "part"), key)
+                page->web.is_post ? wf_array_has(page_fields(page, "part"), key)
                                   : people_int(part, "paidOn") == people_int(first, "paidOn"));
 }
 

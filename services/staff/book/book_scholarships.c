@@ -67,11 +67,11 @@ static json_t *funds_of(struct page *page, const json_t *awards)
         const char *key = wf_text_in(award, "key"),
                    *pair = page_format(page, "%s %s %s %d", key, wf_text_in(award, "application"),
                                        wf_text_in(award, "person"), people_int(award, "due"));
-        if (!wf_list_find(funds, "key", key))
+        if (!wf_array_find(funds, "key", key))
             wf_append(funds, json_pack("{s:s s:s s:i s:i s:i s:i}", "key", key, "fund",
                                        wf_text_in(award, "fund"), "open", 0, "endorsed", 0,
                                        "renewed", 0, "closed", 0));
-        json_t *fund = wf_list_find(funds, "key", key);
+        json_t *fund = wf_array_find(funds, "key", key);
         wf_put_more(fund, "minor", wf_required_number(award, "minor"));
         wf_put_more(fund, "closed_minor", closed_part(award));
         wf_put_more(fund, wf_text_in(award, "status"), !json_object_get(seen, pair));
@@ -158,7 +158,7 @@ void book_scholarships_page(struct page *page)
                page_keep(page, THOSE_IN(one, all, !chosen[0] || staff_is(one, "key", chosen)));
     FOR_EACH_IN (award, awards) {
         wf_put_text(award, "fund",
-                    wf_text_in(wf_list_find(funds, "key", wf_text_in(award, "key")), "fund"));
+                    wf_text_in(wf_array_find(funds, "key", wf_text_in(award, "key")), "fund"));
         add_words(page, award);
     }
     if (page_is_waiting(page))

@@ -164,7 +164,7 @@ static bool compare(struct page *page, const json_t *orders)
         has_joined |= !json_object_get(found, "alike") && follow_join(page, order);
         note_lookalikes(order, entries);
         FOR_EACH_IN (fee, json_object_get(order, "fees")) {
-            const json_t *entry = wf_list_find(entries, "id", fee_id(page, order, fee));
+            const json_t *entry = wf_array_find(entries, "id", fee_id(page, order, fee));
             wf_put_flag(fee, "isOnRecord", entry != NULL);
             wf_put_number(fee, "heldMinor",
                           wf_required_number(entry, "amount") -

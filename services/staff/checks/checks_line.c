@@ -57,7 +57,7 @@ static const char *ask(const struct check *check, const char *name, const char *
     wf_append(json_object_get(check->line, "questions"),
               json_pack("{s:s s:s s:o}", "name", checks_field(check->page, name, check->line),
                         "question", question, "choices", choices));
-    if (wf_list_find(choices, "value", typed(check, name)))
+    if (wf_array_find(choices, "value", typed(check, name)))
         return typed(check, name);
     wf_put_flag(check->line, "is_asked", true);
     (void)put_problem(check, name, question);
@@ -146,8 +146,8 @@ static bool open_fees(struct check *check)
                                                          check->row.whose.entry))),
         0);
     const json_t *fees = json_object_get(found, "fees");
-    if (wf_list_find(json_object_get(found, "alike"), "id", check->row.whose.entry) ||
-        wf_list_find(json_object_get(check->person, "payments"), "id", check->row.whose.entry)) {
+    if (wf_array_find(json_object_get(found, "alike"), "id", check->row.whose.entry) ||
+        wf_array_find(json_object_get(check->person, "payments"), "id", check->row.whose.entry)) {
         wf_put_text(check->line, "does", TEXT_CHECK_SAVED_BEFORE);
         note(check, TEXT_CHECK_TO_CORRECT);
         return false;
@@ -177,7 +177,7 @@ static const char *find_purpose(const struct check *check)
         const char *id = wf_text_in(fee, "application");
         if (wf_number_is_quoted(typed(check, "person"), id))
             return id;
-        if (!wf_list_find(choices, "value", id))
+        if (!wf_array_find(choices, "value", id))
             staff_add_choice(choices, id,
                              page_format_text(check->page, TEXT_CHECK_FOR_APPLICATION,
                                               {"endorsement", people_title(check->page, fee)}));
@@ -379,7 +379,7 @@ static void doubt_number(const struct check *check, json_t *doubts)
     struct page *page = check->page;
     const char *number = typed(check, "number");
     const json_t *kept =
-        wf_list_find(json_object_get(check->person, "payments"), "reference", number);
+        wf_array_find(json_object_get(check->person, "payments"), "reference", number);
     if (number[0] && kept)
         wf_append(doubts, json_string(page_format_text(page, TEXT_DOUBT_NUMBER,
                                                        {"date", people_day(page, kept, "on")})));

@@ -85,7 +85,7 @@ void paper_add_undo_facts(const struct staff_form *form)
     const json_t *paper = paper_of(form), *person = person_of(form);
     const json_t *hours = json_object_get(person, "hours");
     const json_t *check =
-        wf_list_find(json_object_get(person, "payments"), "id", wf_text_in(paper, "id"));
+        wf_array_find(json_object_get(person, "payments"), "id", wf_text_in(paper, "id"));
     bool is_about_form = page_field(page, "entry")[0] != '\0';
     if (!paper || (is_about_form && !wf_flag_in(paper, "hasForm")))
         return;

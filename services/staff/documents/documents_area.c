@@ -294,7 +294,7 @@ static void documents_official(struct page *page)
     if (!model)
         return;
     const json_t *row =
-        wf_list_find(json_object_get(model, "documents"), "documentId", page->second_id);
+        wf_array_find(json_object_get(model, "documents"), "documentId", page->second_id);
     if (!wf_flag_in(row, "can_mark") && !wf_flag_in(row, "official")) {
         page_not_found(page);
         return;

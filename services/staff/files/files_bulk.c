@@ -29,7 +29,7 @@ static const json_t *conflict_of(struct page *page, const json_t *file, const js
 static bool is_involved(struct page *page, const json_t *file, const json_t *colleague)
 {
     return wf_required_flag(conflict_of(page, file, colleague), "isInvolved") ||
-           wf_list_has(json_object_get(file, "involved"), wf_text_in(colleague, "person"));
+           wf_array_has(json_object_get(file, "involved"), wf_text_in(colleague, "person"));
 }
 
 /* The name of someone in the file who may be this reviewer; "" if there is none. */
@@ -207,8 +207,8 @@ static bool is_act_in_effect(const struct staff_form *form, const json_t *row)
                                   files_address(form->page, wf_text_in(row, "id")),
                                   json_pack("{s:s}", "part", "after"));
     if (gives_scholarship)
-        return wf_list_find(json_object_get(file, "exceptions"), "exception",
-                            wf_text_in(form->facts, "new_id"));
+        return wf_array_find(json_object_get(file, "exceptions"), "exception",
+                             wf_text_in(form->facts, "new_id"));
     return form->act->message == WF_MESSAGE_FILE_ACT
                ? json_object_get(file, "nudge_at")
                : staff_find(json_object_get(file, "reviews"), "reviewer_id",

@@ -56,7 +56,7 @@ json_t *files_areas(json_t *items)
 void files_check_competencies(json_t *items, const json_t *codes)
 {
     FOR_EACH_IN (item, items) {
-        wf_put_flag(item, "is_checked", wf_list_has(codes, wf_text_in(item, "code")));
+        wf_put_flag(item, "is_checked", wf_array_has(codes, wf_text_in(item, "code")));
     }
 }
 
@@ -66,8 +66,8 @@ const char *files_read_marks(struct page *page, const json_t *items)
         return "";
     g_autoptr(GString) marks = g_string_new("");
     FOR_EACH_IN (item, items) {
-        bool is_met = wf_list_has(page_fields(page, "met"), wf_text_in(item, "code")) ||
-                      wf_list_has(page_fields(page, "all_met"), wf_text_in(item, "area"));
+        bool is_met = wf_array_has(page_fields(page, "met"), wf_text_in(item, "code")) ||
+                      wf_array_has(page_fields(page, "all_met"), wf_text_in(item, "area"));
         (void)g_string_append_c(marks, is_met ? '1' : '0');
     }
     return page_format(page, "%s", marks->str);

@@ -154,7 +154,7 @@ static void add_question(struct sheet *sheet, json_t *question)
     const char *person = wf_text_in(question, "named_id"),
                *key = page_format(page, "person-%s", person);
     json_t *facts = page_keep(page, json_copy(sheet->file));
-    if (wf_list_find(json_object_get(sheet->file, "parts"), "key", key) ||
+    if (wf_array_find(json_object_get(sheet->file, "parts"), "key", key) ||
         !files_add_named(page, facts, person, ""))
         return;
     json_t *named = json_object_get(facts, "about_named"),

@@ -75,7 +75,7 @@ json_t *files_read_verdict(struct page *page, const json_t *file, const char *ki
         page_problem(page, "decision", TEXT_CHOOSE_DECISION);
     /* Raters are promised that only a deferral may tell of their ratings. */
     if (is_final && decision == MORE &&
-        wf_flag_in(wf_list_find(reasons, "value", "reference-rating"), "chosen"))
+        wf_flag_in(wf_array_find(reasons, "value", "reference-rating"), "chosen"))
         page_problem(page, "about", TEXT_RATINGS_ONLY_DEFER);
     if (is_final && decision == APPROVE && wf_flag_in(file, "has_against") &&
         !page_field(page, "read")[0])

@@ -30,7 +30,7 @@ bool files_is_new(const json_t *file, wf_time at)
 bool files_has_shifted(const json_t *file, const json_t *item)
 {
     return ANY_IN(entry, json_object_get(file, "entries"),
-                  wf_list_has(json_object_get(entry, "shifted"), wf_text_in(item, "code")));
+                  wf_array_has(json_object_get(entry, "shifted"), wf_text_in(item, "code")));
 }
 
 const char *files_entry_name(const json_t *entry)

@@ -268,9 +268,9 @@ bool files_add_evidence(struct page *page, json_t *file)
             !staff_find(missing, "value", code))
             staff_add_choice(missing, json_string_value(code), label_of(requirement));
     }
-    if (wf_list_find(missing, "value", "processing-fee") &&
-        (wf_list_find(missing, "value", "registration-fee") ||
-         wf_list_find(missing, "value", "reinstatement-fee")))
+    if (wf_array_find(missing, "value", "processing-fee") &&
+        (wf_array_find(missing, "value", "registration-fee") ||
+         wf_array_find(missing, "value", "reinstatement-fee")))
         staff_add_choice(missing, "fees", TEXT_ALL_FEES);
     files_group_entries(page, file);
     add_tables(page, file, requirements);

@@ -214,7 +214,7 @@ static void ask_whose_rating(struct staff_form *form, const struct staff_row *ro
     const char *same = page_field(page, "same");
     json_t *earlier = page_keep(page, earlier_ratings(form, id, name));
     /* A rater whom this very form added means that it was sent twice. */
-    if (json_array_size(earlier) == 0 || wf_list_find(earlier, "rater_id", new_id_of(form)))
+    if (json_array_size(earlier) == 0 || wf_array_find(earlier, "rater_id", new_id_of(form)))
         return;
     wf_put(form->facts, "rated_before", json_pack("{s:O}", "earlier", earlier));
     json_t *replaced = staff_find(earlier, "request",
@@ -226,7 +226,7 @@ static void ask_whose_rating(struct staff_form *form, const struct staff_row *ro
         form->reason = TEXT_RATED_AGAIN;
     } else if (strcmp(same, "other") != 0) {
         page_problem(page, "same", page_format_text(page, TEXT_RATED_BEFORE, {"name", name}));
-    } else if (wf_list_find(earlier, "rater_id", id)) {
+    } else if (wf_array_find(earlier, "rater_id", id)) {
         add_newcomer(form, row);
     }
 }
@@ -299,7 +299,7 @@ static json_t *fees_owed(struct page *page, const json_t *file)
     json_t *owed = page_keep(page, json_array());
     for (size_t i = 0; i < G_N_ELEMENTS(kinds); i++) {
         const json_t *fee =
-            wf_list_find(json_object_get(file, "requirements"), "code", kinds[i].name);
+            wf_array_find(json_object_get(file, "requirements"), "code", kinds[i].name);
         if (fee && !wf_flag_in(fee, "met"))
             wf_append(owed, json_pack("{s:s s:s s:I}", "kind", kinds[i].value, "paymentId",
                                       page_format(page, "%s-%zu", wf_text_in(file, "new_id"), i),
@@ -363,7 +363,7 @@ static json_t *endorsements_of(const struct staff_form *form)
     json_t *all = files_endorsements(form->page, "");
     if (!wf_flag_in(form->facts, "is_category"))
         return all;
-    json_t *own = wf_list_find(all, "value", entered_code(form));
+    json_t *own = wf_array_find(all, "value", entered_code(form));
     if (!own)
         own = staff_add_choice(all, entered_code(form), wf_text_in(form->facts, "endorsement"));
     wf_put_flag(own, "is_as_entered", true);
@@ -514,7 +514,7 @@ static bool check_not_endorsed_yet(struct staff_form *form, const char *applican
     json_t *theirs = page_keep(page, json_object());
     files_add_lapses(page, theirs, applicant);
     const json_t *endorsement =
-        wf_list_find(json_object_get(theirs, "holds"), "kind", page_field(page, "category"));
+        wf_array_find(json_object_get(theirs, "holds"), "kind", page_field(page, "category"));
     if (!endorsement || page_field(page, "again")[0])
         return !page_is_waiting(page);
     wf_put_text(form->facts, "asks_held", applicant);

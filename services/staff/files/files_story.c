@@ -127,7 +127,7 @@ void files_add_story(struct page *page, json_t *file)
         add_letters(page, emails, entry);
     }
     const json_t *receipt =
-        wf_list_find(emails, "text", files_name("letter", "application-submitted"));
+        wf_array_find(emails, "text", files_name("letter", "application-submitted"));
     if (json_object_get(file, "submitted_on"))
         (void)files_add_line(page, story, receipt ? wf_number_in(receipt, "at") : submitted,
                              TEXT_STORY_SUBMITTED);

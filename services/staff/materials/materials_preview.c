@@ -25,7 +25,7 @@ static struct wf_material_need choose_audience(struct page *page, json_t *model,
         const char *code = page_format(page, "%s-%s", wf_category_code(need.category), line);
         const char *name = materials_category_name(page, need.category, need.age_line);
         json_t *choices = staff_list_in(model, "audience_choices");
-        if (wf_list_find(choices, "label", name))
+        if (wf_array_find(choices, "label", name))
             name = page_format(page, "%s (%s)", name, wf_label("ages", line, ""));
         (void)staff_add_choice(choices, code, name);
         if (!chosen.category || strcmp(page_field(page, "for"), code) == 0)

@@ -63,7 +63,7 @@ static const char *job_of(const struct wf_health *health, const char *name)
         [WF_AUDIT] = TEXT_JOB_AUDIT};
     g_autofree char *program = g_strndup(name, strcspn(name, "."));
     enum wf_service service;
-    return wf_list_find(health->rows, "name", name) && wf_service_find(program, &service)
+    return wf_array_find(health->rows, "name", name) && wf_service_find(program, &service)
                ? jobs[service]
                : NULL;
 }

@@ -195,7 +195,7 @@ void ops_dead_retry(struct page *page)
 
 static void show_discard(struct page *page)
 {
-    json_t *letter = wf_list_find(letters_now(page), "key", page->id);
+    json_t *letter = wf_array_find(letters_now(page), "key", page->id);
     if (letter)
         page_show(page, "ops_discard.html", TEXT_DISCARD,
                   json_pack("{s:b,s:O}", "narrow", true, "letter", letter));

@@ -56,7 +56,7 @@ static bool add_records(struct page *page, const char *account, json_t *model)
 
 static bool is_listed(const json_t *model, const char *list, const char *id)
 {
-    return wf_list_find(json_object_get(model, list), "id", id) != NULL;
+    return wf_array_find(json_object_get(model, list), "id", id) != NULL;
 }
 
 /* The IDs that the field "record" means, as a number or as an email address. */
@@ -155,7 +155,7 @@ static void my_records(struct page *page)
 static const json_t *find_colleague(struct page *page)
 {
     const json_t *colleague =
-        wf_list_find(staff_team(page, STAFF_ANY_ROLE, true), "account", page->id);
+        wf_array_find(staff_team(page, STAFF_ANY_ROLE, true), "account", page->id);
     if (!colleague)
         page_not_found(page);
     return colleague;

@@ -56,7 +56,7 @@ static void read_amount(struct staff_form *form, const struct staff_row *row)
 /* The payment, waiver, or hours that the form is about. */
 static const json_t *chosen_of(struct page *page, const json_t *person, const char *list)
 {
-    return wf_list_find(json_object_get(person, list), "id", page_field(page, "entry"));
+    return wf_array_find(json_object_get(person, list), "id", page_field(page, "entry"));
 }
 
 /* The day on which a payment was refunded or returned. */

@@ -294,7 +294,7 @@ static json_t *sum_by_provider(struct page *page, const json_t *hours, const cha
     json_t *providers = json_array();
     FOR_EACH_IN (entry, hours) {
         const char *id = wf_text_in(entry, member);
-        if (!id[0] || wf_list_find(providers, "provider_id", id))
+        if (!id[0] || wf_array_find(providers, "provider_id", id))
             continue;
         json_auto_t *theirs = THOSE_IN(one, hours, staff_is(one, member, id));
         json_t *sum = files_sum_waiting(page, theirs);

@@ -44,7 +44,7 @@ bool payment_is_other_check(const json_t *person, const char *id, const char *nu
                             int64_t amount)
 {
     const char *kept =
-        wf_text_in(wf_list_find(json_object_get(person, "payments"), "id", id), "reference");
+        wf_text_in(wf_array_find(json_object_get(person, "payments"), "id", id), "reference");
     return number[0] && kept[0] && strcmp(kept, number) != 0 &&
            amount <= payment_sum(person, "owedMinor");
 }
@@ -351,7 +351,7 @@ json_t *payment_methods(void)
 const char *payment_method_in(struct page *page, const char *field)
 {
     const char *chosen = page_field(page, field);
-    return wf_list_find(page_keep(page, payment_methods()), "value", chosen) ? chosen : NULL;
+    return wf_array_find(page_keep(page, payment_methods()), "value", chosen) ? chosen : NULL;
 }
 
 static json_t *methods(const struct staff_form *form, const struct staff_row *row)

@@ -1,6 +1,6 @@
 /* The history on a person's page: notes, emails, and what was done, newest first.  It merges the logs of their record
  * at intake, of their standing at renewal, and of the standings of records that were joined into theirs.  A log is a
- * list of steps (wf_steps.h), and a step's "did" names its act.  A step that can still be undone gets a link to the
+ * list of steps (wf_activity.h), and a step's "did" names its act.  A step that can still be undone gets a link to the
  * form for that, by the table `undos`.
  *
  * The file begins with the fields of the forms for notes and contact details. */

@@ -13,7 +13,8 @@ static const char *key_of(struct page *page, const json_t *examinee)
 
 static json_t *menu_of(const struct staff_form *form, const json_t *examinee)
 {
-    return wf_list_find(json_object_get(form->facts, "menus"), "key", key_of(form->page, examinee));
+    return wf_array_find(json_object_get(form->facts, "menus"), "key",
+                         key_of(form->page, examinee));
 }
 
 static json_t *add_menu(const struct staff_form *form, const json_t *examinee, const char *on)
@@ -49,8 +50,8 @@ void sittings_offer_forms(const struct staff_form *form, const json_t *examinee,
     json_t *menu = menu_of(form, examinee);
     if (!menu)
         menu = add_menu(form, examinee, on);
-    json_t *failed =
-        wf_list_find(json_object_get(menu, "choices"), "value", wf_text_in(examinee, "failedForm"));
+    json_t *failed = wf_array_find(json_object_get(menu, "choices"), "value",
+                                   wf_text_in(examinee, "failedForm"));
     if (failed)
         wf_put_flag(failed, "is_repeated", true);
 }
@@ -68,7 +69,7 @@ const char *sittings_chosen_form(const struct staff_form *form, const json_t *ex
         wf_put_text(menu, "problem", page_error_of(form->page, key));
         wf_put_text(menu, "marks", page_invalid_of(form->page, key));
     }
-    json_t *choice = wf_list_find(json_object_get(menu, "choices"), "value", name);
+    json_t *choice = wf_array_find(json_object_get(menu, "choices"), "value", name);
     if (choice)
         wf_put_text(menu, "chosen", wf_text_in(choice, "label"));
     return is_valid ? name : "";

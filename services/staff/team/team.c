@@ -264,7 +264,7 @@ static void change(struct page *page)
 
 static void erase(struct page *page)
 {
-    json_t *member = wf_list_find(staff_colleagues(page, STAFF_FORMER), "account", page->id);
+    json_t *member = wf_array_find(staff_colleagues(page, STAFF_FORMER), "account", page->id);
     const char *back = staff_url(page, "/staff");
     if (!member) {
         page_not_found(page);

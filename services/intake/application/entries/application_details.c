@@ -14,7 +14,7 @@
 #include "erasure_texts.h"
 #include "wf_current.h"
 #include "wf_json.h"
-#include "wf_list.h"
+#include "wf_json_array.h"
 #include "wf_seal.h"
 
 #include "endorse/v1/events.pb-c.h"
@@ -184,7 +184,7 @@ static json_t *members_of(const struct application_state *state)
 
 static void add_once(json_t *names, json_t *name)
 {
-    if (!wf_list_has_value(names, name))
+    if (!wf_array_has_value(names, name))
         (void)json_array_append(names, name);
 }
 
@@ -292,7 +292,7 @@ json_t *application_reviewed_open(const struct intake *intake, const char *id,
 static void add_lacking(json_t *lacking, const json_t *one, const json_t *other)
 {
     FOR_EACH_IN (code, json_object_get(one, "competencies")) {
-        if (!wf_list_has_value(json_object_get(other, "competencies"), code))
+        if (!wf_array_has_value(json_object_get(other, "competencies"), code))
             (void)json_array_append(lacking, code);
     }
 }

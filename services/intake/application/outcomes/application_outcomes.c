@@ -13,8 +13,8 @@
 #include "wf_category_names.h"
 #include "wf_ethics.h"
 #include "wf_format_text.h"
+#include "wf_json_array.h"
 #include "wf_labels.h"
-#include "wf_list.h"
 
 #include "endorse/v1/events.pb-c.h"
 #include "endorse/v1/internal.pb-c.h"
@@ -282,7 +282,7 @@ static void add_reasons(json_t *reasons,
                         const char codes[APPLICATION_REASONS][APPLICATION_CODE + 1])
 {
     for (int i = 0; i < APPLICATION_REASONS; i++) {
-        if (codes[i][0] && !wf_list_has(reasons, codes[i]))
+        if (codes[i][0] && !wf_array_has(reasons, codes[i]))
             wf_append(reasons, json_string(codes[i]));
     }
 }
@@ -326,7 +326,7 @@ json_t *application_sent_reasons(const struct intake_policy *policy,
                            strcmp(code, general_code) != 0;
         if (withheld && is_withheld)
             *withheld = true;
-        if (!wf_list_has(sent, is_withheld ? general_code : code))
+        if (!wf_array_has(sent, is_withheld ? general_code : code))
             wf_append(sent, json_string(is_withheld ? general_code : code));
     }
     json_decref(reasons);

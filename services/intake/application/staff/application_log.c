@@ -1,15 +1,15 @@
 /* Writes the log of an application (a "file"), which its pages show.  A step adds at most one JSON entry,
  * with what the state does not keep: who on the staff did what and why, what the applicant typed, and which letters
- * went out.  Reasons and other free text arrive sealed and are stored that way.  The log is a ring (wf_steps.h), so
+ * went out.  Reasons and other free text arrive sealed and are stored that way.  The log is a ring (wf_activity.h), so
  * keep() stores some entries under names of their own, where ordinary steps do not overwrite them.
  * See SPEC-review.md, "Other acts of staff". */
 #include "application_staff.h"
 
 #include "application_judge.h"
 #include "application_words.h"
+#include "wf_activity.h"
 #include "wf_member.h"
 #include "wf_staff.h"
-#include "wf_steps.h"
 
 #include <glib.h>
 #include <string.h>
@@ -136,7 +136,7 @@ static void keep(const struct application_news *news, const struct application_e
         member = g_strdup_printf("message:%d", news->after->message_count % LOG_MESSAGES);
     if (json_object_get(entry, "request"))
         member = g_strdup_printf("rater:%d", (int)wf_number_in(entry, "request"));
-    wf_steps_put(news->outcomes->plan, "file", event->meta.self.id, member, LOG_STEPS, entry);
+    wf_activity_put(news->outcomes->plan, "file", event->meta.self.id, member, LOG_STEPS, entry);
 }
 
 void application_log_plan(const struct application_news *news,
@@ -187,13 +187,13 @@ void application_log_plan(const struct application_news *news,
 void application_log_fold(struct wf_plan *plan, struct wf_store *store, const char *id)
 {
     if (wf_plan_version(plan) < LOG_STEPS)
-        wf_steps_fold(plan, store, "file", id, "draft:");
+        wf_activity_fold(plan, store, "file", id, "draft:");
 }
 
 int application_log_read(struct wf_store *store, const char *id, json_t *entries,
                          struct wf_error *error)
 {
-    return wf_steps_read(store, "file", id, entries, error);
+    return wf_activity_read(store, "file", id, entries, error);
 }
 
 const json_t *application_log_rater(const json_t *entries, const struct application_state *state,

@@ -1,4 +1,4 @@
-/* person_log.h - notes, and the changes of a record that a person's page tells of (wf_steps.h).
+/* person_log.h - notes, and the changes of a record that a person's page tells of (wf_activity.h).
  * See SPEC.md, "Phone, mailing address, and notes". */
 #ifndef PERSON_LOG_H
 #define PERSON_LOG_H

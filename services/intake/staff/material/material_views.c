@@ -7,7 +7,7 @@
 
 #include "material_notices.h"
 #include "wf_format_text.h"
-#include "wf_list.h"
+#include "wf_json_array.h"
 #include "wf_slice.h"
 #include "wf_views.h"
 

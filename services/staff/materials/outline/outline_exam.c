@@ -5,7 +5,7 @@
 #include "outline.h"
 
 #include "wf_exam_form.h"
-#include "wf_list.h"
+#include "wf_json_array.h"
 
 struct vignette {
     const struct line *heading;
@@ -171,7 +171,7 @@ static void assign_name(struct outline *job, const struct line *name,
             !mentions(one->heading->text, name->whole))
             continue;
         is_used = true;
-        if (!wf_list_has(one->names, name->whole))
+        if (!wf_array_has(one->names, name->whole))
             wf_append(one->names, json_string(name->whole));
     }
     if (!is_used)

@@ -1,7 +1,7 @@
 /* Writes and reads the entries that a page shows under "What happened".  Each is a JSON object in the aggregate's own
  * hash index, and carries the version of the commit that wrote it.  A hash has no order, so reading sorts the entries
  * by version and drops repeats.  "Folding" replaces many entries by one compressed member, to save memory. */
-#include "wf_steps.h"
+#include "wf_activity.h"
 
 #include "record_squeeze.h"
 #include "wf_json.h"
@@ -24,8 +24,8 @@ static void write_member(struct wf_plan *plan, const char *name, struct wf_bytes
                                      .value = value});
 }
 
-void wf_steps_put(struct wf_plan *plan, const char *kind, const char *id, const char *member,
-                  unsigned max, json_t *entry)
+void wf_activity_put(struct wf_plan *plan, const char *kind, const char *id, const char *member,
+                     unsigned max, json_t *entry)
 {
     struct wf_buffer value = {0};
     g_autofree char *name = g_strconcat(kind, ":", id, NULL);
@@ -43,8 +43,8 @@ static void take_row(void *rows, struct wf_bytes member, struct wf_bytes value)
                                json_stringn((const char *)value.data, value.length));
 }
 
-void wf_steps_fold(struct wf_plan *plan, struct wf_store *store, const char *kind, const char *id,
-                   const char *spared)
+void wf_activity_fold(struct wf_plan *plan, struct wf_store *store, const char *kind,
+                      const char *id, const char *spared)
 {
     struct wf_buffer lines = {0}, folded = {0};
     json_auto_t *rows = json_object();
@@ -100,18 +100,18 @@ static void take_entry(void *entries, struct wf_bytes member, struct wf_bytes va
     wf_buffer_fini(&lines);
 }
 
-int wf_steps_read(struct wf_store *store, const char *kind, const char *id, json_t *entries,
-                  struct wf_error *error)
+int wf_activity_read(struct wf_store *store, const char *kind, const char *id, json_t *entries,
+                     struct wf_error *error)
 {
     g_autofree char *name = g_strconcat(kind, ":", id, NULL);
     return wf_store_hash(store, wf_partition(id), name, take_entry, entries, error);
 }
 
-int wf_steps_letters(struct wf_store *store, const char *kind, const char *id, wf_time since,
-                     json_t *letters, struct wf_error *error)
+int wf_activity_letters(struct wf_store *store, const char *kind, const char *id, wf_time since,
+                        json_t *letters, struct wf_error *error)
 {
     json_auto_t *entries = json_array();
-    int result = wf_steps_read(store, kind, id, entries, error);
+    int result = wf_activity_read(store, kind, id, entries, error);
     for (size_t i = json_array_size(entries); i-- > 0;) {
         json_t *entry = json_array_get(entries, i);
         if (wf_number_in(entry, "at") >= since)
@@ -120,7 +120,7 @@ int wf_steps_letters(struct wf_store *store, const char *kind, const char *id, w
     return result;
 }
 
-json_t *wf_steps_slice(const json_t *asked, const json_t *entries, size_t max)
+json_t *wf_activity_slice(const json_t *asked, const json_t *entries, size_t max)
 {
     uint32_t mark = (uint32_t)version_of(json_array_get(entries, 0));
     struct wf_slice slice = wf_slice_of(asked, json_array_size(entries), max, mark);
