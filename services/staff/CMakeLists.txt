@@ -1,11 +1,6 @@
-# The kit is here; each folder with sources is an area (staff_page.h), and its area.cmake may add libraries and files to embed.
+# The kit is here; each folder with sources is an area (staff_areas.def), and its area.cmake may add libraries and files to embed.
 file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*.c)
 list(FILTER sources EXCLUDE REGEX "/main\\.c$")
-file(GLOB areas CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} */*.c)
-list(TRANSFORM areas REPLACE "(.*)/.*" "STAFF_AREA(\\1)\n")
-list(REMOVE_DUPLICATES areas)
-list(JOIN areas "" areas)
-file(CONFIGURE OUTPUT staff_areas.def CONTENT "${areas}")
 file(GLOB additions CONFIGURE_DEPENDS */area.cmake)
 foreach(addition ${additions})
   include(${addition})
@@ -20,6 +15,5 @@ wf_library(
   SOURCES ${sources}
   DEPENDS wf_account wf_bulk wf_wire wf_port wf_page wf_policy wf_table PkgConfig::GLIB ${staff_libraries}
   PRIVATE PkgConfig::SODIUM)
-target_include_directories(wf_staff PRIVATE ${CMAKE_CURRENT_BINARY_DIR})
 wf_embed(wf_staff staff_assets ${templates})
 wf_program(endorse-staff LINKS wf_staff wf_redis_store wf_policy_rules wf_program_main)

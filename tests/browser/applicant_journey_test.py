@@ -7,7 +7,7 @@ import pathlib
 
 from applicant import Applicant
 from browser import Browser
-from files_house import MASS, files_house
+from applications_house import MASS, applications_house
 from journey import Variant, Visitor
 from own_pages import switch_on_own_pages
 from story import answer_form, application
@@ -176,7 +176,7 @@ def decide(robin, url):
 
 
 def main():
-    with files_house() as house, Browser(skip) as browser:
+    with applications_house() as house, Browser(skip) as browser:
         coordinator = switch_on_own_pages(house.workspace, MASS)
         house.office.tell(*(house.office.event(kind, "person/sage", **data) for kind, data in (
             ("person.name.changed", {"displayName": RATERS[0][0]}), ("person.address.changed", {"email": address_of(RATERS[0][0])}),

@@ -9,7 +9,7 @@ from xml.etree import ElementTree
 
 import materials
 from clinical_mentors import BASE, Mentor, Staff, link_in, lock_scores, send_rating
-from files_house import MASS, files_house
+from applications_house import MASS, applications_house
 from journey import Visitor, visitors
 from own_pages import switch_on_own_pages
 from renewal_office import sees, stranger
@@ -374,7 +374,7 @@ def main():
     assert (len(COMPETENCIES), len(QUESTIONS), len(IFS_QUESTIONS), len(RUBRIC)) == (59, 40, 33, 30), "the test misreads the files"
     for visitor in visitors("own materials lead to the registry"):
         Member.witness = None
-        with files_house(others=(), settings="calibration_percent = 0\n") as house:
+        with applications_house(others=(), settings="calibration_percent = 0\n") as house:
             journey = Journey(house, WatchedVisitor(visitor.browser, visitor.variant))
             journey.the_watch_knows_each_kind()
             journey.the_coordinator_publishes()

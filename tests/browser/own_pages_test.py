@@ -1,6 +1,6 @@
 #!/usr/bin/python3
 """A coordinator says which record is her own and hands it over, and a former colleague is erased, in a real browser."""
-from files_house import MASS, files_house
+from applications_house import MASS, applications_house
 from journey import visitors
 
 
@@ -49,7 +49,7 @@ def ask_a_colleague(visitor, member, colleague):
 
 
 def main():
-    with files_house() as house:
+    with applications_house() as house:
         other = house.submitted("Lane Pattern")
         house.workspace.add("auditor", name="Ira Specimen")
         reviewer = house.workspace.add("reviewer", MASS, name=other.raters[0].name, person=other.person)

@@ -3,7 +3,7 @@
 import itertools
 import re
 
-from files_house import MASS, files_house
+from applications_house import MASS, applications_house
 from journey import visitors
 from story import answer_form
 from system import wait_until
@@ -102,7 +102,7 @@ def erase(house, case):
 
 
 def main():
-    with files_house() as house:
+    with applications_house() as house:
         house.numbers = itertools.count(11, 10)  # these apply as Infant Family Specialists
         robin = house.workspace.add("coordinator", MASS)
         rita, other = (house.workspace.add("reviewer", MASS, name=name) for name in ("Rita Specimen", "Ron Placeholder"))

@@ -7,7 +7,7 @@ import struct
 from applicant import Applicant
 from apply_trainings import workbook
 from browser import Browser
-from files_house import MASS, files_house
+from applications_house import MASS, applications_house
 from journey import Variant, Visitor
 from own_pages import switch_on_own_pages
 from system import skip
@@ -97,7 +97,7 @@ def without_script(house, ada, visitor, photo):
 
 
 def main():
-    with files_house() as house, Browser(skip) as browser:
+    with applications_house() as house, Browser(skip) as browser:
         switch_on_own_pages(house.workspace, MASS)
         ada = Applicant(house, "ada@home.example").sign_in()
         ada.start("Ada Example", "FS-IMH")

@@ -111,7 +111,7 @@ def routes():
     for method, path in re.findall(r'(\w+)\W*?"(/.*?)"', tables):
         assert method.startswith("STAFF_"), f"the route {path} has a new shape"
         found |= {f"staff {each} {path}" for each in {"STAFF_GET_AND_POST": ["GET", "POST"], "STAFF_GET": ["GET"]}.get(method, ["POST"])}
-    forms = re.findall(r'^FORM\("(?!paper)(.*?)"', source("staff/files/files_forms.def"), re.MULTILINE)
+    forms = re.findall(r'^FORM\("(?!paper)(.*?)"', source("staff/applications/applications_forms.def"), re.MULTILINE)
     acts = re.findall(r'^(?:FORM|UNDO|REMOVE)\("(.*?)"', source("staff/people/people_forms.def"), re.MULTILINE)
     fees = re.findall(r'^FORM\("(.*?)"', source("staff/association/association_forms.def"), re.MULTILINE)
     for route, names in (("staff POST /A/applications/{}/do/{}", forms), ("staff POST /A/people/{}/{}", acts),

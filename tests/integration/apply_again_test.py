@@ -5,7 +5,7 @@ import re
 
 from applicant import Applicant
 from apply_told_test import people_in, waive_all_and_approve
-from files_house import MASS, RULES, files_house
+from applications_house import MASS, RULES, applications_house
 from own_pages import switch_on_own_pages
 from renewal_office import HEADINGS, as_csv, sees
 from story import answer_form, application
@@ -201,7 +201,7 @@ def a_rater_who_is_asked_again_has_her_latest_choice(house, robin):
 
 def main():
     by_request = ["reinstate_ratings = 0", "reinstate_processing_fee = false"]
-    with files_house(editions=RULES | {MASS: RULES[MASS] + by_request}) as house:
+    with applications_house(editions=RULES | {MASS: RULES[MASS] + by_request}) as house:
         robin = switch_on_own_pages(house.workspace, MASS)
         bea, mia = (Applicant(house, f"{name}@home.example").sign_in() for name in ("bea", "mia"))
         mia.start("Mia Example", "FS-IMH")

@@ -7,7 +7,7 @@ import apply_hours
 import apply_trainings
 import older_tabs
 from applicant import ENTRIES, Applicant
-from files_house import MASS, VIRGINIA
+from applications_house import MASS, VIRGINIA
 from own_pages import switch_on_own_pages
 from owners import Owners
 from renewal_office import sees

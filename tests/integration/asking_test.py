@@ -7,7 +7,7 @@ import re
 
 import openpyxl
 from applicant import Applicant
-from files_house import MASS, VIRGINIA, files_house
+from applications_house import MASS, VIRGINIA, applications_house
 from own_pages import switch_on_own_pages
 from renewal_office import sees
 from story import answer_form, application
@@ -290,7 +290,7 @@ def check_an_area_shows_only_what_was_picked(scene):
 
 
 def main():
-    with files_house(editions={MASS: [], VIRGINIA: ["reviewers = 2", "consensus = true", "review_windows = rolling", "review_mode = parallel"]}) as house:
+    with applications_house(editions={MASS: [], VIRGINIA: ["reviewers = 2", "consensus = true", "review_windows = rolling", "review_mode = parallel"]}) as house:
         scene = Scene(house)
         for check in (check_the_best_period_is_named, check_a_degree_is_no_dead_end, check_a_transcript_is_confirmed_once,
                       check_an_area_shows_only_what_was_picked, check_questions_find_someone, check_saving_one_box_empties_no_other,

@@ -5,7 +5,7 @@ import re
 import today_buttons
 from applicant import Applicant
 from story import answer_form, application
-from files_house import MASS, files_house
+from applications_house import MASS, applications_house
 from own_pages import switch_on_own_pages
 from renewal_office import open_office, sees
 from system import wait_until
@@ -210,7 +210,7 @@ def one_late_payer_moves_no_date(office):
 def main():
     with open_office() as office:
         one_late_payer_moves_no_date(office)
-    with files_house() as house:
+    with applications_house() as house:
         robin = switch_on_own_pages(house.workspace, MASS)
         five_parts_bring_one_letter(house, robin)
         a_degree_that_comes_back_needs_a_look(house, robin, *takes_all_back(house, robin))

@@ -8,7 +8,7 @@ import re
 import shlex
 
 from applicant import Applicant
-from files_house import MASS
+from applications_house import MASS
 from own_pages import switch_on_own_pages
 from story import application
 from system import wait_until

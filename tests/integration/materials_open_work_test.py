@@ -10,7 +10,7 @@ import re
 import materials
 import records
 from clinical_mentors import BASE, FORM_MENU, Mentor, Staff, choices, lock_scores, send_rating
-from files_house import MASS, files_house
+from applications_house import MASS, applications_house
 from own_pages import switch_on_own_pages
 from renewal_office import sees
 from system import ROOT, wait_until
@@ -212,7 +212,7 @@ def finish(staff, works, drafts):
 
 
 def main():
-    with files_house(others=(), settings="calibration_percent = 0\n", options=("--workers", WORKERS)) as house:
+    with applications_house(others=(), settings="calibration_percent = 0\n", options=("--workers", WORKERS)) as house:
         system, staff, snapshot = house.system, Staff(house), Snapshot(house)
         switch_on_own_pages(staff.coordinator, MASS)
         works = [OpenWork(staff, "Earlybird", SAMPLE_WORDS, "mentor-clinical-1", 4, "16 of 20")]

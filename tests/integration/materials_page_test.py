@@ -6,7 +6,7 @@ import re
 import types
 
 import materials
-from files_house import MASS, VIRGINIA, files_house
+from applications_house import MASS, VIRGINIA, applications_house
 from materials import EXAM, document, draft, id_of, publish
 from owners import Owners
 from story import application
@@ -292,7 +292,7 @@ def a_long_list_is_folded(house):
 
 
 def main():
-    with files_house() as house:
+    with applications_house() as house:
         house.robin = house.workspace.add("coordinator", MASS)
         house.chris = house.workspace.add("chief-reader", MASS, name="Chris Markwell")
         for check in (samples_are_marked_and_adopted, every_document_is_previewed, the_editors_examples_work,

@@ -6,7 +6,7 @@ import io
 import socket
 import types
 
-from files_house import MASS, VIRGINIA
+from applications_house import MASS, VIRGINIA
 from owners import Owners
 from portals import cloud_event
 from renewal_office import HEADINGS, as_csv, id_found, sees

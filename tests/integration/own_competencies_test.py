@@ -5,7 +5,7 @@ import re
 
 import materials
 from applicant import Applicant
-from files_house import MASS, VIRGINIA, files_house
+from applications_house import MASS, VIRGINIA, applications_house
 from own_pages import switch_on_own_pages
 from records import damage_and_repair
 from renewal_office import sees
@@ -143,7 +143,7 @@ def each_category_gets_its_own_list(house):
 
 
 def main():
-    with files_house() as house:
+    with applications_house() as house:
         robin = switch_on_own_pages(house.workspace, MASS)
         files_replace_no_list(house)
         ada = own_codes_work(house, robin)

@@ -4,7 +4,7 @@ import pathlib
 
 import materials
 from applicant import Applicant
-from files_house import MASS, VIRGINIA, files_house
+from applications_house import MASS, VIRGINIA, applications_house
 from own_pages import switch_on_own_pages
 from renewal_office import sees
 from story import go_to_renewal_season
@@ -97,7 +97,7 @@ def a_correction_of_the_same_day_has_another_name(house, robin):
 
 def main():
     editions = {MASS: ["decided_by = coordinator", "agreement = true", "code_of_ethics = true", "renewal_ethics = true"]}
-    with files_house(editions=editions) as house:
+    with applications_house(editions=editions) as house:
         go_to_renewal_season(house.system)
         robin = switch_on_own_pages(house.workspace, MASS)
         ada, bea = an_own_file_replaces_the_sample(house)

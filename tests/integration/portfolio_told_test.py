@@ -3,7 +3,7 @@
 Intake SPEC 2.25 to 2.27, and 15.8."""
 import json
 
-from files_house import MASS, VIRGINIA
+from applications_house import MASS, VIRGINIA
 from renewal_office import sees
 from story import answer_form, application
 from told_house import told_house

@@ -7,7 +7,7 @@ import urllib.parse
 
 import materials
 import records
-from files_house import MASS, VIRGINIA, files_house
+from applications_house import MASS, VIRGINIA, applications_house
 from portals import fetch
 from system import ROOT, wait_until
 
@@ -164,7 +164,7 @@ def a_request_outlives_its_published_version(house, robin):
 
 
 def main():
-    with files_house() as house:
+    with applications_house() as house:
         robin = house.workspace.add("coordinator", MASS)
         early = open_form(house, house.draft("Early Example").raters[0])
         post(early, answers(early, 4) | {"do": "save"})

@@ -6,7 +6,7 @@ import signal
 
 from applicant import Applicant
 from apply_trainings import paste
-from files_house import MASS, VIRGINIA, files_house
+from applications_house import MASS, VIRGINIA, applications_house
 from own_pages import switch_on_own_pages
 from renewal_office import as_csv, open_office, sees, stranger
 from uploads import MOST, pdf
@@ -111,7 +111,7 @@ def a_long_list_is_folded(office):
 
 
 def a_pick_leads_to_the_same_record():
-    with files_house() as house:
+    with applications_house() as house:
         robin = switch_on_own_pages(house.workspace, MASS)
         switch_on_own_pages(house.workspace, VIRGINIA)
         day = house.office.day

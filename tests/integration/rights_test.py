@@ -9,7 +9,7 @@ import types
 
 from applicant import Applicant
 from association import Association
-from files_house import MASS, VIRGINIA, files_house
+from applications_house import MASS, VIRGINIA, applications_house
 from own_pages import switch_on_own_pages
 from portals import HttpPortal, cloud_event
 from remedy import remedy
@@ -286,7 +286,7 @@ def its_fees_count(robin, case, year):
 
 
 def in_the_workspace():
-    with files_house(others=()) as house:
+    with applications_house(others=()) as house:
         virginia = Association(house.system, VIRGINIA, "second")
         robin, vera = house.workspace.add("coordinator", MASS), house.workspace.add("coordinator", VIRGINIA, name="Vera Sample")
         case, other = house.submitted("Noor Example", against=True), house.submitted("Ilse Sample", against=True)
@@ -600,7 +600,7 @@ def a_provider_waits_and_an_erasure_lists_their_records(office, sam):
 
 def an_edit_of_an_entry_keeps_an_erased_supervisor():
     """Staff name the supervisor, so the entries hold no typed name."""
-    with files_house() as house:
+    with applications_house() as house:
         robin, una = switch_on_own_pages(house.workspace, MASS), Applicant(house, "una@home.example")
         wait_until("the pages", lambda: una.get(una.home).status == 200)
         una.sign_in().start("Una Example", "FS-IMH")

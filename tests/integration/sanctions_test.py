@@ -6,7 +6,7 @@ import re
 import signal
 
 import endorsed_professionals
-from files_house import MASS, files_house
+from applications_house import MASS, applications_house
 from story import application
 from portals import HttpPortal, cloud_event, fetch
 from system import wait_until
@@ -392,7 +392,7 @@ def a_delayed_approval_follows_the_standing(house, robin):
 
 
 def main():
-    with files_house() as house:
+    with applications_house() as house:
         robin = house.workspace.add("coordinator", MASS, name="Pat Example")
         endorsed = a_sanction_overtakes_an_approval(house, robin)
         a_mistaken_lift_is_taken_back(house, robin, a_sanction_comes_before_the_first_fee(house, robin))

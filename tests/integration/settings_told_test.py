@@ -4,7 +4,7 @@ import json
 import types
 import urllib.parse
 
-from files_house import MASS, VIRGINIA
+from applications_house import MASS, VIRGINIA
 from portals import cloud_event, fetch
 from renewal_office import sees
 from story import answer_form

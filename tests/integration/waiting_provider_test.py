@@ -4,7 +4,7 @@ import re
 
 from applicant import Applicant
 from apply_trainings import paste
-from files_house import MASS, files_house
+from applications_house import MASS, applications_house
 from own_pages import switch_on_own_pages
 from portals import cloud_event
 from renewal_office import open_office, sees, stranger
@@ -91,7 +91,7 @@ def renewers_wait_together():
 
 
 def an_application_asks_once_and_takes_a_range():
-    with files_house() as house:
+    with applications_house() as house:
         robin = switch_on_own_pages(house.workspace, MASS)
         ada = Applicant(house, "ada@home.example").sign_in()
         ada.start("Ada Example", "FS-IMH")

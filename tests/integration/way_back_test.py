@@ -5,7 +5,7 @@ import re
 
 from applicant import Applicant
 from apply_told_test import waive_all_and_approve
-from files_house import MASS, RULES, VIRGINIA, files_house
+from applications_house import MASS, RULES, VIRGINIA, applications_house
 from own_pages import switch_on_own_pages
 from owners import Owners
 from renewal_office import HEADINGS, as_csv, sees
@@ -158,7 +158,7 @@ def a_request_is_enough_where_the_rules_say_so(story):
 
 def main():
     rules = ["simultaneous_categories = true", "leave_months_max = 12", "grace_listed = false", f"grace_until = {datetime.date.today() + datetime.timedelta(days=120):%m}-15"]
-    with files_house(editions=RULES | {MASS: RULES[MASS] + rules}) as house:
+    with applications_house(editions=RULES | {MASS: RULES[MASS] + rules}) as house:
         story = Story(house)
         story.record("Lee", "leave", until=house.office.day(40))
         story.wait("40d")

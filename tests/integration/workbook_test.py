@@ -4,7 +4,7 @@ import csv
 import io
 
 import openpyxl
-from files_house import MASS, VIRGINIA, files_house
+from applications_house import MASS, VIRGINIA, applications_house
 from renewal_office import as_csv, email_of, sees
 from system import wait_until
 from uploads import pdf, upload
@@ -156,7 +156,7 @@ def check_downloads_mark_the_unlisted(house, robin, applicant):
 
 
 def main():
-    with files_house() as house:
+    with applications_house() as house:
         robin, vale = (house.workspace.add("coordinator", association) for association in (MASS, VIRGINIA))
         check_a_portals_decisions(house, vale)
         check_a_coordinators_decisions(house, robin)

@@ -5,7 +5,7 @@ import json
 
 import openpyxl
 from applicant import Applicant
-from files_house import MASS
+from applications_house import MASS
 from owners import MESSAGES, Owners
 from renewal_office import sees
 from uploads import MOST, pdf, stored

@@ -4,7 +4,7 @@ import types
 
 from applicant import Applicant
 from exam_installation import Examiner
-from files_house import MASS
+from applications_house import MASS
 from renewal_office import email_of, sees, stranger
 from story import application
 from system import wait_until

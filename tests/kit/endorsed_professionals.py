@@ -1,8 +1,8 @@
-"""A scene for a house of files_house.py: raters and providers under other addresses.  Intake SPEC 2.9 and 3.6."""
+"""A scene for a house of applications_house.py: raters and providers under other addresses.  Intake SPEC 2.9 and 3.6."""
 import re
 
 from applicant import Applicant
-from files_house import MASS
+from applications_house import MASS
 from own_pages import switch_on_own_pages
 from portals import cloud_event
 from renewal_office import sees

@@ -1,4 +1,4 @@
-"""A files_house whose transcript has every page that anyone opens, and every answer that the portal gets.
+"""A applications_house whose transcript has every page that anyone opens, and every answer that the portal gets.
 
     with told_house("files") as house:
         house.play(a_decision_is_held, house, robin)
@@ -18,7 +18,7 @@ import zlib
 
 import raw_codes
 import today_buttons
-from files_house import files_house
+from applications_house import applications_house
 from owners import MESSAGES, proto
 from portals import HttpPortal
 from system import wait_until
@@ -144,7 +144,7 @@ class ToldPortal(HttpPortal):
 
 @contextlib.contextmanager
 def told_house(name, **options):
-    with open(os.environ.get("TOLD_WHOLE", os.devnull), "w", encoding="utf-8") as whole, files_house(**options) as house, \
+    with open(os.environ.get("TOLD_WHOLE", os.devnull), "w", encoding="utf-8") as whole, applications_house(**options) as house, \
             Witness(house.system, name, house.relay, whole) as told:
         house.told, house.play, house.until, house.system.wait_quiet = told, told.play, told.until, told.settle
         house.office.door, Member.witness = ToldPortal(told, "portal"), told

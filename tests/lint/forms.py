@@ -37,7 +37,7 @@ FORBIDDEN = [
      "a standing is shown by a row in standing_members.def"),
     (r"services/renewal/reports/standing_outcome_json\.c", r'^(?!char \*standing_\w+_note\()\w.*\((?:(?!^}).|\n(?!}))*?\b(wf_put\w*\(\w+, "\w+",|json_pack\()[^;]*\b(standing|cycle|designation)->',
      "only an outcome's note is made by hand; a standing is shown by a row in standing_members.def"),
-    (r"services/staff/files/.*\.c", r'g_str_has_suffix\(\w+, "_', "application_members.def names the words beside a member"),
+    (r"services/staff/applications/.*\.c", r'g_str_has_suffix\(\w+, "_', "application_members.def names the words beside a member"),
     (r"services/.*\.c", r'\bwf_store_beats\(|wf_number_in\(\w+, "in_flight"\)|<polyline|"%lld min"',
      "heartbeats, their sums, durations, and plots: wf_health.h"),
     (r"services/staff/\w+/.*\.[ch]", r"\bstruct (act|acting|filling|bulk) \{", "a staff form or bulk act is a row of a *_forms.def: staff_form.h"),

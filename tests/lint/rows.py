@@ -208,17 +208,17 @@ def people_read():
 
 
 def members_read():
-    """An absent member reads as empty, so each name that the files' pages read must be declared, or made by the workspace."""
-    makers = code(r"services/staff/(files/|documents/)?\w+\.(c|def)|common/web/page/.*|.*/(ratings_answers|undelivered_of_person|read_files?|read_endorsed|application_briefs|(account|own_case)/\w+)\.c")
+    """An absent member reads as empty, so each name that the applications' pages read must be declared, or made by the workspace."""
+    makers = code(r"services/staff/(applications/|documents/)?\w+\.(c|def)|common/web/page/.*|.*/(ratings_answers|undelivered_of_person|read_files?|read_endorsed|application_briefs|(account|own_case)/\w+)\.c")
     made = set(re.findall(r'"(\w+)"', re.sub(READING, "", makers))) - {name for _, name, _ in members("application")}
     # For one of the table's names, a mention is not enough.
-    own = code(r"services/staff/files/.*|.*/(ratings_answers|read_files?)\.c")
+    own = code(r"services/staff/applications/.*|.*/(ratings_answers|read_files?)\.c")
     made |= set(re.findall(r'\b(?:wf_put\w*|staff_put_list)\([^;"]*?"(\w+)"', own))
     made |= {name for call in re.finditer(r"\bjson_pack\(", own) for name in re.findall(r'"(\w+)"', arguments(own, call.end()))}
     made |= {"is_" + name.replace("-", "_") for name in re.findall(r'\bFORM\("([\w-]+)"', own)}  # staff_form_open
-    for path in sorted(pathlib.Path("services/staff/files").rglob("*.[ch]*")):
-        who = "TO_REVIEWER" if re.fullmatch(r"files_reviews?", path.stem) else "TO_(REVIEWER|COORDINATOR)"
-        who = "TO_ADVISOR" if re.fullmatch(r"files_advis?\w+\.html", path.name) else who
+    for path in sorted(pathlib.Path("services/staff/applications").rglob("*.[ch]*")):
+        who = "TO_REVIEWER" if re.fullmatch(r"applications_reviews?", path.stem) else "TO_(REVIEWER|COORDINATOR)"
+        who = "TO_ADVISOR" if re.fullmatch(r"applications_advis?\w+\.html", path.name) else who
         declared = {name for _, name, audiences in members("application") if re.search(who, " ".join(audiences))}
         read = re.findall(r"{{[#?^&]?(?!typed_|error_|invalid_)(\w+)}}" if path.suffix == ".html" else READING, path.read_text())
         for name in sorted(set(read) - declared - made - OF_FORMS):

@@ -6,7 +6,7 @@
  * last section adds lines to Today, the home page, for new proof and for documents whose files are lost. */
 #include "documents_area.h"
 
-#include "files/files.h"
+#include "applications/applications.h"
 #include "page_site.h"
 #include "people/people.h"
 #include "wf_applicant.h"
@@ -38,7 +38,8 @@ static struct wf_document_visit documents_of(struct page *page)
 
 static const char *owner_url(struct page *page)
 {
-    return is_of_person(page) ? staff_url(page, "/people/%s", page->id) : files_url(page, "");
+    return is_of_person(page) ? staff_url(page, "/people/%s", page->id)
+                              : applications_url(page, "");
 }
 
 static const char *list_url(struct page *page)
@@ -131,8 +132,8 @@ static bool add_rows(struct page *page, json_t *model)
         wf_append(wf_flag_in(row, "removed") ? removed : kept, row_of(page, model, row));
     json_t *gone = staff_put_list(model, "gone_papers");
     FOR_EACH_IN (one, json_object_get(list, "removals")) {
-        if (files_is_new(model, wf_number_in(one, "removed_at")) &&
-            !files_is_new(model, wf_number_in(one, "added_at")))
+        if (applications_is_new(model, wf_number_in(one, "removed_at")) &&
+            !applications_is_new(model, wf_number_in(one, "added_at")))
             wf_append(gone, json_string(wf_label("document", wf_text_in(one, "kind"), "")));
     }
     wf_put_text(model, "documents_url", list_url(page));
@@ -153,7 +154,7 @@ bool documents_add_part(struct page *page, json_t *file)
         json_t *entry = entry_of(page, file, wf_text_in(row, "entryId"));
         (void)json_array_append(entry ? json_object_get(entry, "papers") : loose, row);
         wf_put_flag(row, "is_placed", entry);
-        wf_put_flag(row, "is_new_paper", files_is_new(file, wf_number_in(row, "added_at")));
+        wf_put_flag(row, "is_new_paper", applications_is_new(file, wf_number_in(row, "added_at")));
         if (entry && wf_flag_in(row, "is_new_paper"))
             wf_put_flag(entry, "has_new_paper", true);
     }
@@ -186,17 +187,17 @@ static json_t *open_owner(struct page *page)
 {
     if (is_of_person(page))
         return open_person(page);
-    json_t *file = files_open(page);
-    return file && files_add_evidence(page, file) && add_rows(page, file) ? file : NULL;
+    json_t *file = applications_open(page);
+    return file && applications_add_evidence(page, file) && add_rows(page, file) ? file : NULL;
 }
 
 static void show(struct page *page, json_t *model)
 {
     wf_put_text(model, "owner_name",
-                is_of_person(page) ? files_person(page, page->id)
+                is_of_person(page) ? applications_person(page, page->id)
                                    : wf_text_in(model, "applicant_name"));
     wf_put_text(model, "owner_url", owner_url(page));
-    wf_put(model, "kinds", files_choices("document", ""));
+    wf_put(model, "kinds", applications_choices("document", ""));
     page_show(page, "documents.html", TEXT_DOCUMENTS, json_incref(model));
 }
 
@@ -238,7 +239,7 @@ static const struct page_answer *make_official(struct page *page, const char *do
 {
     return page_act(
         page, &(struct page_call){.message = WF_MESSAGE_TRANSCRIPT_RECEIVED,
-                                  .to = files_address(page, page->id),
+                                  .to = applications_address(page, page->id),
                                   .data = json_pack("{s:s s:b s:s}", "entryId", entry, "official",
                                                     true, "documentId", document)});
 }
@@ -335,12 +336,12 @@ static void todo_lost(struct page *page, const json_t *lost)
         staff_todo(page, &(struct staff_todo){
                              .key = page_format(page, "lost/%s", wf_text_in(lost, "name")),
                              .title = page_format_text(page, TEXT_TODO_DOCUMENT_LOST,
-                                                       {"name", files_person(page, person)}),
+                                                       {"name", applications_person(page, person)}),
                              .detail = TEXT_TODO_DOCUMENT_LOST_DETAIL,
                              .url = staff_url(page, "/%s", owner),
                              .button = TEXT_SEE_LOST_DOCUMENT,
                              .person = person,
-                             .name = files_person(page, person),
+                             .name = applications_person(page, person),
                              .button_url = staff_url(page, "/%s/documents", owner)});
 }
 

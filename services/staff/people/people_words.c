@@ -3,7 +3,7 @@
  * endorsement's category and age line, such as "FS-IMH".  The last functions send a spreadsheet as a download. */
 #include "people.h"
 
-#include "files/files.h"
+#include "applications/applications.h"
 #include "wf_category_names.h"
 
 #include "people_texts.def"

@@ -8,9 +8,9 @@
  * intake and renewal gave them before the act. */
 #include "people.h"
 
+#include "applications/applications.h"
 #include "book/book.h"
 #include "checks/checks.h"
-#include "files/files.h"
 #include "import_person_and_events.h"
 #include "people_form.h"
 #include "person_payment.h"
@@ -108,7 +108,7 @@ static void read_kind(struct staff_form *form, const struct staff_row *row)
 static json_t *formats(const struct staff_form *form, const struct staff_row *row)
 {
     (void)form;
-    return files_choices(row->name, "");
+    return applications_choices(row->name, "");
 }
 
 static const struct staff_field format_field = {staff_read_text, .choices = formats};

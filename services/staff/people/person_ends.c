@@ -4,7 +4,7 @@
  * decide which of these forms, and which for audits, it offers. */
 #include "people.h"
 
-#include "files/files.h"
+#include "applications/applications.h"
 #include "people_form.h"
 #include "wf_branding.h"
 #include "wf_category_names.h"
@@ -91,7 +91,7 @@ static json_t *associations(const struct staff_form *form, const struct staff_ro
 static json_t *offered(const struct staff_form *form, const struct staff_row *row)
 {
     (void)row;
-    return files_endorsements(form->page, "");
+    return applications_endorsements(form->page, "");
 }
 
 /* Another association may have granted what this one does not offer. */
@@ -102,7 +102,7 @@ static json_t *all_endorsements(const struct staff_form *form, const struct staf
     for (int32_t line = 1; line < WF_AGE_LINES; line++) {
         for (int32_t category = 1; category < WF_CATEGORIES; category++)
             staff_add_choice(choices, people_kind(form->page, category, line),
-                             files_title(form->page, category, line));
+                             applications_title(form->page, category, line));
     }
     return choices;
 }
@@ -201,7 +201,7 @@ static json_t *elsewhere_model(struct page *page, const json_t *span)
 {
     int32_t category = people_int(span, "category"), line = people_int(span, "ageLine");
     return json_pack("{s:s s:s s:s s:s s:s}", "title",
-                     category ? files_title(page, category, line) : "", "kind",
+                     category ? applications_title(page, category, line) : "", "kind",
                      category ? people_kind(page, category, line) : "", "from_iso",
                      staff_iso(page, people_int(span, "from")), "from",
                      people_day(page, span, "from"), "until", people_day(page, span, "until"));

@@ -10,7 +10,7 @@
 #include "person_payment.h"
 #include "wf_pick.h"
 
-#include "files/files.h"
+#include "applications/applications.h"
 #include "import_person_and_events.h"
 #include "wf_labels.h"
 
@@ -24,7 +24,7 @@ json_t *people_files_by(struct page *page, const char *filter, const char *value
     json_t *asked = json_pack("{s:s s:s s:s}", "view", "list", filter, value, "stage", "any");
     json_t *rows = json_object_get(page_ask(page, WF_MESSAGE_FILES_ASKED, "intake", asked), "rows");
     FOR_EACH_IN (row, rows)
-        wf_put_text(row, "stage_name", files_stage_name(row));
+        wf_put_text(row, "stage_name", applications_stage_name(row));
     return rows;
 }
 
@@ -297,7 +297,7 @@ static json_t *sum_by_provider(struct page *page, const json_t *hours, const cha
         if (!id[0] || wf_array_find(providers, "provider_id", id))
             continue;
         json_auto_t *theirs = THOSE_IN(one, hours, staff_is(one, member, id));
-        json_t *sum = files_sum_waiting(page, theirs);
+        json_t *sum = applications_sum_waiting(page, theirs);
         wf_put_text(sum, "provider_id", id);
         wf_put_flag(sum, "is_pick", wf_is_pick(id));
         wf_put_text(sum, "supervisor", wf_text_in(entry, "provider"));

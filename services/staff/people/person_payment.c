@@ -9,7 +9,7 @@
 
 #include "wf_payment.h"
 
-#include "files/files.h"
+#include "applications/applications.h"
 #include "import_entries_on_record.h"
 #include "people.h"
 #include "people_form.h"

@@ -6,7 +6,7 @@
  * The file begins with the fields of the forms for notes and contact details. */
 #include "people.h"
 
-#include "files/files_unsent.h"
+#include "applications/applications_unsent.h"
 #include "mail_titles.h"
 #include "people_form.h"
 
@@ -27,7 +27,7 @@ static void read_phone(struct staff_form *form, const struct staff_row *row)
 static void read_note(struct staff_form *form, const struct staff_row *row)
 {
     wf_put_text(form->data, row->name,
-                files_prose(form->page, row->name, NOTE_MAX, TEXT_WRITE_NOTE));
+                applications_prose(form->page, row->name, NOTE_MAX, TEXT_WRITE_NOTE));
 }
 
 const struct staff_field phone_field = {read_phone, .input = "tel"};
@@ -152,7 +152,7 @@ static const char *did_text(const char *did)
 
 static json_t *add_email(const struct story *story, wf_time at, const char *letter)
 {
-    json_t *line = files_add_line(story->page, story->lines, at, mail_letter_title(letter));
+    json_t *line = applications_add_line(story->page, story->lines, at, mail_letter_title(letter));
     wf_put_flag(line, "is_email", true);
     return line;
 }
@@ -174,10 +174,10 @@ static void add_step(const struct story *story, const json_t *step)
             wf_put_text(email, "leaves_at", staff_clock(page, wf_number_in(step, "lettersAt")));
     }
     if (json_object_get(step, "failed"))
-        files_mark_failed(add_email(story, at, wf_text_in(step, "failed")), step);
+        applications_mark_failed(add_email(story, at, wf_text_in(step, "failed")), step);
     if (!text[0] && !note[0])
         return;
-    json_t *line = files_add_line(page, story->lines, at, note[0] ? note : text);
+    json_t *line = applications_add_line(page, story->lines, at, note[0] ? note : text);
     wf_put_text(line, "by", doer_of(page, step));
     wf_put_flag(line, "is_written", note[0]);
     if (note[0])
@@ -244,11 +244,11 @@ void person_add_story(struct page *page, json_t *model, const json_t *person)
         story.is_ended = i > 0;
         add_log(&story, WF_MESSAGE_RENEWAL_READ, page_format(page, "renewal/standing/%s", standing),
                 json_object());
-        files_mark_unsent(page, model, story.lines, "standing", standing);
+        applications_mark_unsent(page, model, story.lines, "standing", standing);
     }
     story.is_ended = false;
     add_log(&story, WF_MESSAGE_PEOPLE_READ, "intake",
             json_pack("{s:s}", "person", wf_text_in(person, "id")));
-    files_mark_unsent(page, model, story.lines, "person", wf_text_in(person, "id"));
+    applications_mark_unsent(page, model, story.lines, "person", wf_text_in(person, "id"));
     divide(page, model, story.lines);
 }

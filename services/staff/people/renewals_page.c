@@ -6,7 +6,7 @@
  * other files; those for duplicate records, and the figures and dates beside the lines, are made here. */
 #include "lines/people_lines.h"
 
-#include "files/files.h"
+#include "applications/applications.h"
 #include "today/today.h"
 
 #include "deadlines_texts.def"

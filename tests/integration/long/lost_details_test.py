@@ -5,7 +5,7 @@ import re
 import sys
 
 from applicant import Applicant
-from files_house import MASS, files_house
+from applications_house import MASS, applications_house
 from own_pages import switch_on_own_pages
 from remedy import remedy
 from system import wait_until
@@ -40,7 +40,7 @@ def lose_old_lines(house):
 
 
 def main():
-    with files_house(settings='sandbox = "yes"\naudit_cycle_seconds = "1"\njournal_days = "1"\n') as house:
+    with applications_house(settings='sandbox = "yes"\naudit_cycle_seconds = "1"\njournal_days = "1"\n') as house:
         robin, case = switch_on_own_pages(house.workspace, MASS), house.submitted("Olive Example", against=True)
         ada = Applicant(house, "ada@home.example").sign_in()
         ada.start("Ada Example", "FS-IMH")

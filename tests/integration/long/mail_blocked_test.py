@@ -2,7 +2,7 @@
 """One blocked recipient is no outage, and a real outage leads Today.  services/courier/SPEC-mail.md 5.1."""
 import json
 
-from files_house import MASS, files_house
+from applications_house import MASS, applications_house
 from renewal_office import sees
 from system import wait_until
 from own_pages import switch_on_own_pages
@@ -11,7 +11,7 @@ TODAY, OUTAGE = f"/staff/{MASS}/today", "No email is going out"
 
 
 def main():
-    with files_house() as house:
+    with applications_house() as house:
         robin = switch_on_own_pages(house.workspace, MASS)
         case = house.draft("Uma Example")
         house.system.wait_quiet()

@@ -4,7 +4,7 @@ import datetime
 import re
 
 from exam_installation import ASSOCIATION, ExamInstallation
-from files_house import MASS, files_house
+from applications_house import MASS, applications_house
 from renewal_office import HEADINGS, as_csv, open_office
 from system import wait_until
 from workspace import Workspace
@@ -69,7 +69,7 @@ def check_sittings(exams):
 
 with open_office() as opened:
     check_reminders(opened)
-with files_house() as opened:
+with applications_house() as opened:
     check_files(opened)
 with ExamInstallation(mentors=2, readers=0) as opened:
     check_sittings(opened)

@@ -2,7 +2,7 @@
 """Pages and lists say what holds a letter, and an erasure ends its facts.  Courier SPEC 2.12, 2.17, 2.18."""
 from datetime import date
 
-from files_house import MASS, files_house
+from applications_house import MASS, applications_house
 from mail_outdated_test import PEOPLE, act
 from paced_season import open_season
 from renewal_office import ASSOCIATION, sees
@@ -46,7 +46,7 @@ def the_day_for_an_answer_moves_and_a_fixed_day_is_explained(house):
 
 
 def main():
-    with files_house() as house:
+    with applications_house() as house:
         only_the_review_that_goes_on_is_asked_for(house)
         the_day_for_an_answer_moves_and_a_fixed_day_is_explained(house)
     with open_season(PEOPLE, 'mails_per_day = 10\nsmtp_connections = 3\n', 100) as season:

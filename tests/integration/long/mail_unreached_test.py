@@ -1,7 +1,7 @@
 #!/usr/bin/python3
 """No page blames someone whom no email reached, or keeps a failure that a retry has ended.  Reference SPEC 6."""
 from applicant import Applicant
-from files_house import MASS, files_house
+from applications_house import MASS, applications_house
 from own_pages import switch_on_own_pages
 from renewal_office import sees
 
@@ -96,12 +96,12 @@ def the_letter_in_trouble_is_the_one_marked(house, robin):
 
 
 def main():
-    with files_house() as house:
+    with applications_house() as house:
         robin = switch_on_own_pages(house.workspace, MASS)
         reached = a_retry_that_leaves_ends_the_marks(house, robin)
         a_retry_that_leaves_ends_the_task(house, robin)
         a_bounce_outlasts_the_link(house, robin, each_address_is_told_once(house, robin), reached)
-    with files_house() as house:  # After so many bounces, the next would be taken for an outage.
+    with applications_house() as house:  # After so many bounces, the next would be taken for an outage.
         the_letter_in_trouble_is_the_one_marked(house, switch_on_own_pages(house.workspace, MASS))
 
 

@@ -5,7 +5,7 @@ import http.client
 import pathlib
 import re
 
-from files_house import files_house
+from applications_house import applications_house
 from uploads import MOST, pdf
 from workspace import as_multipart
 
@@ -34,5 +34,5 @@ def a_slow_upload_holds_up_no_one(house, cases):
     assert is_sanitized or peak() - before < 100e6, peak() - before
 
 
-with files_house() as running:
+with applications_house() as running:
     a_slow_upload_holds_up_no_one(running, [running.draft(f"{name} Mockup") for name in ("Dara", "Emery", "Finley")])

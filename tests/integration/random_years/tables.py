@@ -12,10 +12,10 @@ from system import ROOT
 Scene = collections.namedtuple("Scene", "cast weight rows")
 
 EVENTS = {name for name, message in MESSAGES.items() if "portal" in message.senders}
-FORM_ROUTES = {"association": "/A/more/fees/%s", "files": "/A/applications/{}/do/%s", "files_bulk": "/A/applications-chosen %s",
+FORM_ROUTES = {"association": "/A/more/fees/%s", "applications": "/A/applications/{}/do/%s", "applications_bulk": "/A/applications-chosen %s",
                "people": "/A/people/{}/%s", "people_bulk": "/A/renewals/%s", "sittings": "/A/examinees/{}/do/%s",
                "sittings_bulk": "/A/sittings/{}/do/%s"}
-OWN_ROUTES = {("files", "paper"): "/A/paper", ("files", "paper-known"): "/A/paper known", ("files", "paper-supervisor"): "/A/supervisor",
+OWN_ROUTES = {("applications", "paper"): "/A/paper", ("applications", "paper-known"): "/A/paper known", ("applications", "paper-supervisor"): "/A/supervisor",
               ("sittings_bulk", "schedule"): "/A/sittings-schedule"}
 TAKES_BACK = {"reopen": "withdraw", "put-back": "give-up", "undo-audit": "start-audit", "undo-result": "audit"}
 # What a renewal can wait for at the office, with the requirement that a yes meets.

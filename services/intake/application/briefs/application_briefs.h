@@ -141,7 +141,7 @@ bool read_brief_equal(const struct read_brief *one, const struct read_brief *oth
 wf_time read_end_of(const struct read_asked *asked, const struct read_brief *brief,
                     enum read_end kind, bool is_past);
 
-/* Where an application stands today.  The texts are codes; services/staff/files has their words. */
+/* Where an application stands today.  The texts are codes; services/staff/applications has their words. */
 struct read_progress {
     const char *stage;
     const char *wait;   /* what for */

@@ -3,7 +3,7 @@
  * and an amount paid, in minor units.  person_add_account(), at the end, puts them in order. */
 #include "people/people.h"
 
-#include "files/files.h"
+#include "applications/applications.h"
 #include "wf_labels.h"
 
 #include "account_texts.def"
@@ -96,7 +96,7 @@ const char *person_file_item(struct page *page, const json_t *entry)
 static void add_file(struct page *page, json_t *rows, const json_t *file)
 {
     /* Intake refuses to show staff their own application, so this question may fail. */
-    const json_t *evidence = files_try(page, wf_text_in(file, "id"), "evidence", 0)->json;
+    const json_t *evidence = applications_try(page, wf_text_in(file, "id"), "evidence", 0)->json;
     const json_t *entries = json_object_get(json_object_get(evidence, "account"), "entries");
     FOR_EACH_IN (entry, entries) {
         const char *name =

@@ -1,5 +1,5 @@
 /* Whether a renewer's supervision would count, before the answer about its provider is saved. */
-#include "files/files.h"
+#include "applications/applications.h"
 #include "people/people.h"
 
 #include "wf_renewal_rules.h"

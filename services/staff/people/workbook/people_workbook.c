@@ -3,7 +3,7 @@
  * pages come between. */
 #include "workbook.h"
 
-#include "files/files.h"
+#include "applications/applications.h"
 #include "wf_category_names.h"
 #include "wf_labels.h"
 #include "wf_slice.h"
@@ -167,7 +167,7 @@ static void add_people_notes(struct page *page, struct workbook *book)
 /* NULL for the asker's own application, which intake refuses them. */
 static json_t *ask_file(struct page *page, const json_t *listed, const char *part)
 {
-    const struct page_answer *answer = files_try(page, wf_text_in(listed, "id"), part, 0);
+    const struct page_answer *answer = applications_try(page, wf_text_in(listed, "id"), part, 0);
     if (answer->reply == WF_REPLY_BUSY)
         page->web.run.failure = PAGE_UNAVAILABLE;
     return answer->json;
@@ -176,7 +176,7 @@ static json_t *ask_file(struct page *page, const json_t *listed, const char *par
 static void add_contents(struct page *page, struct workbook *book, const json_t *file,
                          const json_t *head)
 {
-    const char *address = files_address(page, wf_text_in(file, "id"));
+    const char *address = applications_address(page, wf_text_in(file, "id"));
     const json_t *list = ask_file(page, file, "competencies");
     const json_t *log = ask_rows(page, WF_MESSAGE_FILE_ASKED, address,
                                  json_pack("{s:s s:b}", "part", "log", "as_rows", true));
@@ -197,7 +197,7 @@ static void add_files(struct page *page, struct workbook *book)
          i++) {
         const json_t *file = json_array_get(book->files, i), *head = ask_file(page, file, NULL);
         ADD_ROW(book, APPLICATIONS, "[s ss ss iiii o ss]", wf_text_in(file, "id"), APPLICANT(file),
-                wf_text_in(file, "endorsement"), files_stage_name(file),
+                wf_text_in(file, "endorsement"), applications_stage_name(file),
                 people_int(file, "registered_on"), people_int(file, "submitted_on"),
                 people_int(head, "decided_on"), people_int(head, "endorsed_on"),
                 workbook_owed(ask_file(page, file, "evidence")), wf_text_in(file, "sector"),
@@ -215,7 +215,7 @@ static void list_records(struct page *page, void *argument)
     g_autoptr(GPtrArray) ids = people_ids(page, WF_MESSAGE_PEOPLE_READ, NULL);
     const json_t *others =
         people_view_list(page, WF_MESSAGE_PEOPLE_READ, "ids", json_pack("{s:b}", "onNoList", true));
-    json_t *files = files_ask_list(page, json_pack("{s:s}", "stage", "any")),
+    json_t *files = applications_ask_list(page, json_pack("{s:s}", "stage", "any")),
            *barred = people_barred(page);
     if (page_is_waiting(page) || !ids || !others || !files || !barred)
         return;

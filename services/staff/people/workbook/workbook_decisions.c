@@ -3,7 +3,7 @@
  * reviews come from the head.  Nothing here reads a reason or a reviewer's words, which may quote a rating. */
 #include "workbook.h"
 
-#include "files/files.h"
+#include "applications/applications.h"
 
 #include "workbook_texts.def"
 
@@ -17,16 +17,16 @@ static const struct wf_value acts[] = {{"reviewed", TEXT_CELL_REVIEW},
 static void add_line(struct page *page, json_t *lines, wf_time at, const char *kind,
                      const char *decision, const char *text)
 {
-    json_t *line = files_add_line(page, lines, at, text);
+    json_t *line = applications_add_line(page, lines, at, text);
     wf_put_text(line, "kind", kind);
     wf_put_text(line, "decision_name", decision);
 }
 
 static void add_result(struct page *page, json_t *lines, wf_time at, const char *state)
 {
-    if (files_name("entered", state)[0])
-        add_line(page, lines, at, TEXT_CELL_RESULT, files_name("state", state),
-                 files_name("entered", state));
+    if (applications_name("entered", state)[0])
+        add_line(page, lines, at, TEXT_CELL_RESULT, applications_name("state", state),
+                 applications_name("entered", state));
 }
 
 static void add_act(struct page *page, json_t *lines, const json_t *step)
@@ -35,10 +35,10 @@ static void add_act(struct page *page, json_t *lines, const json_t *step)
     if (!kind)
         return;
     json_t *dressed = page_keep(page, json_deep_copy(step));
-    files_dress(page, dressed);
+    applications_dress(page, dressed);
     add_line(page, lines, wf_number_in(step, "at"), kind,
-             files_name("decision", wf_number(wf_number_in(step, "decision"))),
-             files_format_act(page, dressed));
+             applications_name("decision", wf_number(wf_number_in(step, "decision"))),
+             applications_format_act(page, dressed));
 }
 
 static void add_unlogged_review(struct page *page, json_t *lines, const json_t *review,
@@ -51,12 +51,12 @@ static void add_unlogged_review(struct page *page, json_t *lines, const json_t *
                staff_is(step, "did", "reviewed") && staff_is(step, "person", reviewer) &&
                    wf_number_in(step, "decision") == decision))
         return;
-    const char *verdict = files_name("decision", wf_number(decision));
+    const char *verdict = applications_name("decision", wf_number(decision));
     add_line(page, lines,
              wf_policy_midnight(page->book, page->policy, people_int(review, "reviewed_on")),
              TEXT_CELL_REVIEW, verdict,
-             page_format_text(page, files_name("did", "reviewed"),
-                              {"who", files_person(page, reviewer)}, {"decision", verdict}));
+             page_format_text(page, applications_name("did", "reviewed"),
+                              {"who", applications_person(page, reviewer)}, {"decision", verdict}));
 }
 
 void workbook_add_decisions(struct page *page, struct workbook *book, const json_t *file,

@@ -2,7 +2,7 @@
  * competencies that an entry shows are in its row, since a row for each link could pass the most that a sheet holds. */
 #include "workbook.h"
 
-#include "files/files.h"
+#include "applications/applications.h"
 
 #include "workbook_texts.def"
 
@@ -49,7 +49,7 @@ static json_t *row_of(struct page *page, const json_t *file, const json_t *entry
     bool is_work = staff_is(entry, "section", "work");
     json_t *row = json_pack(
         "[s ss s s ss ii oo o ss ss ss s]", wf_text_in(file, "id"), APPLICANT(file),
-        wf_text_in(entry, "entry"), files_name("section", wf_text_in(entry, "section")),
+        wf_text_in(entry, "entry"), applications_name("section", wf_text_in(entry, "section")),
         wf_text_in(entry, "title"),
         page_join(page, wf_text_in(entry, "text"), " ",
                   wf_flag_in(entry, "detailsLost") ? TEXT_CELL_DETAILS_LOST : ""),
@@ -57,7 +57,7 @@ static json_t *row_of(struct page *page, const json_t *file, const json_t *entry
         hours_cell(entry, is_work), competencies_cell(entry, texts), yes_if(entry, "dropped"),
         transcript_of(entry), staff_name(page, wf_text_in(entry, "provider_id")),
         wf_text_in(entry, "provided_as"), yes_if(entry, "is_of_group"),
-        yes_if(sent, "aboutGivenRsc"), files_name("format", wf_text_in(sent, "format")));
+        yes_if(sent, "aboutGivenRsc"), applications_name("format", wf_text_in(sent, "format")));
     for (size_t i = 0; i < G_N_ELEMENTS(details); i++)
         wf_append(row, json_string(wf_text_in(sent, details[i])));
     return row;

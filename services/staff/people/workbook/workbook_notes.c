@@ -1,7 +1,7 @@
 /* The sheet "Notes": what staff wrote as a note on a person's page or on an application's, oldest first. */
 #include "workbook.h"
 
-#include "files/files.h"
+#include "applications/applications.h"
 
 void workbook_add_person_notes(struct page *page, struct workbook *book, const char *person,
                                const json_t *log)
@@ -25,6 +25,6 @@ void workbook_add_file_notes(struct page *page, struct workbook *book, const jso
         if (staff_is(step, "did", "noted") && wf_text_in(step, "why")[0])
             ADD_ROW(book, NOTES, "[ss s i ss]", APPLICANT(file), wf_text_in(file, "id"),
                     staff_date_of(page, wf_number_in(step, "at")),
-                    files_person(page, wf_text_in(step, "by")), wf_text_in(step, "why"));
+                    applications_person(page, wf_text_in(step, "by")), wf_text_in(step, "why"));
     }
 }
