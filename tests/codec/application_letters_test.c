@@ -1,6 +1,6 @@
 /* links: intake_kit wf_intake wf_intake_core wf_courier wf_language wf_policy wf_wire wf_port wf_base PkgConfig::GLIB */
 /* Every letter of an application as its reader gets it, with the story's sentences beside it, against
- * told/application_letters.txt.  TOLD_WRITE=1 writes that file: read the difference.  Intake SPEC 7. */
+ * told/application_letters.txt.  GOLDEN_WRITE=1 writes that file: read the difference.  Intake SPEC 7. */
 #include "application_script.h"
 #include "application_words.h"
 #include "check_main.h"
@@ -14,7 +14,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define GOLDEN WF_SOURCE_DIR "/tests/codec/told/application_letters.txt"
+#define GOLDEN WF_SOURCE_DIR "/tests/codec/golden/application_letters.txt"
 #define QUARTERLY "register FA Quarter; ready; report 1 completed 0 r1 2027-03-01; lives US-QA"
 
 static const struct {
@@ -217,12 +217,12 @@ START_TEST(letters_say_what_people_need)
             write_letter(&script.effects.list[e], &out);
         }
     }
-    if (getenv("TOLD_WRITE"))
+    if (getenv("GOLDEN_WRITE"))
         ck_assert(g_file_set_contents(GOLDEN, wf_buffer_string(&out), -1, NULL));
     ck_assert_msg(seen == (UINT64_C(1) << APPLICATION_MAIL_COUNT) - 1, "a letter has no scene");
     ck_assert(g_file_get_contents(GOLDEN, &golden, NULL, NULL));
     ck_assert_msg(strcmp(golden, wf_buffer_string(&out)) == 0,
-                  "the letters differ: run with TOLD_WRITE=1, then git diff");
+                  "the letters differ: run with GOLDEN_WRITE=1, then git diff");
     g_free(golden);
     wf_buffer_fini(&out);
 }

@@ -1,8 +1,8 @@
-/* links: told_kit wf_renewal */
+/* links: golden_kit wf_renewal */
 /* What endorse-renewal reads of each message, and of each event that a person's record may pass on. */
 #include "check_main.h"
+#include "golden.h"
 #include "standing_service.h"
-#include "told.h"
 
 #include <string.h>
 
@@ -25,8 +25,8 @@ START_TEST(each_field_reaches_the_event)
 {
     static struct standing_service service;
     static struct wf_handler handlers[WF_MESSAGE_COUNT];
-    struct told_program program = {WF_RENEWAL, &service, .handlers = handlers,
-                                   .handler_count = standing_handler_count};
+    struct golden_program program = {WF_RENEWAL, &service, .handlers = handlers,
+                                     .handler_count = standing_handler_count};
     memcpy(handlers, standing_handlers, standing_handler_count * sizeof *handlers);
     for (enum wf_message message = 1; message < WF_MESSAGE_COUNT; message++) {
         const struct wf_message_row *row = wf_message_row(message);
@@ -35,7 +35,7 @@ START_TEST(each_field_reaches_the_event)
                 (struct wf_handler){message, &standing_machine, .decode = decode_as_fact};
     }
     standing_service_init(&service);
-    told_decoders(&program, WF_SOURCE_DIR "/tests/codec/decoders/renewal.txt");
+    golden_decoders(&program, WF_SOURCE_DIR "/tests/codec/decoders/renewal.txt");
     standing_service_fini(&service);
 }
 END_TEST

@@ -1,6 +1,6 @@
 /* links: standing_kit ratings_kit wf_renewal wf_courier wf_policy wf_wire wf_base */
 /* Every letter about a standing, as its reader gets it.  In told/standing_letters.txt a line "> LIFE" is played
- * (standing_script.h), and the indented lines below it are the last letters of that life.  TOLD_WRITE=1 writes
+ * (standing_script.h), and the indented lines below it are the last letters of that life.  GOLDEN_WRITE=1 writes
  * them anew: read the difference before you commit it.  services/renewal/SPEC.md 6. */
 #include "check_main.h"
 #include "effect_core.h"
@@ -17,7 +17,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define GOLDEN WF_SOURCE_DIR "/tests/codec/told/standing_letters.txt"
+#define GOLDEN WF_SOURCE_DIR "/tests/codec/golden/standing_letters.txt"
 
 static struct mail_templates *templates;
 static struct wf_buffer letters;
@@ -125,11 +125,11 @@ START_TEST(every_letter_reads_as_it_did)
         wf_buffer_format(&now, "%s\n%s", *line, wf_buffer_string(&letters));
         seen |= letter_kinds;
     }
-    if (getenv("TOLD_WRITE"))
+    if (getenv("GOLDEN_WRITE"))
         ck_assert(g_file_set_contents(GOLDEN, wf_buffer_string(&now), -1, NULL));
     else
         ck_assert_msg(strcmp(golden, wf_buffer_string(&now)) == 0,
-                      "the letters differ: run with TOLD_WRITE=1 and read `git diff`");
+                      "the letters differ: run with GOLDEN_WRITE=1 and read `git diff`");
     ck_assert_uint_eq(seen, (UINT64_C(1) << STANDING_MAIL_COUNT) - 1);
     g_strfreev(lines);
     g_free(golden);

@@ -1,18 +1,18 @@
-/* links: case_table_kit standing_kit ratings_kit wf_renewal told_kit wf_policy wf_wire wf_base */
+/* links: case_table_kit standing_kit ratings_kit wf_renewal golden_kit wf_policy wf_wire wf_base */
 /* Each life of the standing's tables goes on with drawn acts, on and beside the days that its record names.
  *
  * Every step must keep the invariants and make a plan, and the stored record must be readable.  Nothing may
  * change unnoticed either: steps/standing_sequels.txt has three checksums for each
  * life, of what was stored, sent, and shown.  They say what the product does, not what the rules demand.  To see what
- * changed, run this with TOLD_WHOLE=FILE before and after.  TOLD_WRITE=1 writes the checksums anew. */
+ * changed, run this with GOLDEN_WHOLE=FILE before and after.  GOLDEN_WRITE=1 writes the checksums anew. */
 #include "case_table.h"
 #include "check_main.h"
+#include "golden_words.h"
 #include "plan_recorder.h"
 #include "standing_payable.h"
 #include "standing_roster.h"
 #include "standing_rules.h"
 #include "standing_script.h"
-#include "told_words.h"
 #include "wf_show.h"
 #include "wf_store.h"
 
@@ -315,7 +315,7 @@ static void pass_time(wf_time until)
 /* Plays a phrase up to its next semicolon, and returns the rest. */
 static const char *act(const char *phrase)
 {
-    char on[WF_DATE_TEXT], named[WF_DATE_TEXT], told[CASE_COLUMN_MAX];
+    char on[WF_DATE_TEXT], named[WF_DATE_TEXT], golden[CASE_COLUMN_MAX];
     if (draw(3) == 0)
         today = edge(today, today + 400);
     wf_date_format(today, on);
@@ -328,8 +328,8 @@ static const char *act(const char *phrase)
             fill(words, *phrase, named);
         note(STORED, wf_bytes_of(words->str));
         script_act(words->str, on);
-        script_tell(told, sizeof told);
-        note(STORED, wf_bytes_of(told));
+        script_tell(golden, sizeof golden);
+        note(STORED, wf_bytes_of(golden));
     } while (*phrase && *phrase++ == ',');
     note_record();
     note_views(noon(on));
@@ -416,13 +416,14 @@ START_TEST(every_life_goes_on_as_it_did)
         }
         case_table_free(&table);
     }
-    ck_assert(told_is_as_kept(WF_SOURCE_DIR "/tests/codec/steps/standing_sequels.txt", lines->str));
+    ck_assert(
+        golden_is_as_kept(WF_SOURCE_DIR "/tests/codec/steps/standing_sequels.txt", lines->str));
 }
 END_TEST
 
 static void load(void)
 {
-    const char *path = getenv("TOLD_WHOLE");
+    const char *path = getenv("GOLDEN_WHOLE");
     whole = path ? fopen(path, "w") : NULL;
     dice = g_rand_new_with_seed(0);
 }

@@ -4,7 +4,7 @@ import pathlib
 import re
 
 from applicant import Applicant
-from apply_told_test import people_in, waive_all_and_approve
+from apply_golden_test import people_in, waive_all_and_approve
 from applications_house import MASS, RULES, applications_house
 from own_pages import switch_on_own_pages
 from renewal_office import HEADINGS, as_csv, sees

@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""Where endorse-draw puts each color (services/draw/SPEC.md), compared with told/draw.txt.  TOLD_WRITE=1 writes it anew.
+"""Where endorse-draw puts each color (services/draw/SPEC.md), compared with told/draw.txt.  GOLDEN_WRITE=1 writes it anew.
 
 The texts are rows of dots, which are solid at any size.  An edge may be a few pixels off, since font libraries differ."""
 import base64
@@ -15,7 +15,7 @@ import tempfile
 import zlib
 
 from system import BUILD
-from transcript import TOLD
+from golden import GOLDEN
 
 MEMBERS = "short name association label line title certifies endorsed_as dates number numbered check fine_print".split()
 ORDER = {"url": "https://registry.example/c/1", **{member: "•" * (3 + 2 * i) for i, member in enumerate(MEMBERS)}}
@@ -77,9 +77,9 @@ def main():
     own = {"color": "#6a2c70", "warning": "••••", "name": "•" * 90}
     found = [*boxes("letter"), *boxes("a4", paper="a4", logo=logo(400, 100), **own),
              *boxes("badge", kind="badge", logo="bm8gcGljdHVyZQ=="), *boxes("own-badge", kind="badge", logo=logo(200, 200), **own)]
-    if os.environ.get("TOLD_WRITE"):
-        (TOLD / "draw.txt").write_text("\n".join(found) + "\n")
-    pairs = itertools.zip_longest(found, (TOLD / "draw.txt").read_text().splitlines(), fillvalue="")
+    if os.environ.get("GOLDEN_WRITE"):
+        (GOLDEN / "draw.txt").write_text("\n".join(found) + "\n")
+    pairs = itertools.zip_longest(found, (GOLDEN / "draw.txt").read_text().splitlines(), fillvalue="")
     wrong = [f"-{expected}\n+{line}" for line, expected in pairs if not is_close(line.split(), expected.split())]
     assert not wrong, "\n".join(["told/draw.txt differs", *wrong])
 

@@ -7,7 +7,7 @@ import types
 import uuid
 
 from applicant import Applicant
-from apply_told_test import waive_all_and_approve
+from apply_golden_test import waive_all_and_approve
 from exam_installation import ASSOCIATION, FORM, PLAIN, PORTAL, ExamInstallation
 from own_pages import switch_on_own_pages
 from owners import Owners

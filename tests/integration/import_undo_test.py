@@ -13,8 +13,8 @@ import signal
 import openpyxl
 from openpyxl.utils.datetime import MAC_EPOCH, WINDOWS_EPOCH
 
-from import_trial_told_test import unlike
-from import_undo_told_test import NAMES, bring, snapshot, undo
+from import_trial_golden_test import unlike
+from import_undo_golden_test import NAMES, bring, snapshot, undo
 from renewal_office import ASSOCIATION, HEADINGS, answer, as_csv, email_of, open_office, sees
 from system import wait_until
 

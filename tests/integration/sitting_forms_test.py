@@ -11,7 +11,7 @@ import zipfile
 from exam_installation import ASSOCIATION, FORM, PLAIN, PORTAL, ExamInstallation
 from owners import Owners
 from portals import HttpPortal, cloud_event
-from sitting_import_told_test import press, says
+from sitting_import_golden_test import press, says
 from system import wait_until
 from workspace import Member, Workspace
 

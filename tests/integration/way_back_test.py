@@ -4,7 +4,7 @@ import datetime
 import re
 
 from applicant import Applicant
-from apply_told_test import waive_all_and_approve
+from apply_golden_test import waive_all_and_approve
 from applications_house import MASS, RULES, VIRGINIA, applications_house
 from own_pages import switch_on_own_pages
 from owners import Owners

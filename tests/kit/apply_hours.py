@@ -1,4 +1,4 @@
-"""Hours are typed as people say them, and count as people count them.  GATEWAY 8.3.  apply_told_test.py runs this."""
+"""Hours are typed as people say them, and count as people count them.  GATEWAY 8.3.  apply_golden_test.py runs this."""
 from applicant import Applicant
 from apply_trainings import paste
 from renewal_office import sees
@@ -78,7 +78,7 @@ def further_hours_share_the_period(joy, robin):
 def run(house, robin):
     una = Applicant(house, "una.hours@home.example").sign_in()
     una.start("Una Hourly", "FS-IMH")
-    with house.told.looking_away():
+    with house.golden.looking_away():
         minutes_weeks_and_months_are_kept(una, robin)
         long_supervision_is_divided(una, robin)
         ivy = Applicant(house, "ivy.hours@home.example").sign_in()

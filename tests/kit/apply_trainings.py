@@ -1,4 +1,4 @@
-"""Trainings are entered once, and one sign-in leads to everything.  GATEWAY 8.6 to 8.8.  apply_told_test.py runs this."""
+"""Trainings are entered once, and one sign-in leads to everything.  GATEWAY 8.6 to 8.8.  apply_golden_test.py runs this."""
 import datetime
 import io
 import json
@@ -106,7 +106,7 @@ def several_documents_go_at_once(uma):
     for words in "documents are saved", "already added these files":
         saved = sees(send(*pages), words, "Unofficial copy")
     assert saved.html.count("/document?item=") == 3 and all(saved.follow(name).body == content for name, content in pages)
-    with uma.house.told.looking_away():
+    with uma.house.golden.looking_away():
         for number in range(5):
             sees(send((f"large{number}.pdf", pdf(f"Scan {number}", 7_900_000))))
         full = sees(send(("fits.pdf", pdf()), ("over.pdf", pdf(size=7_900_000))), "only the files before over.pdf", "There is room for", status=422)
@@ -171,7 +171,7 @@ def columns_are_not_guessed(pia):
 
 def an_application_fills_up(pia):
     rows = [f"Session {number}\t2023-01-09\t1\tDEI" for number in range(197)]
-    with pia.house.told.looking_away():
+    with pia.house.golden.looking_away():
         page = asks(paste(pia, "\n".join(["Course\tDate\tHours\tType"] + rows)), "has 195 left", "at least 2 of")
         sees(page.submit("Check again", skip2="yes", skip3="yes").submit("Add these"), "Session 196", "trainings are saved")
 
@@ -240,12 +240,12 @@ def their_copy_is_the_one_that_staff_give(house, ada, pia, robin):
         assert note in whole and note not in own, note
     assert b"It was 2025." in own and b"New this year" in own and b"Pia Example" not in own
     sees(page.submit("Download to read"), "holds about Ada Example", "proof.pdf")
-    with house.told.looking_away():
+    with house.golden.looking_away():
         sees(pia.get(pia.home + "/data").submit("Download to read"), "Session 196")
 
 
 def intake_gives_no_one_elses_copy(house, ada, pia, robin):
-    with house.told.looking_away():
+    with house.golden.looking_away():
         hers, other = (robin.get(one.staff_url).named("a", name).attributes["href"].split("/")[-1]
                        for one, name in ((ada, "Ada Example"), (pia, "Pia Example")))
     owners = Owners(house.system)
@@ -275,7 +275,7 @@ def a_lapse_has_one_way_back(house, ada, robin):
     assert home.follow("Renewal and hours").follow("Start your application").path == ada.home + "/start"
     ada.url = home.follow("Apply for reinstatement").submit("Apply for reinstatement").path
     sees(ada.get(ada.home), "already have an open application")
-    with house.told.looking_away():  # Which of her two applications offers a training follows from their drawn IDs.
+    with house.golden.looking_away():  # Which of her two applications offers a training follows from their drawn IDs.
         sees(paste(ada, "Title\tDate\tHours\tType\nLong ago\t2020-01-01\t1\tDEI"), "Adds nothing to a minimum")
     ada.get(ada.url + "/withdraw").submit("Withdraw my")
     with open(f"{house.rules}/{MASS}.conf", "a", encoding="utf-8") as file:

@@ -1,4 +1,4 @@
-"""Scenes of apply_told_test.py: a form that was left open overwrites no newer change (common/web/page/page_merge.h)."""
+"""Scenes of apply_golden_test.py: a form that was left open overwrites no newer change (common/web/page/page_merge.h)."""
 import re
 
 from applicant import Applicant
@@ -138,5 +138,5 @@ def run(house, robin, mia):
         house.play(scene, tess, robin)
     house.play(hours_for_a_renewal_stay, house, robin, mia)
     house.play(a_portals_older_name_is_answered, house)
-    with house.told.looking_away():
+    with house.golden.looking_away():
         a_competency_changes_only_its_own_boxes(house, robin)

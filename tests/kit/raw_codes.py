@@ -1,4 +1,4 @@
-"""No page, and no copy of someone's data, shows a raw code.  The transcripts check each page that they read."""
+"""No page, and no copy of someone's data, shows a raw code.  The golden files check each page that they read."""
 import html
 import pathlib
 import re

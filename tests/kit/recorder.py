@@ -1,11 +1,11 @@
-"""A transcript that records by itself: each page that its members open, and commands as they would be typed."""
+"""A golden file that records by itself: each page that its members open, and commands as they would be typed."""
 import os
 import re
 import shlex
 import types
 
 from system import wait_until
-from transcript import Transcript
+from golden import Golden
 from workspace import Member, Workspace
 
 FIRST_DAY = "2035-03-05"
@@ -14,7 +14,7 @@ UNSTEADY = re.compile("Your list at|An exam paper is (ready|waiting)")
 os.environ["SUDO_USER"] = "sam"  # endorsectl signs its acts with this name
 
 
-class Recorder(Transcript):
+class Recorder(Golden):
     def __init__(self, system, name, relay=None):
         super().__init__(system, name, relay)
         self.mask(r"(?<![\w-])(?=\w*[A-Z])([0-9A-Z]{13}){1,2}(?![\w-])|(?<=Paper )[0-9A-Z]{6}\b", "<code>")
@@ -50,17 +50,17 @@ class Recorder(Transcript):
 
 
 class Watched(Member):
-    """`unseen` is the same browser, for the pages that stay out of the transcript."""
+    """`unseen` is the same browser, for the pages that stay out of the golden file."""
 
-    def __init__(self, told, member):
-        vars(self).update(vars(member), told=told, unseen=member)
+    def __init__(self, golden, member):
+        vars(self).update(vars(member), golden=golden, unseen=member)
 
     def request(self, method, url, body=None, headers=None, follow=True):
-        self.told.settle()
+        self.golden.settle()
         page = super().request(method, url, body, headers, follow=False)
         if follow and page.status == 303:
             return self.get(page.headers["Location"])
-        return self.told.page(page)
+        return self.golden.page(page)
 
     def sign_in(self, link=None):
         return self.unseen.sign_in(link)

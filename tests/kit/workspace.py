@@ -141,7 +141,7 @@ def as_multipart(fields):
 
 class Member:
     """One person with one browser."""
-    witness = None  # of every page: see told_house.py
+    witness = None  # of every page: see golden_house.py
 
     def __init__(self, workspace, email="", name="", account="", person=None):
         self.workspace, self.email, self.name, self.account = workspace, email, name, account

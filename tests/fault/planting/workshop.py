@@ -148,7 +148,7 @@ class Workshop:
         board.chmod(0o666)  # Some tests give each program its own user.
         environment = {**os.environ, **test.environment, "PLANTED_BOARD": str(board), "ENDORSE_BUILD": str(self.build),
                        "ENDORSE_BUILT": str(self.build / "bin")}
-        environment.pop("TOLD_WRITE", None)
+        environment.pop("GOLDEN_WRITE", None)
         start = time.monotonic()
         with open(logs / f"{name}.{'several' if len(on) > 1 else on[0] if on else 'none'}.log", "wb") as log:
             try:

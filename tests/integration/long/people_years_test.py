@@ -1,12 +1,12 @@
 #!/usr/bin/python3
-"""The renewal season of season_told_test.py goes on into the next year; then the association grows to 10,000."""
+"""The renewal season of season_golden_test.py goes on into the next year; then the association grows to 10,000."""
 import pathlib
 import sys
 
 from renewal_office import ASSOCIATION, HEADINGS, as_csv, open_office, sees, stranger
 
 sys.path.insert(0, str(pathlib.Path(__file__).parents[1]))
-from season_told_test import AVERY, BLAKE, CASEY, CHECKS, WHY  # noqa: E402
+from season_golden_test import AVERY, BLAKE, CASEY, CHECKS, WHY  # noqa: E402
 
 
 def check_the_end_of_the_year(office):

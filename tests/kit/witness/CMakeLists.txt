@@ -1,5 +1,5 @@
 # A test that links <program>_witness has the steps of that program's cores recorded: witness.h.
-wf_library(witness_file SOURCES witness_file.c DEPENDS told_kit PkgConfig::CHECK)
+wf_library(witness_file SOURCES witness_file.c DEPENDS golden_kit PkgConfig::CHECK)
 target_compile_definitions(witness_file PUBLIC WF_SOURCE_DIR="${CMAKE_SOURCE_DIR}")
 target_link_options(witness_file INTERFACE LINKER:--wrap=srunner_run_all)
 wf_library(witness_kit SOURCES witness.c DEPENDS witness_file wf_record)

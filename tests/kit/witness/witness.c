@@ -1,9 +1,9 @@
 /* One step, as the runtime would carry it out. */
 #include "witness.h"
 
+#include "golden_stored.h"
+#include "golden_words.h"
 #include "record.h"
-#include "told_stored.h"
-#include "told_words.h"
 #include "wf_arena.h"
 #include "wf_json.h"
 #include "wf_plan.h"
@@ -143,7 +143,7 @@ static void tell_message(const struct wf_plan_send *send, struct wf_arena *arena
                                        (struct wf_bytes){packed.data, packed.len}, arena)));
     }
     g_autofree char *topic = g_strdup_printf("%s %s", arguments ? "mails" : "sends",
-                                             told_type(*kind ? kind : row->type, type));
+                                             golden_type(*kind ? kind : row->type, type));
     wf_put_text(json, "to", send->to.id);
     for (const char *const *name =
              (const char *[]){"arguments", "templateName", "type", "fields", NULL};

@@ -1,7 +1,7 @@
 /* Keeps what is new of all that the witness sees, and compares it with the test's file. */
 #include "witness.h"
 
-#include "told_words.h"
+#include "golden_words.h"
 
 #include <check.h>
 #include <errno.h>
@@ -209,7 +209,7 @@ static void compare(void)
     const char *name = program_invocation_short_name;
     g_autofree char *path = g_strdup_printf(WF_SOURCE_DIR "/tests/codec/steps/%.*s.txt",
                                             (int)(strlen(name) - strlen("_test")), name);
-    told_expect(path, shared->written);
+    golden_expect(path, shared->written);
 }
 
 void real_run_all(SRunner *runner, enum print_output mode) __asm__("__real_srunner_run_all");
