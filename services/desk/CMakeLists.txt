@@ -1,7 +1,7 @@
 # The decisions, pure; the shell around them with the pages; the program.
 wf_library(
   desk_core
-  SOURCES ${CMAKE_CURRENT_SOURCE_DIR}/seat_core.c ${CMAKE_CURRENT_SOURCE_DIR}/reader_core.c
+  SOURCES ${CMAKE_CURRENT_SOURCE_DIR}/desk_seat_core.c ${CMAKE_CURRENT_SOURCE_DIR}/desk_reader_core.c
   DEPENDS wf_core wf_forms)
 file(GLOB templates CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/templates/* ${CMAKE_SOURCE_DIR}/common/domain/check/*.html)
 list(APPEND templates ${CMAKE_SOURCE_DIR}/common/web/assets/style.css

@@ -54,7 +54,7 @@ struct page {
     char pass[WF_ID_MAX + 1]; /* of a redactor; else "" */
     uint8_t session_sha256[32];
     char csrf[DESK_SECRET_TEXT];
-    struct reader_state state;
+    struct desk_reader_state state;
     char new_session[WF_ID_MAX + 1 + DESK_SECRET_TEXT]; /* its cookie, during sign-in */
 
     bool is_wide, has_script, is_home, is_details; /* for the layout */
@@ -84,7 +84,7 @@ bool desk_session_was_restored(struct page *page);
 const char *desk_first_form_make(struct page *page, bool keeps);
 
 /* What is stored of a reader; an unknown one is a zeroed state.  -1: the store did not answer. */
-int desk_reader_load(struct desk *desk, const char *reader, struct reader_state *state,
+int desk_reader_load(struct desk *desk, const char *reader, struct desk_reader_state *state,
                      struct wf_error *error) WF_MUST_CHECK;
 
 /* ---- desk_answer.c ---- */
@@ -118,7 +118,7 @@ void desk_send_plain(struct page *page, unsigned status, const char *text);
 
 /* ---- desk_seat.c: a seat as it is stored ---- */
 struct desk_seat {
-    struct seat_state state;
+    struct desk_seat_state state;
     const struct wf_exam_form *form;
     const Endorse__V1__PaperText *text;  /* NULL while the seat is paused */
     const Endorse__V1__SeatSheet *sheet; /* NULL: none; its feedback and note are opened */
@@ -133,7 +133,7 @@ void desk_seat_free(struct desk_seat *seat);
 /* Reads the exam and length of each seat on the visitor's list into zeroed `summaries`.  A seat that
  * cannot be read keeps its line without them, and its own page says what is wrong. */
 void desk_seats_summarize(struct page *page,
-                          struct desk_summary summaries[static READER_SEATS_MAX]);
+                          struct desk_summary summaries[static DESK_READER_SEATS_MAX]);
 /* How to show a seat: with what was posted, and what is wrong with it. */
 struct desk_shown {
     unsigned status;
@@ -143,7 +143,7 @@ struct desk_shown {
     const char *problem, *problem_field; /* as in struct desk_view */
     const struct desk_findings *findings;
 };
-void desk_seat_show(struct page *page, const struct desk_seat *seat,
+void desk_seat_page(struct page *page, const struct desk_seat *seat,
                     const struct desk_shown *shown);
 
 /* ---- the pages of desk_routes.def, and a redactor's home page ---- */

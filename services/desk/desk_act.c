@@ -64,14 +64,15 @@ static uint32_t number_of(const char *text)
 /* Returns why the review page cannot be shown: the seat is paused, or the post is for another version of the text or
  * sheet.  The review page carries the current versions, so without this check, a reader of an older text could lock
  * without seeing the new one. */
-static enum seat_reason why_no_review(struct page *page, const struct seat_state *seat)
+static enum desk_seat_reason why_no_review(struct page *page, const struct desk_seat_state *seat)
 {
     if (seat->paused)
-        return SEAT_PAUSED;
+        return DESK_SEAT_PAUSED;
     if (number_of(page_field(page, "text_version")) != seat->text_version)
-        return SEAT_TEXT_CHANGED;
-    return number_of(page_field(page, "sheet_version")) == seat->sheet_version ? SEAT_NO_REASON
-                                                                               : SEAT_SHEET_CHANGED;
+        return DESK_SEAT_TEXT_CHANGED;
+    return number_of(page_field(page, "sheet_version")) == seat->sheet_version
+               ? DESK_SEAT_NO_REASON
+               : DESK_SEAT_SHEET_CHANGED;
 }
 
 /* Shows the seat's current page, with the sheet as it was posted. */
@@ -81,16 +82,18 @@ static void show_seat(struct page *page, struct desk_shown shown)
     struct desk_sheet sheet;
     struct desk_findings ignored = {0};
     if (desk_seat_load(page, &seat)) {
-        if (is_of_sheet(deed_of(page)) && seat.state.state == SEAT_OPENED) {
+        if (is_of_sheet(deed_of(page)) && seat.state.state == DESK_SEAT_OPENED) {
             desk_sheet_from_post(seat.form, page->web.fields, &sheet, &ignored);
             desk_sheet_keep(seat.sheet, &sheet);
             shown.sheet = &sheet;
         }
-        enum seat_reason why = shown.review ? why_no_review(page, &seat.state) : SEAT_NO_REASON;
-        if (why != SEAT_NO_REASON)
-            shown = (struct desk_shown){
-                .status = 422, .sheet = shown.sheet, .problem = seat_machine.reasons[why].text};
-        desk_seat_show(page, &seat, &shown);
+        enum desk_seat_reason why =
+            shown.review ? why_no_review(page, &seat.state) : DESK_SEAT_NO_REASON;
+        if (why != DESK_SEAT_NO_REASON)
+            shown = (struct desk_shown){.status = 422,
+                                        .sheet = shown.sheet,
+                                        .problem = desk_seat_machine.reasons[why].text};
+        desk_seat_page(page, &seat, &shown);
     }
     desk_seat_free(&seat);
 }
@@ -158,7 +161,7 @@ static Endorse__V1__WriterKnown known_of(const char *word)
 
 static bool is_word(const char *text)
 {
-    return strlen(text) <= SEAT_WORD_MAX &&
+    return strlen(text) <= DESK_SEAT_WORD_MAX &&
            text[strspn(text, "abcdefghijklmnopqrstuvwxyz0123456789-")] == '\0';
 }
 
@@ -195,7 +198,7 @@ static void act(struct page *page, const struct desk_seat *seat, const struct de
         payload.sheet = &message.sheet;
     }
     page->sent =
-        desk_act(page, &seat_machine, page->id,
+        desk_act(page, &desk_seat_machine, page->id,
                  (struct page_call){.message = WF_MESSAGE_SEAT_ACTED, .payload = &payload.base});
 }
 
@@ -222,7 +225,7 @@ static void merge(struct page *page, const struct desk_seat *seat, struct desk_f
     const char *name = NULL;
     json_t *value = NULL;
     void *next = NULL;
-    if (seat->state.state != SEAT_OPENED || !page_field(page, PAGE_SEEN_FIELD)[0])
+    if (seat->state.state != DESK_SEAT_OPENED || !page_field(page, PAGE_SEEN_FIELD)[0])
         return;
     prepare_reply(page, seat);
     desk_sheet_from_message(seat->form, seat->sheet, &stored);
@@ -263,12 +266,12 @@ static void act_on_sheet(struct page *page, const struct desk_seat *seat)
     desk_sheet_from_post(seat->form, page->web.fields, &sheet, &findings);
     desk_sheet_keep(seat->sheet, &sheet);
     desk_sheet_check(seat->form, &sheet, draft, &findings);
-    if (!findings.count || seat->state.state != SEAT_OPENED)
+    if (!findings.count || seat->state.state != DESK_SEAT_OPENED)
         act(page, seat, &sheet);
     else if (deed_of(page) == DEED_AUTOSAVE)
         desk_send_plain(page, 422, findings.rows[0].text);
     else
-        desk_seat_show(page, seat,
+        desk_seat_page(page, seat,
                        &(struct desk_shown){.status = 422, .sheet = &sheet, .findings = &findings});
 }
 
@@ -304,7 +307,7 @@ static void admit(struct page *page)
         desk_show_again(page);
     else if (page->visitor == DESK_STRANGER || !desk_form_is_ours(page))
         desk_show_denied(page);
-    else if (!reader_seat_find(&page->state, page->id))
+    else if (!desk_reader_seat_find(&page->state, page->id))
         desk_show_gone(page);
     else if (deed_of(page) == DEED_COUNT)
         show_seat(page, (struct desk_shown){.status = 422, .problem = TEXT_USE_BUTTONS});

@@ -27,7 +27,7 @@ static void take_member(void *context, struct wf_bytes member, struct wf_bytes v
 }
 
 /* State and index are read separately; a different hash means a commit came in between. */
-static int check_paper(const struct seat_paper *wanted, const struct wf_buffer *found,
+static int check_paper(const struct desk_seat_paper *wanted, const struct wf_buffer *found,
                        struct wf_error *error)
 {
     uint8_t sha256[32];
@@ -43,8 +43,8 @@ static int open_text(struct desk *desk, const char *code, const struct wf_buffer
                      struct desk_seat *seat, struct wf_error *error)
 {
     struct wf_buffer plain = {0};
-    int result = seat_open_text(&desk->service, code, seat->state.text_version,
-                                wf_buffer_bytes(sealed), &plain, error);
+    int result = desk_seat_open_text(&desk->service, code, seat->state.text_version,
+                                     wf_buffer_bytes(sealed), &plain, error);
     if (!result)
         seat->text = (const Endorse__V1__PaperText *)wf_unpack(
             &endorse__v1__paper_text__descriptor, wf_buffer_bytes(&plain), &seat->arena);
@@ -65,7 +65,7 @@ static int open_sheet(struct desk *desk, const char *code, const struct wf_buffe
                       struct desk_seat *seat, struct wf_error *error)
 {
     struct wf_buffer plain = {0};
-    int result = seat_open_sheet(&desk->service, code, wf_buffer_bytes(sealed), &plain, error);
+    int result = desk_seat_open_sheet(&desk->service, code, wf_buffer_bytes(sealed), &plain, error);
     Endorse__V1__SeatSheet *sheet =
         result ? NULL
                : (Endorse__V1__SeatSheet *)wf_unpack(&endorse__v1__seat_sheet__descriptor,
@@ -84,15 +84,15 @@ static int read_papers(struct desk *desk, const char *code, struct desk_seat *se
 {
     char name[SEAT_INDEX_MAX];
     struct papers papers = {0};
-    seat_index_name(code, name);
+    desk_seat_index_name(code, name);
     int result =
         wf_store_hash(desk->service.store, wf_partition(code), name, take_member, &papers, error);
     if (!result && (check_paper(&seat->state.text, &papers.text, error) ||
                     check_paper(&seat->state.sheet, &papers.sheet, error)))
         result = -1;
     if (!result)
-        result =
-            seat_text_key(&desk->service, code, seat->state.text_version, seat->text_key, error);
+        result = desk_seat_text_key(&desk->service, code, seat->state.text_version, seat->text_key,
+                                    error);
     if (!result && !seat->state.paused)
         result = open_text(desk, code, &papers.text, seat, error);
     if (!result && seat->state.sheet.length)
@@ -102,14 +102,14 @@ static int read_papers(struct desk *desk, const char *code, struct desk_seat *se
     return result;
 }
 
-static int read_state(struct desk *desk, const char *code, struct seat_state *state,
+static int read_state(struct desk *desk, const char *code, struct desk_seat_state *state,
                       struct wf_error *error)
 {
-    struct wf_load load = {.kind = seat_machine.kind, .id = code};
+    struct wf_load load = {.kind = desk_seat_machine.kind, .id = code};
     int result = wf_store_load(desk->service.store, &load, 1, error);
     wf_fields_sort(&load.fields);
     if (!result)
-        result = seat_read(&load.fields, state, error);
+        result = desk_seat_read(&load.fields, state, error);
     wf_fields_fini(&load.fields);
     return result;
 }
@@ -120,7 +120,7 @@ static int load(struct desk *desk, const char *code, struct desk_seat *seat, str
     wf_arena_init(&seat->arena, ARENA_SIZE);
     if (read_state(desk, code, &seat->state, error))
         return -1;
-    if (!seat_is_there(&seat->state))
+    if (!desk_seat_is_there(&seat->state))
         return wf_fail(error, WF_NOT_FOUND, "this seat is gone");
     seat->form = wf_exam_form_named(desk->service.book, seat->state.form);
     if (!seat->form)
@@ -158,9 +158,10 @@ void desk_seat_free(struct desk_seat *seat)
     wf_arena_fini(&seat->arena);
 }
 
-void desk_seats_summarize(struct page *page, struct desk_summary summaries[static READER_SEATS_MAX])
+void desk_seats_summarize(struct page *page,
+                          struct desk_summary summaries[static DESK_READER_SEATS_MAX])
 {
-    for (size_t i = 0; i < READER_SEATS_MAX && page->state.seats[i].code[0]; i++) {
+    for (size_t i = 0; i < DESK_READER_SEATS_MAX && page->state.seats[i].code[0]; i++) {
         struct desk_seat seat;
         struct wf_error error = {0};
         int result = load(page->desk, page->state.seats[i].code, &seat, &error);
@@ -175,13 +176,13 @@ void desk_seats_summarize(struct page *page, struct desk_summary summaries[stati
 
 /* ---- showing ---- */
 
-static const char *template_of(const struct seat_state *seat, const struct desk_shown *shown)
+static const char *template_of(const struct desk_seat_state *seat, const struct desk_shown *shown)
 {
-    if (shown->print && seat->state >= SEAT_OPENED)
+    if (shown->print && seat->state >= DESK_SEAT_OPENED)
         return "print.html";
-    if (seat->state == SEAT_LOCKED)
+    if (seat->state == DESK_SEAT_LOCKED)
         return "locked.html";
-    if (seat->state == SEAT_OPENED)
+    if (seat->state == DESK_SEAT_OPENED)
         return shown->review ? "review.html" : "score.html";
     return "offer.html";
 }
@@ -193,9 +194,9 @@ static const char *title_of(const struct desk_shown *shown)
     return shown->problem ? TEXT_TITLE_PROBLEM : TEXT_TITLE_SEAT;
 }
 
-void desk_seat_show(struct page *page, const struct desk_seat *seat, const struct desk_shown *shown)
+void desk_seat_page(struct page *page, const struct desk_seat *seat, const struct desk_shown *shown)
 {
-    const struct seat_state *state = &seat->state;
+    const struct desk_seat_state *state = &seat->state;
     /* After a merge conflict, the page must not autosave until the reader has resolved it. */
     struct desk_view view = {.code = page->id,
                              .csrf = page->csrf,
@@ -212,10 +213,10 @@ void desk_seat_show(struct page *page, const struct desk_seat *seat, const struc
     if (shown->sheet)
         view.sheet = *shown->sheet;
     json_t *model = desk_view_model(&view);
-    wf_put_flag(model, "offered", state->state == SEAT_OFFERED);
-    wf_put_flag(model, "accepted", state->state == SEAT_ACCEPTED);
-    page->is_wide = state->state == SEAT_OPENED && !shown->review && !shown->print;
-    page->has_script = state->state >= SEAT_OPENED;
+    wf_put_flag(model, "offered", state->state == DESK_SEAT_OFFERED);
+    wf_put_flag(model, "accepted", state->state == DESK_SEAT_ACCEPTED);
+    page->is_wide = state->state == DESK_SEAT_OPENED && !shown->review && !shown->print;
+    page->has_script = state->state >= DESK_SEAT_OPENED;
     page_show_status(page, shown->status, template_of(state, shown), title_of(shown), model);
 }
 
@@ -227,11 +228,11 @@ static void show_own(struct page *page, bool print)
         desk_show_again(page);
     } else if (page->visitor == DESK_STRANGER) {
         page_done(page, "/", NULL);
-    } else if (!reader_seat_find(&page->state, page->id)) {
+    } else if (!desk_reader_seat_find(&page->state, page->id)) {
         desk_show_gone(page);
     } else {
         if (desk_seat_load(page, &seat))
-            desk_seat_show(page, &seat, &(struct desk_shown){.status = 200, .print = print});
+            desk_seat_page(page, &seat, &(struct desk_shown){.status = 200, .print = print});
         desk_seat_free(&seat);
     }
 }

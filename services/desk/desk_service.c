@@ -38,66 +38,66 @@ void desk_perform(void *service, struct wf_worker *worker, const struct wf_addre
     (void)worker;
     WF_ASSERT(size == sizeof below);
     memcpy(&below, job, sizeof below);
-    seat_forget_texts(service, aggregate->id, below);
+    desk_seat_forget_texts(service, aggregate->id, below);
 }
 
 static const struct wf_reason seat_reasons[] = {
-#define SEAT_REASON(symbol, code, text) {code, text},
-#include "seat_reasons.def"
-#undef SEAT_REASON
+#define DESK_SEAT_REASON(symbol, code, text) {code, text},
+#include "desk_seat_reasons.def"
+#undef DESK_SEAT_REASON
 };
 static const struct wf_reason reader_reasons[] = {
-#define READER_REASON(symbol, code, text) {code, text},
-#include "reader_reasons.def"
-#undef READER_REASON
+#define DESK_READER_REASON(symbol, code, text) {code, text},
+#include "desk_reader_reasons.def"
+#undef DESK_READER_REASON
 };
 
-const struct wf_machine seat_machine = {
+const struct wf_machine desk_seat_machine = {
     .kind = "seat",
-    .state_size = sizeof(struct seat_state),
-    .event_size = sizeof(struct seat_event),
-    .effects_size = sizeof(struct seat_effects),
+    .state_size = sizeof(struct desk_seat_state),
+    .event_size = sizeof(struct desk_seat_event),
+    .effects_size = sizeof(struct desk_seat_effects),
     .discreet = true, /* the stories of two seats would show who locked first */
-    .step = seat_step,
-    .next_deadline = seat_next_deadline,
-    .is_valid = seat_is_valid,
+    .step = desk_seat_step,
+    .next_deadline = desk_seat_next_deadline,
+    .is_valid = desk_seat_is_valid,
     .reasons = seat_reasons,
     .reason_count = sizeof seat_reasons / sizeof seat_reasons[0],
-    .read = seat_read,
-    .write = seat_write,
-    .plan = seat_plan,
-    .show = seat_show,
+    .read = desk_seat_read,
+    .write = desk_seat_write,
+    .plan = desk_seat_plan,
+    .show = desk_seat_show,
 };
-const struct wf_machine reader_machine = {
+const struct wf_machine desk_reader_machine = {
     .kind = "reader",
-    .state_size = sizeof(struct reader_state),
-    .event_size = sizeof(struct reader_event),
-    .effects_size = sizeof(struct reader_effects),
+    .state_size = sizeof(struct desk_reader_state),
+    .event_size = sizeof(struct desk_reader_event),
+    .effects_size = sizeof(struct desk_reader_effects),
     .discreet = true, /* a reader's story would show when their seats change */
-    .step = reader_step,
-    .next_deadline = reader_next_deadline,
-    .is_valid = reader_is_valid,
+    .step = desk_reader_step,
+    .next_deadline = desk_reader_next_deadline,
+    .is_valid = desk_reader_is_valid,
     .reasons = reader_reasons,
     .reason_count = sizeof reader_reasons / sizeof reader_reasons[0],
-    .read = reader_read,
-    .write = reader_write,
-    .plan = reader_plan,
-    .show = reader_show,
+    .read = desk_reader_read,
+    .write = desk_reader_write,
+    .plan = desk_reader_plan,
+    .show = desk_reader_show,
 };
 
 const struct wf_handler desk_handlers[] = {
-    {WF_MESSAGE_SEAT_OFFERED, &seat_machine, seat_seal, seat_decode, NULL},
-    {WF_MESSAGE_SEAT_TEXT_REPLACED, &seat_machine, seat_seal, seat_decode, NULL},
-    {WF_MESSAGE_SEAT_EXTENDED, &seat_machine, NULL, seat_decode, NULL},
-    {WF_MESSAGE_SEAT_PAUSED, &seat_machine, NULL, seat_decode, NULL},
-    {WF_MESSAGE_SEAT_CLOSED, &seat_machine, NULL, seat_decode, NULL},
-    {WF_MESSAGE_SEAT_CORRECTION_ANSWERED, &seat_machine, NULL, seat_decode, NULL},
-    {WF_MESSAGE_SEAT_CORRECTION_ALLOWED, &seat_machine, NULL, seat_decode, NULL},
-    {WF_MESSAGE_SEAT_ACTED, &seat_machine, seat_seal, seat_decode, NULL},
-    {WF_MESSAGE_SEAT_LISTED, &reader_machine, NULL, reader_decode, NULL},
-    {WF_MESSAGE_READER_SIGNED_IN, &reader_machine, NULL, reader_decode, NULL},
-    {WF_MESSAGE_READER_SIGNED_OUT, &reader_machine, NULL, reader_decode, NULL},
-    {WF_MESSAGE_READER_LINK_ASKED, &reader_machine, NULL, reader_decode, NULL},
-    {WF_MESSAGE_READER_LINKS_ENDED, &reader_machine, NULL, reader_decode, NULL},
+    {WF_MESSAGE_SEAT_OFFERED, &desk_seat_machine, desk_seat_seal, desk_seat_decode, NULL},
+    {WF_MESSAGE_SEAT_TEXT_REPLACED, &desk_seat_machine, desk_seat_seal, desk_seat_decode, NULL},
+    {WF_MESSAGE_SEAT_EXTENDED, &desk_seat_machine, NULL, desk_seat_decode, NULL},
+    {WF_MESSAGE_SEAT_PAUSED, &desk_seat_machine, NULL, desk_seat_decode, NULL},
+    {WF_MESSAGE_SEAT_CLOSED, &desk_seat_machine, NULL, desk_seat_decode, NULL},
+    {WF_MESSAGE_SEAT_CORRECTION_ANSWERED, &desk_seat_machine, NULL, desk_seat_decode, NULL},
+    {WF_MESSAGE_SEAT_CORRECTION_ALLOWED, &desk_seat_machine, NULL, desk_seat_decode, NULL},
+    {WF_MESSAGE_SEAT_ACTED, &desk_seat_machine, desk_seat_seal, desk_seat_decode, NULL},
+    {WF_MESSAGE_SEAT_LISTED, &desk_reader_machine, NULL, desk_reader_decode, NULL},
+    {WF_MESSAGE_READER_SIGNED_IN, &desk_reader_machine, NULL, desk_reader_decode, NULL},
+    {WF_MESSAGE_READER_SIGNED_OUT, &desk_reader_machine, NULL, desk_reader_decode, NULL},
+    {WF_MESSAGE_READER_LINK_ASKED, &desk_reader_machine, NULL, desk_reader_decode, NULL},
+    {WF_MESSAGE_READER_LINKS_ENDED, &desk_reader_machine, NULL, desk_reader_decode, NULL},
 };
 const size_t desk_handler_count = sizeof desk_handlers / sizeof desk_handlers[0];

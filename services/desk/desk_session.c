@@ -89,10 +89,10 @@ static bool read_session(struct page *page, uint8_t secret[static DESK_SECRET])
     return page->reader[0] != '\0';
 }
 
-int desk_reader_load(struct desk *desk, const char *reader, struct reader_state *state,
+int desk_reader_load(struct desk *desk, const char *reader, struct desk_reader_state *state,
                      struct wf_error *error)
 {
-    struct wf_load load = {.kind = reader_machine.kind, .id = reader};
+    struct wf_load load = {.kind = desk_reader_machine.kind, .id = reader};
     memset(state, 0, sizeof *state);
     int result = wf_store_load(desk->service.store, &load, 1, error);
     if (!result) {
@@ -102,7 +102,7 @@ int desk_reader_load(struct desk *desk, const char *reader, struct reader_state 
             if (load.fields.rows[i].name.length && load.fields.rows[i].name.data[0] != '_')
                 wf_fields_add(&own, load.fields.rows[i].name, load.fields.rows[i].value);
         wf_fields_sort(&own);
-        result = reader_read(&own, state, error);
+        result = desk_reader_read(&own, state, error);
         wf_fields_fini(&own);
     }
     wf_fields_fini(&load.fields);
@@ -121,8 +121,9 @@ static enum desk_visitor look_up(struct page *page)
     explicit_bzero(secret, sizeof secret);
     if (desk_reader_load(page->desk, page->reader, &page->state, &error))
         return DESK_UNKNOWN;
-    return reader_session_find(&page->state, page->session_sha256, page->web.now) ? DESK_SIGNED_IN
-                                                                                  : DESK_STRANGER;
+    return desk_reader_session_find(&page->state, page->session_sha256, page->web.now)
+               ? DESK_SIGNED_IN
+               : DESK_STRANGER;
 }
 
 enum desk_visitor desk_visit(struct page *page)

@@ -15,7 +15,7 @@ static void clear(struct desk_sheet *sheet)
 {
     *sheet = (struct desk_sheet){.remarks = "", .feedback = "", .committee_note = ""};
     for (int i = 0; i < WF_EXAM_CRITERIA_MAX; i++) {
-        sheet->points[i] = SEAT_NO_POINTS;
+        sheet->points[i] = DESK_SEAT_NO_POINTS;
         sheet->notes[i] = "";
     }
 }
@@ -44,8 +44,8 @@ static bool read_points(const char *text, int32_t *points)
 static void take_score(const struct wf_exam_form *form, const char *id, const char *value,
                        struct desk_sheet *sheet, struct desk_findings *findings)
 {
-    int32_t index = wf_exam_criterion_find(form, id), points = SEAT_NO_POINTS;
-    if (index < 0 || sheet->points[index] != SEAT_NO_POINTS) {
+    int32_t index = wf_exam_criterion_find(form, id), points = DESK_SEAT_NO_POINTS;
+    if (index < 0 || sheet->points[index] != DESK_SEAT_NO_POINTS) {
         add_finding(findings, "", TEXT_SCORE_UNKNOWN);
         return;
     }
@@ -182,9 +182,9 @@ json_t *desk_sheet_fields(const struct wf_exam_form *form, const struct desk_she
     json_t *fields = json_pack("{s:s s:s s:s s:[]}", "remarks", sheet->remarks, "feedback",
                                sheet->feedback, "committee_note", sheet->committee_note, "comment");
     for (int32_t i = 0; i < form->criterion_count; i++) {
-        put_field(
-            fields, "score:", form->criteria[i].id,
-            json_string(sheet->points[i] == SEAT_NO_POINTS ? "" : wf_number(sheet->points[i])));
+        put_field(fields, "score:", form->criteria[i].id,
+                  json_string(
+                      sheet->points[i] == DESK_SEAT_NO_POINTS ? "" : wf_number(sheet->points[i])));
         put_field(fields, "note:", form->criteria[i].id, json_string(sheet->notes[i]));
     }
     for (int32_t i = 0; i < form->comment_count; i++)
@@ -227,7 +227,7 @@ void desk_sheet_check(const struct wf_exam_form *form, const struct desk_sheet *
                       struct desk_findings *findings)
 {
     for (int32_t i = 0; i < form->criterion_count; i++) {
-        if (!draft && sheet->points[i] == SEAT_NO_POINTS &&
+        if (!draft && sheet->points[i] == DESK_SEAT_NO_POINTS &&
             !has_finding(findings, form->criteria[i].id))
             add_finding(findings, form->criteria[i].id, TEXT_SCORE_MISSING);
         if (strlen(sheet->notes[i]) > WF_EXAM_REMARK_MAX)

@@ -10,7 +10,7 @@ static const struct page_answer *send_to_reader(struct page *page, const char *n
 {
     char account[WF_ID_MAX + 1];
     desk_account_of(name, account);
-    return desk_act(page, &reader_machine, account, call);
+    return desk_act(page, &desk_reader_machine, account, call);
 }
 
 /* ---- pages of a link ---- */
@@ -29,7 +29,7 @@ static void show_link(struct page *page, bool is_good)
 /* False: the link is dead or the store did not answer, and the page says so. */
 static bool open_link(struct page *page, struct wf_link *link)
 {
-    struct reader_state state;
+    struct desk_reader_state state;
     struct wf_error error = {0};
     char account[WF_ID_MAX + 1];
     if (wf_restored_link_open(page->desk->restored_ms, page->desk->link_key, page->id, link)) {
@@ -38,7 +38,7 @@ static bool open_link(struct page *page, struct wf_link *link)
             desk_show_again(page);
             return false;
         }
-        if (reader_link_is_good(&state, link->generation, link->request, page->web.now))
+        if (desk_reader_link_is_good(&state, link->generation, link->request, page->web.now))
             return true;
     }
     show_link(page, false);
@@ -223,7 +223,7 @@ void serve_front(struct page *page)
     } else if (page->pass[0]) {
         serve_checks(page);
     } else {
-        struct desk_summary summaries[READER_SEATS_MAX] = {0};
+        struct desk_summary summaries[DESK_READER_SEATS_MAX] = {0};
         desk_seats_summarize(page, summaries);
         json_t *model = desk_list_model(&page->state, summaries, page->csrf);
         wf_put_flag(model, "has_practice",

@@ -106,7 +106,8 @@ static json_t *numbered_paragraphs(const struct desk_view *view, const char *tex
         json_t *row = json_pack("{s:O}", "text", json_array_get(paragraphs, i));
         wf_put_text(row, "ranges", has_mark ? view->sheet.marks[*count].ranges : NULL);
         wf_put_text(row, "note", has_mark ? view->sheet.marks[*count].note : NULL);
-        wf_put_flag(row, "markable", has_mark && view->seat->state == SEAT_OPENED && !view->print);
+        wf_put_flag(row, "markable",
+                    has_mark && view->seat->state == DESK_SEAT_OPENED && !view->print);
         wf_put_number(row, "number", ++*count);
         (void)json_array_set_new(paragraphs, i, row);
     }
@@ -117,7 +118,7 @@ static json_t *answers_model(const struct desk_view *view)
 {
     json_t *answers = json_array();
     int32_t paragraphs = 0;
-    bool shown = view->text && view->seat->state >= SEAT_OPENED;
+    bool shown = view->text && view->seat->state >= DESK_SEAT_OPENED;
     for (int32_t i = 0; shown && i < view->form->prompt_count; i++) {
         const struct wf_exam_prompt *prompt = &view->form->prompts[i];
         const char *text = answer_of(view->text, prompt->id);
@@ -163,14 +164,14 @@ static json_t *criterion_model(const struct desk_view *view, int32_t index)
 {
     const struct wf_exam_criterion *criterion = &view->form->criteria[index];
     const char *finding = finding_of(view, criterion->id);
-    const struct seat_pass_rule *rule = &view->seat->pass_rule;
+    const struct desk_seat_pass_rule *rule = &view->seat->pass_rule;
     json_t *row = wf_exam_criterion_model(view->form, index, view->sheet.points[index]);
     json_t *comments = comments_model(view->form, criterion->id, view->sheet.comments);
     wf_put_flag(row, "has_comments", json_array_size(comments) > 0);
     wf_put(row, "comments", comments);
     wf_put_text(row, "note", view->sheet.notes[index]);
     wf_put_flag(row, "noted", *view->sheet.notes[index] != '\0');
-    if (view->sheet.points[index] != SEAT_NO_POINTS) {
+    if (view->sheet.points[index] != DESK_SEAT_NO_POINTS) {
         json_t *given = json_object();
         wf_put_number(given, "points", view->sheet.points[index]);
         wf_put_text(given, "text", criterion->levels[view->sheet.points[index] - criterion->min]);
@@ -195,7 +196,7 @@ static json_t *criteria_model(const struct desk_view *view)
 /* What this sheet alone would give.  A missing score counts as none so far. */
 static json_t *total_model(const struct desk_view *view)
 {
-    const struct seat_pass_rule *rule = &view->seat->pass_rule;
+    const struct desk_seat_pass_rule *rule = &view->seat->pass_rule;
     struct adjudicate_pack pack = {.criteria_count = view->form->criterion_count,
                                    .total_max = rule->total_max,
                                    .pass_percent = rule->pass_percent};
@@ -205,7 +206,8 @@ static json_t *total_model(const struct desk_view *view)
     for (int32_t i = 0; i < pack.criteria_count; i++) {
         pack.criteria[i].weight = rule->weights[i];
         pack.criteria[i].floor = rule->floors[i];
-        sheet.criteria[i] = view->sheet.points[i] == SEAT_NO_POINTS ? 0 : view->sheet.points[i];
+        sheet.criteria[i] =
+            view->sheet.points[i] == DESK_SEAT_NO_POINTS ? 0 : view->sheet.points[i];
     }
     sheet.total = adjudicate_total(&pack, sheet.criteria);
     return json_pack("{s:i s:i s:i s:b}", "sum", sheet.total, "max", rule->total_max, "pass_mark",
@@ -214,19 +216,20 @@ static json_t *total_model(const struct desk_view *view)
 
 /* ---- the rest ---- */
 
-static json_t *reasons_model(enum seat_state_name state)
+static json_t *reasons_model(enum desk_seat_state_name state)
 {
     static const struct {
-        enum seat_event_kind kind;
+        enum desk_seat_event_kind kind;
         const char *code, *label;
     } choices[] = {
-#define SEAT_CHOICE(event, code, label) {SEAT_EVENT_##event, code, label},
-#include "seat_choices.def"
-#undef SEAT_CHOICE
+#define DESK_SEAT_CHOICE(event, code, label) {DESK_SEAT_EVENT_##event, code, label},
+#include "desk_seat_choices.def"
+#undef DESK_SEAT_CHOICE
     };
     json_t *reasons = json_array();
     for (size_t i = 0; i < sizeof choices / sizeof choices[0]; i++) {
-        if (choices[i].kind != (state == SEAT_OFFERED ? SEAT_EVENT_DECLINE : SEAT_EVENT_RECUSE))
+        if (choices[i].kind !=
+            (state == DESK_SEAT_OFFERED ? DESK_SEAT_EVENT_DECLINE : DESK_SEAT_EVENT_RECUSE))
             continue;
         json_t *row = json_object();
         wf_put_text(row, "reason", choices[i].code);
@@ -271,14 +274,14 @@ static const char *status_words(const char *state)
     return "";
 }
 
-static void add_locked(json_t *model, const struct seat_state *seat)
+static void add_locked(json_t *model, const struct desk_seat_state *seat)
 {
     static const char *const known_texts[] = {"", TEXT_SAID_NO, TEXT_SAID_SUSPECT, TEXT_SAID_YES};
     model_time(model, "locked", seat->locked_at);
-    wf_put_flag(model, "ask_known", seat->state == SEAT_LOCKED && !seat->known);
+    wf_put_flag(model, "ask_known", seat->state == DESK_SEAT_LOCKED && !seat->known);
     wf_put_optional(model, "said_known", known_texts[seat->known]);
-    wf_put_flag(model, "may_know", seat->known && seat->known != SEAT_KNOWN_YES);
-    wf_put_flag(model, "may_ask", seat->state == SEAT_LOCKED && !seat->correction_asked);
+    wf_put_flag(model, "may_know", seat->known && seat->known != DESK_SEAT_KNOWN_YES);
+    wf_put_flag(model, "may_ask", seat->state == DESK_SEAT_LOCKED && !seat->correction_asked);
     wf_put_flag(model, "asked", seat->correction_asked && !seat->answer[0]);
     wf_put(model, "answered",
            seat->answer[0] ? json_pack("{s:b}", seat->answer, true) : json_false());
@@ -298,15 +301,16 @@ static void add_problem(json_t *model, const struct desk_view *view)
 
 json_t *desk_view_model(const struct desk_view *view)
 {
-    const struct seat_state *seat = view->seat;
+    const struct desk_seat_state *seat = view->seat;
     json_t *model = json_object();
     wf_put_text(model, "code", view->code);
     wf_put_text(model, "csrf", view->csrf);
     wf_put_text(model, "form_title", view->form->title);
     wf_put_flag(model, "is_sample", view->form->material->is_marked);
     wf_put(model, "introduction", wf_exam_paragraphs(view->form->introduction));
-    wf_put_text(model, "status", status_words(seat_listed_state(seat)));
-    model_day(model, "respond_by", seat->state == SEAT_OFFERED ? seat->respond_by : WF_NO_DATE);
+    wf_put_text(model, "status", status_words(desk_seat_listed_state(seat)));
+    model_day(model, "respond_by",
+              seat->state == DESK_SEAT_OFFERED ? seat->respond_by : WF_NO_DATE);
     model_day(model, "due", seat->due);
     wf_put_flag(model, "moved", seat->moved);
     wf_put_flag(model, "took_time", seat->took_time);
@@ -339,7 +343,7 @@ json_t *desk_view_model(const struct desk_view *view)
 /* ---- the reader's list ---- */
 
 struct line {
-    const struct reader_seat *seat;
+    const struct desk_reader_seat *seat;
     const struct desk_summary *summary;
     uint8_t digest[32]; /* SHA-256 of the code */
 };
@@ -350,7 +354,7 @@ static int by_digest(const void *one, const void *other)
     return memcmp(first->digest, second->digest, sizeof first->digest);
 }
 
-static json_t *line_model(const struct reader_seat *seat, const struct desk_summary *summary)
+static json_t *line_model(const struct desk_reader_seat *seat, const struct desk_summary *summary)
 {
     json_t *row = json_object();
     wf_put_text(row, "code", seat->code);
@@ -366,12 +370,12 @@ static json_t *line_model(const struct reader_seat *seat, const struct desk_summ
     return row;
 }
 
-json_t *desk_list_model(const struct reader_state *reader, const struct desk_summary *summaries,
-                        const char *csrf)
+json_t *desk_list_model(const struct desk_reader_state *reader,
+                        const struct desk_summary *summaries, const char *csrf)
 {
-    struct line lines[READER_SEATS_MAX];
+    struct line lines[DESK_READER_SEATS_MAX];
     size_t count = 0;
-    for (; count < READER_SEATS_MAX && reader->seats[count].code[0]; count++) {
+    for (; count < DESK_READER_SEATS_MAX && reader->seats[count].code[0]; count++) {
         const char *code = reader->seats[count].code;
         lines[count].seat = &reader->seats[count];
         lines[count].summary = &summaries[count];

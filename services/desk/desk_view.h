@@ -15,7 +15,7 @@ struct desk_mark {
 
 /* What a reader has entered: borrowed texts. */
 struct desk_sheet {
-    int32_t points[WF_EXAM_CRITERIA_MAX]; /* by the form's order; SEAT_NO_POINTS */
+    int32_t points[WF_EXAM_CRITERIA_MAX]; /* by the form's order; DESK_SEAT_NO_POINTS */
     const char *notes[WF_EXAM_CRITERIA_MAX];
     uint64_t comments; /* bits, by the form's order */
     const char *remarks;
@@ -39,7 +39,7 @@ struct desk_view {
     const char *code;
     const char *csrf;
     const struct wf_exam_form *form;
-    const struct seat_state *seat;
+    const struct desk_seat_state *seat;
     /* NULL: none; until it is opened, only its length is shown */
     const Endorse__V1__PaperText *text;
     struct desk_sheet sheet;
@@ -71,8 +71,8 @@ struct desk_summary {
     struct desk_length length;
 };
 /* The reader's list.  `summaries` follow the order of the reader's seats. */
-json_t *desk_list_model(const struct reader_state *reader, const struct desk_summary *summaries,
-                        const char *csrf);
+json_t *desk_list_model(const struct desk_reader_state *reader,
+                        const struct desk_summary *summaries, const char *csrf);
 
 /* ---- what was posted ---- */
 /* Fills a sheet from posted fields, whose strings it borrows.  A field that the exam form does not

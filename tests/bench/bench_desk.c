@@ -45,7 +45,7 @@ static void put(struct wf_store *store, const char *kind, const char *id,
 }
 
 /* A reader with a session and a line of the list, and a seat that is another reader's: services/desk's
- * stored fields, as reader_codec.c and seat_fields.c write them. */
+ * stored fields, as desk_reader_codec.c and desk_seat_fields.c write them. */
 static void furnish(struct redis_fixture *redis)
 {
     struct wf_store *store = redis_fixture_store(redis, WF_DESK);

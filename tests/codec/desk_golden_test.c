@@ -106,14 +106,14 @@ START_TEST(desk_1_a_seat_of_words_is_read)
 {
     struct wf_fields fields = {0};
     struct wf_error error = {0};
-    struct seat_state seat = {0};
+    struct desk_seat_state seat = {0};
     add_words(&fields, "head",
               "1 locked R1 mentor-policy-1 en 1 2 79 " SHA256("0a") " " SHA256(
                   "0b") " 20519 20535 3 105 " SHA256("0c") " " SHA256("0d") " 1772452800000 "
                                                                             "1772452800001 "
                                                                             "1772452800002 2 1 5");
-    ck_assert_msg(seat_read(&fields, &seat, &error) == 0, "%s", error.text);
-    ck_assert_int_eq(seat.state, SEAT_LOCKED);
+    ck_assert_msg(desk_seat_read(&fields, &seat, &error) == 0, "%s", error.text);
+    ck_assert_int_eq(seat.state, DESK_SEAT_LOCKED);
     ck_assert_str_eq(seat.reader, "R1");
     ck_assert_str_eq(seat.form, "mentor-policy-1");
     ck_assert_str_eq(seat.language, "en");
@@ -131,7 +131,7 @@ START_TEST(desk_1_a_seat_of_words_is_read)
     ck_assert_int_eq(seat.offered_at, 1772452800000);
     ck_assert_int_eq(seat.saved_at, 1772452800001);
     ck_assert_int_eq(seat.locked_at, 1772452800002);
-    ck_assert_int_eq(seat.known, SEAT_KNOWN_SUSPECT);
+    ck_assert_int_eq(seat.known, DESK_SEAT_KNOWN_SUSPECT);
     ck_assert_int_eq(seat.wipe_at, 5);
     wf_fields_fini(&fields);
 }
@@ -141,15 +141,15 @@ START_TEST(desk_1_a_reader_of_words_is_read)
 {
     struct wf_fields fields = {0};
     struct wf_error error = {0};
-    struct reader_state reader = {0};
+    struct desk_reader_state reader = {0};
     const char *broken = "";
     add_words(&fields, "cAAAA", "offered 20535 20519");
     add_words(&fields, "cBBBB", "locked -2147483648 -2147483648");
     add_words(&fields, "head", "1 9 18446744073709551615 1772452800000");
     add_words(&fields, "s0", SHA256("0a") " 1772452800001");
     add_words(&fields, "s1", SHA256("0b") " 1772452800002");
-    ck_assert_msg(reader_read(&fields, &reader, &error) == 0, "%s", error.text);
-    ck_assert_msg(reader_is_valid(&reader, &broken), "%s", broken);
+    ck_assert_msg(desk_reader_read(&fields, &reader, &error) == 0, "%s", error.text);
+    ck_assert_msg(desk_reader_is_valid(&reader, &broken), "%s", broken);
     ck_assert_uint_eq(reader.link_highest, 9);
     ck_assert_uint_eq(reader.links_used, UINT64_MAX);
     ck_assert_int_eq(reader.link_asked_at, 1772452800000);

@@ -14,19 +14,20 @@ void wf_plan_perform(struct wf_plan *plan, const void *job, size_t size)
 
 START_TEST(a_full_sheet_is_reported)
 {
-    static struct seat_event event = {.kind = SEAT_EVENT_SUBMIT,
-                                      .meta.self.id = "C1",
-                                      .entered = {.score_count = WF_EXAM_CRITERIA_MAX,
-                                                  .comment_count = WF_EXAM_COMMENTS_MAX,
-                                                  .scores[WF_EXAM_CRITERIA_MAX - 1].points = 5,
-                                                  .comments[WF_EXAM_COMMENTS_MAX - 1] = "last"}};
+    static struct desk_seat_event event = {
+        .kind = DESK_SEAT_EVENT_SUBMIT,
+        .meta.self.id = "C1",
+        .entered = {.score_count = WF_EXAM_CRITERIA_MAX,
+                    .comment_count = WF_EXAM_COMMENTS_MAX,
+                    .scores[WF_EXAM_CRITERIA_MAX - 1].points = 5,
+                    .comments[WF_EXAM_COMMENTS_MAX - 1] = "last"}};
     static struct wf_plan plan;
-    struct seat_state seat = {0};
-    struct seat_effects effects = {.report = true};
+    struct desk_seat_state seat = {0};
+    struct desk_seat_effects effects = {.report = true};
     struct wf_error error = {0};
     plan_recorder_begin(&plan, 0, 1);
-    ck_assert_int_eq(seat_plan(NULL, &seat, &event, wf_applied(), &seat, &effects, &plan, &error),
-                     0);
+    ck_assert_int_eq(
+        desk_seat_plan(NULL, &seat, &event, wf_applied(), &seat, &effects, &plan, &error), 0);
     Endorse__V1__SeatSubmitted *sheet = endorse__v1__seat_submitted__unpack(
         NULL, plan.sends[0].payload.length, plan.sends[0].payload.data);
     ck_assert_uint_eq(sheet->n_scores, WF_EXAM_CRITERIA_MAX);

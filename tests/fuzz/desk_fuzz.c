@@ -25,9 +25,9 @@ static const struct wf_exam_form *the_form(void)
     return &form;
 }
 
-/* What reaches the core, as seat_codec.c takes it from the message. */
-static enum seat_reason judge(const struct wf_exam_form *form,
-                              const struct desk_sheet_message *message)
+/* What reaches the core, as desk_seat_codec.c takes it from the message. */
+static enum desk_seat_reason judge(const struct wf_exam_form *form,
+                                   const struct desk_sheet_message *message)
 {
     struct seat_sheet sheet = {0};
     for (size_t i = 0; i < message->sheet.n_scores; i++) {
@@ -37,7 +37,7 @@ static enum seat_reason judge(const struct wf_exam_form *form,
     }
     for (size_t i = 0; i < message->sheet.n_comments; i++)
         (void)strcpy(sheet.comments[sheet.comment_count++], message->comments[i]);
-    return seat_check_sheet(form, &sheet, true);
+    return desk_seat_check_sheet(form, &sheet, true);
 }
 
 static void goes_round(const struct wf_exam_form *form, const struct desk_sheet *sheet)
@@ -46,9 +46,9 @@ static void goes_round(const struct wf_exam_form *form, const struct desk_sheet 
     struct desk_sheet again;
     struct wf_buffer packed = {0};
     desk_sheet_to_message(form, sheet, &message);
-    WF_ASSERT(judge(form, &message) == SEAT_NO_REASON);
+    WF_ASSERT(judge(form, &message) == DESK_SEAT_NO_REASON);
     wf_pack(&message.sheet.base, &packed);
-    WF_ASSERT(packed.length < SEAT_SHEET_MAX - 64);
+    WF_ASSERT(packed.length < DESK_SEAT_SHEET_MAX - 64);
     const Endorse__V1__SeatSheet *read = (const Endorse__V1__SeatSheet *)wf_unpack(
         &endorse__v1__seat_sheet__descriptor, wf_buffer_bytes(&packed), fuzz_arena());
     WF_ASSERT(read);
@@ -105,7 +105,8 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     json_auto_t *post = json_object();
     struct desk_sheet sheet;
     struct desk_findings findings = {0};
-    struct seat_state seat = {.state = SEAT_OPENED, .due = WF_NO_DATE, .respond_by = WF_NO_DATE};
+    struct desk_seat_state seat = {
+        .state = DESK_SEAT_OPENED, .due = WF_NO_DATE, .respond_by = WF_NO_DATE};
     struct desk_view view = {.code = "", .csrf = "", .form = form, .seat = &seat};
     (void)page_fields_read(post, (struct wf_bytes){data, size}, false);
     desk_sheet_from_message(form, NULL, &view.sheet);

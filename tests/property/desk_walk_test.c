@@ -2,8 +2,8 @@
 /* Random histories of a seat: whatever comes in whatever order, the invariants hold, what was locked is reported once a
  * version, what is gone stays gone, and the same history gives the same state. */
 #include "check_main.h"
+#include "desk_seat_core.h"
 #include "kit/one_material.h"
-#include "seat_core.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -12,9 +12,9 @@
 enum { WALKS = 3000, STEPS = 60 };
 
 static struct wf_materials *book;
-static struct seat_policy policy;
+static struct desk_seat_policy policy;
 static uint64_t random_state;
-static unsigned reached[SEAT_STATE_COUNT];
+static unsigned reached[DESK_SEAT_STATE_COUNT];
 
 static unsigned draw(unsigned below)
 {
@@ -43,11 +43,11 @@ static void teardown(void)
     free(book->all[0]->body);
 }
 
-static void draw_event(struct seat_event *event, const struct seat_state *state)
+static void draw_event(struct desk_seat_event *event, const struct desk_seat_state *state)
 {
     static const char *const reasons[] = {"time", "other", "family", "", "nonsense"};
     memset(event, 0, sizeof *event);
-    event->kind = (enum seat_event_kind)draw(SEAT_EVENT_COUNT);
+    event->kind = (enum desk_seat_event_kind)draw(DESK_SEAT_EVENT_COUNT);
     strcpy(event->reader, draw(20) ? "R1" : "R2");
     strcpy(event->form, draw(20) ? "small" : "other");
     strcpy(event->language, "en");
@@ -58,7 +58,7 @@ static void draw_event(struct seat_event *event, const struct seat_state *state)
     event->text.length = 1 + draw(9);
     event->sheet.length = 1 + draw(9);
     event->sheet_sha256[0] = (uint8_t)(1 + draw(3));
-    event->known = (enum seat_known)draw(5);
+    event->known = (enum desk_seat_known)draw(5);
     event->entered.score_count = (int32_t)draw(3);
     for (int i = 0; i < event->entered.score_count; i++) {
         strcpy(event->entered.scores[i].criterion, draw(9) ? "trait1" : "trait2");
@@ -69,18 +69,18 @@ static void draw_event(struct seat_event *event, const struct seat_state *state)
 }
 
 struct history {
-    struct seat_state state;
+    struct desk_seat_state state;
     unsigned locked; /* reports of a sheet */
     uint32_t locked_version;
     bool gone;
 };
 
-static void check_step(struct history *history, const struct seat_event *event,
-                       const struct seat_state *after, const struct seat_effects *effects)
+static void check_step(struct history *history, const struct desk_seat_event *event,
+                       const struct desk_seat_state *after, const struct desk_seat_effects *effects)
 {
     const char *broken = NULL;
-    ck_assert_msg(seat_is_valid(after, &broken), "%s", broken);
-    bool locks = effects->report && event->kind == SEAT_EVENT_SUBMIT;
+    ck_assert_msg(desk_seat_is_valid(after, &broken), "%s", broken);
+    bool locks = effects->report && event->kind == DESK_SEAT_EVENT_SUBMIT;
     if (locks) {
         ck_assert_msg(!history->locked || after->sheet_version > history->locked_version,
                       "a version was locked twice");
@@ -88,33 +88,34 @@ static void check_step(struct history *history, const struct seat_event *event,
         history->locked++;
     }
     if (history->gone)
-        ck_assert_msg(!seat_is_there(after) && !effects->report && !effects->list,
+        ck_assert_msg(!desk_seat_is_there(after) && !effects->report && !effects->list,
                       "what is gone came back");
-    if (event->kind >= SEAT_EVENT_ACCEPT)
+    if (event->kind >= DESK_SEAT_EVENT_ACCEPT)
         ck_assert_msg(strcmp(event->reader, after->reader) == 0, "somebody else acted");
-    ck_assert_msg((effects->text == SEAT_DROP) ==
-                      (seat_is_there(&history->state) && !seat_is_there(after)),
+    ck_assert_msg((effects->text == DESK_SEAT_DROP) ==
+                      (desk_seat_is_there(&history->state) && !desk_seat_is_there(after)),
                   "a text is dropped when its seat goes, and only then");
-    ck_assert_msg(seat_next_deadline(&policy, after) != WF_NEVER || !after->wipe_at,
+    ck_assert_msg(desk_seat_next_deadline(&policy, after) != WF_NEVER || !after->wipe_at,
                   "what is to be wiped has a deadline");
 }
 
-static void walk(uint64_t seed, struct seat_state *end)
+static void walk(uint64_t seed, struct desk_seat_state *end)
 {
-    static struct seat_event event;
+    static struct desk_seat_event event;
     struct history history = {0};
     random_state = seed * 0x9e3779b97f4a7c15u + 1;
     for (int i = 0; i < STEPS; i++) {
-        struct seat_state after = {0};
-        struct seat_effects effects = {0};
-        wf_time now = 1000000 + i * (SEAT_WIPE_AGAIN / 2);
+        struct desk_seat_state after = {0};
+        struct desk_seat_effects effects = {0};
+        wf_time now = 1000000 + i * (DESK_SEAT_WIPE_AGAIN / 2);
         draw_event(&event, &history.state);
         struct wf_verdict verdict =
-            seat_step(&policy, &history.state, &event, now, &after, &effects);
+            desk_seat_step(&policy, &history.state, &event, now, &after, &effects);
         if (verdict.step != WF_APPLIED)
             continue;
         check_step(&history, &event, &after, &effects);
-        history.gone = history.gone || (after.state != SEAT_UNKNOWN && !seat_is_there(&after));
+        history.gone =
+            history.gone || (after.state != DESK_SEAT_UNKNOWN && !desk_seat_is_there(&after));
         history.state = after;
         reached[after.state]++;
     }
@@ -124,13 +125,13 @@ static void walk(uint64_t seed, struct seat_state *end)
 START_TEST(invariants_hold_in_every_reachable_state)
 {
     for (uint64_t seed = 1; seed <= WALKS; seed++) {
-        struct seat_state end, again;
+        struct desk_seat_state end, again;
         walk(seed, &end);
         walk(seed, &again);
         ck_assert(end.state == again.state && end.sheet_version == again.sheet_version &&
                   end.saved_at == again.saved_at && end.wipe_at == again.wipe_at);
     }
-    for (int state = SEAT_OFFERED; state < SEAT_STATE_COUNT; state++)
+    for (int state = DESK_SEAT_OFFERED; state < DESK_SEAT_STATE_COUNT; state++)
         ck_assert_msg(reached[state] > 0, "no walk came to state %d: they are too tame", state);
 }
 END_TEST

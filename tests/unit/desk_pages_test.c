@@ -21,7 +21,7 @@ static const char *const allowed[] = {
 enum { ALLOWED = sizeof allowed / sizeof allowed[0] };
 
 static struct wf_materials *book;
-static struct seat_state seat;
+static struct desk_seat_state seat;
 static struct desk_findings findings;
 static const char *problem_field;
 
@@ -46,20 +46,20 @@ static void setup(void)
     text.answers = answer_list;
     text.n_answers = 2;
     /* Every field that a seat can have is set, to something that no page may show. */
-    seat = (struct seat_state){.state = SEAT_LOCKED,
-                               .reader = "SECRETREADER",
-                               .language = "SECRETLG",
-                               .paused = true,
-                               .text_version = 4242421,
-                               .respond_by = 20000,
-                               .due = 20001,
-                               .sheet_version = 1,
-                               .offered_at = 4242422,
-                               .saved_at = WF_DAY,
-                               .locked_at = WF_DAY,
-                               .known = SEAT_KNOWN_YES,
-                               .correction_asked = true,
-                               .wipe_at = 4242423};
+    seat = (struct desk_seat_state){.state = DESK_SEAT_LOCKED,
+                                    .reader = "SECRETREADER",
+                                    .language = "SECRETLG",
+                                    .paused = true,
+                                    .text_version = 4242421,
+                                    .respond_by = 20000,
+                                    .due = 20001,
+                                    .sheet_version = 1,
+                                    .offered_at = 4242422,
+                                    .saved_at = WF_DAY,
+                                    .locked_at = WF_DAY,
+                                    .known = DESK_SEAT_KNOWN_YES,
+                                    .correction_asked = true,
+                                    .wipe_at = 4242423};
     strcpy(seat.form, "mentor-clinical-1");
     memset(seat.text_sha256, 0xab, 32);
     memset(seat.sheet_sha256, 0xab, 32);
@@ -78,7 +78,7 @@ static void teardown(void)
     wf_materials_free(book);
 }
 
-static json_t *model_of(enum seat_state_name state)
+static json_t *model_of(enum desk_seat_state_name state)
 {
     struct desk_view view = {.code = "0123456789ABC",
                              .csrf = "token",
@@ -106,11 +106,11 @@ START_TEST(a_page_gets_the_allow_list_and_nothing_else)
 {
     bool used[ALLOWED] = {false};
     static const char *const fields[] = {NULL, "reason", "prompt", "known"};
-    for (int i = 0; i < 4 * (SEAT_LOCKED - SEAT_OFFERED + 1); i++) {
+    for (int i = 0; i < 4 * (DESK_SEAT_LOCKED - DESK_SEAT_OFFERED + 1); i++) {
         const char *name;
-        int state = SEAT_OFFERED + i / 4;
+        int state = DESK_SEAT_OFFERED + i / 4;
         problem_field = fields[i % 4];
-        json_t *value, *model = model_of((enum seat_state_name)state);
+        json_t *value, *model = model_of((enum desk_seat_state_name)state);
         json_object_foreach(model, name, value)
             ck_assert_msg(is_allowed(name), "%s reaches a page, and is on no list", name);
         for (size_t k = 0; k < ALLOWED; k++)
@@ -133,7 +133,7 @@ START_TEST(text_is_paragraphs_and_an_empty_answer_is_one)
 {
     struct wf_buffer html = {0};
     struct wf_error error = {0};
-    json_t *model = model_of(SEAT_OPENED);
+    json_t *model = model_of(DESK_SEAT_OPENED);
     ck_assert_msg(!page_template(desk_assets, "text.html", "en", model, &html, &error), "%s",
                   error.text);
     wf_buffer_append(&html, "", 1);
@@ -154,11 +154,11 @@ START_TEST(what_is_posted_is_judged)
         size_t findings;
         int32_t first;
     } rows[] = {
-        {"score%3Atrait1=5&do=save&csrf=x", 0, 5}, {"score%3Atrait1=6", 1, SEAT_NO_POINTS},
-        {"score%3Atrait1=-1", 1, SEAT_NO_POINTS},  {"score%3Atrait1=3&score%3Atrait1=4", 1, 3},
-        {"score%3Atrait1=3x", 1, SEAT_NO_POINTS},  {"score%3Atrait1=", 1, SEAT_NO_POINTS},
-        {"score%3Atrait9=1", 1, SEAT_NO_POINTS},   {"note%3Atrait9=1", 1, SEAT_NO_POINTS},
-        {"comment=nothing", 1, SEAT_NO_POINTS},    {"sealed=1", 1, SEAT_NO_POINTS}};
+        {"score%3Atrait1=5&do=save&csrf=x", 0, 5},     {"score%3Atrait1=6", 1, DESK_SEAT_NO_POINTS},
+        {"score%3Atrait1=-1", 1, DESK_SEAT_NO_POINTS}, {"score%3Atrait1=3&score%3Atrait1=4", 1, 3},
+        {"score%3Atrait1=3x", 1, DESK_SEAT_NO_POINTS}, {"score%3Atrait1=", 1, DESK_SEAT_NO_POINTS},
+        {"score%3Atrait9=1", 1, DESK_SEAT_NO_POINTS},  {"note%3Atrait9=1", 1, DESK_SEAT_NO_POINTS},
+        {"comment=nothing", 1, DESK_SEAT_NO_POINTS},   {"sealed=1", 1, DESK_SEAT_NO_POINTS}};
     for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
         json_auto_t *post = json_object();
         struct desk_sheet sheet;
@@ -175,18 +175,18 @@ START_TEST(stored_fields_come_back)
 {
     struct wf_fields fields = {0};
     struct wf_error error = {0};
-    struct seat_state again = {0};
-    struct reader_state reader = {.state = READER_KNOWN,
-                                  .link_highest = 77,
-                                  .links_used = 0x8000000000000001u,
-                                  .link_asked_at = 5},
-                        read = {0};
+    struct desk_seat_state again = {0};
+    struct desk_reader_state reader = {.state = DESK_READER_KNOWN,
+                                       .link_highest = 77,
+                                       .links_used = 0x8000000000000001u,
+                                       .link_asked_at = 5},
+                             read = {0};
     seat.text.length = seat.sheet.length = 9;
     strcpy(seat.language, "en-US");
-    seat_write(&seat, &fields);
+    desk_seat_write(&seat, &fields);
     wf_fields_sort(&fields);
-    ck_assert_msg(!seat_read(&fields, &again, &error), "%s", error.text);
-    seat_write(&again, &fields); /* "head" twice: the second is made of what was read */
+    ck_assert_msg(!desk_seat_read(&fields, &again, &error), "%s", error.text);
+    desk_seat_write(&again, &fields); /* "head" twice: the second is made of what was read */
     ck_assert_uint_eq(fields.count, 2);
     ck_assert_uint_eq(fields.rows[0].value.length, fields.rows[1].value.length);
     ck_assert(
@@ -199,10 +199,10 @@ START_TEST(stored_fields_come_back)
     reader.seats[0].due = WF_NO_DATE;
     strcpy(reader.seats[1].code, "B1");
     strcpy(reader.seats[1].state, "locked");
-    reader.sessions[0] = (struct reader_session){.sha256 = {1, 2}, .until = 9};
-    reader_write(&reader, &fields);
+    reader.sessions[0] = (struct desk_reader_session){.sha256 = {1, 2}, .until = 9};
+    desk_reader_write(&reader, &fields);
     wf_fields_sort(&fields);
-    ck_assert_msg(!reader_read(&fields, &read, &error), "%s", error.text);
+    ck_assert_msg(!desk_reader_read(&fields, &read, &error), "%s", error.text);
     ck_assert(!memcmp(&reader, &read, sizeof reader));
     wf_fields_fini(&fields);
 }

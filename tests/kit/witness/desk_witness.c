@@ -2,8 +2,8 @@
 #include "desk_service.h"
 #include "witness.h"
 
-WITNESS(seat, NULL, NULL);
-WITNESS(reader, NULL, NULL);
+WITNESS(desk_seat, NULL, NULL);
+WITNESS(desk_reader, NULL, NULL);
 
 enum wf_service witness_open(void)
 {

@@ -34,14 +34,14 @@ static int check_prompts(const struct wf_exam_form *form, const Endorse__V1__Pap
 
 /* Opens the text on arrival, so one that cannot be shown is parked before a reader gets it.
  * See SPEC.md, "A seat". */
-static int check_text(struct desk_service *service, const struct seat_event *event,
+static int check_text(struct desk_service *service, const struct desk_seat_event *event,
                       const struct wf_exam_form *form, struct wf_error *error)
 {
     struct wf_buffer plain = {0};
     uint8_t sha256[32];
     struct wf_bytes sealed = {event->bytes, event->text.length};
-    int result =
-        seat_open_text(service, event->meta.self.id, event->text_version, sealed, &plain, error);
+    int result = desk_seat_open_text(service, event->meta.self.id, event->text_version, sealed,
+                                     &plain, error);
     if (!result) {
         wf_sha256(wf_buffer_bytes(&plain), sha256);
         const Endorse__V1__PaperText *text = (const Endorse__V1__PaperText *)wf_unpack(
@@ -56,10 +56,10 @@ static int check_text(struct desk_service *service, const struct seat_event *eve
     return result;
 }
 
-static int take_text(struct seat_event *event, uint32_t version, ProtobufCBinaryData sha256,
+static int take_text(struct desk_seat_event *event, uint32_t version, ProtobufCBinaryData sha256,
                      ProtobufCBinaryData sealed, struct wf_error *error)
 {
-    if (sha256.len != sizeof event->text_sha256 || !sealed.len || sealed.len > SEAT_TEXT_MAX)
+    if (sha256.len != sizeof event->text_sha256 || !sealed.len || sealed.len > DESK_SEAT_TEXT_MAX)
         return wf_fail(error, WF_INVALID, "textSha256 or sealedText has an invalid size");
     event->text_version = version;
     memcpy(event->text_sha256, sha256.data, sha256.len);
@@ -70,16 +70,17 @@ static int take_text(struct seat_event *event, uint32_t version, ProtobufCBinary
 }
 
 /* A rule about other criteria than the form's stays unknown, since its total would mislead. */
-static struct seat_pass_rule pass_rule_of(const struct wf_exam_form *form,
-                                          const Endorse__V1__PassRule *from)
+static struct desk_seat_pass_rule pass_rule_of(const struct wf_exam_form *form,
+                                               const Endorse__V1__PassRule *from)
 {
     if (!from || from->pass_percent < 0 || from->n_criteria != (size_t)form->criterion_count)
-        return (struct seat_pass_rule){0};
-    struct seat_pass_rule rule = {.pass_percent = from->pass_percent, .total_max = from->total_max};
+        return (struct desk_seat_pass_rule){0};
+    struct desk_seat_pass_rule rule = {.pass_percent = from->pass_percent,
+                                       .total_max = from->total_max};
     for (size_t i = 0; i < from->n_criteria; i++) {
         int32_t index = wf_exam_criterion_find(form, from->criteria[i]->criterion);
         if (index < 0)
-            return (struct seat_pass_rule){0};
+            return (struct desk_seat_pass_rule){0};
         rule.weights[index] = from->criteria[i]->weight;
         rule.floors[index] = from->criteria[i]->floor;
     }
@@ -87,10 +88,10 @@ static struct seat_pass_rule pass_rule_of(const struct wf_exam_form *form,
 }
 
 static int decode_offer(struct desk_service *service, const Endorse__V1__SeatOffered *from,
-                        struct seat_event *event, struct wf_error *error)
+                        struct desk_seat_event *event, struct wf_error *error)
 {
     struct wf_payload_reader reader = {.error = error};
-    event->kind = SEAT_EVENT_OFFERED;
+    event->kind = DESK_SEAT_EVENT_OFFERED;
     PAYLOAD_TEXT(&reader, event->reader, from, reader);
     PAYLOAD_TEXT(&reader, event->form, from, form);
     PAYLOAD_FIELD(&reader, event->language, essay_submitted, from, language);
@@ -104,26 +105,26 @@ static int decode_offer(struct desk_service *service, const Endorse__V1__SeatOff
     const struct wf_exam_form *form = wf_exam_form_named(service->book, event->form);
     if (!form)
         return wf_fail(error, WF_INVALID, "the desk has no form %s", event->form);
-    if (strlen(event->meta.self.id) > READER_CODE_MAX)
+    if (strlen(event->meta.self.id) > DESK_READER_CODE_MAX)
         return wf_fail(error, WF_INVALID, "the seat's code is too long");
     event->pass_rule = pass_rule_of(form, from->pass_rule);
     return check_text(service, event, form, error);
 }
 
 static int decode_text(struct desk_service *service, const Endorse__V1__SeatTextReplaced *from,
-                       struct seat_event *event, struct wf_error *error)
+                       struct desk_seat_event *event, struct wf_error *error)
 {
-    event->kind = SEAT_EVENT_TEXT;
+    event->kind = DESK_SEAT_EVENT_TEXT;
     if (take_text(event, from->text_version, from->text_sha256, from->sealed_text, error))
         return -1;
     return check_text(service, event, NULL, error);
 }
 
-static int decode_extended(const Endorse__V1__SeatExtended *from, struct seat_event *event,
+static int decode_extended(const Endorse__V1__SeatExtended *from, struct desk_seat_event *event,
                            struct wf_error *error)
 {
     struct wf_payload_reader reader = {.error = error};
-    event->kind = SEAT_EVENT_EXTENDED;
+    event->kind = DESK_SEAT_EVENT_EXTENDED;
     PAYLOAD_DATE(&reader, event->respond_by, from, respond_by_on);
     PAYLOAD_DATE(&reader, event->due, from, due_on);
     return reader.bad ? -1 : 0;
@@ -148,16 +149,16 @@ static void take_sheet(struct wf_payload_reader *reader, const Endorse__V1__Seat
 }
 
 static int open_sheet(struct desk_service *service, ProtobufCBinaryData sealed,
-                      struct seat_event *event, struct wf_error *error)
+                      struct desk_seat_event *event, struct wf_error *error)
 {
     struct wf_buffer plain = {0};
-    if (!sealed.len || sealed.len > SEAT_SHEET_MAX)
+    if (!sealed.len || sealed.len > DESK_SEAT_SHEET_MAX)
         return wf_fail(error, WF_INVALID, "kept.sealed has an invalid size");
     memcpy(event->bytes, sealed.data, sealed.len);
     event->sheet.length = (uint32_t)sealed.len;
     struct wf_bytes bytes = {event->bytes, sealed.len};
     wf_sha256(bytes, event->sheet.sha256);
-    int result = seat_open_sheet(service, event->meta.self.id, bytes, &plain, error);
+    int result = desk_seat_open_sheet(service, event->meta.self.id, bytes, &plain, error);
     if (!result) {
         wf_sha256(wf_buffer_bytes(&plain), event->sheet_sha256);
         const Endorse__V1__SeatSheet *sheet = (const Endorse__V1__SeatSheet *)wf_unpack(
@@ -174,62 +175,63 @@ static int open_sheet(struct desk_service *service, ProtobufCBinaryData sealed,
     return result;
 }
 
-/* Returns SEAT_EVENT_TICK, which is no act, for an unknown kind. */
-static enum seat_event_kind kind_of(Endorse__V1__SeatActKind kind)
+/* Returns DESK_SEAT_EVENT_TICK, which is no act, for an unknown kind. */
+static enum desk_seat_event_kind kind_of(Endorse__V1__SeatActKind kind)
 {
     switch (kind) {
     case ENDORSE__V1__SEAT_ACT_KIND__SEAT_ACT_ACCEPT:
-        return SEAT_EVENT_ACCEPT;
+        return DESK_SEAT_EVENT_ACCEPT;
     case ENDORSE__V1__SEAT_ACT_KIND__SEAT_ACT_DECLINE:
-        return SEAT_EVENT_DECLINE;
+        return DESK_SEAT_EVENT_DECLINE;
     case ENDORSE__V1__SEAT_ACT_KIND__SEAT_ACT_OPEN:
-        return SEAT_EVENT_OPEN;
+        return DESK_SEAT_EVENT_OPEN;
     case ENDORSE__V1__SEAT_ACT_KIND__SEAT_ACT_SAVE:
-        return SEAT_EVENT_SAVE;
+        return DESK_SEAT_EVENT_SAVE;
     case ENDORSE__V1__SEAT_ACT_KIND__SEAT_ACT_SUBMIT:
-        return SEAT_EVENT_SUBMIT;
+        return DESK_SEAT_EVENT_SUBMIT;
     case ENDORSE__V1__SEAT_ACT_KIND__SEAT_ACT_RECUSE:
-        return SEAT_EVENT_RECUSE;
+        return DESK_SEAT_EVENT_RECUSE;
     case ENDORSE__V1__SEAT_ACT_KIND__SEAT_ACT_QUESTION:
-        return SEAT_EVENT_QUESTION;
+        return DESK_SEAT_EVENT_QUESTION;
     case ENDORSE__V1__SEAT_ACT_KIND__SEAT_ACT_KNOWN:
-        return SEAT_EVENT_KNOWN;
+        return DESK_SEAT_EVENT_KNOWN;
     case ENDORSE__V1__SEAT_ACT_KIND__SEAT_ACT_CORRECT:
-        return SEAT_EVENT_CORRECT;
+        return DESK_SEAT_EVENT_CORRECT;
     case ENDORSE__V1__SEAT_ACT_KIND__SEAT_ACT_TAKE_TIME:
-        return SEAT_EVENT_TIME;
+        return DESK_SEAT_EVENT_TIME;
     case ENDORSE__V1__SEAT_ACT_KIND__SEAT_ACT_UNSPECIFIED:
     case _ENDORSE__V1__SEAT_ACT_KIND_IS_INT_SIZE:
         break;
     }
-    return SEAT_EVENT_TICK;
+    return DESK_SEAT_EVENT_TICK;
 }
 
 static int decode_act(struct desk_service *service, const Endorse__V1__SeatAct *from,
-                      struct seat_event *event, struct wf_error *error)
+                      struct desk_seat_event *event, struct wf_error *error)
 {
     struct wf_payload_reader reader = {.error = error};
     event->kind = kind_of(from->kind);
-    if (event->kind == SEAT_EVENT_TICK)
+    if (event->kind == DESK_SEAT_EVENT_TICK)
         return wf_fail(error, WF_INVALID, "kind is unknown");
     PAYLOAD_FIELD(&reader, event->reader, seat_act, from, reader);
     PAYLOAD_FIELD(&reader, event->reason, seat_act, from, reason);
     PAYLOAD_FIELD(&reader, event->prompt, seat_act, from, prompt);
     if (reader.bad)
         return -1;
-    event->known = (enum seat_known)from->known;
+    event->known = (enum desk_seat_known)from->known;
     event->sheet_version = from->sheet_version;
     event->text_version = from->text_version;
-    if (event->kind != SEAT_EVENT_SAVE && event->kind != SEAT_EVENT_SUBMIT)
+    if (event->kind != DESK_SEAT_EVENT_SAVE && event->kind != DESK_SEAT_EVENT_SUBMIT)
         return 0;
     if (!from->kept)
         return wf_fail(error, WF_INVALID, "sheet is missing");
     return open_sheet(service, from->kept->sealed, event, error);
 }
 
-int seat_decode(void *service, const ProtobufCMessage *payload, void *event, struct wf_error *error)
+int desk_seat_decode(void *service, const ProtobufCMessage *payload, void *event,
+                     struct wf_error *error)
 {
-    struct seat_event *seat = event;
+    struct desk_seat_event *seat = event;
     if (seat->meta.message == WF_MESSAGE_SEAT_ACTED)
         return decode_act(service, (const Endorse__V1__SeatAct *)payload, seat, error);
     if (check_sender(&seat->meta, error))
@@ -240,22 +242,22 @@ int seat_decode(void *service, const ProtobufCMessage *payload, void *event, str
     case WF_MESSAGE_SEAT_TEXT_REPLACED:
         return decode_text(service, (const Endorse__V1__SeatTextReplaced *)payload, seat, error);
     case WF_MESSAGE_SEAT_PAUSED:
-        seat->kind = SEAT_EVENT_PAUSED;
+        seat->kind = DESK_SEAT_EVENT_PAUSED;
         return 0;
     case WF_MESSAGE_SEAT_EXTENDED:
         return decode_extended((const Endorse__V1__SeatExtended *)payload, seat, error);
     case WF_MESSAGE_SEAT_CLOSED:
-        seat->kind = SEAT_EVENT_CLOSED;
+        seat->kind = DESK_SEAT_EVENT_CLOSED;
         return 0;
     case WF_MESSAGE_SEAT_CORRECTION_ANSWERED: {
         struct wf_payload_reader reader = {.error = error};
-        seat->kind = SEAT_EVENT_ANSWERED;
+        seat->kind = DESK_SEAT_EVENT_ANSWERED;
         PAYLOAD_TEXT(&reader, seat->reason, (const Endorse__V1__SeatCorrectionAnswered *)payload,
                      answer);
         return reader.bad ? -1 : 0;
     }
     default: /* WF_MESSAGE_SEAT_CORRECTION_ALLOWED */
-        seat->kind = SEAT_EVENT_ALLOWED;
+        seat->kind = DESK_SEAT_EVENT_ALLOWED;
         seat->sheet_version = ((const Endorse__V1__SeatCorrectionAllowed *)payload)->sheet_version;
         return 0;
     }

@@ -1,4 +1,4 @@
-/* Turns a decision of the desk's seat (seat_core.c) into what is committed with it: a report of the reader's act to
+/* Turns a decision of the desk's seat (desk_seat_core.c) into what is committed with it: a report of the reader's act to
  * exam, the seat's line in the reader's list, and the sealed text and sheet, which are stored in an index beside the
  * state.  Keys of texts that are no longer needed are deleted by a job after the commit.  See SPEC.md, "A seat". */
 #include "desk_service.h"
@@ -6,40 +6,41 @@
 #include <stdio.h>
 #include <string.h>
 
-void seat_index_name(const char *code, char name[static SEAT_INDEX_MAX])
+void desk_seat_index_name(const char *code, char name[static SEAT_INDEX_MAX])
 {
     (void)snprintf(name, SEAT_INDEX_MAX, "seat:%s", code);
 }
 
-static void send_list_line(const struct seat_state *seat, const char *code, struct wf_plan *plan)
+static void send_list_line(const struct desk_seat_state *seat, const char *code,
+                           struct wf_plan *plan)
 {
     char due[WF_DATE_TEXT], respond_by[WF_DATE_TEXT];
     Endorse__V1__SeatListed message = ENDORSE__V1__SEAT_LISTED__INIT;
     wf_date_format(seat->due, due);
     wf_date_format(seat->respond_by, respond_by);
     message.code = (char *)code;
-    message.state = (char *)seat_listed_state(seat);
+    message.state = (char *)desk_seat_listed_state(seat);
     message.due_on = due;
     message.respond_by_on = respond_by;
     wf_plan_send(plan, WF_MESSAGE_SEAT_LISTED, seat->reader, &message.base);
 }
 
-static void plan_index_change(const char *code, const char *member, enum seat_change what,
+static void plan_index_change(const char *code, const char *member, enum desk_seat_change what,
                               struct wf_bytes bytes, struct wf_plan *plan)
 {
     char name[SEAT_INDEX_MAX];
-    if (what == SEAT_KEEP)
+    if (what == DESK_SEAT_KEEP)
         return;
-    seat_index_name(code, name);
-    struct wf_index index = {.op = what == SEAT_PUT ? WF_INDEX_HASH_PUT : WF_INDEX_HASH_DROP,
+    desk_seat_index_name(code, name);
+    struct wf_index index = {.op = what == DESK_SEAT_PUT ? WF_INDEX_HASH_PUT : WF_INDEX_HASH_DROP,
                              .name = wf_bytes_of(name),
                              .member = wf_bytes_of(member)};
-    if (what == SEAT_PUT)
+    if (what == DESK_SEAT_PUT)
         index.value = bytes;
     wf_plan_index(plan, &index);
 }
 
-static void report_sheet(const struct seat_event *event, const struct seat_state *after,
+static void report_sheet(const struct desk_seat_event *event, const struct desk_seat_state *after,
                          struct wf_plan *plan)
 {
     Endorse__V1__SeatScore rows[WF_EXAM_CRITERIA_MAX], *scores[WF_EXAM_CRITERIA_MAX];
@@ -66,7 +67,7 @@ static void report_sheet(const struct seat_event *event, const struct seat_state
     wf_plan_send(plan, WF_MESSAGE_SEAT_SUBMITTED, event->meta.self.id, &message.base);
 }
 
-static void report_time(const char *code, const struct seat_state *after, struct wf_plan *plan)
+static void report_time(const char *code, const struct desk_seat_state *after, struct wf_plan *plan)
 {
     char due[WF_DATE_TEXT];
     Endorse__V1__SeatTimeTaken message = ENDORSE__V1__SEAT_TIME_TAKEN__INIT;
@@ -75,7 +76,7 @@ static void report_time(const char *code, const struct seat_state *after, struct
     wf_plan_send(plan, WF_MESSAGE_SEAT_TIME_TAKEN, code, &message.base);
 }
 
-static void report_words(const struct seat_event *event, struct wf_plan *plan)
+static void report_words(const struct desk_seat_event *event, struct wf_plan *plan)
 {
     const char *code = event->meta.self.id;
     Endorse__V1__SeatDeclined declined = ENDORSE__V1__SEAT_DECLINED__INIT;
@@ -85,43 +86,44 @@ static void report_words(const struct seat_event *event, struct wf_plan *plan)
     declined.reason = recused.reason = (char *)event->reason;
     questioned.prompt = (char *)event->prompt;
     known.known = (Endorse__V1__WriterKnown)event->known;
-    if (event->kind == SEAT_EVENT_DECLINE)
+    if (event->kind == DESK_SEAT_EVENT_DECLINE)
         wf_plan_send(plan, WF_MESSAGE_SEAT_DECLINED, code, &declined.base);
-    else if (event->kind == SEAT_EVENT_RECUSE)
+    else if (event->kind == DESK_SEAT_EVENT_RECUSE)
         wf_plan_send(plan, WF_MESSAGE_SEAT_RECUSED, code, &recused.base);
-    else if (event->kind == SEAT_EVENT_QUESTION)
+    else if (event->kind == DESK_SEAT_EVENT_QUESTION)
         wf_plan_send(plan, WF_MESSAGE_SEAT_QUESTIONED, code, &questioned.base);
-    else if (event->kind == SEAT_EVENT_KNOWN)
+    else if (event->kind == DESK_SEAT_EVENT_KNOWN)
         wf_plan_send(plan, WF_MESSAGE_SEAT_WRITER_KNOWN, code, &known.base);
 }
 
-static void report(const struct seat_event *event, const struct seat_state *after,
+static void report(const struct desk_seat_event *event, const struct desk_seat_state *after,
                    struct wf_plan *plan)
 {
     const char *code = event->meta.self.id;
     Endorse__V1__SeatAccepted accepted = ENDORSE__V1__SEAT_ACCEPTED__INIT;
     Endorse__V1__SeatOpened opened = ENDORSE__V1__SEAT_OPENED__INIT;
     Endorse__V1__SeatCorrectionRequested asked = ENDORSE__V1__SEAT_CORRECTION_REQUESTED__INIT;
-    if (event->kind == SEAT_EVENT_ACCEPT && after->state == SEAT_ACCEPTED)
+    if (event->kind == DESK_SEAT_EVENT_ACCEPT && after->state == DESK_SEAT_ACCEPTED)
         wf_plan_send(plan, WF_MESSAGE_SEAT_ACCEPTED, code, &accepted.base);
-    else if (event->kind == SEAT_EVENT_ACCEPT || event->kind == SEAT_EVENT_OPEN)
+    else if (event->kind == DESK_SEAT_EVENT_ACCEPT || event->kind == DESK_SEAT_EVENT_OPEN)
         wf_plan_send(plan, WF_MESSAGE_SEAT_OPENED, code, &opened.base);
-    else if (event->kind == SEAT_EVENT_CORRECT)
+    else if (event->kind == DESK_SEAT_EVENT_CORRECT)
         wf_plan_send(plan, WF_MESSAGE_SEAT_CORRECTION_REQUESTED, code, &asked.base);
-    else if (event->kind == SEAT_EVENT_TIME)
+    else if (event->kind == DESK_SEAT_EVENT_TIME)
         report_time(code, after, plan);
-    else if (event->kind == SEAT_EVENT_SUBMIT)
+    else if (event->kind == DESK_SEAT_EVENT_SUBMIT)
         report_sheet(event, after, plan);
     else
         report_words(event, plan);
 }
 
-int seat_plan(void *service, const void *before, const void *event, struct wf_verdict verdict,
-              const void *after, const void *effects, struct wf_plan *plan, struct wf_error *error)
+int desk_seat_plan(void *service, const void *before, const void *event, struct wf_verdict verdict,
+                   const void *after, const void *effects, struct wf_plan *plan,
+                   struct wf_error *error)
 {
-    const struct seat_event *what = event;
-    const struct seat_state *seat = after;
-    const struct seat_effects *done = effects;
+    const struct desk_seat_event *what = event;
+    const struct desk_seat_state *seat = after;
+    const struct desk_seat_effects *done = effects;
     (void)service;
     (void)before;
     (void)error;

@@ -1,6 +1,6 @@
 /* Keeps exam texts and readers' sheets unreadable in the desk's journal.  Each version of a seat's text has its own
  * key, and so has the seat's sheet.  These keys are wrapped with desk-key and stored outside the journal, so deleting
- * one makes its text unreadable.  seat_seal, at the end, rewrites a message before it is journaled: it moves a text's
+ * one makes its text unreadable.  desk_seat_seal, at the end, rewrites a message before it is journaled: it moves a text's
  * key to the store, or replaces a sheet with its sealed form.  See SPEC.md, "Storage". */
 #include "desk_service.h"
 
@@ -55,7 +55,7 @@ static int keep_text_key(struct desk_service *service, const char *code, uint32_
     return result;
 }
 
-void seat_forget_texts(struct desk_service *service, const char *code, uint32_t below)
+void desk_seat_forget_texts(struct desk_service *service, const char *code, uint32_t below)
 {
     uint32_t first = below > VERSIONS_KEPT_MAX ? below - VERSIONS_KEPT_MAX : 1;
     for (uint32_t version = first; version < below; version++) {
@@ -70,20 +70,20 @@ void seat_forget_texts(struct desk_service *service, const char *code, uint32_t 
 
 /* ---- texts ---- */
 
-int seat_text_key(struct desk_service *service, const char *code, uint32_t version,
-                  uint8_t key[static KEY_SIZE], struct wf_error *error)
+int desk_seat_text_key(struct desk_service *service, const char *code, uint32_t version,
+                       uint8_t key[static KEY_SIZE], struct wf_error *error)
 {
     char name[SECRET_NAME];
     text_key_name(code, version, name);
     return open_key(service, code, name, "key", (struct wf_bytes){0}, key, error);
 }
 
-int seat_open_text(struct desk_service *service, const char *code, uint32_t version,
-                   struct wf_bytes sealed, struct wf_buffer *text, struct wf_error *error)
+int desk_seat_open_text(struct desk_service *service, const char *code, uint32_t version,
+                        struct wf_bytes sealed, struct wf_buffer *text, struct wf_error *error)
 {
     char scope[24];
     uint8_t key[KEY_SIZE];
-    if (seat_text_key(service, code, version, key, error))
+    if (desk_seat_text_key(service, code, version, key, error))
         return -1;
     (void)snprintf(scope, sizeof scope, "text/%u", version);
     bool opened = wf_unseal(key, scope, sealed, text);
@@ -120,7 +120,7 @@ static int seal_sheet(struct desk_service *service, const char *code, struct wf_
 {
     char name[SECRET_NAME], scope[SECRET_NAME];
     uint8_t key[KEY_SIZE];
-    if (sheet.length > SEAT_SHEET_MAX - WF_SEAL_EXTRA)
+    if (sheet.length > DESK_SEAT_SHEET_MAX - WF_SEAL_EXTRA)
         return wf_fail(error, WF_INVALID, "%s", TEXT_SHEET_LONG);
     if (make_sheet_key(service, code, key, error))
         return -1;
@@ -130,8 +130,8 @@ static int seal_sheet(struct desk_service *service, const char *code, struct wf_
     return 0;
 }
 
-int seat_open_sheet(struct desk_service *service, const char *code, struct wf_bytes sealed,
-                    struct wf_buffer *sheet, struct wf_error *error)
+int desk_seat_open_sheet(struct desk_service *service, const char *code, struct wf_bytes sealed,
+                         struct wf_buffer *sheet, struct wf_error *error)
 {
     char name[SECRET_NAME], scope[SECRET_NAME];
     uint8_t key[KEY_SIZE];
@@ -186,8 +186,8 @@ static int seal_message(struct desk_service *service, const char *code, Protobuf
     return 0;
 }
 
-int seat_seal(void *service, const struct wf_event_meta *meta, struct wf_bytes payload,
-              struct wf_buffer *kept, struct wf_error *error)
+int desk_seat_seal(void *service, const struct wf_event_meta *meta, struct wf_bytes payload,
+                   struct wf_buffer *kept, struct wf_error *error)
 {
     struct desk_service *desk = service;
     const struct wf_message_row *row = wf_message_row((enum wf_message)meta->message);
