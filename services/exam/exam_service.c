@@ -101,19 +101,19 @@ const struct wf_machine pool_machine = {
     .write = pool_write,
     .plan = pool_plan,
 };
-const struct wf_machine operator_machine = {
+const struct wf_machine exam_operator_machine = {
     .kind = "operator",
-    .state_size = sizeof(struct operator_card),
-    .event_size = sizeof(struct operator_event),
-    .effects_size = sizeof(struct operator_effects),
-    .step = operator_step,
-    .next_deadline = operator_next_deadline,
-    .is_valid = operator_is_valid,
+    .state_size = sizeof(struct exam_operator_card),
+    .event_size = sizeof(struct exam_operator_event),
+    .effects_size = sizeof(struct exam_operator_effects),
+    .step = exam_operator_step,
+    .next_deadline = exam_operator_next_deadline,
+    .is_valid = exam_operator_is_valid,
     .reasons = operator_reasons,
     .reason_count = 1,
-    .read = operator_read,
-    .write = operator_write,
-    .plan = operator_plan,
+    .read = exam_operator_read,
+    .write = exam_operator_write,
+    .plan = exam_operator_plan,
 };
 
 #define ROW(message, machine, decode)                                                              \
@@ -161,6 +161,6 @@ const struct wf_handler exam_handlers[] = {
     ROW(READER_TOLD, pool_machine, pool_decode),
     ROW(POOL_PLANNED, pool_machine, pool_decode),
     ROW(NOTICE_DELAYED_POOL, pool_machine, pool_decode),
-    ROW(OPERATOR_CARD, operator_machine, operator_decode),
+    ROW(OPERATOR_CARD, exam_operator_machine, exam_operator_decode),
 };
 const size_t exam_handler_count = sizeof exam_handlers / sizeof exam_handlers[0];

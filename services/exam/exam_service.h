@@ -42,7 +42,7 @@ int exam_service_reload(struct exam_service *service, const char *rules_folder,
 void exam_service_fini(struct exam_service *service);
 
 /* The machines and their tables, for main.c and for tests. */
-extern const struct wf_machine paper_machine, seat_machine, pool_machine, operator_machine;
+extern const struct wf_machine paper_machine, seat_machine, pool_machine, exam_operator_machine;
 extern const struct wf_handler exam_handlers[];
 extern const size_t exam_handler_count;
 /* A page of `exam workload` as a packed ExamAnswer; `from` as in ExamPool. */
@@ -58,8 +58,8 @@ int seat_decode(void *service, const ProtobufCMessage *payload, void *event,
                 struct wf_error *error);
 int pool_decode(void *service, const ProtobufCMessage *payload, void *event,
                 struct wf_error *error);
-int operator_decode(void *service, const ProtobufCMessage *payload, void *event,
-                    struct wf_error *error);
+int exam_operator_decode(void *service, const ProtobufCMessage *payload, void *event,
+                         struct wf_error *error);
 /* wf_handler.seal of operators' acts: checks the signature and keeps whose it is.
  * See SPEC.md, "Operators' acts". */
 int exam_seal_act(void *service, const struct wf_event_meta *meta, struct wf_bytes payload,
@@ -112,9 +112,9 @@ int seat_plan(void *service, const void *before, const void *event, struct wf_ve
               const void *after, const void *effects, struct wf_plan *plan, struct wf_error *error);
 int pool_plan(void *service, const void *before, const void *event, struct wf_verdict verdict,
               const void *after, const void *effects, struct wf_plan *plan, struct wf_error *error);
-int operator_plan(void *service, const void *before, const void *event, struct wf_verdict verdict,
-                  const void *after, const void *effects, struct wf_plan *plan,
-                  struct wf_error *error);
+int exam_operator_plan(void *service, const void *before, const void *event,
+                       struct wf_verdict verdict, const void *after, const void *effects,
+                       struct wf_plan *plan, struct wf_error *error);
 
 /* ---- jobs (wf_domain.perform) ---- */
 enum exam_job_kind { EXAM_JOB_PLAN = 1, EXAM_JOB_GATE, EXAM_JOB_SEED };

@@ -312,19 +312,19 @@ int paper_read(const struct wf_fields *fields, void *state, struct wf_error *err
 /* ---- operator ---- */
 
 static const struct record_member operator_rows[] = {
-    RECORD(1, BOOL, operator_card, known),
-    RECORD(2, INT, operator_card, roles),
-    RECORD(3, BYTES, operator_card, public_key),
-    RECORD(4, BOOL, operator_card, revoked),
+    RECORD(1, BOOL, exam_operator_card, known),
+    RECORD(2, INT, exam_operator_card, roles),
+    RECORD(3, BYTES, exam_operator_card, public_key),
+    RECORD(4, BOOL, exam_operator_card, revoked),
 };
 
-void operator_write(const void *state, struct wf_fields *fields)
+void exam_operator_write(const void *state, struct wf_fields *fields)
 {
     record_write_field(RECORD_TABLE(operator_rows), "head", state, fields);
     wf_fields_sort(fields);
 }
 
-int operator_read(const struct wf_fields *fields, void *state, struct wf_error *error)
+int exam_operator_read(const struct wf_fields *fields, void *state, struct wf_error *error)
 {
     return read_field(fields, "head", RECORD_TABLE(operator_rows), state, error);
 }

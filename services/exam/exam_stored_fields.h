@@ -2,7 +2,7 @@
 #ifndef EXAM_STORED_FIELDS_H
 #define EXAM_STORED_FIELDS_H
 
-#include "operator_core.h"
+#include "exam_operator_core.h"
 #include "paper_core.h"
 #include "pool_core.h"
 #include "seat_core.h"
@@ -19,7 +19,7 @@ int seat_read(const struct wf_fields *fields, void *state, struct wf_error *erro
 void seat_write(const void *state, struct wf_fields *fields);
 int pool_read(const struct wf_fields *fields, void *state, struct wf_error *error);
 void pool_write(const void *state, struct wf_fields *fields);
-int operator_read(const struct wf_fields *fields, void *state, struct wf_error *error);
-void operator_write(const void *state, struct wf_fields *fields);
+int exam_operator_read(const struct wf_fields *fields, void *state, struct wf_error *error);
+void exam_operator_write(const void *state, struct wf_fields *fields);
 
 #endif

@@ -10,7 +10,7 @@
 
 struct wanted_card {
     const char *id;
-    struct operator_card card;
+    struct exam_operator_card card;
     bool broken;
 };
 
@@ -22,14 +22,14 @@ static void take_card(void *context, struct wf_bytes member, struct wf_bytes val
     if (member.length != strlen(wanted->id) || memcmp(member.data, wanted->id, member.length) != 0)
         return;
     wf_fields_add(&fields, (struct wf_bytes){(const uint8_t *)"head", 4}, value);
-    wanted->broken = operator_read(&fields, &wanted->card, &error) < 0;
+    wanted->broken = exam_operator_read(&fields, &wanted->card, &error) < 0;
     wf_fields_fini(&fields);
 }
 
-/* Reads an operator's card from the index that operator_plan() writes. An unknown operator gets a zeroed card, whose
+/* Reads an operator's card from the index that exam_operator_plan() writes. An unknown operator gets a zeroed card, whose
  * `known` is false. */
-static int find_card(const struct exam_service *service, const char *id, struct operator_card *card,
-                     struct wf_error *error)
+static int find_card(const struct exam_service *service, const char *id,
+                     struct exam_operator_card *card, struct wf_error *error)
 {
     struct wanted_card wanted = {.id = id};
     if (wf_store_hash(service->store, wf_partition(id), "operators", take_card, &wanted, error))
@@ -48,7 +48,7 @@ static int check_members(const struct exam_service *service, const ProtobufCMess
         return 0;
     const Endorse__V1__SplitDecided *split = (const void *)act;
     for (size_t i = 0; i < split->n_members; i++) {
-        struct operator_card card;
+        struct exam_operator_card card;
         if (find_card(service, split->members[i], &card, error))
             return -1;
         *known = *known && card.known && !card.revoked;
@@ -56,7 +56,7 @@ static int check_members(const struct exam_service *service, const ProtobufCMess
     return 0;
 }
 
-static bool is_signed(const struct exam_service *service, const struct operator_card *card,
+static bool is_signed(const struct exam_service *service, const struct exam_operator_card *card,
                       const struct wf_event_meta *meta, const ProtobufCMessage *act,
                       const Endorse__V1__OperatorSeal *seal)
 {
@@ -79,7 +79,7 @@ int exam_seal_act(void *service, const struct wf_event_meta *meta, struct wf_byt
                   struct wf_buffer *kept, struct wf_error *error)
 {
     struct exam_service *exam = service;
-    struct operator_card card;
+    struct exam_operator_card card;
     Endorse__V1__OperatorRole roles[8];
     Endorse__V1__OperatorChecked found = ENDORSE__V1__OPERATOR_CHECKED__INIT, **checked;
     bool known = false;
@@ -116,28 +116,28 @@ int exam_seal_act(void *service, const struct wf_event_meta *meta, struct wf_byt
     return result;
 }
 
-int operator_decode(void *service, const ProtobufCMessage *payload, void *event,
-                    struct wf_error *error)
+int exam_operator_decode(void *service, const ProtobufCMessage *payload, void *event,
+                         struct wf_error *error)
 {
     const Endorse__V1__OperatorCard *from = (const void *)payload;
-    struct operator_event *operator_event = event;
-    struct operator_card *card = &operator_event->card;
+    struct exam_operator_event *exam_operator_event = event;
+    struct exam_operator_card *card = &exam_operator_event->card;
     (void)service;
-    if (from->public_key.len != OPERATOR_KEY)
-        return wf_fail(error, WF_INVALID, "publicKey must have %d bytes", OPERATOR_KEY);
+    if (from->public_key.len != EXAM_OPERATOR_KEY)
+        return wf_fail(error, WF_INVALID, "publicKey must have %d bytes", EXAM_OPERATOR_KEY);
     card->known = true;
-    memcpy(card->public_key, from->public_key.data, OPERATOR_KEY);
+    memcpy(card->public_key, from->public_key.data, EXAM_OPERATOR_KEY);
     for (size_t i = 0; i < from->n_roles; i++)
         card->roles |= 1u << (unsigned)from->roles[i];
     card->revoked = from->revoked;
     return 0;
 }
 
-int operator_plan(void *service, const void *before, const void *event, struct wf_verdict verdict,
-                  const void *after, const void *effects, struct wf_plan *plan,
-                  struct wf_error *error)
+int exam_operator_plan(void *service, const void *before, const void *event,
+                       struct wf_verdict verdict, const void *after, const void *effects,
+                       struct wf_plan *plan, struct wf_error *error)
 {
-    const struct operator_event *card_event = event;
+    const struct exam_operator_event *card_event = event;
     struct wf_fields fields = {0};
     (void)service;
     (void)before;
@@ -145,7 +145,7 @@ int operator_plan(void *service, const void *before, const void *event, struct w
     (void)error;
     if (verdict.step != WF_APPLIED)
         return 0;
-    operator_write(after, &fields);
+    exam_operator_write(after, &fields);
     struct wf_index index = {.op = WF_INDEX_HASH_PUT,
                              .name = {(const uint8_t *)"operators", 9},
                              .member = wf_bytes_of(card_event->meta.self.id),
