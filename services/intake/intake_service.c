@@ -7,8 +7,8 @@
 #include "bulk.h"
 #include "door.h"
 #include "erasure_texts.h"
+#include "intake_paper_gather.h"
 #include "own_witness.h"
-#include "paper_gather.h"
 #include "person_mixed_records.h"
 #include "policy_watch.h"
 #include "portal_admit.h"
@@ -82,7 +82,7 @@ static int lay_aside(void *service, enum wf_message message, ProtobufCMessage *p
 {
     if (message == WF_MESSAGE_TRANSCRIPT_RECEIVED)
         application_lay_aside(payload, aside);
-    return paper_lay_aside(service, message, payload, aside, error);
+    return intake_paper_lay_aside(service, message, payload, aside, error);
 }
 
 /* True for the acts whose decision depends on the records of several people. */

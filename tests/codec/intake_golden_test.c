@@ -2,9 +2,9 @@
 /* What intake's paper, reader and operator make of what they are told, whole.  intake SPEC 11, 12, 14. */
 #include "check_main.h"
 #include "golden.h"
+#include "intake_paper_gather.h"
 #include "intake_service.h"
 #include "mem_store.h"
-#include "paper_gather.h"
 #include "person_codec.h"
 #include "reader_codec.h"
 #include "wf_materials.h"
@@ -26,12 +26,12 @@ static void job(struct golden *golden, const struct wf_address *aggregate, const
             golden_say(golden, "job gather %u of %s", given->gathering, given->person);
         return;
     }
-    const struct paper_job *given = job;
+    const struct intake_paper_job *given = job;
     ck_assert_uint_eq(size, sizeof *given);
     golden_say(golden, "job %s %u",
-               given->kind == PAPER_JOB_GATHER ? "gather"
-               : given->kind == PAPER_JOB_CALL ? "call"
-                                               : "forget",
+               given->kind == INTAKE_PAPER_JOB_GATHER ? "gather"
+               : given->kind == INTAKE_PAPER_JOB_CALL ? "call"
+                                                      : "forget",
                given->gathering);
 }
 
@@ -62,7 +62,7 @@ START_TEST(spec_11_a_story_is_told_as_it_was)
                                      .policy = &intake.policy,
                                      .kinds = kinds,
                                      .store = mem_store_create(WF_INTAKE),
-                                     .aside = paper_lay_aside,
+                                     .aside = intake_paper_lay_aside,
                                      .job = job};
     program.handlers = intake_domain()->handlers;
     program.handler_count = intake_domain()->handler_count;

@@ -47,7 +47,7 @@ FAULTS = [
           "association[0] ? strcmp(association, reading->association) != 0", "association[0] ? false"),
     Fault("a name is logged", "words: log/.* stores", "imported", 1, "intake/person/identity/person_seal.c",
           "*text = (char *)hex.data;", "perror(*text); *text = (char *)hex.data;"),
-    Fault("a paper is not redacted", "words: a reader sees", "fails", 1, "intake/exam/paper/paper_redact.c",
+    Fault("a paper is not redacted", "words: a reader sees", "fails", 1, "intake/exam/paper/intake_paper_redact.c",
           "size_t count = collect_going(state, result, answer, going);", "size_t count = 0;"),
     Fault("the deadline does not wait for a provider", "office", "names-a-stranger", 6, "renewal/requirements/standing_office_core.c",
           "lacks &= ~(unsigned)WF_NEED_RSC;", ";"),

@@ -45,7 +45,7 @@ DECLARED = [
     Declared("renew_* person_*", r'STANDING_NEED\(\w+, "([\w-]+)"', "standing_needs.def"),  # a standing's "needs"
     Declared("people_* renewals_*", r'\bX\(\w+, "([\w-]+)"\)', "standing_*.h"),  # the counts of stages, and the board's figures
     Declared("person_story.c", "has_sanctions in_emeritus in_returning"),  # add_items and add_offers in person_page.c
-    Declared("paper_gather.c", r'APPLICATION_DETAIL\("(\w+)", true', "application_details.def"),  # an application's identifiers
+    Declared("intake_paper_gather.c", r'APPLICATION_DETAIL\("(\w+)", true', "application_details.def"),  # an application's identifiers
     # Cells of tables that are looked up like the others, and are meant to be absent
     Declared("*_forms.def", r'(?:FORM\("[\w-]+"|GIVEN\(fixed, "\w+"), "([^"]*)"', "*_forms.def"),  # sources that are no facts
     Declared("apply_file.c", r'\{"(\w+)", TEXT_TASK_', "apply_file.c"),  # tasks without entries to count

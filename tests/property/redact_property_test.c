@@ -3,7 +3,7 @@
  * planted stays, and without the dictionary everything is still there (intake SPEC 10). */
 #include "check_main.h"
 #include "conflict_tokens.h"
-#include "paper_redact.h"
+#include "intake_paper_redact.h"
 #include "redact_fold.h"
 #include "wf_arena.h"
 
@@ -49,10 +49,10 @@ static char *text_of(const char *text)
 }
 
 static Endorse__V1__PersonProfileChanged profile;
-static struct paper_record writer;
+static struct intake_paper_record writer;
 static struct wf_exam_form form;
 static struct redact_dictionary *dictionary;
-static struct paper_state *state;
+static struct intake_paper_state *state;
 static struct redact_result *result;
 
 static void open_writer(void)
@@ -186,7 +186,7 @@ START_TEST(spec_10_3_an_emptied_answer_is_a_value)
     redact_learn_writer(dictionary, &writer);
     ck_assert_str_eq(redacted("Wilhelmina"), "[NAME]");
     state->hit_count = 1;
-    state->hits[0] = (struct paper_hit){
+    state->hits[0] = (struct intake_paper_hit){
         .end = 10, .rule = REDACT_BY_HUMAN, .judgement = HIT_GOES, .blank = true};
     dictionary->count = dictionary->short_count = 0;
     ck_assert_str_eq(redacted("Wilhelmina"), "[REMOVED]");
@@ -199,9 +199,9 @@ START_TEST(spec_10_3_newer_rules_bring_nothing_back)
 {
     state->text.version = 1;
     state->hit_count = 2;
-    state->hits[0] = (struct paper_hit){.end = 4, .rule = REDACT_BY_PART, .certain = true};
-    state->hits[1] =
-        (struct paper_hit){.begin = 9, .end = 13, .rule = REDACT_BY_LOWER, .judgement = HIT_GOES};
+    state->hits[0] = (struct intake_paper_hit){.end = 4, .rule = REDACT_BY_PART, .certain = true};
+    state->hits[1] = (struct intake_paper_hit){
+        .begin = 9, .end = 13, .rule = REDACT_BY_LOWER, .judgement = HIT_GOES};
     ck_assert(redact_learn(dictionary, REDACT_NAME, "Hope Example", true));
     ck_assert_str_eq(redacted("Hope has hope too."), "[NAME] has [NAME] too.");
 }
@@ -210,7 +210,7 @@ END_TEST
 START_TEST(spec_10_3_a_span_never_cuts_a_letter)
 {
     state->hit_count = 1;
-    state->hits[0] = (struct paper_hit){
+    state->hits[0] = (struct intake_paper_hit){
         .begin = 1, .end = 3, .kind = REDACT_NAME, .rule = REDACT_BY_HUMAN, .judgement = HIT_GOES};
     ck_assert_str_eq(redacted("a\xc3\xa9\xc3\xa9z"), "a[NAME]\xc3\xa9z");
     state->hits[0].end = 2;
@@ -240,7 +240,7 @@ static bool conflicts(const char *name, const char *employer, const char *email,
     Endorse__V1__PersonProfileChanged own = ENDORSE__V1__PERSON_PROFILE_CHANGED__INIT;
     char *employers[] = {text_of(employer)}, *supervisors[] = {text_of(supervisor)},
          *phones[] = {text_of(phone)};
-    struct paper_record record;
+    struct intake_paper_record record;
     own.n_employers = own.n_supervisors = own.n_phones = 1;
     own.employers = employers;
     own.supervisors = supervisors;
@@ -278,7 +278,7 @@ static bool is_known_as(const char *name, const char *line)
     (void)snprintf(writer.card.name, sizeof writer.card.name, "%s", name);
     conflict_of_writer(&paper, &writer);
     conflict_of_nicknames(&paper, &writer);
-    conflict_of_acquaintances(&reader, line, PAPER_TOKENS);
+    conflict_of_acquaintances(&reader, line, INTAKE_PAPER_TOKENS);
     return meets(&paper, &reader);
 }
 
@@ -312,12 +312,13 @@ START_TEST(nicknames_displace_no_token)
     static const uint8_t key[32];
     struct conflict_set paper = {.key = key};
     (void)snprintf(writer.card.name, sizeof writer.card.name, "Elizabeth Ilvarez");
-    for (char id[8]; paper.count < PAPER_TOKENS - 1; conflict_of_id(&paper, id))
+    for (char id[8]; paper.count < INTAKE_PAPER_TOKENS - 1; conflict_of_id(&paper, id))
         (void)snprintf(id, sizeof id, "p%d", (int)paper.count % 1000);
     struct conflict_set before = paper;
     conflict_of_nicknames(&paper, &writer);
-    ck_assert_int_eq(paper.count, PAPER_TOKENS);
-    ck_assert_mem_eq(paper.tokens, before.tokens, (PAPER_TOKENS - 1) * sizeof paper.tokens[0]);
+    ck_assert_int_eq(paper.count, INTAKE_PAPER_TOKENS);
+    ck_assert_mem_eq(paper.tokens, before.tokens,
+                     (INTAKE_PAPER_TOKENS - 1) * sizeof paper.tokens[0]);
 }
 END_TEST
 

@@ -2,12 +2,12 @@
 /* An answer that found the list of passages full pushed out a passage of the answer before it, so readers got that
  * name, or that whole answer.  Intake SPEC 10.3. */
 #include "check_main.h"
-#include "paper_redact.h"
+#include "intake_paper_redact.h"
 #include "redact_fold.h"
 
 #include <glib.h>
 
-static struct paper_state paper;
+static struct intake_paper_state paper;
 static struct redact_result result;
 
 /* Whether readers get `words`, if the first of three answers has `name` that often and the others name the writer. */
@@ -32,14 +32,14 @@ static bool shows(const char *name, int count, const char *words)
 
 START_TEST(no_name_stays_however_full_the_list_is)
 {
-    for (int count = PAPER_HITS - 4; count <= PAPER_HITS + 1; count++) {
+    for (int count = INTAKE_PAPER_HITS - 4; count <= INTAKE_PAPER_HITS + 1; count++) {
         ck_assert_msg(!shows("Zorvane", count, "Zorvane"), "%d", count);
-        ck_assert(shows("Zorvane", count, "[REMOVED]") == (count + 3 > PAPER_HITS));
+        ck_assert(shows("Zorvane", count, "[REMOVED]") == (count + 3 > INTAKE_PAPER_HITS));
     }
     ck_assert_int_eq(result.hit_count, 4);
-    for (int count = PAPER_PROPOSALS - 3; count <= PAPER_PROPOSALS + 1; count++) {
-        ck_assert(shows("Vrindle", count, "Vrindle") && result.hit_count == PAPER_PROPOSALS);
-        ck_assert(result.crowded == (count + 3 > PAPER_PROPOSALS));
+    for (int count = INTAKE_PAPER_PROPOSALS - 3; count <= INTAKE_PAPER_PROPOSALS + 1; count++) {
+        ck_assert(shows("Vrindle", count, "Vrindle") && result.hit_count == INTAKE_PAPER_PROPOSALS);
+        ck_assert(result.crowded == (count + 3 > INTAKE_PAPER_PROPOSALS));
     }
 }
 END_TEST
@@ -53,11 +53,11 @@ START_TEST(a_redactors_passage_takes_whole_letters_and_what_it_overlaps)
                 {8, 19, "café [PLACE]"},    {12, 13, "for [NAME]"},  {0, 20, "for [NAME]"}};
     paper.hit_count = 1;
     for (size_t i = 0; i < G_N_ELEMENTS(rows); i++) {
-        paper.hits[0] = (struct paper_hit){.prompt = 2,
-                                           .begin = rows[i].begin,
-                                           .end = rows[i].end,
-                                           .kind = REDACT_PLACE,
-                                           .rule = REDACT_BY_HUMAN};
+        paper.hits[0] = (struct intake_paper_hit){.prompt = 2,
+                                                  .begin = rows[i].begin,
+                                                  .end = rows[i].end,
+                                                  .kind = REDACT_PLACE,
+                                                  .rule = REDACT_BY_HUMAN};
         ck_assert_msg(shows("", 0, rows[i].then), "%s", rows[i].then);
     }
     paper.hit_count = 0;

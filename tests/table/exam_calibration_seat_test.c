@@ -300,7 +300,7 @@ START_TEST(lent_once_to_each_and_to_eight)
 {
     char reader[8];
     release_paper();
-    ck_assert_int_eq(paper_key(&paper), KEY);
+    ck_assert_int_eq(paper_key_total(&paper), KEY);
     lend("R0", 1); /* held a seat of it */
     ck_assert(!done.lends && done.needs);
     for (unsigned i = 0; i < EXAM_LENT_MAX; i++) {
@@ -410,7 +410,7 @@ START_TEST(the_key_is_on_the_scale_of_one_sheet)
     struct adjudicate_result result;
     paper_compare(&paper, &result);
     ck_assert_int_eq(paper.result.score, 2 * KEY);
-    ck_assert_int_eq(paper_key(&paper), KEY);
+    ck_assert_int_eq(paper_key_total(&paper), KEY);
 }
 END_TEST
 

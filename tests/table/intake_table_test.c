@@ -9,9 +9,9 @@
  * After every event, the machine's invariants hold and the state reads back as it was stored. */
 #include "case_table.h"
 #include "check_main.h"
+#include "intake_paper_codec.h"
 #include "operator_codec.h"
 #include "operator_core.h"
-#include "paper_codec.h"
 #include "reader_codec.h"
 #include "reader_core.h"
 
@@ -23,17 +23,17 @@
 #define COUNT(array) ((int)(sizeof(array) / sizeof *(array)))
 
 static union state {
-    struct paper_state paper;
+    struct intake_paper_state paper;
     struct reader_state reader;
     struct operator_state staff;
 } state;
 static union {
-    struct paper_event paper;
+    struct intake_paper_event paper;
     struct reader_event reader;
     struct operator_event staff;
 } event;
 static union {
-    struct paper_effects paper;
+    struct intake_paper_effects paper;
     struct reader_effects reader;
     struct operator_effects staff;
 } effects;
@@ -56,11 +56,11 @@ static bool has(const char *wanted)
 }
 
 /* The first word names the operator; roles may follow anywhere. */
-static struct paper_signer signer(void)
+static struct intake_paper_signer signer(void)
 {
-    struct paper_signer made = {.reads = has("reads"),
-                                .roles = has("coordinator") << 1 | has("redactor") << 2 |
-                                         has("auditor") << 3 | has("operations") << 4};
+    struct intake_paper_signer made = {.reads = has("reads"),
+                                       .roles = has("coordinator") << 1 | has("redactor") << 2 |
+                                                has("auditor") << 3 | has("operations") << 4};
     strcpy(made.id, word[1]);
     return made;
 }
@@ -69,12 +69,12 @@ static struct paper_signer signer(void)
 
 static void make_paper(int kind)
 {
-    struct paper_event *made = &event.paper;
-    made->kind = (enum paper_event_id)kind;
+    struct intake_paper_event *made = &event.paper;
+    made->kind = (enum intake_paper_event_id)kind;
     made->meta.self = wf_address_make(WF_INTAKE, "paper", "H");
     made->signer = signer();
     switch (kind) {
-    case PAPER_EVENT_RECEIVED:
+    case INTAKE_PAPER_EVENT_RECEIVED:
         strcpy(made->is.received.application, "A-1");
         strcpy(made->is.received.person, "writer");
         strcpy(made->is.received.prompts[made->is.received.prompt_count++].id, "vignette-1");
@@ -82,12 +82,12 @@ static void make_paper(int kind)
         made->is.received.answers.length = 3;
         memcpy(made->is.received.answers.bytes, "abc", 3);
         break;
-    case PAPER_EVENT_TOUCHED:
+    case INTAKE_PAPER_EVENT_TOUCHED:
         strcpy(made->is.touched.person, word[1]);
         made->is.touched.answer = has("answers");
         made->is.touched.erased = has("erased");
         break;
-    case PAPER_EVENT_GATHERED:
+    case INTAKE_PAPER_EVENT_GATHERED:
         made->is.gathered.gathering = number(1);
         made->is.gathered.lengths[0] = 100;
         made->is.gathered.text.version = state.paper.text.version + 1;
@@ -100,33 +100,33 @@ static void make_paper(int kind)
                                                  : WF_CHECK_DOUBTS;
         made->is.gathered.without_profile = has("no-profile");
         made->is.gathered.crowded = has("crowded");
-        made->is.gathered.hits[0] = (struct paper_named_hit){
+        made->is.gathered.hits[0] = (struct intake_paper_named_hit){
             "vignette-1",
             {.begin = 5, .end = 9, .rule = has("proposed") ? REDACT_BY_CAPITALS : REDACT_BY_NEAR}};
         break;
-    case PAPER_EVENT_CHECKED:
+    case INTAKE_PAPER_EVENT_CHECKED:
         made->is.checked.version = number(2);
         made->is.checked.gathering = has("stale") ? 99 : 0;
         made->is.checked.span_count = number(3) > 0;
         made->is.checked.spans[0] =
-            (struct paper_named_hit){"vignette-1", {.begin = 5, .end = number(3)}};
+            (struct intake_paper_named_hit){"vignette-1", {.begin = 5, .end = number(3)}};
         break;
-    case PAPER_EVENT_RESULT:
+    case INTAKE_PAPER_EVENT_RESULT:
         made->is.result.resolution = number(1);
         made->is.result.score_hundredths = (int32_t)number(2);
         made->is.result.passed = has("passed");
         made->is.result.max = 20;
         break;
-    case PAPER_EVENT_QUESTIONED:
+    case INTAKE_PAPER_EVENT_QUESTIONED:
         strcpy(made->is.prompt, "vignette-1");
         break;
-    case PAPER_EVENT_WAITING:
+    case INTAKE_PAPER_EVENT_WAITING:
         strcpy(made->is.waiting, word[1]);
         break;
-    case PAPER_EVENT_APPEAL:
+    case INTAKE_PAPER_EVENT_APPEAL:
         made->is.appeal = 2;
         break;
-    case PAPER_EVENT_HOLD_ORDERED:
+    case INTAKE_PAPER_EVENT_HOLD_ORDERED:
         made->is.hold = !has("lifts");
         break;
     default:
@@ -137,21 +137,22 @@ static void make_paper(int kind)
 static const char *tell_paper(struct wf_buffer *did, struct wf_buffer *facts)
 {
     static const char *const names[] = {
-        [PAPER_LINK] = "link",          [PAPER_UNLINK] = "unlink",
-        [PAPER_GATHER] = "gather",      [PAPER_SEAL] = "seal",
-        [PAPER_REPLACE_TEXT] = "text",  [PAPER_CHANGE_TOKENS] = "tokens",
-        [PAPER_SEND_RESULT] = "result", [PAPER_SEND_APPEAL] = "appeal",
-        [PAPER_SEND_HOLD] = "hold",     [PAPER_SEND_VOID] = "void",
-        [PAPER_FORGET_KEY] = "forget",  [PAPER_EXCLUDE] = "exclude",
-        [PAPER_QUEUE] = "queue",        [PAPER_UNQUEUE] = "unqueue",
-        [PAPER_SEND_DOUBT] = "doubt",   [PAPER_SEND_FEEDBACK] = "feedback"};
+        [INTAKE_PAPER_LINK] = "link",          [INTAKE_PAPER_UNLINK] = "unlink",
+        [INTAKE_PAPER_GATHER] = "gather",      [INTAKE_PAPER_SEAL] = "seal",
+        [INTAKE_PAPER_REPLACE_TEXT] = "text",  [INTAKE_PAPER_CHANGE_TOKENS] = "tokens",
+        [INTAKE_PAPER_SEND_RESULT] = "result", [INTAKE_PAPER_SEND_APPEAL] = "appeal",
+        [INTAKE_PAPER_SEND_HOLD] = "hold",     [INTAKE_PAPER_SEND_VOID] = "void",
+        [INTAKE_PAPER_FORGET_KEY] = "forget",  [INTAKE_PAPER_EXCLUDE] = "exclude",
+        [INTAKE_PAPER_QUEUE] = "queue",        [INTAKE_PAPER_UNQUEUE] = "unqueue",
+        [INTAKE_PAPER_SEND_DOUBT] = "doubt",   [INTAKE_PAPER_SEND_FEEDBACK] = "feedback"};
     static const char *const operators[] = {"cora", "rob", "audi"};
-    const struct paper_state *paper = &state.paper;
+    const struct intake_paper_state *paper = &state.paper;
     for (int32_t i = 0; i < effects.paper.count; i++) {
-        const struct paper_effect *effect = &effects.paper.list[i];
+        const struct intake_paper_effect *effect = &effects.paper.list[i];
         wf_buffer_format(did, " %s",
-                         effect->kind == PAPER_SEND_HOLD && !effect->is_held ? "lift"
-                                                                             : names[effect->kind]);
+                         effect->kind == INTAKE_PAPER_SEND_HOLD && !effect->is_held
+                             ? "lift"
+                             : names[effect->kind]);
     }
     wf_buffer_format(facts, "; job %u; version %u; %u bytes; hits %d; %s %d", paper->gathering,
                      paper->text.version, paper->answers.length + paper->text.sealed.length,
@@ -163,8 +164,9 @@ static const char *tell_paper(struct wf_buffer *did, struct wf_buffer *facts)
         wf_buffer_text(facts, "; hit by hand");
     for (int i = 0; i < COUNT(operators); i++)
         wf_buffer_format(facts, "; %s %s", operators[i],
-                         paper_is_unblinded_for(paper, operators[i], now) ? "sees" : "is blind");
-    return paper_state_name(paper->state);
+                         intake_paper_is_unblinded_for(paper, operators[i], now) ? "sees"
+                                                                                 : "is blind");
+    return intake_paper_state_name(paper->state);
 }
 
 /* ---- exam readers ---- */
@@ -245,7 +247,7 @@ static const char *tell_operator(struct wf_buffer *did, struct wf_buffer *facts)
 #define SEALED "received; touched writer answers; touched rater answers; gathered 1"
 #define WF_TRANSITIONS(name, ...) #name,
 static const char *const paper_events[] = {
-#include "paper_transitions.def"
+#include "intake_paper_transitions.def"
 };
 static const char *const reader_events[] = {
 #include "reader_transitions.def"
@@ -260,14 +262,14 @@ static const struct subject {
     const char *(*tell)(struct wf_buffer *did, struct wf_buffer *facts);
     const char *const *events;
     int event_count, state_count;
-    const char *ways[PAPER_STATE_COUNT]; /* the events that lead to each state */
+    const char *ways[INTAKE_PAPER_STATE_COUNT]; /* the events that lead to each state */
 } subjects[] = {
-    {&paper_machine,
+    {&intake_paper_machine,
      make_paper,
      tell_paper,
      paper_events,
-     PAPER_EVENT_COUNT,
-     PAPER_STATE_COUNT,
+     INTAKE_PAPER_EVENT_COUNT,
+     INTAKE_PAPER_STATE_COUNT,
      {"", "received", SEALED "; questioned", SEALED, SEALED "; result 1 1500", SEALED "; ended",
       SEALED "; ended; forgotten"}},
     {&reader_machine,
@@ -379,7 +381,7 @@ START_LOOP_TEST(every_case_holds_and_every_cell_has_one, 0, COUNT(subjects))
     const struct subject *subject = &subjects[_i];
     struct case_table cases = {0};
     struct wf_buffer path = {0};
-    unsigned covered[PAPER_EVENT_COUNT] = {0};
+    unsigned covered[INTAKE_PAPER_EVENT_COUNT] = {0};
     wf_buffer_format(&path, "%s/tests/table/intake_%s.cases", WF_SOURCE_DIR,
                      subject->machine->kind);
     case_table_read(&cases, wf_buffer_string(&path));

@@ -10,11 +10,11 @@
 
 static const uint8_t key[32] = {7};
 
-static void assert_token(const struct paper_token *token, const char *expected)
+static void assert_token(const struct intake_paper_token *token, const char *expected)
 {
-    char hex[2 * PAPER_TOKEN + 1];
+    char hex[2 * INTAKE_PAPER_TOKEN + 1];
     ck_assert_int_eq(token->kind, ENDORSE__V1__TOKEN_KIND__TOKEN_EMPLOYER);
-    ck_assert_str_eq(sodium_bin2hex(hex, sizeof hex, token->bytes, PAPER_TOKEN), expected);
+    ck_assert_str_eq(sodium_bin2hex(hex, sizeof hex, token->bytes, INTAKE_PAPER_TOKEN), expected);
 }
 
 /* Stored papers and readers hold these tokens.  The values come from Python's hmac. */
@@ -41,7 +41,7 @@ static struct conflict_set set_of(const char *employer, const char *town)
     struct conflict_set set = {.key = key};
     conflict_of_employer(&set, employer);
     conflict_drop_town(&set, town);
-    conflict_add_short_names(&set, PAPER_TOKENS);
+    conflict_add_short_names(&set, INTAKE_PAPER_TOKENS);
     ck_assert_int_le(set.count, 2);
     return set;
 }

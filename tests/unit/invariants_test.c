@@ -2,7 +2,7 @@
 /* The invariants of intake, renewal, and reference take a full record, and notice each kind of damage. */
 #include "application_core.h"
 #include "check_main.h"
-#include "paper_core.h"
+#include "intake_paper_core.h"
 #include "person_core.h"
 #include "portal_core.h"
 #include "ratings_core.h"
@@ -114,24 +114,24 @@ END_TEST
 
 START_TEST(of_a_paper)
 {
-    static struct paper_state state = {0};
-    holds_f *holds = paper_is_valid;
-    AT_MOST(hit_count, PAPER_HITS);
-    AT_MOST(token_count, PAPER_TOKENS);
-    AT_MOST(person_count, PAPER_PEOPLE);
-    AT_MOST(prompt_count, PAPER_PROMPTS);
-    AT_MOST(excluded_count, PAPER_OPERATORS);
+    static struct intake_paper_state state = {0};
+    holds_f *holds = intake_paper_is_valid;
+    AT_MOST(hit_count, INTAKE_PAPER_HITS);
+    AT_MOST(token_count, INTAKE_PAPER_TOKENS);
+    AT_MOST(person_count, INTAKE_PAPER_PEOPLE);
+    AT_MOST(prompt_count, INTAKE_PAPER_PROMPTS);
+    AT_MOST(excluded_count, INTAKE_PAPER_OPERATORS);
     BREAKS(answers.length, 1);
     BREAKS(text.sealed.length, 1);
-    state.state = PAPER_GATHERING;
+    state.state = INTAKE_PAPER_GATHERING;
     state.answers.length = 1;
     state.due = 1;
     BREAKS(answers.length, 0);
     BREAKS(due, 0);
-    BREAKS(state, PAPER_SEALED);
-    BREAKS(state, PAPER_RESOLVED);
-    BREAKS(state, PAPER_VOIDING);
-    BREAKS(state, PAPER_VOID);
+    BREAKS(state, INTAKE_PAPER_SEALED);
+    BREAKS(state, INTAKE_PAPER_RESOLVED);
+    BREAKS(state, INTAKE_PAPER_VOIDING);
+    BREAKS(state, INTAKE_PAPER_VOID);
 }
 END_TEST
 
@@ -139,7 +139,7 @@ START_TEST(of_a_reader)
 {
     static struct reader_state state = {0};
     holds_f *holds = reader_is_valid;
-    AT_MOST(token_count, PAPER_TOKENS);
+    AT_MOST(token_count, INTAKE_PAPER_TOKENS);
     AT_MOST(avoid_count, READER_AVOIDS);
     AT_MOST(enrolment.qualification_count, READER_QUALIFICATIONS);
     AT_MOST(enrolment.language_count, READER_LANGUAGES);

@@ -1,9 +1,9 @@
 /* links: intake_world_kit wf_intake wf_intake_core wf_kit wf_runtime wf_wire wf_policy wf_base PkgConfig::GLIB */
 /* Waiting for a redactor is usual for three days.  Intake SPEC 10.6. */
 #include "check_main.h"
+#include "intake_paper_codec.h"
+#include "intake_paper_queue.h"
 #include "intake_world.h"
-#include "paper_codec.h"
-#include "paper_queue.h"
 #include "wf_worker_state.h"
 
 static const char portal_key[] = "AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA";
@@ -34,17 +34,17 @@ END_TEST
 /* A paper without a writer is stored as damaged. */
 static void put_waiting(const char *handle, const char *writer, wf_time since)
 {
-    g_autofree struct paper_state *paper = g_new0(struct paper_state, 1);
+    g_autofree struct intake_paper_state *paper = g_new0(struct intake_paper_state, 1);
     struct wf_fields fields = {0};
     struct wf_error error = {0};
-    paper->state = PAPER_CHECKING;
+    paper->state = INTAKE_PAPER_CHECKING;
     (void)g_strlcpy(paper->person, writer, sizeof paper->person);
     if (writer[0])
-        paper_write(paper, &fields);
+        intake_paper_write(paper, &fields);
     else
         wf_fields_add(&fields, wf_bytes_of("text"), wf_bytes_of("no head"));
-    struct wf_index row = {WF_INDEX_ZSET_PUT, wf_bytes_of(PAPER_INDEX_WAITING), wf_bytes_of(handle),
-                           .score = since};
+    struct wf_index row = {WF_INDEX_ZSET_PUT, wf_bytes_of(INTAKE_PAPER_INDEX_WAITING),
+                           wf_bytes_of(handle), .score = since};
     struct wf_commit commit = {.kind = "paper",
                                .id = handle,
                                .version_after = 1,
@@ -60,10 +60,11 @@ static void put_waiting(const char *handle, const char *writer, wf_time since)
 static void assert_queue(const char *expected)
 {
     struct wf_error error = {0};
-    g_autoptr(GPtrArray) queue = paper_queue_read(world.worker->service, &error);
+    g_autoptr(GPtrArray) queue = intake_paper_queue_read(world.worker->service, &error);
     g_autoptr(GString) said = g_string_new(queue ? "" : error.text);
     for (guint i = 0; queue && i < queue->len; i++)
-        g_string_append_printf(said, "%s ", ((struct paper_queued *)queue->pdata[i])->person);
+        g_string_append_printf(said, "%s ",
+                               ((struct intake_paper_queued *)queue->pdata[i])->person);
     ck_assert_str_eq(said->str, expected);
 }
 

@@ -400,7 +400,7 @@ bool paper_calibrates(const struct paper *paper)
            result->decided && !result->by_committee && !result->kept && paper->pack.unit_total;
 }
 
-int64_t paper_key(const struct paper *paper)
+int64_t paper_key_total(const struct paper *paper)
 {
     return paper->result.score * paper->pack.total_max / paper_max(&paper->pack);
 }

@@ -266,7 +266,7 @@ bool paper_ever_seated(const struct paper *paper, const char *reader);
  * See pool/SPEC.md, "Calibration". */
 bool paper_calibrates(const struct paper *paper);
 /* The score that a calibration is compared with: the result in hundredths, scaled to one sheet. */
-int64_t paper_key(const struct paper *paper);
+int64_t paper_key_total(const struct paper *paper);
 /* The highest possible result, in points. */
 int32_t paper_max(const struct adjudicate_pack *pack);
 /* Whether any place needs a reader. */

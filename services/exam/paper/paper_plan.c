@@ -131,7 +131,7 @@ static int create_seats(const struct outgoing *out, struct wf_error *error)
         Endorse__V1__SeatWanted message = wanted_seat(out, text, &pack);
         message.reader = (char *)lent->reader;
         message.calibration = true;
-        message.key_hundredths = paper_key(out->after);
+        message.key_hundredths = paper_key_total(out->after);
         wf_plan_send(out->plan, WF_MESSAGE_SEAT_WANTED, lent->code, &message.base);
     }
     wf_buffer_fini(&pack);

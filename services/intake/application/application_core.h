@@ -132,15 +132,15 @@ enum {
     EXAM_HANDLE = 26, /* characters in a paper's handle */
     EXAM_FORM = 40,
     EXAM_COMMENTS = 40,
-    EXAM_CODE = 40
+    APPLICATION_EXAM_CODE = 40
 };
 struct application_criterion {
-    char id[EXAM_CODE + 1];
+    char id[APPLICATION_EXAM_CODE + 1];
     int32_t hundredths, max;
     int32_t floor; /* the points that passing takes here; 0: none, or not known */
 };
 struct application_comment {
-    char code[EXAM_CODE + 1];
+    char code[APPLICATION_EXAM_CODE + 1];
 };
 /* When and where a sitting is, in the words that the examinee's letter has. */
 struct application_venue {

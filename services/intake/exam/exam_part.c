@@ -2,15 +2,15 @@
 #include "intake_part.h"
 
 #include "exam_tier.h"
+#include "intake_paper_codec.h"
+#include "intake_paper_gather.h"
+#include "intake_paper_queue.h"
+#include "intake_paper_registrar.h"
+#include "intake_paper_view.h"
 #include "office.h"
 #include "operator_codec.h"
 #include "operator_desk.h"
 #include "operator_seal.h"
-#include "paper_codec.h"
-#include "paper_gather.h"
-#include "paper_queue.h"
-#include "paper_registrar.h"
-#include "paper_view.h"
 #include "person_core.h"
 #include "reader_codec.h"
 #include "reader_knows.h"
@@ -34,9 +34,9 @@ static void meet_person(struct intake *intake, const struct person_state *person
 }
 
 static const struct intake_machine machines[] = {
-    {&paper_machine, .decode = paper_decode, .operator_seal = operator_seal_act,
-     .perform = paper_perform, .job_size = sizeof(struct paper_job),
-     .find_owner = paper_find_owner},
+    {&intake_paper_machine, .decode = intake_paper_decode, .operator_seal = operator_seal_act,
+     .perform = intake_paper_perform, .job_size = sizeof(struct intake_paper_job),
+     .find_owner = intake_paper_find_owner},
     {&reader_machine, .decode = reader_decode, .operator_seal = operator_seal_act,
      .perform = reader_perform, .job_size = sizeof(struct reader_job)},
     {&operator_machine, .decode = operator_decode, .operator_seal = operator_seal_act},
@@ -58,15 +58,15 @@ static const struct wf_question questions[] = {
     {WF_MESSAGE_READERS_READ, NULL, NULL, reader_views_answer},
     {WF_MESSAGE_READER_DETAILS_ASKED, &reader_machine, NULL, reader_details_answer},
     {WF_MESSAGE_DESK_PEOPLE_ASKED, NULL, NULL, reader_people_answer},
-    {WF_MESSAGE_REDACTION_LIST, NULL, NULL, paper_list_redactions},
-    {WF_MESSAGE_CHECK_LIST, NULL, NULL, paper_list_checks},
-    {WF_MESSAGE_CHECK_VIEW, &paper_machine, NULL, paper_view_check},
+    {WF_MESSAGE_REDACTION_LIST, NULL, NULL, intake_paper_list_redactions},
+    {WF_MESSAGE_CHECK_LIST, NULL, NULL, intake_paper_list_checks},
+    {WF_MESSAGE_CHECK_VIEW, &intake_paper_machine, NULL, intake_paper_view_check},
     {WF_MESSAGE_PAPER_TEXT_READ, NULL, NULL, office_text_answer},
-    {WF_MESSAGE_CHECKS_READ, NULL, NULL, paper_checks_answer},
-    {WF_MESSAGE_CHECK_TEXT_READ, &paper_machine, NULL, paper_check_text_answer},
+    {WF_MESSAGE_CHECKS_READ, NULL, NULL, intake_paper_checks_answer},
+    {WF_MESSAGE_CHECK_TEXT_READ, &intake_paper_machine, NULL, intake_paper_check_text_answer},
     {WF_MESSAGE_ACCOUNTS_ASKED, NULL, NULL, reader_find_accounts},
-    {WF_MESSAGE_REDACTION_VIEW, &paper_machine, NULL, paper_view_redaction},
-    {WF_MESSAGE_UNBLIND_VIEW, &paper_machine, NULL, paper_view_unblinded},
+    {WF_MESSAGE_REDACTION_VIEW, &intake_paper_machine, NULL, intake_paper_view_redaction},
+    {WF_MESSAGE_UNBLIND_VIEW, &intake_paper_machine, NULL, intake_paper_view_unblinded},
     {0},
 };
 
@@ -78,5 +78,5 @@ const struct intake_part exam_part = {
     .meet_person = meet_person,
     .open = open_tier,
     .door_turns = {reader_people_turn},
-    .closes = {paper_queue_close, reader_roll_close},
+    .closes = {intake_paper_queue_close, reader_roll_close},
 };

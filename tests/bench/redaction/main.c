@@ -1,6 +1,6 @@
 /* deploy/bench redaction [FILE] [--misses]: the real redactor on essays whose identifying details are known.
  * tests/bench/README.md describes the file and the figures. */
-#include "paper_redact.h"
+#include "intake_paper_redact.h"
 #include "redact_fold.h"
 #include "wf_materials.h"
 #include "wf_member.h"
@@ -31,9 +31,9 @@ static void redact_one(const json_t *essay, const struct wf_exam_form *form,
     char *employers[PROFILE_ROWS], *places[PROFILE_ROWS], *supervisors[PROFILE_ROWS];
     char *text = (char *)wf_text_in(essay, "text");
     const json_t *given = json_object_get(essay, "profile");
-    struct paper_record writer = {.profile = &profile};
+    struct intake_paper_record writer = {.profile = &profile};
     struct redact_dictionary *dictionary = g_new0(struct redact_dictionary, 1);
-    static struct paper_state unchecked;
+    static struct intake_paper_state unchecked;
     profile.n_employers = take_texts(given, "employers", profile.employers = employers);
     profile.n_places = take_texts(given, "places", profile.places = places);
     profile.n_supervisors = take_texts(given, "supervisors", profile.supervisors = supervisors);
@@ -85,12 +85,12 @@ static bool count_essay(struct tally *tally, const json_t *essay,
 {
     const char *text = wf_text_in(essay, "text");
     const json_t *details = json_object_get(essay, "details");
-    const struct paper_hit *end = result->hits + result->hit_count;
+    const struct intake_paper_hit *end = result->hits + result->hit_count;
     char marked[WF_EXAM_ANSWER_MAX] = "", telling[WF_EXAM_ANSWER_MAX] = "";
     if (strlen(text) > WF_EXAM_ANSWER_MAX)
         return false;
     tally->essays++;
-    for (const struct paper_hit *hit = result->hits; hit < end; hit++)
+    for (const struct intake_paper_hit *hit = result->hits; hit < end; hit++)
         memset(marked + hit->begin, 1, hit->end - hit->begin);
     for (size_t i = 0; i < json_array_size(details); i++) {
         const char *detail = json_string_value(json_array_get(details, i));
@@ -98,7 +98,7 @@ static bool count_essay(struct tally *tally, const json_t *essay,
             return false;
         count_detail(tally, text, detail, marked, telling);
     }
-    for (const struct paper_hit *hit = result->hits; hit < end; hit++) {
+    for (const struct intake_paper_hit *hit = result->hits; hit < end; hit++) {
         if (memchr(telling + hit->begin, 1, hit->end - hit->begin))
             continue;
         tally->false_alarms++;

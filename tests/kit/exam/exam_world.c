@@ -101,7 +101,7 @@ static void want_lent(struct exam_world *world, int at)
     memcpy(event->handle, world->handles[at], sizeof world->handles[at]);
     memcpy(event->reader, lent->reader, sizeof event->reader);
     event->calibration = true;
-    event->key_hundredths = paper_key(paper);
+    event->key_hundredths = paper_key_total(paper);
     event->pack = paper->pack;
     event->text.version = paper->text_version;
     world->lent++;

@@ -2,9 +2,9 @@
 #include "account_acts.h"
 #include "bulk.h"
 #include "documents.h"
+#include "intake_paper_codec.h"
 #include "intake_world.h"
 #include "operator_codec.h"
-#include "paper_codec.h"
 #include "person_directory.h"
 #include "portal_codec.h"
 #include "read_view.h"
@@ -84,7 +84,7 @@ static const struct wf_machine *as_declared(const char *kind)
 WITNESS(application, service, application_views);
 WITNESS(person, service, NULL);
 WITNESS(portal, service, NULL);
-WITNESS(paper, service, NULL);
+WITNESS(intake_paper, service, NULL);
 WITNESS(reader, service, NULL);
 WITNESS(operator, service, NULL);
 WITNESS(account, service, NULL);

@@ -2,8 +2,8 @@
 #ifndef OFFICE_H
 #define OFFICE_H
 
+#include "intake_paper_core.h"
 #include "own_case.h"
-#include "paper_core.h"
 
 /* office_gate.c: checks a request from the workspace against office_rights.def. */
 int office_admit(const struct own *own, const struct wf_staff_request *request,
@@ -32,7 +32,7 @@ intake_answer_f office_text_answer;
 /* office_feedback.c.  Opens the "feedback" and the "note" of each of the "sheets", and the "edited"
  * text.  Each becomes a list of {text, isName}, in which the names of the sheets' readers stand
  * apart; with `hides_names`, a placeholder stands there instead. */
-json_t *office_open_feedback(struct intake *intake, const struct paper_state *paper,
+json_t *office_open_feedback(struct intake *intake, const struct intake_paper_state *paper,
                              const uint8_t text_key[static 32], const json_t *asked,
                              bool hides_names, struct wf_error *error);
 /* Appends the chief reader's text, sealed so that exam can keep it without reading it. */

@@ -5,7 +5,7 @@
 #include "office.h"
 
 #include "erasure_texts.h"
-#include "paper_gather.h"
+#include "intake_paper_gather.h"
 #include "paper_key.h"
 #include "reader_roll.h"
 #include "redact_fold.h"
@@ -43,10 +43,10 @@ static int learn_readers(struct intake *intake, const json_t *sheets,
 /* Fills `writer` with the examinee's details, and adds the first word of each employer and program as an entry of
  * its own, unless that word is a title or a particle (bit 0 of `small`).  In an essay, a person would notice
  * "Harborlight" for the Harborlight Family Center, but no one checks readers' words. */
-static int learn_writer(struct intake *intake, const struct paper_state *paper,
+static int learn_writer(struct intake *intake, const struct intake_paper_state *paper,
                         struct redact_dictionary *writer, struct wf_error *error)
 {
-    if (paper_learn(intake, paper, writer, error))
+    if (intake_paper_learn(intake, paper, writer, error))
         return -1;
     for (int32_t i = 0, count = writer->count; i < count && writer->count < REDACT_ENTRIES; i++) {
         const struct redact_entry *whole = &writer->entries[i];
@@ -158,7 +158,7 @@ static json_t *unseal_pieces(const struct feedback_context *context, const char 
     return pieces;
 }
 
-json_t *office_open_feedback(struct intake *intake, const struct paper_state *paper,
+json_t *office_open_feedback(struct intake *intake, const struct intake_paper_state *paper,
                              const uint8_t text_key[static 32], const json_t *asked,
                              bool hides_names, struct wf_error *error)
 {
@@ -191,7 +191,7 @@ int office_seal_feedback(const struct intake *intake, const char *handle, const 
     uint8_t key[PAPER_KEY];
     if (!text[0])
         return 0;
-    if (paper_text_key(intake, handle, key, error))
+    if (intake_paper_text_key(intake, handle, key, error))
         return -1;
     wf_seal_text(key, WF_EDITED_FEEDBACK_LABEL, text, sealed);
     explicit_bzero(key, sizeof key);
@@ -203,7 +203,7 @@ static int open_approved(const struct intake *intake, const char *handle, const 
                          struct wf_buffer *text, struct wf_error *error)
 {
     uint8_t key[PAPER_KEY];
-    if (paper_text_key(intake, handle, key, error))
+    if (intake_paper_text_key(intake, handle, key, error))
         return error->code == WF_NOT_FOUND ? 0 : -1;
     bool is_open = !sealed[0] || wf_unseal_text(key, WF_EDITED_FEEDBACK_LABEL, sealed, text);
     explicit_bzero(key, sizeof key);
@@ -222,7 +222,7 @@ int office_seal_for_applicant(void *service, const struct wf_event_meta *meta,
     if (!given)
         return wf_fail(error, WF_INVALID, "the feedback of a paper cannot be read");
     bool has_failed = open_approved(service, meta->self.id, given->text, &text, error) ||
-                      paper_find_owner(service, meta->self.id, false, &about, error) ||
+                      intake_paper_find_owner(service, meta->self.id, false, &about, error) ||
                       erasure_seal(service, &about, wf_buffer_string(&text), &sealed, error);
     resealed.text = (char *)wf_buffer_string(&sealed);
     wf_pack(&resealed.base, kept);

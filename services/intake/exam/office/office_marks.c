@@ -24,9 +24,9 @@ static void mark(GString *marks, const char *word)
 
 static void mark_tokens(GString *marks, const struct conflict_set *set)
 {
-    char hex[2 * PAPER_TOKEN + 1];
+    char hex[2 * INTAKE_PAPER_TOKEN + 1];
     for (int32_t i = 0; i < set->count; i++)
-        mark(marks, sodium_bin2hex(hex, sizeof hex, set->tokens[i].bytes, PAPER_TOKEN));
+        mark(marks, sodium_bin2hex(hex, sizeof hex, set->tokens[i].bytes, INTAKE_PAPER_TOKEN));
 }
 
 static void put_tokens(json_t *asked, const char *name, const struct conflict_set *set)
@@ -40,7 +40,7 @@ static void add_as_writer(struct conflict_set *set, const GPtrArray *ids)
 {
     static const Endorse__V1__PersonProfileChanged none = ENDORSE__V1__PERSON_PROFILE_CHANGED__INIT;
     for (guint i = 0; i < ids->len; i++) {
-        struct paper_record record = {.profile = &none};
+        struct intake_paper_record record = {.profile = &none};
         (void)g_strlcpy(record.card.id, ids->pdata[i], sizeof record.card.id);
         conflict_of_writer(set, &record);
     }
@@ -72,7 +72,7 @@ static int list_operators(const struct intake *intake, json_t *persons, struct w
     g_auto(GStrv) ids = operator_ids(intake, error);
     for (size_t i = 0; ids && ids[i]; i++) {
         struct operator_state state = {0};
-        struct paper_signer signer = {0};
+        struct intake_paper_signer signer = {0};
         if (operator_load(intake, ids[i], &state, &signer, error))
             return -1;
         wf_put_optional(persons, ids[i], state.person);
@@ -121,7 +121,7 @@ static int mark_member(struct own *member, json_t *operators, json_t *asked, boo
     }
     if (mark_as_reader(member, marks, &conflicts, error))
         return -1;
-    conflict_add_short_names(&conflicts, PAPER_TOKENS);
+    conflict_add_short_names(&conflicts, INTAKE_PAPER_TOKENS);
     mark_tokens(marks, &conflicts);
     wf_put_text(json_object_get(asked, "members"), account, marks->str);
     if (is_asker)

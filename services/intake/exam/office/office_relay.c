@@ -5,7 +5,7 @@
  * names: chief reader and committee. */
 #include "office.h"
 
-#include "paper_gather.h"
+#include "intake_paper_gather.h"
 #include "report.h"
 #include "wf_arena.h"
 #include "wf_member.h"
@@ -40,8 +40,8 @@ static int check_paper(const struct own *own, const char *handle, json_t *asked,
 {
     if (!wf_id_is_valid(handle))
         return wf_fail(error, WF_DENIED, "%s", TEXT_OFFICE_NO_PAPER);
-    g_autofree struct paper_state *paper = g_new0(struct paper_state, 1);
-    if (paper_load(own->intake, handle, paper, error))
+    g_autofree struct intake_paper_state *paper = g_new0(struct intake_paper_state, 1);
+    if (intake_paper_load(own->intake, handle, paper, error))
         return -1;
     if (!wf_office_serves(own->scope, paper->association) ||
         own_relation(own, paper->person) != OWN_OTHER)
@@ -103,8 +103,8 @@ static int pass_loads(const struct own *own, struct wf_staff_request *request,
 static char *marks_of_actor(const struct own *own, const struct wf_staff_request *request,
                             json_t *marks, struct wf_error *error)
 {
-    g_autofree struct paper_state *paper = g_new0(struct paper_state, 1);
-    if (paper_load(own->intake, request->to.id, paper, error) ||
+    g_autofree struct intake_paper_state *paper = g_new0(struct intake_paper_state, 1);
+    if (intake_paper_load(own->intake, request->to.id, paper, error) ||
         office_check_secrecy(own, paper->form, error) || office_mark_question(own, marks, error))
         return NULL;
     return (char *)wf_text_in(json_object_get(marks, "members"), wf_staff_account(request->actor));

@@ -5,7 +5,7 @@
 #include "office.h"
 
 #include "exam_tier.h"
-#include "paper_gather.h"
+#include "intake_paper_gather.h"
 #include "paper_key.h"
 #include "wf_seal.h"
 #include "wf_views.h"
@@ -84,13 +84,13 @@ static json_t *view_form(void *context, const json_t *asked, struct wf_error *er
 }
 
 /* Loads the paper of {handle}, and unwraps the key of its text from {ticket}. */
-static int admit(const struct viewing *viewing, const json_t *asked, struct paper_state *paper,
-                 struct wf_buffer *key, struct wf_error *error)
+static int admit(const struct viewing *viewing, const json_t *asked,
+                 struct intake_paper_state *paper, struct wf_buffer *key, struct wf_error *error)
 {
     const char *handle = wf_text_in(asked, "handle");
     size_t length = 0;
     g_autofree uint8_t *wrapped = g_base64_decode(wf_text_in(asked, "ticket"), &length);
-    if (wf_id_is_valid(handle) && (paper_load(viewing->intake, handle, paper, error) ||
+    if (wf_id_is_valid(handle) && (intake_paper_load(viewing->intake, handle, paper, error) ||
                                    office_check_secrecy(&viewing->own, paper->form, error)))
         return -1;
     bool is_theirs =
@@ -123,7 +123,7 @@ static json_t *open_answers(const struct paper_text *text, const uint8_t *key,
 /* Answers {handle, ticket} with the redacted answers, by prompt. */
 static json_t *view_text(void *context, const json_t *asked, struct wf_error *error)
 {
-    g_autofree struct paper_state *paper = g_new0(struct paper_state, 1);
+    g_autofree struct intake_paper_state *paper = g_new0(struct intake_paper_state, 1);
     struct wf_buffer key = {0};
     json_t *answers = admit(context, asked, paper, &key, error)
                           ? NULL
@@ -137,7 +137,7 @@ static json_t *view_text(void *context, const json_t *asked, struct wf_error *er
 static json_t *view_feedback(void *context, const json_t *asked, struct wf_error *error)
 {
     const struct viewing *viewing = context;
-    g_autofree struct paper_state *paper = g_new0(struct paper_state, 1);
+    g_autofree struct intake_paper_state *paper = g_new0(struct intake_paper_state, 1);
     struct wf_buffer key = {0};
     bool hides_names = !(viewing->is_chief && wf_flag_in(asked, "marksNames"));
     json_t *opened =

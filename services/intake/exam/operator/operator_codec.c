@@ -1,7 +1,7 @@
 /* An operator's stored fields and events.  Stored numbers must never change. */
 #include "operator_codec.h"
 
-#include "paper_codec.h"
+#include "intake_paper_codec.h"
 #include "record_collection.h"
 #include "wf_payload.h"
 
@@ -43,7 +43,7 @@ int operator_decode(void *service, const ProtobufCMessage *payload, void *event,
     if (decoded->meta.message == WF_MESSAGE_OPERATOR_REVOKE) {
         const Endorse__V1__OperatorRevoke *from = (const Endorse__V1__OperatorRevoke *)payload;
         decoded->kind = OPERATOR_EVENT_REVOKE;
-        return paper_take_signer(from->checked, from->seal, &decoded->signer, error);
+        return intake_paper_take_signer(from->checked, from->seal, &decoded->signer, error);
     }
     if (decoded->meta.message == WF_MESSAGE_OPERATOR_ENDED_AGAIN) {
         decoded->kind = OPERATOR_EVENT_REVOKE;
@@ -54,8 +54,9 @@ int operator_decode(void *service, const ProtobufCMessage *payload, void *event,
             (const Endorse__V1__RedactorConfirmed *)payload;
         decoded->kind = OPERATOR_EVENT_CONFIRM;
         PAYLOAD_FIELD(&reader, decoded->person, redactor_confirmed, from, person_id);
-        return reader.bad ? -1
-                          : paper_take_signer(from->checked, from->seal, &decoded->signer, error);
+        return reader.bad
+                   ? -1
+                   : intake_paper_take_signer(from->checked, from->seal, &decoded->signer, error);
     }
     const Endorse__V1__OperatorPut *put = (const Endorse__V1__OperatorPut *)payload;
     decoded->kind = OPERATOR_EVENT_PUT;
@@ -67,5 +68,6 @@ int operator_decode(void *service, const ProtobufCMessage *payload, void *event,
     memcpy(decoded->key, put->public_key.data, OPERATOR_KEY);
     if (put->checked && put->checked->first)
         return reader.bad ? -1 : 0;
-    return reader.bad ? -1 : paper_take_signer(put->checked, put->seal, &decoded->signer, error);
+    return reader.bad ? -1
+                      : intake_paper_take_signer(put->checked, put->seal, &decoded->signer, error);
 }

@@ -82,7 +82,7 @@ static struct wf_verdict rule_refuse_known(struct work *work)
 
 static struct wf_verdict rule_put(struct work *work)
 {
-    if (strlen(work->event->meta.self.id) > PAPER_OPERATOR)
+    if (strlen(work->event->meta.self.id) > INTAKE_PAPER_OPERATOR)
         return refuse(OPERATOR_REASON_ID_LONG);
     if (is_own(work))
         return refuse(OPERATOR_REASON_OWN);

@@ -2,7 +2,7 @@
 #ifndef OPERATOR_CORE_H
 #define OPERATOR_CORE_H
 
-#include "paper_core.h"
+#include "intake_paper_core.h"
 
 enum { OPERATOR_KEY = 32 };
 
@@ -36,7 +36,7 @@ struct operator_state {
 struct operator_event {
     struct wf_event_meta meta;
     enum operator_event_id kind;
-    struct paper_signer signer; /* its id is "" when the very first operator is added */
+    struct intake_paper_signer signer; /* its id is "" when the very first operator is added */
     int32_t roles;
     uint8_t key[OPERATOR_KEY];
     char person[WF_ID_MAX + 1];

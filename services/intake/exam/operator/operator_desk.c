@@ -5,8 +5,8 @@
  * paper waits.  See SPEC.md, "Redactors at the desk". */
 #include "operator_desk.h"
 
+#include "intake_paper_registrar.h"
 #include "operator_seal.h"
-#include "paper_registrar.h"
 #include "person_codec.h"
 #include "wf_arena.h"
 #include "wf_seal.h"
@@ -83,7 +83,7 @@ int operator_load_redactor(const struct intake *intake, const char *id,
     *redactor = (struct operator_redactor){.access = OPERATOR_NO_REDACTOR};
     if (operator_load(intake, id, &redactor->state, &redactor->signer, error) < 0)
         return -1;
-    if (!operator_redacts(&redactor->state) || strcmp(id, PAPER_CANARY_REDACTOR) == 0)
+    if (!operator_redacts(&redactor->state) || strcmp(id, INTAKE_PAPER_CANARY_REDACTOR) == 0)
         return 0;
     struct person_state *person = g_new0(struct person_state, 1);
     memcpy(redactor->record, redactor->state.person, sizeof redactor->record);
@@ -115,8 +115,8 @@ static bool can_sign_in(const struct operator_redactor *redactor)
     return redactor->access == OPERATOR_CHECKS && redactor->record[0];
 }
 
-int operator_check_pass(const struct intake *intake, const char *pass, struct paper_signer *signer,
-                        struct wf_error *error)
+int operator_check_pass(const struct intake *intake, const char *pass,
+                        struct intake_paper_signer *signer, struct wf_error *error)
 {
     struct operator_redactor redactor = {.access = OPERATOR_NO_REDACTOR};
     char account[WF_ID_MAX + 1] = "";
@@ -132,16 +132,16 @@ int operator_check_pass(const struct intake *intake, const char *pass, struct pa
     if (*id && operator_load_redactor(intake, *id, &redactor, error) < 0)
         return -1;
     if (!can_sign_in(&redactor) || !is_pass_of(intake, pass, account, redactor.state.confirmations))
-        return wf_fail(error, WF_DENIED, "%s", paper_reasons[PAPER_REASON_ROLE].text);
+        return wf_fail(error, WF_DENIED, "%s", intake_paper_reasons[INTAKE_PAPER_REASON_ROLE].text);
     *signer = redactor.signer;
     return 0;
 }
 
 static int find_signer(struct intake *intake, const struct wf_event_meta *meta, const char *pass,
-                       struct paper_signer *signer, struct wf_error *error)
+                       struct intake_paper_signer *signer, struct wf_error *error)
 {
     if (meta->message == WF_MESSAGE_CHECK_ENTERED)
-        return paper_registrar_sign(intake, meta, signer, error);
+        return intake_paper_registrar_sign(intake, meta, signer, error);
     if (operator_check_pass(intake, pass, signer, error) < 0)
         return -1;
     return operator_check_not_writer(intake, signer->id, meta->self.id, error);
@@ -153,7 +153,7 @@ static int keep_check(struct intake *intake, const struct wf_event_meta *meta,
     Endorse__V1__SealChecked checked = ENDORSE__V1__SEAL_CHECKED__INIT;
     Endorse__V1__OperatorSeal seal = ENDORSE__V1__OPERATOR_SEAL__INIT;
     Endorse__V1__OperatorRole role = ENDORSE__V1__OPERATOR_ROLE__OPERATOR_REDACTOR;
-    struct paper_signer signer = {0};
+    struct intake_paper_signer signer = {0};
     if (find_signer(intake, meta, done.pass, &signer, error) < 0)
         return -1;
     checked.known = true;

@@ -23,7 +23,7 @@ enum operator_access {
 };
 struct operator_redactor {
     struct operator_state state;
-    struct paper_signer signer;
+    struct intake_paper_signer signer;
     enum operator_access access;
     char record[WF_ID_MAX + 1]; /* their person's ID after any joins; "": they have only a key */
 };
@@ -39,8 +39,8 @@ int operator_find_redactors(const struct intake *intake, struct operator_redacto
                             struct wf_error *error) WF_MUST_CHECK;
 
 /* Finds whose pass this is.  WF_DENIED: it is forged or too old, or its operator may not redact. */
-int operator_check_pass(const struct intake *intake, const char *pass, struct paper_signer *signer,
-                        struct wf_error *error) WF_MUST_CHECK;
+int operator_check_pass(const struct intake *intake, const char *pass,
+                        struct intake_paper_signer *signer, struct wf_error *error) WF_MUST_CHECK;
 /* wf_handler.seal of CheckDone: names the operator of the pass, or the registrar's account. */
 intake_seal_f operator_seal_check;
 /* Emails every redactor that a paper waits.  This is not retried; if it fails, the condition

@@ -84,7 +84,7 @@ static int operator_plan(void *service, const void *before, const void *event,
     (void)before, (void)error;
     if (verdict.step != WF_APPLIED || !((const struct operator_effects *)effects)->publishes)
         return 0;
-    if (strcmp(operator_event->meta.self.id, PAPER_CANARY_REDACTOR) != 0)
+    if (strcmp(operator_event->meta.self.id, INTAKE_PAPER_CANARY_REDACTOR) != 0)
         send_card(plan, operator_event->meta.self.id, after);
     if (operator_checks_at_desk(after))
         welcome(plan, service, operator_event->meta.self.id, after);

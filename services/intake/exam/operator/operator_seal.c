@@ -4,8 +4,8 @@
  * operator has had.  Queries are not journaled, and call operator_check() directly.  See SPEC.md, "Operators". */
 #include "operator_seal.h"
 
+#include "intake_paper_gather.h"
 #include "operator_codec.h"
-#include "paper_gather.h"
 #include "person_codec.h"
 #include "wf_arena.h"
 #include "wf_messages.h"
@@ -62,33 +62,33 @@ int operator_check_not_writer(const struct intake *intake, const char *id, const
                               struct wf_error *error)
 {
     struct operator_state state;
-    g_autofree struct paper_state *paper = g_new0(struct paper_state, 1);
+    g_autofree struct intake_paper_state *paper = g_new0(struct intake_paper_state, 1);
     char *writer = paper->person;
     if (load_operator(intake, id, &state, error) < 0 ||
-        (state.person[0] && paper_load(intake, handle, paper, error) < 0))
+        (state.person[0] && intake_paper_load(intake, handle, paper, error) < 0))
         return -1;
     if (!writer[0])
         return 0;
     if (follow_joins(intake, state.person, error) < 0 || follow_joins(intake, writer, error) < 0)
         return -1;
     if (strcmp(state.person, writer) == 0)
-        return wf_fail(error, WF_DENIED, "%s", paper_reasons[PAPER_REASON_OWN].text);
+        return wf_fail(error, WF_DENIED, "%s", intake_paper_reasons[INTAKE_PAPER_REASON_OWN].text);
     return 0;
 }
 
 int operator_load(const struct intake *intake, const char *id, struct operator_state *state,
-                  struct paper_signer *signer, struct wf_error *error)
+                  struct intake_paper_signer *signer, struct wf_error *error)
 {
     if (load_operator(intake, id, state, error) < 0)
         return -1;
-    *signer = (struct paper_signer){.roles = state->roles};
+    *signer = (struct intake_paper_signer){.roles = state->roles};
     (void)g_strlcpy(signer->id, id, sizeof signer->id);
     return is_reader(intake, state->person, &signer->reads, error);
 }
 
 static bool is_canary(const char *id)
 {
-    return strcmp(id, PAPER_CANARY_REDACTOR) == 0;
+    return strcmp(id, INTAKE_PAPER_CANARY_REDACTOR) == 0;
 }
 
 /* The canary's redactor is added without a signature, so it may sign only for redaction.
@@ -101,13 +101,13 @@ static bool may_sign(const char *id, const ProtobufCMessage *act)
 
 int operator_check(const struct intake *intake, const char *type, const struct wf_address *self,
                    const ProtobufCMessage *act, const Endorse__V1__OperatorSeal *seal,
-                   struct paper_signer *signer, struct wf_error *error)
+                   struct intake_paper_signer *signer, struct wf_error *error)
 {
     struct operator_state state;
     char address[WF_ADDRESS_MAX + 1];
     memset(signer, 0, sizeof *signer);
     if (!seal || seal->signature.len != WF_OPERATOR_SIGNATURE ||
-        strlen(seal->operator_) > PAPER_OPERATOR || !wf_id_is_valid(seal->operator_))
+        strlen(seal->operator_) > INTAKE_PAPER_OPERATOR || !wf_id_is_valid(seal->operator_))
         return wf_fail(error, WF_DENIED, "this needs an operator's seal");
     if (operator_load(intake, seal->operator_, &state, signer, error) < 0)
         return -1;
@@ -202,7 +202,7 @@ static int verify_act(const struct intake *intake, const struct wf_event_meta *m
     const Endorse__V1__OperatorSeal *seal =
         *(Endorse__V1__OperatorSeal **)wf_named_field(act, "seal");
     const char *type = wf_message_row((enum wf_message)meta->message)->type;
-    struct paper_signer signer;
+    struct intake_paper_signer signer;
     bool first = false;
     if (meta->message == WF_MESSAGE_OPERATOR_PUT &&
         check_new_operator(intake, meta->self.id, (const Endorse__V1__OperatorPut *)act, error) < 0)

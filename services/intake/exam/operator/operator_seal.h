@@ -14,7 +14,7 @@ intake_seal_f operator_seal_act;
 /* Verifies the seal of a question, as operator_seal_act does for an act. */
 int operator_check(const struct intake *intake, const char *type, const struct wf_address *self,
                    const ProtobufCMessage *act, const Endorse__V1__OperatorSeal *seal,
-                   struct paper_signer *signer, struct wf_error *error);
+                   struct intake_paper_signer *signer, struct wf_error *error);
 /* Fails with WF_DENIED if the operator was added as the person who wrote this paper. */
 int operator_check_not_writer(const struct intake *intake, const char *id, const char *handle,
                               struct wf_error *error) WF_MUST_CHECK;
@@ -23,7 +23,7 @@ int operator_check_not_writer(const struct intake *intake, const char *id, const
 char **operator_ids(const struct intake *intake, struct wf_error *error);
 /* Reads an operator, and what they would be as a signer.  An unknown one has the state NONE. */
 int operator_load(const struct intake *intake, const char *id, struct operator_state *state,
-                  struct paper_signer *signer, struct wf_error *error) WF_MUST_CHECK;
+                  struct intake_paper_signer *signer, struct wf_error *error) WF_MUST_CHECK;
 
 struct person_state;
 /* Reads a person's record, following any joins, and leaves the final record's ID in `id`. */

@@ -11,7 +11,7 @@
 #include "endorse/v1/exam.pb-c.h"
 #include "endorse/v1/internal.pb-c.h"
 #include "endorse/v1/staff.pb-c.h"
-#include "paper_codec.h"
+#include "intake_paper_codec.h"
 
 #include <string.h>
 
@@ -57,8 +57,8 @@ static const struct record_member span[] = {
     RECORD(2, DATE, reader_span, until),
 };
 static const struct record_member token[] = {
-    RECORD(1, INT, paper_token, kind),
-    RECORD(2, BYTES, paper_token, bytes),
+    RECORD(1, INT, intake_paper_token, kind),
+    RECORD(2, BYTES, intake_paper_token, bytes),
 };
 static const struct record_collection collections[] = {
     RECORD_COLLECTION("qualification", reader_state, enrolment.qualification_count,
@@ -67,7 +67,7 @@ static const struct record_collection collections[] = {
                       READER_LANGUAGES, language, NULL),
     RECORD_COLLECTION("unavailable", reader_state, enrolment.span_count, enrolment.spans,
                       READER_SPANS, span, NULL),
-    RECORD_COLLECTION("token", reader_state, token_count, tokens, PAPER_TOKENS, token, NULL),
+    RECORD_COLLECTION("token", reader_state, token_count, tokens, INTAKE_PAPER_TOKENS, token, NULL),
     RECORD_COLLECTION("avoids", reader_state, avoid_count, avoids, READER_AVOIDS, token, NULL),
 };
 enum { COLLECTIONS = sizeof collections / sizeof collections[0] };
@@ -185,10 +185,10 @@ static void decode_gathered(struct wf_payload_reader *reader, const ProtobufCMes
     event->is.gathered.is_unconfirmed = from->is_unconfirmed;
     event->is.gathered.is_double = from->is_double;
     event->is.gathered.is_registrar = from->is_registrar;
-    event->is.gathered.token_count = paper_take_tokens(reader, from->tokens, from->n_tokens,
-                                                       event->is.gathered.tokens, PAPER_TOKENS);
-    event->is.gathered.avoid_count = paper_take_tokens(reader, from->avoids, from->n_avoids,
-                                                       event->is.gathered.avoids, READER_AVOIDS);
+    event->is.gathered.token_count = intake_paper_take_tokens(
+        reader, from->tokens, from->n_tokens, event->is.gathered.tokens, INTAKE_PAPER_TOKENS);
+    event->is.gathered.avoid_count = intake_paper_take_tokens(
+        reader, from->avoids, from->n_avoids, event->is.gathered.avoids, READER_AVOIDS);
 }
 
 static void decode_notice(struct wf_payload_reader *reader, const ProtobufCMessage *payload,

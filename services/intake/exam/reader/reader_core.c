@@ -47,7 +47,7 @@ static void push(struct work *work, enum reader_effect_id effect)
 static void gather(struct work *work)
 {
     work->after->gathering++;
-    work->after->due = work->now + PAPER_JOB_TIMEOUT;
+    work->after->due = work->now + INTAKE_PAPER_JOB_TIMEOUT;
     push(work, READER_GATHER);
 }
 
@@ -372,7 +372,7 @@ wf_time reader_next_deadline(const void *policy, const void *state)
 bool reader_is_valid(const void *state, const char **broken)
 {
     const struct reader_state *r = state;
-    bool bounded = r->token_count <= PAPER_TOKENS && r->avoid_count <= READER_AVOIDS &&
+    bool bounded = r->token_count <= INTAKE_PAPER_TOKENS && r->avoid_count <= READER_AVOIDS &&
                    r->enrolment.qualification_count <= READER_QUALIFICATIONS &&
                    r->enrolment.language_count <= READER_LANGUAGES &&
                    r->enrolment.span_count <= READER_SPANS;

@@ -5,7 +5,7 @@
 #ifndef READER_CORE_H
 #define READER_CORE_H
 
-#include "paper_core.h"
+#include "intake_paper_core.h"
 #include "wf_lists.h"
 #include "wf_sealed_text.h"
 #include "wf_staff.h"
@@ -115,7 +115,7 @@ struct reader_state {
     int32_t links_today;
     int32_t token_count;
     struct reader_enrolment enrolment;
-    struct paper_token tokens[PAPER_TOKENS];
+    struct intake_paper_token tokens[INTAKE_PAPER_TOKENS];
     char office[STAFF_SCOPE_MAX + 1]; /* the inviting office; "": enrolled by a portal */
     wf_time invited_at;               /* when an unanswered invitation was sent; else 0 */
     wf_time answered_at;              /* when they last saved their details; 0: never */
@@ -126,7 +126,7 @@ struct reader_state {
     uint32_t revision;    /* counts the changes to those parts */
     struct reader_knows knows;
     int32_t avoid_count;
-    struct paper_token avoids[READER_AVOIDS];
+    struct intake_paper_token avoids[READER_AVOIDS];
 };
 #define COUNT_OF_tokens token_count
 
@@ -158,10 +158,10 @@ struct reader_event {
             uint32_t gathering;
             bool is_unconfirmed;
             int32_t token_count;
-            struct paper_token tokens[PAPER_TOKENS];
+            struct intake_paper_token tokens[INTAKE_PAPER_TOKENS];
             bool is_double, is_registrar;
             int32_t avoid_count;
-            struct paper_token avoids[READER_AVOIDS];
+            struct intake_paper_token avoids[READER_AVOIDS];
         } gathered;
         struct {
             enum reader_notice_id kind;

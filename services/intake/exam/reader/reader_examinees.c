@@ -85,7 +85,7 @@ int examinee_check_redactor(struct intake *intake, const char *operator_id, cons
     struct conflict_set examinee_tokens = {.key = intake->exam->conflict_key},
                         form_tokens = examinee_tokens;
     struct operator_state redactor;
-    struct paper_signer signer;
+    struct intake_paper_signer signer;
     examinee_form_tokens(wf_exam_form_named(intake->materials, form), &form_tokens);
     if (form_tokens.count == 0)
         return 0;
@@ -97,8 +97,8 @@ int examinee_check_redactor(struct intake *intake, const char *operator_id, cons
         return -1;
     for (int32_t i = 0; i < examinee_tokens.count; i++)
         for (int32_t j = 0; j < form_tokens.count; j++)
-            if (memcmp(examinee_tokens.tokens[i].bytes, form_tokens.tokens[j].bytes, PAPER_TOKEN) ==
-                0)
+            if (memcmp(examinee_tokens.tokens[i].bytes, form_tokens.tokens[j].bytes,
+                       INTAKE_PAPER_TOKEN) == 0)
                 return wf_fail(error, WF_DENIED, "%s", TEXT_REDACTOR_IS_EXAMINEE);
     return 0;
 }

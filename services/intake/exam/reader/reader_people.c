@@ -6,9 +6,9 @@
 
 #include "application_briefs.h"
 #include "exam_tier.h"
+#include "intake_paper_queue.h"
 #include "operator_desk.h"
 #include "operator_seal.h"
-#include "paper_queue.h"
 #include "person_core.h"
 #include "reader_codec.h"
 #include "reader_examinees.h"
@@ -212,7 +212,7 @@ static int list_and_check(struct intake *intake, json_t *rows, struct wf_error *
     if (!intake->owns_door) /* another instance keeps these conditions */
         return 0;
     wf_worker_condition(intake->worker, WF_CONDITION_DESK_ADDRESS_WAITS, address_waits ? "" : NULL);
-    if (close_erased(intake, rows, error) || paper_queue_look(intake, error))
+    if (close_erased(intake, rows, error) || intake_paper_queue_look(intake, error))
         return -1;
     return examinee_recheck_readers(intake, error);
 }

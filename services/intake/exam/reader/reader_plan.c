@@ -4,9 +4,9 @@
  * "Reader". */
 #include "conflict_tokens.h"
 #include "exam_tier.h"
+#include "intake_paper_codec.h"
 #include "operator_desk.h"
 #include "outcome_plan.h"
-#include "paper_codec.h"
 #include "reader_codec.h"
 #include "reader_people.h"
 #include "reader_roll.h"
@@ -26,7 +26,7 @@
 /* A ReaderCard message, with the storage that its members point to. */
 struct card {
     Endorse__V1__ReaderCard message;
-    struct paper_token_rows tokens, avoids;
+    struct intake_paper_token_rows tokens, avoids;
     Endorse__V1__ReaderQualification qualifications[READER_QUALIFICATIONS],
         *qualification_list[READER_QUALIFICATIONS];
     Endorse__V1__DaySpan spans[READER_SPANS], *span_list[READER_SPANS];
@@ -83,9 +83,9 @@ static void send_card(struct wf_plan *plan, const char *reader, const struct rea
     if (after->answered_at)
         card.message.answered_on = format_day(&card, wf_time_to_utc_date(after->answered_at));
     card.message.n_avoids = (size_t)after->avoid_count;
-    card.message.avoids = paper_pack_tokens(after->avoids, after->avoid_count, &card.avoids);
+    card.message.avoids = intake_paper_pack_tokens(after->avoids, after->avoid_count, &card.avoids);
     card.message.n_tokens = (size_t)after->token_count;
-    card.message.tokens = paper_pack_tokens(after->tokens, after->token_count, &card.tokens);
+    card.message.tokens = intake_paper_pack_tokens(after->tokens, after->token_count, &card.tokens);
     wf_plan_send(plan, WF_MESSAGE_READER_CARD, "readers", &card.message.base);
 }
 
@@ -217,7 +217,7 @@ void reader_perform(struct intake *intake, const struct wf_address *reader, cons
 {
     const struct reader_job *job = given;
     Endorse__V1__ReaderGathered message = ENDORSE__V1__READER_GATHERED__INIT;
-    struct paper_token_rows tokens, avoids;
+    struct intake_paper_token_rows tokens, avoids;
     struct reader_bars bars;
     struct wf_error error = {0};
     if (job->rechecks) {
@@ -231,13 +231,13 @@ void reader_perform(struct intake *intake, const struct wf_address *reader, cons
         return; /* the reader's deadline retries the job */
     }
     message.n_avoids = (size_t)bars.avoids.count;
-    message.avoids = paper_pack_tokens(bars.avoids.tokens, bars.avoids.count, &avoids);
+    message.avoids = intake_paper_pack_tokens(bars.avoids.tokens, bars.avoids.count, &avoids);
     message.is_double = bars.is_double;
     message.is_registrar = bars.is_registrar;
     message.gathering = job->gathering;
     message.is_unconfirmed = is_unconfirmed;
     message.n_tokens = (size_t)bars.conflicts.count;
-    message.tokens = paper_pack_tokens(bars.conflicts.tokens, bars.conflicts.count, &tokens);
+    message.tokens = intake_paper_pack_tokens(bars.conflicts.tokens, bars.conflicts.count, &tokens);
     (void)intake_submit(intake, WF_MESSAGE_READER_GATHERED, *reader, "gathered", &message.base);
 }
 

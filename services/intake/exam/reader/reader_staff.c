@@ -119,8 +119,8 @@ static void add_offices(struct conflict_set *set, const struct account_state *ac
 static int add_tokens(struct intake *intake, GHashTable *team, const char *person,
                       struct reader_bars *bars, struct wf_error *error)
 {
-    struct paper_record record;
-    if (paper_record_open(intake, person, &record, error) < 0)
+    struct intake_paper_record record;
+    if (intake_paper_record_open(intake, person, &record, error) < 0)
         return -1;
     g_autoptr(GList) ids = g_list_sort(g_hash_table_get_keys(team), (GCompareFunc)strcmp);
     for (const GList *id = ids; id; id = id->next) {
@@ -132,7 +132,7 @@ static int add_tokens(struct intake *intake, GHashTable *team, const char *perso
         add_offices(&bars->avoids, &member->state);
     }
     conflict_of_reader(&bars->conflicts, &record);
-    paper_record_close(&record);
+    intake_paper_record_close(&record);
     return 0;
 }
 
@@ -173,7 +173,7 @@ static int find_bars(struct intake *intake, GHashTable *team, const struct reade
     if (examinee_person_tokens(intake, state->person, reader->card.email, &bars->avoids, error) ||
         reader_knows_tokens(intake, &state->knows, &bars->avoids, error))
         return -1;
-    conflict_add_short_names(&bars->conflicts, PAPER_TOKENS);
+    conflict_add_short_names(&bars->conflicts, INTAKE_PAPER_TOKENS);
     conflict_add_short_names(&bars->avoids, READER_AVOIDS);
     return 0;
 }

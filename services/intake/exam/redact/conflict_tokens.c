@@ -28,21 +28,23 @@ enum {
     NAME_PAIRS = 4
 };
 
-/* Appends a token to a list of at most PAPER_TOKENS, unless the list has it or is full. */
-static void append(struct paper_token *tokens, int32_t *count, struct paper_token token)
+/* Appends a token to a list of at most INTAKE_PAPER_TOKENS, unless the list has it or is full. */
+static void append(struct intake_paper_token *tokens, int32_t *count,
+                   struct intake_paper_token token)
 {
     for (int32_t i = 0; i < *count; i++) {
         if (memcmp(&tokens[i], &token, sizeof token) == 0)
             return;
     }
-    if (*count < PAPER_TOKENS)
+    if (*count < INTAKE_PAPER_TOKENS)
         tokens[(*count)++] = token;
 }
 
-static struct paper_token token_of(const struct conflict_set *set, int32_t kind, const char *text)
+static struct intake_paper_token token_of(const struct conflict_set *set, int32_t kind,
+                                          const char *text)
 {
     struct wf_buffer keyed = {0};
-    struct paper_token token = {.kind = kind};
+    struct intake_paper_token token = {.kind = kind};
     uint8_t digest[32];
     uint8_t kind_byte = (uint8_t)kind;
     wf_buffer_append(&keyed, &kind_byte, 1);
@@ -178,7 +180,8 @@ static void as_acquaintance(struct conflict_set *set, const char *name)
         as_supervisor(set, pairs[i]);
 }
 
-static void each_name(struct conflict_set *set, const struct paper_record *record, name_f *add)
+static void each_name(struct conflict_set *set, const struct intake_paper_record *record,
+                      name_f *add)
 {
     add(set, record->card.name);
     for (size_t i = 0; i < record->profile->n_former_names; i++)
@@ -186,7 +189,7 @@ static void each_name(struct conflict_set *set, const struct paper_record *recor
 }
 
 /* Adds employers and contact details. */
-static void add_surroundings(struct conflict_set *set, const struct paper_record *record)
+static void add_surroundings(struct conflict_set *set, const struct intake_paper_record *record)
 {
     const Endorse__V1__PersonProfileChanged *profile = record->profile;
     for (size_t i = 0; i < profile->n_employers; i++)
@@ -199,7 +202,7 @@ static void add_surroundings(struct conflict_set *set, const struct paper_record
         add_mail(set, record->card.email);
 }
 
-void conflict_of_companion(struct conflict_set *set, const struct paper_record *person)
+void conflict_of_companion(struct conflict_set *set, const struct intake_paper_record *person)
 {
     add_exact(set, PERSON, person->card.id);
     each_name(set, person, as_person);
@@ -216,7 +219,7 @@ void conflict_of_email(struct conflict_set *set, const char *email)
     add_exact(set, ADDRESS, folded);
 }
 
-void conflict_of_writer(struct conflict_set *set, const struct paper_record *writer)
+void conflict_of_writer(struct conflict_set *set, const struct intake_paper_record *writer)
 {
     add_exact(set, AUTHOR, writer->card.id);
     conflict_of_companion(set, writer);
@@ -237,7 +240,7 @@ static void add_renamed(struct conflict_set *set, const char *pair, char *const 
     }
 }
 
-void conflict_of_nicknames(struct conflict_set *set, const struct paper_record *writer)
+void conflict_of_nicknames(struct conflict_set *set, const struct intake_paper_record *writer)
 {
     const Endorse__V1__PersonProfileChanged *profile = writer->profile;
     for (size_t n = 0; n <= profile->n_former_names; n++) {
@@ -264,7 +267,7 @@ void conflict_of_school(struct conflict_set *set, const char *name)
 /* Returns false if the name has no short name.  The prefix keeps the token from matching a whole name's, so that a
  * reader's short names change nothing for the papers of earlier releases. */
 static bool find_short_name(const struct conflict_set *set, const char *name,
-                            struct paper_token *token)
+                            struct intake_paper_token *token)
 {
     struct wf_buffer text = {0};
     wf_buffer_format(&text, "short-name\n");
@@ -276,7 +279,7 @@ static bool find_short_name(const struct conflict_set *set, const char *name,
 
 void conflict_of_employer(struct conflict_set *set, const char *name)
 {
-    struct paper_token token;
+    struct intake_paper_token token;
     add_normal(set, EMPLOYER, "", name);
     if (find_short_name(set, name, &token))
         append(set->waiting, &set->waiting_count, token);
@@ -284,7 +287,7 @@ void conflict_of_employer(struct conflict_set *set, const char *name)
 
 void conflict_drop_town(struct conflict_set *set, const char *town)
 {
-    struct paper_token token;
+    struct intake_paper_token token;
     int32_t kept = 0;
     if (!find_short_name(set, town, &token))
         return;
@@ -301,7 +304,7 @@ void conflict_add_short_names(struct conflict_set *set, int32_t max)
         append(set->tokens, &set->count, set->waiting[i]);
 }
 
-void conflict_of_reader(struct conflict_set *set, const struct paper_record *reader)
+void conflict_of_reader(struct conflict_set *set, const struct intake_paper_record *reader)
 {
     conflict_of_companion(set, reader);
     for (size_t i = 0; i < reader->profile->n_supervisors; i++)

@@ -3,23 +3,23 @@
 #ifndef CONFLICT_TOKENS_H
 #define CONFLICT_TOKENS_H
 
-#include "paper_core.h"
-#include "paper_record.h"
+#include "intake_paper_core.h"
+#include "intake_paper_record.h"
 
 struct conflict_set {
     const uint8_t *key; /* 32 bytes, borrowed */
     int32_t count;
-    struct paper_token tokens[PAPER_TOKENS];
+    struct intake_paper_token tokens[INTAKE_PAPER_TOKENS];
     /* The tokens of employers' short names wait here for conflict_add_short_names(). */
     int32_t waiting_count;
-    struct paper_token waiting[PAPER_TOKENS];
+    struct intake_paper_token waiting[INTAKE_PAPER_TOKENS];
 };
 
-void conflict_of_writer(struct conflict_set *set, const struct paper_record *writer);
+void conflict_of_writer(struct conflict_set *set, const struct intake_paper_record *writer);
 /* Adds the writer's names with each nickname as the first name, as a reader may list them. */
-void conflict_of_nicknames(struct conflict_set *set, const struct paper_record *writer);
+void conflict_of_nicknames(struct conflict_set *set, const struct intake_paper_record *writer);
 /* Adds the ID and names of someone connected with the writer. */
-void conflict_of_companion(struct conflict_set *set, const struct paper_record *person);
+void conflict_of_companion(struct conflict_set *set, const struct intake_paper_record *person);
 void conflict_of_id(struct conflict_set *set, const char *id);       /* of a person or an account */
 void conflict_of_email(struct conflict_set *set, const char *email); /* without its domain */
 /* A supervisor, school, or employer, as an entry of an application or a reader's list names it. */
@@ -31,7 +31,7 @@ void conflict_drop_town(struct conflict_set *set, const char *town);
 /* Adds the short names of the set's employers until it has `max` tokens.  Call it last, so that they displace
  * nothing. */
 void conflict_add_short_names(struct conflict_set *set, int32_t max);
-void conflict_of_reader(struct conflict_set *set, const struct paper_record *reader);
+void conflict_of_reader(struct conflict_set *set, const struct intake_paper_record *reader);
 /* Adds the people whom a reader knows, one per line, until the set has `max` tokens.  These match
  * the papers that those people wrote, and not those on which they were a rater or supervisor. */
 void conflict_of_acquaintances(struct conflict_set *set, const char *lines, int32_t max);

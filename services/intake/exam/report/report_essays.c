@@ -3,7 +3,7 @@
  * other views are in report_forms.c. */
 #include "report.h"
 
-#include "paper_gather.h"
+#include "intake_paper_gather.h"
 #include "paper_key.h"
 #include "report_forms.h"
 #include "wf_arena.h"
@@ -48,13 +48,13 @@ static void add_marks(const struct intake *intake, const Endorse__V1__EssaySubmi
 static int mark_of(const struct intake *intake, const char *handle, json_t *marks,
                    struct wf_error *error)
 {
-    g_autofree struct paper_state *paper = g_new0(struct paper_state, 1);
+    g_autofree struct intake_paper_state *paper = g_new0(struct intake_paper_state, 1);
     struct wf_arena arena;
     wf_arena_init(&arena, ESSAY_ARENA);
     const Endorse__V1__EssaySubmitted *essay =
-        paper_load(intake, handle, paper, error)
+        intake_paper_load(intake, handle, paper, error)
             ? NULL
-            : paper_open_answers(intake, handle, paper, &arena, error);
+            : intake_paper_open_answers(intake, handle, paper, &arena, error);
     if (essay)
         add_marks(intake, essay, marks);
     wf_arena_clear(&arena);

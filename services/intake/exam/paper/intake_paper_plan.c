@@ -3,10 +3,10 @@
  * conflict tokens under the paper's random handle, and never the writer or the application.  The application gets the
  * result.  The sentences for `endorsectl show` and the machine's table for the runtime are at the end.  See SPEC.md,
  * "Paper". */
+#include "intake_paper_codec.h"
+#include "intake_paper_gather.h"
+#include "intake_paper_queue.h"
 #include "outcome_plan.h"
-#include "paper_codec.h"
-#include "paper_gather.h"
-#include "paper_queue.h"
 #include "wf_format_text.h"
 #include "wf_json.h"
 #include "wf_messages.h"
@@ -16,14 +16,14 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "paper_texts.def"
+#include "intake_paper_texts.def"
 
 struct planning {
     const struct intake *intake;
     struct wf_plan *plan;
-    const struct paper_event *event;
-    const struct paper_state *before, *after;
-    const struct paper_effects *effects;
+    const struct intake_paper_event *event;
+    const struct intake_paper_state *before, *after;
+    const struct intake_paper_effects *effects;
     const char *handle;
 };
 
@@ -37,7 +37,7 @@ static ProtobufCBinaryData data_of(const void *bytes, size_t length)
 static void link_person(struct planning *planning, int32_t index, bool ended)
 {
     Endorse__V1__ApplicationLinked message = ENDORSE__V1__APPLICATION_LINKED__INIT;
-    const struct paper_state *after = planning->after;
+    const struct intake_paper_state *after = planning->after;
     message.application_id = (char *)planning->handle;
     message.association = (char *)after->association;
     message.role = ENDORSE__V1__LINK_ROLE__LINK_PAPER;
@@ -79,8 +79,8 @@ static void add_scale(Endorse__V1__PaperSealed *message, const struct wf_exam_fo
 static void seal(struct planning *planning)
 {
     Endorse__V1__PaperSealed message = ENDORSE__V1__PAPER_SEALED__INIT;
-    struct paper_token_rows tokens;
-    const struct paper_state *after = planning->after;
+    struct intake_paper_token_rows tokens;
+    const struct intake_paper_state *after = planning->after;
     const struct paper_text *text = &after->text;
     const struct wf_exam_form *form = wf_exam_form_named(planning->intake->materials, after->form);
     struct scale_rows scale;
@@ -96,7 +96,7 @@ static void seal(struct planning *planning)
     message.sealed_text = data_of(text->sealed.bytes, text->sealed.length);
     message.sealed_key = gathered_key(planning);
     message.n_tokens = (size_t)after->token_count;
-    message.tokens = paper_pack_tokens(after->tokens, after->token_count, &tokens);
+    message.tokens = intake_paper_pack_tokens(after->tokens, after->token_count, &tokens);
     wf_plan_send(planning->plan, WF_MESSAGE_PAPER_SEALED, planning->handle, &message.base);
 }
 
@@ -114,10 +114,10 @@ static void replace_text(struct planning *planning)
 static void change_tokens(struct planning *planning)
 {
     Endorse__V1__PaperTokensChanged message = ENDORSE__V1__PAPER_TOKENS_CHANGED__INIT;
-    struct paper_token_rows tokens;
+    struct intake_paper_token_rows tokens;
     message.n_tokens = (size_t)planning->after->token_count;
     message.tokens =
-        paper_pack_tokens(planning->after->tokens, planning->after->token_count, &tokens);
+        intake_paper_pack_tokens(planning->after->tokens, planning->after->token_count, &tokens);
     wf_plan_send(planning->plan, WF_MESSAGE_PAPER_TOKENS_CHANGED, planning->handle, &message.base);
 }
 
@@ -138,7 +138,7 @@ static void send_hold(struct planning *planning, bool held)
 static void send_void(struct planning *planning)
 {
     Endorse__V1__PaperVoided message = ENDORSE__V1__PAPER_VOIDED__INIT;
-    bool erased = planning->event->kind == PAPER_EVENT_TOUCHED;
+    bool erased = planning->event->kind == INTAKE_PAPER_EVENT_TOUCHED;
     message.reason = (char *)(uintptr_t)(erased ? "erased" : "withdrawn");
     wf_plan_send(planning->plan, WF_MESSAGE_PAPER_VOIDED, planning->handle, &message.base);
 }
@@ -205,7 +205,7 @@ static void send_feedback(struct planning *planning)
 
 static void perform(struct planning *planning, int kind)
 {
-    struct paper_job job;
+    struct intake_paper_job job;
     memset(&job, 0, sizeof job);
     job.kind = kind;
     job.gathering = planning->after->gathering;
@@ -215,7 +215,7 @@ static void perform(struct planning *planning, int kind)
 static void queue(struct planning *planning, enum wf_index_op op)
 {
     struct wf_index index = {.op = op,
-                             .name = wf_bytes_of(PAPER_INDEX_WAITING),
+                             .name = wf_bytes_of(INTAKE_PAPER_INDEX_WAITING),
                              .member = wf_bytes_of(planning->handle),
                              .score = planning->after->since};
     wf_plan_index(planning->plan, &index);
@@ -227,7 +227,7 @@ static void list_hold(struct planning *planning, bool held)
         g_strconcat(planning->after->association, "/", planning->handle, NULL);
     wf_plan_index(planning->plan,
                   &(struct wf_index){.op = held ? WF_INDEX_ZSET_PUT : WF_INDEX_ZSET_DROP,
-                                     .name = wf_bytes_of(PAPER_INDEX_HELD),
+                                     .name = wf_bytes_of(INTAKE_PAPER_INDEX_HELD),
                                      .member = wf_bytes_of(member),
                                      .score = wf_plan_now(planning->plan)});
 }
@@ -236,67 +236,67 @@ static void list_association(struct planning *planning)
 {
     wf_plan_index(planning->plan,
                   &(struct wf_index){.op = WF_INDEX_ZSET_PUT,
-                                     .name = wf_bytes_of(PAPER_INDEX_EXAMINING),
+                                     .name = wf_bytes_of(INTAKE_PAPER_INDEX_EXAMINING),
                                      .member = wf_bytes_of(planning->after->association),
                                      .score = planning->after->since});
 }
 
-static void carry_out(struct planning *planning, const struct paper_effect *effect)
+static void carry_out(struct planning *planning, const struct intake_paper_effect *effect)
 {
     switch (effect->kind) {
-    case PAPER_LINK:
+    case INTAKE_PAPER_LINK:
         link_person(planning, effect->index, false);
         break;
-    case PAPER_UNLINK:
+    case INTAKE_PAPER_UNLINK:
         link_person(planning, effect->index, true);
         break;
-    case PAPER_GATHER:
-        perform(planning, PAPER_JOB_GATHER);
+    case INTAKE_PAPER_GATHER:
+        perform(planning, INTAKE_PAPER_JOB_GATHER);
         break;
-    case PAPER_SEAL:
+    case INTAKE_PAPER_SEAL:
         seal(planning);
         break;
-    case PAPER_REPLACE_TEXT:
+    case INTAKE_PAPER_REPLACE_TEXT:
         replace_text(planning);
         break;
-    case PAPER_CHANGE_TOKENS:
+    case INTAKE_PAPER_CHANGE_TOKENS:
         change_tokens(planning);
         break;
-    case PAPER_SEND_RESULT:
+    case INTAKE_PAPER_SEND_RESULT:
         send_result(planning);
         break;
-    case PAPER_SEND_DOUBT:
+    case INTAKE_PAPER_SEND_DOUBT:
         send_doubt(planning);
         break;
-    case PAPER_SEND_FEEDBACK:
+    case INTAKE_PAPER_SEND_FEEDBACK:
         send_feedback(planning);
         break;
-    case PAPER_SEND_APPEAL:
+    case INTAKE_PAPER_SEND_APPEAL:
         send_appeal(planning, effect->appeal_kind);
         break;
-    case PAPER_SEND_HOLD:
+    case INTAKE_PAPER_SEND_HOLD:
         send_hold(planning, effect->is_held);
         list_hold(planning, effect->is_held);
         break;
-    case PAPER_SEND_VOID:
+    case INTAKE_PAPER_SEND_VOID:
         send_void(planning);
         list_hold(planning, false);
         break;
-    case PAPER_FORGET_KEY:
-        perform(planning, PAPER_JOB_FORGET);
+    case INTAKE_PAPER_FORGET_KEY:
+        perform(planning, INTAKE_PAPER_JOB_FORGET);
         break;
-    case PAPER_EXCLUDE:
+    case INTAKE_PAPER_EXCLUDE:
         exclude(planning, effect->index);
         break;
-    case PAPER_QUEUE:
+    case INTAKE_PAPER_QUEUE:
         queue(planning, WF_INDEX_ZSET_PUT);
-        if (!paper_is_canary(planning->after))
-            perform(planning, PAPER_JOB_CALL);
+        if (!intake_paper_is_canary(planning->after))
+            perform(planning, INTAKE_PAPER_JOB_CALL);
         break;
-    case PAPER_UNQUEUE:
+    case INTAKE_PAPER_UNQUEUE:
         queue(planning, WF_INDEX_ZSET_DROP);
         break;
-    case PAPER_EFFECT_NONE:
+    case INTAKE_PAPER_EFFECT_NONE:
         break;
     }
 }
@@ -305,20 +305,20 @@ static int paper_plan(void *service, const void *before, const void *event,
                       struct wf_verdict verdict, const void *after, const void *effects,
                       struct wf_plan *plan, struct wf_error *error)
 {
-    const struct paper_event *paper_event = event;
-    const struct paper_effects *list = effects;
+    const struct intake_paper_event *intake_paper_event = event;
+    const struct intake_paper_effects *list = effects;
     struct planning planning = {.intake = service,
                                 .plan = plan,
-                                .event = paper_event,
+                                .event = intake_paper_event,
                                 .before = before,
                                 .after = after,
                                 .effects = effects,
-                                .handle = paper_event->meta.self.id};
+                                .handle = intake_paper_event->meta.self.id};
     (void)error;
     for (int32_t i = 0; verdict.step == WF_APPLIED && i < list->count; i++)
         carry_out(&planning, &list->list[i]);
-    if (verdict.step == WF_APPLIED && paper_event->kind == PAPER_EVENT_RECEIVED &&
-        !paper_is_canary(after))
+    if (verdict.step == WF_APPLIED && intake_paper_event->kind == INTAKE_PAPER_EVENT_RECEIVED &&
+        !intake_paper_is_canary(after))
         list_association(&planning);
     return 0;
 }
@@ -327,35 +327,35 @@ static int paper_plan(void *service, const void *before, const void *event,
 
 static void format_event(const void *event, const char *locale, struct wf_buffer *out)
 {
-    static const char *const texts[PAPER_EVENT_COUNT] = {
+    static const char *const texts[INTAKE_PAPER_EVENT_COUNT] = {
 #define WF_TRANSITIONS(event, ...) TEXT_##event,
-#include "paper_transitions.def"
+#include "intake_paper_transitions.def"
 #undef WF_TRANSITIONS
     };
     (void)locale;
-    wf_buffer_text(out, texts[((const struct paper_event *)event)->kind]);
+    wf_buffer_text(out, texts[((const struct intake_paper_event *)event)->kind]);
 }
 
 static void format_waiting(const void *policy, const void *state, struct wf_buffer *out)
 {
-    static const char *const texts[PAPER_STATE_COUNT] = {
-#define PAPER_STATE(symbol, name) TEXT_IN_##symbol,
-#include "paper_states.def"
-#undef PAPER_STATE
+    static const char *const texts[INTAKE_PAPER_STATE_COUNT] = {
+#define INTAKE_PAPER_STATE(symbol, name) TEXT_IN_##symbol,
+#include "intake_paper_states.def"
+#undef INTAKE_PAPER_STATE
     };
     (void)policy;
-    wf_buffer_text(out, texts[((const struct paper_state *)state)->state]);
+    wf_buffer_text(out, texts[((const struct intake_paper_state *)state)->state]);
 }
 
 /* Never reveals the writer. */
 static void paper_show(const void *state, struct wf_buffer *json)
 {
-    const struct paper_state *paper = state;
+    const struct intake_paper_state *paper = state;
     json_t *object = json_object();
     int32_t open = 0;
     FOR_EACH (hit, hits, paper)
         open += !hit->certain && hit->judgement == HIT_OPEN;
-    wf_put(object, "state", json_string(paper_state_name(paper->state)));
+    wf_put(object, "state", json_string(intake_paper_state_name(paper->state)));
     wf_put(object, "form", json_string(paper->form));
     wf_put(object, "language", json_string(paper->language));
     wf_put(object, "since", json_time(paper->since));
@@ -367,19 +367,19 @@ static void paper_show(const void *state, struct wf_buffer *json)
     json_decref(object);
 }
 
-const struct wf_machine paper_machine = {
+const struct wf_machine intake_paper_machine = {
     .kind = "paper",
     .discreet = true, /* its story would join a handle with an application */
-    .state_size = sizeof(struct paper_state),
-    .event_size = sizeof(struct paper_event),
-    .effects_size = sizeof(struct paper_effects),
-    .step = paper_step,
-    .next_deadline = paper_next_deadline,
-    .is_valid = paper_is_valid,
-    .reasons = paper_reasons,
-    .reason_count = PAPER_REASON_COUNT,
-    .read = paper_read,
-    .write = paper_write,
+    .state_size = sizeof(struct intake_paper_state),
+    .event_size = sizeof(struct intake_paper_event),
+    .effects_size = sizeof(struct intake_paper_effects),
+    .step = intake_paper_step,
+    .next_deadline = intake_paper_next_deadline,
+    .is_valid = intake_paper_is_valid,
+    .reasons = intake_paper_reasons,
+    .reason_count = INTAKE_PAPER_REASON_COUNT,
+    .read = intake_paper_read,
+    .write = intake_paper_write,
     .plan = paper_plan,
     .format_event = format_event,
     .format_waiting = format_waiting,

@@ -4,7 +4,7 @@
  * that only looks as if it identified someone.  Certain hits are removed at once, and the others if a redactor has said
  * so.  Where no one checks (`unattended`), uncertain hits count as certain, except names that are used as ordinary
  * words.  See redact/SPEC.md, "Redaction". */
-#include "paper_redact.h"
+#include "intake_paper_redact.h"
 
 #include "redact_fold.h"
 #include "wf_arena.h"
@@ -19,7 +19,7 @@
 /* ---- learning.  See redact/SPEC.md, "Words" ---- */
 
 static void learn_names(struct redact_dictionary *dictionary, enum redact_kind kind,
-                        const struct paper_record *record)
+                        const struct intake_paper_record *record)
 {
     const Endorse__V1__PersonProfileChanged *profile = record->profile;
     if (record->card.name[0])
@@ -30,7 +30,8 @@ static void learn_names(struct redact_dictionary *dictionary, enum redact_kind k
         (void)redact_learn(dictionary, kind, profile->nicknames[i], true);
 }
 
-void redact_learn_companion(struct redact_dictionary *dictionary, const struct paper_record *person)
+void redact_learn_companion(struct redact_dictionary *dictionary,
+                            const struct intake_paper_record *person)
 {
     learn_names(dictionary, REDACT_PERSON, person);
 }
@@ -51,7 +52,8 @@ static void learn_address(struct redact_dictionary *dictionary, const char *addr
     }
 }
 
-void redact_learn_writer(struct redact_dictionary *dictionary, const struct paper_record *writer)
+void redact_learn_writer(struct redact_dictionary *dictionary,
+                         const struct intake_paper_record *writer)
 {
     const Endorse__V1__PersonProfileChanged *profile = writer->profile;
     const char *at = strchr(writer->card.email, '@');
@@ -84,20 +86,20 @@ struct answer {
     uint32_t length;
 };
 
-static bool is_same_span(const struct paper_hit *a, const struct paper_hit *b)
+static bool is_same_span(const struct intake_paper_hit *a, const struct intake_paper_hit *b)
 {
     return a->prompt == b->prompt && a->begin == b->begin && a->end == b->end;
 }
 
-static const struct paper_hit *find_stored_hit(const struct paper_state *state,
-                                               const struct paper_hit *hit)
+static const struct intake_paper_hit *find_stored_hit(const struct intake_paper_state *state,
+                                                      const struct intake_paper_hit *hit)
 {
     return FIRST(known, hits, state, is_same_span(known, hit));
 }
 
-static bool add_hit(struct redact_result *result, const struct paper_hit *hit)
+static bool add_hit(struct redact_result *result, const struct intake_paper_hit *hit)
 {
-    if (result->hit_count == PAPER_HITS)
+    if (result->hit_count == INTAKE_PAPER_HITS)
         return false;
     result->hits[result->hit_count++] = *hit;
     return true;
@@ -108,29 +110,29 @@ static void remove_whole(struct redact_result *result, const struct answer *answ
 {
     while (result->hit_count > 0 && result->hits[result->hit_count - 1].prompt == answer->prompt)
         result->hit_count--;
-    struct paper_hit whole = {.prompt = answer->prompt,
-                              .end = answer->length,
-                              .kind = REDACT_OTHER,
-                              .rule = REDACT_BY_LONG,
-                              .certain = true};
+    struct intake_paper_hit whole = {.prompt = answer->prompt,
+                                     .end = answer->length,
+                                     .kind = REDACT_OTHER,
+                                     .rule = REDACT_BY_LONG,
+                                     .certain = true};
     (void)add_hit(result, &whole);
 }
 
 /* Proposals are kept here until all answers are searched, so that they never crowd out a match. */
 struct proposals {
     int32_t count;
-    struct paper_hit hits[PAPER_PROPOSALS];
+    struct intake_paper_hit hits[INTAKE_PAPER_PROPOSALS];
 };
 
-static struct paper_hit hit_of(const struct redact_span *span, const struct answer *answer,
-                               bool unattended)
+static struct intake_paper_hit hit_of(const struct redact_span *span, const struct answer *answer,
+                                      bool unattended)
 {
-    return (struct paper_hit){.prompt = answer->prompt,
-                              .begin = span->begin,
-                              .end = span->end,
-                              .kind = span->kind,
-                              .rule = span->rule,
-                              .certain = span->certain || unattended};
+    return (struct intake_paper_hit){.prompt = answer->prompt,
+                                     .begin = span->begin,
+                                     .end = span->end,
+                                     .kind = span->kind,
+                                     .rule = span->rule,
+                                     .certain = span->certain || unattended};
 }
 
 static void allow_names(struct redact_allowed *allowed, const struct wf_exam_prompt *prompt)
@@ -157,12 +159,12 @@ static void find_hits(const struct redact_dictionary *dictionary, const struct w
         allow_names(allowed, &form->prompts[i]);
     uint32_t count = redact_propose(allowed, &text, spans, found);
     /* Each later answer needs one row, so that it can be removed whole. */
-    int32_t room = PAPER_HITS - (form->prompt_count - 1 - answer->prompt);
+    int32_t room = INTAKE_PAPER_HITS - (form->prompt_count - 1 - answer->prompt);
     for (uint32_t i = 0; i < count; i++) {
         if (result->unattended && spans[i].rule == REDACT_BY_AS_WORD)
             continue;
-        struct paper_hit hit = hit_of(&spans[i], answer, result->unattended);
-        if (i >= found && proposals->count < PAPER_PROPOSALS) {
+        struct intake_paper_hit hit = hit_of(&spans[i], answer, result->unattended);
+        if (i >= found && proposals->count < INTAKE_PAPER_PROPOSALS) {
             proposals->hits[proposals->count++] = hit;
         } else if (i >= found) {
             result->crowded = true;
@@ -174,7 +176,8 @@ static void find_hits(const struct redact_dictionary *dictionary, const struct w
     redact_tokens_fini(&cut);
 }
 
-char *paper_answer_to(const Endorse__V1__EssaySubmitted *essay, int32_t index, const char *id)
+char *intake_paper_answer_to(const Endorse__V1__EssaySubmitted *essay, int32_t index,
+                             const char *id)
 {
     for (size_t i = 0; i < essay->n_answers; i++)
         if (i < essay->n_prompts ? strcmp(essay->prompts[i], id) == 0 : i == (size_t)index)
@@ -185,7 +188,7 @@ char *paper_answer_to(const Endorse__V1__EssaySubmitted *essay, int32_t index, c
 static struct answer answer_of(const Endorse__V1__EssaySubmitted *essay,
                                const struct wf_exam_form *form, int32_t prompt)
 {
-    const char *text = paper_answer_to(essay, prompt, form->prompts[prompt].id);
+    const char *text = intake_paper_answer_to(essay, prompt, form->prompts[prompt].id);
     return (struct answer){
         .prompt = prompt, .text = text, .length = text ? (uint32_t)strlen(text) : 0};
 }
@@ -201,18 +204,19 @@ static void find_all(const struct redact_dictionary *dictionary, const struct wf
     }
     for (int32_t i = 0; i < proposals.count; i++)
         result->crowded |=
-            result->hit_count >= PAPER_PROPOSALS || !add_hit(result, &proposals.hits[i]);
+            result->hit_count >= INTAKE_PAPER_PROPOSALS || !add_hit(result, &proposals.hits[i]);
 }
 
 /* Keeps removing the passages that a redactor removed or that readers never saw, even if a later
  * release's rules no longer find them. */
-static void keep_removed(const struct paper_state *state, struct redact_result *result)
+static void keep_removed(const struct intake_paper_state *state, struct redact_result *result)
 {
-    for (const struct paper_hit *old = state->hits; old < state->hits + state->hit_count; old++) {
-        if (paper_hit_lasts(old) ||
+    for (const struct intake_paper_hit *old = state->hits; old < state->hits + state->hit_count;
+         old++) {
+        if (intake_paper_hit_lasts(old) ||
             !(old->judgement == HIT_GOES || (old->certain && state->text.version > 0)))
             continue;
-        struct paper_hit *hit = result->hits, *end = hit + result->hit_count;
+        struct intake_paper_hit *hit = result->hits, *end = hit + result->hit_count;
         while (hit < end && !is_same_span(hit, old))
             hit++;
         if (hit < end)
@@ -227,20 +231,21 @@ static void keep_removed(const struct paper_state *state, struct redact_result *
 /* Orders hits by where they begin, and the longer one first. */
 static int by_position(const void *one, const void *other)
 {
-    const struct paper_hit *a = one;
-    const struct paper_hit *b = other;
+    const struct intake_paper_hit *a = one;
+    const struct intake_paper_hit *b = other;
     if (a->begin != b->begin)
         return a->begin < b->begin ? -1 : 1;
     return a->end > b->end ? -1 : a->end < b->end;
 }
 
 /* Collects the passages to remove, in order: certain ones, and those a redactor accepted or added. */
-static size_t collect_going(const struct paper_state *state, const struct redact_result *result,
-                            const struct answer *answer, struct paper_hit *going)
+static size_t collect_going(const struct intake_paper_state *state,
+                            const struct redact_result *result, const struct answer *answer,
+                            struct intake_paper_hit *going)
 {
     size_t count = 0;
     FOR_EACH (hit, hits, result) {
-        const struct paper_hit *known = find_stored_hit(state, hit);
+        const struct intake_paper_hit *known = find_stored_hit(state, hit);
         if (hit->prompt != answer->prompt ||
             !(hit->certain || (known && known->judgement == HIT_GOES)))
             continue;
@@ -248,7 +253,8 @@ static size_t collect_going(const struct paper_state *state, const struct redact
         going[count++].blank = known && known->blank;
     }
     FOR_EACH (hit, hits, state) {
-        if (hit->prompt == answer->prompt && paper_hit_lasts(hit) && hit->end <= answer->length)
+        if (hit->prompt == answer->prompt && intake_paper_hit_lasts(hit) &&
+            hit->end <= answer->length)
             going[count++] = *hit;
     }
     qsort(going, count, sizeof *going, by_position);
@@ -280,10 +286,10 @@ static uint32_t letter_end(const struct answer *answer, uint32_t at)
 
 /* Writes the redacted answer, with a terminating NUL.  Overlapping passages share the first one's placeholder, and
  * an answer of which nothing is left becomes a single placeholder. */
-static void write_answer(const struct paper_state *state, const struct redact_result *result,
+static void write_answer(const struct intake_paper_state *state, const struct redact_result *result,
                          const struct answer *answer, struct wf_buffer *text)
 {
-    struct paper_hit going[2 * PAPER_HITS];
+    struct intake_paper_hit going[2 * INTAKE_PAPER_HITS];
     size_t count = collect_going(state, result, answer, going);
     uint32_t at = 0;
     for (size_t i = 0; i < count; i++) {
@@ -305,13 +311,13 @@ static void write_answer(const struct paper_state *state, const struct redact_re
 }
 
 void redact_essay(const struct redact_dictionary *dictionary, const struct wf_exam_form *form,
-                  const struct paper_state *state, const Endorse__V1__EssaySubmitted *essay,
+                  const struct intake_paper_state *state, const Endorse__V1__EssaySubmitted *essay,
                   struct redact_result *result)
 {
     Endorse__V1__PaperText message = ENDORSE__V1__PAPER_TEXT__INIT;
-    Endorse__V1__PaperAnswer answers[PAPER_PROMPTS];
-    Endorse__V1__PaperAnswer *list[PAPER_PROMPTS];
-    struct wf_buffer texts[PAPER_PROMPTS] = {{0}};
+    Endorse__V1__PaperAnswer answers[INTAKE_PAPER_PROMPTS];
+    Endorse__V1__PaperAnswer *list[INTAKE_PAPER_PROMPTS];
+    struct wf_buffer texts[INTAKE_PAPER_PROMPTS] = {{0}};
     find_all(dictionary, form, essay, result);
     keep_removed(state, result);
     for (int32_t i = 0; i < form->prompt_count; i++) {
@@ -328,7 +334,7 @@ void redact_essay(const struct redact_dictionary *dictionary, const struct wf_ex
     }
     message.answers = list;
     wf_pack(&message.base, &result->text);
-    for (size_t i = 0; i < PAPER_PROMPTS; i++)
+    for (size_t i = 0; i < INTAKE_PAPER_PROMPTS; i++)
         wf_buffer_wipe(&texts[i]);
 }
 

@@ -2,14 +2,14 @@
  * check.  The waiting papers of the asker's scope are split into those that they may check (`theirs`) and the rest
  * (`others`), of which they learn at most the number and the age.  A registrar may not check their own paper, or one
  * whose exam they could need to take.  See SPEC.md, "The registrar's check, and who is told". */
-#include "paper_registrar.h"
+#include "intake_paper_registrar.h"
 
+#include "intake_paper_gather.h"
+#include "intake_paper_queue.h"
+#include "intake_paper_view.h"
 #include "office.h"
 #include "operator_desk.h"
 #include "own_case.h"
-#include "paper_gather.h"
-#include "paper_queue.h"
-#include "paper_view.h"
 #include "person_directory.h"
 #include "wf_check.h"
 #include "wf_slice.h"
@@ -33,7 +33,7 @@ struct viewing {
 
 static json_t *tally_of(const GPtrArray *papers)
 {
-    const struct paper_queued *oldest = papers->len ? papers->pdata[0] : NULL;
+    const struct intake_paper_queued *oldest = papers->len ? papers->pdata[0] : NULL;
     return oldest ? json_pack("{s:i,s:I}", "count", (int)papers->len, "since",
                               (json_int_t)oldest->since)
                   : json_null();
@@ -59,11 +59,11 @@ static void take_earliest(void *context, struct wf_bytes member, int64_t score)
 static int is_stalled(const struct viewing *viewing, bool *stalled, struct wf_error *error)
 {
     const struct own *own = &viewing->own;
-    const struct paper_queued *oldest = viewing->others->pdata[0];
+    const struct intake_paper_queued *oldest = viewing->others->pdata[0];
     struct operator_redactors redactors;
     *stalled = account_roles_at(&own->member->state, own->scope) & STAFF_REGISTRAR ||
-               wf_worker_now(own->intake->worker) - oldest->since >= PAPER_CHECK_TIMEOUT;
-    if (*stalled || paper_has_registrar(own->members, own->scope))
+               wf_worker_now(own->intake->worker) - oldest->since >= INTAKE_PAPER_CHECK_TIMEOUT;
+    if (*stalled || intake_paper_has_registrar(own->members, own->scope))
         return 0;
     int result = operator_find_redactors(own->intake, &redactors, error);
     *stalled = !redactors.has_any;
@@ -79,10 +79,11 @@ static json_t *view_summary(void *context, const json_t *asked, struct wf_error 
     bool stalled = false;
     (void)asked;
     if ((viewing->others->len && is_stalled(viewing, &stalled, error)) ||
-        wf_store_zsets(wf_worker_store(viewing->own.intake->worker), NULL, PAPER_INDEX_HELD, 0,
-                       ROWS_OF_ONE_PARTITION, take_earliest, &holds, error) ||
-        wf_store_zsets(wf_worker_store(viewing->own.intake->worker), NULL, PAPER_INDEX_EXAMINING, 0,
-                       ROWS_OF_ONE_PARTITION, take_earliest, &papers, error))
+        wf_store_zsets(wf_worker_store(viewing->own.intake->worker), NULL, INTAKE_PAPER_INDEX_HELD,
+                       0, ROWS_OF_ONE_PARTITION, take_earliest, &holds, error) ||
+        wf_store_zsets(wf_worker_store(viewing->own.intake->worker), NULL,
+                       INTAKE_PAPER_INDEX_EXAMINING, 0, ROWS_OF_ONE_PARTITION, take_earliest,
+                       &papers, error))
         return NULL;
     return json_pack("{s:b,s:b,s:o,s:o,s:I}", "hasSecret", viewing->has_secret, "hasPapers",
                      papers.since != 0, "theirs", tally_of(viewing->theirs), "others",
@@ -90,7 +91,7 @@ static json_t *view_summary(void *context, const json_t *asked, struct wf_error 
                      (json_int_t)holds.since);
 }
 
-static json_t *row_of(struct intake *intake, const struct paper_queued *paper)
+static json_t *row_of(struct intake *intake, const struct intake_paper_queued *paper)
 {
     const struct wf_exam_form *form = wf_exam_form_named(intake->materials, paper->form);
     return json_pack(
@@ -108,7 +109,7 @@ static json_t *view_rows(void *context, const json_t *asked, struct wf_error *er
     uint32_t mark = 0;
     (void)error;
     for (guint i = 0; i < papers->len; i++)
-        mark = wf_slice_mark(mark, ((const struct paper_queued *)papers->pdata[i])->alias);
+        mark = wf_slice_mark(mark, ((const struct intake_paper_queued *)papers->pdata[i])->alias);
     struct wf_slice slice = wf_slice_of(asked, papers->len, ROWS_MAX, mark);
     for (size_t i = slice.from; i < slice.to; i++)
         wf_append(slice.rows, row_of(viewing->own.intake, papers->pdata[i]));
@@ -123,7 +124,7 @@ static json_t *view_paper(void *context, const json_t *asked, struct wf_error *e
     const struct viewing *viewing = context;
     (void)error;
     for (guint i = 0; i < viewing->theirs->len; i++) {
-        const struct paper_queued *paper = viewing->theirs->pdata[i];
+        const struct intake_paper_queued *paper = viewing->theirs->pdata[i];
         if (strcmp(paper->alias, wf_text_in(asked, "alias")) != 0)
             continue;
         json_t *row = row_of(viewing->own.intake, paper);
@@ -139,7 +140,7 @@ static int sort_papers(struct viewing *viewing, const GPtrArray *queue, struct w
 {
     json_auto_t *secrets = json_object(); /* by form, since each answer reads the store */
     for (guint i = 0; i < queue->len; i++) {
-        struct paper_queued *paper = queue->pdata[i];
+        struct intake_paper_queued *paper = queue->pdata[i];
         if (!wf_office_serves(viewing->own.scope, paper->association))
             continue;
         bool may = may_check(&viewing->own, paper->association, paper->person);
@@ -155,16 +156,16 @@ static int sort_papers(struct viewing *viewing, const GPtrArray *queue, struct w
     return 0;
 }
 
-int paper_checks_answer(void *service, struct wf_worker *worker, const ProtobufCMessage *payload,
-                        const char *id, const void *state, struct wf_buffer *reply,
-                        struct wf_error *error)
+int intake_paper_checks_answer(void *service, struct wf_worker *worker,
+                               const ProtobufCMessage *payload, const char *id, const void *state,
+                               struct wf_buffer *reply, struct wf_error *error)
 {
     static const struct wf_view_handler views[] = {{WF_VIEW_CHECKS_SUMMARY, view_summary},
                                                    {WF_VIEW_CHECKS_ROWS, view_rows},
                                                    {WF_VIEW_CHECKS_PAPER, view_paper},
                                                    {0}};
     const Endorse__V1__StaffQuestion *question = (const void *)payload;
-    g_autoptr(GPtrArray) queue = paper_queue_read(service, error);
+    g_autoptr(GPtrArray) queue = intake_paper_queue_read(service, error);
     g_autoptr(GPtrArray) theirs = g_ptr_array_new(), others = g_ptr_array_new();
     struct viewing viewing = {.theirs = theirs, .others = others};
     (void)worker, (void)id, (void)state;
@@ -182,39 +183,42 @@ int paper_checks_answer(void *service, struct wf_worker *worker, const ProtobufC
 /* ---- one paper ---- */
 
 static int admit(struct intake *intake, const char *account, const char *scope,
-                 const struct paper_state *paper, struct wf_error *error)
+                 const struct intake_paper_state *paper, struct wf_error *error)
 {
     struct own own;
     if (own_open(&own, intake, account, scope, error))
         return -1;
     int result = may_check(&own, paper->association, paper->person)
                      ? office_check_secrecy(&own, paper->form, error)
-                     : wf_fail(error, WF_DENIED, "%s", paper_reasons[PAPER_REASON_UNKNOWN].text);
+                     : wf_fail(error, WF_DENIED, "%s",
+                               intake_paper_reasons[INTAKE_PAPER_REASON_UNKNOWN].text);
     own_close(&own);
     return result;
 }
 
-int paper_check_text_answer(void *service, struct wf_worker *worker,
-                            const ProtobufCMessage *payload, const char *id, const void *state,
-                            struct wf_buffer *reply, struct wf_error *error)
+int intake_paper_check_text_answer(void *service, struct wf_worker *worker,
+                                   const ProtobufCMessage *payload, const char *id,
+                                   const void *state, struct wf_buffer *reply,
+                                   struct wf_error *error)
 {
     const Endorse__V1__StaffQuestion *question = (const void *)payload;
-    const struct paper_state *paper = state;
+    const struct intake_paper_state *paper = state;
     (void)worker;
     if (admit(service, question->account, question->association, paper, error))
         return -1;
-    if (paper->state != PAPER_CHECKING)
-        return wf_fail(error, WF_NOT_FOUND, "%s", paper_reasons[PAPER_REASON_NOT_CHECKING].text);
-    return paper_show_answers(service, id, paper, reply, error);
+    if (paper->state != INTAKE_PAPER_CHECKING)
+        return wf_fail(error, WF_NOT_FOUND, "%s",
+                       intake_paper_reasons[INTAKE_PAPER_REASON_NOT_CHECKING].text);
+    return intake_paper_show_answers(service, id, paper, reply, error);
 }
 
-int paper_registrar_sign(struct intake *intake, const struct wf_event_meta *meta,
-                         struct paper_signer *signer, struct wf_error *error)
+int intake_paper_registrar_sign(struct intake *intake, const struct wf_event_meta *meta,
+                                struct intake_paper_signer *signer, struct wf_error *error)
 {
     char scope[STAFF_SCOPE_MAX + 1];
-    g_autofree struct paper_state *paper = g_new0(struct paper_state, 1);
+    g_autofree struct intake_paper_state *paper = g_new0(struct intake_paper_state, 1);
     (void)g_strlcpy(signer->id, wf_staff_account(meta->actor), sizeof signer->id);
-    if (paper_load(intake, meta->self.id, paper, error))
+    if (intake_paper_load(intake, meta->self.id, paper, error))
         return -1;
     return admit(intake, signer->id, wf_staff_association(meta->actor, scope), paper, error);
 }

@@ -1,10 +1,10 @@
 /* The job that prepares a paper for blind reading.  It needs keys and other records, so the paper's pure core requests
- * it, and paper_perform() runs it after the commit.  The job opens the answers and the records of the writer and of
+ * it, and intake_paper_perform() runs it after the commit.  The job opens the answers and the records of the writer and of
  * those who worked on their applications.  From these it builds a dictionary of names to remove, and the conflict
  * tokens: keyed hashes by which the exam program keeps the paper from readers who know the writer.  It then redacts the
  * answers, seals the result, and reports to the paper with PaperGathered.  A failure is only logged, since the paper's
  * deadline starts the job again.  See redact/SPEC.md, "Redaction". */
-#include "paper_gather.h"
+#include "intake_paper_gather.h"
 
 #include "application_briefs.h"
 #include "application_codec.h"
@@ -13,11 +13,11 @@
 #include "conflict_tokens.h"
 #include "erasure.h"
 #include "exam_tier.h"
+#include "intake_paper_codec.h"
+#include "intake_paper_queue.h"
+#include "intake_paper_redact.h"
 #include "operator_desk.h"
-#include "paper_codec.h"
 #include "paper_key.h"
-#include "paper_queue.h"
-#include "paper_redact.h"
 #include "person_directory.h"
 #include "reader_examinees.h"
 #include "redact_fold.h"
@@ -41,15 +41,15 @@ enum { ANSWERS_ARENA = 256 * 1024 };
 
 /* ---- opening ---- */
 
-int paper_load(const struct intake *intake, const char *handle, struct paper_state *state,
-               struct wf_error *error)
+int intake_paper_load(const struct intake *intake, const char *handle,
+                      struct intake_paper_state *state, struct wf_error *error)
 {
-    return intake_load(intake, &paper_machine, handle, state, error);
+    return intake_load(intake, &intake_paper_machine, handle, state, error);
 }
 
-const void *paper_open_answers(const struct intake *intake, const char *handle,
-                               const struct paper_state *state, struct wf_arena *arena,
-                               struct wf_error *error)
+const void *intake_paper_open_answers(const struct intake *intake, const char *handle,
+                                      const struct intake_paper_state *state,
+                                      struct wf_arena *arena, struct wf_error *error)
 {
     struct wf_bytes sealed = {.data = state->answers.bytes, .length = state->answers.length};
     struct wf_buffer opened = {0};
@@ -74,7 +74,7 @@ const void *paper_open_answers(const struct intake *intake, const char *handle,
 struct gathering {
     struct intake *intake;
     const char *handle;
-    const struct paper_state *state;
+    const struct intake_paper_state *state;
     struct redact_dictionary dictionary;
     struct conflict_set tokens;
     struct redact_result result;
@@ -85,18 +85,18 @@ struct gathering {
 
 static void free_record(void *record)
 {
-    paper_record_close(record);
+    intake_paper_record_close(record);
     g_free(record);
 }
 
-static const struct paper_record *record_of(struct gathering *gathering, const char *id,
-                                            struct wf_error *error)
+static const struct intake_paper_record *record_of(struct gathering *gathering, const char *id,
+                                                   struct wf_error *error)
 {
-    struct paper_record *record = g_hash_table_lookup(gathering->records, id);
+    struct intake_paper_record *record = g_hash_table_lookup(gathering->records, id);
     if (record)
         return record;
-    record = g_new(struct paper_record, 1);
-    if (paper_record_open(gathering->intake, id, record, error) < 0) {
+    record = g_new(struct intake_paper_record, 1);
+    if (intake_paper_record_open(gathering->intake, id, record, error) < 0) {
         g_free(record);
         return NULL;
     }
@@ -107,7 +107,7 @@ static const struct paper_record *record_of(struct gathering *gathering, const c
 static int gather_person(struct gathering *gathering, const char *id, bool is_writer,
                          struct wf_error *error)
 {
-    const struct paper_record *record = record_of(gathering, id, error);
+    const struct intake_paper_record *record = record_of(gathering, id, error);
     if (!record)
         return -1;
     if (is_writer) {
@@ -176,7 +176,7 @@ static int gather_reviewer(struct gathering *gathering, const char *id, struct w
 {
     if (!id[0])
         return 0;
-    const struct paper_record *record =
+    const struct intake_paper_record *record =
         record_of(gathering, person_directory_continued(gathering->intake, id), error);
     if (!record)
         return -1;
@@ -240,20 +240,21 @@ static int gather_all_reviewers(struct gathering *gathering, struct wf_error *er
 /* Nicknames and employers' short names are guesses, so they come last and get only the room that is left. */
 static void add_guesses(struct gathering *gathering)
 {
-    const struct paper_state *state = gathering->state;
-    const struct paper_record *writer = g_hash_table_lookup(gathering->records, state->person);
+    const struct intake_paper_state *state = gathering->state;
+    const struct intake_paper_record *writer =
+        g_hash_table_lookup(gathering->records, state->person);
     if (state->has_nickname_tokens)
         conflict_of_nicknames(&gathering->tokens, writer);
     if (!state->has_short_name_tokens)
         return;
     for (size_t i = 0; i < writer->profile->n_places; i++)
         conflict_drop_town(&gathering->tokens, writer->profile->places[i]);
-    conflict_add_short_names(&gathering->tokens, PAPER_TOKENS);
+    conflict_add_short_names(&gathering->tokens, INTAKE_PAPER_TOKENS);
 }
 
 static int gather_people(struct gathering *gathering, struct wf_error *error)
 {
-    const struct paper_state *state = gathering->state;
+    const struct intake_paper_state *state = gathering->state;
     gathering->tokens.key = gathering->intake->exam->conflict_key;
     conflict_of_staff(&gathering->tokens, STAFF_OPS);
     /* Exam knows a paper's office by the second token.
@@ -273,8 +274,8 @@ static int gather_people(struct gathering *gathering, struct wf_error *error)
     return 0;
 }
 
-int paper_learn(struct intake *intake, const struct paper_state *state,
-                struct redact_dictionary *dictionary, struct wf_error *error)
+int intake_paper_learn(struct intake *intake, const struct intake_paper_state *state,
+                       struct redact_dictionary *dictionary, struct wf_error *error)
 {
     g_autofree struct gathering *gathering = g_new0(struct gathering, 1);
     gathering->intake = intake;
@@ -291,8 +292,8 @@ int paper_learn(struct intake *intake, const struct paper_state *state,
 
 /* Derives the key of the redacted texts from the paper's key.  The desk gets only the derived key, because its
  * wrapping key is permanent.  Destroying the paper's key is then enough to destroy the answers. */
-int paper_text_key(const struct intake *intake, const char *handle,
-                   uint8_t text_key[static PAPER_KEY], struct wf_error *error)
+int intake_paper_text_key(const struct intake *intake, const char *handle,
+                          uint8_t text_key[static PAPER_KEY], struct wf_error *error)
 {
     uint8_t key[PAPER_KEY];
     if (paper_key(wf_worker_store(intake->worker), intake->essay_key, handle, NULL, key, error) < 0)
@@ -302,8 +303,8 @@ int paper_text_key(const struct intake *intake, const char *handle,
     return 0;
 }
 
-int paper_lay_aside(void *service, enum wf_message message, ProtobufCMessage *payload,
-                    struct wf_buffer *aside, struct wf_error *error)
+int intake_paper_lay_aside(void *service, enum wf_message message, ProtobufCMessage *payload,
+                           struct wf_buffer *aside, struct wf_error *error)
 {
     Endorse__V1__PaperGathered *gathered = (Endorse__V1__PaperGathered *)payload;
     (void)service, (void)error;
@@ -320,7 +321,7 @@ static int seal_text(const struct gathering *gathering, uint32_t version, struct
     const struct intake *intake = gathering->intake;
     char scope[32];
     uint8_t text_key[PAPER_KEY];
-    if (paper_text_key(intake, gathering->handle, text_key, error) < 0)
+    if (intake_paper_text_key(intake, gathering->handle, text_key, error) < 0)
         return -1;
     (void)snprintf(scope, sizeof scope, "text/%u", (unsigned)version);
     wf_seal(text_key, scope, wf_buffer_bytes(&gathering->result.text), sealed);
@@ -335,8 +336,8 @@ static void submit_gathered(struct gathering *gathering, const struct wf_address
                             struct wf_buffer *sealed_key)
 {
     Endorse__V1__PaperGathered message = ENDORSE__V1__PAPER_GATHERED__INIT;
-    struct paper_token_rows tokens;
-    g_autofree struct paper_hit_rows *hits = g_new(struct paper_hit_rows, 1);
+    struct intake_paper_token_rows tokens;
+    g_autofree struct intake_paper_hit_rows *hits = g_new(struct intake_paper_hit_rows, 1);
     uint8_t digest[32];
     wf_sha256(wf_buffer_bytes(&gathering->result.text), digest);
     message.gathering = number;
@@ -348,10 +349,11 @@ static void submit_gathered(struct gathering *gathering, const struct wf_address
     message.sealed_key = (ProtobufCBinaryData){.len = sealed_key->length, .data = sealed_key->data};
     message.text_sha256 = (ProtobufCBinaryData){.len = sizeof digest, .data = digest};
     message.n_tokens = (size_t)gathering->tokens.count;
-    message.tokens = paper_pack_tokens(gathering->tokens.tokens, gathering->tokens.count, &tokens);
+    message.tokens =
+        intake_paper_pack_tokens(gathering->tokens.tokens, gathering->tokens.count, &tokens);
     message.n_hits = (size_t)gathering->result.hit_count;
-    message.hits = paper_pack_hits(gathering->state, gathering->result.hits,
-                                   gathering->result.hit_count, hits);
+    message.hits = intake_paper_pack_hits(gathering->state, gathering->result.hits,
+                                          gathering->result.hit_count, hits);
     message.n_lengths = (size_t)gathering->state->prompt_count;
     message.lengths = gathering->result.lengths;
     (void)intake_submit(gathering->intake, WF_MESSAGE_PAPER_GATHERED, *paper, "gathered",
@@ -368,14 +370,15 @@ static int gather(struct gathering *gathering, const struct wf_address *paper, u
         wf_exam_form_named(gathering->intake->materials, gathering->state->form);
     uint32_t version = gathering->state->text.version + 1;
     wf_arena_init(&arena, ANSWERS_ARENA);
-    const Endorse__V1__EssaySubmitted *essay =
-        paper_open_answers(gathering->intake, gathering->handle, gathering->state, &arena, error);
+    const Endorse__V1__EssaySubmitted *essay = intake_paper_open_answers(
+        gathering->intake, gathering->handle, gathering->state, &arena, error);
     int result = essay && form ? gather_people(gathering, error) : -1;
     if (essay && !form)
         (void)wf_fail(error, WF_CONFIG, "form %s is not in exam_forms_dir any more",
                       gathering->state->form);
     if (result == 0)
-        result = paper_check_now(gathering->intake, gathering->state, &gathering->check, error);
+        result =
+            intake_paper_check_now(gathering->intake, gathering->state, &gathering->check, error);
     if (result == 0) {
         const struct wf_association *association =
             wf_policy_association(gathering->intake->policy.book, gathering->state->association);
@@ -397,13 +400,13 @@ static int gather(struct gathering *gathering, const struct wf_address *paper, u
 static int perform_gather(struct intake *intake, const struct wf_address *paper, uint32_t number,
                           struct wf_error *error)
 {
-    g_autofree struct paper_state *state = g_new0(struct paper_state, 1);
+    g_autofree struct intake_paper_state *state = g_new0(struct intake_paper_state, 1);
     g_autofree struct gathering *gathering = g_new0(struct gathering, 1);
     gathering->intake = intake;
     gathering->handle = paper->id;
     gathering->state = state;
     gathering->records = g_hash_table_new_full(g_str_hash, g_str_equal, NULL, free_record);
-    int result = paper_load(intake, paper->id, state, error);
+    int result = intake_paper_load(intake, paper->id, state, error);
     if (result == 0 && state->gathering == number && state->answers.length > 0)
         result = gather(gathering, paper, number, error);
     explicit_bzero(&gathering->dictionary, sizeof gathering->dictionary);
@@ -411,15 +414,15 @@ static int perform_gather(struct intake *intake, const struct wf_address *paper,
     return result;
 }
 
-void paper_perform(struct intake *intake, const struct wf_address *paper, const void *given)
+void intake_paper_perform(struct intake *intake, const struct wf_address *paper, const void *given)
 {
-    const struct paper_job *job = given;
+    const struct intake_paper_job *job = given;
     Endorse__V1__PaperKeyForgotten forgotten = ENDORSE__V1__PAPER_KEY_FORGOTTEN__INIT;
     struct wf_error error = {0};
     int result;
-    if (job->kind == PAPER_JOB_GATHER) {
+    if (job->kind == INTAKE_PAPER_JOB_GATHER) {
         result = perform_gather(intake, paper, job->gathering, &error);
-    } else if (job->kind == PAPER_JOB_CALL) {
+    } else if (job->kind == INTAKE_PAPER_JOB_CALL) {
         result = operator_call_redactors(intake, &error);
     } else {
         result = paper_key_forget(wf_worker_store(intake->worker), paper->id, &error);
@@ -432,12 +435,12 @@ void paper_perform(struct intake *intake, const struct wf_address *paper, const 
         wf_log(WF_LOG_PAPER_JOB, "cause=%s", error.text);
 }
 
-int paper_find_owner(const struct intake *intake, const char *id, bool is_current,
-                     struct wf_about *about, struct wf_error *error)
+int intake_paper_find_owner(const struct intake *intake, const char *id, bool is_current,
+                            struct wf_about *about, struct wf_error *error)
 {
-    g_autofree struct paper_state *paper = g_new0(struct paper_state, 1);
+    g_autofree struct intake_paper_state *paper = g_new0(struct intake_paper_state, 1);
     (void)is_current;
-    if (erasure_load(wf_worker_store(intake->worker), &paper_machine, id, paper, error))
+    if (erasure_load(wf_worker_store(intake->worker), &intake_paper_machine, id, paper, error))
         return -1;
     return paper->application[0]
                ? application_find_owner(intake, paper->application, false, about, error)

@@ -1,7 +1,7 @@
-/* paper_record.h - one person's sealed record, opened for as long as a job needs it.
+/* intake_paper_record.h - one person's sealed record, opened for as long as a job needs it.
  * See redact/SPEC.md, "Words". */
-#ifndef PAPER_RECORD_H
-#define PAPER_RECORD_H
+#ifndef INTAKE_PAPER_RECORD_H
+#define INTAKE_PAPER_RECORD_H
 
 #include "intake.h"
 #include "wf_arena.h"
@@ -11,7 +11,7 @@
 
 #include <glib.h>
 
-struct paper_record {
+struct intake_paper_record {
     struct wf_person_card card;
     const Endorse__V1__PersonProfileChanged *profile; /* never NULL; may be empty */
     struct wf_arena arena;
@@ -19,9 +19,10 @@ struct paper_record {
     GPtrArray *phones, *addresses;
 };
 
-int paper_record_open(const struct intake *intake, const char *person_id,
-                      struct paper_record *record, struct wf_error *error) WF_MUST_CHECK;
+int intake_paper_record_open(const struct intake *intake, const char *person_id,
+                             struct intake_paper_record *record,
+                             struct wf_error *error) WF_MUST_CHECK;
 /* Wipes the decrypted record. */
-void paper_record_close(struct paper_record *record);
+void intake_paper_record_close(struct intake_paper_record *record);
 
 #endif

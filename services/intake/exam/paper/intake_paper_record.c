@@ -1,7 +1,7 @@
 /* Decrypts what is known of one person, for redaction and conflict tokens: name, email address, and profile, with the
- * phone numbers and mailing addresses that staff entered.  paper_record_close() wipes it all.  See redact/SPEC.md,
+ * phone numbers and mailing addresses that staff entered.  intake_paper_record_close() wipes it all.  See redact/SPEC.md,
  * "Words". */
-#include "paper_record.h"
+#include "intake_paper_record.h"
 
 #include "person_codec.h"
 #include "wf_personal.h"
@@ -41,7 +41,7 @@ static int add_opened(const struct intake *intake, const char *sealed, GPtrArray
 /* Adds the phones and postal addresses that staff of any association entered.  Each could identify
  * the person, and they are used only for matching, never shown. */
 static int add_contacts(const struct intake *intake, const struct wf_load *load,
-                        struct paper_record *record, struct wf_error *error)
+                        struct intake_paper_record *record, struct wf_error *error)
 {
     Endorse__V1__PersonProfileChanged *whole = &record->whole;
     struct person_state *state = g_new0(struct person_state, 1);
@@ -62,8 +62,8 @@ static int add_contacts(const struct intake *intake, const struct wf_load *load,
     return result;
 }
 
-int paper_record_open(const struct intake *intake, const char *person_id,
-                      struct paper_record *record, struct wf_error *error)
+int intake_paper_record_open(const struct intake *intake, const char *person_id,
+                             struct intake_paper_record *record, struct wf_error *error)
 {
     struct wf_store *store = wf_worker_store(intake->worker);
     struct wf_buffer packed = {0};
@@ -91,11 +91,11 @@ int paper_record_open(const struct intake *intake, const char *person_id,
     wf_fields_fini(&load.fields);
     wf_buffer_wipe(&packed);
     if (result < 0)
-        paper_record_close(record);
+        intake_paper_record_close(record);
     return result;
 }
 
-void paper_record_close(struct paper_record *record)
+void intake_paper_record_close(struct intake_paper_record *record)
 {
     g_clear_pointer(&record->phones, g_ptr_array_unref);
     g_clear_pointer(&record->addresses, g_ptr_array_unref);

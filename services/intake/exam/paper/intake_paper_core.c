@@ -1,11 +1,11 @@
 /* The pure machine of a paper: the essays of one exam attempt, on their way to readers who must not learn the writer.
- * On receipt, the paper subscribes to the records of the writer and of the people around them.  A job (paper_gather.c)
+ * On receipt, the paper subscribes to the records of the writer and of the people around them.  A job (intake_paper_gather.c)
  * then "gathers": it redacts the answers, and reports the text, the passages that may identify someone (hits), and the
  * conflict tokens.  If a hit is uncertain or the policy asks for a check, the paper waits for a redactor; otherwise the
  * text goes to the exam program.  A change in one of the records starts the job again, and each run has a number, so
- * that a late report is ignored.  Results from exam are passed to the application.  paper_transitions.def names the rule for
+ * that a late report is ignored.  Results from exam are passed to the application.  intake_paper_transitions.def names the rule for
  * each event and state.  See SPEC.md, "Paper". */
-#include "paper_core.h"
+#include "intake_paper_core.h"
 
 #include "wf_grid.h"
 
@@ -14,68 +14,69 @@
 /* These are bit numbers in a signer's `roles`, and equal the protocol's OperatorRole. */
 enum { ROLE_IS_COORDINATOR = 1, ROLE_IS_REDACTOR = 2 };
 
-const struct wf_reason paper_reasons[PAPER_REASON_COUNT] = {
-#define PAPER_REASON(symbol, its_code, its_text)                                                   \
-    [PAPER_REASON_##symbol] = {.code = its_code, .text = its_text},
-#include "paper_reasons.def"
-#undef PAPER_REASON
+const struct wf_reason intake_paper_reasons[INTAKE_PAPER_REASON_COUNT] = {
+#define INTAKE_PAPER_REASON(symbol, its_code, its_text)                                            \
+    [INTAKE_PAPER_REASON_##symbol] = {.code = its_code, .text = its_text},
+#include "intake_paper_reasons.def"
+#undef INTAKE_PAPER_REASON
 };
 
-const char *paper_state_name(int state)
+const char *intake_paper_state_name(int state)
 {
-    static const char *const names[PAPER_STATE_COUNT] = {
-#define PAPER_STATE(symbol, name) [PAPER_##symbol] = name,
-#include "paper_states.def"
-#undef PAPER_STATE
+    static const char *const names[INTAKE_PAPER_STATE_COUNT] = {
+#define INTAKE_PAPER_STATE(symbol, name) [INTAKE_PAPER_##symbol] = name,
+#include "intake_paper_states.def"
+#undef INTAKE_PAPER_STATE
     };
     return names[state];
 }
 
 struct work {
-    const struct paper_event *event;
+    const struct intake_paper_event *event;
     wf_time now;
-    struct paper_state *after;
-    struct paper_effects *effects;
+    struct intake_paper_state *after;
+    struct intake_paper_effects *effects;
 };
 
-static struct paper_effect *push(struct work *work, enum paper_effect_id kind, int32_t index)
+static struct intake_paper_effect *push(struct work *work, enum intake_paper_effect_id kind,
+                                        int32_t index)
 {
     work->effects->list[work->effects->count++] =
-        (struct paper_effect){.kind = kind, .index = index};
+        (struct intake_paper_effect){.kind = kind, .index = index};
     return &work->effects->list[work->effects->count - 1];
 }
 
-static struct wf_verdict refuse(enum paper_reason_id reason)
+static struct wf_verdict refuse(enum intake_paper_reason_id reason)
 {
     return wf_refused((uint16_t)reason);
 }
 
-static void enter(struct work *work, enum paper_state_id state)
+static void enter(struct work *work, enum intake_paper_state_id state)
 {
-    struct paper_state *after = work->after;
+    struct intake_paper_state *after = work->after;
     if (after->state == state)
         return;
-    if (after->state == PAPER_CHECKING)
-        push(work, PAPER_UNQUEUE, 0);
-    if (state == PAPER_CHECKING)
-        push(work, PAPER_QUEUE, 0);
+    if (after->state == INTAKE_PAPER_CHECKING)
+        push(work, INTAKE_PAPER_UNQUEUE, 0);
+    if (state == INTAKE_PAPER_CHECKING)
+        push(work, INTAKE_PAPER_QUEUE, 0);
     after->state = state;
     after->since = work->now;
 }
 
 /* The state of a paper that does not need a redactor. */
-static enum paper_state_id resting(const struct paper_state *state)
+static enum intake_paper_state_id resting(const struct intake_paper_state *state)
 {
     if (state->text.version == 0)
-        return PAPER_GATHERING;
-    return state->resolution > 0 ? PAPER_RESOLVED : PAPER_SEALED;
+        return INTAKE_PAPER_GATHERING;
+    return state->resolution > 0 ? INTAKE_PAPER_RESOLVED : INTAKE_PAPER_SEALED;
 }
 
 static void gather(struct work *work)
 {
     work->after->gathering++;
-    work->after->due = work->now + PAPER_JOB_TIMEOUT;
-    push(work, PAPER_GATHER, 0);
+    work->after->due = work->now + INTAKE_PAPER_JOB_TIMEOUT;
+    push(work, INTAKE_PAPER_GATHER, 0);
 }
 
 /* ---- nothing and refusals ---- */
@@ -88,23 +89,23 @@ static struct wf_verdict rule_nothing(struct work *work)
 static struct wf_verdict rule_refuse_unknown(struct work *work)
 {
     (void)work;
-    return refuse(PAPER_REASON_UNKNOWN);
+    return refuse(INTAKE_PAPER_REASON_UNKNOWN);
 }
 static struct wf_verdict rule_refuse_void(struct work *work)
 {
     (void)work;
-    return refuse(PAPER_REASON_VOID);
+    return refuse(INTAKE_PAPER_REASON_VOID);
 }
 static struct wf_verdict rule_refuse_not_checking(struct work *work)
 {
     (void)work;
-    return refuse(PAPER_REASON_NOT_CHECKING);
+    return refuse(INTAKE_PAPER_REASON_NOT_CHECKING);
 }
 
 /* ---- receipt and gathering ---- */
 
 /* The index -1 stands for the writer. */
-static void link_people(struct work *work, enum paper_effect_id effect)
+static void link_people(struct work *work, enum intake_paper_effect_id effect)
 {
     for (int32_t i = -1; i < work->after->person_count; i++)
         push(work, effect, i);
@@ -112,8 +113,8 @@ static void link_people(struct work *work, enum paper_effect_id effect)
 
 static struct wf_verdict rule_received(struct work *work)
 {
-    struct paper_state *after = work->after;
-    const struct paper_event *event = work->event;
+    struct intake_paper_state *after = work->after;
+    const struct intake_paper_event *event = work->event;
     memcpy(after->application, event->is.received.application, sizeof after->application);
     memcpy(after->person, event->is.received.person, sizeof after->person);
     memcpy(after->association, event->is.received.association, sizeof after->association);
@@ -128,10 +129,10 @@ static struct wf_verdict rule_received(struct work *work)
     memcpy(after->people, event->is.received.people, sizeof after->people);
     after->answers = event->is.received.answers;
     after->has_nickname_tokens = after->has_short_name_tokens = true;
-    enter(work, PAPER_GATHERING);
+    enter(work, INTAKE_PAPER_GATHERING);
     after->awaited = (uint32_t)after->person_count + 1;
-    after->due = work->now + PAPER_JOB_TIMEOUT;
-    link_people(work, PAPER_LINK);
+    after->due = work->now + INTAKE_PAPER_JOB_TIMEOUT;
+    link_people(work, INTAKE_PAPER_LINK);
     return wf_applied();
 }
 
@@ -147,7 +148,7 @@ static struct wf_verdict rule_ended(struct work *work);
 
 static struct wf_verdict rule_touched(struct work *work)
 {
-    struct paper_state *after = work->after;
+    struct intake_paper_state *after = work->after;
     if (work->event->is.touched.erased &&
         strcmp(work->event->is.touched.person, after->person) == 0)
         return rule_ended(work);
@@ -159,12 +160,12 @@ static struct wf_verdict rule_touched(struct work *work)
     return wf_applied();
 }
 
-static bool is_same_span(const struct paper_hit *a, const struct paper_hit *b)
+static bool is_same_span(const struct intake_paper_hit *a, const struct intake_paper_hit *b)
 {
     return a->prompt == b->prompt && a->begin == b->begin && a->end == b->end;
 }
 
-static int32_t find_prompt(const struct paper_state *state, const char *id)
+static int32_t find_prompt(const struct intake_paper_state *state, const char *id)
 {
     for (int32_t i = 0; i < state->prompt_count; i++) {
         if (strcmp(state->prompts[i].id, id) == 0)
@@ -174,8 +175,9 @@ static int32_t find_prompt(const struct paper_state *state, const char *id)
 }
 
 /* Resolves each hit's prompt name to its index, or -1 if it is not on the form. */
-static void resolve_prompts(const struct paper_state *state, const struct paper_named_hit *named,
-                            int32_t count, struct paper_hit *hits)
+static void resolve_prompts(const struct intake_paper_state *state,
+                            const struct intake_paper_named_hit *named, int32_t count,
+                            struct intake_paper_hit *hits)
 {
     for (int32_t i = 0; i < count; i++) {
         hits[i] = named[i].hit;
@@ -183,8 +185,8 @@ static void resolve_prompts(const struct paper_state *state, const struct paper_
     }
 }
 
-static const struct paper_hit *find_span(const struct paper_hit *list, int32_t count,
-                                         const struct paper_hit *wanted)
+static const struct intake_paper_hit *find_span(const struct intake_paper_hit *list, int32_t count,
+                                                const struct intake_paper_hit *wanted)
 {
     for (int32_t i = 0; i < count; i++) {
         if (is_same_span(&list[i], wanted))
@@ -193,7 +195,7 @@ static const struct paper_hit *find_span(const struct paper_hit *list, int32_t c
     return NULL;
 }
 
-bool paper_hit_lasts(const struct paper_hit *hit)
+bool intake_paper_hit_lasts(const struct intake_paper_hit *hit)
 {
     return hit->rule == REDACT_BY_HUMAN ||
            (redact_is_proposal(hit->rule) && hit->judgement == HIT_GOES);
@@ -201,10 +203,10 @@ bool paper_hit_lasts(const struct paper_hit *hit)
 
 /* Takes the new hits, keeping a redactor's decisions and additions.  Returns true if any needs a
  * decision.  A new proposal alone does not take an unchanged text back from its readers. */
-static bool merge_hits(struct paper_state *after, const struct paper_event *event)
+static bool merge_hits(struct intake_paper_state *after, const struct intake_paper_event *event)
 {
-    const struct paper_state *before = after;
-    struct paper_hit merged[PAPER_HITS];
+    const struct intake_paper_state *before = after;
+    struct intake_paper_hit merged[INTAKE_PAPER_HITS];
     int32_t count = event->is.gathered.hit_count;
     bool needs_decision = false;
     bool is_text_unchanged =
@@ -213,14 +215,15 @@ static bool merge_hits(struct paper_state *after, const struct paper_event *even
     memset(merged, 0, sizeof merged);
     resolve_prompts(after, event->is.gathered.hits, count, merged);
     for (int32_t i = 0; i < count; i++) {
-        const struct paper_hit *known = find_span(before->hits, before->hit_count, &merged[i]);
+        const struct intake_paper_hit *known =
+            find_span(before->hits, before->hit_count, &merged[i]);
         merged[i].judgement = known ? known->judgement : HIT_OPEN;
         merged[i].blank = known && known->blank;
         needs_decision |= !merged[i].certain && merged[i].judgement == HIT_OPEN &&
                           !(is_text_unchanged && redact_is_proposal(merged[i].rule));
     }
-    for (int32_t i = 0; i < before->hit_count && count < PAPER_HITS; i++) {
-        if (paper_hit_lasts(&before->hits[i]) && !find_span(merged, count, &before->hits[i]))
+    for (int32_t i = 0; i < before->hit_count && count < INTAKE_PAPER_HITS; i++) {
+        if (intake_paper_hit_lasts(&before->hits[i]) && !find_span(merged, count, &before->hits[i]))
             merged[count++] = before->hits[i];
     }
     memcpy(after->hits, merged, sizeof after->hits);
@@ -229,7 +232,7 @@ static bool merge_hits(struct paper_state *after, const struct paper_event *even
 }
 
 /* Stores the job's conflict tokens.  Returns whether they changed. */
-static bool take_tokens(struct paper_state *after, const struct paper_event *event)
+static bool take_tokens(struct intake_paper_state *after, const struct intake_paper_event *event)
 {
     if (after->token_count == event->is.gathered.token_count &&
         memcmp(after->tokens, event->is.gathered.tokens, sizeof after->tokens) == 0)
@@ -243,7 +246,7 @@ static bool take_tokens(struct paper_state *after, const struct paper_event *eve
  * it.  The first text is followed by the operators who were excluded before exam knew the paper. */
 static void take_text(struct work *work)
 {
-    struct paper_state *after = work->after;
+    struct intake_paper_state *after = work->after;
     const struct paper_text *text = &work->event->is.gathered.text;
     bool first = after->text.version == 0;
     bool same = memcmp(after->text.sha256, text->sha256, sizeof text->sha256) == 0;
@@ -251,13 +254,13 @@ static void take_text(struct work *work)
         return;
     after->text = *text;
     after->pulled = false;
-    push(work, first ? PAPER_SEAL : PAPER_REPLACE_TEXT, 0);
+    push(work, first ? INTAKE_PAPER_SEAL : INTAKE_PAPER_REPLACE_TEXT, 0);
     for (int32_t i = 0; first && i < after->excluded_count; i++)
-        push(work, PAPER_EXCLUDE, i);
+        push(work, INTAKE_PAPER_EXCLUDE, i);
 }
 
-enum wf_redaction_check paper_check_policy(const struct wf_policy_book *book, const char *code,
-                                           wf_time now)
+enum wf_redaction_check intake_paper_check_policy(const struct wf_policy_book *book,
+                                                  const char *code, wf_time now)
 {
     const struct wf_association *association = wf_policy_association(book, code);
     const struct wf_edition *edition =
@@ -269,7 +272,8 @@ enum wf_redaction_check paper_check_policy(const struct wf_policy_book *book, co
 /* Whether a person must read the paper even if no hit is in doubt.  That applies only to a first text that no one
  * has read: if the policy checks every paper, if there were too many proposals to keep (`crowded`), or if the policy
  * checks doubts and too little is known about the writer. */
-static bool needs_reading(const struct paper_state *state, const struct paper_event *event)
+static bool needs_reading(const struct intake_paper_state *state,
+                          const struct intake_paper_event *event)
 {
     if (state->text.version > 0 || state->read)
         return false;
@@ -279,7 +283,7 @@ static bool needs_reading(const struct paper_state *state, const struct paper_ev
 
 static struct wf_verdict rule_gathered(struct work *work)
 {
-    struct paper_state *after = work->after;
+    struct intake_paper_state *after = work->after;
     if (work->event->is.gathered.gathering != after->gathering ||
         after->gathering == after->gathered)
         return wf_ignored();
@@ -291,9 +295,9 @@ static struct wf_verdict rule_gathered(struct work *work)
     after->unread = needs_reading(after, work->event);
     bool needs_decision = merge_hits(after, work->event) || after->questioned[0] || after->unread;
     if (take_tokens(after, work->event) && after->text.version > 0)
-        push(work, PAPER_CHANGE_TOKENS, 0);
+        push(work, INTAKE_PAPER_CHANGE_TOKENS, 0);
     if (needs_decision) {
-        enter(work, PAPER_CHECKING);
+        enter(work, INTAKE_PAPER_CHECKING);
         return wf_applied();
     }
     take_text(work);
@@ -303,13 +307,13 @@ static struct wf_verdict rule_gathered(struct work *work)
 
 /* ---- the redactor ---- */
 
-static bool is_excluded(const struct paper_state *state, const char *operator_id)
+static bool is_excluded(const struct intake_paper_state *state, const char *operator_id)
 {
     return ANY(excluded, excluded, state, strcmp(excluded->id, operator_id) == 0);
 }
 
 /* A portal can send the canary's form for a real person, so the IDs are checked too. */
-bool paper_is_canary(const struct paper_state *state)
+bool intake_paper_is_canary(const struct intake_paper_state *state)
 {
     static const char prefix[] = "canary-";
     return memcmp(state->application, prefix, sizeof prefix - 1) == 0 &&
@@ -317,47 +321,48 @@ bool paper_is_canary(const struct paper_state *state)
            strcmp(state->form, "canary-1") == 0 && strcmp(state->language, "qaa") == 0;
 }
 
-enum paper_reason_id paper_may_redact(const struct paper_state *state,
-                                      const struct paper_signer *signer)
+enum intake_paper_reason_id intake_paper_may_redact(const struct intake_paper_state *state,
+                                                    const struct intake_paper_signer *signer)
 {
     if (!(signer->roles >> ROLE_IS_REDACTOR & 1) || signer->roles >> ROLE_IS_COORDINATOR & 1)
-        return PAPER_REASON_ROLE;
-    if (strcmp(signer->id, PAPER_CANARY_REDACTOR) == 0 && !paper_is_canary(state))
-        return PAPER_REASON_ROLE;
+        return INTAKE_PAPER_REASON_ROLE;
+    if (strcmp(signer->id, INTAKE_PAPER_CANARY_REDACTOR) == 0 && !intake_paper_is_canary(state))
+        return INTAKE_PAPER_REASON_ROLE;
     if (signer->reads)
-        return PAPER_REASON_READS;
-    return is_excluded(state, signer->id) ? PAPER_REASON_EXCLUDED : PAPER_REASON_NONE;
+        return INTAKE_PAPER_REASON_READS;
+    return is_excluded(state, signer->id) ? INTAKE_PAPER_REASON_EXCLUDED : INTAKE_PAPER_REASON_NONE;
 }
 
 /* Refuses a redactor's spans if one is empty or outside its answer, or if the new ones do not fit among the hits. */
-static enum paper_reason_id check_spans(const struct paper_state *state,
-                                        const struct paper_hit *spans, int32_t count)
+static enum intake_paper_reason_id check_spans(const struct intake_paper_state *state,
+                                               const struct intake_paper_hit *spans, int32_t count)
 {
     int32_t added_count = 0;
     for (int32_t i = 0; i < count; i++) {
-        const struct paper_hit *span = &spans[i];
+        const struct intake_paper_hit *span = &spans[i];
         if (span->prompt < 0 || span->prompt >= state->prompt_count || span->begin >= span->end ||
             span->end > state->prompts[span->prompt].length)
-            return PAPER_REASON_SPAN;
+            return INTAKE_PAPER_REASON_SPAN;
         added_count += !find_span(state->hits, state->hit_count, span);
     }
-    return state->hit_count + added_count > PAPER_HITS ? PAPER_REASON_SPANS_FULL
-                                                       : PAPER_REASON_NONE;
+    return state->hit_count + added_count > INTAKE_PAPER_HITS ? INTAKE_PAPER_REASON_SPANS_FULL
+                                                              : INTAKE_PAPER_REASON_NONE;
 }
 
 /* Applies the spans that a redactor wants removed.  An uncertain hit goes if it is among them, and otherwise stays
  * unless it was decided before.  A span that matches no hit is added as one. */
-static void apply_decisions(struct paper_state *after, const struct paper_hit *spans, int32_t count)
+static void apply_decisions(struct intake_paper_state *after, const struct intake_paper_hit *spans,
+                            int32_t count)
 {
     FOR_EACH (hit, hits, after) {
-        const struct paper_hit *span = find_span(spans, count, hit);
+        const struct intake_paper_hit *span = find_span(spans, count, hit);
         if (span)
             hit->blank = span->blank;
         if (!hit->certain && (span || hit->judgement == HIT_OPEN))
             hit->judgement = span ? HIT_GOES : HIT_STAYS;
     }
     for (int32_t i = 0; i < count; i++) {
-        const struct paper_hit *span = &spans[i];
+        const struct intake_paper_hit *span = &spans[i];
         if (find_span(after->hits, after->hit_count, span))
             continue;
         after->hits[after->hit_count] = *span;
@@ -369,22 +374,22 @@ static void apply_decisions(struct paper_state *after, const struct paper_hit *s
 
 static struct wf_verdict rule_checked(struct work *work)
 {
-    struct paper_state *after = work->after;
-    struct paper_hit spans[PAPER_HITS];
+    struct intake_paper_state *after = work->after;
+    struct intake_paper_hit spans[INTAKE_PAPER_HITS];
     int32_t count = work->event->is.checked.span_count;
-    enum paper_reason_id reason = paper_may_redact(after, &work->event->signer);
-    if (reason != PAPER_REASON_NONE)
+    enum intake_paper_reason_id reason = intake_paper_may_redact(after, &work->event->signer);
+    if (reason != INTAKE_PAPER_REASON_NONE)
         return refuse(reason);
     if (after->due != 0)
-        return refuse(PAPER_REASON_JOB_OUT);
+        return refuse(INTAKE_PAPER_REASON_JOB_OUT);
     /* The redactor must have seen the coming version of the text and, if they name a job, the latest job's hits. */
     if (work->event->is.checked.version != after->text.version + 1 ||
         (work->event->is.checked.gathering && work->event->is.checked.gathering != after->gathered))
-        return refuse(PAPER_REASON_VERSION);
+        return refuse(INTAKE_PAPER_REASON_VERSION);
     memset(spans, 0, sizeof spans);
     resolve_prompts(after, work->event->is.checked.spans, count, spans);
     reason = check_spans(after, spans, count);
-    if (reason != PAPER_REASON_NONE)
+    if (reason != INTAKE_PAPER_REASON_NONE)
         return refuse(reason);
     apply_decisions(after, spans, count);
     after->read |= after->unread;
@@ -400,7 +405,7 @@ static struct wf_verdict rule_questioned(struct work *work)
         return wf_ignored();
     memcpy(work->after->questioned, work->event->is.prompt, sizeof work->after->questioned);
     work->after->pulled = true;
-    enter(work, PAPER_CHECKING);
+    enter(work, INTAKE_PAPER_CHECKING);
     return wf_applied();
 }
 
@@ -409,7 +414,7 @@ static struct wf_verdict rule_questioned(struct work *work)
 /* Passes a newer result on to the application, which decides which result stands. */
 static struct wf_verdict rule_result(struct work *work)
 {
-    struct paper_state *after = work->after;
+    struct intake_paper_state *after = work->after;
     struct application_paper_result *sent_result = &work->effects->result;
     const struct application_paper_result *result = &work->event->is.result;
     if (after->text.version == 0 || result->resolution <= after->resolution)
@@ -420,9 +425,9 @@ static struct wf_verdict rule_result(struct work *work)
     after->passed = sent_result->passed;
     after->score_hundredths = sent_result->score_hundredths;
     after->max = sent_result->max;
-    push(work, PAPER_SEND_RESULT, 0);
-    if (after->state != PAPER_CHECKING)
-        enter(work, PAPER_RESOLVED);
+    push(work, INTAKE_PAPER_SEND_RESULT, 0);
+    if (after->state != INTAKE_PAPER_CHECKING)
+        enter(work, INTAKE_PAPER_RESOLVED);
     return wf_applied();
 }
 
@@ -433,14 +438,14 @@ static struct wf_verdict rule_waiting(struct work *work)
     memcpy(work->after->waiting, work->event->is.waiting, sizeof work->after->waiting);
     if (strcmp(work->after->waiting, "doubted") == 0 ||
         strcmp(work->after->waiting, "settled") == 0)
-        push(work, PAPER_SEND_DOUBT, 0);
+        push(work, INTAKE_PAPER_SEND_DOUBT, 0);
     return wf_applied();
 }
 
 /* Passes approved feedback on to the application, which decides when the examinee gets it. */
 static struct wf_verdict rule_feedback(struct work *work)
 {
-    push(work, PAPER_SEND_FEEDBACK, 0);
+    push(work, INTAKE_PAPER_SEND_FEEDBACK, 0);
     return wf_applied();
 }
 
@@ -448,7 +453,7 @@ static struct wf_verdict rule_appeal(struct work *work)
 {
     if (work->after->resolution == 0)
         return wf_ignored();
-    push(work, PAPER_SEND_APPEAL, 0)->appeal_kind = work->event->is.appeal;
+    push(work, INTAKE_PAPER_SEND_APPEAL, 0)->appeal_kind = work->event->is.appeal;
     return wf_applied();
 }
 
@@ -456,17 +461,17 @@ static struct wf_verdict rule_appeal(struct work *work)
 
 static struct wf_verdict rule_ended(struct work *work)
 {
-    struct paper_state *after = work->after;
+    struct intake_paper_state *after = work->after;
     if (after->text.version > 0)
-        push(work, PAPER_SEND_VOID, 0);
-    link_people(work, PAPER_UNLINK);
+        push(work, INTAKE_PAPER_SEND_VOID, 0);
+    link_people(work, INTAKE_PAPER_UNLINK);
     memset(&after->answers, 0, sizeof after->answers);
     memset(&after->text, 0, sizeof after->text);
     memset(after->hits, 0, sizeof after->hits);
     after->hit_count = 0;
-    enter(work, PAPER_VOIDING);
-    after->due = work->now + PAPER_JOB_TIMEOUT;
-    push(work, PAPER_FORGET_KEY, 0);
+    enter(work, INTAKE_PAPER_VOIDING);
+    after->due = work->now + INTAKE_PAPER_JOB_TIMEOUT;
+    push(work, INTAKE_PAPER_FORGET_KEY, 0);
     return wf_applied();
 }
 
@@ -474,15 +479,15 @@ static struct wf_verdict rule_forget_again(struct work *work)
 {
     if (work->now < work->after->due)
         return wf_ignored();
-    work->after->due = work->now + PAPER_JOB_TIMEOUT;
-    push(work, PAPER_FORGET_KEY, 0);
+    work->after->due = work->now + INTAKE_PAPER_JOB_TIMEOUT;
+    push(work, INTAKE_PAPER_FORGET_KEY, 0);
     return wf_applied();
 }
 
 static struct wf_verdict rule_forgotten(struct work *work)
 {
     work->after->due = 0;
-    enter(work, PAPER_VOID);
+    enter(work, INTAKE_PAPER_VOID);
     return wf_applied();
 }
 
@@ -490,14 +495,14 @@ static struct wf_verdict rule_forgotten(struct work *work)
 
 static struct wf_verdict rule_hold_ordered(struct work *work)
 {
-    const struct paper_signer *signer = &work->event->signer;
+    const struct intake_paper_signer *signer = &work->event->signer;
     if (!(signer->roles >> ROLE_IS_COORDINATOR & 1))
-        return refuse(PAPER_REASON_ROLE);
+        return refuse(INTAKE_PAPER_REASON_ROLE);
     if (is_excluded(work->after, signer->id))
-        return refuse(PAPER_REASON_EXCLUDED);
+        return refuse(INTAKE_PAPER_REASON_EXCLUDED);
     if (work->after->text.version == 0)
-        return refuse(PAPER_REASON_NOT_SEALED);
-    push(work, PAPER_SEND_HOLD, 0)->is_held = work->event->is.hold;
+        return refuse(INTAKE_PAPER_REASON_NOT_SEALED);
+    push(work, INTAKE_PAPER_SEND_HOLD, 0)->is_held = work->event->is.hold;
     return wf_applied();
 }
 
@@ -505,7 +510,7 @@ static struct wf_verdict rule_hold_ordered(struct work *work)
 
 static struct wf_verdict rule_unblind_requested(struct work *work)
 {
-    struct paper_unblinding *unblinding = &work->after->unblinding;
+    struct intake_paper_unblinding *unblinding = &work->after->unblinding;
     memset(unblinding, 0, sizeof *unblinding);
     memcpy(unblinding->requester, work->event->signer.id, sizeof unblinding->requester);
     unblinding->requester_roles = work->event->signer.roles;
@@ -515,33 +520,34 @@ static struct wf_verdict rule_unblind_requested(struct work *work)
 
 static void exclude(struct work *work, const char *operator_id)
 {
-    struct paper_state *after = work->after;
+    struct intake_paper_state *after = work->after;
     if (is_excluded(after, operator_id))
         return;
-    if (after->excluded_count == PAPER_OPERATORS) { /* the oldest is dropped here; exam keeps it */
+    if (after->excluded_count ==
+        INTAKE_PAPER_OPERATORS) { /* the oldest is dropped here; exam keeps it */
         memmove(&after->excluded[0], &after->excluded[1],
-                (PAPER_OPERATORS - 1) * sizeof after->excluded[0]);
+                (INTAKE_PAPER_OPERATORS - 1) * sizeof after->excluded[0]);
         after->excluded_count--;
     }
-    struct paper_operator *row = &after->excluded[after->excluded_count];
+    struct intake_paper_operator *row = &after->excluded[after->excluded_count];
     memset(row, 0, sizeof *row);
     memcpy(row->id, operator_id, sizeof row->id);
     if (after->text.version > 0)
-        push(work, PAPER_EXCLUDE, after->excluded_count);
+        push(work, INTAKE_PAPER_EXCLUDE, after->excluded_count);
     after->excluded_count++;
 }
 
 static struct wf_verdict rule_unblind_approved(struct work *work)
 {
-    struct paper_unblinding *unblinding = &work->after->unblinding;
-    const struct paper_signer *signer = &work->event->signer;
+    struct intake_paper_unblinding *unblinding = &work->after->unblinding;
+    const struct intake_paper_signer *signer = &work->event->signer;
     if (!unblinding->requester[0] || unblinding->approver[0] ||
-        work->now >= unblinding->requested + PAPER_UNBLIND_LIFE)
-        return refuse(PAPER_REASON_UNBLIND_NONE);
+        work->now >= unblinding->requested + INTAKE_PAPER_UNBLIND_LIFE)
+        return refuse(INTAKE_PAPER_REASON_UNBLIND_NONE);
     if (strcmp(unblinding->requester, signer->id) == 0)
-        return refuse(PAPER_REASON_UNBLIND_OWN);
+        return refuse(INTAKE_PAPER_REASON_UNBLIND_OWN);
     if (unblinding->requester_roles & signer->roles)
-        return refuse(PAPER_REASON_UNBLIND_ROLE);
+        return refuse(INTAKE_PAPER_REASON_UNBLIND_ROLE);
     memcpy(unblinding->approver, signer->id, sizeof unblinding->approver);
     unblinding->approved = work->now;
     exclude(work, unblinding->requester);
@@ -549,11 +555,12 @@ static struct wf_verdict rule_unblind_approved(struct work *work)
     return wf_applied();
 }
 
-bool paper_is_unblinded_for(const struct paper_state *state, const char *operator_id, wf_time now)
+bool intake_paper_is_unblinded_for(const struct intake_paper_state *state, const char *operator_id,
+                                   wf_time now)
 {
-    const struct paper_unblinding *unblinding = &state->unblinding;
+    const struct intake_paper_unblinding *unblinding = &state->unblinding;
     return unblinding->approver[0] && now >= unblinding->approved &&
-           now < unblinding->approved + PAPER_UNBLIND_LIFE &&
+           now < unblinding->approved + INTAKE_PAPER_UNBLIND_LIFE &&
            (strcmp(operator_id, unblinding->requester) == 0 ||
             strcmp(operator_id, unblinding->approver) == 0);
 }
@@ -561,16 +568,16 @@ bool paper_is_unblinded_for(const struct paper_state *state, const char *operato
 /* ---- the machine ---- */
 
 typedef struct wf_verdict rule_f(struct work *work);
-static rule_f *const transitions[PAPER_EVENT_COUNT][PAPER_STATE_COUNT] = {
-#define WF_TRANSITIONS(event, ...) WF_ROW(PAPER_STATE_COUNT, rule_, __VA_ARGS__),
-#include "paper_transitions.def"
+static rule_f *const transitions[INTAKE_PAPER_EVENT_COUNT][INTAKE_PAPER_STATE_COUNT] = {
+#define WF_TRANSITIONS(event, ...) WF_ROW(INTAKE_PAPER_STATE_COUNT, rule_, __VA_ARGS__),
+#include "intake_paper_transitions.def"
 #undef WF_TRANSITIONS
 };
 
-struct wf_verdict paper_step(const void *policy, const void *before, const void *event, wf_time now,
-                             void *after, void *effects)
+struct wf_verdict intake_paper_step(const void *policy, const void *before, const void *event,
+                                    wf_time now, void *after, void *effects)
 {
-    const struct paper_state *paper = before;
+    const struct intake_paper_state *paper = before;
     struct work work = {.event = event, .now = now, .after = after, .effects = effects};
     (void)policy;
     *work.after = *paper;
@@ -582,28 +589,30 @@ struct wf_verdict paper_step(const void *policy, const void *before, const void 
     return verdict;
 }
 
-wf_time paper_next_deadline(const void *policy, const void *state)
+wf_time intake_paper_next_deadline(const void *policy, const void *state)
 {
-    const struct paper_state *paper = state;
+    const struct intake_paper_state *paper = state;
     (void)policy;
     return paper->due == 0 ? WF_NEVER : paper->due;
 }
 
-bool paper_is_valid(const void *state, const char **broken)
+bool intake_paper_is_valid(const void *state, const char **broken)
 {
-    const struct paper_state *p = state;
-    bool over = p->state == PAPER_NONE || p->state == PAPER_VOIDING || p->state == PAPER_VOID;
-    if (p->hit_count > PAPER_HITS || p->token_count > PAPER_TOKENS ||
-        p->person_count > PAPER_PEOPLE || p->prompt_count > PAPER_PROMPTS ||
-        p->excluded_count > PAPER_OPERATORS)
+    const struct intake_paper_state *p = state;
+    bool over = p->state == INTAKE_PAPER_NONE || p->state == INTAKE_PAPER_VOIDING ||
+                p->state == INTAKE_PAPER_VOID;
+    if (p->hit_count > INTAKE_PAPER_HITS || p->token_count > INTAKE_PAPER_TOKENS ||
+        p->person_count > INTAKE_PAPER_PEOPLE || p->prompt_count > INTAKE_PAPER_PROMPTS ||
+        p->excluded_count > INTAKE_PAPER_OPERATORS)
         *broken = "every collection is bounded";
     else if (over && (p->answers.length || p->text.sealed.length))
         *broken = "a paper that is over has no text";
     else if (!over && !p->answers.length)
         *broken = "a living paper has answers";
-    else if (p->state == PAPER_GATHERING && p->due == 0)
+    else if (p->state == INTAKE_PAPER_GATHERING && p->due == 0)
         *broken = "gathering has a deadline";
-    else if ((p->state == PAPER_SEALED || p->state == PAPER_RESOLVED) && p->text.version == 0)
+    else if ((p->state == INTAKE_PAPER_SEALED || p->state == INTAKE_PAPER_RESOLVED) &&
+             p->text.version == 0)
         *broken = "what exam has is sealed";
     else
         return true;
