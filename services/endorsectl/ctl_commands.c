@@ -10,7 +10,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "help_texts.def"
+#include "ctl_help_texts.def"
 
 enum { CTL_MANY = INT_MAX, NAME_LENGTH_MAX = 40 };
 

@@ -11,7 +11,7 @@
 
 #include <glib.h>
 
-#include "staff_texts.def"
+#include "ctl_staff_texts.def"
 
 enum { IDS_IN_ENTRY = 1500 }; /* as many of the longest IDs as one message takes */
 

@@ -87,6 +87,16 @@ def crowded_folders(files):
             yield f"{folder}: {count} files of C source, and {FOLDER_FILES_MOST} is the most; give its subjects subfolders"
 
 
+def namesakes(files):
+    paths = collections.defaultdict(list)
+    for path in files:
+        if re.fullmatch(PRODUCT, path) and not path.endswith("/main.c"):
+            paths[path.rpartition("/")[2]].append(path)
+    for same in paths.values():
+        if len(same) > 1:
+            yield f"{' and '.join(same)} share a name; name each for what it holds"
+
+
 def repeated_settings(files):
     first = {}
     for path, code in files.items():
@@ -135,7 +145,7 @@ def main():
              for path in sorted(pathlib.Path(top).rglob("*")) if path.suffix in (".c", ".h", ".def")}
     files |= {str(path): path.read_text() for top in ("deploy", "services") for path in sorted(pathlib.Path(top).rglob("*.py"))}
     defined, used = symbols(pathlib.Path(sys.argv[1]), files)
-    return "\n".join([*other_ways(files), *lonely_headers(files), *crowded_folders(files), *repeated_settings(files),
+    return "\n".join([*other_ways(files), *lonely_headers(files), *crowded_folders(files), *namesakes(files), *repeated_settings(files),
                       *uncalled(files, defined, used), *circles(defined, used)]) or 0
 
 

@@ -11,7 +11,7 @@
 #include <glib.h>
 #include <string.h>
 
-#include "exam_texts.def"
+#include "exam_page_texts.def"
 
 #define POINTS(count) wf_counted(count, TEXT_EXAM_POINT, TEXT_EXAM_POINTS)
 

@@ -13,7 +13,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "story_texts.def"
+#include "runtime_story_texts.def"
 
 enum { LINES_DEFAULT = 200, LINES_MAX = 400, REPLY_MAX = 100 * 1024 };
 

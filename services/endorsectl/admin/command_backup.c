@@ -17,7 +17,7 @@
 #include <glib.h>
 #include <string.h>
 
-#include "staff_texts.def"
+#include "ctl_staff_texts.def"
 
 static int notify_portals(struct ctl *ctl, const json_t *order, struct wf_error *error)
 {

@@ -12,7 +12,7 @@
 #include <glib.h>
 #include <string.h>
 
-#include "applications_texts.def"
+#include "ctl_applications_texts.def"
 
 /* Under which figure a state is counted, besides the total.  NULL for a damaged record or an unknown state. */
 static const char *figure_of(const char *state)

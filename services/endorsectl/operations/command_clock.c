@@ -13,7 +13,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "staff_texts.def"
+#include "ctl_staff_texts.def"
 
 enum { QUIET_POLL_MS = 25, QUIET_MS_MAX = 60000, JUMP_TEXT = 200 };
 

@@ -17,7 +17,7 @@
 
 #include <glib.h>
 
-#include "rights_texts.def"
+#include "ctl_rights_texts.def"
 
 enum { FOUND_MAX = 50, JOIN_LOOKS = 100, JOIN_LOOK_MS = 100 };
 

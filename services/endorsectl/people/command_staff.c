@@ -19,7 +19,7 @@
 #include <sodium.h>
 #include <unistd.h>
 
-#include "staff_texts.def"
+#include "ctl_staff_texts.def"
 
 #define KIND(name) ENDORSE__V1__ACCOUNT_ACT_KIND__ACCOUNT_ACT_##name
 

@@ -12,7 +12,7 @@
 #include "wf_category_names.h"
 #include "wf_hours.h"
 
-#include "waiting_texts.def"
+#include "waiting_hours_texts.def"
 
 /* A person's row has all their hours with the provider, and this many full records fit one answer. */
 enum { PEOPLE_AT_ONCE = 10 };

@@ -12,7 +12,7 @@
 #include "wf_locale.h"
 #include "wf_slice.h"
 
-#include "report_texts.def"
+#include "report_forms_texts.def"
 
 /* An import offers only the newest forms.  An older one must be chosen for the sitting first. */
 enum { TITLES_AT_ONCE = 60, IMPORT_OFFERS_MAX = 8 };

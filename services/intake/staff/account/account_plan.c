@@ -19,7 +19,7 @@
 
 #include <stdio.h>
 
-#include "account_texts.def"
+#include "account_mail_texts.def"
 
 enum { ARGUMENTS = 3, CONDITIONS_MAX = 9 /* so many fit one argument of a letter */ };
 

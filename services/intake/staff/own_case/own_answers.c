@@ -10,7 +10,7 @@
 
 #include "endorse/v1/staff.pb-c.h"
 
-#include "own_texts.def"
+#include "own_gate_texts.def"
 
 enum { ROWS_MAX = 100 };
 

@@ -18,7 +18,7 @@
 #include "endorse/v1/internal.pb-c.h"
 #include "endorse/v1/staff.pb-c.h"
 
-#include "own_texts.def"
+#include "own_gate_texts.def"
 
 #define KIND(name) ENDORSE__V1__ACCOUNT_ACT_KIND__ACCOUNT_ACT_##name
 #define STATUS(name) ENDORSE__V1__STANDING_STATUS__STANDING_##name
