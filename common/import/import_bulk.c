@@ -33,8 +33,8 @@ static void add_restoring(struct wf_bulk *bulk, const struct import_terms *terms
                           Endorse__V1__ImportedPart part)
 {
     Endorse__V1__ImportUndone undone = ENDORSE__V1__IMPORT_UNDONE__INIT;
-    undone.association = (char *)terms->association;
-    undone.import_id = (char *)terms->import_id;
+    undone.association = terms->association;
+    undone.import_id = terms->import_id;
     undone.part = part;
     wf_bulk_add_undo(bulk,
                      &(struct wf_bulk_step){WF_MESSAGE_IMPORT_UNDONE, .payload = &undone.base});
@@ -71,8 +71,8 @@ static void add_withdrawal(struct wf_bulk *bulk, const struct import_act *act)
     Endorse__V1__ActivityWithdrawn hours = ENDORSE__V1__ACTIVITY_WITHDRAWN__INIT;
     struct wf_bulk_step step = {WF_MESSAGE_ACTIVITY_WITHDRAWN, &hours.base,
                                 .tolerates = "activity-unknown"};
-    fee.payment_id = hours.activity_id = (char *)act->id;
-    fee.reason = hours.reason = (char *)TEXT_UNDONE_BECAUSE;
+    fee.payment_id = hours.activity_id = act->id;
+    fee.reason = hours.reason = TEXT_UNDONE_BECAUSE;
     if (act->message == WF_MESSAGE_FEE_PAID)
         step = (struct wf_bulk_step){WF_MESSAGE_APPLICATION_FEE_WITHDRAWN, &fee.base,
                                      .tolerates = "fee-unknown"};
@@ -126,7 +126,7 @@ static void add_row(struct wf_bulk *bulk, const struct import_row *row,
     Endorse__V1__ImportClaimed claim = ENDORSE__V1__IMPORT_CLAIMED__INIT;
     struct import_act act;
     bool is_first = true;
-    claim.association = (char *)terms->association;
+    claim.association = terms->association;
     for (enum import_part part = 0; part < IMPORT_PARTS; part++) {
         if (!import_sends_part(row, part))
             continue;

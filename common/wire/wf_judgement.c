@@ -53,7 +53,7 @@ Endorse__V1__JudgedRule *wf_judgement_rule(Endorse__V1__Judgement *judgement,
 
 void wf_judgement_by(Endorse__V1__JudgedRule *rule, const char *id)
 {
-    APPEND(rule, by, char *, g_strdup(id));
+    APPEND(rule, by, const char *, g_strdup(id));
 }
 
 void wf_judgement_doubt(Endorse__V1__Judgement *judgement, const char *id, const char *why,
@@ -70,7 +70,7 @@ void wf_judgement_doubt(Endorse__V1__Judgement *judgement, const char *id, const
 
 void wf_judgement_reason(Endorse__V1__Judgement *judgement, const char *reason)
 {
-    APPEND(judgement, reasons, char *, g_strdup(reason));
+    APPEND(judgement, reasons, const char *, g_strdup(reason));
 }
 
 int64_t wf_judged_short(const Endorse__V1__JudgedRule *rule)

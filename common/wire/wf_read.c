@@ -16,7 +16,7 @@ int wf_read_reply(json_t *json, const Endorse__V1__PortalReadAnswer *rest, struc
         answer = *rest;
     wf_json_dump(json, &text);
     json_decref(json);
-    answer.json = (char *)wf_buffer_string(&text);
+    answer.json = wf_buffer_string(&text);
     bool fits = text.length <= JSON_MAX;
     if (fits)
         wf_pack(&answer.base, reply);

@@ -24,12 +24,12 @@ static void fill_alarm(struct listed_alarm *report, const struct audit_alarm *al
                    alarm->n);
     report->row.number = alarm->number;
     report->row.time_ms = alarm->time;
-    report->row.kind = (char *)audit_alarm_name(alarm->kind);
-    report->row.meaning = (char *)audit_alarm_sentence(alarm->kind);
+    report->row.kind = audit_alarm_name(alarm->kind);
+    report->row.meaning = audit_alarm_sentence(alarm->kind);
     report->row.stream = report->stream;
     report->row.entry = report->entry;
     report->row.missing = alarm->missing;
-    report->row.detail = (char *)alarm->detail;
+    report->row.detail = alarm->detail;
 }
 
 static void answer_state(const struct audit *audit, struct wf_buffer *reply)
@@ -38,8 +38,8 @@ static void answer_state(const struct audit *audit, struct wf_buffer *reply)
     Endorse__V1__AuditAlarm *rows[LISTED_ALARMS_MAX];
     Endorse__V1__AuditState answer = ENDORSE__V1__AUDIT_STATE__INIT;
     bool has_state = audit->writer && !audit->is_reading;
-    answer.state = (char *)audit_word(audit);
-    answer.error = (char *)audit->error;
+    answer.state = audit_word(audit);
+    answer.error = audit->error;
     answer.followed_ms = audit->followed;
     answer.alarms = rows;
     if (has_state) {

@@ -184,9 +184,9 @@ static void act(struct page *page, const struct desk_seat *seat, const struct de
     payload.reader = page->reader;
     payload.kind = deeds[deed_of(page)].kind;
     if (!sheet && is_word(page_field(page, "reason")))
-        payload.reason = (char *)page_field(page, "reason");
+        payload.reason = page_field(page, "reason");
     if (is_word(page_field(page, "prompt")))
-        payload.prompt = (char *)page_field(page, "prompt");
+        payload.prompt = page_field(page, "prompt");
     payload.known = known_of(page_field(page, "known"));
     payload.text_version = number_of(page_field(page, "text_version"));
     payload.sheet_version = number_of(page_field(page, "sheet_version"));

@@ -53,11 +53,11 @@ static int open_text(struct desk *desk, const char *code, const struct wf_buffer
 }
 
 /* Replaces a sealed member of the sheet with its text, which `plain` owns. */
-static bool open_words(const struct desk_seat *seat, const char *label, char **member,
+static bool open_words(const struct desk_seat *seat, const char *label, const char **member,
                        struct wf_buffer *plain)
 {
     bool is_open = !**member || wf_unseal_text(seat->text_key, label, *member, plain);
-    *member = (char *)wf_buffer_string(plain);
+    *member = wf_buffer_string(plain);
     return is_open;
 }
 

@@ -18,8 +18,8 @@ static void send_list_line(const struct desk_seat_state *seat, const char *code,
     Endorse__V1__SeatListed message = ENDORSE__V1__SEAT_LISTED__INIT;
     wf_date_format(seat->due, due);
     wf_date_format(seat->respond_by, respond_by);
-    message.code = (char *)code;
-    message.state = (char *)desk_seat_listed_state(seat);
+    message.code = code;
+    message.state = desk_seat_listed_state(seat);
     message.due_on = due;
     message.respond_by_on = respond_by;
     wf_plan_send(plan, WF_MESSAGE_SEAT_LISTED, seat->reader, &message.base);
@@ -44,16 +44,16 @@ static void report_sheet(const struct desk_seat_event *event, const struct desk_
                          struct wf_plan *plan)
 {
     Endorse__V1__SeatScore rows[WF_EXAM_CRITERIA_MAX], *scores[WF_EXAM_CRITERIA_MAX];
-    char *comments[WF_EXAM_COMMENTS_MAX];
+    const char *comments[WF_EXAM_COMMENTS_MAX];
     Endorse__V1__SeatSubmitted message = ENDORSE__V1__SEAT_SUBMITTED__INIT;
     for (int32_t i = 0; i < event->entered.score_count; i++) {
         endorse__v1__seat_score__init(&rows[i]);
-        rows[i].criterion = (char *)event->entered.scores[i].criterion;
+        rows[i].criterion = event->entered.scores[i].criterion;
         rows[i].points = event->entered.scores[i].points;
         scores[i] = &rows[i];
     }
     for (int32_t i = 0; i < event->entered.comment_count; i++)
-        comments[i] = (char *)event->entered.comments[i];
+        comments[i] = event->entered.comments[i];
     message.sheet_version = after->sheet_version;
     message.text_version = after->text_version;
     message.scores = scores;
@@ -62,8 +62,8 @@ static void report_sheet(const struct desk_seat_event *event, const struct desk_
     message.n_comments = (size_t)event->entered.comment_count;
     message.sheet_sha256 = (ProtobufCBinaryData){.data = (uint8_t *)event->sheet_sha256,
                                                  .len = sizeof event->sheet_sha256};
-    message.feedback = (char *)event->entered.feedback;
-    message.committee_note = (char *)event->entered.committee_note;
+    message.feedback = event->entered.feedback;
+    message.committee_note = event->entered.committee_note;
     wf_plan_send(plan, WF_MESSAGE_SEAT_SUBMITTED, event->meta.self.id, &message.base);
 }
 
@@ -83,8 +83,8 @@ static void report_words(const struct desk_seat_event *event, struct wf_plan *pl
     Endorse__V1__SeatRecused recused = ENDORSE__V1__SEAT_RECUSED__INIT;
     Endorse__V1__SeatQuestioned questioned = ENDORSE__V1__SEAT_QUESTIONED__INIT;
     Endorse__V1__SeatWriterKnown known = ENDORSE__V1__SEAT_WRITER_KNOWN__INIT;
-    declined.reason = recused.reason = (char *)event->reason;
-    questioned.prompt = (char *)event->prompt;
+    declined.reason = recused.reason = event->reason;
+    questioned.prompt = event->prompt;
     known.known = (Endorse__V1__WriterKnown)event->known;
     if (event->kind == DESK_SEAT_EVENT_DECLINE)
         wf_plan_send(plan, WF_MESSAGE_SEAT_DECLINED, code, &declined.base);

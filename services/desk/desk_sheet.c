@@ -251,8 +251,8 @@ static void add_marks(const struct desk_sheet *sheet, struct desk_sheet_message 
         Endorse__V1__SheetMark *row = &message->marks[i];
         endorse__v1__sheet_mark__init(row);
         row->paragraph = i + 1;
-        row->ranges = (char *)mark->ranges;
-        row->note = (char *)mark->note;
+        row->ranges = mark->ranges;
+        row->note = mark->note;
         if (length_of(mark->ranges) || length_of(mark->note))
             message->mark_list[message->sheet.n_marks++] = row;
     }
@@ -264,18 +264,18 @@ void desk_sheet_to_message(const struct wf_exam_form *form, const struct desk_sh
     endorse__v1__seat_sheet__init(&message->sheet);
     message->sheet.scores = message->score_list;
     message->sheet.comments = message->comments;
-    message->sheet.remarks = (char *)sheet->remarks;
+    message->sheet.remarks = sheet->remarks;
     message->sheet.writer_unknown = sheet->writer_unknown;
     add_marks(sheet, message);
     for (int32_t i = 0; i < form->criterion_count; i++) {
         Endorse__V1__SheetScore *score = &message->scores[i];
         endorse__v1__sheet_score__init(score);
-        score->criterion = (char *)form->criteria[i].id;
+        score->criterion = form->criteria[i].id;
         score->points = sheet->points[i];
-        score->remark = (char *)sheet->notes[i];
+        score->remark = sheet->notes[i];
         message->score_list[message->sheet.n_scores++] = score;
     }
     for (int32_t i = 0; i < form->comment_count; i++)
         if (sheet->comments >> i & 1)
-            message->comments[message->sheet.n_comments++] = (char *)form->comments[i].id;
+            message->comments[message->sheet.n_comments++] = form->comments[i].id;
 }

@@ -153,8 +153,8 @@ static bool may_look_up(struct desk *desk, uint64_t client)
 static void look_up(struct page *page)
 {
     Endorse__V1__AccountsAsked question = ENDORSE__V1__ACCOUNTS_ASKED__INIT;
-    question.email = g_strstrip(g_strdup(page_field(page, "email")));
-    const char *email = page_own(page, question.email);
+    const char *email = page_own(page, g_strstrip(g_strdup(page_field(page, "email"))));
+    question.email = email;
     struct page_call call = desk_call_intake(page, WF_MESSAGE_ACCOUNTS_ASKED, NULL, &question.base);
     if (!desk_first_form_is_ours(page))
         show_welcome(page, 403, email, TEXT_ADDRESS_AGAIN);

@@ -95,7 +95,7 @@ struct desk_sheet_message {
     Endorse__V1__SeatSheet sheet;
     Endorse__V1__SheetScore scores[WF_EXAM_CRITERIA_MAX], *score_list[WF_EXAM_CRITERIA_MAX];
     Endorse__V1__SheetMark marks[DESK_MARKS_MAX], *mark_list[DESK_MARKS_MAX];
-    char *comments[WF_EXAM_COMMENTS_MAX];
+    const char *comments[WF_EXAM_COMMENTS_MAX];
 };
 void desk_sheet_to_message(const struct wf_exam_form *form, const struct desk_sheet *sheet,
                            struct desk_sheet_message *message);

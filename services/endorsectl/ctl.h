@@ -97,7 +97,7 @@ json_t *ctl_state_of(struct ctl *ctl, const char *address, struct wf_error *erro
 struct ctl_slices {
     enum wf_message message;
     const ProtobufCMessage *question;
-    char **after;                           /* the question's field */
+    const char **after;                     /* the question's field */
     const ProtobufCMessageDescriptor *type; /* of the answers; NULL: they are JSON */
     /* Takes an answer's rows, and returns its cursor, which is "" at the end. */
     const char *(*take)(void *context, const void *answer);

@@ -180,11 +180,11 @@ static void frame_request(struct ctl *ctl, uint64_t number, enum wf_message mess
     struct ctl_client *client = ctl->client;
     Endorse__V1__Request request = ENDORSE__V1__REQUEST__INIT;
     request.request = number;
-    request.type = (char *)(uintptr_t)wf_message_row(message)->type;
-    request.from = (char *)(uintptr_t) "endorsectl";
-    request.actor = (char *)(uintptr_t)ctl->actor;
-    request.to = (char *)(uintptr_t)to;
-    request.key = (char *)(uintptr_t)(key ? key : "");
+    request.type = wf_message_row(message)->type;
+    request.from = "endorsectl";
+    request.actor = ctl->actor;
+    request.to = to;
+    request.key = key ? key : "";
     request.partition = partition;
     request.payload =
         (ProtobufCBinaryData){.data = (uint8_t *)(uintptr_t)payload.data, .len = payload.length};
@@ -295,7 +295,7 @@ int ctl_query_slices(struct ctl *ctl, const struct ctl_slices *list, const char 
                                        : json;
         if (!slice)
             return -1;
-        *list->after = (char *)ctl_format("%s", list->take(list->context, slice));
+        *list->after = ctl_format("%s", list->take(list->context, slice));
     } while (**list->after);
     return 0;
 }
@@ -305,9 +305,10 @@ json_t *ctl_view(struct ctl *ctl, enum wf_message message, const char *to, const
 {
     Endorse__V1__StaffQuestion question = ENDORSE__V1__STAFF_QUESTION__INIT;
     struct ctl_answer answer = {0};
-    g_autofree char *json = question.json = json_dumps(arguments, JSON_COMPACT);
+    g_autofree char *json = json_dumps(arguments, JSON_COMPACT);
+    question.json = json;
     json_decref(arguments);
-    question.association = (char *)association;
+    question.association = association;
     question.role = role;
     if (ctl_ask(ctl, message, to, 0, NULL, &question.base, &answer, error))
         return NULL;

@@ -38,10 +38,10 @@ static const struct recorded {
 static int enter(struct ctl *ctl, const char *association, Endorse__V1__Deed logged,
                  const char *what, const char *reason, struct wf_error *error)
 {
-    logged.id = (char *)ctl_random_key();
+    logged.id = ctl_random_key();
     logged.state = ENDORSE__V1__DEED_STATE__DEED_DONE;
-    logged.what = (char *)what;
-    logged.reason = (char *)(reason ? reason : "");
+    logged.what = what;
+    logged.reason = reason ? reason : "";
     logged.wall_ms = ctl_wall_clock();
     struct ctl_answer answer = {0};
     if (ctl_ask(ctl, WF_MESSAGE_DEED_ENTERED, ctl_address(WF_INTAKE, "deeds", association), 0,
@@ -58,7 +58,7 @@ int ctl_record_first(struct ctl *ctl, const char *association, const char *what,
                      const char *reason, struct wf_error *error)
 {
     Endorse__V1__Deed logged = ENDORSE__V1__DEED__INIT;
-    logged.about = (char *)(about ? about : "");
+    logged.about = about ? about : "";
     return enter(ctl, association, logged, what, reason, error);
 }
 
@@ -76,11 +76,11 @@ void ctl_record_group(struct ctl *ctl, const char *association, const char *what
     Endorse__V1__Deed logged = ENDORSE__V1__DEED__INIT;
     struct wf_error error = {0};
     size_t count = reason && reason[0] ? json_array_size(ids) : 0, next = 0;
-    g_autofree char **people = logged.people = g_new(char *, IDS_IN_ENTRY);
-    logged.about = (char *)(about ? about : "");
+    g_autofree const char **people = logged.people = g_new(const char *, IDS_IN_ENTRY);
+    logged.about = about ? about : "";
     do {
         for (logged.n_people = 0; logged.n_people < IDS_IN_ENTRY && next < count; next++)
-            people[logged.n_people++] = (char *)json_string_value(json_array_get(ids, next));
+            people[logged.n_people++] = json_string_value(json_array_get(ids, next));
         if (enter(ctl, association, logged, what, reason, &error))
             ctl_prose(stderr, 0, ctl_fill(TEXT_NOT_RECORDED, {"cause", error.text}));
     } while (next < count);

@@ -139,7 +139,7 @@ void exam_send_delay(struct wf_plan *plan, enum wf_message type, const char *to,
     char due[WF_DATE_TEXT];
     Endorse__V1__NoticeDelayed message = ENDORSE__V1__NOTICE_DELAYED__INIT;
     wf_date_format(delay->due, due);
-    message.reader = (char *)delay->reader;
+    message.reader = delay->reader;
     message.due_on = due;
     message.waiting = delay->waiting;
     message.days = (uint32_t)delay->days;

@@ -110,9 +110,9 @@ static const char *actor(struct page *page)
 
 static void sign(const struct page *page, Endorse__V1__StaffQuestion *question)
 {
-    question->association = (char *)(page->frame.policy ? page->frame.policy->id : "");
+    question->association = page->frame.policy ? page->frame.policy->id : "";
     if (page->applicant)
-        question->person = (char *)page->applicant;
+        question->person = page->applicant;
 }
 
 const struct page_style gateway_style = {.size = sizeof(struct page),

@@ -206,12 +206,13 @@ static int deny(struct wf_error *error)
 static void pack(json_t *list, uint32_t next, struct wf_buffer *reply)
 {
     Endorse__V1__RatingsText text = ENDORSE__V1__RATINGS_TEXT__INIT;
-    text.ratings_json = json_dumps(list, JSON_COMPACT | JSON_REAL_PRECISION(5));
-    WF_ASSERT(text.ratings_json);
+    char *json = json_dumps(list, JSON_COMPACT | JSON_REAL_PRECISION(5));
+    WF_ASSERT(json);
+    text.ratings_json = json;
     text.next = next;
     wf_pack(&text.base, reply);
-    explicit_bzero(text.ratings_json, strlen(text.ratings_json));
-    free(text.ratings_json);
+    explicit_bzero(json, strlen(json));
+    free(json);
 }
 
 int ratings_send(struct ratings_service *service, const struct ratings_state *state,

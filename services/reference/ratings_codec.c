@@ -51,7 +51,7 @@ static void choose_form(const struct ratings_policy *policy, Endorse__V1__Rating
         request->association, (int)request->category, (int)request->age_line,
         wf_policy_local_date(policy->book, association, now), now};
     const struct wf_form *form = wf_form_for(policy->forms, &need);
-    request->form = (char *)(form ? form->name : "");
+    request->form = form ? form->name : "";
     request->form_version = form ? form->version : 0;
 }
 

@@ -53,14 +53,14 @@ static void pack_page(const struct ratings_service *service, const struct rating
     char due_on[WF_DATE_TEXT], answered[WF_DATE_TEXT];
     Endorse__V1__RatingPage page = ENDORSE__V1__RATING_PAGE__INIT;
     wf_date_format(ratings_due_on(&service->policy, state, request), due_on);
-    page.applicant_id = (char *)state->applicant_id;
-    page.association = (char *)state->association;
+    page.applicant_id = state->applicant_id;
+    page.association = state->association;
     page.category = (Endorse__V1__Category)state->category;
     page.age_line = (Endorse__V1__AgeLine)state->age_line;
     page.role = (Endorse__V1__RaterRole)request->role;
     page.waived = request->waived;
     page.due_on = due_on;
-    page.form = (char *)request->form;
+    page.form = request->form;
     page.form_version = (uint32_t)request->form_version;
     page.form_category = (Endorse__V1__Category)request->category;
     page.form_age_line = (Endorse__V1__AgeLine)request->age_line;
@@ -69,7 +69,7 @@ static void pack_page(const struct ratings_service *service, const struct rating
     page.answered_on = answered_on(service, state, request, answered);
     page.may_change = request->may_change;
     page.has_changes = request->change.length > 0;
-    page.language = (char *)request->language;
+    page.language = request->language;
     page.promise = (Endorse__V1__RatingPromise)request->promise;
     page.uncounted_from = (uint32_t)ratings_uncounted_from(&service->policy, state, request);
     page.draft = draft;
@@ -142,8 +142,8 @@ bool ratings_dead_page(const struct ratings_service *service, const struct ratin
         return false;
     const struct ratings_request *latest = ratings_latest(state, request);
     enum ratings_reason refused = ratings_renewal_refused(latest, now);
-    page.association = (char *)state->association;
-    page.language = (char *)latest->language;
+    page.association = state->association;
+    page.language = latest->language;
     page.offers_link = refused == RATINGS_NO_REASON;
     page.link_just_sent = refused == RATINGS_LINK_JUST_SENT;
     /* A replaced link may have gone to a stranger, so it tells only whether an answer is still needed. */

@@ -35,7 +35,7 @@ static void report(const struct outgoing *out, bool is_overdue)
     bool answered = request->recommendation != WF_FORM_NO_RECOMMENDATION;
     Endorse__V1__RatingReported message = ENDORSE__V1__RATING_REPORTED__INIT;
     message.request = request->number;
-    message.rater_id = (char *)request->rater_id;
+    message.rater_id = request->rater_id;
     message.state = (Endorse__V1__RatingState)request->state;
     /* An answer keeps its original time when a changed mark reports it again. */
     bool given = request->state == RATINGS_COMPLETED || request->state == RATINGS_NOT_COUNTABLE;
@@ -102,19 +102,19 @@ static void send_mail(const struct outgoing *out, enum ratings_mail kind, unsign
     if (kind == RATINGS_MAIL_THANKS && request->may_change)
         pairs[count++] = (struct wf_value){"change-until", TEXT_UNTIL_SUBMITTED};
     Endorse__V1__MailRequested message = ENDORSE__V1__MAIL_REQUESTED__INIT;
-    message.template_name = (char *)templates[kind];
-    message.to_person_id = (char *)request->rater_id;
-    message.about_person_id = (char *)out->after->applicant_id;
-    message.association = (char *)out->after->association;
-    message.language = (char *)request->language;
+    message.template_name = templates[kind];
+    message.to_person_id = request->rater_id;
+    message.about_person_id = out->after->applicant_id;
+    message.association = out->after->association;
+    message.language = request->language;
     if (has_link) {
-        message.link_application = (char *)out->application;
+        message.link_application = out->application;
         message.link_request = request->number;
         message.link_generation = request->generation;
     }
     message.not_before_ms = out->event->not_before;
     if (out->event->kind == RATINGS_EVENT_AGAIN)
-        message.instead_of = (char *)out->event->letter;
+        message.instead_of = out->event->letter;
     wf_plan_mail(out->plan, ordinal, message, pairs, count);
 }
 

@@ -358,7 +358,7 @@ static int seal_payload(struct ratings_service *service, const struct wf_event_m
     if (!result) {
         message.request = link.request;
         message.generation = link.generation;
-        message.language = (char *)wf_named_text(payload, "language");
+        message.language = wf_named_text(payload, "language");
         message.sealed = (ProtobufCBinaryData){.len = sealed.length, .data = sealed.data};
         pack_kept(payload->descriptor, &message, kept);
     }

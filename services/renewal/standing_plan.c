@@ -47,8 +47,8 @@ static void report(const struct standing_case *at, const struct standing_event *
                              one->status == event->import.status;
     bool came_ended = is_imported_ended || (is_put_back && one->status != STANDING_IS_ACTIVE);
     Endorse__V1__StandingChanged message = ENDORSE__V1__STANDING_CHANGED__INIT;
-    message.association = (char *)standing->association;
-    message.person_id = (char *)standing->person;
+    message.association = standing->association;
+    message.person_id = standing->person;
     message.category = (Endorse__V1__Category)one->category;
     message.age_line = (Endorse__V1__AgeLine)one->age_line;
     message.status = (Endorse__V1__StandingStatus)one->status;
@@ -57,7 +57,7 @@ static void report(const struct standing_case *at, const struct standing_event *
         DATE_TEXT(one->status == STANDING_IS_ACTIVE ? standing_valid_until(standing, index) : 0);
     message.listed_until_on = DATE_TEXT(listed_until(at, index));
     message.held_from_on = DATE_TEXT(came_ended ? one->endorsed_on : 0);
-    message.application_id = (char *)(one->imported_on == 0 ? one->application : "");
+    message.application_id = one->imported_on == 0 ? one->application : "";
     message.has_moved = standing_has_moved(one);
     message.ended_by = (Endorse__V1__EndingCause)one->ended.by;
     Endorse__V1__MistakenEndorsement corrects = ENDORSE__V1__MISTAKEN_ENDORSEMENT__INIT;
@@ -73,9 +73,9 @@ static void report(const struct standing_case *at, const struct standing_event *
     const char *other = standing_other_association(event);
     if (mover_of(event)[0] != '\0' && other[0] != '\0') {
         bool leaves = event->kind == STANDING_ON_TRANSFERRED;
-        transfer.from_association = (char *)(leaves ? standing->association : other);
-        transfer.to_association = (char *)(leaves ? other : standing->association);
-        transfer.sender = (char *)mover_of(event);
+        transfer.from_association = leaves ? standing->association : other;
+        transfer.to_association = leaves ? other : standing->association;
+        transfer.sender = mover_of(event);
         message.transfer = &transfer;
     }
     wf_plan_send(plan, WF_MESSAGE_STANDING_CHANGED, standing->person, &message.base);
@@ -125,23 +125,23 @@ static void report_reason(const struct standing_case *at, const struct standing_
     if (event->fact_event[0] == '\0' || (is_applied && !standing_is_awaited(event)))
         return;
     Endorse__V1__StandingFactRefused message = ENDORSE__V1__STANDING_FACT_REFUSED__INIT;
-    message.association = (char *)event->association;
-    message.type = (char *)event->fact_type;
-    message.event_id = (char *)event->fact_event;
-    message.portal = (char *)event->fact_portal;
-    message.reason = (char *)(is_applied ? "" : reason->code);
+    message.association = event->association;
+    message.type = event->fact_type;
+    message.event_id = event->fact_event;
+    message.portal = event->fact_portal;
+    message.reason = is_applied ? "" : reason->code;
     struct wf_buffer text = {0};
     wf_buffer_text(&text, reason->text);
     if (reason_index == STANDING_BECAUSE_ETHICS_VERSION)
         standing_format_versions(at, &text);
-    message.text = (char *)wf_buffer_string(&text);
+    message.text = wf_buffer_string(&text);
     message.applied = is_applied;
     message.unchanged = is_unchanged;
     struct standing_refusal refusal = {.edition = ""};
     if (!is_applied && standing_refusal_note(at, event, &refusal)) {
         message.requirements_json = refusal.requirements;
         message.not_counted_json = refusal.not_counted;
-        message.edition = (char *)refusal.edition;
+        message.edition = refusal.edition;
     }
     wf_plan_send(plan, WF_MESSAGE_STANDING_FACT_REFUSED, event->person, &message.base);
     wf_buffer_fini(&text);
@@ -156,9 +156,9 @@ static void send_note(const struct standing *standing, const char *about, char *
     if (data_json == NULL)
         return;
     Endorse__V1__RenewalNoted message = ENDORSE__V1__RENEWAL_NOTED__INIT;
-    message.association = (char *)standing->association;
-    message.person_id = (char *)standing->person;
-    message.about = (char *)about;
+    message.association = standing->association;
+    message.person_id = standing->person;
+    message.about = about;
     message.data_json = data_json;
     wf_plan_send(plan, WF_MESSAGE_RENEWAL_NOTED, standing->person, &message.base);
     free(data_json);
@@ -169,10 +169,10 @@ static void report_form_applied(const struct standing *standing,
                                 const struct standing_designation *was, struct wf_plan *plan)
 {
     Endorse__V1__StandingFactRefused message = ENDORSE__V1__STANDING_FACT_REFUSED__INIT;
-    message.association = (char *)standing->association;
-    message.type = (char *)wf_message_row(WF_MESSAGE_RENEWAL_SUBMITTED)->type;
-    message.event_id = (char *)was->short_form.event;
-    message.portal = (char *)was->short_form.portal;
+    message.association = standing->association;
+    message.type = wf_message_row(WF_MESSAGE_RENEWAL_SUBMITTED)->type;
+    message.event_id = was->short_form.event;
+    message.portal = was->short_form.portal;
     message.applied = true;
     wf_plan_send(plan, WF_MESSAGE_STANDING_FACT_REFUSED, standing->person, &message.base);
 }
@@ -241,22 +241,22 @@ static void send_grants(const struct standing_case *at, const struct standing *b
         if (is_undo && (keeps_own || was->last.renewal_on == 0))
             due = 0;
         Endorse__V1__EndorsementGranted message = ENDORSE__V1__ENDORSEMENT_GRANTED__INIT;
-        message.association = (char *)association;
-        message.person_id = (char *)person;
+        message.association = association;
+        message.person_id = person;
         message.category = (Endorse__V1__Category)one->category;
         message.age_line = (Endorse__V1__AgeLine)one->age_line;
-        message.application_id = (char *)one->application;
+        message.application_id = one->application;
         message.submitted_on = DATE_TEXT(one->applied_on);
         message.endorsed_on = DATE_TEXT(one->endorsed_on);
         message.endorsed_on_assumed = standing_is_assumed_start(one, one->endorsed_on);
-        message.edition = (char *)one->edition;
+        message.edition = one->edition;
         message.renewed_until_on = DATE_TEXT(due);
         message.undoes_transfer = is_undo;
         message.is_unlisted = before->is_unlisted || grant->is_unlisted;
         message.due_before_on = DATE_TEXT(is_undo && due == 0 ? was->term.brought : 0);
         wf_date transferred_on = 0, extended_until = 0;
         if (!is_joined && !is_undo && one->moved.on != 0) {
-            message.transferred_from = (char *)after->association;
+            message.transferred_from = after->association;
             transferred_on = MAX(one->since, one->active_since);
             extended_until = standing_valid_until(before, i) > one->left.due
                                  ? standing_valid_until(before, i)
@@ -275,7 +275,7 @@ static void send_grants(const struct standing_case *at, const struct standing *b
         message.began_earlier = is_joined ? grant->began_earlier : one->began_earlier;
         message.gives_rsc = is_joined ? grant->gives_rsc : before->gives_rsc;
         if (!is_joined && mover_of(event)[0] != '\0') {
-            message.transferred_by = (char *)mover_of(event);
+            message.transferred_by = mover_of(event);
             message.is_audited = before->audit >= STANDING_AUDIT_ASKED && after->cycle.due == 0;
         }
         if (is_joined && before->cycle.due == due)
@@ -328,12 +328,12 @@ static void pass_on_withdrawal(const struct standing *standing, const struct sta
     Endorse__V1__EndorsementWithdrawn grant = ENDORSE__V1__ENDORSEMENT_WITHDRAWN__INIT;
     Endorse__V1__StandingFact message = ENDORSE__V1__STANDING_FACT__INIT;
     struct wf_buffer packed = {0};
-    grant.association = (char *)standing->association;
+    grant.association = standing->association;
     grant.category = (Endorse__V1__Category)event->category;
     grant.age_line = (Endorse__V1__AgeLine)event->age_line;
     grant.from_on = DATE_TEXT(event->grant_withdrawal.endorsed_on);
     wf_pack(&grant.base, &packed);
-    message.type = (char *)wf_message_row(WF_MESSAGE_ENDORSEMENT_WITHDRAWN)->type;
+    message.type = wf_message_row(WF_MESSAGE_ENDORSEMENT_WITHDRAWN)->type;
     message.data = (ProtobufCBinaryData){packed.length, (uint8_t *)packed.data};
     wf_plan_send(plan, WF_MESSAGE_STANDING_FACT, target, &message.base);
     wf_buffer_fini(&packed);

@@ -43,7 +43,7 @@ bool staff_send_account_act(struct page *page, const char *account,
 {
     Endorse__V1__AccountAct act = ENDORSE__V1__ACCOUNT_ACT__INIT;
     act.kind = kind;
-    act.person = (char *)person;
+    act.person = person;
     return page_act(page, &(struct page_call){.message = WF_MESSAGE_ACCOUNT_ACT,
                                               .to = page_format(page, "intake/account/%s", account),
                                               .payload = &act.base,

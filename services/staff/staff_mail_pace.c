@@ -22,7 +22,7 @@ void staff_put_mail_pace(struct page *page, json_t *model, const char *letter, s
     Endorse__V1__MailPace question = ENDORSE__V1__MAIL_PACE__INIT;
     if (!letter || count == 0 || page_is_waiting(page))
         return;
-    question.template_name = (char *)letter;
+    question.template_name = letter;
     question.count = (uint32_t)count;
     struct page_call call = {.message = WF_MESSAGE_MAIL_PACE,
                              .to = "courier",

@@ -91,30 +91,29 @@ static const struct page_answer *enter_at(struct page *page, const char *associa
 {
     const struct staff_record_entry *logged = &visit_of(page)->run.logged;
     Endorse__V1__Deed entry = ENDORSE__V1__DEED__INIT;
-    entry.id = (char *)page->web.form_id;
+    entry.id = page->web.form_id;
     entry.state = state;
     entry.role = page->is_stand_in ? STAFF_STAND_IN : page->role;
-    entry.what = (char *)logged->what;
-    entry.about = (char *)logged->about;
-    entry.reason = (char *)logged->reason;
-    entry.undoes = (char *)logged->undoes;
-    entry.result = (char *)result;
+    entry.what = logged->what;
+    entry.about = logged->about;
+    entry.reason = logged->reason;
+    entry.undoes = logged->undoes;
+    entry.result = result;
     entry.wall_ms = wall;
     /* A reason is erased with any of its people, so a long list of them takes several entries. */
     size_t count = logged->reason[0] ? json_array_size(logged->people) : 0, next = 0;
-    g_autofree char **people = entry.people = g_new(char *, MIN(count, (size_t)PEOPLE_IN_ENTRY));
+    g_autofree const char **people = entry.people =
+        g_new(const char *, MIN(count, (size_t)PEOPLE_IN_ENTRY));
     const struct page_answer *answer = NULL;
     do {
         unsigned number = (unsigned)state + (unsigned)next;
         if (next > 0) {
-            entry.id = (char *)page_format(page, "%s-%zu", page->web.form_id, next);
-            entry.what =
-                (char *)page_format_text(page, TEXT_ENTRY_CONTINUED, {"what", logged->what});
-            entry.result = (char *)TEXT_ENTRY_CONTINUED_WHY;
+            entry.id = page_format(page, "%s-%zu", page->web.form_id, next);
+            entry.what = page_format_text(page, TEXT_ENTRY_CONTINUED, {"what", logged->what});
+            entry.result = TEXT_ENTRY_CONTINUED_WHY;
         }
         for (entry.n_people = 0; entry.n_people < PEOPLE_IN_ENTRY && next < count; next++)
-            people[entry.n_people++] =
-                (char *)wf_text_in(json_array_get(logged->people, next), "id");
+            people[entry.n_people++] = wf_text_in(json_array_get(logged->people, next), "id");
         const struct page_answer *one = page_side_act(
             page, &(struct page_call){.message = WF_MESSAGE_DEED_ENTERED,
                                       .to = page_format(page, "intake/deeds/%s", association),

@@ -70,9 +70,9 @@ static const char *actor(struct page *page)
 
 static void sign(const struct page *page, Endorse__V1__StaffQuestion *question)
 {
-    question->association = (char *)page->association;
-    question->account = (char *)page->account;
-    question->person = (char *)page->person;
+    question->association = page->association;
+    question->account = page->account;
+    question->person = page->person;
     question->role = page->role;
 }
 

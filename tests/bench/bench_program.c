@@ -147,7 +147,7 @@ static int plan_door(void *service, const void *before, const void *event,
     Endorse__V1__OutcomeRecorded outcome = ENDORSE__V1__OUTCOME_RECORDED__INIT;
     (void)service, (void)before, (void)verdict, (void)after, (void)effects, (void)error;
     bench_program_ids(one->aggregate, application, portal, standing);
-    outcome.data_json = (char *)one->text;
+    outcome.data_json = one->text;
     wf_plan_send(plan, WF_MESSAGE_OUTCOME_RECORDED, portal, &outcome.base);
     return 0;
 }
@@ -161,7 +161,7 @@ static int plan_a(void *service, const void *before, const void *event, struct w
     Endorse__V1__StandingFact fact = ENDORSE__V1__STANDING_FACT__INIT;
     (void)service, (void)before, (void)verdict, (void)after, (void)effects, (void)error;
     bench_program_ids(one->aggregate, application, portal, standing);
-    fact.type = (char *)"bench";
+    fact.type = "bench";
     fact.data = (ProtobufCBinaryData){.data = (uint8_t *)one->text, .len = BENCH_PAYLOAD};
     wf_plan_send(plan, WF_MESSAGE_STANDING_FACT, standing, &fact.base);
     return 0;

@@ -33,8 +33,7 @@ static ProtobufCMessage *filled(const ProtobufCMessageDescriptor *descriptor)
                                  : rule->max == 2           ? "es"
                                                             : "abc";
         } else if (field->type == PROTOBUF_C_TYPE_MESSAGE) {
-            static const Endorse__V1__EntryKept kept = {.details = (char *)"abc",
-                                                        .identifiers = (char *)""};
+            static const Endorse__V1__EntryKept kept = {.details = "abc", .identifiers = ""};
             *(const void **)at = &kept;
         } else if (field->type == PROTOBUF_C_TYPE_INT64) {
             *(int64_t *)at = 1;

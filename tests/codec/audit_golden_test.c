@@ -231,9 +231,9 @@ static void happen(int64_t count, const char *actor)
 {
     while (count--) {
         Endorse__V1__JournalLine line = ENDORSE__V1__JOURNAL_LINE__INIT;
-        line.aggregate = (char *)"application/A-0";
+        line.aggregate = "application/A-0";
         line.version = ++kit->people[0].version;
-        line.actor = (char *)actor;
+        line.actor = actor;
         line.time_ms = kit->now;
         streams->entries[streams->count++] =
             (struct audit_entry){WF_INTAKE * WF_PARTITIONS + wf_partition("A-0"), ++kit->ids, 1,
@@ -259,7 +259,7 @@ static void ask_state(enum wf_message message, int64_t number)
 {
     Endorse__V1__AuditAcknowledge wanted = ENDORSE__V1__AUDIT_ACKNOWLEDGE__INIT;
     wanted.number = (uint64_t)number;
-    wanted.by = (char *)"ann";
+    wanted.by = "ann";
     Endorse__V1__AuditState *state =
         ask(message, &wanted.base, &endorse__v1__audit_state__descriptor);
     if (!state)
@@ -280,8 +280,8 @@ static void ask_lines(int64_t until, int64_t n)
 {
     uint8_t proof[AUDIT_HASH] = {0};
     Endorse__V1__LinesWanted wanted = ENDORSE__V1__LINES_WANTED__INIT;
-    wanted.owner = (char *)"intake";
-    wanted.aggregate = (char *)"application/A-0";
+    wanted.owner = "intake";
+    wanted.aggregate = "application/A-0";
     wanted.partition = wf_partition("A-0");
     wanted.proof = (ProtobufCBinaryData){sizeof proof, proof};
     wanted.until_ms = until ? streams->entries[until - 1].ms : 0;
@@ -305,10 +305,10 @@ static void record(const char *kinds)
         Endorse__V1__OutcomeRecorded outcome = ENDORSE__V1__OUTCOME_RECORDED__INIT;
         uint8_t packed[100];
         if (g_ascii_tolower(*kinds) == 'o') {
-            outcome.id = (char *)wf_pool_format(&kit->pool, "o%u", ++world.outcomes);
-            line.type = (char *)wf_message_row(WF_MESSAGE_OUTCOME_RECORDED)->type;
+            outcome.id = wf_pool_format(&kit->pool, "o%u", ++world.outcomes);
+            line.type = wf_message_row(WF_MESSAGE_OUTCOME_RECORDED)->type;
         }
-        line.aggregate = (char *)"portal/a";
+        line.aggregate = "portal/a";
         line.version = ++kit->people[1].version;
         line.step = ENDORSE__V1__JOURNAL_STEP__JOURNAL_STEP_APPLIED;
         line.time_ms = kit->now;
@@ -330,9 +330,9 @@ static void ask_outcomes(int64_t after, int64_t known)
     wf_sha256(wf_bytes_of(wf_pool_format(&kit->pool, "o%" PRId64, known)), hash);
     anchor.sequence = (uint64_t)known;
     anchor.id_hash = (ProtobufCBinaryData){known ? sizeof hash : 0, hash};
-    wanted.asker = (char *)"intake";
+    wanted.asker = "intake";
     wanted.proof = (ProtobufCBinaryData){sizeof proof, proof};
-    wanted.portal = (char *)"a";
+    wanted.portal = "a";
     wanted.after = (uint64_t)after;
     wanted.limit = 6;
     wanted.anchors = anchors;

@@ -37,8 +37,8 @@ static void seal_texts(void)
         Endorse__V1__PaperText text = ENDORSE__V1__PAPER_TEXT__INIT;
         struct wf_buffer packed = {0}, bytes = {0};
         uint8_t digest[32];
-        answer.prompt = (char *)"vignette-1";
-        answer.text = (char *)(i ? "The board heard [NAME]." : "The board heard me.");
+        answer.prompt = "vignette-1";
+        answer.text = i ? "The board heard [NAME]." : "The board heard me.";
         text.n_answers = 1;
         text.answers = &list;
         wf_pack(&text.base, &packed);

@@ -80,7 +80,7 @@ static void add_line(uint64_t at, const char *where, const char *type, const cha
     ck_assert_uint_lt(line_count, sizeof lines / sizeof lines[0]);
     lines[line_count].at = at;
     (void)snprintf(lines[line_count++].text, sizeof lines[0].text, "  %s %s%s %s\n", where, type,
-                   how, (char *)text.data);
+                   how, text.data);
     wf_buffer_fini(&text);
 }
 
@@ -142,11 +142,11 @@ static void open_all(void)
     wf_arena_init(&arena, ARENA);
     wf_arena_init(&memory, ARENA);
     golden = (struct wf_buffer){0};
-    char *associations[] = {(char *)"MassAIMH", (char *)"VAIMH"};
+    const char *associations[] = {"MassAIMH", "VAIMH"};
     Endorse__V1__PortalPut put = ENDORSE__V1__PORTAL_PUT__INIT;
     put.n_associations = 2;
     put.associations = associations;
-    put.curve_public_key = (char *)"0123456789012345678901234567890123456789";
+    put.curve_public_key = "0123456789012345678901234567890123456789";
     ck_assert(intake_world_operate(&world, WF_MESSAGE_PORTAL_PUT, "MA", &put.base) == WF_REPLY_OK);
     tell_news(); /* of the portal: not our business */
     wf_buffer_clear(&golden);

@@ -68,7 +68,7 @@ static int decode_with(Endorse__V1__StandingFact *added, enum wf_message message
 {
     struct wf_buffer packed = {0};
     wf_pack(fact, &packed);
-    added->type = (char *)wf_message_row(message)->type;
+    added->type = wf_message_row(message)->type;
     added->data = (ProtobufCBinaryData){packed.length, packed.data};
     int result = decode(WF_MESSAGE_STANDING_FACT, "SCIMHA~p1", &added->base, event);
     wf_buffer_fini(&packed);
@@ -82,10 +82,10 @@ START_TEST(what_intake_adds_reaches_the_event_of_its_kind)
     Endorse__V1__StandingFact added = ENDORSE__V1__STANDING_FACT__INIT;
     Endorse__V1__ActivityAdded hours = ENDORSE__V1__ACTIVITY_ADDED__INIT;
     Endorse__V1__MembershipExpired ended = ENDORSE__V1__MEMBERSHIP_EXPIRED__INIT;
-    ended.association = (char *)"SCIMHA";
+    ended.association = "SCIMHA";
     added.provider_categories = 6;
     added.corrects_date = true;
-    added.closed_before_on = (char *)"1970-01-11";
+    added.closed_before_on = "1970-01-11";
     added.former_ids = (ProtobufCBinaryData){sizeof former - 1, former};
     ck_assert_int_eq(decode_with(&added, WF_MESSAGE_MEMBERSHIP_EXPIRED, &ended.base, &event), 0);
     ck_assert(event.membership_end.corrects_date);
@@ -121,14 +121,14 @@ static enum wf_step run(const struct standing_event *event, wf_time now)
 static Endorse__V1__EndorsementGranted granted(void)
 {
     Endorse__V1__EndorsementGranted message = ENDORSE__V1__ENDORSEMENT_GRANTED__INIT;
-    message.association = (char *)"SCIMHA";
-    message.person_id = (char *)"p1";
+    message.association = "SCIMHA";
+    message.person_id = "p1";
     message.category = ENDORSE__V1__CATEGORY__FS;
     message.age_line = ENDORSE__V1__AGE_LINE__IMH;
-    message.application_id = (char *)"app-1";
-    message.submitted_on = (char *)"2025-01-10";
-    message.endorsed_on = (char *)"2025-03-01";
-    message.edition = (char *)"2025-01-01";
+    message.application_id = "app-1";
+    message.submitted_on = "2025-01-10";
+    message.endorsed_on = "2025-03-01";
+    message.edition = "2025-01-01";
     return message;
 }
 
@@ -148,9 +148,9 @@ static int fact(const char *type, const ProtobufCMessage *inner, struct standing
     struct wf_buffer packed = {0};
     wf_pack(inner, &packed);
     Endorse__V1__StandingFact message = ENDORSE__V1__STANDING_FACT__INIT;
-    message.type = (char *)type;
-    message.event_id = (char *)fact_event;
-    message.portal = (char *)(fact_event[0] != '\0' ? "sc-portal" : "");
+    message.type = type;
+    message.event_id = fact_event;
+    message.portal = fact_event[0] != '\0' ? "sc-portal" : "";
     message.data = (ProtobufCBinaryData){.data = packed.data, .len = packed.length};
     int result = decode(WF_MESSAGE_STANDING_FACT, "SCIMHA~p1", &message.base, event);
     wf_buffer_fini(&packed);
@@ -252,7 +252,7 @@ START_TEST(spec_5_erasure_drops_the_entry)
     grant();
     struct standing_event event;
     Endorse__V1__PersonErased message = ENDORSE__V1__PERSON_ERASED__INIT;
-    message.person_id = (char *)"p1";
+    message.person_id = "p1";
     ck_assert_int_eq(decode(WF_MESSAGE_PERSON_ERASED, "SCIMHA~p1", &message.base, &event), 0);
     ck_assert_int_eq(run(&event, at("2025-04-01")), WF_APPLIED);
     ck_assert(index_is(0, WF_INDEX_HASH_DROP, "registry", "SCIMHA~p1~FS~IMH", ""));
@@ -287,10 +287,10 @@ START_TEST(spec_2_facts_of_portals_become_events)
 {
     struct standing_event event;
     Endorse__V1__RenewalSubmitted renewal = ENDORSE__V1__RENEWAL_SUBMITTED__INIT;
-    renewal.association = (char *)"SCIMHA";
+    renewal.association = "SCIMHA";
     renewal.category = ENDORSE__V1__CATEGORY__MHM_RF;
     renewal.age_line = ENDORSE__V1__AGE_LINE__ECMH;
-    renewal.submitted_on = (char *)"2025-10-02";
+    renewal.submitted_on = "2025-10-02";
     ck_assert_int_eq(fact("org.endorse.renewal.submitted.v1", &renewal.base, &event), 0);
     ck_assert_int_eq(event.kind, STANDING_ON_SUBMITTED);
     ck_assert_int_eq(event.category, 8);
@@ -299,12 +299,12 @@ START_TEST(spec_2_facts_of_portals_become_events)
     ck_assert_str_eq(event.person, "p1");
 
     Endorse__V1__FeePaid fee = ENDORSE__V1__FEE_PAID__INIT;
-    fee.association = (char *)"SCIMHA";
-    fee.payment_id = (char *)"pay-1";
+    fee.association = "SCIMHA";
+    fee.payment_id = "pay-1";
     fee.kind = ENDORSE__V1__FEE_KIND__FEE_LATE;
     fee.amount_minor = 2500;
-    fee.currency = (char *)"USD";
-    fee.paid_on = (char *)"2026-01-20";
+    fee.currency = "USD";
+    fee.paid_on = "2026-01-20";
     ck_assert_int_eq(fact("org.endorse.renewal.fee.paid.v1", &fee.base, &event), 0);
     ck_assert_int_eq(event.kind, STANDING_ON_FEE);
     ck_assert_int_eq(event.payment.amount_minor, 2500);
@@ -312,14 +312,14 @@ START_TEST(spec_2_facts_of_portals_become_events)
     ck_assert_int_eq(fact("org.endorse.renewal.fee.paid.v1", &fee.base, &event), -1);
 
     Endorse__V1__MembershipExpired ended = ENDORSE__V1__MEMBERSHIP_EXPIRED__INIT;
-    ended.association = (char *)"SCIMHA";
-    ended.expired_on = (char *)"2026-06-30";
+    ended.association = "SCIMHA";
+    ended.expired_on = "2026-06-30";
     ck_assert_int_eq(fact("org.endorse.membership.expired.v1", &ended.base, &event), 0);
     ck_assert_int_eq(event.kind, STANDING_ON_MEMBER_ENDED);
 
     Endorse__V1__NoSanctionAttested attested = ENDORSE__V1__NO_SANCTION_ATTESTED__INIT;
-    attested.association = (char *)"SCIMHA";
-    attested.attested_on = (char *)"2026-01-20";
+    attested.association = "SCIMHA";
+    attested.attested_on = "2026-01-20";
     ck_assert_int_eq(fact("org.endorse.renewal.no-sanction.attested.v1", &attested.base, &event),
                      0);
     ck_assert_int_eq(event.kind, STANDING_ON_NO_SANCTION);
@@ -333,35 +333,35 @@ START_TEST(spec_2_10_ways_of_portals_become_events)
     struct standing_event event;
     Endorse__V1__Retired retired = ENDORSE__V1__RETIRED__INIT;
     ck_assert_int_eq(fact("org.endorse.standing.retired.v1", &retired.base, &event), -1);
-    retired.association = (char *)"SCIMHA";
-    retired.on = (char *)"2026-01-02";
+    retired.association = "SCIMHA";
+    retired.on = "2026-01-02";
     ck_assert_int_eq(fact("org.endorse.standing.retired.v1", &retired.base, &event), 0);
     ck_assert_int_eq(event.kind, STANDING_ON_RETIRED);
     Endorse__V1__SanctionReported sanction = ENDORSE__V1__SANCTION_REPORTED__INIT;
-    sanction.association = (char *)"SCIMHA";
-    sanction.reported_on = (char *)"2026-01-02";
+    sanction.association = "SCIMHA";
+    sanction.reported_on = "2026-01-02";
     ck_assert_int_eq(fact("org.endorse.standing.sanction.reported.v1", &sanction.base, &event), 0);
     ck_assert_int_eq(event.kind, STANDING_ON_SANCTIONED);
     Endorse__V1__SanctionLifted lifted = ENDORSE__V1__SANCTION_LIFTED__INIT;
-    lifted.association = (char *)"SCIMHA";
-    lifted.lifted_on = (char *)"2026-01-02";
+    lifted.association = "SCIMHA";
+    lifted.lifted_on = "2026-01-02";
     ck_assert_int_eq(fact("org.endorse.standing.sanction.lifted.v1", &lifted.base, &event), 0);
     ck_assert_int_eq(event.kind, STANDING_ON_LIFTED);
     Endorse__V1__ReinstatementRequested back = ENDORSE__V1__REINSTATEMENT_REQUESTED__INIT;
-    back.association = (char *)"SCIMHA";
-    back.requested_on = (char *)"2026-01-02";
+    back.association = "SCIMHA";
+    back.requested_on = "2026-01-02";
     ck_assert_int_eq(fact("org.endorse.standing.reinstatement.requested.v1", &back.base, &event),
                      0);
     ck_assert_int_eq(event.kind, STANDING_ON_REINSTATEMENT);
     Endorse__V1__LeaveStarted leave = ENDORSE__V1__LEAVE_STARTED__INIT;
-    leave.association = (char *)"SCIMHA";
-    leave.from_on = (char *)"2026-01-02";
-    leave.until_on = (char *)"2026-11-02";
+    leave.association = "SCIMHA";
+    leave.from_on = "2026-01-02";
+    leave.until_on = "2026-11-02";
     ck_assert_int_eq(fact("org.endorse.standing.leave.started.v1", &leave.base, &event), 0);
     ck_assert_int_eq(event.kind, STANDING_ON_LEAVE);
     ck_assert_int_eq(event.leave.until - event.dated_on, 304);
     Endorse__V1__CategoryChanged archived = ENDORSE__V1__CATEGORY_CHANGED__INIT;
-    archived.association = (char *)"SCIMHA";
+    archived.association = "SCIMHA";
     archived.category = ENDORSE__V1__CATEGORY__FS;
     archived.age_line = ENDORSE__V1__AGE_LINE__IMH;
     ck_assert_int_eq(fact("org.endorse.standing.category.archived.v1", &archived.base, &event), 0);
@@ -383,9 +383,9 @@ START_LOOP_TEST(spec_2_14_a_transfer_takes_the_due_date_along, 0,
     struct standing_event event;
     char id[WF_ID_MAX + 1];
     Endorse__V1__EndorsementGranted message = granted();
-    message.association = (char *)transfers[_i].id;
-    message.submitted_on = message.endorsed_on = (char *)transfers[_i].endorsed;
-    message.renewed_until_on = (char *)transfers[_i].brought;
+    message.association = transfers[_i].id;
+    message.submitted_on = message.endorsed_on = transfers[_i].endorsed;
+    message.renewed_until_on = transfers[_i].brought;
     (void)snprintf(id, sizeof id, "%s~p1", transfers[_i].id);
     ck_assert_int_eq(decode(WF_MESSAGE_ENDORSEMENT_GRANTED, id, &message.base, &event), 0);
     ck_assert_int_eq(run(&event, at("2026-12-26")), WF_APPLIED);
@@ -424,11 +424,11 @@ START_TEST(spec_2_18_what_an_application_withdraws_is_known_by_its_sender)
     Endorse__V1__EndorsementWithdrawn withdrawn = ENDORSE__V1__ENDORSEMENT_WITHDRAWN__INIT;
     Endorse__V1__StandingFact message = ENDORSE__V1__STANDING_FACT__INIT;
     struct wf_buffer packed = {0};
-    withdrawn.association = (char *)"SCIMHA";
+    withdrawn.association = "SCIMHA";
     withdrawn.category = ENDORSE__V1__CATEGORY__FS;
     withdrawn.age_line = ENDORSE__V1__AGE_LINE__IMH;
     wf_pack(&withdrawn.base, &packed);
-    message.type = (char *)wf_message_row(WF_MESSAGE_ENDORSEMENT_WITHDRAWN)->type;
+    message.type = wf_message_row(WF_MESSAGE_ENDORSEMENT_WITHDRAWN)->type;
     message.data = (ProtobufCBinaryData){.data = packed.data, .len = packed.length};
     for (int i = 0; i < 4; i++) {
         struct standing_event event = {
@@ -553,9 +553,9 @@ START_TEST(spec_4_refused_fact_is_told_to_who_named_it)
 {
     struct standing_event event;
     Endorse__V1__EthicsSigned ethics = ENDORSE__V1__ETHICS_SIGNED__INIT;
-    ethics.association = (char *)"SCIMHA";
-    ethics.version = (char *)"1";
-    ethics.signed_on = (char *)"2025-10-02";
+    ethics.association = "SCIMHA";
+    ethics.version = "1";
+    ethics.signed_on = "2025-10-02";
     ck_assert_int_eq(fact("org.endorse.renewal.ethics.attested.v1", &ethics.base, &event), 0);
     ck_assert_int_eq(run(&event, at("2025-10-02")), WF_REFUSED);
     ck_assert_uint_eq(plan.send_count, 0);
@@ -577,7 +577,7 @@ START_TEST(spec_2_bad_fields_are_named)
 {
     struct standing_event event;
     Endorse__V1__EndorsementGranted message = granted();
-    message.endorsed_on = (char *)"2025-02-30";
+    message.endorsed_on = "2025-02-30";
     ck_assert_int_eq(decode(WF_MESSAGE_ENDORSEMENT_GRANTED, "SCIMHA~p1", &message.base, &event),
                      -1);
     ck_assert_int_eq(error.code, WF_INVALID);
@@ -677,7 +677,7 @@ START_LOOP_TEST(spec_2_18_a_joined_record_passes_a_grant_on_as_it_came, 0, 4)
     struct standing_event event;
     Endorse__V1__EndorsementGranted message = granted();
     message.asked = 7;
-    message.active_since_on = (char *)(_i == 2 ? "2025-03-01" : "");
+    message.active_since_on = _i == 2 ? "2025-03-01" : "";
     message.undoes_transfer = _i == 3;
     message.is_return = message.needs_statement = _i == 1;
     state = (struct standing){.association = "SCIMHA", .person = "p1", .joined_to = "p2"};

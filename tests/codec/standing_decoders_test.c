@@ -13,7 +13,7 @@ static int decode_as_fact(void *service, const ProtobufCMessage *payload, void *
     struct wf_buffer packed = {0};
     Endorse__V1__StandingFact fact = ENDORSE__V1__STANDING_FACT__INIT;
     wf_pack(payload, &packed);
-    fact.type = (char *)wf_message_row(meta->message)->type;
+    fact.type = wf_message_row(meta->message)->type;
     fact.data = (ProtobufCBinaryData){packed.length, packed.data};
     meta->message = WF_MESSAGE_STANDING_FACT;
     int result = standing_decode(service, &fact.base, event, error);

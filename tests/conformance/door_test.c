@@ -75,7 +75,7 @@ static void say_hello(struct zmq_portal *portal)
 {
     Endorse__V1__DoorHello hello = ENDORSE__V1__DOOR_HELLO__INIT;
     Endorse__V1__DoorRequest request = ENDORSE__V1__DOOR_REQUEST__INIT;
-    hello.client = (char *)"test";
+    hello.client = "test";
     request.request = 7;
     request.body_case = ENDORSE__V1__DOOR_REQUEST__BODY_HELLO;
     request.hello = &hello;

@@ -297,9 +297,9 @@ START_TEST(spec_2_12_letters_of_the_exam_desk_are_not_listed_and_are_retried_tog
     Endorse__V1__MailRequested request = ENDORSE__V1__MAIL_REQUESTED__INIT;
     Endorse__V1__MailList list = ENDORSE__V1__MAIL_LIST__INIT;
     Endorse__V1__DeskMails desk = ENDORSE__V1__DESK_MAILS__INIT;
-    day.name = (char *)"until_on";
-    request.template_name = (char *)"exam-reader-link";
-    request.association = (char *)"MassAIMH";
+    day.name = "until_on";
+    request.template_name = "exam-reader-link";
+    request.association = "MassAIMH";
     request.arguments = arguments;
     request.n_arguments = 1;
     for (size_t i = 0; i < 2; i++) {

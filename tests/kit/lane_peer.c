@@ -82,7 +82,7 @@ uint64_t lane_peer_send(struct lane_peer *peer, enum wf_message message,
     envelope.delivery = ++peer->deliveries;
     WF_ASSERT(envelope.delivery < COUNT_MAX);
     envelope.message_id = name;
-    envelope.type = (char *)row->type;
+    envelope.type = row->type;
     envelope.from = from_text;
     envelope.to = to_text;
     envelope.incarnation = INCARNATION;

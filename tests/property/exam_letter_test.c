@@ -159,15 +159,15 @@ static char *body_of(const struct application_effect *effect, const char *langua
     {
         Endorse__V1__MailArgument *row = &rows[message.n_arguments];
         endorse__v1__mail_argument__init(row);
-        row->name = (char *)name;
-        row->value = (char *)json_string_value(value);
+        row->name = name;
+        row->value = json_string_value(value);
         list[message.n_arguments++] = row;
     }
     message.arguments = list;
-    message.template_name = (char *)letter.template_name;
-    message.to_person_id = (char *)letter.to;
+    message.template_name = letter.template_name;
+    message.to_person_id = letter.to;
     message.association = script.state.registration.association;
-    message.language = (char *)language;
+    message.language = language;
     ck_assert_uint_le(protobuf_c_message_get_packed_size(&message.base),
                       wf_message_row(WF_MESSAGE_MAIL_REQUESTED)->bytes_max);
     memset(&event, 0, sizeof event);

@@ -288,7 +288,7 @@ static void change_wish(Endorse__V1__JournalLine *line, struct wf_arena *arena, 
         &endorse__v1__paper_needs__descriptor,
         (struct wf_bytes){line->payload.data, line->payload.len}, arena);
     ck_assert_ptr_nonnull(needs);
-    needs->slots[0]->reader = (char *)context;
+    needs->slots[0]->reader = context;
     ck_assert_uint_le(endorse__v1__paper_needs__get_packed_size(needs), sizeof bytes);
     line->payload =
         (ProtobufCBinaryData){.len = endorse__v1__paper_needs__pack(needs, bytes), .data = bytes};
@@ -312,7 +312,7 @@ static void refuse(Endorse__V1__JournalLine *line, struct wf_arena *arena, void 
     (void)arena;
     (void)context;
     line->step = ENDORSE__V1__JOURNAL_STEP__JOURNAL_STEP_REFUSED;
-    line->reason = (char *)(uintptr_t) "pool-full";
+    line->reason = "pool-full";
 }
 
 START_TEST(a_card_that_was_refused_for_nothing_is_told)
@@ -355,15 +355,15 @@ static void open_seat(const char *reader, bool is_calibration, wf_time at)
     struct wf_pool pool = {0};
     Endorse__V1__SeatWanted wanted = ENDORSE__V1__SEAT_WANTED__INIT;
     Endorse__V1__JournalLine line = ENDORSE__V1__JOURNAL_LINE__INIT;
-    wanted.handle = (char *)(uintptr_t)plan->rows[0].handle;
+    wanted.handle = plan->rows[0].handle;
     wanted.place = (uint32_t)plan->rows[0].place;
     wanted.round = 1;
-    wanted.reader = (char *)(uintptr_t)(reader ? reader : plan->rows[0].reader);
+    wanted.reader = reader ? reader : plan->rows[0].reader;
     wanted.calibration = is_calibration;
     struct wf_bytes payload = wf_pool_pack(&pool, &wanted.base);
-    line.aggregate = (char *)(uintptr_t) "seat/AAAAAAAAAAAAA";
+    line.aggregate = "seat/AAAAAAAAAAAAA";
     line.version = 1;
-    line.type = (char *)(uintptr_t)wf_message_row(WF_MESSAGE_SEAT_WANTED)->type;
+    line.type = wf_message_row(WF_MESSAGE_SEAT_WANTED)->type;
     line.time_ms = at;
     line.step = ENDORSE__V1__JOURNAL_STEP__JOURNAL_STEP_APPLIED;
     line.payload = (ProtobufCBinaryData){payload.length, (uint8_t *)(uintptr_t)payload.data};
@@ -432,7 +432,7 @@ static void forget_day(Endorse__V1__JournalLine *line, struct wf_arena *arena, v
     (void)context;
     ck_assert_ptr_nonnull(plan);
     ck_assert_str_ne(plan->made_on, "");
-    plan->made_on = (char *)(uintptr_t) "";
+    plan->made_on = "";
     line->payload =
         (ProtobufCBinaryData){.len = endorse__v1__pool_planned__pack(plan, bytes), .data = bytes};
 }

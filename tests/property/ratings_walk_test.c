@@ -65,7 +65,7 @@ static struct wf_verdict give_link_act(struct ratings_world *world, bool decline
     Endorse__V1__RatingBegin begin = ENDORSE__V1__RATING_BEGIN__INIT;
     Endorse__V1__RatingDecline no = ENDORSE__V1__RATING_DECLINE__INIT;
     begin.token = no.token = token;
-    no.reason = (char *)"I know them too little";
+    no.reason = "I know them too little";
     if (decline)
         return ratings_world_give(world, WF_MESSAGE_RATING_DECLINED, &no.base, now);
     return ratings_world_give(world,
@@ -99,7 +99,7 @@ static struct wf_verdict give_from_intake(struct ratings_world *world, uint32_t 
     world->may_change = roll(4) != 0;
     waiver.request = cancelled.request = request;
     waiver.waived = roll(2) == 1;
-    address.rater_id = (char *)rater;
+    address.rater_id = rater;
     switch (roll(6)) {
     case 0:
         return ratings_world_give(world, WF_MESSAGE_RATING_WAIVER_CHANGED, &waiver.base, now);

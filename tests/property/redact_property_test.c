@@ -43,11 +43,6 @@ static unsigned below(unsigned max)
     return (unsigned)(seed >> 33) % max;
 }
 
-static char *text_of(const char *text)
-{
-    return (char *)(uintptr_t)text;
-}
-
 static Endorse__V1__PersonProfileChanged profile;
 static struct intake_paper_record writer;
 static struct wf_exam_form form;
@@ -57,13 +52,13 @@ static struct redact_result *result;
 
 static void open_writer(void)
 {
-    static char *nicknames[] = {NULL}, *employers[] = {NULL}, *places[] = {NULL},
-                *supervisors[] = {NULL}, *phones[] = {NULL};
-    nicknames[0] = text_of("Minchen");
-    employers[0] = text_of("Tenfold Meadow Agency");
-    places[0] = text_of("Probeville");
-    supervisors[0] = text_of("Balthasar Quorum");
-    phones[0] = text_of("+1 555 010 3344");
+    static const char *nicknames[] = {NULL}, *employers[] = {NULL}, *places[] = {NULL},
+                      *supervisors[] = {NULL}, *phones[] = {NULL};
+    nicknames[0] = "Minchen";
+    employers[0] = "Tenfold Meadow Agency";
+    places[0] = "Probeville";
+    supervisors[0] = "Balthasar Quorum";
+    phones[0] = "+1 555 010 3344";
     endorse__v1__person_profile_changed__init(&profile);
     profile.n_nicknames = profile.n_employers = profile.n_places = profile.n_supervisors =
         profile.n_phones = 1;
@@ -113,7 +108,7 @@ static const char *redacted(const char *text)
 {
     static char kept[2 * TEXT];
     Endorse__V1__EssaySubmitted essay = ENDORSE__V1__ESSAY_SUBMITTED__INIT;
-    char *answers[] = {text_of(text)};
+    const char *answers[] = {text};
     essay.n_answers = 1;
     essay.answers = answers;
     redact_result_fini(result);
@@ -172,7 +167,7 @@ END_TEST
 
 START_TEST(a_mailing_address_goes_by_its_parts_and_leaves_common_words)
 {
-    char *addresses[] = {text_of("12 Quince Hollow Road, Apt 4, Fictionburg, IN 46000")};
+    const char *addresses[] = {"12 Quince Hollow Road, Apt 4, Fictionburg, IN 46000"};
     profile.addresses = addresses;
     profile.n_addresses = 1;
     redact_learn_writer(dictionary, &writer);
@@ -238,8 +233,7 @@ static bool conflicts(const char *name, const char *employer, const char *email,
     struct conflict_set paper = {.key = key};
     struct conflict_set reader = {.key = key};
     Endorse__V1__PersonProfileChanged own = ENDORSE__V1__PERSON_PROFILE_CHANGED__INIT;
-    char *employers[] = {text_of(employer)}, *supervisors[] = {text_of(supervisor)},
-         *phones[] = {text_of(phone)};
+    const char *employers[] = {employer}, *supervisors[] = {supervisor}, *phones[] = {phone};
     struct intake_paper_record record;
     own.n_employers = own.n_supervisors = own.n_phones = 1;
     own.employers = employers;

@@ -19,7 +19,7 @@ static bool shows(const char *name, int count, const char *words)
     g_autoptr(GString) first = g_string_new("So ");
     while (count--)
         g_string_append_printf(first, "%s, ", name);
-    char *answers[] = {first->str, (char *)"Zorvane, Zorvane", (char *)"A café for Zorvane"};
+    const char *answers[] = {first->str, "Zorvane, Zorvane", "A café for Zorvane"};
     essay.answers = answers;
     essay.n_answers = 3;
     ck_assert(redact_learn(&dictionary, REDACT_NAME, "Zorvane", true));

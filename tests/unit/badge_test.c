@@ -268,7 +268,7 @@ START_TEST(spec_9_6_a_name_that_is_no_text_is_no_issuer)
     Endorse__V1__BadgeDocumentAsked asked = ENDORSE__V1__BADGE_DOCUMENT_ASKED__INIT;
     struct wf_buffer reply = {0};
     strcpy(book.associations[0].id, "CoAIMH");
-    asked.association = (char *)"CoAIMH";
+    asked.association = "CoAIMH";
     asked.document = ENDORSE__V1__BADGE_DOCUMENT__BADGE_DOCUMENT_ISSUER;
     strcpy(book.associations[0].name, "Association de sant\xe9");
     ck_assert_int_eq(badge_document_answer(&intake, NULL, &asked.base, "", NULL, &reply, &error),

@@ -111,7 +111,7 @@ START_TEST(spec_4_3_a_changed_line_breaks_the_chain)
     wf_arena_init(&arena, 1 << 16);
     for (uint64_t i = 0; i < 3; i++) {
         Endorse__V1__JournalLine line = ENDORSE__V1__JOURNAL_LINE__INIT;
-        line.aggregate = (char *)"application/MA-1";
+        line.aggregate = "application/MA-1";
         line.version = i + 1;
         lines[i] = wf_journal_encode(&pool, &line, head);
     }

@@ -40,9 +40,9 @@ static void setup(void)
     endorse__v1__paper_text__init(&text);
     for (int i = 0; i < 2; i++)
         endorse__v1__paper_answer__init(&answers[i]);
-    answers[0].prompt = (char *)"vignette-1";
-    answers[0].text = (char *)"First <b>[NAME]</b>.\n\nSecond.";
-    answers[1].prompt = (char *)"vignette-2";
+    answers[0].prompt = "vignette-1";
+    answers[0].text = "First <b>[NAME]</b>.\n\nSecond.";
+    answers[1].prompt = "vignette-2";
     text.answers = answer_list;
     text.n_answers = 2;
     /* Every field that a seat can have is set, to something that no page may show. */

@@ -38,7 +38,7 @@ static void put_card(void)
 {
     struct wf_error error = {0};
     uint8_t digest[32];
-    char types[] = "org.endorse.application.", *allowed[] = {types};
+    const char *allowed[] = {"org.endorse.application."};
     ProtobufCBinaryData digests[] = {{sizeof digest, digest}};
     Endorse__V1__PortalCard card = ENDORSE__V1__PORTAL_CARD__INIT;
     struct wf_buffer packed = {0};

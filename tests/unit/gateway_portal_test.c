@@ -46,7 +46,7 @@ static void put_card(bool revoked, uint64_t version)
 {
     uint8_t other[32] = {1}, digest[32];
     char first[] = "org.endorse.application.", second[] = "org.endorse.person.name.changed.v1";
-    char *types[] = {first, second};
+    const char *types[] = {first, second};
     ProtobufCBinaryData digests[] = {{32, other}, {32, digest}};
     Endorse__V1__PortalCard card = ENDORSE__V1__PORTAL_CARD__INIT;
     struct wf_buffer packed = {0};

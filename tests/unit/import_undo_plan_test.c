@@ -14,7 +14,7 @@ static json_t *refused_restoration(void)
 {
     Endorse__V1__StandingImported earlier = ENDORSE__V1__STANDING_IMPORTED__INIT;
     uint8_t packed[64];
-    earlier.import_id = (char *)"first";
+    earlier.import_id = "first";
     g_autofree char *payload =
         g_base64_encode(packed, protobuf_c_message_pack(&earlier.base, packed));
     return json_pack("{s:s s:[[s s s]]}", "id", "lou", "undo",

@@ -42,11 +42,11 @@ static Endorse__V1__ReceiptStatus register_application(const char *event, const 
                                                        const char *person)
 {
     Endorse__V1__ApplicationRegistered data = ENDORSE__V1__APPLICATION_REGISTERED__INIT;
-    data.association = (char *)association;
-    data.person_id = (char *)person;
+    data.association = association;
+    data.person_id = person;
     data.category = ENDORSE__V1__CATEGORY__FA;
     data.age_line = ENDORSE__V1__AGE_LINE__IMH;
-    data.registered_on = (char *)"2025-12-01";
+    data.registered_on = "2025-12-01";
     return intake_world_publish(&world, first_key, event, "org.endorse.application.registered.v1",
                                 "application/A-1", &data.base)
         ->status;
@@ -55,8 +55,8 @@ static Endorse__V1__ReceiptStatus register_application(const char *event, const 
 static const Endorse__V1__Receipt *sign(const char *key, const char *event, const char *subject)
 {
     Endorse__V1__EthicsSigned data = ENDORSE__V1__ETHICS_SIGNED__INIT;
-    data.version = (char *)"2024";
-    data.signed_on = (char *)"2025-12-02";
+    data.version = "2024";
+    data.signed_on = "2025-12-02";
     return intake_world_publish(&world, key, event, "org.endorse.application.ethics.signed.v1",
                                 subject, &data.base);
 }
@@ -64,7 +64,7 @@ static const Endorse__V1__Receipt *sign(const char *key, const char *event, cons
 static const Endorse__V1__Receipt *submit(const char *event)
 {
     Endorse__V1__ApplicationSubmitted data = ENDORSE__V1__APPLICATION_SUBMITTED__INIT;
-    data.submitted_on = (char *)"2025-12-31";
+    data.submitted_on = "2025-12-31";
     return intake_world_publish(&world, first_key, event, "org.endorse.application.submitted.v1",
                                 "application/A-1", &data.base);
 }
@@ -84,8 +84,8 @@ END_TEST
 START_TEST(what_is_wrong_is_named)
 {
     Endorse__V1__EthicsSigned data = ENDORSE__V1__ETHICS_SIGNED__INIT;
-    data.version = (char *)"2024";
-    data.signed_on = (char *)"2025-02-30";
+    data.version = "2024";
+    data.signed_on = "2025-02-30";
     const Endorse__V1__Receipt *receipt =
         intake_world_publish(&world, first_key, "e1", "org.endorse.application.ethics.signed.v1",
                              "application/A-1", &data.base);
@@ -114,8 +114,8 @@ START_TEST(a_portal_speaks_for_its_associations_only)
     assert_logged("DENIED door=zeromq reason=association-not-allowed portal=MA;");
     ck_assert_uint_eq(COUNT(DENIED), 1);
     Endorse__V1__MembershipVerified member = ENDORSE__V1__MEMBERSHIP_VERIFIED__INIT;
-    member.association = (char *)"VAIMH";
-    member.until_on = (char *)"2026-12-31";
+    member.association = "VAIMH";
+    member.until_on = "2026-12-31";
     const Endorse__V1__Receipt *receipt = intake_world_publish(
         &world, first_key, "e2", "org.endorse.membership.verified.v1", "person/p1", &member.base);
     ck_assert_int_eq(receipt->status, DENIED);
@@ -126,8 +126,8 @@ END_TEST
 START_TEST(a_portal_publishes_the_types_it_may)
 {
     Endorse__V1__PortalPut put = ENDORSE__V1__PORTAL_PUT__INIT;
-    char *associations[] = {(char *)"MassAIMH"};
-    char *types[] = {(char *)"org.endorse.application.ethics"};
+    const char *associations[] = {"MassAIMH"};
+    const char *types[] = {"org.endorse.application.ethics"};
     put.n_associations = 1;
     put.associations = associations;
     put.n_allowed_types = 1;
@@ -144,12 +144,12 @@ START_TEST(two_keys_are_good_while_they_change)
     Endorse__V1__PortalRotate rotate = ENDORSE__V1__PORTAL_ROTATE__INIT;
     Endorse__V1__PortalRevoke revoke = ENDORSE__V1__PORTAL_REVOKE__INIT;
     ck_assert(!fake_bus_portal_send(world.bus, second_key, (struct wf_bytes){0}));
-    rotate.curve_public_key = (char *)second_key;
+    rotate.curve_public_key = second_key;
     ck_assert_int_eq(intake_world_operate(&world, WF_MESSAGE_PORTAL_ROTATE, "MA", &rotate.base),
                      WF_REPLY_OK);
     ck_assert_int_eq(sign(first_key, "e1", "application/A-1")->status, ACCEPTED);
     ck_assert_int_eq(sign(second_key, "e2", "application/A-1")->status, ACCEPTED);
-    rotate.curve_public_key = (char *)third_key;
+    rotate.curve_public_key = third_key;
     ck_assert_int_eq(intake_world_operate(&world, WF_MESSAGE_PORTAL_ROTATE, "MA", &rotate.base),
                      WF_REPLY_OK);
     ck_assert_int_eq(sign(second_key, "e3", "application/A-1")->status, ACCEPTED);
@@ -262,7 +262,7 @@ START_TEST(what_is_held_can_be_proved_page_by_page)
                          past ? ENDORSE__V1__DOOR_REPLY__BODY_RECEIPT
                               : ENDORSE__V1__DOOR_REPLY__BODY_HELD);
     }
-    held.cursor = (char *)"7-x";
+    held.cursor = "7-x";
     ck_assert_int_eq(intake_world_ask(&world, first_key, &request)->receipt->status, INVALID);
 }
 END_TEST
@@ -275,12 +275,12 @@ static void send_many(int count, const char *subject, unsigned *accepted, unsign
     Endorse__V1__EthicsSigned data = ENDORSE__V1__ETHICS_SIGNED__INIT;
     struct wf_buffer packed = {0};
     struct wf_buffer frame = {0};
-    data.version = (char *)"2024";
-    data.signed_on = (char *)"2025-12-02";
+    data.version = "2024";
+    data.signed_on = "2025-12-02";
     wf_pack(&data.base, &packed);
-    publish.type = (char *)"org.endorse.application.ethics.signed.v1";
+    publish.type = "org.endorse.application.ethics.signed.v1";
     publish.data = (ProtobufCBinaryData){.data = packed.data, .len = packed.length};
-    publish.subject = (char *)subject;
+    publish.subject = subject;
     request.body_case = ENDORSE__V1__DOOR_REQUEST__BODY_PUBLISH;
     request.publish = &publish;
     for (int i = 0; i < count; i++) {
@@ -383,8 +383,8 @@ START_TEST(names_and_addresses_are_sealed)
     struct wf_error error = {0};
     uint8_t master[32];
     unsigned lines = 0;
-    name.display_name = (char *)"Avery Example";
-    address.email = (char *)"avery@example.org";
+    name.display_name = "Avery Example";
+    address.email = "avery@example.org";
     ck_assert_int_eq(intake_world_publish(&world, first_key, "n1",
                                           "org.endorse.person.name.changed.v1", "person/p1",
                                           &name.base)
@@ -422,12 +422,12 @@ END_TEST
 START_TEST(a_webhooks_endpoint_hears_of_each_outcome)
 {
     Endorse__V1__PortalPut put = ENDORSE__V1__PORTAL_PUT__INIT;
-    char *associations[] = {(char *)"MassAIMH"};
+    const char *associations[] = {"MassAIMH"};
     struct wf_buffer payload = {0};
     struct wf_arena arena;
     put.n_associations = 1;
     put.associations = associations;
-    put.webhook_url = (char *)"https://portal.example/hook";
+    put.webhook_url = "https://portal.example/hook";
     ck_assert_int_eq(intake_world_operate(&world, WF_MESSAGE_PORTAL_PUT, "MA", &put.base),
                      WF_REPLY_OK);
     ck_assert_int_eq(register_application("e1", "MassAIMH", "p1"), ACCEPTED);
@@ -449,7 +449,7 @@ START_TEST(other_programs_are_told)
     Endorse__V1__RaterNamed rater = ENDORSE__V1__RATER_NAMED__INIT;
     struct wf_buffer payload = {0};
     ck_assert_int_eq(register_application("e1", "MassAIMH", "p1"), ACCEPTED);
-    rater.rater_id = (char *)"r1";
+    rater.rater_id = "r1";
     rater.role = ENDORSE__V1__RATER_ROLE__RATER_SUPERVISOR;
     ck_assert_int_eq(intake_world_publish(&world, first_key, "e2",
                                           "org.endorse.application.rater.named.v1",
@@ -461,7 +461,7 @@ START_TEST(other_programs_are_told)
     ck_assert_uint_eq(intake_world_waiting(&world, "endorse.mail.requested.v1", &payload), 2);
     ck_assert(has_text(wf_buffer_bytes(&payload), "application-"));
     Endorse__V1__PersonAddressChanged address = ENDORSE__V1__PERSON_ADDRESS_CHANGED__INIT;
-    address.email = (char *)"rater@example.org";
+    address.email = "rater@example.org";
     ck_assert_int_eq(intake_world_publish(&world, first_key, "e3",
                                           "org.endorse.person.address.changed.v1", "person/r1",
                                           &address.base)
@@ -479,8 +479,8 @@ END_TEST
 START_TEST(a_person_tells_her_applications)
 {
     Endorse__V1__MembershipVerified member = ENDORSE__V1__MEMBERSHIP_VERIFIED__INIT;
-    member.association = (char *)"MassAIMH";
-    member.until_on = (char *)"2026-12-31";
+    member.association = "MassAIMH";
+    member.until_on = "2026-12-31";
     ck_assert_int_eq(intake_world_publish(&world, first_key, "m1",
                                           "org.endorse.membership.verified.v1", "person/p1",
                                           &member.base)
@@ -506,7 +506,7 @@ START_TEST(another_portal_may_not_touch_what_is_not_its_own)
     const Endorse__V1__OutcomesPage *page = intake_world_outcomes(&world, second_key, 0);
     ck_assert_uint_eq(page->n_outcomes, 1);
     ck_assert_ptr_nonnull(strstr(page->outcomes[0]->data_json, "\"reason\":\"other-portal\""));
-    address.email = (char *)"mine@example.org";
+    address.email = "mine@example.org";
     (void)intake_world_publish(&world, first_key, "a1", "org.endorse.person.address.changed.v1",
                                "person/p1", &address.base);
     (void)intake_world_publish(&world, second_key, "a2", "org.endorse.person.address.changed.v1",
@@ -521,11 +521,11 @@ END_TEST
 START_TEST(impossible_hours_are_told)
 {
     Endorse__V1__ActivityAdded hours = ENDORSE__V1__ACTIVITY_ADDED__INIT;
-    hours.activity_id = (char *)"h1";
+    hours.activity_id = "h1";
     hours.topic = ENDORSE__V1__TRAINING_TOPIC__TRAINING_IMH;
     hours.training_hundredths = 100;
-    hours.from_on = (char *)"2025-12-31";
-    hours.until_on = (char *)"2025-12-30";
+    hours.from_on = "2025-12-31";
+    hours.until_on = "2025-12-30";
     ck_assert_int_eq(intake_world_publish(&world, first_key, "r1",
                                           "org.endorse.renewal.activity.added.v1", "person/p1",
                                           &hours.base)
@@ -543,11 +543,11 @@ static const Endorse__V1__Receipt *submit_after(const char *event, const char *a
     Endorse__V1__ApplicationSubmitted data = ENDORSE__V1__APPLICATION_SUBMITTED__INIT;
     Endorse__V1__Publish publish = ENDORSE__V1__PUBLISH__INIT;
     Endorse__V1__DoorRequest request = ENDORSE__V1__DOOR_REQUEST__INIT;
-    data.submitted_on = (char *)"2025-12-31";
-    publish.id = (char *)event;
-    publish.after_id = (char *)after;
-    publish.type = (char *)"org.endorse.application.submitted.v1";
-    publish.subject = (char *)"application/A-1";
+    data.submitted_on = "2025-12-31";
+    publish.id = event;
+    publish.after_id = after;
+    publish.type = "org.endorse.application.submitted.v1";
+    publish.subject = "application/A-1";
     publish.data = (ProtobufCBinaryData){protobuf_c_message_pack(&data.base, packed), packed};
     request.body_case = ENDORSE__V1__DOOR_REQUEST__BODY_PUBLISH;
     request.publish = &publish;

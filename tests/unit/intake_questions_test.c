@@ -139,10 +139,10 @@ static char *ask(struct question asked)
     }
     g_autofree char *json = g_strdelimit(g_strdup(asked.json), "'", '"');
     Endorse__V1__StaffQuestion staff = ENDORSE__V1__STAFF_QUESTION__INIT;
-    staff.association = (char *)"MassAIMH";
+    staff.association = "MassAIMH";
     staff.json = json;
     if (asked.message == WF_MESSAGE_OWN_FILE_ASKED)
-        staff.person = (char *)"p1";
+        staff.person = "p1";
     else
         staff.role = STAFF_COORDINATOR;
     const ProtobufCMessageDescriptor *type = wf_message_row(asked.message)->descriptor;

@@ -45,10 +45,10 @@ static Endorse__V1__Envelope good(uint64_t sequence)
     wf_buffer_clear(&packed);
     wf_pack(&request.base, &packed);
     envelope.delivery = 40 + sequence;
-    envelope.message_id = (char *)"m-1";
-    envelope.type = (char *)"endorse.rating.requested.v1";
-    envelope.from = (char *)"intake/application/MA-1";
-    envelope.to = (char *)"reference/ratings/MA-1";
+    envelope.message_id = "m-1";
+    envelope.type = "endorse.rating.requested.v1";
+    envelope.from = "intake/application/MA-1";
+    envelope.to = "reference/ratings/MA-1";
     envelope.incarnation = 5;
     envelope.sequence = sequence;
     envelope.payload = (ProtobufCBinaryData){.data = packed.data, .len = packed.length};
@@ -143,7 +143,7 @@ END_TEST
 START_TEST(spec_2_who_may_not_send_is_buried)
 {
     Endorse__V1__Envelope envelope = good(1);
-    envelope.from = (char *)"renewal/standing/MA-1";
+    envelope.from = "renewal/standing/MA-1";
     ck_assert_int_eq(send_envelope(&envelope), ENDORSE__V1__ACK_STATUS__ACK_STATUS_PARKED);
     ck_assert_int_eq(send_envelope(&envelope), ENDORSE__V1__ACK_STATUS__ACK_STATUS_DUPLICATE);
     ck_assert_int_eq(toy_world_figure(reference, "dead"), 1);
@@ -158,7 +158,7 @@ START_TEST(spec_2_an_unknown_type_is_buried)
     static const char *const types[] = {"endorse.no.such.v1", "endorse.mail.requested.v1"};
     for (size_t i = 0; i < 2; i++) {
         Endorse__V1__Envelope envelope = good(i + 1);
-        envelope.type = (char *)types[i];
+        envelope.type = types[i];
         ck_assert_int_eq(send_envelope(&envelope), ENDORSE__V1__ACK_STATUS__ACK_STATUS_PARKED);
     }
     ck_assert_int_eq(toy_world_figure(reference, "dead"), 2);
@@ -203,7 +203,7 @@ START_TEST(spec_2_addresses_that_are_none_are_dropped)
                                         "nobody/ratings/MA-1"};
     for (size_t i = 0; i < sizeof wrong / sizeof wrong[0]; i++) {
         Endorse__V1__Envelope envelope = good(1);
-        envelope.to = (char *)wrong[i];
+        envelope.to = wrong[i];
         ck_assert_int_eq(send_envelope(&envelope), 0);
     }
     ck_assert_int_eq(toy_world_figure(reference, "frames_bad_total"), 7);
@@ -215,7 +215,7 @@ START_TEST(spec_2_a_ping_is_answered_with_credit)
     struct wf_frame answer;
     struct wf_bytes body;
     Endorse__V1__Ping ping = ENDORSE__V1__PING__INIT;
-    ping.program = (char *)"intake";
+    ping.program = "intake";
     send_kind(WF_KIND_PING, &ping.base);
     ck_assert(wf_bus_receive(peer, &answer));
     ck_assert_int_eq(wf_prelude_read(answer.bytes, &body), WF_KIND_PONG);

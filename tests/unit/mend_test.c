@@ -94,7 +94,7 @@ static void damage(const char *field)
 static const char *cards(void)
 {
     Endorse__V1__DeadCards wanted = ENDORSE__V1__DEAD_CARDS__INIT;
-    wanted.find = (char *)"A";
+    wanted.find = "A";
     toy_ask(&world, asker, WF_MESSAGE_DEAD_CARDS, "intake", "", &wanted.base, &answer);
     return wf_buffer_string(&answer.payload);
 }
@@ -116,7 +116,7 @@ static enum wf_reply set_flow(const char *queue, Endorse__V1__FlowMode mode, con
 {
     Endorse__V1__FlowSet set = ENDORSE__V1__FLOW_SET__INIT;
     set.mode = mode;
-    set.reason = (char *)reason;
+    set.reason = reason;
     toy_ask(&world, asker, WF_MESSAGE_FLOW_SET, queue, new_key(), &set.base, &answer);
     return answer.reply;
 }

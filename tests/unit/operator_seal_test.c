@@ -21,11 +21,11 @@ static void seal_act(void)
     wf_operator_keys(public_key, secret_key);
     endorse__v1__unblind_requested__init(&act);
     endorse__v1__operator_seal__init(&seal);
-    act.reason = (char *)(uintptr_t) "integrity question";
+    act.reason = "integrity question";
     place = (struct wf_operator_scope){
         .type = "endorse.ops.unblind.requested.v1", .aggregate = "intake/paper/ABC", .time = NOW};
     wf_operator_sign(secret_key, &place, &act.base, signature);
-    seal.operator_ = (char *)(uintptr_t) "ann";
+    seal.operator_ = "ann";
     seal.time_ms = NOW;
     seal.signature = (ProtobufCBinaryData){.len = sizeof signature, .data = signature};
     act.seal = &seal;
@@ -57,9 +57,9 @@ END_TEST
 
 START_TEST(spec_5_6_nothing_of_the_act_can_be_changed)
 {
-    act.reason = (char *)(uintptr_t) "integrity questioN";
+    act.reason = "integrity questioN";
     ck_assert(!is_good(NOW));
-    act.reason = (char *)(uintptr_t) "integrity question";
+    act.reason = "integrity question";
     place.aggregate = "intake/paper/ABD";
     ck_assert(!is_good(NOW));
     place.aggregate = "intake/paper/ABC";

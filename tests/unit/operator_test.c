@@ -53,7 +53,7 @@ static const Endorse__V1__DeadPage *list(uint32_t limit, const char *cursor)
 {
     Endorse__V1__DeadList wanted = ENDORSE__V1__DEAD_LIST__INIT;
     wanted.limit = limit;
-    wanted.cursor = (char *)cursor;
+    wanted.cursor = cursor;
     toy_ask(&world, asker, WF_MESSAGE_DEAD_LIST, "intake", "", &wanted.base, &answer);
     ck_assert_int_eq(answer.reply, WF_REPLY_OK);
     const void *page =
@@ -65,8 +65,8 @@ static const Endorse__V1__DeadPage *list(uint32_t limit, const char *cursor)
 static enum wf_reply repair(enum wf_message message, const char *id, const char *key)
 {
     Endorse__V1__DeadAct act = ENDORSE__V1__DEAD_ACT__INIT;
-    act.id = (char *)id;
-    act.reason = (char *)"mended";
+    act.id = id;
+    act.reason = "mended";
     toy_ask(&world, asker, message, "intake", key, &act.base, &answer);
     return answer.reply;
 }
@@ -91,7 +91,7 @@ START_TEST(a_broken_event_parks_its_aggregate_alone)
 {
     Endorse__V1__Show show = ENDORSE__V1__SHOW__INIT;
     (void)park();
-    show.id = (char *)"MA-1"; /* it has no state and no line yet, and still a story */
+    show.id = "MA-1"; /* it has no state and no line yet, and still a story */
     toy_ask(&world, asker, WF_MESSAGE_SHOW, "intake", "", &show.base, &answer);
     ck_assert_int_eq(answer.reply, WF_REPLY_OK);
     ck_assert_uint_eq(paid("MA-1"), 0);
@@ -240,7 +240,7 @@ START_TEST(a_story_tells_lines_state_and_what_is_awaited)
     assert_logged(
         "REFUSED aggregate=application/MA-1 type=*.fee.paid.v1 portal=P1 reason=thirteen;");
     ck_assert_uint_eq(paid("MA-1"), 1);
-    show.id = (char *)"MA-1";
+    show.id = "MA-1";
     toy_ask(&world, asker, WF_MESSAGE_SHOW, "intake", "", &show.base, &answer);
     ck_assert_int_eq(answer.reply, WF_REPLY_OK);
     const Endorse__V1__Story *story = (const void *)wf_unpack(
@@ -252,7 +252,7 @@ START_TEST(a_story_tells_lines_state_and_what_is_awaited)
     ck_assert_str_eq(story->lines[2]->type, "endorse.rating.reported.v1");
     ck_assert_str_eq(story->state_json, "{\"paid\":1}");
     ck_assert_str_eq(story->waiting, "the deadline");
-    show.id = (char *)"application/MA-1";
+    show.id = "application/MA-1";
     toy_ask(&world, asker, WF_MESSAGE_SHOW, "intake", "", &show.base, &answer);
     ck_assert_int_eq(answer.reply, WF_REPLY_OK);
     for (int past = 0; past < 2; past++) {
@@ -262,7 +262,7 @@ START_TEST(a_story_tells_lines_state_and_what_is_awaited)
         toy_ask(&world, asker, WF_MESSAGE_SHOW, "intake", "", &show.base, &answer);
         ck_assert_int_eq(answer.reply, past ? WF_REPLY_INVALID : WF_REPLY_NOT_FOUND);
     }
-    show.id = (char *)"MA-9";
+    show.id = "MA-9";
     toy_ask(&world, asker, WF_MESSAGE_SHOW, "intake", "", &show.base, &answer);
     ck_assert_int_eq(answer.reply, WF_REPLY_NOT_FOUND);
 }

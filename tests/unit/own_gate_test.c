@@ -39,10 +39,10 @@ static void send_to(enum wf_service service, struct asked asked)
     if (asked.payload)
         wf_pack(asked.payload, &payload);
     request.request = count;
-    request.type = (char *)wf_message_row(asked.message)->type;
-    request.from = (char *)wf_service_name(WF_STAFF);
-    request.actor = (char *)asked.actor;
-    request.to = (char *)asked.to;
+    request.type = wf_message_row(asked.message)->type;
+    request.from = wf_service_name(WF_STAFF);
+    request.actor = asked.actor;
+    request.to = asked.to;
     *(asked.is_dry ? &request.dry_key : &request.key) = key;
     request.payload = (ProtobufCBinaryData){payload.length, payload.data};
     wf_prelude_append(&frame, WF_KIND_REQUEST);
@@ -96,11 +96,11 @@ static const char *grant(const char *actor, const char *account, const char *pla
     Endorse__V1__AccountAct act = ENDORSE__V1__ACCOUNT_ACT__INIT;
     g_autofree char *to = g_strconcat("intake/account/", account, NULL);
     act.kind = KIND(GRANT);
-    act.association = (char *)place;
+    act.association = place;
     act.role = role;
-    act.person = (char *)person;
-    act.name = (char *)"Robin Example";
-    act.email = (char *)"robin@example.org";
+    act.person = person;
+    act.name = "Robin Example";
+    act.email = "robin@example.org";
     return ask((struct asked){WF_MESSAGE_ACCOUNT_ACT, actor, to, &act.base, false});
 }
 

@@ -39,7 +39,7 @@ static struct wf_verdict decline(uint32_t request, const char *reason, wf_time n
     Endorse__V1__RatingDecline message = ENDORSE__V1__RATING_DECLINE__INIT;
     ratings_world_token(world, request, 1, token);
     message.token = token;
-    message.reason = (char *)reason;
+    message.reason = reason;
     return ratings_world_give(world, WF_MESSAGE_RATING_DECLINED, &message.base, now);
 }
 
@@ -201,7 +201,7 @@ START_TEST(a_link_is_given_to_an_operator_who_says_why)
     ck_assert_int_eq(copied_link(1, ratings_day(1), &reply), -1);
     ck_assert_int_eq(world->error.code, WF_NOT_FOUND);
     copy.request = 1;
-    copy.reason = (char *)"the employer's server takes no mail";
+    copy.reason = "the employer's server takes no mail";
     ck_assert_int_eq(
         ratings_world_give(world, WF_MESSAGE_RATING_LINK_COPIED, &copy.base, ratings_day(1)).step,
         WF_APPLIED);
@@ -224,7 +224,7 @@ END_TEST
 static struct wf_verdict read_as(const char *actor, const char *reviewer, wf_time now)
 {
     Endorse__V1__RatingsRead read = ENDORSE__V1__RATINGS_READ__INIT;
-    read.reviewer_id = (char *)reviewer;
+    read.reviewer_id = reviewer;
     world->actor = actor;
     struct wf_verdict verdict = ratings_world_give(world, WF_MESSAGE_RATINGS_READ, &read.base, now);
     world->actor = NULL;
@@ -237,7 +237,7 @@ static char *told(const char *reviewer, wf_time now)
     struct wf_buffer reply = {0};
     char *json = NULL;
     Endorse__V1__RatingsWanted wanted = ENDORSE__V1__RATINGS_WANTED__INIT;
-    wanted.reviewer_id = (char *)reviewer;
+    wanted.reviewer_id = reviewer;
     memset(&world->error, 0, sizeof world->error);
     if (!ratings_send(&world->service, &world->state, RATINGS_WORLD_APPLICATION, &wanted, now,
                       &reply, &world->error)) {
@@ -306,7 +306,7 @@ static int turn_page(int after, struct wf_buffer *pages)
 {
     struct wf_buffer reply = {0};
     Endorse__V1__RatingsWanted wanted = ENDORSE__V1__RATINGS_WANTED__INIT;
-    wanted.reviewer_id = (char *)"V-1";
+    wanted.reviewer_id = "V-1";
     wanted.after = (uint32_t)after;
     if (ratings_send(&world->service, &world->state, RATINGS_WORLD_APPLICATION, &wanted,
                      ratings_day(2), &reply, &world->error))
@@ -385,7 +385,7 @@ START_TEST(every_link_that_is_not_good_has_the_same_answer)
     assert_gone(token, ratings_day(1));
     ratings_world_token(world, 1, 1, token); /* expired, before and after the tick */
     assert_gone(token, ratings_day(40));
-    address.rater_id = (char *)"R-1"; /* replaced */
+    address.rater_id = "R-1"; /* replaced */
     (void)ratings_world_give(world, WF_MESSAGE_RATER_ADDRESS_CHANGED, &address.base,
                              ratings_day(1));
     assert_gone(token, ratings_day(1));

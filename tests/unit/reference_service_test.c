@@ -71,9 +71,9 @@ START_TEST(a_parked_request_without_a_form_gets_that_of_its_day)
     static struct ratings_event event = {.meta.message = WF_MESSAGE_RATING_REQUESTED};
     struct wf_error error = {0};
     Endorse__V1__RatingRequested request = ENDORSE__V1__RATING_REQUESTED__INIT;
-    request.rater_id = (char *)"R-1";
-    request.applicant_id = (char *)"P-1";
-    request.association = (char *)"MassAIMH";
+    request.rater_id = "R-1";
+    request.applicant_id = "P-1";
+    request.association = "MassAIMH";
     event.meta.happened = instant("2027-01-01T12:00:00Z");
     ck_assert_int_eq(ratings_decode(&service, &request.base, &event, &error), 0);
     ck_assert_int_eq(event.form_version, 2);

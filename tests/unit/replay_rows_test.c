@@ -47,7 +47,7 @@ START_LOOP_TEST(only_a_question_about_one_record_gets_its_lines_around_a_gap, 0,
     json_auto_t *rows = json_array(), *total = json_object();
     json_auto_t *incomplete = json_pack("{s:i s:i}", "a", 2, "c", 1);
     g_autoptr(GString) kept = g_string_new("");
-    wanted.kind = (char *)(_i ? "standing" : "");
+    wanted.kind = _i ? "standing" : "";
     ck_assert_int_eq(ctl_replay(&ctl, WF_RENEWAL, 0, &wanted, rows, total, NULL), 0);
     for (size_t i = 0; i < json_array_size(rows); i++) {
         const json_t *row = json_array_get(rows, i);

@@ -199,7 +199,7 @@ START_TEST(a_program_without_rules_has_nothing_to_reload_and_nothing_to_replay)
     Endorse__V1__Replay wanted = ENDORSE__V1__REPLAY__INIT;
     toy_ask(&world, asker, WF_MESSAGE_RELOAD, "reference", "", &empty.base, &answer);
     ck_assert_int_eq(answer.reply, WF_REPLY_OK);
-    wanted.folder = (char *)"5";
+    wanted.folder = "5";
     toy_ask(&world, asker, WF_MESSAGE_REPLAY, "reference", "", &wanted.base, &answer);
     ck_assert_int_eq(answer.reply, WF_REPLY_INVALID);
 }
@@ -240,10 +240,10 @@ static const char *slice(const char *session, const char *folder, const char *id
     Endorse__V1__Replay wanted = ENDORSE__V1__REPLAY__INIT;
     (void)snprintf(current, sizeof current, "%s", session);
     wanted.session = current;
-    wanted.folder = (char *)folder;
+    wanted.folder = folder;
     if (id[0]) {
-        wanted.kind = (char *)"application";
-        wanted.id = (char *)id;
+        wanted.kind = "application";
+        wanted.id = id;
     }
     toy_ask(&world, asker, WF_MESSAGE_REPLAY, "intake", "", &wanted.base, &answer);
     next[0] = '\0';
@@ -390,16 +390,16 @@ START_TEST(what_cannot_be_replayed_is_refused)
     Endorse__V1__Replay wanted = ENDORSE__V1__REPLAY__INIT;
     toy_ask(&world, asker, WF_MESSAGE_REPLAY, "intake", "", &wanted.base, &answer);
     ck_assert_int_eq(answer.reply, WF_REPLY_INVALID); /* neither an aggregate nor other rules */
-    wanted.folder = (char *)"many";
+    wanted.folder = "many";
     toy_ask(&world, asker, WF_MESSAGE_REPLAY, "intake", "", &wanted.base, &answer);
     ck_assert_int_eq(answer.reply, WF_REPLY_INVALID);
     ck_assert_ptr_nonnull(strstr(answer.text, "toy.conf:1: "));
-    wanted.kind = (char *)"paper";
-    wanted.id = (char *)"MA-1";
+    wanted.kind = "paper";
+    wanted.id = "MA-1";
     toy_ask(&world, asker, WF_MESSAGE_REPLAY, "intake", "", &wanted.base, &answer);
     ck_assert_int_eq(answer.reply, WF_REPLY_INVALID);
-    wanted.kind = (char *)"application";
-    wanted.id = (char *)"no id!";
+    wanted.kind = "application";
+    wanted.id = "no id!";
     toy_ask(&world, asker, WF_MESSAGE_REPLAY, "intake", "", &wanted.base, &answer);
     ck_assert_int_eq(answer.reply, WF_REPLY_INVALID);
 }
@@ -447,10 +447,10 @@ static const char *rows_of(const char *id, const char *folder, const char *assoc
 {
     Endorse__V1__Replay wanted = ENDORSE__V1__REPLAY__INIT;
     g_autoptr(GString) rows = g_string_new("");
-    wanted.kind = (char *)(id[0] ? "application" : "");
-    wanted.id = (char *)id;
-    wanted.folder = (char *)folder;
-    wanted.association = (char *)association;
+    wanted.kind = id[0] ? "application" : "";
+    wanted.id = id;
+    wanted.folder = folder;
+    wanted.association = association;
     do {
         const Endorse__V1__ReplayPage *page =
             ask(WF_MESSAGE_REPLAY, &wanted.base, &endorse__v1__replay_page__descriptor);
@@ -565,7 +565,7 @@ static const char *story_of(uint32_t limit)
 {
     Endorse__V1__Show show = ENDORSE__V1__SHOW__INIT;
     g_autoptr(GString) rows = g_string_new("");
-    show.id = (char *)"application/MA-1";
+    show.id = "application/MA-1";
     show.limit = limit;
     const Endorse__V1__Story *story =
         ask(WF_MESSAGE_SHOW, &show.base, &endorse__v1__story__descriptor);

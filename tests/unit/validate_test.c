@@ -197,8 +197,8 @@ static const struct {
 START_LOOP_TEST(an_answer_holds_what_a_reader_sees, 0, sizeof unseen / sizeof unseen[0])
 {
     Endorse__V1__EssaySubmitted message = ENDORSE__V1__ESSAY_SUBMITTED__INIT;
-    char *answers[] = {text("First line\r\n\tsecond \xd9\x85\xdb\x8c\xe2\x80\x8c\xd8\xae"),
-                       text("plain")};
+    const char *answers[] = {text("First line\r\n\tsecond \xd9\x85\xdb\x8c\xe2\x80\x8c\xd8\xae"),
+                             text("plain")};
     message.exam_id = text("X-1");
     message.form = text("mentor-policy-1");
     message.language = text("en");
@@ -221,13 +221,13 @@ END_TEST
 
 START_TEST(lists_have_an_end_and_name_the_item)
 {
-    char *reasons[9];
+    const char *reasons[9];
     Endorse__V1__DecisionRecorded message = ENDORSE__V1__DECISION_RECORDED__INIT;
     message.reviewer_id = text("R-1");
     message.decision = ENDORSE__V1__DECISION__DECISION_DEFER;
     message.decided_on = text("2026-03-01");
     message.reasons = reasons;
-    char *reason = text("training-short");
+    const char *reason = text("training-short");
     for (size_t i = 0; i < 9; i++)
         reasons[i] = reason;
     message.n_reasons = 8;
@@ -352,7 +352,7 @@ END_TEST
 START_TEST(bytes_and_lists_that_only_the_owner_fills_are_refused)
 {
     Endorse__V1__AccountAct act = ENDORSE__V1__ACCOUNT_ACT__INIT;
-    char *someone = text("someone");
+    const char *someone = text("someone");
     act.kind = 1;
     ck_assert_int_eq(wf_validate(&act.base, path, &error), 0);
     act.coordinators = &someone;

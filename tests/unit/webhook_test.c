@@ -136,13 +136,13 @@ START_TEST(an_outcome_is_a_cloudevent_with_its_numbers)
 {
     struct wf_buffer json = {0};
     Endorse__V1__Outcome outcome = ENDORSE__V1__OUTCOME__INIT;
-    outcome.id = (char *)"o-1";
-    outcome.type = (char *)"org.endorse.application.accepted.v1";
-    outcome.subject = (char *)"application/A-1";
+    outcome.id = "o-1";
+    outcome.type = "org.endorse.application.accepted.v1";
+    outcome.subject = "application/A-1";
     outcome.number = 3;
     outcome.time_ms = 1700000000123;
-    outcome.cause = (char *)"e-7";
-    outcome.data_json = (char *)"{\"b\": \"\xc3\xa9\", \"a\": [1, 2.50]}";
+    outcome.cause = "e-7";
+    outcome.data_json = "{\"b\": \"\xc3\xa9\", \"a\": [1, 2.50]}";
     wf_outcome_write(&outcome, 12, &json);
     wf_buffer_append(&json, "", 1);
     ck_assert_str_eq(
@@ -152,8 +152,8 @@ START_TEST(an_outcome_is_a_cloudevent_with_its_numbers)
         "\"time\":\"2023-11-14T22:13:20.123Z\",\"sequence\":12,\"number\":3,\"cause\":\"e-7\","
         "\"datacontenttype\":\"application/json\",\"data\":{\"b\":\"\xc3\xa9\",\"a\":[1,2.5]}}");
     wf_buffer_clear(&json);
-    outcome.cause = (char *)"";
-    outcome.data_json = (char *)"";
+    outcome.cause = "";
+    outcome.data_json = "";
     wf_outcome_write(&outcome, 13, &json);
     wf_buffer_append(&json, "", 1);
     ck_assert_ptr_null(strstr((const char *)json.data, "cause"));

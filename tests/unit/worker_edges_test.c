@@ -78,7 +78,7 @@ static Endorse__V1__Outcome outcome_of(uint64_t sequence)
 {
     Endorse__V1__Outcome outcome = ENDORSE__V1__OUTCOME__INIT;
     outcome.sequence = sequence;
-    outcome.id = (char *)"o";
+    outcome.id = "o";
     return outcome;
 }
 
@@ -182,7 +182,7 @@ END_TEST
 
 #define SIXTEEN "aaaaaaaaaaaaaaaa"
 #define LONGEST SIXTEEN SIXTEEN SIXTEEN SIXTEEN
-#define OR(text, usual) (char *)((text) ? (text) : (usual))
+#define OR(text, usual) ((text) ? (text) : (usual))
 #define MALFORMED WF_REPLY_INVALID, "the request is malformed"
 #define NOBODY WF_REPLY_NOT_FOUND, "nothing here has that ID"
 #define DENIED WF_REPLY_DENIED, "this program may not ask for that"
@@ -226,10 +226,10 @@ START_LOOP_TEST(a_request_is_answered_by_what_is_wrong_with_it, 0, G_N_ELEMENTS(
     uint8_t packed[64];
     ck_assert(!wf_store_beat(world.anchor, "endorse-audit.0",
                              wf_bytes_of("{\"store\":{\"over\":[\"P2\",7,\"P3\"]}}"), NULL));
-    fee.payment_id = fee.currency = (char *)"USD";
+    fee.payment_id = fee.currency = "USD";
     fee.kind = ENDORSE__V1__FEE_KIND__FEE_PROCESSING;
     fee.amount_minor = 100;
-    fee.paid_on = (char *)"2026-01-01";
+    fee.paid_on = "2026-01-01";
     request.payload = (ProtobufCBinaryData){protobuf_c_message_pack(&fee.base, packed), packed};
     request.from = OR(requests[_i].from, "gateway");
     request.actor = OR(requests[_i].actor, "portal/P1");
@@ -349,12 +349,12 @@ static enum wf_reply pay_with_a_reference(void)
 {
     Endorse__V1__FeePaid fee = ENDORSE__V1__FEE_PAID__INIT;
     enum wf_reply reply = 0;
-    fee.payment_id = (char *)"payment-1";
+    fee.payment_id = "payment-1";
     fee.kind = ENDORSE__V1__FEE_KIND__FEE_PROCESSING;
     fee.amount_minor = 100;
-    fee.currency = (char *)"USD";
-    fee.paid_on = (char *)"2026-01-01";
-    fee.reference = (char *)"check of Ann Example";
+    fee.currency = "USD";
+    fee.paid_on = "2026-01-01";
+    fee.reference = "check of Ann Example";
     wf_buffer_clear(&told);
     wf_pack(&fee.base, &told);
     struct wf_act act = {.message = WF_MESSAGE_FEE_PAID,
@@ -449,12 +449,12 @@ START_LOOP_TEST(a_stray_envelope_is_dropped_or_buried_with_its_cause, 0, G_N_ELE
 {
     Endorse__V1__Envelope envelope = ENDORSE__V1__ENVELOPE__INIT;
     g_autoptr(GArray) letters = g_array_new(FALSE, FALSE, sizeof(struct wf_letter));
-    envelope.from = (char *)"reference/ratings/MA-1";
-    envelope.to = (char *)"intake/portal/P1";
-    envelope.type = (char *)"a.b";
+    envelope.from = "reference/ratings/MA-1";
+    envelope.to = "intake/portal/P1";
+    envelope.type = "a.b";
     envelope.incarnation = envelope.sequence = 1;
     envelope.message_id = envelope.causation_id = envelope.correlation_id = envelope.traceparent =
-        (char *)LONGEST;
+        LONGEST;
     G_STRUCT_MEMBER(const char *, &envelope, envelopes[_i].member) = envelopes[_i].text;
     send_frame(WF_KIND_ENVELOPE, &envelope.base);
     ck_assert(!wf_letters_all(intake->worker, letters, NULL));
@@ -630,11 +630,11 @@ static const char *cards_after_burying(const char *from, const char *find)
     Endorse__V1__Envelope envelope = ENDORSE__V1__ENVELOPE__INIT;
     Endorse__V1__DeadCards wanted = ENDORSE__V1__DEAD_CARDS__INIT;
     struct toy_answer answer = {0};
-    envelope.from = envelope.message_id = (char *)from;
-    envelope.to = (char *)"intake/portal/P1";
+    envelope.from = envelope.message_id = from;
+    envelope.to = "intake/portal/P1";
     envelope.incarnation = envelope.sequence = 1;
     send_frame(WF_KIND_ENVELOPE, &envelope.base);
-    wanted.find = (char *)find;
+    wanted.find = find;
     toy_ask(&world, intake + 1, WF_MESSAGE_DEAD_CARDS, "intake", "", &wanted.base, &answer);
     wf_buffer_fini(&told);
     told = answer.payload;
@@ -712,9 +712,9 @@ END_TEST
 START_TEST(a_gap_in_a_lane_and_a_stop_are_logged)
 {
     Endorse__V1__Envelope envelope = ENDORSE__V1__ENVELOPE__INIT;
-    envelope.from = (char *)"reference/ratings/MA-1";
-    envelope.to = (char *)"intake/application/MA-1";
-    envelope.type = (char *)"endorse.rating.reported.v1";
+    envelope.from = "reference/ratings/MA-1";
+    envelope.to = "intake/application/MA-1";
+    envelope.type = "endorse.rating.reported.v1";
     envelope.incarnation = 1;
     envelope.sequence = 3;
     send_frame(WF_KIND_ENVELOPE, &envelope.base);

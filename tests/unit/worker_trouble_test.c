@@ -192,11 +192,11 @@ static enum wf_reply try_to_pay(struct toy_program *asker, int64_t amount)
     enum wf_reply reply = WF_REPLY_BUSY;
     struct wf_buffer packed = {0};
     Endorse__V1__FeePaid fee = ENDORSE__V1__FEE_PAID__INIT;
-    fee.payment_id = (char *)"payment-2";
+    fee.payment_id = "payment-2";
     fee.kind = ENDORSE__V1__FEE_KIND__FEE_PROCESSING;
     fee.amount_minor = amount;
-    fee.currency = (char *)"USD";
-    fee.paid_on = (char *)"2026-01-01";
+    fee.currency = "USD";
+    fee.paid_on = "2026-01-01";
     wf_pack(&fee.base, &packed);
     wf_worker_ask(asker->worker, &(struct wf_ask){.message = WF_MESSAGE_FEE_PAID,
                                                   .to = "intake/application/MA-1",

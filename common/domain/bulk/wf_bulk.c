@@ -45,7 +45,7 @@ static void free_item(void *pointer)
 {
     Endorse__V1__BulkItem *item = pointer;
     free_steps(item->steps, item->n_steps);
-    g_free(item->id);
+    g_free((char *)item->id);
     g_free(item);
 }
 
@@ -53,8 +53,8 @@ static void free_shared(void *pointer)
 {
     Endorse__V1__BulkShared *shared = pointer;
     free_undo(shared->undo, shared->n_undo);
-    g_strfreev(shared->what);
-    g_free(shared->id);
+    g_strfreev((char **)shared->what);
+    g_free((char *)shared->id);
     g_free(shared);
 }
 
@@ -99,10 +99,10 @@ void wf_bulk_add_step(struct wf_bulk *bulk, const struct wf_bulk_step *step)
     Endorse__V1__BulkItem *item = bulk->items->pdata[bulk->items->len - 1];
     Endorse__V1__BulkStep *added = g_new(Endorse__V1__BulkStep, 1);
     endorse__v1__bulk_step__init(added);
-    added->type = (char *)wf_message_row(step->message)->type;
+    added->type = wf_message_row(step->message)->type;
     added->payload = payload_of(step);
     added->when = step->when;
-    added->tolerates = (char *)g_intern_string(step->tolerates ? step->tolerates : "");
+    added->tolerates = g_intern_string(step->tolerates ? step->tolerates : "");
     item->steps = g_renew(Endorse__V1__BulkStep *, item->steps, item->n_steps + 1);
     item->steps[item->n_steps++] = added;
 }
@@ -112,9 +112,9 @@ static void append_undo(Endorse__V1__BulkUndo ***undo, size_t *count,
 {
     Endorse__V1__BulkUndo *added = g_new(Endorse__V1__BulkUndo, 1);
     endorse__v1__bulk_undo__init(added);
-    added->type = (char *)wf_message_row(step->message)->type;
+    added->type = wf_message_row(step->message)->type;
     added->payload = payload_of(step);
-    added->tolerates = (char *)g_intern_string(step->tolerates ? step->tolerates : "");
+    added->tolerates = g_intern_string(step->tolerates ? step->tolerates : "");
     *undo = g_renew(Endorse__V1__BulkUndo *, *undo, *count + 1);
     (*undo)[(*count)++] = added;
 }
@@ -133,8 +133,9 @@ void wf_bulk_add_shared(struct wf_bulk *bulk, const char *id, unsigned row, cons
     endorse__v1__bulk_shared__init(shared);
     shared->id = g_strdup(id);
     shared->row = row;
-    shared->what = g_strsplit(what, " ", 0);
-    shared->n_what = g_strv_length(shared->what);
+    char **words = g_strsplit(what, " ", 0);
+    shared->what = (const char **)words;
+    shared->n_what = g_strv_length(words);
     shared->since_ms = since;
     g_ptr_array_add(bulk->shared, shared);
 }
@@ -178,7 +179,7 @@ bool wf_bulk_begin(const struct wf_bulk *bulk, const struct wf_bulk_port *port,
     /* No answer is a failure.  An answer that is not empty means that intake has this bulk act already. */
     if (!progress || json_object_size(progress) > 0)
         return progress != NULL;
-    part.association = begun.association = (char *)head->association;
+    part.association = begun.association = head->association;
     for (size_t items = 0, shared = 0;
          part.number == 0 || items < bulk->items->len || shared < bulk->shared->len;
          items += part.n_items, shared += part.n_shared, part.number++) {
@@ -194,10 +195,10 @@ bool wf_bulk_begin(const struct wf_bulk *bulk, const struct wf_bulk_port *port,
     }
     begun.parts = part.number;
     begun.items = bulk->items->len;
-    begun.kind = (char *)head->kind;
-    begun.title = (char *)head->title;
-    begun.import_id = (char *)(head->import ? head->import : "");
-    begun.layout = (char *)(head->layout ? head->layout : "");
+    begun.kind = head->kind;
+    begun.title = head->title;
+    begun.import_id = head->import ? head->import : "";
+    begun.layout = head->layout ? head->layout : "";
     begun.unanswered = (uint32_t)head->unanswered;
     return port->send(port->context, WF_MESSAGE_BULK_BEGUN, to, &begun.base);
 }

@@ -38,8 +38,8 @@ static bool was_posted(const json_t *post, const char *name, size_t number)
     return wf_array_has(json_object_get(post, name), value);
 }
 
-static void add_span(struct check_choice *choice, char *prompt, uint32_t begin, uint32_t end,
-                     char *placeholder)
+static void add_span(struct check_choice *choice, const char *prompt, uint32_t begin, uint32_t end,
+                     const char *placeholder)
 {
     Endorse__V1__RedactionSpan *span = &choice->spans[choice->span_count++];
     endorse__v1__redaction_span__init(span);

@@ -99,10 +99,10 @@ static const struct page_answer *act(struct wf_document_visit *visit,
     bool is_visitors_act = message.act == DOCUMENT_ACT(KEEP) ||
                            message.act == DOCUMENT_ACT(REMOVE) ||
                            message.act == DOCUMENT_ACT(RESTORE);
-    message.application_id = (char *)visit->of.application;
-    message.person_id = (char *)visit->of.person;
-    message.association = (char *)visit->of.association;
-    message.reviewer_id = (char *)visit->reviewer;
+    message.application_id = visit->of.application;
+    message.person_id = visit->of.person;
+    message.association = visit->of.association;
+    message.reviewer_id = visit->reviewer;
     struct page_call call = {.message = WF_MESSAGE_DOCUMENT_ACT,
                              .to = address_of(visit),
                              .payload = &message.base,
@@ -116,7 +116,7 @@ static Endorse__V1__DocumentAct act_on(const char *id, Endorse__V1__DocumentActK
 {
     Endorse__V1__DocumentAct message = ENDORSE__V1__DOCUMENT_ACT__INIT;
     message.act = kind;
-    message.document_id = (char *)id;
+    message.document_id = id;
     return message;
 }
 
@@ -278,7 +278,7 @@ static bool store_and_keep(struct wf_document_visit *visit, struct upload *uploa
         upload->file = file_of(visit->page, grant);
         upload->is_repeat = wf_flag_in(grant, "is_repeat");
     }
-    message.file = (char *)upload->file.place.file;
+    message.file = upload->file.place.file;
     if (!page_await_work(visit->page, write_file, upload))
         return false;
     if (upload->is_stored)
@@ -353,11 +353,11 @@ static bool identify(struct wf_document_visit *visit, struct upload *upload,
              page_format(visit->page, "document %s %d %s %s", address_of(visit), begin->kind,
                          begin->entry_id, upload->digest),
              id);
-    begin->document_id = (char *)page_format(visit->page, "%s", id);
+    begin->document_id = page_format(visit->page, "%s", id);
     const json_t *list = wf_documents_list(visit);
     const json_t *known = wf_array_find(json_object_get(list, "documents"), "documentId", id);
     if (known)
-        begin->name = (char *)wf_text_in(known, "name");
+        begin->name = wf_text_in(known, "name");
     upload->was_removed |= wf_flag_in(known, "removed");
     return list &&
            (!upload->was_removed ||
@@ -379,10 +379,10 @@ json_t *wf_document_add(struct wf_document_visit *visit, struct wf_document_uplo
     struct upload *upload = upload_of(page, file.bytes);
     Endorse__V1__DocumentAct begin = act_on(wanted.id, DOCUMENT_ACT(BEGIN));
     begin.kind = (Endorse__V1__DocumentKind)kind->value;
-    begin.entry_id = (char *)wanted.entry;
-    begin.media = (char *)type_of(file.bytes)->media;
+    begin.entry_id = wanted.entry;
+    begin.media = type_of(file.bytes)->media;
     begin.size = (uint32_t)file.bytes.length;
-    begin.name = (char *)name_of(page, file);
+    begin.name = name_of(page, file);
     begin.digest = upload->digest;
     if (!wanted.id && !identify(visit, upload, &begin))
         return NULL;

@@ -155,7 +155,7 @@ int wf_personal_reveal_outcome(struct wf_store *intake, const uint8_t master_key
     Endorse__V1__Outcome opened = *stored;
     int result =
         wf_personal_reveal_text(intake, master_key, &about, stored->data_json, &data, error);
-    opened.data_json = (char *)wf_buffer_string(&data);
+    opened.data_json = wf_buffer_string(&data);
     wf_pack(&opened.base, shown);
     wf_buffer_fini(&data);
     endorse__v1__outcome__free_unpacked(stored, NULL);

@@ -482,7 +482,7 @@ static void fill_standing(struct import_act *act, const struct import_row *row,
     endorse__v1__standing_imported__init(standing);
     act->message = WF_MESSAGE_STANDING_IMPORTED;
     wf_date_format(row->endorsed, act->on);
-    standing->association = (char *)terms->association;
+    standing->association = terms->association;
     standing->category = (Endorse__V1__Category)row->category;
     standing->age_line = (Endorse__V1__AgeLine)row->age_line;
     standing->endorsed_on = act->on;
@@ -491,7 +491,7 @@ static void fill_standing(struct import_act *act, const struct import_row *row,
     standing->leave_until_on = day_or_none(row->leave_until, act->leave_until);
     standing->reinstated_on = day_or_none(row->reinstated, act->reinstated);
     standing->unlisted = row->is_unlisted;
-    standing->import_id = (char *)terms->import_id;
+    standing->import_id = terms->import_id;
     if (row->standing != IMPORT_ACTIVE)
         standing->status =
             row->standing == IMPORT_EMERITUS   ? ENDORSE__V1__IMPORTED_STATUS__IMPORTED_EMERITUS
@@ -509,13 +509,13 @@ static void fill_membership(struct import_act *act, const struct import_row *row
         endorse__v1__membership_expired__init(&act->payload.expiration);
         act->message = WF_MESSAGE_MEMBERSHIP_EXPIRED;
         wf_date_format(row->until + 1, act->until);
-        act->payload.expiration.association = (char *)terms->association;
+        act->payload.expiration.association = terms->association;
         act->payload.expiration.expired_on = act->until;
         return;
     }
     endorse__v1__membership_verified__init(&act->payload.membership);
     act->message = WF_MESSAGE_MEMBERSHIP_VERIFIED;
-    act->payload.membership.association = (char *)terms->association;
+    act->payload.membership.association = terms->association;
     act->payload.membership.until_on = act->until;
     if (row->whose.bought) {
         wf_date_format(row->whose.bought, act->on);
@@ -534,12 +534,12 @@ static void fill_fee(struct import_act *act, const struct import_row *row,
         act->to = row->whose.application;
     } else {
         act->message = WF_MESSAGE_STANDING_FEE_PAID;
-        fee->association = (char *)terms->association;
+        fee->association = terms->association;
     }
     fee->payment_id = act->id;
     fee->kind = (Endorse__V1__FeeKind)row->whose.fee_kind;
     fee->amount_minor = row->hundredths;
-    fee->currency = (char *)terms->currency;
+    fee->currency = terms->currency;
     fee->paid_on = act->on;
     fee->for_earlier = row->is_for_earlier;
     fee->method = (Endorse__V1__PaymentMethod)row->method;
@@ -548,7 +548,7 @@ static void fill_fee(struct import_act *act, const struct import_row *row,
     if ((row->has_check_number || (row->method == ENDORSE__V1__PAYMENT_METHOD__METHOD_CHECK &&
                                    strpbrk(row->title, "0123456789"))) &&
         wf_text_is_clean(row->title, strlen(row->title), WF_MAX_fee_paid_reference))
-        fee->reference = (char *)row->title;
+        fee->reference = row->title;
 }
 
 /* Copies the title, truncated and with spaces for its control characters, so that it cannot get the hours refused. */
@@ -591,7 +591,7 @@ static void fill_hours(struct import_act *act, const struct import_row *row,
         return;
     }
     hours->rsc_hundredths = row->hundredths;
-    hours->provider_id = (char *)row->provider_id;
+    hours->provider_id = row->provider_id;
 }
 
 void import_act_fill(struct import_act *act, const struct import_row *row, enum import_part part,
@@ -611,21 +611,21 @@ void import_act_fill(struct import_act *act, const struct import_row *row, enum 
     if (part == IMPORT_PART_NAME) {
         endorse__v1__person_name_changed__init(&act->payload.name);
         act->message = WF_MESSAGE_PERSON_NAME_CHANGED;
-        act->payload.name.display_name = (char *)row->name;
+        act->payload.name.display_name = row->name;
     } else if (part == IMPORT_PART_ADDRESS) {
         endorse__v1__person_address_changed__init(&act->payload.address);
         act->message = WF_MESSAGE_PERSON_ADDRESS_CHANGED;
-        act->payload.address.email = (char *)row->email;
+        act->payload.address.email = row->email;
     } else if (part == IMPORT_PART_CONTACT) {
         endorse__v1__person_contact_changed__init(&act->payload.contact);
         act->message = WF_MESSAGE_PERSON_CONTACT_CHANGED;
-        act->payload.contact.association = (char *)terms->association;
-        act->payload.contact.phone = (char *)row->phone;
-        act->payload.contact.postal = (char *)row->postal;
+        act->payload.contact.association = terms->association;
+        act->payload.contact.phone = row->phone;
+        act->payload.contact.postal = row->postal;
     } else if (part == IMPORT_PART_LISTING) {
         endorse__v1__registry_chosen__init(&act->payload.listing);
         act->message = WF_MESSAGE_REGISTRY_CHOSEN;
-        act->payload.listing.association = (char *)terms->association;
+        act->payload.listing.association = terms->association;
         act->payload.listing.choice = ENDORSE__V1__REGISTRY_CHOICE__REGISTRY_UNLISTED;
     } else if (part == IMPORT_PART_MEMBERSHIP) {
         wf_date_format(row->member_until, act->until);

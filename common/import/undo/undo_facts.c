@@ -294,9 +294,9 @@ static void make_common_steps(struct undo_facts *facts)
 {
     Endorse__V1__ImportWithdrawn withdrawn = ENDORSE__V1__IMPORT_WITHDRAWN__INIT;
     Endorse__V1__ImportUndone undone = ENDORSE__V1__IMPORT_UNDONE__INIT;
-    withdrawn.association = undone.association = (char *)facts->association;
-    withdrawn.import_id = undone.import_id = (char *)facts->import;
-    withdrawn.reason = (char *)TEXT_UNDONE_BECAUSE;
+    withdrawn.association = undone.association = facts->association;
+    withdrawn.import_id = undone.import_id = facts->import;
+    withdrawn.reason = TEXT_UNDONE_BECAUSE;
     undone.part = ENDORSE__V1__IMPORTED_PART__IMPORTED_RECORD;
     facts->withdrawal = undo_step_make(&facts->pool, WF_MESSAGE_IMPORT_WITHDRAWN, &withdrawn.base);
     facts->removal = undo_step_make(&facts->pool, WF_MESSAGE_IMPORT_UNDONE, &undone.base);

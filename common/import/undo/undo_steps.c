@@ -102,8 +102,8 @@ const struct undo_step *undo_step_release(struct undo_step_pool *pool, const cha
                                           const char *import)
 {
     Endorse__V1__ImportReleased released = ENDORSE__V1__IMPORT_RELEASED__INIT;
-    released.association = (char *)association;
-    released.import_id = (char *)import;
+    released.association = association;
+    released.import_id = import;
     return undo_step_make(pool, WF_MESSAGE_IMPORT_RELEASED, &released.base);
 }
 

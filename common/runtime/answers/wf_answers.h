@@ -75,7 +75,7 @@ void wf_questions_run(struct wf_worker *worker);
 
 /* ---- wf_shown.c: each opens the sealed texts in a stored value, for a reader. The result lives in
  * the turn's pool ---- */
-int wf_shown_json(struct wf_worker *worker, const struct wf_address *aggregate, char **json,
+int wf_shown_json(struct wf_worker *worker, const struct wf_address *aggregate, const char **json,
                   struct wf_error *error) WF_MUST_CHECK;
 int wf_shown_judgement(struct wf_worker *worker, const struct wf_address *aggregate,
                        ProtobufCBinaryData *judgement, struct wf_error *error) WF_MUST_CHECK;

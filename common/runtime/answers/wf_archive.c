@@ -130,7 +130,7 @@ static void ask_page(struct wf_archive_kept *kept)
 {
     Endorse__V1__LinesWanted wanted = ENDORSE__V1__LINES_WANTED__INIT;
     Endorse__V1__LinesPlace after = ENDORSE__V1__LINES_PLACE__INIT;
-    wanted.owner = (char *)wf_service_name(kept->worker->domain->service);
+    wanted.owner = wf_service_name(kept->worker->domain->service);
     wanted.partition = kept->partition;
     wanted.aggregate = kept->aggregate;
     wanted.newest_first = kept->is_newest_first;

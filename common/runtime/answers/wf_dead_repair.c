@@ -174,9 +174,9 @@ static struct wf_bytes without_reason(struct wf_worker *worker, const struct wf_
     void *act = wf_unpack(wf_message_row(ask->message)->descriptor, ask->payload, &worker->frames);
     WF_ASSERT(act); /* it was read before */
     if (ask->message == WF_MESSAGE_DEAD_MEND)
-        ((Endorse__V1__DeadMend *)act)->reason = (char *)"";
+        ((Endorse__V1__DeadMend *)act)->reason = "";
     else
-        ((Endorse__V1__DeadAct *)act)->reason = (char *)"";
+        ((Endorse__V1__DeadAct *)act)->reason = "";
     return wf_pool_pack(&worker->pool, act);
 }
 

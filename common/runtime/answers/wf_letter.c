@@ -40,12 +40,12 @@ struct wf_bytes wf_letter_pack(struct wf_worker *worker, const struct wf_letter 
     char aggregate[WF_ADDRESS_MAX + 1];
     Endorse__V1__DeadLetter stored = ENDORSE__V1__DEAD_LETTER__INIT;
     wf_address_format(&letter->aggregate, aggregate);
-    stored.id = (char *)letter->id;
+    stored.id = letter->id;
     stored.time_ms = letter->since;
     stored.aggregate = aggregate;
-    stored.type = (char *)letter->type;
-    stored.from = (char *)letter->from;
-    stored.cause = (char *)letter->cause;
+    stored.type = letter->type;
+    stored.from = letter->from;
+    stored.cause = letter->cause;
     stored.frame =
         (ProtobufCBinaryData){.data = (uint8_t *)letter->frame.data, .len = letter->frame.length};
     return wf_pool_pack(&worker->pool, &stored.base);

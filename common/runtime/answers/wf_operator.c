@@ -63,7 +63,7 @@ int wf_operator_set_flow(struct wf_worker *worker, const struct wf_ask_in *ask,
     Endorse__V1__Flow flow = ENDORSE__V1__FLOW__INIT;
     flow.mode = set->mode;
     flow.reason = set->reason;
-    flow.actor = (char *)ask->actor;
+    flow.actor = ask->actor;
     flow.since_ms = worker->clock->wall(worker->clock);
     wf_fields_add(&fields, wf_bytes_of(WF_FLOW_FIELD), wf_pool_pack(&worker->pool, &flow.base));
     wf_fields_sort(&fields);

@@ -240,7 +240,7 @@ static void ask_copy(struct reading *reading)
     for (; wanted.n_anchors < reading->anchor_count; wanted.n_anchors++)
         anchors[wanted.n_anchors] = &reading->anchors[wanted.n_anchors];
     wanted.anchors = anchors;
-    wanted.asker = (char *)wf_service_name(wf_worker_domain(reading->worker)->service);
+    wanted.asker = wf_service_name(wf_worker_domain(reading->worker)->service);
     wanted.portal = reading->portal;
     wanted.after = last_sequence(reading);
     wanted.limit = (uint32_t)(reading->limit - reading->rows.count);

@@ -32,7 +32,7 @@ bool wf_repair_awaits_lines(struct wf_worker *worker, const struct wf_ask_in *as
     if (ask->archived || !wf_archive_is_there(worker))
         return false;
     wanted.partition = wf_partition(aggregate->id);
-    wanted.aggregate = (char *)name_of(worker, aggregate);
+    wanted.aggregate = name_of(worker, aggregate);
     wanted.newest_first = true;
     wf_archive_suspend(worker, ask, &wanted, OLD_LINES_MAX);
     return true;

@@ -272,7 +272,7 @@ static Endorse__V1__ReplayedLine *add_row(struct slice *slice, const struct wf_a
     }
     Endorse__V1__ReplayedLine *row = wf_pool_take(pool, sizeof *row);
     endorse__v1__replayed_line__init(row);
-    row->aggregate = (char *)wf_pool_format(pool, "%s/%s", self->kind, self->id);
+    row->aggregate = wf_pool_format(pool, "%s/%s", self->kind, self->id);
     page->told[page->n_told++] = row;
     return row;
 }
@@ -291,7 +291,7 @@ static void report_gap(struct slice *slice, struct replay_case *replayed, struct
     replayed->lacks_lines = true;
     Endorse__V1__ReplayedLine *row = add_row(slice, &replayed->self);
     row->version = gap.first;
-    row->problem = (char *)"missing";
+    row->problem = "missing";
     count_bytes(slice, row);
 }
 
@@ -338,15 +338,15 @@ static void recheck_line(struct slice *slice, struct replay_case *replayed,
     Endorse__V1__ReplayedLine *row = add_row(slice, &replayed->self);
     row->version = line->version;
     row->time_ms = line->time_ms;
-    row->type = (char *)wf_pool_text(&worker->pool, line->type);
-    row->was = (char *)describe_result(worker, &was);
-    row->now = (char *)describe_result(worker, &now);
+    row->type = wf_pool_text(&worker->pool, line->type);
+    row->was = describe_result(worker, &was);
+    row->now = describe_result(worker, &now);
     row->judgement_was = copy_to_pool(worker, was.judgement);
     row->judgement_now = copy_to_pool(worker, now.judgement);
-    row->edition_was = (char *)wf_pool_text(&worker->pool, was.edition);
-    row->edition_now = (char *)now.edition;
-    row->rules_was = (char *)wf_pool_text(&worker->pool, line->rules);
-    row->release_was = (char *)wf_pool_text(&worker->pool, line->release);
+    row->edition_was = wf_pool_text(&worker->pool, was.edition);
+    row->edition_now = now.edition;
+    row->rules_was = wf_pool_text(&worker->pool, line->rules);
+    row->release_was = wf_pool_text(&worker->pool, line->release);
     row->is_earlier = strcmp(line->build, worker->build) != 0;
     row->builds_on_earlier = replayed->builds_on_earlier;
     replayed->builds_on_earlier |= row->is_earlier;
@@ -354,9 +354,9 @@ static void recheck_line(struct slice *slice, struct replay_case *replayed,
                   strcmp(row->edition_was, row->edition_now) == 0 &&
                   is_same_judgement(was.judgement, now.judgement);
     if (!row->agrees && replayed->ways[IN_FORCE].has_gap)
-        row->now = (char *)"erased";
+        row->now = "erased";
     if (!is_whole)
-        row->problem = (char *)"chain";
+        row->problem = "chain";
     count_bytes(slice, row);
 }
 
@@ -467,11 +467,11 @@ static void compare_line(struct slice *slice, struct replay_case *replayed,
     Endorse__V1__ReplayedLine *row = add_row(slice, &replayed->self);
     row->version = line->version;
     row->time_ms = line->time_ms;
-    row->type = (char *)wf_pool_text(&worker->pool, line->type);
-    row->was = (char *)was;
-    row->now = (char *)now;
-    row->edition_was = (char *)results[IN_FORCE].edition;
-    row->edition_now = (char *)results[PROPOSED].edition;
+    row->type = wf_pool_text(&worker->pool, line->type);
+    row->was = was;
+    row->now = now;
+    row->edition_was = results[IN_FORCE].edition;
+    row->edition_now = results[PROPOSED].edition;
     row->judgement_was = copy_to_pool(worker, results[IN_FORCE].judgement);
     row->judgement_now = copy_to_pool(worker, results[PROPOSED].judgement);
     count_bytes(slice, row);
@@ -491,7 +491,7 @@ static void report_if_diverged(struct slice *slice, struct replay_case *replayed
                            wf_replay_show(slice->worker, replayed->machine, &real)))
         return;
     Endorse__V1__ReplayedLine *row = add_row(slice, &replayed->self);
-    row->problem = (char *)"strayed";
+    row->problem = "strayed";
     count_bytes(slice, row);
 }
 
@@ -513,8 +513,8 @@ static void end_case(struct slice *slice, struct replay_case *replayed)
         !is_in_association(slice, replayed, shown[IN_FORCE]))
         return;
     Endorse__V1__ReplayedLine *row = add_row(slice, &replayed->self);
-    row->was = (char *)shown[IN_FORCE];
-    row->now = (char *)shown[PROPOSED];
+    row->was = shown[IN_FORCE];
+    row->now = shown[PROPOSED];
     row->time_ms = worker->business;
     count_bytes(slice, row);
 }
@@ -793,14 +793,14 @@ int wf_replay_answer(struct wf_worker *worker, const struct wf_ask_in *ask, stru
     /* Warns of gaps in general, because an aggregate that has lost all its lines has no row of its
      * own. */
     if (is_done && replay->has_gaps && !replay->scope.kind[0])
-        add_row(&slice, &replay->scope)->problem = (char *)"gaps";
-    slice.page.session = is_done ? (char *)"" : (char *)replay->session;
+        add_row(&slice, &replay->scope)->problem = "gaps";
+    slice.page.session = is_done ? "" : replay->session;
     slice.page.partitions = replay->scope.kind[0] ? 1 : WF_PARTITIONS / worker->instances;
     slice.page.partitions_done =
         is_done ? slice.page.partitions
                 : (replay->scope.kind[0] ? 0 : replay->partition / worker->instances);
-    slice.page.rules = (char *)worker->domain->rules->digest(worker->rules);
-    slice.page.release = (char *)WF_VERSION;
+    slice.page.rules = worker->domain->rules->digest(worker->rules);
+    slice.page.release = WF_VERSION;
     slice.page.lines = replay->lines;
     slice.page.aggregates = replay->aggregates;
     wf_pack(&slice.page.base, reply);

@@ -158,7 +158,7 @@ void wf_replay_tick(struct wf_worker *worker, const struct wf_address *self, wf_
                     struct wf_replayed *state, struct wf_replay_result *result)
 {
     Endorse__V1__JournalLine line = ENDORSE__V1__JOURNAL_LINE__INIT;
-    line.type = (char *)wf_message_row(WF_MESSAGE_TICK)->type;
+    line.type = wf_message_row(WF_MESSAGE_TICK)->type;
     line.time_ms = line.happened_ms = due;
     line.version = state->version;
     line.entropy =

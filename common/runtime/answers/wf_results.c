@@ -32,11 +32,11 @@ Endorse__V1__EventResult *wf_result_of(const struct wf_outcome *outcome, struct 
         result->kind = ENDORSE__V1__RESULT_KIND__RESULT_KIND_UNCHANGED;
     } else if (strcmp(outcome->reason, "parked") == 0) {
         result->kind = ENDORSE__V1__RESULT_KIND__RESULT_KIND_PENDING;
-        result->text = (char *)TEXT_RESULT_PARKED;
+        result->text = TEXT_RESULT_PARKED;
     } else if (outcome->reason[0]) {
         result->kind = ENDORSE__V1__RESULT_KIND__RESULT_KIND_REFUSED;
-        result->reason = (char *)outcome->reason;
-        result->text = (char *)outcome->text;
+        result->reason = outcome->reason;
+        result->text = outcome->text;
     } else {
         return NULL;
     }

@@ -19,7 +19,7 @@ static int show(struct wf_worker *worker, const struct wf_address *aggregate, en
     return result;
 }
 
-int wf_shown_json(struct wf_worker *worker, const struct wf_address *aggregate, char **json,
+int wf_shown_json(struct wf_worker *worker, const struct wf_address *aggregate, const char **json,
                   struct wf_error *error)
 {
     struct wf_bytes bytes = {(const uint8_t *)*json, strlen(*json)};

@@ -48,9 +48,9 @@ static bool is_about(const struct story *story, struct wf_bytes line)
 }
 
 /* Moves what a machine wrote into worker->kept to the turn's pool. */
-static char *take_text(struct wf_worker *worker)
+static const char *take_text(struct wf_worker *worker)
 {
-    char *text = (char *)wf_pool_text(&worker->pool, wf_buffer_string(&worker->kept));
+    const char *text = wf_pool_text(&worker->pool, wf_buffer_string(&worker->kept));
     wf_buffer_clear(&worker->kept);
     return text;
 }
@@ -155,11 +155,11 @@ static void report_gap(struct story *story, struct wf_gap gap, wf_time next)
     endorse__v1__story_line__init(row);
     row->time_ms = last_line(story) ? last_line(story)->time_ms : next;
     row->version = gap.first;
-    row->result = (char *)"missing";
+    row->result = "missing";
     wf_buffer_clear(&worker->kept);
     wf_format_text(&worker->kept, TEXT_LINES_LOST,
                    {"lines", wf_counted(gap.count, "line", "lines")});
-    row->text = story->archived->is_away ? (char *)TEXT_LINES_AWAY : take_text(worker);
+    row->text = story->archived->is_away ? TEXT_LINES_AWAY : take_text(worker);
     g_ptr_array_add(story->lines, row);
 }
 
@@ -192,14 +192,13 @@ static bool take_line(void *context, uint64_t ms, uint64_t n, struct wf_bytes by
     endorse__v1__story_line__init(row);
     row->time_ms = line->time_ms;
     row->version = line->version;
-    row->type = (char *)wf_pool_text(&worker->pool, line->type);
-    row->actor = (char *)actor_of(story, line);
+    row->type = wf_pool_text(&worker->pool, line->type);
+    row->actor = actor_of(story, line);
     bool is_refused = line->step == ENDORSE__V1__JOURNAL_STEP__JOURNAL_STEP_REFUSED;
-    row->result =
-        (char *)(is_refused ? wf_pool_format(&worker->pool, "refused: %s", line->reason)
-                 : line->step == ENDORSE__V1__JOURNAL_STEP__JOURNAL_STEP_OPERATOR ? "operator"
-                                                                                  : "applied");
-    row->text = (char *)describe(story, line, row->type);
+    row->result = is_refused ? wf_pool_format(&worker->pool, "refused: %s", line->reason)
+                  : line->step == ENDORSE__V1__JOURNAL_STEP__JOURNAL_STEP_OPERATOR ? "operator"
+                                                                                   : "applied";
+    row->text = describe(story, line, row->type);
     struct wf_bytes judgement =
         wf_pool_copy(&worker->pool, (struct wf_bytes){.data = line->judgement.data,
                                                       .length = line->judgement.len});
@@ -256,7 +255,7 @@ static int fill_state(struct story *story, Endorse__V1__Story *reply, struct wf_
         if (entity->stamp && fill_readable_state(story, machine, reply, error))
             return -1;
         if (entity->is_parked)
-            reply->waiting = (char *)TEXT_PARKED;
+            reply->waiting = TEXT_PARKED;
         if (entity->stamp || entity->is_parked)
             break;
     }

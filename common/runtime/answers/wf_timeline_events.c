@@ -164,8 +164,8 @@ int wf_timeline_events(struct wf_worker *worker, const struct wf_ask_in *ask,
         return -1;
     /* Reading the journal reuses the payload's arena. */
     Endorse__V1__TimelineAsked asked = *payload;
-    asked.portal = (char *)wf_pool_text(&worker->pool, payload->portal);
-    asked.event = (char *)wf_pool_text(&worker->pool, payload->event);
+    asked.portal = wf_pool_text(&worker->pool, payload->portal);
+    asked.event = wf_pool_text(&worker->pool, payload->event);
     json_auto_t *rows = json_array();
     struct timeline timeline = {.worker = worker,
                                 .asked = &asked,

@@ -32,13 +32,13 @@ void wf_checkpoint_draft(struct wf_worker *worker, struct wf_entity *entity,
 {
     struct wf_buffer sealed = {0};
     Endorse__V1__JournalLine line = ENDORSE__V1__JOURNAL_LINE__INIT;
-    line.aggregate = (char *)wf_pool_format(&worker->pool, "%s/%s", entity->kind, entity->id);
+    line.aggregate = wf_pool_format(&worker->pool, "%s/%s", entity->kind, entity->id);
     line.version = wf_stamp_version(commit->version_after);
-    line.type = (char *)WF_CHECKPOINT_TYPE;
+    line.type = WF_CHECKPOINT_TYPE;
     line.step = ENDORSE__V1__JOURNAL_STEP__JOURNAL_STEP_CHECKPOINT;
     line.time_ms = worker->business;
-    line.release = (char *)WF_VERSION;
-    line.build = (char *)worker->build;
+    line.release = WF_VERSION;
+    line.build = worker->build;
 
     /* The new key takes the place of the old one, so no earlier checkpoint can be opened again. */
     worker->clock->entropy(worker->clock, entity->checkpoint_key, sizeof entity->checkpoint_key);

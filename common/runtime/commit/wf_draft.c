@@ -177,34 +177,34 @@ void wf_draft_line(struct wf_worker *worker, struct wf_work *work, struct wf_com
                    const uint8_t entropy[32])
 {
     Endorse__V1__JournalLine line = ENDORSE__V1__JOURNAL_LINE__INIT;
-    line.aggregate = (char *)wf_pool_format(&worker->pool, "%s/%s", work->self.kind, work->self.id);
+    line.aggregate = wf_pool_format(&worker->pool, "%s/%s", work->self.kind, work->self.id);
     line.version = wf_stamp_version(commit->version_before) + 1;
-    line.type = (char *)work->type;
-    line.message_id = (char *)work->message_id;
-    line.from = (char *)work->from_text;
+    line.type = work->type;
+    line.message_id = work->message_id;
+    line.from = work->from_text;
     line.incarnation = work->incarnation;
     line.sequence = work->sequence;
-    line.actor = (char *)work->actor;
-    line.key = (char *)work->key;
-    line.causation_id = (char *)work->causation;
-    line.correlation_id = (char *)work->correlation;
+    line.actor = work->actor;
+    line.key = work->key;
+    line.causation_id = work->causation;
+    line.correlation_id = work->correlation;
     line.time_ms = worker->business;
     line.happened_ms = work->happened;
     line.step = step;
-    line.reason = (char *)reason;
+    line.reason = reason;
     if (work->plan && work->plan->edition)
-        line.edition = (char *)work->plan->edition;
+        line.edition = work->plan->edition;
     if (work->plan && (work->plan->edition || work->plan->judgement.length) &&
         worker->domain->rules)
-        line.rules = (char *)worker->domain->rules->digest(worker->rules);
+        line.rules = worker->domain->rules->digest(worker->rules);
     if (work->plan)
         line.judgement = (ProtobufCBinaryData){.data = (uint8_t *)work->plan->judgement.data,
                                                .len = work->plan->judgement.length};
     line.payload = (ProtobufCBinaryData){.data = (uint8_t *)payload.data, .len = payload.length};
     if (entropy)
         line.entropy = (ProtobufCBinaryData){.data = (uint8_t *)entropy, .len = 32};
-    line.release = (char *)WF_VERSION;
-    line.build = (char *)worker->build;
+    line.release = WF_VERSION;
+    line.build = worker->build;
     line.ended = step == ENDORSE__V1__JOURNAL_STEP__JOURNAL_STEP_APPLIED && work->plan &&
                  work->plan->is_ending;
     commit->journal = wf_journal_encode(&worker->pool, &line, work->entity->head);
@@ -234,11 +234,11 @@ void wf_draft_act_record(struct wf_worker *worker, struct wf_work *work, enum wf
     const char *key = wf_pool_text(&worker->pool, act_key);
     record.fingerprint = (ProtobufCBinaryData){.data = work->fingerprint, .len = 32};
     record.reply = reply;
-    record.reason = (char *)work->reason;
-    record.text = (char *)work->text;
+    record.reason = work->reason;
+    record.text = work->text;
     record.payload =
         (ProtobufCBinaryData){.data = (uint8_t *)work->result.data, .len = work->result.length};
-    record.receipt = (char *)work->receipt;
+    record.receipt = work->receipt;
     work->commit->act_key = wf_bytes_of(key);
     work->commit->act_answer = wf_pool_pack(&worker->pool, &record.base);
     work->commit->act_ttl_s = WF_ACT_TTL_S;

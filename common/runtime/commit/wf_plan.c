@@ -147,18 +147,17 @@ void wf_plan_send(struct wf_plan *plan, enum wf_message message, const char *id,
     const struct wf_work *work = plan->work;
     Endorse__V1__Envelope envelope = ENDORSE__V1__ENVELOPE__INIT;
     envelope.message_id = message_id;
-    envelope.type = (char *)row->type;
-    envelope.from = (char *)plan->from_text;
+    envelope.type = row->type;
+    envelope.from = plan->from_text;
     envelope.to = send->to_text;
     envelope.incarnation = plan->entity->incarnation;
     envelope.sequence = send->sequence;
     if (!crosses_blind_border(work->self.service, row->to)) {
-        envelope.origin = (char *)wf_plan_origin(plan, origin);
+        envelope.origin = wf_plan_origin(plan, origin);
         envelope.follows_exam = wf_work_follows_exam(work);
-        envelope.causation_id = (char *)work->message_id;
-        envelope.correlation_id =
-            (char *)(work->correlation[0] ? work->correlation : work->message_id);
-        envelope.traceparent = (char *)work->traceparent;
+        envelope.causation_id = work->message_id;
+        envelope.correlation_id = work->correlation[0] ? work->correlation : work->message_id;
+        envelope.traceparent = work->traceparent;
     }
     envelope.time_ms = plan->now;
     envelope.payload = (ProtobufCBinaryData){.data = (uint8_t *)packed.data, .len = packed.length};

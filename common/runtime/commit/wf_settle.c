@@ -372,10 +372,10 @@ void wf_settle_reply(struct wf_worker *worker, const struct wf_peer *peer, uint6
     Endorse__V1__Reply reply = ENDORSE__V1__REPLY__INIT;
     reply.request = request;
     reply.status = (Endorse__V1__ReplyStatus)outcome->reply;
-    reply.reason = (char *)outcome->reason;
-    reply.text = (char *)outcome->text;
+    reply.reason = outcome->reason;
+    reply.text = outcome->text;
     reply.retry_after_ms = outcome->retry_after_ms;
-    reply.receipt = (char *)outcome->receipt;
+    reply.receipt = outcome->receipt;
     reply.payload = (ProtobufCBinaryData){.data = (uint8_t *)outcome->payload.data,
                                           .len = outcome->payload.length};
     wf_buffer_clear(&worker->frame);

@@ -94,8 +94,8 @@ static void end_parked(struct wf_worker *worker, struct wf_commit *commit, const
     result.kind = ENDORSE__V1__RESULT_KIND__RESULT_KIND_UNCHANGED;
     if (is_discarded) {
         result.kind = ENDORSE__V1__RESULT_KIND__RESULT_KIND_REFUSED;
-        result.reason = (char *)"discarded";
-        result.text = (char *)TEXT_RESULT_DISCARDED;
+        result.reason = "discarded";
+        result.text = TEXT_RESULT_DISCARDED;
     }
     add_index(worker, commit, wf_plan_later_result(&worker->pool, act_key, &result.base));
 }

@@ -295,7 +295,7 @@ static void take_acks(struct wf_worker *worker, const struct wf_frame *frame, st
 static void take_ping(struct wf_worker *worker, const struct wf_frame *frame)
 {
     Endorse__V1__Pong pong = ENDORSE__V1__PONG__INIT;
-    pong.program = (char *)wf_service_name(worker->domain->service);
+    pong.program = wf_service_name(worker->domain->service);
     pong.instance = worker->instance;
     pong.incarnation = worker->incarnation;
     pong.credit = WF_CREDIT;

@@ -181,7 +181,7 @@ static void ping(struct wf_outbox *outbox, struct wf_remote *remote, wf_time now
     if (!remote->in_flight || remote->heard + silence > now || remote->pinged + silence > now)
         return;
     Endorse__V1__Ping question = ENDORSE__V1__PING__INIT;
-    question.program = (char *)wf_service_name(outbox->service);
+    question.program = wf_service_name(outbox->service);
     question.instance = outbox->instance;
     remote->pinged = now;
     wf_buffer_clear(&outbox->frame);

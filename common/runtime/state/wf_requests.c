@@ -79,17 +79,17 @@ static void frame_request(struct wf_worker *worker, const struct wf_ask *ask,
 {
     Endorse__V1__Request request = ENDORSE__V1__REQUEST__INIT;
     request.request = (uint64_t)asked->request;
-    request.type = (char *)wf_message_row(ask->message)->type;
-    request.from = (char *)wf_service_name(worker->domain->service);
-    request.actor = (char *)ask->actor;
-    request.to = (char *)ask->to;
+    request.type = wf_message_row(ask->message)->type;
+    request.from = wf_service_name(worker->domain->service);
+    request.actor = ask->actor;
+    request.to = ask->to;
     if (ask->is_dry)
-        request.dry_key = (char *)ask->key;
+        request.dry_key = ask->key;
     else
-        request.key = (char *)ask->key;
+        request.key = ask->key;
     if (ask->after_key)
-        request.after_key = (char *)ask->after_key;
-    request.traceparent = (char *)ask->traceparent;
+        request.after_key = ask->after_key;
+    request.traceparent = ask->traceparent;
     request.partition = ask->partition;
     request.time_ms = ask->happened;
     request.payload =

@@ -96,7 +96,7 @@ static void pack_question(const struct page *page, const json_t *arguments,
     Endorse__V1__StaffQuestion question = ENDORSE__V1__STAFF_QUESTION__INIT;
     char *json = json_dumps(arguments, JSON_COMPACT | JSON_ENSURE_ASCII);
     page_base(page)->site->style->sign(page, &question);
-    question.json = json ? json : (char *)"{}";
+    question.json = json ? json : "{}";
     wf_pack(&question.base, packed);
     free(json);
 }

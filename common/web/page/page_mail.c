@@ -13,7 +13,7 @@ enum { SCARCE_WAIT_MINUTES = 15, SPARE_PART = 25, SPARE_MAX = 20 };
 static const Endorse__V1__MailPaceTold *ask(struct page *page, const char *letter, unsigned count)
 {
     Endorse__V1__MailPace question = ENDORSE__V1__MAIL_PACE__INIT;
-    question.template_name = (char *)letter;
+    question.template_name = letter;
     question.count = count;
     struct page_call call = {.message = WF_MESSAGE_MAIL_PACE,
                              .to = "courier",

@@ -20,7 +20,7 @@ void card_report(struct courier *courier, const char *order, Endorse__V1__CardNe
 {
     g_autofree char *payer = g_strndup(order, CARD_PAYER_LENGTH);
     unsigned instances = wf_config_instances(courier->config, WF_COURIER);
-    news->order_id = (char *)order;
+    news->order_id = order;
     /* Every instance sweeps the whole account, and takes only its own payers' news. */
     if (wf_partition(payer) % instances == wf_config_number(courier->config, "instance"))
         courier_submit(courier->worker, WF_MESSAGE_CARD_REPORTED, "payer", payer, order,
@@ -32,8 +32,8 @@ static void report(struct courier *courier, const struct card_job *job,
 {
     Endorse__V1__CardNews news = ENDORSE__V1__CARD_NEWS__INIT;
     news.kind = kind;
-    news.id = (char *)id;
-    news.url = (char *)url;
+    news.id = id;
+    news.url = url;
     card_report(courier, job->order.id, &news);
 }
 
@@ -52,11 +52,11 @@ static char *seal_order(const struct courier *courier, const struct card_job *jo
         fees[i].kind = (Endorse__V1__FeeKind)order->fees[i].kind;
         fees[i].amount_minor = order->fees[i].amount_minor;
     }
-    copy.order_id = (char *)order->id;
-    copy.association = (char *)job->association;
-    copy.person_id = (char *)order->person;
-    copy.application_id = (char *)job->application;
-    copy.currency = (char *)order->currency;
+    copy.order_id = order->id;
+    copy.association = job->association;
+    copy.person_id = order->person;
+    copy.application_id = job->application;
+    copy.currency = order->currency;
     copy.ordered_on = day;
     copy.fees = list;
     copy.n_fees = (size_t)order->fee_count;
@@ -145,7 +145,7 @@ bool card_report_paid(const struct stripe_account *account, const json_t *checko
     Endorse__V1__CardNews news = ENDORSE__V1__CARD_NEWS__INIT;
     int64_t total = 0;
     news.kind = CARD_NEWS(PAID);
-    news.id = (char *)wf_text_in(checkout, "payment_intent");
+    news.id = wf_text_in(checkout, "payment_intent");
     if (strcmp(wf_text_in(checkout, "payment_status"), "paid") != 0 || !news.id[0] ||
         !(news.order = card_order_in(account, checkout)))
         return false;
@@ -155,7 +155,7 @@ bool card_report_paid(const struct stripe_account *account, const json_t *checko
     if (wf_number_in(checkout, "amount_total") != total ||
         g_ascii_strcasecmp(wf_text_in(checkout, "currency"), news.order->currency) != 0 ||
         wf_flag_in(checkout, "livemode") == wf_config_flag(account->courier->config, "sandbox"))
-        news.reason = (char *)TEXT_CARD_DIFFERS;
+        news.reason = TEXT_CARD_DIFFERS;
     card_report(account->courier, news.order->order_id, &news);
     endorse__v1__card_order__free_unpacked(news.order, NULL);
     return true;
@@ -215,7 +215,7 @@ static void fee_answered(void *context, const struct wf_outcome *outcome)
     news.kind = is_pending || is_unanswered ? CARD_NEWS(FAILED) : CARD_NEWS(RECORDED);
     news.place = (uint32_t)recording->job.order.fees_sent;
     if (!result || result->kind == RESULT(REFUSED))
-        news.reason = reason[0] ? reason : (char *)TEXT_CARD_NOT_TAKEN;
+        news.reason = reason[0] ? reason : TEXT_CARD_NOT_TAKEN;
     if (is_pending && !recording->asks_result)
         send_fee((struct recording){recording->courier, recording->job, .asks_result = true});
     else
@@ -245,11 +245,11 @@ static void send_fee(struct recording recording)
     paid.payment_id = id;
     paid.kind = (Endorse__V1__FeeKind)fee->kind;
     paid.amount_minor = fee->amount_minor;
-    paid.currency = (char *)job->order.currency;
+    paid.currency = job->order.currency;
     paid.paid_on = day;
-    paid.association = (char *)(is_on_file ? "" : job->association);
-    question.association = (char *)job->association;
-    question.account = (char *)CARD_ACCOUNT;
+    paid.association = is_on_file ? "" : job->association;
+    question.association = job->association;
+    question.account = CARD_ACCOUNT;
     question.json = json;
     wf_pack(recording.asks_result ? &question.base : &paid.base, &packed);
     wf_worker_ask(recording.courier->worker,

@@ -48,7 +48,7 @@ static void report_return(const struct stripe_account *account, enum stripe_list
     wf_date_format(
         wf_policy_local_date(book, association, wf_number_in(object, "created") * WF_SECOND), day);
     news.kind = list == STRIPE_REFUNDS ? CARD_NEWS(REFUND) : CARD_NEWS(DISPUTE);
-    news.id = (char *)wf_text_in(object, "id");
+    news.id = wf_text_in(object, "id");
     news.amount_minor = wf_number_in(object, "amount");
     news.made_on = day;
     wf_date_format(wf_policy_local_date(book, association, wf_worker_now(account->courier->worker)),

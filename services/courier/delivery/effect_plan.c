@@ -68,14 +68,14 @@ static void report(const struct effect_event *event, const struct effect *before
         return; /* a standing does nothing with a letter that left in time */
     bool doubtful = after->state == EFFECT_SENT && after->possibly_twice;
     Endorse__V1__MailReported reported = ENDORSE__V1__MAIL_REPORTED__INIT;
-    reported.effect_id = (char *)event->meta.self.id;
+    reported.effect_id = event->meta.self.id;
     /* "Given up" would make the asker doubt the address, so an unfit letter reads "withdrawn". */
     reported.state =
         event->is_unfit ? ENDORSE__V1__MAIL_STATE__MAIL_WITHDRAWN : reported_state(after, effects);
     reported.at_ms = wf_plan_now(plan);
-    reported.detail = doubtful ? (char *)"possibly sent twice" : (char *)after->detail;
-    reported.to_person_id = (char *)sent->to_person;
-    reported.template_name = (char *)sent->template_name;
+    reported.detail = doubtful ? "possibly sent twice" : after->detail;
+    reported.to_person_id = sent->to_person;
+    reported.template_name = sent->template_name;
     reported.link_request = sent->link_request;
     reported.link_generation = sent->link_generation;
     reported.days_late = (uint32_t)days;
@@ -127,7 +127,7 @@ static void report_delay(const struct effect *before, const struct effect *after
         return;
     if (effect_value(mail, "due_on"))
         message.due_on = effect_value(mail, "due_on");
-    message.reader = (char *)mail->asker.id;
+    message.reader = mail->asker.id;
     message.waiting = !ends;
     message.days = ends ? (uint32_t)effect_days_late(after) : 0;
     wf_plan_send(plan, WF_MESSAGE_NOTICE_DELAYED_READER, mail->asker.id, &message.base);
@@ -141,7 +141,7 @@ static void notify_replaced(const struct effect *after, const struct effect_effe
     if (!after->mail.instead_of[0] || !effects->report)
         return;
     message.state = reported_state(after, effects);
-    message.detail = (char *)after->detail;
+    message.detail = after->detail;
     wf_plan_send(plan, WF_MESSAGE_MAIL_REPLACED, after->mail.instead_of, &message.base);
 }
 
@@ -159,14 +159,14 @@ static void write_row(const char *id, const struct effect *after, struct wf_plan
     Endorse__V1__MailRow row = ENDORSE__V1__MAIL_ROW__INIT;
     if (after->mail.asker.kind[0])
         wf_address_format(&after->mail.asker, asker);
-    row.id = (char *)id;
-    row.state = (char *)effect_state_name(after->state);
-    row.template_name = (char *)after->mail.template_name;
-    row.association = (char *)after->mail.association;
+    row.id = id;
+    row.state = effect_state_name(after->state);
+    row.template_name = after->mail.template_name;
+    row.association = after->mail.association;
     row.asker = asker;
-    row.detail = (char *)after->detail;
+    row.detail = after->detail;
     row.at_ms = wf_plan_now(plan);
-    row.instead_of = (char *)after->mail.instead_of;
+    row.instead_of = after->mail.instead_of;
     row.attempt = after->attempt;
     wf_pack(&row.base, &packed);
     wf_plan_index(plan, &(struct wf_index){.op = WF_INDEX_HASH_PUT,

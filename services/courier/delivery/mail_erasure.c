@@ -197,7 +197,7 @@ static void ask_copy(struct mail_erasure *erasure, const char *path, const char 
     g_autofree char *aggregate = g_strdup_printf("%s/%s", effect_machine.kind, id);
     if (!wf_archive_is_there(erasure->courier->worker))
         return;
-    wanted.owner = (char *)wf_service_name(WF_COURIER);
+    wanted.owner = wf_service_name(WF_COURIER);
     wanted.partition = wf_partition(id);
     wanted.aggregate = aggregate;
     wanted.limit = 1;

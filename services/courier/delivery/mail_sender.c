@@ -94,7 +94,7 @@ static void report(const struct job *job, attempt_result result, const char *det
     payload.attempt = job->effect.attempt;
     payload.result = result;
     payload.named = named;
-    payload.detail = (char *)detail;
+    payload.detail = detail;
     bool accepted = result == ATTEMPT(ACCEPTED);
     /* A letter that is unwanted has not failed, nor has one that goes back to the queue without a relay's answer. */
     bool failed =

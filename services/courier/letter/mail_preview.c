@@ -141,8 +141,8 @@ static void pack_placeholder(const struct wf_value *value, struct wf_buffer *rep
 {
     Endorse__V1__LetterPlaceholder row = ENDORSE__V1__LETTER_PLACEHOLDER__INIT, *rows = &row;
     Endorse__V1__LetterShown shown = ENDORSE__V1__LETTER_SHOWN__INIT;
-    row.name = (char *)value->name;
-    row.value = (char *)value->value;
+    row.name = value->name;
+    row.value = value->value;
     shown.placeholders = &rows;
     shown.n_placeholders = 1;
     wf_pack(&shown.base, reply);
@@ -154,7 +154,7 @@ static void pack_template(const struct mail_template *which, const struct mail_f
     Endorse__V1__LetterShown shown = ENDORSE__V1__LETTER_SHOWN__INIT;
     g_autofree char *standard = g_strdup_printf("Subject: %s\n\n%s", which->subject, which->body);
     shown.standard = standard;
-    shown.title = (char *)mail_title_of(which->name)->title;
+    shown.title = mail_title_of(which->name)->title;
     wf_pack(&shown.base, reply);
     for (size_t i = 0; i < filled->count; i++) {
         if (mail_template_allows(which, filled->values[i].name, false))
@@ -170,11 +170,11 @@ static void pack_letter(const struct courier *courier, const struct mail_look *l
     g_autofree char *from = sender ? g_strdup_printf("%s <%s>", sender, courier->mail_address)
                                    : g_strdup(courier->mail_from);
     shown.from = from;
-    shown.reply_to = (char *)look->branding.reply_to;
-    shown.problem = (char *)problem;
+    shown.reply_to = look->branding.reply_to;
+    shown.problem = problem;
     if (!problem[0]) {
-        shown.subject = (char *)wf_buffer_string(&filled->subject);
-        shown.body = (char *)wf_buffer_string(&filled->body);
+        shown.subject = wf_buffer_string(&filled->subject);
+        shown.body = wf_buffer_string(&filled->body);
     }
     wf_pack(&shown.base, reply);
 }

@@ -52,9 +52,10 @@ void mail_pace_correct_row(struct courier *courier, Endorse__V1__MailRow *row)
         mail_sender_is_refused(courier->mail_sender) ||
         !pace_delays(pace_queue_pace(courier->release), pace_rank_of(row->template_name), 0))
         return;
-    (void)g_strlcpy(row->state, effect_state_name(EFFECT_PACED), strlen(row->state) + 1);
+    /* The caller owns and frees the row's texts, so they change in place. */
+    (void)g_strlcpy((char *)row->state, effect_state_name(EFFECT_PACED), strlen(row->state) + 1);
     if (row->detail[0])
-        row->detail[0] = '\0';
+        *(char *)row->detail = '\0';
 }
 
 /* Returns how long it takes until the last letter of `rank` has left, with `more` letters added to that rank.  If

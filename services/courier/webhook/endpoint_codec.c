@@ -195,7 +195,7 @@ static int plan_endpoint(void *service, const void *before, const void *event_at
         reported.sequence = after->delivered;
         reported.disabled = effects->disabled;
         reported.failing = effects->failing;
-        reported.detail = (char *)after->detail;
+        reported.detail = after->detail;
         wf_plan_send(plan, WF_MESSAGE_WEBHOOK_REPORTED, event->meta.self.id, &reported.base);
     }
     return 0;

@@ -23,13 +23,13 @@ void webhook_deliveries_add(struct wf_plan *plan, uint64_t number,
 {
     Endorse__V1__WebhookDelivery delivery = ENDORSE__V1__WEBHOOK_DELIVERY__INIT;
     struct wf_buffer name = {0}, oldest = {0}, packed = {0};
-    delivery.id = (char *)result->request.id;
-    delivery.type = (char *)result->request.type;
+    delivery.id = result->request.id;
+    delivery.type = result->request.type;
     delivery.sequence = result->sequence;
     delivery.at_ms = result->request.at;
     delivery.duration_ms = result->request.duration_ms;
     delivery.status = result->request.status;
-    delivery.answer = (char *)result->detail;
+    delivery.answer = result->detail;
     delivery.ended_ms = wf_plan_now(plan);
     wf_pack(&delivery.base, &packed);
     wf_buffer_format(&name, INDEX_NAME, result->meta.self.id);
@@ -104,7 +104,7 @@ static void write_page(const struct endpoint *endpoint, json_t *list, uint64_t n
                            endpoint->state == ENDPOINT_WAITING ? due : NULL, "next",
                            next ? json_sprintf("%" PRIu64, next) : json_null()),
                  &json);
-    text.json = (char *)wf_buffer_string(&json);
+    text.json = wf_buffer_string(&json);
     wf_pack(&text.base, reply);
     wf_buffer_fini(&json);
 }

@@ -96,7 +96,7 @@ static void report(struct call *call, Endorse__V1__AttemptResult result,
     payload.attempt = call->job.attempt;
     payload.result = result;
     payload.retry_after_s = waiting_time(answer);
-    payload.detail = (char *)answer->detail;
+    payload.detail = answer->detail;
     payload.sequence = call->sequence;
     payload.is_test = call->job.test_id[0] != '\0';
     Endorse__V1__WebhookDelivery delivery = ENDORSE__V1__WEBHOOK_DELIVERY__INIT;

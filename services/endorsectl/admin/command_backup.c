@@ -146,7 +146,7 @@ static int notify_association(struct ctl *ctl, const json_t *order, const char *
     ctl_locale_use(ctl, association);
     noted.restored_ms = wf_number_in(order, "restored_ms");
     noted.since_ms = wf_number_in(order, "since_ms");
-    noted.since_words = (char *)ctl_locale_moment(ctl, noted.since_ms);
+    noted.since_words = ctl_locale_moment(ctl, noted.since_ms);
     noted.is_listed = answer.ok && wf_flag_in(notice, "is_listed");
     noted.replaces = wf_flag_in(order, "replaces");
     if (ctl_send(ctl, WF_MESSAGE_RESTORE_NOTED, ctl_address(WF_INTAKE, "restores", association),

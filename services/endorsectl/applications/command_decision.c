@@ -213,8 +213,8 @@ static int explain(struct ctl *ctl, const char *text, int64_t version, const cha
     if (!read_case(text, &service, kind, sizeof kind, &id))
         return ctl_usage(ctl);
     wanted.kind = kind;
-    wanted.id = (char *)(uintptr_t)id;
-    wanted.folder = (char *)(uintptr_t)folder;
+    wanted.id = id;
+    wanted.folder = folder;
     if (ctl_installation_read(ctl, error) < 0)
         return -1;
     unsigned instances = ctl_instances(ctl, service);

@@ -128,7 +128,7 @@ static int take_link(struct ctl *ctl, const char *to, uint32_t number, const cha
 {
     Endorse__V1__RatingLinkCopy act = ENDORSE__V1__RATING_LINK_COPY__INIT;
     act.request = number;
-    act.reason = (char *)(uintptr_t)reason;
+    act.reason = reason;
     return ctl_send(ctl, WF_MESSAGE_RATING_LINK_COPIED, to, &act.base, error);
 }
 

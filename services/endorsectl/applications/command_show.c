@@ -124,7 +124,7 @@ static int add_rows(struct ctl *ctl, enum wf_message message, enum wf_service se
                     struct wf_error *error)
 {
     Endorse__V1__TimelineAsked question = ENDORSE__V1__TIMELINE_ASKED__INIT;
-    question.record = (char *)record;
+    question.record = record;
     question.only_emails = true;
     if (pending->is_silent[service])
         return -1;

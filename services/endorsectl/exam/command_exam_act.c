@@ -27,7 +27,7 @@ int ctl_exam_pin(struct ctl *ctl, struct wf_error *error)
         return -1;
     const char *to = ctl_address(WF_EXAM, "paper", ctl->words[0]);
     act.reader = ctl->words[1];
-    act.reason = (char *)(uintptr_t)reason;
+    act.reason = reason;
     if (ctl_operator_act(ctl, &who, WF_MESSAGE_NON_CONFLICT_PINNED, to, &act.base, error) < 0)
         return -1;
     return ctl_done(ctl, "Recorded. The reader is cleared once a second operator with a different "
@@ -58,7 +58,7 @@ static bool read_scores(char *list, Endorse__V1__SeatScore *scores, Endorse__V1_
 }
 
 /* False if there are too many members. */
-static bool read_members(char *list, char **members, size_t *count)
+static bool read_members(char *list, const char **members, size_t *count)
 {
     char *rest = NULL;
     for (char *part = strtok_r(list, ",", &rest); part; part = strtok_r(NULL, ",", &rest)) {
@@ -73,7 +73,7 @@ int ctl_exam_split(struct ctl *ctl, struct wf_error *error)
 {
     Endorse__V1__SplitDecided act = ENDORSE__V1__SPLIT_DECIDED__INIT;
     Endorse__V1__SeatScore scores[WF_EXAM_CRITERIA_MAX], *rows[WF_EXAM_CRITERIA_MAX];
-    char *members[MEMBERS_MAX];
+    const char *members[MEMBERS_MAX];
     char list[500];
     struct ctl_operator who;
     const char *reason = ctl_value(ctl, "--reason");
@@ -93,7 +93,7 @@ int ctl_exam_split(struct ctl *ctl, struct wf_error *error)
     act.members = members;
     if (!read_members(list, members, &act.n_members))
         return ctl_usage(ctl);
-    act.reason = (char *)(uintptr_t)reason;
+    act.reason = reason;
     if (ctl_operator_act(ctl, &who, WF_MESSAGE_SPLIT_DECIDED, to, &act.base, error) < 0)
         return -1;
     return ctl_done(
@@ -138,7 +138,7 @@ static int set_hold(struct ctl *ctl, bool is_on_hold, struct wf_error *error)
         return ctl_usage(ctl);
     const char *to = ctl_address(WF_INTAKE, "paper", handle);
     act.held = is_on_hold;
-    act.reason = (char *)(uintptr_t)reason;
+    act.reason = reason;
     if (ctl_operator_act(ctl, &who, WF_MESSAGE_PAPER_HOLD_ORDERED, to, &act.base, error) < 0)
         return -1;
     return ctl_done(ctl, is_on_hold ? "The result is on hold. Readers can keep scoring."

@@ -17,7 +17,7 @@ enum { CAPACITY_MAX = 1000 };
 json_t *ctl_desk_people(struct ctl *ctl, const char *person, struct wf_error *error)
 {
     Endorse__V1__DeskPeopleAsked question = ENDORSE__V1__DESK_PEOPLE_ASKED__INIT;
-    question.person_id = (char *)person;
+    question.person_id = person;
     return ctl_ask_json(ctl, WF_MESSAGE_DESK_PEOPLE_ASKED, "intake", 0, NULL, &question.base,
                         error);
 }
@@ -93,7 +93,7 @@ static int confirm_redactor(struct ctl *ctl, const struct ctl_operator *who, con
             *result_text = TEXT_REDACTOR_FINE;
         if (!is_redactor(row) || !has_access(row, "unconfirmed"))
             continue;
-        act.person_id = (char *)wf_text_in(row, "person");
+        act.person_id = wf_text_in(row, "person");
         if (ctl_operator_act(ctl, who, WF_MESSAGE_REDACTOR_CONFIRMED,
                              ctl_address(WF_INTAKE, "operator", wf_text_in(row, "operator")),
                              &act.base, error) < 0)
@@ -148,7 +148,7 @@ int ctl_exam_amend_reader(struct ctl *ctl, struct wf_error *error)
         return -1;
     if (result_text)
         return recheck_desk_and_finish(ctl, result_text);
-    act.portal = (char *)(uintptr_t)(portal ? portal : "");
+    act.portal = portal ? portal : "";
     act.change = &change;
     if (ctl_operator_act(ctl, &who, WF_MESSAGE_READER_AMENDED,
                          ctl_address(WF_INTAKE, "person", ctl->words[0]), &act.base, error) < 0)

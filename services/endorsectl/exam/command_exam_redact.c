@@ -124,10 +124,10 @@ static int put_span(struct spans *spans, const char *prompt, unsigned begin, uns
         return wf_fail(error, WF_CONFIG, "You can remove at most %d passages at once.", SPANS);
     size_t index = spans->count++;
     endorse__v1__redaction_span__init(&spans->rows[index]);
-    spans->rows[index].prompt = (char *)ctl_format("%s", prompt);
+    spans->rows[index].prompt = ctl_format("%s", prompt);
     spans->rows[index].begin = begin;
     spans->rows[index].end = end;
-    spans->rows[index].placeholder = (char *)ctl_format("%s", placeholder);
+    spans->rows[index].placeholder = ctl_format("%s", placeholder);
     spans->list[index] = &spans->rows[index];
     return 0;
 }

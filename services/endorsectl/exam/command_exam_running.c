@@ -158,7 +158,7 @@ static json_t *ask_pool(struct ctl *ctl, const char *what, struct wf_error *erro
 {
     Endorse__V1__ExamPool question = ENDORSE__V1__EXAM_POOL__INIT;
     json_auto_t *rows = json_array();
-    question.what = (char *)(uintptr_t)what;
+    question.what = what;
     int result = ask_pages(ctl, WF_MESSAGE_EXAM_POOL, "exam/pool/readers", 0, &question.base,
                            &question.from, rows, error);
     return result ? NULL : json_incref(rows);

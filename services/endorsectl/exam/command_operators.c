@@ -112,7 +112,7 @@ static int add(struct ctl *ctl, const char *id, struct wf_error *error)
     if (own_public_key && read_public(own_public_key, public_key, error) < 0)
         return -1;
     put.public_key = (ProtobufCBinaryData){.data = public_key, .len = sizeof public_key};
-    put.person_id = (char *)(uintptr_t)(person ? person : "");
+    put.person_id = person ? person : "";
     const char *path = ctl_format("%s/secrets/operator-%s.key", ctl->state_dir, id);
     int result = own_public_key ? 0 : write_key(path, secret_key, error);
     sodium_memzero(secret_key, sizeof secret_key);
@@ -137,7 +137,7 @@ static int revoke_operator(struct ctl *ctl, const char *id, struct wf_error *err
     const char *reason = ctl_value(ctl, "--reason");
     if (!reason)
         return ctl_usage(ctl);
-    message.reason = (char *)(uintptr_t)reason;
+    message.reason = reason;
     const char *to = ctl_address(WF_INTAKE, "operator", id);
     if (ctl_operator_option(ctl, &who, error) < 0 ||
         ctl_operator_act(ctl, &who, WF_MESSAGE_OPERATOR_REVOKE, to, &message.base, error) < 0)

@@ -76,7 +76,7 @@ static int seal_act(struct ctl *ctl, const struct ctl_operator *who, enum wf_mes
     wf_operator_sign(secret, &scope, act, made->signature);
     sodium_memzero(secret, sizeof secret);
     endorse__v1__operator_seal__init(&made->seal);
-    made->seal.operator_ = (char *)(uintptr_t)who->id;
+    made->seal.operator_ = who->id;
     made->seal.time_ms = scope.time;
     made->seal.signature =
         (ProtobufCBinaryData){.data = made->signature, .len = sizeof made->signature};

@@ -475,7 +475,7 @@ int ctl_audit_acknowledge(struct ctl *ctl, struct wf_error *error)
         return ctl_usage(ctl);
     const char *slash = strchr(ctl->actor, '/');
     act.number = wanted;
-    act.by = (char *)(slash ? slash + 1 : ctl->actor);
+    act.by = slash ? slash + 1 : ctl->actor;
     bool is_done = false;
     int code = ask(ctl, WF_MESSAGE_AUDIT_ACKNOWLEDGE, &act.base, &is_done, error);
     return is_done && code == CTL_NO ? CTL_OK : code; /* later alarms may still be open */

@@ -70,7 +70,7 @@ static int add_discarded(struct ctl *ctl, struct ctl_instance instance, struct l
 {
     Endorse__V1__DeadCards question = ENDORSE__V1__DEAD_CARDS__INIT;
     const char *program = wf_service_name(instance.service);
-    question.find = (char *)listing->record;
+    question.find = listing->record;
     json_auto_t *cards = ctl_ask_json(ctl, WF_MESSAGE_DEAD_CARDS, program, instance.instance,
                                       ctl_random_key(), &question.base, error);
     FOR_EACH_IN (row, json_object_get(cards, "discarded")) {
@@ -166,9 +166,9 @@ static int send_step(struct ctl *ctl, const struct verb *verb, const json_t *let
                      const char *reason, struct tally *tally, struct wf_error *error)
 {
     Endorse__V1__DeadMend repair = ENDORSE__V1__DEAD_MEND__INIT;
-    repair.id = (char *)wf_text_in(letter, "id");
+    repair.id = wf_text_in(letter, "id");
     repair.step = verb->step;
-    repair.reason = (char *)reason;
+    repair.reason = reason;
     json_t *result = ctl_ask_json(ctl, WF_MESSAGE_DEAD_MEND, wf_text_in(letter, "program"),
                                   (unsigned)wf_number_in(letter, "instance"), ctl_random_key(),
                                   &repair.base, error);

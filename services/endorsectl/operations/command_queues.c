@@ -102,7 +102,7 @@ static int set_flow(struct ctl *ctl, Endorse__V1__FlowMode mode, const char *log
         return ctl_refuse(CTL_USAGE,
                           ctl_fill(TEXT_NO_QUEUE, {"name", unknown}, {"queues", all_words()}));
     set.mode = mode;
-    set.reason = (char *)(reason ? reason : "");
+    set.reason = reason ? reason : "";
     int code = send_each(ctl, programs, &set, changed, error);
     const char *done = ctl_fill(logged, {"queue", in_words(changed)});
     if (json_array_size(changed))

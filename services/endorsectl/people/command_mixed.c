@@ -66,7 +66,7 @@ static int send_ruling(struct ctl *ctl, bool is_same, struct wf_error *error)
         strncmp(ctl->words[0], "person/", 7) == 0 ? ctl->words[0] + 7 : ctl->words[0];
     if (!wf_id_is_valid(person))
         return ctl_usage(ctl);
-    *(portal ? &act.portal : &act.association) = (char *)party;
+    *(portal ? &act.portal : &act.association) = party;
     act.is_same = is_same;
     if (ctl_send(ctl, WF_MESSAGE_PERSON_RULED, ctl_address(WF_INTAKE, "person", person), &act.base,
                  error))

@@ -269,8 +269,8 @@ int ctl_people_join(struct ctl *ctl, struct wf_error *error)
         return ctl_refuse(CTL_NO, TEXT_JOIN_NEEDS_YES);
     if (!reason || !reason[0])
         return ctl_usage(ctl);
-    act.other_person_id = (char *)other;
-    act.reason = (char *)TEXT_SEE_RECORD;
+    act.other_person_id = other;
+    act.reason = TEXT_SEE_RECORD;
     if (ctl_send(ctl, WF_MESSAGE_PERSON_JOINED, ctl_address(WF_INTAKE, "person", request.person),
                  &act.base, request.error))
         return -1;
@@ -313,7 +313,7 @@ static int preview_erasure(struct request *request)
 static int send_erasure(struct request *request, bool is_undone)
 {
     Endorse__V1__ErasureScheduled act = ENDORSE__V1__ERASURE_SCHEDULED__INIT;
-    act.association = (char *)request->association;
+    act.association = request->association;
     act.is_undone = is_undone;
     return ctl_send(request->ctl, WF_MESSAGE_ERASURE_SCHEDULED,
                     ctl_address(WF_INTAKE, "person", request->person), &act.base, request->error);

@@ -110,11 +110,11 @@ static int read_records(struct ctl *ctl, const struct member *member, json_t *ro
                         json_t *records, struct wf_error *error)
 {
     Endorse__V1__StaffQuestion question = ENDORSE__V1__STAFF_QUESTION__INIT;
-    question.json = (char *)"{\"view\":\"records\"}";
+    question.json = "{\"view\":\"records\"}";
     if (read_team(ctl, member->id, NULL, STAFF_ANY_ROLE, roles, error))
         return -1;
     for (size_t i = 0; i < json_array_size(roles); i++) {
-        question.association = (char *)wf_text_in(json_array_get(roles, i), "association");
+        question.association = wf_text_in(json_array_get(roles, i), "association");
         json_auto_t *view = ctl_ask_json(ctl, WF_MESSAGE_ACCOUNT_ASKED, member->address, 0, NULL,
                                          &question.base, error);
         if (!view)
@@ -149,7 +149,7 @@ static int send_tie(struct ctl *ctl, const struct member *member, Endorse__V1__A
 {
     Endorse__V1__AccountAct act = ENDORSE__V1__ACCOUNT_ACT__INIT;
     act.kind = kind;
-    act.person = (char *)person;
+    act.person = person;
     return ctl_send(ctl, WF_MESSAGE_ACCOUNT_ACT, member->address, &act.base, error);
 }
 
@@ -324,7 +324,7 @@ int ctl_staff_end(struct ctl *ctl, struct wf_error *error)
         return -1;
     act.kind = KIND(END);
     for (size_t i = 0; i < json_array_size(roles); i++) {
-        act.association = (char *)wf_text_in(json_array_get(roles, i), "association");
+        act.association = wf_text_in(json_array_get(roles, i), "association");
         act.role = wf_role_of(wf_text_in(json_array_get(roles, i), "role"));
         if (ctl_send(ctl, WF_MESSAGE_ACCOUNT_ACT, member.address, &act.base, error))
             return -1;

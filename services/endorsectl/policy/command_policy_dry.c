@@ -286,9 +286,9 @@ int ctl_policy_dry_run(struct ctl *ctl, struct wf_error *error)
     if (check_folder(folders, association, error))
         return -1;
     Endorse__V1__Replay wanted = ENDORSE__V1__REPLAY__INIT;
-    wanted.folder = (char *)(uintptr_t)folders;
+    wanted.folder = folders;
     if (association)
-        wanted.association = (char *)(uintptr_t)association;
+        wanted.association = association;
     json_auto_t *rows = json_array(), *total = json_pack("{s:[]}", "notReproduced");
     if (replay_all(ctl, &wanted, rows, total, error))
         return -1;

@@ -288,7 +288,7 @@ static int show_keys(const struct ctl *ctl, const char *portal, const struct fre
     return CTL_OK;
 }
 
-static unsigned split(char *list, char **parts)
+static unsigned split(char *list, const char **parts)
 {
     unsigned count = 0;
     char *rest = NULL;
@@ -309,7 +309,7 @@ static int send_to_portal(struct ctl *ctl, enum wf_message message, const char *
 static int set_part(struct ctl *ctl, const char *portal, Endorse__V1__PortalPart part,
                     const char *value, struct wf_error *error)
 {
-    char *parts[LIST_MAX];
+    const char *parts[LIST_MAX];
     g_autofree char *text = g_strdup(strcmp(value, "none") == 0 ? "" : value);
     Endorse__V1__PortalSet set = ENDORSE__V1__PORTAL_SET__INIT;
     set.part = part;
@@ -539,7 +539,7 @@ static int put_new(struct ctl *ctl, const char *portal, const struct changes *as
 {
     g_autofree char *associations = g_strdup(asked->associations);
     g_autofree char *types = g_strdup(asked->types ? asked->types : "");
-    char *association_parts[LIST_MAX], *type_parts[LIST_MAX];
+    const char *association_parts[LIST_MAX], *type_parts[LIST_MAX];
     struct fresh_keys keys;
     json_auto_t *row = NULL;
     Endorse__V1__PortalPut put = ENDORSE__V1__PORTAL_PUT__INIT;
@@ -551,8 +551,8 @@ static int put_new(struct ctl *ctl, const char *portal, const struct changes *as
     put.curve_public_key = keys.public_key;
     put.token_sha256 =
         (ProtobufCBinaryData){.data = keys.token_hash, .len = sizeof keys.token_hash};
-    put.webhook_url = (char *)(uintptr_t)(asked->webhook ? asked->webhook : "");
-    put.id_prefix = (char *)(uintptr_t)(strcmp(asked->prefix, "none") == 0 ? "" : asked->prefix);
+    put.webhook_url = asked->webhook ? asked->webhook : "";
+    put.id_prefix = strcmp(asked->prefix, "none") == 0 ? "" : asked->prefix;
     if (send_to_portal(ctl, WF_MESSAGE_PORTAL_PUT, portal, &put.base, error) ||
         find_webhook_secret(ctl, portal, keys.webhook_secret, &row, error) ||
         keep_secret_key(ctl, portal, &keys, error))
@@ -612,7 +612,7 @@ static int revoke_portal(struct ctl *ctl, const char *portal, struct wf_error *e
     const char *reason = ctl_value(ctl, "--reason");
     if (!reason)
         return ctl_usage(ctl);
-    change.reason = (char *)(uintptr_t)reason;
+    change.reason = reason;
     if (send_to_portal(ctl, WF_MESSAGE_PORTAL_REVOKE, portal, &change.base, error) < 0)
         return -1;
     ctl_record(ctl, "ops", ctl_fill(TEXT_RECORD_PORTAL_REVOKE, {"portal", portal}), NULL, reason);

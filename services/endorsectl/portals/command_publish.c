@@ -108,7 +108,7 @@ static void send_flight(struct publisher *publisher, struct flight *flight)
     publish.id = flight->id;
     if (flight->before)
         publish.after_id = flight->before->id;
-    publish.type = (char *)(uintptr_t)wf_message_row(flight->type)->type;
+    publish.type = wf_message_row(flight->type)->type;
     publish.subject = flight->subject;
     publish.traceparent = flight->traceparent;
     publish.time_ms = flight->time;
@@ -277,7 +277,7 @@ static int send_hello(struct publisher *publisher, struct wf_error *error)
 {
     Endorse__V1__DoorHello hello = ENDORSE__V1__DOOR_HELLO__INIT;
     Endorse__V1__DoorRequest request = ENDORSE__V1__DOOR_REQUEST__INIT;
-    hello.client = (char *)"endorsectl";
+    hello.client = "endorsectl";
     request.body_case = ENDORSE__V1__DOOR_REQUEST__BODY_HELLO;
     request.hello = &hello;
     for (int tries = 0; tries < 50 && !publisher->window; tries++) {

@@ -99,9 +99,9 @@ static Endorse__V1__SeatWanted wanted_seat(const struct outgoing *out,
                                            const struct wf_buffer *pack)
 {
     Endorse__V1__SeatWanted message = ENDORSE__V1__SEAT_WANTED__INIT;
-    message.handle = (char *)out->handle;
-    message.form = (char *)out->after->form;
-    message.language = (char *)out->after->language;
+    message.handle = out->handle;
+    message.form = out->after->form;
+    message.language = out->after->language;
     message.text_version = text->text_version;
     message.text_sha256 = text->text_sha256;
     message.sealed_text = text->sealed_text;
@@ -123,13 +123,13 @@ static int create_seats(const struct outgoing *out, struct wf_error *error)
         Endorse__V1__SeatWanted message = wanted_seat(out, text, &pack);
         message.place = (uint32_t)seat->place;
         message.round = seat->round;
-        message.reader = (char *)seat->reader;
+        message.reader = seat->reader;
         wf_plan_send(out->plan, WF_MESSAGE_SEAT_WANTED, seat->code, &message.base);
     }
     if (text && out->effects->lends) {
         const struct paper_lent *lent = &out->after->lent[out->after->lent_count - 1];
         Endorse__V1__SeatWanted message = wanted_seat(out, text, &pack);
-        message.reader = (char *)lent->reader;
+        message.reader = lent->reader;
         message.calibration = true;
         message.key_hundredths = paper_key_total(out->after);
         wf_plan_send(out->plan, WF_MESSAGE_SEAT_WANTED, lent->code, &message.base);
@@ -153,7 +153,7 @@ static void order_seats(const struct outgoing *out)
         const struct paper_order *order = &out->effects->orders[i];
         Endorse__V1__SeatOrdered message = ENDORSE__V1__SEAT_ORDERED__INIT;
         message.kind = (Endorse__V1__SeatOrderKind)order->kind;
-        message.why = (char *)order->why;
+        message.why = order->why;
         if (order->kind == PAPER_ORDER_RESUME)
             message.text = &replaced;
         wf_plan_send(out->plan, WF_MESSAGE_SEAT_ORDERED, order->code, &message.base);
@@ -178,7 +178,7 @@ static size_t fill_slots(const struct paper *paper, Endorse__V1__PaperSlot *slot
         endorse__v1__paper_slot__init(slot);
         slot->place = (uint32_t)place;
         if (seat >= 0) {
-            slot->reader = (char *)paper->seats[seat].reader;
+            slot->reader = paper->seats[seat].reader;
             slot->opened = paper->seats[seat].state != PAPER_SEAT_OFFERED;
         }
         rows[count++] = slot;
@@ -190,7 +190,7 @@ static size_t fill_slots(const struct paper *paper, Endorse__V1__PaperSlot *slot
 struct needs_rows {
     Endorse__V1__PaperSlot slots[EXAM_SLOTS], *slot_rows[EXAM_SLOTS];
     Endorse__V1__ConflictToken tokens[EXAM_TOKENS_MAX], *token_rows[EXAM_TOKENS_MAX];
-    char *held[PAPER_SEATS_MAX + EXAM_LENT_MAX], *pinned[PAPER_PINS_MAX];
+    const char *held[PAPER_SEATS_MAX + EXAM_LENT_MAX], *pinned[PAPER_PINS_MAX];
 };
 
 /* Fills in what decides who may read the paper, for real work and for a calibration alike. */
@@ -198,8 +198,8 @@ static void describe(const struct paper *paper, struct needs_rows *rows,
                      Endorse__V1__PaperNeeds *message)
 {
     message->category = (Endorse__V1__Category)paper->category;
-    message->form = (char *)paper->form;
-    message->language = (char *)paper->language;
+    message->form = paper->form;
+    message->language = paper->language;
     for (int32_t i = 0; i < paper->token_count; i++) {
         endorse__v1__conflict_token__init(&rows->tokens[i]);
         rows->tokens[i].kind = (Endorse__V1__TokenKind)paper->tokens[i].kind;
@@ -210,13 +210,13 @@ static void describe(const struct paper *paper, struct needs_rows *rows,
     message->n_tokens = (size_t)paper->token_count;
     message->held = rows->held;
     for (int32_t i = 0; i < paper->seat_count; i++)
-        rows->held[message->n_held++] = (char *)paper->seats[i].reader;
+        rows->held[message->n_held++] = paper->seats[i].reader;
     for (int32_t i = 0; i < paper->lent_count; i++)
-        rows->held[message->n_held++] = (char *)paper->lent[i].reader;
+        rows->held[message->n_held++] = paper->lent[i].reader;
     message->pinned = rows->pinned;
     for (int32_t i = 0; i < paper->pin_count; i++)
         if (paper->pins[i].settled)
-            rows->pinned[message->n_pinned++] = (char *)paper->pins[i].reader;
+            rows->pinned[message->n_pinned++] = paper->pins[i].reader;
 }
 
 /* Sends the pool the paper's current needs. A round of 0 tells it that the paper is released or void, and needs no
@@ -258,7 +258,7 @@ static void hash_result(const struct outgoing *out, uint8_t digest[static 32])
 }
 
 /* Collects the comments of the counted sheets, or of those that the committee saw, without duplicates. */
-static size_t fill_comments(const struct paper *paper, char **codes, size_t max)
+static size_t fill_comments(const struct paper *paper, const char **codes, size_t max)
 {
     size_t count = 0;
     for (int32_t i = 0; i < paper->seat_count; i++) {
@@ -268,7 +268,7 @@ static size_t fill_comments(const struct paper *paper, char **codes, size_t max)
             for (size_t k = 0; k < count && !is_skipped; k++)
                 is_skipped = strcmp(codes[k], seat->sheet.comments[j].code) == 0;
             if (!is_skipped)
-                codes[count++] = (char *)seat->sheet.comments[j].code;
+                codes[count++] = seat->sheet.comments[j].code;
         }
     }
     return count;
@@ -280,12 +280,12 @@ static void send_result(const struct outgoing *out)
     const struct adjudicate_pack *pack = &paper->pack;
     Endorse__V1__ExamResolved message = ENDORSE__V1__EXAM_RESOLVED__INIT;
     Endorse__V1__CriterionResult criteria[WF_EXAM_CRITERIA_MAX], *rows[WF_EXAM_CRITERIA_MAX];
-    char *comments[EXAM_SLOTS * EXAM_COMMENTS_MAX];
+    const char *comments[EXAM_SLOTS * EXAM_COMMENTS_MAX];
     uint8_t proof[32];
     int32_t scale = paper_max(pack) / pack->total_max;
     for (int32_t i = 0; i < pack->criteria_count; i++) {
         endorse__v1__criterion_result__init(&criteria[i]);
-        criteria[i].criterion = (char *)pack->criteria[i].name;
+        criteria[i].criterion = pack->criteria[i].name;
         criteria[i].hundredths = (int32_t)paper->result.criteria[i];
         criteria[i].most = pack->criteria[i].max * scale;
         criteria[i].floor = adjudicate_result_floor(pack, i);
@@ -301,7 +301,7 @@ static void send_result(const struct outgoing *out)
     message.n_criteria = (size_t)pack->criteria_count;
     message.comments = comments;
     message.n_comments = fill_comments(paper, comments, sizeof comments / sizeof comments[0]);
-    message.rule_pack = (char *)pack->name;
+    message.rule_pack = pack->name;
     message.rule_pack_version = (uint32_t)pack->version;
     message.proof_sha256 = exam_binary(proof, sizeof proof);
     wf_plan_send(out->plan, WF_MESSAGE_EXAM_RESOLVED, out->handle, &message.base);
@@ -312,7 +312,7 @@ static void send_waiting(const struct outgoing *out, const char *state)
     char since[WF_DATE_TEXT];
     Endorse__V1__PaperWaiting waiting = ENDORSE__V1__PAPER_WAITING__INIT;
     wf_date_format(wf_time_to_utc_date(out->after->since), since);
-    waiting.state = (char *)state;
+    waiting.state = state;
     waiting.since_on = since;
     wf_plan_send(out->plan, WF_MESSAGE_PAPER_WAITING, out->handle, &waiting.base);
 }
@@ -322,7 +322,7 @@ static void notify_intake(const struct outgoing *out)
     Endorse__V1__PaperQuestioned questioned = ENDORSE__V1__PAPER_QUESTIONED__INIT;
     if (out->effects->questioned) {
         questioned.text_version = out->after->text_version;
-        questioned.prompt = (char *)out->event->prompt;
+        questioned.prompt = out->event->prompt;
         wf_plan_send(out->plan, WF_MESSAGE_PAPER_QUESTIONED, out->handle, &questioned.base);
     }
     if (out->effects->waiting)
@@ -331,7 +331,7 @@ static void notify_intake(const struct outgoing *out)
         send_result(out);
     if (out->effects->feedback || out->effects->withdraws) {
         Endorse__V1__FeedbackApproved approved = ENDORSE__V1__FEEDBACK_APPROVED__INIT;
-        approved.text = (char *)(out->effects->withdraws ? "" : out->after->feedback.text);
+        approved.text = out->effects->withdraws ? "" : out->after->feedback.text;
         wf_plan_send(out->plan, WF_MESSAGE_FEEDBACK_APPROVED, out->handle, &approved.base);
     }
 }

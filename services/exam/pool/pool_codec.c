@@ -66,7 +66,7 @@ static void decode_card(struct wf_payload_reader *reader, const Endorse__V1__Rea
 
 /* ---- what a paper needs ---- */
 
-static void take_names(struct wf_payload_reader *reader, char **from, size_t count,
+static void take_names(struct wf_payload_reader *reader, const char **from, size_t count,
                        struct pool_name *to, int32_t *to_count, int32_t max)
 {
     if (count > (size_t)max)

@@ -25,9 +25,9 @@ static void send_chosen_readers(const struct pool_event *event, const struct poo
         int32_t reader = paper->slots[place].reader;
         endorse__v1__paper_slot__init(slot);
         slot->place = (uint32_t)(place + 1);
-        slot->why = (char *)why_words[effects->why[paper_index][place]];
+        slot->why = why_words[effects->why[paper_index][place]];
         if (reader != POOL_NOBODY)
-            slot->reader = (char *)pool->readers[reader].id;
+            slot->reader = pool->readers[reader].id;
         rows[message.n_slots++] = slot;
     }
     message.choice = paper->choice;
@@ -35,7 +35,7 @@ static void send_chosen_readers(const struct pool_event *event, const struct poo
     message.slots = rows;
     /* `lack` is 1 + an index into the event's `lacks`, or 0 if the paper has no row there. */
     if (effects->lack[paper_index])
-        message.lacking = (char *)event->lacks[effects->lack[paper_index] - 1].certificate;
+        message.lacking = event->lacks[effects->lack[paper_index] - 1].certificate;
     wf_plan_send(plan, WF_MESSAGE_READERS_CHOSEN, paper->handle, &message.base);
 }
 
@@ -43,8 +43,8 @@ static void send_calibration(const struct pool *pool, const struct pool_lending 
                              struct wf_plan *plan)
 {
     Endorse__V1__CalibrationChosen message = ENDORSE__V1__CALIBRATION_CHOSEN__INIT;
-    message.reader = (char *)pool->readers[lending->reader].id;
-    message.why = (char *)why_words[lending->why];
+    message.reader = pool->readers[lending->reader].id;
+    message.why = why_words[lending->why];
     message.choice = lending->choice;
     wf_plan_send(plan, WF_MESSAGE_CALIBRATION_CHOSEN, pool->papers[lending->paper].handle,
                  &message.base);

@@ -27,7 +27,7 @@ static Endorse__V1__PassRule *pass_rule_of(const struct adjudicate_pack *pack,
     endorse__v1__pass_rule__init(&rule->message);
     for (int32_t i = 0; i < pack->criteria_count; i++) {
         endorse__v1__criterion_rule__init(&rule->criteria[i]);
-        rule->criteria[i].criterion = (char *)pack->criteria[i].name;
+        rule->criteria[i].criterion = pack->criteria[i].name;
         rule->criteria[i].weight = pack->criteria[i].weight;
         rule->criteria[i].floor = pack->criteria[i].floor;
         rule->rows[i] = &rule->criteria[i];
@@ -47,9 +47,9 @@ static void send_offer(const struct outgoing *out)
     struct pass_rule rule;
     format_last_day(out->after->respond_until, respond_by);
     format_last_day(out->after->due_until, due);
-    message.reader = (char *)out->after->reader;
-    message.form = (char *)out->event->form;
-    message.language = (char *)out->event->language;
+    message.reader = out->after->reader;
+    message.form = out->event->form;
+    message.language = out->event->language;
     message.text_version = text->version;
     message.text_sha256 = exam_binary(text->sha256, sizeof text->sha256);
     message.sealed_text = exam_binary(text->sealed, text->length);
@@ -104,7 +104,7 @@ static void send_to_desk(const struct outgoing *out)
         wf_plan_send(out->plan, WF_MESSAGE_SEAT_CLOSED, out->code, &closed.base);
         return;
     case SEAT_DESK_ANSWER:
-        answered.answer = (char *)out->effects->why;
+        answered.answer = out->effects->why;
         wf_plan_send(out->plan, WF_MESSAGE_SEAT_CORRECTION_ANSWERED, out->code, &answered.base);
         return;
     case SEAT_DESK_CORRECTION:
@@ -118,16 +118,16 @@ static void send_to_desk(const struct outgoing *out)
 
 static void fill_sheet(const struct seat *seat, Endorse__V1__SeatSubmitted *sheet,
                        Endorse__V1__SeatScore *scores, Endorse__V1__SeatScore **rows,
-                       char **comments)
+                       const char **comments)
 {
     for (int32_t i = 0; i < seat->pack.criteria_count; i++) {
         endorse__v1__seat_score__init(&scores[i]);
-        scores[i].criterion = (char *)seat->pack.criteria[i].name;
+        scores[i].criterion = seat->pack.criteria[i].name;
         scores[i].points = seat->sheet.points[i];
         rows[i] = &scores[i];
     }
     for (int32_t i = 0; i < seat->sheet.comment_count; i++)
-        comments[i] = (char *)seat->sheet.comments[i].code;
+        comments[i] = seat->sheet.comments[i].code;
     sheet->sheet_version = seat->sheet.version;
     sheet->text_version = seat->sheet.text_version;
     sheet->scores = rows;
@@ -142,15 +142,15 @@ static void send_to_paper(const struct outgoing *out)
     Endorse__V1__SeatTold message = ENDORSE__V1__SEAT_TOLD__INIT;
     Endorse__V1__SeatSubmitted sheet = ENDORSE__V1__SEAT_SUBMITTED__INIT;
     Endorse__V1__SeatScore scores[WF_EXAM_CRITERIA_MAX], *rows[WF_EXAM_CRITERIA_MAX];
-    char *comments[EXAM_COMMENTS_MAX];
+    const char *comments[EXAM_COMMENTS_MAX];
     if (out->effects->notice_kind == SEAT_NOTICE_NOTHING)
         return;
     message.kind = (Endorse__V1__SeatToldKind)out->effects->notice_kind;
     message.place = out->after->place;
-    message.why = (char *)out->effects->why;
+    message.why = out->effects->why;
     message.known = (Endorse__V1__WriterKnown)out->after->known;
     message.text_version = out->after->text_version;
-    message.prompt = (char *)out->event->prompt;
+    message.prompt = out->event->prompt;
     if (out->effects->notice_kind == SEAT_NOTICE_SUBMITTED) {
         fill_sheet(out->after, &sheet, scores, rows, comments);
         message.sheet = &sheet;
@@ -171,7 +171,7 @@ static void send_to_pool(const struct outgoing *out)
     char due[WF_DATE_TEXT], scores_due[WF_DATE_TEXT] = "";
     Endorse__V1__ReaderTold message = ENDORSE__V1__READER_TOLD__INIT;
     Endorse__V1__ReaderNotice notice = ENDORSE__V1__READER_NOTICE__INIT;
-    message.reader = (char *)out->after->reader;
+    message.reader = out->after->reader;
     if (out->effects->notice) {
         bool offered = out->after->state == SEAT_OFFERED;
         format_last_day(seat_until(out->after), due);
@@ -185,7 +185,7 @@ static void send_to_pool(const struct outgoing *out)
         wf_plan_send(out->plan, WF_MESSAGE_READER_TOLD, EXAM_POOL, &message.base);
     }
     message.notice = NULL;
-    message.handle = (char *)out->after->handle;
+    message.handle = out->after->handle;
     if (out->effects->pool != SEAT_POOL_NOTHING) {
         message.kind = out->effects->pool == SEAT_POOL_OVERDUE
                            ? ENDORSE__V1__READER_TOLD_KIND__READER_TOLD_OVERDUE

@@ -38,7 +38,7 @@ static void add_name(struct page *page, json_t *model, const char *name)
 static void sign(const struct page *page, Endorse__V1__StaffQuestion *question)
 {
     gateway_style.sign(page, question);
-    question->person = (char *)page->session->person;
+    question->person = page->session->person;
 }
 
 static void begin_run(struct page *page)
@@ -300,9 +300,9 @@ static bool send_to_watcher(struct visit *visit, enum wf_message message, const 
 static Endorse__V1__WatchAsked link_for(const struct visit *visit, const char *email)
 {
     Endorse__V1__WatchAsked asked = ENDORSE__V1__WATCH_ASKED__INIT;
-    asked.association = (char *)visit->association->id;
-    asked.language = (char *)wf_language_known(visit->page->web.locale);
-    asked.email = (char *)email;
+    asked.association = visit->association->id;
+    asked.language = wf_language_known(visit->page->web.locale);
+    asked.email = email;
     return asked;
 }
 
@@ -310,7 +310,7 @@ bool apply_mail_link(struct visit *visit, const char *email, const char *move)
 {
     struct page *page = visit->page;
     Endorse__V1__WatchAsked asked = link_for(visit, email);
-    asked.entry = (char *)move;
+    asked.entry = move;
     return !page_has_problems(page) &&
            (gateway_take_link(page, email) ||
             gateway_allows(page, LIMIT_RESERVE, page->session->sign_in.email, 1)) &&

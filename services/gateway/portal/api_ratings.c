@@ -33,8 +33,7 @@ static void read_ratings(struct page *page, const char *application, uint32_t af
     Endorse__V1__RatingsRead read = ENDORSE__V1__RATINGS_READ__INIT;
     Endorse__V1__RatingsWanted wanted = ENDORSE__V1__RATINGS_WANTED__INIT;
     const char *ratings = page_format(page, "reference/ratings/%s", application);
-    asked.reviewer_id = read.reviewer_id = wanted.reviewer_id =
-        (char *)page_field(page, "reviewer");
+    asked.reviewer_id = read.reviewer_id = wanted.reviewer_id = page_field(page, "reviewer");
     asked.portal = page->portal_slot->id;
     wanted.after = after;
     api_act_as_portal(page);

@@ -23,7 +23,7 @@ struct read_request {
     bool is_list;
     int64_t limit;
     Endorse__V1__PortalRead question;
-    char *associations[WF_ASSOCIATIONS_MAX];
+    const char *associations[WF_ASSOCIATIONS_MAX];
     Endorse__V1__ReadParameter given[PARAMETERS_MAX], *given_list[PARAMETERS_MAX];
 };
 
@@ -31,8 +31,8 @@ static void add_parameter(struct read_request *request, const char *name, const 
 {
     Endorse__V1__ReadParameter *parameter = &request->given[request->question.n_parameters];
     endorse__v1__read_parameter__init(parameter);
-    parameter->name = (char *)page_format(request->page, "%s", name);
-    parameter->value = (char *)(wf_id_is_valid(value) ? value : "");
+    parameter->name = page_format(request->page, "%s", name);
+    parameter->value = wf_id_is_valid(value) ? value : "";
     request->given_list[request->question.n_parameters++] = parameter;
 }
 
@@ -53,7 +53,7 @@ static bool begin(struct read_request *request)
     question->parameters = request->given_list;
     for (int32_t i = 0; i < book->count; i++) {
         if (portal_may_speak_for(page->portal_slot, book->associations[i].id))
-            request->associations[question->n_associations++] = (char *)book->associations[i].id;
+            request->associations[question->n_associations++] = book->associations[i].id;
     }
     for (char **name = names; *name; name++) {
         if (api_parameter(page, *name) && strcmp(*name, "limit") != 0 &&
@@ -149,7 +149,7 @@ static json_t *read_case(struct read_request *request, enum wf_message message, 
         return NULL;
     if (request->part)
         add_parameter(request, "part", request->part);
-    request->question.after = (char *)page_field(request->page, "after");
+    request->question.after = page_field(request->page, "after");
     request->question.limit = (uint32_t)request->limit;
     if (!has_good_cursor(request->page))
         return NULL;
@@ -248,7 +248,7 @@ static const char *collect(struct read_request *request, enum wf_message message
     for (;;) {
         const Endorse__V1__PortalReadAnswer *slice = NULL;
         request->question.partition = (uint32_t)wf_number_in(progress, "partition");
-        request->question.after = (char *)wf_text_in(progress, "after");
+        request->question.after = wf_text_in(progress, "after");
         request->question.limit = (uint32_t)(limit + 1 - json_array_size(rows));
         if (json_array_extend(rows, ask(request, message, "intake", &slice)) || !slice)
             return NULL;

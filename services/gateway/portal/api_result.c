@@ -55,8 +55,8 @@ void serve_event(struct page *page)
         return;
     const char *id =
         api_parameter(page, "id"); /* for an ID that no path can carry, such as "a/b" */
-    event.id = (char *)(id ? id : page->web.params.values[0]);
-    event.subject = (char *)api_parameter(page, "subject");
+    event.id = id ? id : page->web.params.values[0];
+    event.subject = api_parameter(page, "subject");
     if (wf_validate(&event.base, path, &error))
         (void)api_refuse(page, 400, error.text, path, "invalid");
     else

@@ -134,10 +134,10 @@ static bool order(struct page *page, Endorse__V1__WebhookOrder what, const struc
         return false;
     ordered.order = what;
     ordered.sets_url = json_object_get(body, "url") != NULL;
-    ordered.url = (char *)wf_text_in(body, "url");
+    ordered.url = wf_text_in(body, "url");
     ordered.sets_ed25519 = json_object_get(body, "ed25519") != NULL;
     ordered.ed25519 = wf_flag_in(body, "ed25519");
-    ordered.secret = (char *)wf_text_in(body, "secret");
+    ordered.secret = wf_text_in(body, "secret");
     ordered.ends_previous = json_is_false(json_object_get(body, "keepPrevious"));
     ordered.from = (uint64_t)wf_number_in(body, "from");
     struct page_call call = call_of(page, WF_MESSAGE_WEBHOOK_ORDERED, &ordered.base);

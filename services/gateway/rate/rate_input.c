@@ -183,15 +183,15 @@ void rate_message_make(const struct wf_form *form, const struct rate_input *inpu
 {
     endorse__v1__rating_form__init(&made->form);
     made->form.answers = made->pointers;
-    made->form.recommendation = (char *)input->recommendation;
-    made->form.remarks = (char *)input->remarks;
+    made->form.recommendation = input->recommendation;
+    made->form.remarks = input->remarks;
     for (int item = 0; item < form->item_count; item++) {
         Endorse__V1__RatingAnswer *answer = &made->answers[item];
         endorse__v1__rating_answer__init(answer);
-        answer->item = (char *)form->items[item].id;
+        answer->item = form->items[item].id;
         answer->unanswered = input->scores[item] == RATE_UNANSWERED;
         answer->score = answer->unanswered ? 0 : input->scores[item];
-        answer->remark = (char *)input->item_remarks[item];
+        answer->remark = input->item_remarks[item];
         if (!answer->unanswered || answer->remark[0])
             made->pointers[made->form.n_answers++] = answer;
     }

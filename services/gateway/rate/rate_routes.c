@@ -116,7 +116,7 @@ static void act(struct rate_visit *visit, enum wf_message message, const Protobu
 static void act_on_link(struct rate_visit *visit, enum wf_message type)
 {
     Endorse__V1__RatingBegin message = ENDORSE__V1__RATING_BEGIN__INIT;
-    message.token = (char *)visit->token;
+    message.token = visit->token;
     message.language = language_of(visit);
     act(visit, type, &message.base);
 }
@@ -124,8 +124,8 @@ static void act_on_link(struct rate_visit *visit, enum wf_message type)
 static void decline(struct rate_visit *visit)
 {
     Endorse__V1__RatingDecline message = ENDORSE__V1__RATING_DECLINE__INIT;
-    message.token = (char *)visit->token;
-    message.reason = (char *)page_field(visit->page, "reason");
+    message.token = visit->token;
+    message.reason = page_field(visit->page, "reason");
     if (strlen(message.reason) > REASON_MAX)
         send_decline_page(visit, 422, TEXT_REASON_TOO_LONG);
     else
@@ -145,7 +145,7 @@ static void store_answers(struct rate_visit *visit)
 {
     struct rate_message message;
     rate_message_make(visit->view.form, &visit->merge.merged, &message);
-    message.form.token = (char *)visit->token;
+    message.form.token = visit->token;
     message.form.language = language_of(visit);
     message.form.based_on = visit->link->revision;
     message.form.writers = visit->merge.writers;
@@ -222,7 +222,7 @@ static void serve_open(struct rate_visit *visit)
 static void look(struct rate_visit *visit)
 {
     Endorse__V1__RatingView view = ENDORSE__V1__RATING_VIEW__INIT;
-    view.token = (char *)visit->token;
+    view.token = visit->token;
     view.explains = true;
     visit->page->actor = NULL;
     const struct page_call call = call_of(visit, WF_MESSAGE_RATING_VIEW, &view.base);

@@ -49,7 +49,7 @@ static const char *ask_document(struct page *page, Endorse__V1__BadgeDocument do
 {
     Endorse__V1__BadgeDocumentAsked asked = ENDORSE__V1__BADGE_DOCUMENT_ASKED__INIT;
     asked.document = document;
-    asked.association = (char *)association;
+    asked.association = association;
     asked.partition = partition;
     if (document != DOCUMENT(KEYS) && !wf_policy_association(page->gateway->policies, association))
         return NULL;
@@ -114,7 +114,7 @@ void serve_badge_revoked(struct page *page)
 static void send_credential(struct page *page, const struct registry_entry *entry)
 {
     Endorse__V1__BadgeAsked asked = ENDORSE__V1__BADGE_ASKED__INIT;
-    asked.association = (char *)entry->row.association;
+    asked.association = entry->row.association;
     asked.category = (Endorse__V1__Category)entry->row.category;
     asked.age_line = (Endorse__V1__AgeLine)entry->row.line;
     send_document(

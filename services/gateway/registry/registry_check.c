@@ -60,10 +60,10 @@ static unsigned ask_signer(struct page *page, json_t *model, const struct regist
                            const char *credential)
 {
     Endorse__V1__BadgeAsked asked = ENDORSE__V1__BADGE_ASKED__INIT;
-    asked.association = (char *)entry->row.association;
+    asked.association = entry->row.association;
     asked.category = (Endorse__V1__Category)entry->row.category;
     asked.age_line = (Endorse__V1__AgeLine)entry->row.line;
-    asked.presented = (char *)credential;
+    asked.presented = credential;
     return registry_send(page, model, WF_MESSAGE_BADGE_ASKED, entry->row.person, &asked.base);
 }
 

@@ -49,12 +49,12 @@ static void add_delay(struct page *page, json_t *model, unsigned status)
 static unsigned ask_to_watch(struct page *page, json_t *model, const struct registry_entry *entry)
 {
     Endorse__V1__WatchAsked asked = ENDORSE__V1__WATCH_ASKED__INIT;
-    asked.association = (char *)entry->row.association;
-    asked.entry = (char *)entry->handle;
-    asked.person_id = (char *)entry->row.person;
-    asked.language = (char *)wf_language_known(page->web.locale);
+    asked.association = entry->row.association;
+    asked.entry = entry->handle;
+    asked.person_id = entry->row.person;
+    asked.language = wf_language_known(page->web.locale);
     asked.shown = registry_shown(entry);
-    asked.email = (char *)page_field(page, "email");
+    asked.email = page_field(page, "email");
     if (!wf_email_is_valid(asked.email))
         return registry_refuse(page, 422, TEXT_BAD_EMAIL);
     if (!may_mail(page))
@@ -119,9 +119,9 @@ void serve_watcher(struct page *page)
 static Endorse__V1__Listing listing_of(const struct page *page, const struct registry_entry *entry)
 {
     Endorse__V1__Listing listing = ENDORSE__V1__LISTING__INIT;
-    listing.association = (char *)entry->row.association;
-    listing.person_id = (char *)entry->row.person;
-    listing.language = (char *)wf_language_known(page->web.locale);
+    listing.association = entry->row.association;
+    listing.person_id = entry->row.person;
+    listing.language = wf_language_known(page->web.locale);
     return listing;
 }
 
@@ -162,7 +162,7 @@ static unsigned choose_listing(struct page *page, json_t *model, const struct re
     const char *location = registry_line(page, "place");
     listing.link_until = link->request;
     listing.shows_number = json_array_size(page_fields(page, "number")) > 0;
-    listing.place = (char *)location;
+    listing.place = location;
     wf_put_text(model, "place", location);
     wf_put_flag(model, "shows_number", listing.shows_number);
     if (!page_field(page, "do")[0])

@@ -182,8 +182,8 @@ void renew_remove_hours(struct renewal *renewal, const char *id)
 {
     Endorse__V1__ActivityWithdrawn event = ENDORSE__V1__ACTIVITY_WITHDRAWN__INIT;
     const json_t *hours = find_hours(renewal, id);
-    event.activity_id = (char *)id;
-    event.reason = (char *)TEXT_RENEW_REMOVED_BY_OWNER;
+    event.activity_id = id;
+    event.reason = TEXT_RENEW_REMOVED_BY_OWNER;
     if (hours && !can_remove(renewal, hours))
         page_problem(renewal->page, "send", TEXT_RENEW_REFUSED);
     else if (!hours /* sent twice */ ||

@@ -369,7 +369,7 @@ static bool send_facts(struct renewal *renewal, const json_t *facts)
             wf_message_row((enum wf_message)wf_number_in(next, "message"));
         struct wf_buffer packed = {0};
         pack_fact(row, json_object_get(next, "data"), &packed);
-        fact.type = (char *)row->type;
+        fact.type = row->type;
         fact.data = (ProtobufCBinaryData){.data = packed.data, .len = packed.length};
         const struct page_answer *answer = renew_act(
             renewal, renewal->link.id,
@@ -398,7 +398,7 @@ static const struct page_answer *give_notice(struct renewal *renewal, bool about
                                              bool about_membership)
 {
     Endorse__V1__RenewalNotice notice = ENDORSE__V1__RENEWAL_NOTICE__INIT;
-    notice.association = (char *)renewal->association->id;
+    notice.association = renewal->association->id;
     notice.about_fee = about_fee;
     notice.about_membership = about_membership;
     return renew_act(

@@ -29,7 +29,7 @@ static void choose(const struct intake *intake, const char *id, int category, in
     endorse__v1__list_chosen__init(row);
     row->category = (Endorse__V1__Category)category;
     row->age_line = (Endorse__V1__AgeLine)age_line;
-    row->id = (char *)list->name;
+    row->id = list->name;
     lists->all[lists->count++] = row;
 }
 

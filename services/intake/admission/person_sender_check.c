@@ -66,7 +66,7 @@ struct checking {
     struct person_sender sender;
     Endorse__V1__SenderChecked found;
     struct competency_lists lists;
-    char *serves[PERSON_ASSOCIATIONS], *keeper_serves[PERSON_ASSOCIATIONS];
+    const char *serves[PERSON_ASSOCIATIONS], *keeper_serves[PERSON_ASSOCIATIONS];
 };
 
 /* True for what renewal or a joined record reports to a person, of which only the audience is looked up. */
@@ -339,7 +339,7 @@ static int check_provider(struct checking *checking, const char *actor,
     return 0;
 }
 
-static size_t list_of(struct person_associations *list, char **texts)
+static size_t list_of(struct person_associations *list, const char **texts)
 {
     for (int32_t i = 0; i < list->count; i++)
         texts[i] = list->ids[i];

@@ -81,16 +81,16 @@ static void ask_rater(struct planning *planning, const struct application_rater 
     const struct application_registration *registration = &planning->after->registration;
     Endorse__V1__RatingRequested message = ENDORSE__V1__RATING_REQUESTED__INIT;
     message.request = rater->request;
-    message.rater_id = (char *)rater->id;
-    message.applicant_id = (char *)registration->person;
-    message.association = (char *)registration->association;
+    message.rater_id = rater->id;
+    message.applicant_id = registration->person;
+    message.association = registration->association;
     message.category = (Endorse__V1__Category)registration->category;
     message.age_line = (Endorse__V1__AgeLine)registration->age_line;
     message.role = (Endorse__V1__RaterRole)rater->role;
     message.waived = rater->waived;
     message.may_change = awaits_submission(planning->after);
     message.not_before_ms = rater->ask_at;
-    message.language = (char *)rater->language;
+    message.language = rater->language;
     message.is_corrected = planning->after->is_recategorized;
     wf_plan_send(planning->outcomes.plan, WF_MESSAGE_RATING_REQUESTED, planning->id, &message.base);
 }
@@ -119,7 +119,7 @@ static void cancel_rater(struct planning *planning, const struct application_rat
                                           [CANCEL_CLOSED] = "closed"};
     Endorse__V1__RatingCancelled message = ENDORSE__V1__RATING_CANCELLED__INIT;
     message.request = rater->request;
-    message.reason = (char *)reasons[cause];
+    message.reason = reasons[cause];
     wf_plan_send(planning->outcomes.plan, WF_MESSAGE_RATING_CANCELLED, planning->id, &message.base);
 }
 
@@ -140,9 +140,9 @@ static const char *linked_person(const struct application_state *state,
 static void link_person(struct planning *planning, const struct application_effect *effect)
 {
     Endorse__V1__ApplicationLinked message = ENDORSE__V1__APPLICATION_LINKED__INIT;
-    message.application_id = (char *)planning->id;
-    message.association = (char *)planning->after->registration.association;
-    message.portal = (char *)planning->after->portal;
+    message.application_id = planning->id;
+    message.association = planning->after->registration.association;
+    message.portal = planning->after->portal;
     message.role = (Endorse__V1__LinkRole)effect->link.role;
     message.ended = effect->link.ended;
     message.is_opposed =
@@ -179,14 +179,14 @@ static void grant(struct planning *planning, const struct application_effect *ef
     name_standing(planning->after, standing);
     message.emerging = planning->after->emerging;
     message.emerging_until_on = emerging_until;
-    message.association = (char *)registration->association;
-    message.person_id = (char *)holder_id(planning->after);
+    message.association = registration->association;
+    message.person_id = holder_id(planning->after);
     message.category = (Endorse__V1__Category)registration->category;
     message.age_line = (Endorse__V1__AgeLine)registration->age_line;
-    message.application_id = (char *)planning->id;
+    message.application_id = planning->id;
     message.submitted_on = submitted;
     message.endorsed_on = endorsed;
-    message.edition = (char *)planning->after->edition;
+    message.edition = planning->after->edition;
     message.is_return = registration->returning;
     if (effect->grant.outcome != INTAKE_OUTCOME_NONE) {
         message.asked = planning->after->grant.asked;
@@ -199,7 +199,7 @@ static void send_standing_fact(struct planning *planning, const char *type, stru
 {
     Endorse__V1__StandingFact message = ENDORSE__V1__STANDING_FACT__INIT;
     char standing[STANDING];
-    message.type = (char *)type;
+    message.type = type;
     message.data = (ProtobufCBinaryData){.data = (uint8_t *)data.data, .len = data.length};
     name_standing(planning->after, standing);
     wf_plan_send(planning->outcomes.plan, WF_MESSAGE_STANDING_FACT, standing, &message.base);
@@ -211,7 +211,7 @@ static void archive(struct planning *planning)
     const struct application_registration *registration = &planning->after->registration;
     Endorse__V1__CategoryChanged category = ENDORSE__V1__CATEGORY_CHANGED__INIT;
     struct wf_buffer packed = {0};
-    category.association = (char *)registration->association;
+    category.association = registration->association;
     category.category = (Endorse__V1__Category)registration->category;
     category.age_line = (Endorse__V1__AgeLine)registration->age_line;
     wf_pack(&category.base, &packed);
@@ -228,13 +228,13 @@ static void ungrant(struct planning *planning, const struct application_effect *
     struct wf_buffer packed = {0};
     char on[WF_DATE_TEXT];
     wf_date_format(effect->ungrant.endorsed_on, on);
-    grant.association = (char *)registration->association;
+    grant.association = registration->association;
     grant.category = (Endorse__V1__Category)registration->category;
     grant.age_line = (Endorse__V1__AgeLine)registration->age_line;
     grant.from_on = on;
-    grant.reason = (char *)(planning->event->kind == APPLICATION_EVENT_TICK
-                                ? APPLICATION_STAFF_REASON
-                                : planning->event->is.correction.reason);
+    grant.reason = planning->event->kind == APPLICATION_EVENT_TICK
+                       ? APPLICATION_STAFF_REASON
+                       : planning->event->is.correction.reason;
     wf_pack(&grant.base, &packed);
     send_standing_fact(planning, "org.endorse.person.endorsement.withdrawn.v1",
                        wf_buffer_bytes(&packed));
@@ -280,7 +280,7 @@ static int recheck_paper_conflicts(const struct planning *planning,
     g_autofree struct person_state *person = g_malloc0(sizeof *person);
     if (wf_current_read(planning->intake->worker, &person_machine, holder_id(after), person, error))
         return error->code == WF_BROKEN ? 0 : -1;
-    message.person_id = (char *)holder_id(after);
+    message.person_id = holder_id(after);
     FOR_EACH (one, links, person) {
         if (one->role == LINKED_PAPER)
             wf_plan_send(planning->outcomes.plan, WF_MESSAGE_PERSON_TOUCHED_PAPER, one->application,
@@ -337,7 +337,7 @@ static int check_reviewers(const struct planning *planning, const struct applica
         if (!after->reviewers[i].withdrawn &&
             has_part(planning, team, &after->reviewers[i], &has, error))
             return -1;
-        message.person_id = (char *)after->reviewers[i].id;
+        message.person_id = after->reviewers[i].id;
         if (has)
             wf_plan_send(planning->outcomes.plan, WF_MESSAGE_HELPER_DROPPED, planning->id,
                          &message.base);
@@ -401,16 +401,16 @@ static void mail(struct planning *planning, const struct application_effect *eff
         WF_ASSERT(message.n_arguments < ARGUMENTS);
         Endorse__V1__MailArgument *argument = &arguments[message.n_arguments];
         endorse__v1__mail_argument__init(argument);
-        argument->name = (char *)name;
-        argument->value = (char *)json_string_value(value);
+        argument->name = name;
+        argument->value = json_string_value(value);
         list[message.n_arguments++] = argument;
     }
     message.arguments = list;
-    message.template_name = (char *)letter.template_name;
-    message.to_person_id = (char *)letter.to;
-    message.about_person_id = (char *)letter.about;
+    message.template_name = letter.template_name;
+    message.to_person_id = letter.to;
+    message.about_person_id = letter.about;
     message.has_no_portal = !planning->after->portal[0];
-    message.association = (char *)planning->after->registration.association;
+    message.association = planning->after->registration.association;
     outcome_plan_effect_id(&planning->outcomes, id);
     wf_plan_send(planning->outcomes.plan, WF_MESSAGE_MAIL_REQUESTED, id, &message.base);
     json_decref(letter.arguments);
@@ -525,8 +525,9 @@ static void mark_transcript(struct wf_plan *plan, const char *application, const
     char shelf[WF_DOCUMENT_HEX + 1];
     if (!aside.length)
         return;
-    g_autofree char *id = official.document_id = g_strndup((const char *)aside.data, aside.length);
-    official.entry_id = (char *)entry;
+    g_autofree char *id = g_strndup((const char *)aside.data, aside.length);
+    official.document_id = id;
+    official.entry_id = entry;
     wf_documents_shelf((struct wf_documents_of){application, "", ""}, shelf);
     wf_plan_send(plan, WF_MESSAGE_DOCUMENT_OFFICIAL, shelf, &official.base);
 }

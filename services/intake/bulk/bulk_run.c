@@ -249,8 +249,10 @@ static void look_for_result(struct task *task)
     struct wf_error error = {0};
     struct wf_arena arena;
     char key[WF_ID_MAX + 1];
-    g_autofree char *subject = event.subject = g_strdup_printf("%s/%s", kind, task->item->id);
-    make_key(task, event.id = key);
+    g_autofree char *subject = g_strdup_printf("%s/%s", kind, task->item->id);
+    make_key(task, key);
+    event.subject = subject;
+    event.id = key;
     wf_arena_init(&arena, WF_RESULT_ARENA);
     if (wf_result_read(wf_worker_store(task->run->intake->worker), task->run->bulk.actor, &event,
                        &arena, &receipt, &error))

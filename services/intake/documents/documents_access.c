@@ -73,8 +73,8 @@ static int admit_to_person(struct visit *visit, const struct person_state *state
                            struct wf_error *error)
 {
     Endorse__V1__OwnerAsked asked = ENDORSE__V1__OWNER_ASKED__INIT;
-    const char *association = asked.association = (char *)visit->of.association;
-    asked.portal = (char *)visit->portal;
+    const char *association = asked.association = visit->of.association;
+    asked.portal = visit->portal;
     if (visit->applicant[0] && strcmp(visit->applicant, visit->of.person) != 0)
         return refuse(error);
     if (visit->reviewer || !wf_policy_association(visit->intake->policy.book, association))
@@ -132,9 +132,9 @@ static int seal_new(const struct visit *visit, Endorse__V1__DocumentAct act, str
     act.file = sodium_bin2hex(file, sizeof file, random, WF_DOCUMENT_HEX / 2);
     bool has_failed = erasure_seal(visit->intake, &visit->about, label, &sealed_label, error) ||
                       erasure_seal(visit->intake, &visit->about, key, &sealed_key, error);
-    act.digest = (char *)"";
-    act.name = (char *)wf_buffer_string(&sealed_label);
-    act.key = (char *)wf_buffer_string(&sealed_key);
+    act.digest = "";
+    act.name = wf_buffer_string(&sealed_label);
+    act.key = wf_buffer_string(&sealed_key);
     act.lacks_entry = act.entry_id[0] && !visit->has_entry;
     wf_pack(&act.base, kept);
     explicit_bzero(key, sizeof key);

@@ -144,9 +144,9 @@ static int submit_order(struct intake *intake, const char *person, const GPtrArr
                         const GPtrArray *documents_at, const char *cause, struct wf_error *error)
 {
     Endorse__V1__ErasureOrdered message = ENDORSE__V1__ERASURE_ORDERED__INIT;
-    message.application_ids = (char **)ids->pdata;
+    message.application_ids = (const char **)ids->pdata;
     message.n_application_ids = ids->len;
-    message.documents_at = documents_at ? (char **)documents_at->pdata : NULL;
+    message.documents_at = documents_at ? (const char **)documents_at->pdata : NULL;
     message.n_documents_at = documents_at ? documents_at->len : 0;
     bool is_taken = intake_submit(intake, WF_MESSAGE_ERASURE_ORDERED,
                                   wf_address_make(WF_INTAKE, erasure_machine.kind, person), cause,
@@ -279,7 +279,7 @@ static struct wf_verdict step(const void *policy, const void *before, const void
 static void plan_as_rater(const struct erasure_event *erasure, struct wf_plan *plan)
 {
     Endorse__V1__RaterAddressChanged gone = ENDORSE__V1__RATER_ADDRESS_CHANGED__INIT;
-    gone.rater_id = (char *)erasure->meta.self.id;
+    gone.rater_id = erasure->meta.self.id;
     gone.erased = true;
     for (size_t i = 0; i < erasure->order->n_application_ids; i++)
         wf_plan_send(plan, WF_MESSAGE_RATER_ADDRESS_CHANGED, erasure->order->application_ids[i],

@@ -25,7 +25,7 @@ static void destroy_key(struct intake *intake, const struct wf_address *person,
         wf_log(WF_LOG_ERASURE, "person=%s cause=%s", person->id, error.text);
         return;
     }
-    message.association = (char *)association;
+    message.association = association;
     (void)intake_submit(intake, WF_MESSAGE_PERSON_KEY_DESTROYED, *person, "key-destroyed",
                         &message.base);
 }

@@ -52,7 +52,7 @@ struct facts {
     Endorse__V1__EndorsedSpan rows[PERSON_SPANS];
     Endorse__V1__EndorsedSpan *list[PERSON_SPANS];
     char from[PERSON_SPANS][WF_DATE_TEXT], until[PERSON_SPANS][WF_DATE_TEXT];
-    char *mistaken[PERSON_CLAIMS], *opposed[PERSON_OPPOSED_SENT_MAX];
+    const char *mistaken[PERSON_CLAIMS], *opposed[PERSON_OPPOSED_SENT_MAX];
     char member_until[WF_DATE_TEXT], enrolled_until[WF_DATE_TEXT];
     Endorse__V1__SanctionTold sanction;
     char sanction_ended[WF_DATE_TEXT];
@@ -75,9 +75,9 @@ static void fill_spans(struct facts *facts, const struct person_state *state,
         row->age_line = (Endorse__V1__AgeLine)state->spans[i].age_line;
         row->from_on = facts->from[i];
         row->until_on = facts->until[i];
-        row->association = (char *)state->spans[i].association;
+        row->association = state->spans[i].association;
         row->vetted = state->spans[i].category == 0;
-        row->linked_at = (char *)state->spans[i].linked_at;
+        row->linked_at = state->spans[i].linked_at;
         row->is_given_up = person_has_given_up(state, &state->spans[i]);
         facts->list[facts->message.n_endorsed++] = row;
     }
@@ -92,8 +92,8 @@ static void fill_recognized(struct facts *facts, const struct person_state *stat
     for (int32_t i = 0; i < state->recognition_count; i++) {
         const struct person_recognition *one = &state->recognitions[i];
         endorse__v1__person_recognized__init(&facts->answers[i]);
-        facts->answers[i].association = (char *)one->association;
-        facts->answers[i].endorsed_id = (char *)one->goes_on_as;
+        facts->answers[i].association = one->association;
+        facts->answers[i].endorsed_id = one->goes_on_as;
         if (!one->as[0] || one->goes_on_as[0])
             facts->recognized[facts->message.n_recognized++] = &facts->answers[i];
     }
@@ -112,21 +112,20 @@ static void fill_facts(struct facts *facts, const struct person_planning *person
     wf_date_format(enrolment ? enrolment->until : WF_NO_DATE, facts->enrolled_until);
     message->erased = person_is_erased_at(state, association);
     message->has_died = person_died_on(state, association) != WF_NO_DATE;
-    message->person_id = (char *)person->id;
-    message->continues_as = (char *)person_continues_as(state);
+    message->person_id = person->id;
+    message->continues_as = person_continues_as(state);
     message->member_until_on = facts->member_until;
-    message->residence_region = (char *)(message->erased ? "" : state->region);
-    message->residence_country = (char *)(message->erased ? "" : state->country);
+    message->residence_region = message->erased ? "" : state->region;
+    message->residence_country = message->erased ? "" : state->country;
     message->enrolled = enrolment != NULL;
     message->enrolled_until_on = facts->enrolled_until;
     fill_spans(facts, state, association);
     fill_recognized(facts, state);
-    message->unchecked_at = (char *)person_unchecked_at(state);
+    message->unchecked_at = person_unchecked_at(state);
     message->mistaken = facts->mistaken;
     for (int32_t i = 0; i < state->known.claim_count; i++) {
         if (state->known.claims[i].finding == PERSON_DIFFERENT)
-            facts->mistaken[message->n_mistaken++] =
-                (char *)person_claim_party(&state->known.claims[i]);
+            facts->mistaken[message->n_mistaken++] = person_claim_party(&state->known.claims[i]);
     }
 }
 
@@ -171,7 +170,7 @@ void person_send_facts(struct wf_plan *plan, const Endorse__V1__PersonFacts *fac
     Endorse__V1__ProviderTold periods = ENDORSE__V1__PROVIDER_TOLD__INIT;
     Endorse__V1__EndorsedSpan *kept[PERSON_SPANS];
     filter_linked_periods(&message, link, kept);
-    message.unchecked_at = (char *)""; /* An application gets its own association's answer. */
+    message.unchecked_at = ""; /* An application gets its own association's answer. */
     switch (link->role) {
     case LINKED_PAPER:
         send_touched(plan, facts, link->application, false);
@@ -182,13 +181,13 @@ void person_send_facts(struct wf_plan *plan, const Endorse__V1__PersonFacts *fac
         periods.endorsed = message.endorsed;
         periods.n_endorsed = message.n_endorsed;
         periods.unchecked_at = facts->unchecked_at;
-        periods.linked_at = (char *)link->association;
-        periods.continues_as = link->association[0] ? facts->continues_as : (char *)"";
+        periods.linked_at = link->association;
+        periods.continues_as = link->association[0] ? facts->continues_as : "";
         wf_plan_send(plan, WF_MESSAGE_PROVIDER_TOLD, link->application, &periods.base);
         break;
     default:
         message.role = (Endorse__V1__LinkRole)link->role;
-        message.member_of = (char *)link->association;
+        message.member_of = link->association;
         if (link->role == LINKED_REVIEWER)
             message.n_endorsed = 0;
         wf_plan_send(plan, WF_MESSAGE_PERSON_FACTS, link->application, &message.base);
@@ -200,7 +199,7 @@ void person_send_moved(struct wf_plan *plan, const char *person, const struct pe
                        bool is_erased)
 {
     Endorse__V1__RaterAddressChanged message = ENDORSE__V1__RATER_ADDRESS_CHANGED__INIT;
-    message.rater_id = (char *)person;
+    message.rater_id = person;
     message.erased = is_erased;
     wf_plan_send(plan, WF_MESSAGE_RATER_ADDRESS_CHANGED, link->application, &message.base);
 }
@@ -256,7 +255,7 @@ static void fill_opposed(struct facts *facts, const struct person_state *state,
         const struct person_link *other = &state->opposed[i];
         if (strcmp(other->association, link->association) == 0 &&
             strcmp(other->application, link->application) != 0)
-            facts->opposed[facts->message.n_opposed++] = (char *)other->application;
+            facts->opposed[facts->message.n_opposed++] = other->application;
     }
 }
 
@@ -273,7 +272,7 @@ static void fill_applicant(struct facts *facts, struct person_planning *person,
     facts->message.sanction = &facts->sanction;
     drop_unfit_spans(facts, person->after, link->association, true);
     fill_opposed(facts, person->after, link);
-    facts->message.earlier_application = (char *)person_earlier_application(person->after, link);
+    facts->message.earlier_application = person_earlier_application(person->after, link);
     if (sanction.state == SANCTION_BEING_ASKED)
         ask_about_sanction(person, link->association);
 }
@@ -328,7 +327,7 @@ static void send_to_page(struct person_planning *person, int32_t page,
 {
     char id[WF_ID_MAX + 1];
     page_id(person->id, page, id);
-    message->person_id = (char *)person->id;
+    message->person_id = person->id;
     wf_plan_send(person->outcomes.plan, WF_MESSAGE_LINKS_TOLD, id, &message->base);
 }
 
@@ -337,8 +336,8 @@ static void person_keep_on_page(struct person_planning *person, const struct per
     const struct person_link *link = link_of(person, -1);
     Endorse__V1__LinksTold message = ENDORSE__V1__LINKS_TOLD__INIT;
     Endorse__V1__ApplicationLinked linked = ENDORSE__V1__APPLICATION_LINKED__INIT;
-    linked.application_id = (char *)link->application;
-    linked.association = (char *)link->association;
+    linked.application_id = link->application;
+    linked.association = link->association;
     linked.role = (Endorse__V1__LinkRole)link->role;
     linked.ended = person->event->kind == PERSON_EVENT_LINKED ? person->event->is.linked.ended
                                                               : person->event->is.asked.ended;
@@ -352,7 +351,7 @@ static void notify_pages(struct person_planning *person, const struct person_eff
     struct facts facts;
     fill_facts(&facts, person, effect->association);
     message.facts = &facts.message;
-    message.association = (char *)effect->association;
+    message.association = effect->association;
     /* Bit 0 of `categories` means that the address has changed.  The other bits are the roles that get the facts. */
     message.roles = effect->categories & ~1u;
     message.moved = (effect->categories & 1u) != 0;
@@ -371,10 +370,10 @@ static void send_subscription(const struct person_planning *person, const char *
     Endorse__V1__ProviderAsked message = ENDORSE__V1__PROVIDER_ASKED__INIT;
     char on[WF_DATE_TEXT];
     wf_date_format(hours ? hours->from : WF_NO_DATE, on);
-    message.person_id = (char *)person->id;
-    message.activity_id = (char *)(hours ? hours->id : "");
+    message.person_id = person->id;
+    message.activity_id = hours ? hours->id : "";
     message.on = on;
-    message.linked_at = (char *)linked_at;
+    message.linked_at = linked_at;
     message.ended = ends;
     wf_plan_send(person->outcomes.plan, WF_MESSAGE_PROVIDER_ASKED, record, &message.base);
 }
@@ -427,7 +426,7 @@ static void send_standing_fact(struct person_planning *person, const char *assoc
     char standing[WF_ID_MAX + 1];
     if (person_is_erased_at(person->after, association))
         return;
-    message.type = (char *)wf_message_row(as)->type;
+    message.type = wf_message_row(as)->type;
     message.data = (ProtobufCBinaryData){.data = (uint8_t *)data.data, .len = data.length};
     message.provider_categories = hours ? hours->categories : 0;
     if (hours && strcmp(hours->unchecked_at, association) == 0)
@@ -441,12 +440,12 @@ static void send_standing_fact(struct person_planning *person, const char *assoc
     message.closed_before_on = closed_before;
     /* Only renewal can resolve the former IDs of payments and exceptions, so it needs `sent_to`. */
     if (person->event->kind == PERSON_EVENT_STANDING_FACT && is_senders_event)
-        message.sent_to = (char *)person->event->sent_to;
+        message.sent_to = person->event->sent_to;
     message.corrects_date = as == WF_MESSAGE_MEMBERSHIP_EXPIRED && !person_is_portal(meta->actor);
     message.undoes_import = wf_is_bulk_step(meta->actor, meta->message_id) &&
                             !wf_bulk_import(meta->actor, meta->message_id)[0];
-    message.event_id = (char *)(is_senders_event ? meta->message_id : "");
-    message.portal = (char *)(is_senders_event ? meta->actor : "");
+    message.event_id = is_senders_event ? meta->message_id : "";
+    message.portal = is_senders_event ? meta->actor : "";
     standing_id(person, association, standing);
     wf_plan_send(person->outcomes.plan, WF_MESSAGE_STANDING_FACT, standing, &message.base);
 }
@@ -498,7 +497,7 @@ static void person_pass_member(struct person_planning *person, const struct pers
     verified.bought_on = bought;
     wf_date first_without = effect->until == WF_NO_DATE ? event->is.fact.until : effect->until + 1;
     wf_date_format(ended ? first_without : effect->until, day);
-    verified.association = expired.association = (char *)effect->association;
+    verified.association = expired.association = effect->association;
     verified.until_on = expired.expired_on = day;
     send_to_standings(person, effect->association,
                       ended ? WF_MESSAGE_MEMBERSHIP_EXPIRED : WF_MESSAGE_MEMBERSHIP_VERIFIED,
@@ -514,7 +513,7 @@ static void person_pass_hours(struct person_planning *person, const struct perso
     char until[WF_DATE_TEXT];
     wf_date_format(activity->from, from);
     wf_date_format(activity->until, until);
-    data.activity_id = (char *)activity->id;
+    data.activity_id = activity->id;
     data.topic = (Endorse__V1__TrainingTopic)activity->topic;
     data.training_hundredths = activity->training;
     data.rsc_hundredths = activity->rsc;
@@ -522,7 +521,7 @@ static void person_pass_hours(struct person_planning *person, const struct perso
     data.reviewing = activity->reviewing;
     data.from_on = from;
     data.until_on = until;
-    data.provider_id = (char *)activity->provider;
+    data.provider_id = activity->provider;
     data.replaces = activity->is_edited;
     send_to_standings(person, effect->association, WF_MESSAGE_ACTIVITY_ADDED, &data.base,
                       person->event->kind == PERSON_EVENT_ACTIVITY, activity);
@@ -533,9 +532,9 @@ static void person_pass_withdrawn(struct person_planning *person,
 {
     const struct person_event *event = person->event;
     Endorse__V1__ActivityWithdrawn data = ENDORSE__V1__ACTIVITY_WITHDRAWN__INIT;
-    data.activity_id = (char *)person->before->activities[effect->index].id;
+    data.activity_id = person->before->activities[effect->index].id;
     if (event->kind != PERSON_EVENT_STANDING_FACT) /* the Undo of a paper renewal has none */
-        data.reason = (char *)event->is.withdrawn.reason;
+        data.reason = event->is.withdrawn.reason;
     send_to_standings(person, "", WF_MESSAGE_ACTIVITY_WITHDRAWN, &data.base, true, NULL);
 }
 
@@ -543,7 +542,7 @@ static void person_pass_withdrawn(struct person_planning *person,
 static void person_hand_standing(struct person_planning *person, const char *association)
 {
     Endorse__V1__PersonJoined data = ENDORSE__V1__PERSON_JOINED__INIT;
-    data.other_person_id = (char *)person->after->joined;
+    data.other_person_id = person->after->joined;
     /* The sender can declare duplicate payments only at the associations that it serves. */
     const struct person_associations *serves = &person->event->sender.serves;
     data.same_payments = person->event->same_payments &&
@@ -555,7 +554,7 @@ static void person_pass_erased(struct person_planning *person, const char *assoc
 {
     Endorse__V1__PersonErased message = ENDORSE__V1__PERSON_ERASED__INIT;
     char standing[WF_ID_MAX + 1];
-    message.person_id = (char *)person->id;
+    message.person_id = person->id;
     standing_id(person, association, standing);
     wf_plan_send(person->outcomes.plan, WF_MESSAGE_PERSON_ERASED, standing, &message.base);
 }
@@ -567,7 +566,7 @@ enum { READER_ARENA = 512 * 1024 }; /* the worst case for 4 KiB: 2,000 empty spa
 static void touch_reader(const struct person_planning *person)
 {
     Endorse__V1__PersonTouched message = ENDORSE__V1__PERSON_TOUCHED__INIT;
-    message.person_id = (char *)person->id;
+    message.person_id = person->id;
     message.erased = person->after->state == PERSON_ERASED;
     message.readdressed = person_ends_sign_ins(person->before, person->after);
     wf_plan_send(person->outcomes.plan, WF_MESSAGE_PERSON_TOUCHED_READER, person->after->reader,
@@ -583,7 +582,7 @@ static void amend_reader(const struct person_planning *person)
     change.active = amendment->active;
     change.sets_capacity = amendment->sets_capacity;
     change.capacity = amendment->capacity;
-    message.person_id = (char *)person->id;
+    message.person_id = person->id;
     message.change = &change;
     wf_plan_send(person->outcomes.plan, WF_MESSAGE_READER_PUT, person->after->reader,
                  &message.base);
@@ -596,9 +595,9 @@ static void put_reader(struct wf_plan *plan, const struct person_state *after,
     struct wf_arena arena;
     struct wf_bytes data = {.data = event->is.reader.data, .length = event->is.reader.size};
     char office[STAFF_SCOPE_MAX + 1];
-    message.office = (char *)wf_staff_association(after->enroller, office);
+    message.office = wf_staff_association(after->enroller, office);
     wf_arena_init(&arena, READER_ARENA);
-    message.person_id = (char *)event->meta.self.id;
+    message.person_id = event->meta.self.id;
     message.enrolled = (Endorse__V1__ExamReaderEnrolled *)wf_unpack(
         &endorse__v1__exam_reader_enrolled__descriptor, data, &arena);
     if (message.enrolled) /* always: the decoder packed it */
@@ -613,8 +612,7 @@ static void person_end_reader(struct wf_plan *plan, const struct person_event *e
     const struct person_state *joined = &event->joined;
     Endorse__V1__ReaderPut message = ENDORSE__V1__READER_PUT__INIT;
     Endorse__V1__ExamReaderEnrolled none = ENDORSE__V1__EXAM_READER_ENROLLED__INIT; /* not active */
-    message.person_id =
-        (char *)(joined->sign_in.length > 0 ? event->meta.from.id : event->meta.self.id);
+    message.person_id = joined->sign_in.length > 0 ? event->meta.from.id : event->meta.self.id;
     message.enrolled = &none;
     wf_plan_send(plan, WF_MESSAGE_READER_PUT, joined->reader, &message.base);
 }
@@ -624,20 +622,20 @@ static void person_end_reader(struct wf_plan *plan, const struct person_event *e
 static void person_send_joining(struct person_planning *person)
 {
     Endorse__V1__PersonJoining message = ENDORSE__V1__PERSON_JOINING__INIT;
-    char *erased[PERSON_ERASURES];
+    const char *erased[PERSON_ERASURES];
     FOR_EACH (erasure, erasures, person->after)
-        erased[message.n_erased_at++] = (char *)erasure->association;
+        erased[message.n_erased_at++] = erasure->association;
     message.erased_at = erased;
     struct person_associations own;
-    char *belongs_to[PERSON_ASSOCIATIONS];
+    const char *belongs_to[PERSON_ASSOCIATIONS];
     person_associations(person->after, &own);
     for (int32_t i = 0; i < own.count; i++)
         belongs_to[message.n_belongs_to++] = own.ids[i];
     message.belongs_to = belongs_to;
     message.same_payments = person->event->same_payments;
     message.same_hours = person->event->same_hours;
-    message.portal = (char *)person->event->meta.actor;
-    message.event_id = (char *)person->event->meta.message_id;
+    message.portal = person->event->meta.actor;
+    message.event_id = person->event->meta.message_id;
     wf_plan_send(person->outcomes.plan, WF_MESSAGE_PERSON_JOINING, person->event->is.join.person,
                  &message.base);
 }
@@ -673,7 +671,7 @@ static void send_record(struct person_planning *person, const struct person_stat
             (ProtobufCBinaryData){.data = (uint8_t *)field->value.data, .len = field->value.length};
         list[message.n_fields++] = &rows[i];
     }
-    message.person_id = (char *)person->id;
+    message.person_id = person->id;
     message.fields = list;
     message.alike_are_same =
         person->event->kind == PERSON_EVENT_JOINING && person->event->same_hours;
@@ -687,9 +685,9 @@ static void person_pass_link(struct person_planning *person)
 {
     const struct person_event *event = person->event;
     Endorse__V1__ApplicationLinked message = ENDORSE__V1__APPLICATION_LINKED__INIT;
-    message.application_id = (char *)event->is.linked.link.application;
-    message.association = (char *)event->is.linked.link.association;
-    message.portal = (char *)event->is.linked.portal;
+    message.application_id = event->is.linked.link.application;
+    message.association = event->is.linked.link.association;
+    message.portal = event->is.linked.portal;
     message.role = (Endorse__V1__LinkRole)event->is.linked.link.role;
     message.ended = event->is.linked.ended;
     message.is_opposed = event->is.linked.is_opposed;
@@ -701,13 +699,13 @@ static void person_send_forwarded(struct person_planning *person)
 {
     const struct person_event *event = person->event;
     Endorse__V1__PersonForwarded message = ENDORSE__V1__PERSON_FORWARDED__INIT;
-    message.person_id = (char *)person->id;
-    message.type = (char *)wf_message_row((enum wf_message)event->meta.message)->type;
+    message.person_id = person->id;
+    message.type = wf_message_row((enum wf_message)event->meta.message)->type;
     message.data = (ProtobufCBinaryData){.data = (uint8_t *)event->raw, .len = event->raw_size};
-    message.event_id = (char *)event->meta.message_id;
-    message.portal = (char *)event->meta.actor;
+    message.event_id = event->meta.message_id;
+    message.portal = event->meta.actor;
     message.happened_ms = event->meta.happened;
-    message.sent_to = (char *)(event->sent_to[0] ? event->sent_to : person->id);
+    message.sent_to = event->sent_to[0] ? event->sent_to : person->id;
     wf_plan_send(person->outcomes.plan, WF_MESSAGE_PERSON_FORWARDED, person->after->joined,
                  &message.base);
 }

@@ -115,11 +115,11 @@ static void refuse(struct door *door, const struct wf_peer *peer,
     bool is_publish = request->body_case == ENDORSE__V1__DOOR_REQUEST__BODY_PUBLISH;
     const char *id = is_publish ? request->publish->id : "";
     /* Echo the ID only if it is valid: the portal could not parse a reply with bad UTF-8. */
-    receipt.id = wf_text_is_clean(id, strlen(id), WF_ID_MAX) ? (char *)id : (char *)"";
+    receipt.id = wf_text_is_clean(id, strlen(id), WF_ID_MAX) ? id : "";
     receipt.status = status;
-    receipt.field = (char *)field;
-    receipt.reason = (char *)reason;
-    receipt.text = (char *)text;
+    receipt.field = field;
+    receipt.reason = reason;
+    receipt.text = text;
     if (status == ENDORSE__V1__RECEIPT_STATUS__RECEIPT_STATUS_BUSY)
         receipt.retry_after_ms = DOOR_BUSY_MS;
     count_refusal(door, status);
@@ -182,14 +182,14 @@ static void on_event_answered(void *context, const struct wf_outcome *outcome)
     Endorse__V1__Receipt receipt = ENDORSE__V1__RECEIPT__INIT;
     receipt.id = pending->id;
     receipt.status = status_of(outcome->reply);
-    receipt.receipt = (char *)(outcome->receipt ? outcome->receipt : "");
+    receipt.receipt = outcome->receipt ? outcome->receipt : "";
     if (receipt.status == INVALID) {
-        receipt.field = (char *)(outcome->reason ? outcome->reason : "");
-        receipt.reason = (char *)"invalid";
+        receipt.field = outcome->reason ? outcome->reason : "";
+        receipt.reason = "invalid";
     } else if (outcome->reply != WF_REPLY_OK) {
-        receipt.reason = (char *)(outcome->reason ? outcome->reason : "");
+        receipt.reason = outcome->reason ? outcome->reason : "";
     }
-    receipt.text = (char *)(outcome->text ? outcome->text : "");
+    receipt.text = outcome->text ? outcome->text : "";
     if (receipt.status == BUSY)
         receipt.retry_after_ms = outcome->retry_after_ms ? outcome->retry_after_ms : DOOR_BUSY_MS;
     wf_arena_clear(&door->results);
@@ -490,7 +490,7 @@ static void welcome(struct door *door, const struct wf_peer *peer, uint64_t requ
 {
     Endorse__V1__DoorReply reply = ENDORSE__V1__DOOR_REPLY__INIT;
     Endorse__V1__DoorWelcome body = ENDORSE__V1__DOOR_WELCOME__INIT;
-    body.portal = (char *)portal;
+    body.portal = portal;
     body.credit = DOOR_CREDIT;
     body.heartbeat_ms = DOOR_HEARTBEAT_MS;
     reply.request = request;

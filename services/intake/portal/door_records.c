@@ -51,7 +51,7 @@ static void reply_with_record(const struct record_call *asked)
         return;
     }
     wf_json_dump(asked->record, &json);
-    record.json = (char *)wf_buffer_string(&json);
+    record.json = wf_buffer_string(&json);
     wf_pack(&record.base, &packed);
     door_reply(&asked->call, ENDORSE__V1__DOOR_REPLY__BODY_RECORD, &packed);
     wf_buffer_fini(&json);
@@ -74,13 +74,13 @@ static void ask_owner(struct record_call *asked, enum wf_message message, const 
     const struct door *door = asked->call.door;
     const struct wf_policy_book *book = door->intake->policy.book;
     Endorse__V1__PortalRead query = ENDORSE__V1__PORTAL_READ__INIT;
-    char *associations[WF_ASSOCIATIONS_MAX];
+    const char *associations[WF_ASSOCIATIONS_MAX];
     struct wf_buffer packed = {0};
     query.portal = card_of(asked)->id;
     query.associations = associations;
     for (int32_t i = 0; i < book->count; i++) {
         if (portal_card_allows_association(card_of(asked), book->associations[i].id))
-            associations[query.n_associations++] = (char *)book->associations[i].id;
+            associations[query.n_associations++] = book->associations[i].id;
     }
     wf_pack(&query.base, &packed);
     wf_worker_ask(door->worker, &(struct wf_ask){.message = message,

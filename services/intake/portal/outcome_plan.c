@@ -57,10 +57,10 @@ static void set_result(struct outcome_plan *outcomes, Endorse__V1__ResultKind ki
 {
     Endorse__V1__EventResult result = ENDORSE__V1__EVENT_RESULT__INIT;
     result.kind = kind;
-    result.judged_by = (char *)(judge ? judge : "");
+    result.judged_by = judge ? judge : "";
     if (kind == RESULT(PENDING) && wf_plan_is_dry(outcomes->plan) &&
         portal_id(outcomes->meta->actor))
-        result.text = (char *)TEXT_NOT_JUDGED;
+        result.text = TEXT_NOT_JUDGED;
     wf_plan_result(outcomes->plan, outcomes->meta->actor, outcomes->meta->message_id, &result.base);
 }
 
@@ -89,8 +89,8 @@ static void note_result(struct outcome_plan *outcomes, const struct outcome_repo
     result.kind = result_kind_of(report->outcome);
     if (result.kind == RESULT(UNSPECIFIED) || !report->cause[0])
         return;
-    result.reason = (char *)wf_text_in(report->data, "reason");
-    result.text = (char *)wf_text_in(report->data, "text");
+    result.reason = wf_text_in(report->data, "reason");
+    result.text = wf_text_in(report->data, "text");
     if (wf_plan_is_dry(outcomes->plan))
         result.details_json = data_json;
     wf_plan_result(outcomes->plan, report->portal, report->cause, &result.base);
@@ -155,7 +155,7 @@ void outcome_plan_add(struct outcome_plan *outcomes, struct outcome_report repor
         report.cause = ""; /* the portal sent no such event */
     struct wf_address to = wf_address_make(WF_INTAKE, "portal", portal);
     char cause[WF_ORIGIN];
-    message.cause = (char *)cause_add(outcomes, &report, cause);
+    message.cause = cause_add(outcomes, &report, cause);
     char *data = json_dumps(report.data, JSON_COMPACT);
     WF_ASSERT(data);
     note_result(outcomes, &report, data);
@@ -163,7 +163,7 @@ void outcome_plan_add(struct outcome_plan *outcomes, struct outcome_report repor
     subject_of(&outcomes->meta->self, subject);
     outcome_plan_effect_id(outcomes, id);
     message.id = id;
-    message.type = (char *)intake_outcome_type(report.outcome);
+    message.type = intake_outcome_type(report.outcome);
     message.subject = subject;
     message.time_ms = wf_plan_now(outcomes->plan);
     message.data_json = data;

@@ -35,7 +35,7 @@ static struct portal_card *slot_of(struct portal_cards *cards, struct wf_bytes i
 
 /* Copies up to `max` texts into an array whose items have `size` bytes, and returns their number.  A text that is
  * too long is skipped, since the portal's machine writes no such text. */
-static int32_t take_texts(char *to, size_t size, size_t max, char *const *from, size_t count)
+static int32_t take_texts(char *to, size_t size, size_t max, const char *const *from, size_t count)
 {
     size_t taken = 0;
     for (size_t i = 0; i < count && taken < max; i++) {

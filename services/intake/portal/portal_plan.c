@@ -42,17 +42,17 @@ static void put_card(struct planning *planning)
     const struct portal_state *after = planning->after;
     Endorse__V1__PortalCard card = ENDORSE__V1__PORTAL_CARD__INIT;
     Endorse__V1__PortalWebhook webhook = ENDORSE__V1__PORTAL_WEBHOOK__INIT;
-    char *associations[PORTAL_ASSOCIATIONS];
-    char *types[PORTAL_TYPES];
-    char *keys[PORTAL_GOOD];
+    const char *associations[PORTAL_ASSOCIATIONS];
+    const char *types[PORTAL_TYPES];
+    const char *keys[PORTAL_GOOD];
     ProtobufCBinaryData tokens[PORTAL_GOOD];
     struct wf_buffer packed = {0};
     for (int32_t i = 0; i < after->association_count; i++)
-        associations[i] = (char *)after->associations[i].id;
+        associations[i] = after->associations[i].id;
     for (int32_t i = 0; i < after->type_count; i++)
-        types[i] = (char *)after->types[i].prefix;
+        types[i] = after->types[i].prefix;
     for (int32_t i = 0; i < after->key_count; i++)
-        keys[i] = (char *)after->keys[i].z85;
+        keys[i] = after->keys[i].z85;
     for (int32_t i = 0; i < after->token_count; i++)
         tokens[i] =
             (ProtobufCBinaryData){.len = PORTAL_TOKEN, .data = (uint8_t *)after->tokens[i].sha256};
@@ -67,13 +67,13 @@ static void put_card(struct planning *planning)
     card.token_sha256 = tokens;
     card.revoked = after->state == PORTAL_REVOKED;
     card.reads_ratings = after->reads_ratings;
-    card.id_prefix = (char *)after->id_prefix;
+    card.id_prefix = after->id_prefix;
     card.bars_readers = after->bars_readers;
-    webhook.url = (char *)after->webhook_url;
+    webhook.url = after->webhook_url;
     webhook.secret = after->webhook_secret;
     webhook.former_until_ms = after->former_secret_until;
-    webhook.sealed_secret = (char *)after->sealed_secret;
-    webhook.former_sealed_secret = (char *)after->former_sealed_secret;
+    webhook.sealed_secret = after->sealed_secret;
+    webhook.former_sealed_secret = after->former_sealed_secret;
     webhook.ed25519 = after->signs_ed25519;
     card.webhook = &webhook;
     Endorse__V1__Restore restored = portal_restore_message(&after->restored);
@@ -93,7 +93,7 @@ static void put_card(struct planning *planning)
 static void set_endpoint(struct planning *planning)
 {
     Endorse__V1__EndpointSet message = ENDORSE__V1__ENDPOINT_SET__INIT;
-    message.url = (char *)planning->after->webhook_url;
+    message.url = planning->after->webhook_url;
     message.enabled = planning->after->webhook_url[0] != '\0';
     message.next = planning->next;
     message.latest = planning->after->outcomes;
@@ -120,13 +120,13 @@ static void log_outcome(struct planning *planning)
     struct wf_buffer packed = {0};
     char name[WF_ID_MAX + 8];
     outcome.sequence = planning->after->outcomes;
-    outcome.id = (char *)event->is.outcome.id;
-    outcome.type = (char *)event->is.outcome.type;
-    outcome.subject = (char *)event->is.outcome.subject;
+    outcome.id = event->is.outcome.id;
+    outcome.type = event->is.outcome.type;
+    outcome.subject = event->is.outcome.subject;
     outcome.number = event->is.outcome.number;
     outcome.time_ms = event->is.outcome.time;
-    outcome.cause = (char *)event->is.outcome.cause;
-    outcome.data_json = (char *)event->is.outcome.data;
+    outcome.cause = event->is.outcome.cause;
+    outcome.data_json = event->is.outcome.data;
     wf_pack(&outcome.base, &packed);
     (void)snprintf(name, sizeof name, "log:%s", planning->id);
     min_of_log(planning->after, min);
@@ -186,7 +186,7 @@ static void push_webhook(struct planning *planning)
 static void push_test(struct planning *planning)
 {
     Endorse__V1__WebhookRequested message = ENDORSE__V1__WEBHOOK_REQUESTED__INIT;
-    message.test_id = (char *)planning->event->meta.message_id;
+    message.test_id = planning->event->meta.message_id;
     wf_plan_send(planning->plan, WF_MESSAGE_WEBHOOK_REQUESTED, planning->id, &message.base);
 }
 

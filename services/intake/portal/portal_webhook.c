@@ -40,7 +40,7 @@ int portal_seal_order(void *service, const struct wf_event_meta *meta, struct wf
     WF_ASSERT(order); /* the runtime has validated it */
     int result =
         order->secret[0] ? seal_secret(service, meta->self.id, order->secret, sealed, error) : 0;
-    order->secret = (char *)"";
+    order->secret = "";
     order->sealed_secret = sealed;
     wf_pack(&order->base, kept);
     wf_arena_fini(&arena);

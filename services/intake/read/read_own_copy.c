@@ -119,7 +119,7 @@ static json_t *ask_as_coordinator(const struct copy_request *request, const stru
     wf_json_dump(request->arguments, &arguments);
     question.association = request->question->association;
     question.role = STAFF_COORDINATOR;
-    question.json = (char *)wf_buffer_string(&arguments);
+    question.json = wf_buffer_string(&arguments);
     bool has_failed =
         (state && wf_current_read(worker, row->machine, request->id, state, request->error)) ||
         row->answer(request->intake, worker, &question.base, request->id, state, &reply,

@@ -34,8 +34,8 @@ int read_refuses_cursor(const struct wf_error *error, const char *text, struct w
     Endorse__V1__PortalReadAnswer refusal = ENDORSE__V1__PORTAL_READ_ANSWER__INIT;
     if (error->code != WF_INVALID)
         return -1;
-    refusal.wrong_parameter = (char *)"after";
-    refusal.text = (char *)text;
+    refusal.wrong_parameter = "after";
+    refusal.text = text;
     wf_pack(&refusal.base, reply);
     return 0;
 }
@@ -114,7 +114,7 @@ bool read_refuses(const Endorse__V1__PortalRead *asked, struct wf_buffer *reply)
         check(asked, asked->parameters[i], &text);
     }
     bool refuses = text.length > 0;
-    answer.text = (char *)wf_buffer_string(&text);
+    answer.text = wf_buffer_string(&text);
     if (refuses)
         wf_pack(&answer.base, reply);
     wf_buffer_fini(&text);

@@ -626,13 +626,13 @@ static Endorse__V1__MailRequested request_of(struct letter *letter)
         fill(letter);
     for (size_t i = 0; i < letter->count; i++) {
         endorse__v1__mail_argument__init(&letter->rows[i]);
-        letter->rows[i].name = (char *)letter->names[i];
-        letter->rows[i].value = (char *)wf_buffer_string(&letter->values[i]);
+        letter->rows[i].name = letter->names[i];
+        letter->rows[i].value = wf_buffer_string(&letter->values[i]);
         letter->list[i] = &letter->rows[i];
     }
-    message.template_name = (char *)standing_template_name(letter->mail->template);
-    message.to_person_id = (char *)letter->at->standing->person;
-    message.association = (char *)letter->at->standing->association;
+    message.template_name = standing_template_name(letter->mail->template);
+    message.to_person_id = letter->at->standing->person;
+    message.association = letter->at->standing->association;
     message.arguments = letter->list;
     message.n_arguments = letter->count;
     return message;

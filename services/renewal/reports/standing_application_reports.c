@@ -23,7 +23,7 @@ static void describe(const struct standing_case *at, const struct standing *stan
         sanction->message.state = ENDORSE__V1__SANCTION_STATE__SANCTION_IN_FORCE;
     else if (at->association != NULL && standing_owes_statement(at->policy, standing, at->today))
         sanction->message.state = ENDORSE__V1__SANCTION_STATE__SANCTION_STATEMENT_OWED;
-    sanction->message.association = (char *)standing->association;
+    sanction->message.association = standing->association;
     sanction->message.ended_on = sanction->ended;
     sanction->message.as_of_ms = now;
 }

@@ -258,7 +258,7 @@ static void save_account(struct page *page)
     act.kind = ACCOUNT_ACT(CHOOSE);
     (void)merge_choices(page);
     if (!(roles_of(page->me) & STAFF_BLIND))
-        act.name = (char *)page_required(page, "name", STAFF_NAME_MAX, TEXT_NO_NAME);
+        act.name = page_required(page, "name", STAFF_NAME_MAX, TEXT_NO_NAME);
     for (const struct mail_choice *choice = mail_choices; choice->field; choice++) {
         if (roles_of(page->me) & choice->role && !page_field(page, choice->field)[0])
             act.mails_off |= choice->mail;

@@ -159,16 +159,16 @@ static json_t *letter_model(struct page *page, const json_t *file, const json_t 
     {
         Endorse__V1__MailArgument *argument = &arguments[mail.n_arguments];
         endorse__v1__mail_argument__init(argument);
-        argument->name = (char *)name;
-        argument->value = (char *)json_string_value(value);
+        argument->name = name;
+        argument->value = json_string_value(value);
         mail.arguments[mail.n_arguments++] = argument;
     }
-    mail.template_name = (char *)wf_text_in(letter, "template");
-    mail.association = (char *)page->association;
-    mail.to_person_id = mail.about_person_id = (char *)wf_text_in(file, "applicant_id");
+    mail.template_name = wf_text_in(letter, "template");
+    mail.association = page->association;
+    mail.to_person_id = mail.about_person_id = wf_text_in(file, "applicant_id");
     mail.has_no_portal = wf_flag_in(file, "by_hand") || wf_flag_in(file, "by_applicant");
-    preview.name = preview.about_name = (char *)staff_name(page, mail.to_person_id);
-    preview.application_id = (char *)page->id;
+    preview.name = preview.about_name = staff_name(page, mail.to_person_id);
+    preview.application_id = page->id;
     const Endorse__V1__LetterShown *shown = staff_preview(page, &mail.base, &preview);
     g_free(mail.arguments);
     g_free(arguments);

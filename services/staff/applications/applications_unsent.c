@@ -58,7 +58,7 @@ const json_t *applications_mark_unsent(struct page *page, json_t *model, json_t 
                                        const char *kind, const char *id)
 {
     Endorse__V1__MailCauses question = ENDORSE__V1__MAIL_CAUSES__INIT;
-    question.unsent_of = (char *)page_format(page, "%s/%s", kind, id);
+    question.unsent_of = page_format(page, "%s/%s", kind, id);
     struct page_call call = {.message = WF_MESSAGE_MAIL_CAUSES,
                              .to = "courier",
                              .payload = &question.base,

@@ -63,10 +63,10 @@ static const Endorse__V1__LetterShown *preview_of(struct page *page, const char 
 {
     Endorse__V1__MailRequested mail = ENDORSE__V1__MAIL_REQUESTED__INIT;
     Endorse__V1__LetterPreview preview = ENDORSE__V1__LETTER_PREVIEW__INIT;
-    mail.association = (char *)page->association;
-    mail.template_name = (char *)page->id;
-    mail.language = (char *)page->second_id;
-    preview.text = (char *)text;
+    mail.association = page->association;
+    mail.template_name = page->id;
+    mail.language = page->second_id;
+    preview.text = text;
     preview.is_sample = true;
     return staff_preview(page, &mail.base, &preview);
 }
@@ -204,7 +204,7 @@ static void store(struct page *page, const struct email *email, const char *text
     struct page_call call = {
         .message = WF_MESSAGE_WORDING_SET, .to = email->address, .payload = &set.base};
     if (is_draft || strcmp(text, email->in_use->standard) != 0)
-        set.text = (char *)text;
+        set.text = text;
     set.is_draft = is_draft;
     set.version = association_version_sent(page);
     const char *what = page_format_text(page, is_draft ? TEXT_DRAFT_RECORD : TEXT_USE_RECORD,
@@ -251,7 +251,7 @@ static bool save_privacy(struct page *page, const char *address, const char *sta
     if (!wf_text_is_readable(body, strlen(body), true))
         page_problem(page, "body", TEXT_BAD_PRIVACY);
     if (strcmp(body, standard) != 0)
-        set.text = (char *)body;
+        set.text = body;
     set.version = association_version_sent(page);
     const char *what = page_format_text(page, TEXT_PRIVACY_RECORD,
                                         {"title", title_in(page, TEXT_PRIVACY, page->id)});

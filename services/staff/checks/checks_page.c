@@ -20,13 +20,13 @@ static void add_item(struct page *page, struct wf_bulk *bulk, const json_t *line
                          (unsigned)wf_number_in(line, "line"));
     FOR_EACH_IN (payment, payments) {
         Endorse__V1__FeePaid fee = ENDORSE__V1__FEE_PAID__INIT;
-        fee.payment_id = (char *)wf_text_in(payment, "id");
+        fee.payment_id = wf_text_in(payment, "id");
         fee.kind = (Endorse__V1__FeeKind)wf_number_in(payment, "kind");
         fee.amount_minor = wf_required_number(payment, "amount");
-        fee.currency = (char *)staff_edition(page)->currency;
-        fee.paid_on = (char *)staff_iso(page, people_int(payment, "on"));
-        fee.association = (char *)(application[0] ? "" : page->association);
-        fee.reference = (char *)wf_text_in(line, "number");
+        fee.currency = staff_edition(page)->currency;
+        fee.paid_on = staff_iso(page, people_int(payment, "on"));
+        fee.association = application[0] ? "" : page->association;
+        fee.reference = wf_text_in(line, "number");
         fee.method = ENDORSE__V1__PAYMENT_METHOD__METHOD_CHECK;
         fee.set_aside_minor = wf_number_in(payment, "setAside");
         wf_bulk_add_step(bulk, &(struct wf_bulk_step){application[0] ? WF_MESSAGE_FEE_PAID

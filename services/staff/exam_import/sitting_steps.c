@@ -17,9 +17,9 @@ void sitting_add_withdrawal(struct wf_bulk *bulk, const json_t *examinee, enum s
                             const char *reason)
 {
     Endorse__V1__ExamPartWithdrawn withdrawn = ENDORSE__V1__EXAM_PART_WITHDRAWN__INIT;
-    withdrawn.exam_id = (char *)wf_text_in(examinee, "examId");
+    withdrawn.exam_id = wf_text_in(examinee, "examId");
     withdrawn.part = (int32_t)part;
-    withdrawn.reason = (char *)reason;
+    withdrawn.reason = reason;
     add_step(bulk, WF_MESSAGE_EXAM_PART_WITHDRAWN, &withdrawn.base);
 }
 
@@ -33,7 +33,7 @@ bool sitting_needs_withdrawal(const json_t *examinee, int64_t other)
 void sitting_add_score(struct wf_bulk *bulk, const json_t *examinee, int64_t correct)
 {
     Endorse__V1__ExamPartResult result = ENDORSE__V1__EXAM_PART_RESULT__INIT;
-    result.exam_id = (char *)wf_text_in(examinee, "examId");
+    result.exam_id = wf_text_in(examinee, "examId");
     result.part = SITTING_SCORE;
     result.correct = (int32_t)correct;
     result.items = (int32_t)wf_number_in(examinee, "items");
@@ -44,17 +44,17 @@ static void add_essays(struct wf_bulk *bulk, const json_t *ready)
 {
     Endorse__V1__EssaySubmitted essay = ENDORSE__V1__ESSAY_SUBMITTED__INIT;
     const json_t *answers = json_object_get(ready, "answers");
-    char *texts[WF_EXAM_PROMPTS_MAX], *prompts[WF_EXAM_PROMPTS_MAX];
-    essay.exam_id = (char *)wf_text_in(ready, "examId");
-    essay.form = (char *)wf_text_in(ready, "form");
-    essay.language = (char *)wf_text_in(ready, "language");
+    const char *texts[WF_EXAM_PROMPTS_MAX], *prompts[WF_EXAM_PROMPTS_MAX];
+    essay.exam_id = wf_text_in(ready, "examId");
+    essay.form = wf_text_in(ready, "form");
+    essay.language = wf_text_in(ready, "language");
     essay.answers = texts;
     essay.n_answers = MIN(json_array_size(answers), WF_EXAM_PROMPTS_MAX);
     essay.prompts = prompts;
     essay.n_prompts = essay.n_answers;
     for (size_t i = 0; i < essay.n_answers; i++) {
-        texts[i] = (char *)wf_text_in(json_array_get(answers, i), "text");
-        prompts[i] = (char *)wf_text_in(json_array_get(answers, i), "promptId");
+        texts[i] = wf_text_in(json_array_get(answers, i), "text");
+        prompts[i] = wf_text_in(json_array_get(answers, i), "promptId");
     }
     add_step(bulk, WF_MESSAGE_ESSAY_SUBMITTED, &essay.base);
 }

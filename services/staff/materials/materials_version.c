@@ -205,7 +205,7 @@ static ProtobufCBinaryData data_of(const char *text)
 bool materials_save(struct page *page, const char *id, const struct materials_version *draft)
 {
     Endorse__V1__MaterialSaved saved = ENDORSE__V1__MATERIAL_SAVED__INIT;
-    saved.title = (char *)short_title(page, draft->title);
+    saved.title = short_title(page, draft->title);
     saved.outline = data_of(draft->outline);
     saved.text = data_of(draft->text);
     saved.spanish = data_of(draft->spanish);

@@ -108,7 +108,7 @@ json_t *ops_dead_letters(struct page *page, const struct wf_health *health, cons
                              .payload = &question.base,
                              .timeout = OPS_TIMEOUT_MS,
                              .is_optional = true};
-    question.find = (char *)find;
+    question.find = find;
     for (enum wf_service service = WF_INTAKE; service < WF_GATEWAY; service++) {
         call.to = wf_service_name(service);
         for (call.instance = 0; call.instance < page_instances(page, service); call.instance++) {

@@ -115,8 +115,8 @@ static json_t *ask_causes(struct page *page, const char *run, unsigned look)
                              .timeout = OPS_TIMEOUT_MS,
                              .is_optional = true};
     bool is_whole = true;
-    question.association = (char *)(page->policy ? page->association : "");
-    question.run = (char *)(wf_id_is_valid(run) ? run : "");
+    question.association = page->policy ? page->association : "";
+    question.run = wf_id_is_valid(run) ? run : "";
     for (; call.instance < page_instances(page, WF_COURIER); call.instance++) {
         const json_t *answer = page_query(page, &call)->json;
         is_whole = is_whole && answer;
@@ -362,14 +362,14 @@ static bool send_to_couriers(struct page *page, enum wf_message message,
 static bool send_chosen(struct page *page, const char *id)
 {
     Endorse__V1__MailResend resend = ENDORSE__V1__MAIL_RESEND__INIT;
-    resend.run = (char *)page->web.form_id;
-    resend.state = (char *)page_field(page, "state");
-    resend.code = (char *)page_field(page, "code");
-    resend.id = (char *)id;
+    resend.run = page->web.form_id;
+    resend.state = page_field(page, "state");
+    resend.code = page_field(page, "code");
+    resend.id = id;
     resend.until_ms = *id ? page->web.now : g_ascii_strtoll(page_field(page, "until"), NULL, 10);
     resend.only_one = *page_field(page, "only_one") != '\0';
-    resend.actor = (char *)page_format(page, STAFF_ACTOR "%s/%s", page->association, page->account);
-    resend.association = (char *)(page->policy ? page->association : "");
+    resend.actor = page_format(page, STAFF_ACTOR "%s/%s", page->association, page->account);
+    resend.association = page->policy ? page->association : "";
     return send_to_couriers(page, WF_MESSAGE_MAIL_RESEND, &resend.base);
 }
 

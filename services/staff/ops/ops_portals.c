@@ -246,7 +246,7 @@ static bool set_webhook(struct page *page, const char *url)
 {
     Endorse__V1__PortalSet set = ENDORSE__V1__PORTAL_SET__INIT;
     set.part = PART(WEBHOOK);
-    set.webhook_url = (char *)url;
+    set.webhook_url = url;
     return send_portal_act(page, page->id, WF_MESSAGE_PORTAL_SET, &set.base, *url ? "url" : NULL);
 }
 
@@ -291,7 +291,7 @@ static bool end_webhook(struct page *page)
 static bool revoke_access(struct page *page)
 {
     Endorse__V1__PortalRevoke revoke = ENDORSE__V1__PORTAL_REVOKE__INIT;
-    revoke.reason = (char *)TEXT_REASON_ON_RECORD;
+    revoke.reason = TEXT_REASON_ON_RECORD;
     return send_portal_act(page, page->id, WF_MESSAGE_PORTAL_REVOKE, &revoke.base, NULL);
 }
 

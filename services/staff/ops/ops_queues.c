@@ -85,7 +85,7 @@ static bool set_flow(struct page *page, unsigned programs, Endorse__V1__FlowMode
     struct page_call call = {.message = WF_MESSAGE_FLOW_SET, .payload = &set.base};
     bool is_ok = true;
     set.mode = mode;
-    set.reason = (char *)TEXT_REASON_ON_RECORD;
+    set.reason = TEXT_REASON_ON_RECORD;
     for (enum wf_service service = WF_INTAKE; service < WF_ANY; service++) {
         if (!(programs & 1U << service))
             continue;

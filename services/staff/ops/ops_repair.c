@@ -16,7 +16,7 @@ static const struct page_answer *send_step(struct page *page, struct page_call c
                                            Endorse__V1__MendStep step)
 {
     Endorse__V1__DeadMend repair = ENDORSE__V1__DEAD_MEND__INIT;
-    repair.id = (char *)id;
+    repair.id = id;
     repair.step = step;
     call.message = WF_MESSAGE_DEAD_MEND;
     call.payload = &repair.base;

@@ -40,13 +40,13 @@ static bool vote(struct page *page, const json_t *criteria)
         const json_t *criterion = json_array_get(criteria, i);
         rows[i] = &scores[i];
         endorse__v1__seat_score__init(rows[i]);
-        scores[i].criterion = (char *)wf_text_in(criterion, "id");
+        scores[i].criterion = wf_text_in(criterion, "id");
         scores[i].points = (int32_t)number_field(
             page, scores[i].criterion, POINTS_MAX,
             page_format_text(page, TEXT_NO_POINTS, {"criterion", wf_text_in(criterion, "title")}));
     }
     if (proposes)
-        voted.reason = (char *)page_required(page, "reason", REASON_MAX, TEXT_NO_GROUNDS);
+        voted.reason = page_required(page, "reason", REASON_MAX, TEXT_NO_GROUNDS);
     bool is_ok =
         page_act(page, &(struct page_call){.message = WF_MESSAGE_COMMITTEE_VOTED,
                                            .to = page_format(page, "exam/paper/%s", page->id),

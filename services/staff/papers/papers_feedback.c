@@ -76,10 +76,10 @@ static bool act(struct page *page, const json_t *paper)
         edited.action = ACTION(SKIP);
         done = TEXT_FEEDBACK_SKIPPED;
     } else if (strcmp(button, "stop") == 0) {
-        edited.text = (char *)text_of(page, json_object_get(paper, "saved"));
+        edited.text = text_of(page, json_object_get(paper, "saved"));
         done = TEXT_FEEDBACK_STOPPED;
     } else {
-        edited.text = (char *)typed_text(page);
+        edited.text = typed_text(page);
     }
     if (edited.action != ACTION(SEND) && wf_flag_in(paper, "wasSent"))
         done = page_join(page, done, " ", TEXT_FEEDBACK_WITHDRAWN);

@@ -49,7 +49,7 @@ void papers_direct(struct page *page)
                       [DIRECTION(GIVE_TIME)] = {"give-time", TEXT_TIME_GIVEN}};
     Endorse__V1__SeatDirected directed = ENDORSE__V1__SEAT_DIRECTED__INIT;
     const char *code = page_field(page, "code");
-    directed.handle = (char *)page->id;
+    directed.handle = page->id;
     for (unsigned i = 1; i < G_N_ELEMENTS(directions); i++)
         if (strcmp(directions[i].word, page_field(page, "do")) == 0)
             directed.direction = i;

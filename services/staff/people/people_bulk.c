@@ -134,7 +134,7 @@ static json_t *letter_model(struct page *page, const json_t *person)
     const ProtobufCMessage *mail =
         wf_json_read(json_object_get(person, "reminder"), &endorse__v1__mail_requested__descriptor,
                      &arena, path, &error);
-    preview.name = (char *)wf_text_in(person, "name");
+    preview.name = wf_text_in(person, "name");
     const Endorse__V1__LetterShown *shown = staff_preview(page, mail, &preview);
     wf_arena_fini(&arena);
     return shown ? json_pack("{s:s s:s s:s}", "subject", shown->subject, "body", shown->body,

@@ -155,16 +155,16 @@ static void invite(struct page *page)
     Endorse__V1__AccountAct act = ENDORSE__V1__ACCOUNT_ACT__INIT;
     char account[STAFF_ACCOUNT_LENGTH + 1];
     act.kind = ACCOUNT_ACT(GRANT);
-    act.name = (char *)page_required(page, "name", STAFF_NAME_MAX, TEXT_NO_NAME);
-    act.email = (char *)page_field(page, "email");
+    act.name = page_required(page, "name", STAFF_NAME_MAX, TEXT_NO_NAME);
+    act.email = page_field(page, "email");
     if (!wf_email_is_valid(act.email))
         page_problem(page, "email", TEXT_BAD_EMAIL);
     wf_account_id(visit_of(page)->server->link_key, act.email, account);
     act.role = role_field(page, roles_offered(page));
-    act.association = (char *)scope_of(page, act.role);
+    act.association = scope_of(page, act.role);
     if (act.role == STAFF_COORDINATOR && staff_is_at_ops(page))
-        act.association = (char *)association_without_coordinator(page, account);
-    act.person = (char *)person_field(page, account, act.role);
+        act.association = association_without_coordinator(page, account);
+    act.person = person_field(page, account, act.role);
     staff_record(page, &(struct staff_record_entry){
                            .what = page_format_text(page, TEXT_RECORD_GRANTED,
                                                     {"role", wf_role_words(act.role)}),
@@ -222,7 +222,7 @@ static bool act_on_role(struct page *page, Endorse__V1__AccountActKind kind, uns
 {
     Endorse__V1__AccountAct act = ENDORSE__V1__ACCOUNT_ACT__INIT;
     act.kind = kind;
-    act.association = (char *)scope_of(page, role);
+    act.association = scope_of(page, role);
     act.role = role;
     return staff_account_act(page, page->id, &act)->is_ok;
 }

@@ -45,8 +45,8 @@ static void add(struct timeline *timeline, enum wf_service service, const char *
     Endorse__V1__TimelineAsked question = ENDORSE__V1__TIMELINE_ASKED__INIT;
     unsigned instance =
         wf_partition(strchr(record, '/') + 1) % page_instances(timeline->page, service);
-    question.record = (char *)record;
-    question.portal = (char *)portal;
+    question.record = record;
+    question.portal = portal;
     enum wf_message message =
         service == WF_COURIER ? WF_MESSAGE_TIMELINE_DELIVERIES : WF_MESSAGE_TIMELINE_EVENTS;
     wf_timeline_merge(timeline->rows, ask(timeline, message, service, instance, &question));
@@ -57,7 +57,7 @@ static void add_outboxes(struct timeline *timeline)
 {
     static const enum wf_service senders[] = WF_TIMELINE_SENDERS;
     Endorse__V1__TimelineAsked question = ENDORSE__V1__TIMELINE_ASKED__INIT;
-    question.record = (char *)timeline->record;
+    question.record = timeline->record;
     question.only_emails = true;
     for (size_t i = 0; i < G_N_ELEMENTS(senders); i++) {
         for (unsigned n = 0; n < page_instances(timeline->page, senders[i]); n++)

@@ -29,7 +29,7 @@ static void note_visit(struct page *page)
 {
     Endorse__V1__AccountAct act = ENDORSE__V1__ACCOUNT_ACT__INIT;
     act.kind = ACCOUNT_ACT(VISIT);
-    act.association = (char *)page->association;
+    act.association = page->association;
     if (page->role & STAFF_WITH_TODAY &&
         page->web.now - wf_number_in(page->me, "visit") >= visit_noted_every)
         (void)page_side_act(
@@ -103,9 +103,9 @@ static bool mark(struct page *page, wf_date until)
 {
     Endorse__V1__AccountAct act = ENDORSE__V1__ACCOUNT_ACT__INIT;
     act.kind = ACCOUNT_ACT(SET_ASIDE);
-    act.association = (char *)page->association;
+    act.association = page->association;
     act.line = line_of(page);
-    act.day = (char *)(until != WF_NO_DATE ? staff_iso(page, until) : "");
+    act.day = until != WF_NO_DATE ? staff_iso(page, until) : "";
     return staff_account_act(page, page->account, &act)->is_ok;
 }
 

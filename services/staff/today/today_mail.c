@@ -58,8 +58,8 @@ static void notify_member(struct page *page)
     if (ANY_IN(line, lines.open, wf_flag_in(line, "lacks_registrar")))
         act.role = STAFF_REGISTRAR; /* the email names the role that no one has */
     act.kind = ACCOUNT_ACT(TELL_WAITING);
-    act.association = (char *)page->association;
-    act.day = (char *)staff_iso(page, page->today);
+    act.association = page->association;
+    act.day = staff_iso(page, page->today);
     act.lines = numbers;
     act.line = (uint32_t)json_array_size(lines.open);
     if (lines.is_whole && act.n_lines)
@@ -82,8 +82,8 @@ static void notify_operations(struct page *page)
             numbers[act.n_lines++] = wf_condition_line((enum wf_condition)i);
     }
     act.kind = ACCOUNT_ACT(TELL_CONDITIONS);
-    act.association = (char *)page->association;
-    act.day = (char *)staff_iso(page, page->today);
+    act.association = page->association;
+    act.day = staff_iso(page, page->today);
     act.lines = numbers;
     if (json_array_size(health.rows) && (act.n_lines || wf_flag_in(account, "wasTold")))
         (void)staff_account_act(page, page->account, &act);

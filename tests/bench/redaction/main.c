@@ -14,12 +14,13 @@ struct tally {
     int essays, details, caught, covered, false_alarms;
 };
 
-static size_t take_texts(const json_t *profile, const char *name, char *texts[static PROFILE_ROWS])
+static size_t take_texts(const json_t *profile, const char *name,
+                         const char *texts[static PROFILE_ROWS])
 {
     const json_t *list = json_object_get(profile, name);
     size_t count = 0;
     for (; count < PROFILE_ROWS && json_is_string(json_array_get(list, count)); count++)
-        texts[count] = (char *)json_string_value(json_array_get(list, count));
+        texts[count] = json_string_value(json_array_get(list, count));
     return count;
 }
 
@@ -28,8 +29,8 @@ static void redact_one(const json_t *essay, const struct wf_exam_form *form,
 {
     Endorse__V1__PersonProfileChanged profile = ENDORSE__V1__PERSON_PROFILE_CHANGED__INIT;
     Endorse__V1__EssaySubmitted submitted = ENDORSE__V1__ESSAY_SUBMITTED__INIT;
-    char *employers[PROFILE_ROWS], *places[PROFILE_ROWS], *supervisors[PROFILE_ROWS];
-    char *text = (char *)wf_text_in(essay, "text");
+    const char *employers[PROFILE_ROWS], *places[PROFILE_ROWS], *supervisors[PROFILE_ROWS];
+    const char *text = wf_text_in(essay, "text");
     const json_t *given = json_object_get(essay, "profile");
     struct intake_paper_record writer = {.profile = &profile};
     struct redact_dictionary *dictionary = g_new0(struct redact_dictionary, 1);

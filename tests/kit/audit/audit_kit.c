@@ -43,9 +43,9 @@ static struct audit_entry make_line(struct audit_kit *kit, unsigned who, bool is
     Endorse__V1__JournalLine line = ENDORSE__V1__JOURNAL_LINE__INIT;
     char id[24];
     (void)snprintf(id, sizeof id, "A-%u", who);
-    line.aggregate = (char *)wf_pool_format(&kit->pool, "application/%s", id);
+    line.aggregate = wf_pool_format(&kit->pool, "application/%s", id);
     line.version = ++kit->people[who].version;
-    line.type = (char *)"org.endorse.application.registered.v1";
+    line.type = "org.endorse.application.registered.v1";
     line.time_ms = kit->now;
     line.step = ENDORSE__V1__JOURNAL_STEP__JOURNAL_STEP_APPLIED;
     line.payload.data = wf_pool_take(&kit->pool, 40);

@@ -60,16 +60,16 @@ uint64_t courier_bench_ask(struct courier_bench *bench, const char *effect, uint
     for (size_t i = 0; i < 4; i++) {
         endorse__v1__mail_argument__init(&arguments[i]);
         arguments[i].name = names[i];
-        arguments[i].value = (char *)"a value";
+        arguments[i].value = "a value";
         list[i] = &arguments[i];
     }
-    request.template_name = (char *)"rating-request";
-    request.to_person_id = (char *)effect;
-    request.about_person_id = (char *)"about-1";
-    request.association = (char *)"MassAIMH";
+    request.template_name = "rating-request";
+    request.to_person_id = effect;
+    request.about_person_id = "about-1";
+    request.association = "MassAIMH";
     request.n_arguments = 4;
     request.arguments = list;
-    request.link_application = (char *)"MA-1";
+    request.link_application = "MA-1";
     request.link_request = 2;
     request.link_generation = 3;
     return lane_peer_send(bench->reference, WF_MESSAGE_MAIL_REQUESTED, &from, effect, sequence,
@@ -116,7 +116,7 @@ static void write_card(struct courier_bench *bench, const char *portal, const ch
         (void)snprintf(url, sizeof url, "http://127.0.0.1:%u%s", bench->http.port, path);
     webhook.url = url;
     webhook.secret = secret;
-    webhook.sealed_secret = (char *)sealed;
+    webhook.sealed_secret = sealed;
     webhook.former_until_ms = former_until;
     card.webhook = path ? &webhook : NULL; /* as release 0.1 wrote it */
     wf_pack(&card.base, &packed);
@@ -144,11 +144,11 @@ static void make_outcome(unsigned sequence, char id[static 32], Endorse__V1__Out
     endorse__v1__outcome__init(outcome);
     (void)snprintf(id, 32, "outcome-%u", sequence);
     outcome->id = id;
-    outcome->type = (char *)"org.endorse.application.accepted.v1";
-    outcome->subject = (char *)"application/MA-1";
+    outcome->type = "org.endorse.application.accepted.v1";
+    outcome->subject = "application/MA-1";
     outcome->number = sequence;
     outcome->time_ms = 1700000000000;
-    outcome->data_json = (char *)"{\"a\":1}";
+    outcome->data_json = "{\"a\":1}";
 }
 
 void courier_bench_log(struct courier_bench *bench, const char *portal, unsigned sequence)

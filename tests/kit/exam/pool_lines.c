@@ -24,11 +24,11 @@ static Endorse__V1__ConflictToken **tokens_of(struct wf_pool *pool, const struct
     return rows;
 }
 
-static char **names_of(struct wf_pool *pool, const struct pool_name *from, int32_t count)
+static const char **names_of(struct wf_pool *pool, const struct pool_name *from, int32_t count)
 {
-    char **rows = wf_pool_take(pool, (size_t)(count + 1) * sizeof *rows);
+    const char **rows = wf_pool_take(pool, (size_t)(count + 1) * sizeof *rows);
     for (int32_t i = 0; i < count; i++)
-        rows[i] = (char *)(uintptr_t)from[i].id;
+        rows[i] = from[i].id;
     return rows;
 }
 
@@ -36,7 +36,7 @@ static struct wf_bytes pack_card(struct wf_pool *pool, const struct pool_event *
 {
     Endorse__V1__ReaderCard card = ENDORSE__V1__READER_CARD__INIT;
     const struct pool_card *from = &event->card;
-    card.reader = (char *)(uintptr_t)event->reader;
+    card.reader = event->reader;
     card.active = from->active;
     card.capacity = (uint32_t)from->capacity;
     card.window_days = (uint32_t)from->window_days;
@@ -50,8 +50,8 @@ static struct wf_bytes pack_card(struct wf_pool *pool, const struct pool_event *
         char until[WF_DATE_TEXT];
         wf_date_format(from->qualifications[i].until, until);
         card.qualifications[i]->category = (Endorse__V1__Category)from->qualifications[i].category;
-        card.qualifications[i]->form = (char *)(uintptr_t)from->qualifications[i].form;
-        card.qualifications[i]->until_on = (char *)(uintptr_t)wf_pool_text(pool, until);
+        card.qualifications[i]->form = from->qualifications[i].form;
+        card.qualifications[i]->until_on = wf_pool_text(pool, until);
     }
     return wf_pool_pack(pool, &card.base);
 }
@@ -63,7 +63,7 @@ static struct wf_bytes pack_needs(struct wf_pool *pool, const struct pool_event 
     for (int32_t i = 0; i < event->wish_count; i++) {
         endorse__v1__paper_slot__init(&slots[i]);
         slots[i].place = (uint32_t)event->wishes[i].place;
-        slots[i].reader = (char *)(uintptr_t)event->wishes[i].reader;
+        slots[i].reader = event->wishes[i].reader;
         slots[i].opened = event->wishes[i].opened;
         rows[i] = &slots[i];
     }
@@ -73,8 +73,8 @@ static struct wf_bytes pack_needs(struct wf_pool *pool, const struct pool_event 
     needs.resting = event->resting;
     needs.lent = (uint32_t)event->lent;
     needs.category = (Endorse__V1__Category)event->category;
-    needs.form = (char *)(uintptr_t)event->form;
-    needs.language = (char *)(uintptr_t)event->language;
+    needs.form = event->form;
+    needs.language = event->language;
     needs.tokens = tokens_of(pool, event->tokens, event->token_count);
     needs.n_tokens = (size_t)event->token_count;
     needs.slots = rows;
@@ -100,8 +100,8 @@ static struct wf_bytes pack_told(struct wf_pool *pool, const struct pool_event *
     if (event->kind == POOL_EVENT_DECLINED)
         told.kind = ENDORSE__V1__READER_TOLD_KIND__READER_TOLD_DECLINED;
     told.within = event->notice_kind == POOL_NOTICE_WITHIN;
-    told.reader = (char *)(uintptr_t)event->reader;
-    told.handle = (char *)(uintptr_t)event->handle;
+    told.reader = event->reader;
+    told.handle = event->handle;
     return wf_pool_pack(pool, &told.base);
 }
 
@@ -166,9 +166,9 @@ static void write_line(struct wf_pool *pool, const struct world_entry *entry, si
     struct wf_bytes payload = pack_event(pool, event, &message);
     if (event->meta.from.kind[0])
         wf_address_format(&event->meta.from, from);
-    line.aggregate = (char *)(uintptr_t) "pool/" EXAM_POOL;
+    line.aggregate = "pool/" EXAM_POOL;
     line.version = number + 1;
-    line.type = (char *)(uintptr_t)wf_message_row(message)->type;
+    line.type = wf_message_row(message)->type;
     line.from = from;
     line.time_ms = entry->now;
     line.step = ENDORSE__V1__JOURNAL_STEP__JOURNAL_STEP_APPLIED;

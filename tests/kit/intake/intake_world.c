@@ -133,10 +133,10 @@ enum wf_reply intake_world_operate(struct intake_world *world, enum wf_message m
 void intake_world_add_portal(struct intake_world *world, const char *portal, const char *key)
 {
     Endorse__V1__PortalPut put = ENDORSE__V1__PORTAL_PUT__INIT;
-    char *associations[] = {(char *)"MassAIMH"};
+    const char *associations[] = {"MassAIMH"};
     put.n_associations = 1;
     put.associations = associations;
-    put.curve_public_key = (char *)key;
+    put.curve_public_key = key;
     WF_ASSERT(intake_world_operate(world, WF_MESSAGE_PORTAL_PUT, portal, &put.base) == WF_REPLY_OK);
 }
 
@@ -166,9 +166,9 @@ const Endorse__V1__Receipt *intake_world_publish(struct intake_world *world, con
     Endorse__V1__Publish publish = ENDORSE__V1__PUBLISH__INIT;
     struct wf_buffer packed = {0};
     wf_pack(data, &packed);
-    publish.id = (char *)event;
-    publish.type = (char *)type;
-    publish.subject = (char *)subject;
+    publish.id = event;
+    publish.type = type;
+    publish.subject = subject;
     publish.data = (ProtobufCBinaryData){.data = packed.data, .len = packed.length};
     request.request = 1;
     request.body_case = ENDORSE__V1__DOOR_REQUEST__BODY_PUBLISH;
@@ -240,11 +240,11 @@ const Endorse__V1__Receipt *intake_world_hand_in(struct intake_world *world, con
                                                  const char *event, const char *exam,
                                                  const char *answer)
 {
-    char *answers[] = {(char *)answer, (char *)"The second answer."};
+    const char *answers[] = {answer, "The second answer."};
     Endorse__V1__EssaySubmitted essay = ENDORSE__V1__ESSAY_SUBMITTED__INIT;
-    essay.exam_id = (char *)exam;
-    essay.form = (char *)"mentor-policy-1";
-    essay.language = (char *)"en";
+    essay.exam_id = exam;
+    essay.form = "mentor-policy-1";
+    essay.language = "en";
     essay.n_answers = 2;
     essay.answers = answers;
     return intake_world_publish(world, key, event, "org.endorse.exam.essay.submitted.v1",
@@ -254,7 +254,7 @@ const Endorse__V1__Receipt *intake_world_hand_in(struct intake_world *world, con
 void intake_world_give_profile(struct intake_world *world, const char *key)
 {
     Endorse__V1__PersonProfileChanged profile = ENDORSE__V1__PERSON_PROFILE_CHANGED__INIT;
-    profile.places = (char *[]){(char *)"Nowhereville"};
+    profile.places = (const char *[]){"Nowhereville"};
     profile.n_places = 1;
     (void)intake_world_publish(world, key, "profile", "org.endorse.person.profile.changed.v1",
                                "person/p1", &profile.base);

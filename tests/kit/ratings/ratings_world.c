@@ -310,9 +310,9 @@ struct wf_verdict ratings_world_ask(struct ratings_world *world, uint32_t reques
     Endorse__V1__RatingRequested message = ENDORSE__V1__RATING_REQUESTED__INIT;
     message.request = request;
     message.may_change = world->may_change;
-    message.rater_id = (char *)rater;
-    message.applicant_id = (char *)"P-1";
-    message.association = (char *)"PA";
+    message.rater_id = rater;
+    message.applicant_id = "P-1";
+    message.association = "PA";
     message.category = ENDORSE__V1__CATEGORY__MHS;
     message.age_line = ENDORSE__V1__AGE_LINE__IMH;
     message.role = ENDORSE__V1__RATER_ROLE__RATER_SUPERVISOR;
@@ -331,16 +331,16 @@ struct wf_verdict ratings_world_form(struct ratings_world *world, enum wf_messag
     ratings_world_token(world, request, generation, token);
     for (int32_t i = 0; i < answers->count; i++) {
         endorse__v1__rating_answer__init(&rows[i]);
-        rows[i].item = (char *)answers->rows[i].item;
+        rows[i].item = answers->rows[i].item;
         rows[i].score = answers->rows[i].score;
         list[i] = &rows[i];
     }
     if (answers->count)
-        rows[0].remark = (char *)remark;
+        rows[0].remark = remark;
     form.token = token;
     form.answers = list;
     form.n_answers = (size_t)answers->count;
     form.recommendation = words[answers->recommendation];
-    form.remarks = (char *)remark;
+    form.remarks = remark;
     return ratings_world_give(world, message, &form.base, now);
 }

@@ -164,11 +164,11 @@ void toy_write(const void *state_in, struct wf_fields *fields)
 static void plan_outcome(const struct toy_event *event, const char *type, struct wf_plan *plan)
 {
     Endorse__V1__OutcomeRecorded outcome = ENDORSE__V1__OUTCOME_RECORDED__INIT;
-    outcome.id = (char *)event->meta.message_id;
-    outcome.type = (char *)type;
-    outcome.subject = (char *)event->meta.self.id;
+    outcome.id = event->meta.message_id;
+    outcome.type = type;
+    outcome.subject = event->meta.self.id;
     outcome.time_ms = wf_plan_now(plan);
-    outcome.data_json = (char *)"{}";
+    outcome.data_json = "{}";
     wf_plan_send(plan, WF_MESSAGE_OUTCOME_RECORDED, "P1", &outcome.base);
 }
 
@@ -177,8 +177,8 @@ static void plan_mail(const struct toy_event *event, struct wf_plan *plan)
     char id[33];
     Endorse__V1__MailRequested mail = ENDORSE__V1__MAIL_REQUESTED__INIT;
     wf_plan_effect_id(plan, 0, id);
-    mail.template_name = (char *)"toy";
-    mail.to_person_id = (char *)event->meta.self.id;
+    mail.template_name = "toy";
+    mail.to_person_id = event->meta.self.id;
     wf_plan_send(plan, WF_MESSAGE_MAIL_REQUESTED, id, &mail.base);
 }
 

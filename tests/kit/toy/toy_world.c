@@ -133,11 +133,11 @@ bool toy_pay(struct toy_program *intake, const char *application, const char *ke
 {
     struct wf_buffer packed = {0};
     Endorse__V1__FeePaid fee = ENDORSE__V1__FEE_PAID__INIT;
-    fee.payment_id = (char *)"payment-1";
+    fee.payment_id = "payment-1";
     fee.kind = ENDORSE__V1__FEE_KIND__FEE_PROCESSING;
     fee.amount_minor = amount;
-    fee.currency = (char *)"USD";
-    fee.paid_on = (char *)"2026-01-01";
+    fee.currency = "USD";
+    fee.paid_on = "2026-01-01";
     wf_pack(&fee.base, &packed);
     struct wf_act act = {.message = WF_MESSAGE_FEE_PAID,
                          .to = wf_address_make(WF_INTAKE, "application", application),

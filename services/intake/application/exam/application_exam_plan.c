@@ -31,7 +31,7 @@ static void add_person(struct people *people, const char *id, Endorse__V1__Paper
         return;
     Endorse__V1__PaperPerson *row = &people->rows[people->count];
     endorse__v1__paper_person__init(row);
-    row->person_id = (char *)id;
+    row->person_id = id;
     row->role = role;
     people->list[people->count++] = row;
 }
@@ -56,13 +56,13 @@ void application_send_paper(struct wf_plan *plan, const struct application_state
     Endorse__V1__PaperReceived message = ENDORSE__V1__PAPER_RECEIVED__INIT;
     struct people people = {.count = 0};
     collect_people(&people, after);
-    message.application_id = (char *)event->meta.self.id;
-    message.person_id = (char *)registration->person;
-    message.association = (char *)registration->association;
+    message.application_id = event->meta.self.id;
+    message.person_id = registration->person;
+    message.association = registration->association;
     message.category = (Endorse__V1__Category)registration->category;
     message.age_line = (Endorse__V1__AgeLine)registration->age_line;
-    message.form = (char *)essay->form;
-    message.language = (char *)essay->language;
+    message.form = essay->form;
+    message.language = essay->language;
     message.sealed_answers =
         (ProtobufCBinaryData){.len = essay->sealed_size, .data = (uint8_t *)essay->sealed};
     message.n_people = people.count;
@@ -81,8 +81,8 @@ void application_end_paper(struct wf_plan *plan, const char *handle,
                            enum application_state_id state)
 {
     Endorse__V1__PaperEnded message = ENDORSE__V1__PAPER_ENDED__INIT;
-    message.reason = (char *)application_state_name(
-        application_state_is_final(state) ? state : APPLICATION_WITHDRAWN);
+    message.reason =
+        application_state_name(application_state_is_final(state) ? state : APPLICATION_WITHDRAWN);
     wf_plan_send(plan, WF_MESSAGE_PAPER_ENDED, handle, &message.base);
 }
 

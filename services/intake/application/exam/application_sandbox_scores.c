@@ -21,7 +21,7 @@ static void pack_scores(const struct application_exam *exam, const struct adjudi
     Endorse__V1__SandboxScored scored = ENDORSE__V1__SANDBOX_SCORED__INIT;
     Endorse__V1__PaperResult result = ENDORSE__V1__PAPER_RESULT__INIT;
     Endorse__V1__CriterionResult rows[WF_EXAM_CRITERIA_MAX], *list[WF_EXAM_CRITERIA_MAX];
-    result.handle = (char *)exam->paper;
+    result.handle = exam->paper;
     result.resolution = (uint32_t)exam->resolution + 1;
     result.passed = passed;
     result.pass_percent = pack->pass_percent;
@@ -30,7 +30,7 @@ static void pack_scores(const struct application_exam *exam, const struct adjudi
     for (int32_t i = 0; i < pack->criteria_count; i++) {
         const struct adjudicate_criterion *criterion = &pack->criteria[i];
         endorse__v1__criterion_result__init(&rows[i]);
-        rows[i].criterion = (char *)criterion->name;
+        rows[i].criterion = criterion->name;
         rows[i].most = sheets * criterion->max;
         rows[i].floor = adjudicate_result_floor(pack, i);
         rows[i].hundredths = MAX(100 * sheets * (passed ? criterion->max : criterion->min),

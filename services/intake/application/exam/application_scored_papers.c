@@ -206,8 +206,8 @@ int report_pass_on(struct intake *intake, struct wf_staff_request *request, stru
     json_auto_t *asked = json_loads(question->json, 0, NULL),
                 *groups = groups_of(entries, question->association, asked);
     wf_json_dump(groups, &text);
-    passed.json = (char *)wf_buffer_string(&text);
-    passed.association = passed.person = (char *)"";
+    passed.json = wf_buffer_string(&text);
+    passed.association = passed.person = "";
     wf_pack(&passed.base, request->passed);
     wf_buffer_fini(&text);
     return 0;

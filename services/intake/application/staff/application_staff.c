@@ -39,11 +39,11 @@ static int pack_sealed(const struct intake *intake, const char *id, Endorse__V1_
         result = erasure_seal(intake, &about, act.why, &why, error);
     if (result == 0)
         result = erasure_seal(intake, &about, act.words, &words, error);
-    act.why = act.words = (char *)"";
+    act.why = act.words = "";
     Endorse__V1__FileWordsKept sealed = ENDORSE__V1__FILE_WORDS_KEPT__INIT;
     act.kept = &sealed;
-    sealed.why = (char *)wf_buffer_string(&why);
-    sealed.words = (char *)wf_buffer_string(&words);
+    sealed.why = wf_buffer_string(&why);
+    sealed.words = wf_buffer_string(&words);
     if (result == 0)
         wf_pack(&act.base, kept);
     wf_buffer_fini(&why);
@@ -265,7 +265,7 @@ void application_note_review(struct wf_plan *plan, const struct application_stat
     Endorse__V1__StaffReviewNoted message = ENDORSE__V1__STAFF_REVIEW_NOTED__INIT;
     char due[WF_DATE_TEXT];
     wf_date_format(reviewer->due ? reviewer->due : WF_NO_DATE, due);
-    message.person = (char *)reviewer->id;
+    message.person = reviewer->id;
     message.due_date = due;
     message.is_reminder = is_reminder;
     wf_plan_send(plan, WF_MESSAGE_STAFF_REVIEW_NOTED, state->registration.association,
@@ -281,10 +281,10 @@ static void note_review_over(const struct application_news *news,
     if (reviewer->decision != DECIDES_NOTHING ||
         strcmp(news->after->pending.reviewer, reviewer->id) == 0)
         return;
-    message.person = (char *)news->before->reviewers[index].id;
+    message.person = news->before->reviewers[index].id;
     message.is_over = true;
     if (wf_is_staff(event->meta.actor))
-        message.ended_by = (char *)wf_staff_account(event->meta.actor);
+        message.ended_by = wf_staff_account(event->meta.actor);
     wf_plan_send(news->outcomes->plan, WF_MESSAGE_STAFF_REVIEW_NOTED,
                  news->after->registration.association, &message.base);
 }

@@ -224,7 +224,7 @@ int office_seal_for_applicant(void *service, const struct wf_event_meta *meta,
     bool has_failed = open_approved(service, meta->self.id, given->text, &text, error) ||
                       intake_paper_find_owner(service, meta->self.id, false, &about, error) ||
                       erasure_seal(service, &about, wf_buffer_string(&text), &sealed, error);
-    resealed.text = (char *)wf_buffer_string(&sealed);
+    resealed.text = wf_buffer_string(&sealed);
     wf_pack(&resealed.base, kept);
     endorse__v1__feedback_approved__free_unpacked(given, NULL);
     wf_buffer_wipe(&text);

@@ -53,11 +53,12 @@ static int check_paper(const struct own *own, const char *handle, json_t *asked,
 static void pack_question(struct wf_staff_request *request, const json_t *asked)
 {
     Endorse__V1__StaffQuestion question = *(const Endorse__V1__StaffQuestion *)request->payload;
-    question.association = (char *)"";
-    question.person = (char *)"";
-    question.json = json_dumps(asked, JSON_COMPACT);
+    question.association = "";
+    question.person = "";
+    char *json = json_dumps(asked, JSON_COMPACT);
+    question.json = json;
     wf_pack(&question.base, request->passed);
-    free(question.json);
+    free(json);
 }
 
 static int pass_question(const struct own *own, struct wf_staff_request *request,
@@ -100,14 +101,14 @@ static int pass_loads(const struct own *own, struct wf_staff_request *request,
 
 /* Returns the actor's marks, for an act that depends on reading the paper.  The string belongs to `marks`.  Returns
  * NULL on failure, as when the paper's form is secret from the actor. */
-static char *marks_of_actor(const struct own *own, const struct wf_staff_request *request,
-                            json_t *marks, struct wf_error *error)
+static const char *marks_of_actor(const struct own *own, const struct wf_staff_request *request,
+                                  json_t *marks, struct wf_error *error)
 {
     g_autofree struct intake_paper_state *paper = g_new0(struct intake_paper_state, 1);
     if (intake_paper_load(own->intake, request->to.id, paper, error) ||
         office_check_secrecy(own, paper->form, error) || office_mark_question(own, marks, error))
         return NULL;
-    return (char *)wf_text_in(json_object_get(marks, "members"), wf_staff_account(request->actor));
+    return wf_text_in(json_object_get(marks, "members"), wf_staff_account(request->actor));
 }
 
 static int pass_feedback(const struct own *own, const struct wf_staff_request *request,
@@ -120,8 +121,8 @@ static int pass_feedback(const struct own *own, const struct wf_staff_request *r
     if (!edited.marks ||
         office_seal_feedback(own->intake, request->to.id, edited.text, &sealed, error))
         return -1;
-    edited.text = (char *)"";
-    edited.sealed_text = (char *)wf_buffer_string(&sealed);
+    edited.text = "";
+    edited.sealed_text = wf_buffer_string(&sealed);
     marked.payload = &edited.base;
     office_sign(own->intake, &marked, request->passed);
     wf_buffer_fini(&sealed);
@@ -136,7 +137,7 @@ static int pass_vote(const struct own *own, const struct wf_staff_request *reque
     vote.marks = marks_of_actor(own, request, marks, error);
     if (!vote.marks)
         return -1;
-    vote.seated = (char *)wf_text_in(marks, "seated");
+    vote.seated = wf_text_in(marks, "seated");
     marked.payload = &vote.base;
     office_sign(own->intake, &marked, request->passed);
     return 0;

@@ -34,7 +34,7 @@ void office_sign(const struct intake *intake, const struct wf_staff_request *req
     char address[WF_ADDRESS_MAX + 1];
     struct keys keys;
     WF_ASSERT(field && field->descriptor == seal.base.descriptor);
-    seal.operator_ = (char *)wf_staff_account(request->actor);
+    seal.operator_ = wf_staff_account(request->actor);
     seal.signature = (ProtobufCBinaryData){.len = sizeof signature, .data = signature};
     wf_address_format(&request->to, address);
     derive_keys(intake, seal.operator_, &keys);

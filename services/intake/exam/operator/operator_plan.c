@@ -48,11 +48,11 @@ static void index_operator(struct wf_plan *plan, const char *id, const struct op
     Endorse__V1__OperatorRow *rows[] = {&row};
     Endorse__V1__OperatorRole roles[ROLES];
     struct wf_buffer packed = {0};
-    row.id = (char *)id;
+    row.id = id;
     row.n_roles = list_roles(after->roles, roles);
     row.roles = roles;
     row.revoked = after->state == OPERATOR_REVOKED;
-    row.person_id = (char *)after->person;
+    row.person_id = after->person;
     page.n_operators = 1;
     page.operators = rows;
     wf_pack(&page.base, &packed);
@@ -70,7 +70,7 @@ static void welcome(struct wf_plan *plan, const struct intake *intake, const cha
     Endorse__V1__RedactorCalled message = ENDORSE__V1__REDACTOR_CALLED__INIT;
     char account[WF_ID_MAX + 1];
     operator_account(intake, id, account);
-    message.person_id = (char *)after->person;
+    message.person_id = after->person;
     message.welcome = true;
     message.confirmations = after->confirmations;
     wf_plan_send(plan, WF_MESSAGE_REDACTOR_CALLED, account, &message.base);

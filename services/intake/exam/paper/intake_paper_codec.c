@@ -155,11 +155,11 @@ Endorse__V1__RedactionHit **intake_paper_pack_hits(const struct intake_paper_sta
     Endorse__V1__RedactionHit *rows = room->rows;
     for (int32_t i = 0; i < count; i++) {
         endorse__v1__redaction_hit__init(&rows[i]);
-        rows[i].prompt = (char *)state->prompts[hits[i].prompt].id;
+        rows[i].prompt = state->prompts[hits[i].prompt].id;
         rows[i].begin = hits[i].begin;
         rows[i].end = hits[i].end;
-        rows[i].kind = (char *)redact_kind_name((enum redact_kind)hits[i].kind);
-        rows[i].rule = (char *)redact_rule_name((enum redact_rule)hits[i].rule);
+        rows[i].kind = redact_kind_name((enum redact_kind)hits[i].kind);
+        rows[i].rule = redact_rule_name((enum redact_rule)hits[i].rule);
         rows[i].certain = hits[i].certain;
         room->list[i] = &rows[i];
     }

@@ -38,8 +38,8 @@ static void link_person(struct planning *planning, int32_t index, bool ended)
 {
     Endorse__V1__ApplicationLinked message = ENDORSE__V1__APPLICATION_LINKED__INIT;
     const struct intake_paper_state *after = planning->after;
-    message.application_id = (char *)planning->handle;
-    message.association = (char *)after->association;
+    message.application_id = planning->handle;
+    message.association = after->association;
     message.role = ENDORSE__V1__LINK_ROLE__LINK_PAPER;
     message.ended = ended;
     wf_plan_send(planning->plan, WF_MESSAGE_APPLICATION_LINKED,
@@ -65,7 +65,7 @@ static void add_scale(Endorse__V1__PaperSealed *message, const struct wf_exam_fo
 {
     for (int32_t i = 0; i < form->criterion_count; i++) {
         endorse__v1__criterion_range__init(&scale->rows[i]);
-        scale->rows[i].criterion = (char *)form->criteria[i].id;
+        scale->rows[i].criterion = form->criteria[i].id;
         scale->rows[i].min = form->criteria[i].min;
         scale->rows[i].max = form->criteria[i].max;
         scale->rows[i].floor = form->criteria[i].floor;
@@ -88,9 +88,9 @@ static void seal(struct planning *planning)
         add_scale(&message, form, &scale);
     message.category = (Endorse__V1__Category)after->category;
     message.age_line = (Endorse__V1__AgeLine)after->age_line;
-    message.form = (char *)after->form;
-    message.language = (char *)after->language;
-    message.rule_pack = (char *)(form ? form->rule_pack : after->rule_pack);
+    message.form = after->form;
+    message.language = after->language;
+    message.rule_pack = form ? form->rule_pack : after->rule_pack;
     message.text_version = text->version;
     message.text_sha256 = data_of(text->sha256, sizeof text->sha256);
     message.sealed_text = data_of(text->sealed.bytes, text->sealed.length);
@@ -139,14 +139,14 @@ static void send_void(struct planning *planning)
 {
     Endorse__V1__PaperVoided message = ENDORSE__V1__PAPER_VOIDED__INIT;
     bool erased = planning->event->kind == INTAKE_PAPER_EVENT_TOUCHED;
-    message.reason = (char *)(uintptr_t)(erased ? "erased" : "withdrawn");
+    message.reason = erased ? "erased" : "withdrawn";
     wf_plan_send(planning->plan, WF_MESSAGE_PAPER_VOIDED, planning->handle, &message.base);
 }
 
 static void exclude(struct planning *planning, int32_t index)
 {
     Endorse__V1__OperatorExcluded message = ENDORSE__V1__OPERATOR_EXCLUDED__INIT;
-    message.operator_ = (char *)planning->after->excluded[index].id;
+    message.operator_ = planning->after->excluded[index].id;
     wf_plan_send(planning->plan, WF_MESSAGE_OPERATOR_EXCLUDED, planning->handle, &message.base);
 }
 
@@ -158,18 +158,18 @@ static void send_result(struct planning *planning)
     Endorse__V1__PaperResult message = ENDORSE__V1__PAPER_RESULT__INIT;
     Endorse__V1__CriterionResult criteria[WF_EXAM_CRITERIA_MAX];
     Endorse__V1__CriterionResult *list[WF_EXAM_CRITERIA_MAX];
-    char *comments[EXAM_COMMENTS];
+    const char *comments[EXAM_COMMENTS];
     for (int32_t i = 0; i < result->criterion_count; i++) {
         endorse__v1__criterion_result__init(&criteria[i]);
-        criteria[i].criterion = (char *)result->criteria[i].id;
+        criteria[i].criterion = result->criteria[i].id;
         criteria[i].hundredths = result->criteria[i].hundredths;
         criteria[i].most = result->criteria[i].max;
         criteria[i].floor = result->criteria[i].floor;
         list[i] = &criteria[i];
     }
     for (int32_t i = 0; i < result->comment_count; i++)
-        comments[i] = (char *)result->comments[i].code;
-    message.handle = (char *)planning->handle;
+        comments[i] = result->comments[i].code;
+    message.handle = planning->handle;
     message.resolution = result->resolution;
     message.passed = result->passed;
     message.score_hundredths = result->score_hundredths;
@@ -186,7 +186,7 @@ static void send_result(struct planning *planning)
 static void send_doubt(struct planning *planning)
 {
     Endorse__V1__PaperResult message = ENDORSE__V1__PAPER_RESULT__INIT;
-    message.handle = (char *)planning->handle;
+    message.handle = planning->handle;
     message.is_doubted = strcmp(planning->after->waiting, "doubted") == 0;
     wf_plan_send(planning->plan, WF_MESSAGE_PAPER_RESULT, planning->after->application,
                  &message.base);
@@ -195,8 +195,8 @@ static void send_doubt(struct planning *planning)
 static void send_feedback(struct planning *planning)
 {
     Endorse__V1__PaperFeedback message = ENDORSE__V1__PAPER_FEEDBACK__INIT;
-    message.handle = (char *)planning->handle;
-    message.text = (char *)planning->event->is.feedback;
+    message.handle = planning->handle;
+    message.text = planning->event->is.feedback;
     wf_plan_send(planning->plan, WF_MESSAGE_PAPER_FEEDBACK, planning->after->application,
                  &message.base);
 }

@@ -18,7 +18,7 @@ static void wipe(void *text)
     g_free(text);
 }
 
-static GPtrArray *list_of(char **texts, size_t count)
+static GPtrArray *list_of(const char **texts, size_t count)
 {
     GPtrArray *list = g_ptr_array_new_with_free_func(wipe);
     for (size_t i = 0; i < count; i++)
@@ -55,9 +55,9 @@ static int add_contacts(const struct intake *intake, const struct wf_load *load,
             result = -1;
     }
     g_free(state);
-    whole->phones = (char **)record->phones->pdata;
+    whole->phones = (const char **)record->phones->pdata;
     whole->n_phones = record->phones->len;
-    whole->addresses = (char **)record->addresses->pdata;
+    whole->addresses = (const char **)record->addresses->pdata;
     whole->n_addresses = record->addresses->len;
     return result;
 }

@@ -176,8 +176,8 @@ static void find_hits(const struct redact_dictionary *dictionary, const struct w
     redact_tokens_fini(&cut);
 }
 
-char *intake_paper_answer_to(const Endorse__V1__EssaySubmitted *essay, int32_t index,
-                             const char *id)
+const char *intake_paper_answer_to(const Endorse__V1__EssaySubmitted *essay, int32_t index,
+                                   const char *id)
 {
     for (size_t i = 0; i < essay->n_answers; i++)
         if (i < essay->n_prompts ? strcmp(essay->prompts[i], id) == 0 : i == (size_t)index)
@@ -327,7 +327,7 @@ void redact_essay(const struct redact_dictionary *dictionary, const struct wf_ex
             continue;
         write_answer(state, result, &answer, &texts[i]);
         endorse__v1__paper_answer__init(&answers[i]);
-        answers[i].prompt = (char *)prompt->id;
+        answers[i].prompt = prompt->id;
         answers[i].text = (char *)texts[i].data;
         list[message.n_answers++] = &answers[i];
         result->lengths[i] = answer.length;

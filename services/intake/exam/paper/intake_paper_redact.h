@@ -19,8 +19,8 @@ struct redact_result {
 #define COUNT_OF_hits hit_count
 
 /* The answer to the form's prompt with this index and ID, or NULL if the writer chose others. */
-char *intake_paper_answer_to(const Endorse__V1__EssaySubmitted *essay, int32_t index,
-                             const char *id);
+const char *intake_paper_answer_to(const Endorse__V1__EssaySubmitted *essay, int32_t index,
+                                   const char *id);
 
 void redact_learn_writer(struct redact_dictionary *dictionary,
                          const struct intake_paper_record *writer);

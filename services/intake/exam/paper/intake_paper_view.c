@@ -71,7 +71,7 @@ static void show_answers(const struct intake_paper_state *paper,
 {
     for (int32_t i = 0; i < paper->prompt_count; i++) {
         endorse__v1__paper_answer__init(&rows[i]);
-        rows[i].prompt = (char *)paper->prompts[i].id;
+        rows[i].prompt = paper->prompts[i].id;
         rows[i].text = intake_paper_answer_to(essay, i, rows[i].prompt);
         if (rows[i].text)
             list[shown->n_answers++] = &rows[i];
@@ -99,14 +99,13 @@ int intake_paper_show_answers(const struct intake *intake, const char *handle,
             shown.hits[i]->removed = hit->judgement == HIT_GOES;
             shown.hits[i]->kept = hit->judgement == HIT_STAYS;
             if (!hit->blank)
-                shown.hits[i]->placeholder =
-                    (char *)redact_placeholder((enum redact_kind)hit->kind);
+                shown.hits[i]->placeholder = redact_placeholder((enum redact_kind)hit->kind);
         }
-        shown.form = (char *)paper->form;
+        shown.form = paper->form;
         shown.gathering = paper->gathered;
         shown.n_hits = (size_t)paper->hit_count;
         shown.text_version = paper->text.version + 1;
-        shown.questioned = (char *)paper->questioned;
+        shown.questioned = paper->questioned;
         wf_pack(&shown.base, reply);
     }
     wf_arena_clear(&arena);
@@ -151,7 +150,7 @@ int intake_paper_view_unblinded(void *service, struct wf_worker *worker,
     memcpy(card.id, paper->person, sizeof card.id);
     if (wf_people_read(wf_worker_store(worker), intake->person_key, &card, 1, error) < 0)
         return -1;
-    shown.application_id = (char *)paper->application;
+    shown.application_id = paper->application;
     shown.person_id = card.id;
     shown.name = card.name;
     shown.until_ms = paper->unblinding.approved + INTAKE_PAPER_UNBLIND_LIFE;

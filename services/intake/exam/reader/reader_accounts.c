@@ -35,7 +35,7 @@ int reader_load(const struct intake *intake, const char *account, struct reader_
     return intake_load(intake, &reader_machine, account, state, error);
 }
 
-static int add_if_theirs(const struct intake *intake, char *account, const char *email,
+static int add_if_theirs(const struct intake *intake, const char *account, const char *email,
                          struct wf_buffer *reply, struct wf_error *error)
 {
     Endorse__V1__AccountsFound found = ENDORSE__V1__ACCOUNTS_FOUND__INIT;

@@ -10,12 +10,12 @@
 
 #include "endorse/v1/exam.pb-c.h"
 
-static int seal(const struct intake *intake, const struct wf_about *about, char **text,
+static int seal(const struct intake *intake, const struct wf_about *about, const char **text,
                 struct wf_buffer *sealed, struct wf_error *error)
 {
     if (about->person[0] && **text && erasure_seal(intake, about, *text, sealed, error))
         return -1;
-    *text = (char *)wf_buffer_string(sealed);
+    *text = wf_buffer_string(sealed);
     return 0;
 }
 

@@ -30,7 +30,7 @@ struct card {
     Endorse__V1__ReaderQualification qualifications[READER_QUALIFICATIONS],
         *qualification_list[READER_QUALIFICATIONS];
     Endorse__V1__DaySpan spans[READER_SPANS], *span_list[READER_SPANS];
-    char *languages[READER_LANGUAGES];
+    const char *languages[READER_LANGUAGES];
     char days[READER_QUALIFICATIONS + 2 * READER_SPANS + 1][WF_DATE_TEXT];
     int32_t day_count;
 };
@@ -48,7 +48,7 @@ static void fill_enrolment(struct card *card, const struct reader_enrolment *enr
         Endorse__V1__ReaderQualification *row = &card->qualifications[i];
         endorse__v1__reader_qualification__init(row);
         row->category = (Endorse__V1__Category)enrolment->qualifications[i].category;
-        row->form = (char *)enrolment->qualifications[i].form;
+        row->form = enrolment->qualifications[i].form;
         row->until_on = format_day(card, enrolment->qualifications[i].until);
         card->qualification_list[i] = row;
     }
@@ -60,7 +60,7 @@ static void fill_enrolment(struct card *card, const struct reader_enrolment *enr
         card->span_list[i] = row;
     }
     for (int32_t i = 0; i < enrolment->language_count; i++)
-        card->languages[i] = (char *)enrolment->languages[i].code;
+        card->languages[i] = enrolment->languages[i].code;
     card->message.n_qualifications = (size_t)enrolment->qualification_count;
     card->message.qualifications = card->qualification_list;
     card->message.n_unavailable = (size_t)enrolment->span_count;
@@ -77,7 +77,7 @@ static void send_card(struct wf_plan *plan, const char *reader, const struct rea
     memset(&card, 0, sizeof card);
     endorse__v1__reader_card__init(&card.message);
     fill_enrolment(&card, &after->enrolment);
-    card.message.reader = (char *)reader;
+    card.message.reader = reader;
     card.message.has_left = after->erased || after->has_ended || after->is_registrar;
     card.message.active = reader_gets_papers(after);
     if (after->answered_at)
@@ -122,13 +122,13 @@ static void send_mail(struct wf_plan *plan, const struct intake *intake, const c
         values[count++] = (struct wf_value){"scores_due_on", scores_due};
     if (effects->notice == READER_NOTICE_REMINDER || effects->notice == READER_NOTICE_EXTENDED)
         values[count++] = (struct wf_value){"task", scores_due[0] ? TEXT_ANSWER : TEXT_SCORE};
-    message.template_name = (char *)(uintptr_t)templates[effects->notice];
-    message.to_person_id = (char *)after->person;
+    message.template_name = templates[effects->notice];
+    message.to_person_id = after->person;
     bool has_association = after->office[0] && strcmp(after->office, STAFF_NETWORK) != 0;
-    message.association = (char *)(has_association ? after->office : intake->exam_office);
+    message.association = has_association ? after->office : intake->exam_office;
     if (after->redacts)
         operator_pass(intake, reader, after->confirmations, effects->until, pass);
-    message.link_application = after->redacts ? pass : (char *)reader;
+    message.link_application = after->redacts ? pass : reader;
     message.link_request = (uint32_t)effects->until;
     message.link_generation = after->link;
     message.link_purpose = ENDORSE__V1__LINK_PURPOSE__LINK_DESK;
@@ -140,7 +140,7 @@ static void send_delay(struct wf_plan *plan, const struct reader_event *event)
     char due[WF_DATE_TEXT];
     Endorse__V1__NoticeDelayed message = ENDORSE__V1__NOTICE_DELAYED__INIT;
     wf_date_format(event->is.delay.due, due);
-    message.reader = (char *)event->meta.self.id;
+    message.reader = event->meta.self.id;
     message.due_on = due;
     message.waiting = event->is.delay.waiting;
     message.days = event->is.delay.days;

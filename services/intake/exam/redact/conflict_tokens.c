@@ -231,7 +231,7 @@ void conflict_of_writer(struct conflict_set *set, const struct intake_paper_reco
 }
 
 /* Adds a pair of wf_name_pairs() with each of these first names in place of its own. */
-static void add_renamed(struct conflict_set *set, const char *pair, char *const *first_names,
+static void add_renamed(struct conflict_set *set, const char *pair, const char *const *first_names,
                         size_t count)
 {
     for (size_t i = 0; i < count && strchr(pair, ' '); i++) {
@@ -249,7 +249,7 @@ void conflict_of_nicknames(struct conflict_set *set, const struct intake_paper_r
             g_autofree char *given = g_strndup(pairs[i], strcspn(pairs[i], " "));
             g_auto(GStrv) common = wf_name_nicknames(given);
             add_renamed(set, pairs[i], profile->nicknames, profile->n_nicknames);
-            add_renamed(set, pairs[i], common, g_strv_length(common));
+            add_renamed(set, pairs[i], (const char **)common, g_strv_length(common));
         }
     }
 }

@@ -25,11 +25,11 @@ static void send_letter(struct wf_plan *plan, const char *person, const char *as
     Endorse__V1__MailRequested mail = ENDORSE__V1__MAIL_REQUESTED__INIT;
     Endorse__V1__MailArgument address = ENDORSE__V1__MAIL_ARGUMENT__INIT, *list[] = {&address};
     char hex[SEALED_HEX], effect[33];
-    address.name = (char *)"sealed-address";
+    address.name = "sealed-address";
     address.value = in_hex(former, hex);
-    mail.template_name = (char *)name;
-    mail.to_person_id = (char *)person;
-    mail.association = (char *)association;
+    mail.template_name = name;
+    mail.to_person_id = person;
+    mail.association = association;
     mail.arguments = list;
     mail.n_arguments = 1;
     wf_plan_effect_id(plan, 0, effect);

@@ -44,7 +44,7 @@ int person_seal_death(void *service, const struct wf_event_meta *meta, struct wf
         &endorse__v1__death_recorded__descriptor, payload, &arena);
     WF_ASSERT(death); /* it was validated */
     int result = find_watcher(service, meta->self.id, &watcher, error);
-    death->watcher_id = watcher.email[0] ? watcher.id : (char *)"";
+    death->watcher_id = watcher.email[0] ? watcher.id : "";
     wf_pack(&death->base, kept);
     explicit_bzero(&watcher, sizeof watcher);
     wf_arena_clear(&arena);
@@ -61,7 +61,7 @@ void person_death_plan(const struct person_state *after, const struct person_eve
     Endorse__V1__DeathRecorded death = ENDORSE__V1__DEATH_RECORDED__INIT;
     death.is_undone = died_on == WF_NO_DATE;
     if (is_for_watcher) {
-        death.association = (char *)event->is.death.entry.association;
+        death.association = event->is.death.entry.association;
         wf_plan_send(plan, WF_MESSAGE_WATCHER_DIED, event->is.death.watcher, &death.base);
         return;
     }
@@ -70,15 +70,15 @@ void person_death_plan(const struct person_state *after, const struct person_eve
     struct wf_buffer packed = {0};
     char on[WF_DATE_TEXT];
     wf_date_format(died_on, on);
-    death.association = (char *)effect->association;
+    death.association = effect->association;
     death.on = on;
     wf_pack(&death.base, &packed);
-    fact.type = (char *)wf_message_row(WF_MESSAGE_DEATH_RECORDED)->type;
+    fact.type = wf_message_row(WF_MESSAGE_DEATH_RECORDED)->type;
     fact.data = (ProtobufCBinaryData){.data = packed.data, .len = packed.length};
     if (event->kind ==
         PERSON_EVENT_DEATH) { /* so that the person's history names who recorded it */
-        fact.portal = (char *)event->meta.actor;
-        fact.event_id = (char *)event->meta.message_id;
+        fact.portal = event->meta.actor;
+        fact.event_id = event->meta.message_id;
     }
     wf_plan_send(plan, WF_MESSAGE_STANDING_FACT, standing, &fact.base);
     wf_buffer_fini(&packed);

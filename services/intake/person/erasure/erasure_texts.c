@@ -163,7 +163,7 @@ static int show_judgement(const struct intake *intake, const struct wf_about *ab
         wf_buffer_fini(&line);
     }
     Endorse__V1__Judgement opened = *judgement;
-    opened.reasons = (char **)lines->pdata;
+    opened.reasons = (const char **)lines->pdata;
     opened.n_reasons = lines->len;
     wf_pack(&opened.base, shown);
     endorse__v1__judgement__free_unpacked(judgement, NULL);

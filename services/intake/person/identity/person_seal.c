@@ -205,7 +205,7 @@ int person_seal_from_joined(void *service, const struct wf_event_meta *meta,
 
 /* Reseals a hexadecimal text field. */
 static int reseal_hex(const struct intake *intake, const struct wf_event_meta *meta,
-                      const char *from, const char *what, char **text, struct wf_buffer *hex,
+                      const char *from, const char *what, const char **text, struct wf_buffer *hex,
                       struct wf_error *error)
 {
     struct person_sealed sealed = {0};

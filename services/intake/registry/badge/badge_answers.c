@@ -32,7 +32,7 @@ static bool is_text(const char *text)
 static void reply_text(const char *text, struct wf_buffer *reply)
 {
     Endorse__V1__BadgeText message = ENDORSE__V1__BADGE_TEXT__INIT;
-    message.text = (char *)text;
+    message.text = text;
     wf_pack(&message.base, reply);
 }
 

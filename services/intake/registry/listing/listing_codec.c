@@ -49,7 +49,7 @@ int listing_seal(void *service, const struct wf_event_meta *meta, struct wf_byte
         (Endorse__V1__Listing *)wf_unpack(&endorse__v1__listing__descriptor, payload, &arena);
     WF_ASSERT(listing); /* it was validated */
     int result = seal_place(service, listing, &sealed, error);
-    listing->place = (char *)wf_buffer_string(&sealed);
+    listing->place = wf_buffer_string(&sealed);
     wf_pack(&listing->base, kept);
     wf_arena_fini(&arena);
     wf_buffer_fini(&sealed);

@@ -13,12 +13,12 @@ static void send_link(struct wf_plan *plan, const struct listing_event *event,
                       const struct listing *after)
 {
     Endorse__V1__MailRequested mail = ENDORSE__V1__MAIL_REQUESTED__INIT;
-    mail.template_name = (char *)"registry-listing";
-    mail.to_person_id = (char *)event->person;
-    mail.association = (char *)event->association;
-    mail.language = (char *)event->language;
+    mail.template_name = "registry-listing";
+    mail.to_person_id = event->person;
+    mail.association = event->association;
+    mail.language = event->language;
     mail.link_purpose = ENDORSE__V1__LINK_PURPOSE__LINK_REGISTRY;
-    mail.link_application = (char *)event->meta.self.id;
+    mail.link_application = event->meta.self.id;
     mail.link_request = after->link_until;
     wf_plan_mail(plan, 0, mail, NULL, 0);
 }

@@ -84,7 +84,7 @@ int watcher_seal(void *service, const struct wf_event_meta *meta, struct wf_byte
     struct wf_bytes email = wf_bytes_of(asked->email);
     int result = wf_people_seal(wf_worker_store(intake->worker), intake->person_key, meta->self.id,
                                 NULL, "email", email, fresh, &sealed, error);
-    asked->email = (char *)"";
+    asked->email = "";
     asked->sealed = (ProtobufCBinaryData){.len = sealed.length, .data = sealed.data};
     wf_pack(&asked->base, kept);
     explicit_bzero(fresh, sizeof fresh);

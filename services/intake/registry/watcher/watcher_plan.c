@@ -35,14 +35,14 @@ static void send_letter(struct wf_plan *plan, enum letter letter, const char *id
                                       {"entry", watch->entry},
                                       {"change", change_of(watch)}};
     Endorse__V1__MailRequested mail = ENDORSE__V1__MAIL_REQUESTED__INIT;
-    mail.template_name = (char *)names[letter];
-    mail.to_person_id = (char *)id;
-    mail.about_person_id = (char *)watch->person;
-    mail.association = (char *)watch->association;
-    mail.language = (char *)watch->language;
+    mail.template_name = names[letter];
+    mail.to_person_id = id;
+    mail.about_person_id = watch->person;
+    mail.association = watch->association;
+    mail.language = watch->language;
     if (letter != EXPIRED) {
         mail.link_purpose = ENDORSE__V1__LINK_PURPOSE__LINK_REGISTRY;
-        mail.link_application = (char *)id;
+        mail.link_application = id;
         mail.link_request = watch->number;
     }
     /* The courier keeps the values that the letter names. */
@@ -54,11 +54,11 @@ static void send_link(struct wf_plan *plan, const struct watcher_event *event, u
 {
     Endorse__V1__MailRequested mail = ENDORSE__V1__MAIL_REQUESTED__INIT;
     const char *move = event->watch.entry;
-    mail.template_name = (char *)(move[0] ? "applicant-new-address" : "applicant-link");
-    mail.to_person_id = (char *)event->meta.self.id;
-    mail.link_application = move[0] ? (char *)move : mail.to_person_id;
-    mail.association = (char *)event->watch.association;
-    mail.language = (char *)event->watch.language;
+    mail.template_name = move[0] ? "applicant-new-address" : "applicant-link";
+    mail.to_person_id = event->meta.self.id;
+    mail.link_application = move[0] ? move : mail.to_person_id;
+    mail.association = event->watch.association;
+    mail.language = event->watch.language;
     mail.link_purpose = ENDORSE__V1__LINK_PURPOSE__LINK_SIGN_IN;
     mail.link_request = number;
     wf_plan_mail(plan, 0, mail, NULL, 0);

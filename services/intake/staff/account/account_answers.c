@@ -228,8 +228,8 @@ int account_result_answer(void *service, struct wf_worker *worker, const Protobu
     json_auto_t *asked = json_loads(question->json, 0, NULL);
     g_autofree char *actor =
         g_strdup_printf(STAFF_ACTOR "%s/%s", question->association, question->account);
-    event.subject = (char *)wf_text_in(asked, "subject");
-    event.id = (char *)wf_text_in(asked, "key");
+    event.subject = wf_text_in(asked, "subject");
+    event.id = wf_text_in(asked, "key");
     if (wf_validate(&event.base, path, error))
         return -1;
     wf_arena_init(&arena, WF_RESULT_ARENA);

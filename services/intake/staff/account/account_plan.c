@@ -41,10 +41,10 @@ static void send_letter(struct outcome_plan *outcomes, const struct account_even
         if (letter.values[i].value[0])
             given[count++] = letter.values[i];
     }
-    mail.template_name = (char *)letter.name;
-    mail.about_person_id = (char *)event->meta.self.id;
-    mail.to_person_id = letter.to ? (char *)letter.to : mail.about_person_id;
-    mail.association = (char *)(letter.association ? letter.association : event->grant.association);
+    mail.template_name = letter.name;
+    mail.about_person_id = event->meta.self.id;
+    mail.to_person_id = letter.to ? letter.to : mail.about_person_id;
+    mail.association = letter.association ? letter.association : event->grant.association;
     mail.link_application = mail.to_person_id;
     mail.link_purpose = ENDORSE__V1__LINK_PURPOSE__LINK_STAFF;
     if (letter.signs_in) {
@@ -184,7 +184,7 @@ static void leave_file(void *context, const char *id, const struct read_brief *b
 {
     const struct leaving *leaving = context;
     Endorse__V1__PersonTouched message = ENDORSE__V1__PERSON_TOUCHED__INIT;
-    message.person_id = (char *)leaving->advisor;
+    message.person_id = leaving->advisor;
     if (brief->state != APPLICATION_ENDORSED && strcmp(brief->advisor, leaving->advisor) == 0)
         wf_plan_send(leaving->plan, WF_MESSAGE_HELPER_DROPPED, id, &message.base);
 }

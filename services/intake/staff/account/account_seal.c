@@ -164,8 +164,8 @@ static int pack_with_coordinators(struct intake *intake, const struct wf_event_m
                        "association at a time.",
                        ACCOUNT_COORDINATORS);
     if (act.kind == KIND(GRANT))
-        act.given_by = (char *)wf_staff_account(meta->actor);
-    act.coordinators = (char **)ids->pdata;
+        act.given_by = wf_staff_account(meta->actor);
+    act.coordinators = (const char **)ids->pdata;
     act.n_coordinators = ids->len;
     wf_pack(&act.base, kept);
     return 0;
@@ -191,7 +191,7 @@ int account_seal(void *service, const struct wf_event_meta *meta, struct wf_byte
         !seal_text(service, meta->self.id, "name", act->name, &name, error) &&
         !seal_text(service, meta->self.id, "email", act->email, &email, error)) {
         act->wall_ms = clock->wall(clock);
-        act->name = act->email = (char *)"";
+        act->name = act->email = "";
         act->sealed_name = (ProtobufCBinaryData){name.length, name.data};
         act->sealed_email = (ProtobufCBinaryData){email.length, email.data};
         result = pack_with_coordinators(service, meta, *act, kept, error);

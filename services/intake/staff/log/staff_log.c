@@ -33,8 +33,8 @@ static int seal_line(struct intake *intake, const struct wf_event_meta *meta,
     if (wf_is_staff(meta->actor) && !wf_is_staff_of(meta->actor, meta->self.id) &&
         !wf_is_staff_of(meta->actor, STAFF_OPS) && !wf_is_staff_of(meta->actor, STAFF_NETWORK))
         return wf_fail(error, WF_DENIED, "this is the record of another association");
-    line.actor = (char *)meta->actor;
-    line.association = (char *)meta->self.id;
+    line.actor = meta->actor;
+    line.association = meta->self.id;
     line.time_ms = wf_worker_now(intake->worker);
     int result = staff_log_seal_reason(intake, &line, &reason, error);
     if (!result)
@@ -61,7 +61,7 @@ static int find_reviewer(struct intake *intake, const char *association,
         const json_t *grant = json_array_get(team, i);
         if (strcmp(json_string_value(json_object_get(grant, "person")), note.person) == 0 &&
             strcmp(json_string_value(json_object_get(grant, "account")), note.ended_by) != 0)
-            note.account = (char *)json_string_value(json_object_get(grant, "account"));
+            note.account = json_string_value(json_object_get(grant, "account"));
     }
     wf_pack(&note.base, kept);
     return team ? 0 : -1;
@@ -160,8 +160,8 @@ static void notify_reviewer(const struct staff_log_event *event, struct wf_plan 
 {
     Endorse__V1__AccountAct act = ENDORSE__V1__ACCOUNT_ACT__INIT;
     act.kind = ENDORSE__V1__ACCOUNT_ACT_KIND__ACCOUNT_ACT_TELL_REVIEW;
-    act.association = (char *)event->meta.self.id;
-    act.day = (char *)event->due;
+    act.association = event->meta.self.id;
+    act.day = event->due;
     act.is_reminder = event->is_reminder;
     act.is_over = event->is_over;
     /* The courier only needs to tell one reviewer's cases apart, so it gets a hash of the ID. */

@@ -76,7 +76,7 @@ void staff_log_list_group(const Endorse__V1__Deed *line, struct wf_plan *plan)
         g_ptr_array_add(ids, (char *)subject_of(line, i));
     /* Why an account was tied to a record also speaks of the account's owner. */
     if (g_str_has_prefix(line->about, "account/"))
-        g_ptr_array_add(ids, line->about + strlen("account/"));
+        g_ptr_array_add(ids, (char *)line->about + strlen("account/"));
     name_association(line, &scope);
     erasure_list_group(plan, owner.application, scope.association, ids);
 }
@@ -93,10 +93,10 @@ int staff_log_seal_reason(const struct intake *intake, Endorse__V1__Deed *line,
         return -1;
     if (about.person[0] || about.application[0] || line->n_people) {
         int result = erasure_seal(intake, &about, line->reason, sealed, error);
-        line->reason = (char *)wf_buffer_string(sealed);
+        line->reason = wf_buffer_string(sealed);
         return result;
     }
-    line->reason = (char *)"";
+    line->reason = "";
     wf_seal(wf_keyring_newest(intake->person_key, WF_KEY_SEALS), SEAL_LABEL, reason, sealed);
     line->sealed_reason = (ProtobufCBinaryData){sealed->length, sealed->data};
     return 0;

@@ -62,7 +62,7 @@ int restores_seal(void *service, const struct wf_event_meta *meta, struct wf_byt
     Endorse__V1__RestoreNoted *noted =
         (void *)wf_unpack(&endorse__v1__restore_noted__descriptor, payload, &arena);
     WF_ASSERT(noted); /* the runtime has validated it */
-    noted->accounts = (char **)ids->pdata;
+    noted->accounts = (const char **)ids->pdata;
     noted->n_accounts = ids->len;
     wf_pack(&noted->base, kept);
     wf_arena_fini(&arena);
@@ -125,8 +125,8 @@ static void write_letters(const struct restores_event *event, struct wf_plan *pl
     const Endorse__V1__RestoreNoted *noted = event->message;
     Endorse__V1__MailRequested mail = ENDORSE__V1__MAIL_REQUESTED__INIT;
     const struct wf_value values[] = {{"since", noted->since_words}, {"news", TEXT_REPLACES}};
-    mail.template_name = (char *)"staff-restored";
-    mail.association = (char *)event->meta.self.id;
+    mail.template_name = "staff-restored";
+    mail.association = event->meta.self.id;
     mail.link_purpose = ENDORSE__V1__LINK_PURPOSE__LINK_STAFF;
     for (size_t i = 0; i < noted->n_accounts; i++) {
         mail.to_person_id = mail.about_person_id = mail.link_application = noted->accounts[i];
