@@ -9,6 +9,7 @@
 #include "staff_form.h"
 
 #include "page_merge.h"
+#include "staff_assets.h"
 #include "staff_work.h"
 
 #include "staff_texts.def"
@@ -95,15 +96,11 @@ bool staff_form_open(struct staff_form *form, const struct staff_row *rows, cons
         return false;
     form->row = rows;
     form->done = rows->done;
-    /* The last member is the flag "is_<form name>", with underscores for hyphens, such as "is_assign" or
-     * "is_undo_hours".  Pages and templates tell their forms apart by it. */
     (void)json_object_update_new(
-        form->facts,
-        json_pack("{s:s s:s s:s s:s s:s s:s s:b s:b}", "code", page->association, "account",
-                  page->account, "form_id", form_id, "new_id",
-                  page_format(page, "%.*s", NEW_ID_DIGITS, form_id), "heading", rows->label,
-                  "button", rows->button, "narrow", true,
-                  g_strdelimit((char *)page_format(page, "is_%s", name), "-", '_'), true));
+        form->facts, json_pack("{s:s s:s s:s s:s s:s s:s s:b}", "code", page->association,
+                               "account", page->account, "form_id", form_id, "new_id",
+                               page_format(page, "%.*s", NEW_ID_DIGITS, form_id), "heading",
+                               rows->label, "button", rows->button, "narrow", true));
     wf_put_text(form->facts, "today", staff_iso(page, page->today));
     for (const struct staff_row *row = rows + 1; is_inside(row); row++) {
         if ((row->type == &fact_field || (row->kind == STAFF_ACT && row->source)) &&
@@ -111,6 +108,11 @@ bool staff_form_open(struct staff_form *form, const struct staff_row *rows, cons
             return false;
     }
     return true;
+}
+
+bool staff_form_is(const struct staff_form *form, const char *name)
+{
+    return strcmp(form->row->name, name) == 0;
 }
 
 /* A member for page_merge(), or NULL if the field replaces nothing. */
@@ -242,10 +244,21 @@ void staff_form_add_fields(const struct staff_form *form)
     }
 }
 
-void staff_form_show(const struct staff_form *form, const char *template_name)
+void staff_form_show_step(const struct staff_form *form, const char *template_name)
 {
     staff_form_add_fields(form);
     page_show(form->page, template_name, form->row->label, json_incref(form->facts));
+}
+
+void staff_form_show(const struct staff_form *form, const char *stem)
+{
+    g_autofree char *own = g_strdup_printf("%s_%s.html", stem, form->row->name);
+    (void)g_strdelimit(own, "-", '_');
+    const struct wf_asset *asset = staff_assets;
+    while (asset->name && strcmp(asset->name, own) != 0)
+        asset++;
+    staff_form_show_step(form,
+                         asset->name ? asset->name : page_format(form->page, "%s.html", stem));
 }
 
 /* ---- a form for many ---- */

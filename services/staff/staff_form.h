@@ -9,8 +9,11 @@
  * Any row may end with more of struct staff_row, such as `.field = "on"`.  A type is a `struct staff_field <type>_field`,
  * from here or from the area.  Unless the type says otherwise, a field's source is the fact that it starts with.  A form
  * that edits something starts with the fact "as_entered" instead, which has a text for each member.  Its
- * fields, and any that `replaces` a fact, are kept from overwriting a newer change (page_merge.h).  The area's
- * template draws the fields with {{>fields.html}}. */
+ * fields, and any that `replaces` a fact, are kept from overwriting a newer change (page_merge.h).
+ *
+ * A form's template is named for its table and for the form: "undo-gift" of people_forms.def has
+ * people_form_undo_gift.html.  A form that needs only what its rows say has none, and gets the table's plain
+ * people_form.html.  What they share is in partials named people_forms_*.html, and {{>fields.html}} draws the fields. */
 #ifndef STAFF_FORM_H
 #define STAFF_FORM_H
 
@@ -93,9 +96,10 @@ struct staff_form {
     bool has_changed; /* one of its acts was news to the record */
 };
 
-/* Adds the facts "code" (the association), "today", "account", "form_id", "new_id", "heading", "button", and
- * "is_<name>".  False: the table has no such form, or the form needs a fact that is not there. */
+/* Adds the facts "code" (the association), "today", "account", "form_id", "new_id", "heading", and "button".
+ * False: the table has no such form, or the form needs a fact that is not there. */
 bool staff_form_open(struct staff_form *form, const struct staff_row *rows, const char *name);
+bool staff_form_is(const struct staff_form *form, const char *name);
 /* True if the form was sent and has no problem. */
 bool staff_form_read(struct staff_form *form);
 void staff_form_record(const struct staff_form *form);
@@ -104,7 +108,10 @@ bool staff_form_send(struct staff_form *form);
 /* The form's `send`, for an act's own. */
 const struct page_answer *staff_form_act(struct staff_form *form, struct page_call call);
 void staff_form_add_fields(const struct staff_form *form); /* the fact "fields" */
-void staff_form_show(const struct staff_form *form, const char *template_name);
+/* Shows the form's own template, or else the plain one.  `stem` begins their names, such as "people_form". */
+void staff_form_show(const struct staff_form *form, const char *stem);
+/* Shows a page that comes before or after the form, from the same facts. */
+void staff_form_show_step(const struct staff_form *form, const char *template_name);
 /* For readers: the field's text, with a problem if it is too long, or empty and not optional. */
 const char *staff_typed(const struct staff_form *form, const struct staff_row *row, size_t max);
 staff_read_f staff_read_text; /* an empty one is left out */

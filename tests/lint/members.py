@@ -39,7 +39,6 @@ DECLARED = [
     Declared("people_lines.c", "died unreachable"),
     # Names that a writer takes from a table while it runs
     Declared("applications_*", r'SHOW_(?:DAY|TIME|PERSON)\("\w+", "(\w+)"', "application_members.def"),  # applications_dress
-    Declared("applications_* people_* sittings_*", r'FORM\("(\w+)"', "*_forms.def", "is_%s"),  # staff_form_open
     Declared("applications_form.c", r'ASK\(date, "(\w+)"', "applications_forms.def"),  # a form's fields, in the act that it sends
     Declared("exam_report.c sittings_*", r'WF_LABEL\("examinee", "([\w-]+)"', "labels.def"),  # the counts of stages
     Declared("renew_* person_*", r'STANDING_NEED\(\w+, "([\w-]+)"', "standing_needs.def"),  # a standing's "needs"

@@ -193,7 +193,6 @@ def people_read():
                   r"|services/intake/(bulk/bulk_views|.*/person_(log|import_ids|visible_names)|.*/application_briefs|read/read_(files|held_person|people_\w+)|(.*/)?(account|own_case)/\w+)\.c")
     known = set(re.findall(r'"(\w+)"', re.sub(READING, "", makers)))
     known |= {name for record in ("application", "person", "standing") for _, name, audiences in members(record) if "COORDINATOR" in " ".join(audiences)}
-    known |= {f"is_{name}" for name in re.findall(r'\bFORM\("(\w+)"', makers)}  # staff_form_open
     for path in sorted(pathlib.Path("services/staff/people").rglob("*.c")):
         for name in sorted(set(re.findall(READING, path.read_text())) - known):
             yield f"{path} reads {name}, which neither person_members.def nor standing_members.def declares for coordinators"
@@ -215,7 +214,6 @@ def members_read():
     own = code(r"services/staff/applications/.*|.*/(ratings_answers|read_files?)\.c")
     made |= set(re.findall(r'\b(?:wf_put\w*|staff_put_list)\([^;"]*?"(\w+)"', own))
     made |= {name for call in re.finditer(r"\bjson_pack\(", own) for name in re.findall(r'"(\w+)"', arguments(own, call.end()))}
-    made |= {"is_" + name.replace("-", "_") for name in re.findall(r'\bFORM\("([\w-]+)"', own)}  # staff_form_open
     for path in sorted(pathlib.Path("services/staff/applications").rglob("*.[ch]*")):
         who = "TO_REVIEWER" if re.fullmatch(r"applications_reviews?", path.stem) else "TO_(REVIEWER|COORDINATOR)"
         who = "TO_ADVISOR" if re.fullmatch(r"applications_advis?\w+\.html", path.name) else who

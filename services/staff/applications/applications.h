@@ -103,6 +103,8 @@ extern const struct staff_field endorsed_field;
 bool applications_add_waiting(struct page *page, json_t *facts, const char *provider);
 /* Adds what those hours come to by a link to someone with these periods, which may be NULL. */
 void applications_add_link_outlook(struct page *page, json_t *facts, const json_t *periods);
+/* Adds `if_saved`: what those hours come to if this form is saved. */
+void applications_add_if_saved(const struct staff_form *form);
 /* A new {waiting_amount, waiting_days, waiting_since} of some entries {from, until, rsc}. */
 json_t *applications_sum_waiting(struct page *page, const json_t *entries);
 /* The last row of a form that confirms, vets, or links a provider.  It asks before hours that wait are left out. */

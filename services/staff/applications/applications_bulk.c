@@ -5,8 +5,7 @@
  * applications_chosen() serves every step for many files.  It asks for the reviewer or the scholarship if the act needs one,
  * shows a check page made from dry runs, and sends the acts once the form comes back "confirmed".
  *
- * The field "act" names a form of applications_bulk_forms.def.  staff_form_open() sets the fact "is_<form name>", which is
- * where "is_assign", "is_remind", "is_waive" (give a scholarship), and "is_unwaive" come from. */
+ * The field "act" names a form of applications_bulk_forms.def.  "waive" gives a scholarship. */
 #include "applications.h"
 
 #include "people/person_payment.h"
@@ -183,11 +182,11 @@ static void add_chosen_file(struct staff_bulk *bulk, const char *chosen, const j
         return;
     json_t *row = row_of(page, file);
     /* staff_bulk_send() adds a row's "act_data" to the act for that row. */
-    if (slash && wf_flag_in(bulk->form.facts, "is_unwaive")) {
+    if (slash && staff_form_is(&bulk->form, "unwaive")) {
         wf_put_text(row, "scholarship", slash + 1);
         wf_put(row, "act_data", json_pack("{s:s}", "itemId", slash + 1));
     }
-    bool is_futile_reminder = wf_flag_in(bulk->form.facts, "is_remind") && reaches_no_one(row);
+    bool is_futile_reminder = staff_form_is(&bulk->form, "remind") && reaches_no_one(row);
     staff_bulk_add(bulk, row,
                    is_futile_reminder ? TEXT_NO_ONE_REACHED
                                       : why_not_assignable(page, file, reviewer));
@@ -201,7 +200,7 @@ static void add_chosen_file(struct staff_bulk *bulk, const char *chosen, const j
  * An Undo is not checked.  In an "at_once" row only a scholarship is, since a reminder has left by now. */
 static bool is_act_in_effect(const struct staff_form *form, const json_t *row)
 {
-    bool gives_scholarship = wf_flag_in(form->facts, "is_waive");
+    bool gives_scholarship = staff_form_is(form, "waive");
     if (form->row->undoes || (wf_flag_in(row, "at_once") && !gives_scholarship))
         return true;
     const json_t *file = page_ask(form->page, WF_MESSAGE_FILE_ASKED,
@@ -218,7 +217,7 @@ static bool is_act_in_effect(const struct staff_form *form, const json_t *row)
 
 static size_t count_emails(const struct staff_bulk *bulk)
 {
-    bool reminds = wf_flag_in(bulk->form.facts, "is_remind");
+    bool reminds = staff_form_is(&bulk->form, "remind");
     size_t count = 0;
     FOR_EACH_IN (row, bulk->in) {
         if (wf_flag_in(row, "is_done"))
@@ -266,7 +265,7 @@ static bool read_scholarship(struct staff_bulk *bulk)
     wf_put_text(
         form->facts, "chosen",
         wf_counted(json_object_size(bulk->chosen), TEXT_APPLICATION_ONE, TEXT_APPLICATION_MANY));
-    staff_form_show(form, "applications_scholarship.html");
+    staff_form_show_step(form, "applications_scholarship.html");
     return false;
 }
 
@@ -283,7 +282,7 @@ void applications_chosen(struct page *page)
         applications_list(page);
         return;
     }
-    bool assigns = wf_flag_in(model, "is_assign"); /* set by staff_form_open() */
+    bool assigns = staff_form_is(&bulk.form, "assign");
     const json_t *reviewer = colleague_named(page, page_field(page, "reviewer"));
     FOR_EACH_IN (id, ids)
         add_chosen_file(&bulk, json_string_value(id), assigns ? reviewer : NULL);
@@ -294,12 +293,12 @@ void applications_chosen(struct page *page)
             page_problem(page, "reviewer", TEXT_CHOOSE_REVIEWER);
         wf_put(model, "candidates", json_incref(staff_colleagues(page, STAFF_REVIEWER)));
         (void)staff_bulk_count(&bulk);
-        staff_form_show(&bulk.form, "applications_choose.html");
+        staff_form_show_step(&bulk.form, "applications_choose.html");
         return;
     }
-    if (wf_flag_in(model, "is_waive") && !read_scholarship(&bulk))
+    if (staff_form_is(&bulk.form, "waive") && !read_scholarship(&bulk))
         return;
     wf_put_text(model, "reviewer_name", wf_text_in(reviewer, "name"));
     act_on_all(&bulk);
-    staff_form_show(&bulk.form, "applications_bulk.html");
+    staff_form_show(&bulk.form, "applications_bulk_form");
 }

@@ -243,6 +243,7 @@ void applications_confirm(struct page *page)
         struct choice *choice = choices->pdata[i];
         wf_put_flag(choice->form.facts, "shares_reason", true);
         staff_form_add_fields(&choice->form);
+        applications_add_if_saved(&choice->form);
         wf_put_text(
             choice->shown, "fields_part",
             page_format(page, "%s%s", page_render(page, "fields.html", choice->form.facts),

@@ -263,7 +263,7 @@ static void read_rater(struct staff_form *form, const struct staff_row *row)
     const char *id = wf_text_in(form->data, row->name);
     if (!page_has_problems(form->page))
         ask_about_applicants_name(form, id);
-    if (wf_flag_in(form->facts, "is_rating"))
+    if (staff_form_is(form, "rating"))
         ask_whose_rating(form, row);
     else
         (void)check_alive(form->page, id);
@@ -361,7 +361,7 @@ static const char *entered_code(const struct staff_form *form)
 static json_t *endorsements_of(const struct staff_form *form)
 {
     json_t *all = applications_endorsements(form->page, "");
-    if (!wf_flag_in(form->facts, "is_category"))
+    if (!staff_form_is(form, "category"))
         return all;
     json_t *own = wf_array_find(all, "value", entered_code(form));
     if (!own)
@@ -536,10 +536,10 @@ static const char *other_open_file(const struct staff_form *form, const char *ap
     return wf_text_in(FIRST_IN(other, open, !staff_is(other, "id", form->id)), "id");
 }
 
-static bool reopens(const json_t *facts)
+static bool reopens(const struct staff_form *form)
 {
-    return wf_flag_in(facts, "is_reopen") ||
-           (wf_flag_in(facts, "is_extend") && staff_is(facts, "state", "expired"));
+    return staff_form_is(form, "reopen") ||
+           (staff_form_is(form, "extend") && staff_is(form->facts, "state", "expired"));
 }
 
 /* When a file is reopened or its endorsement is corrected, asks for a confirmation ("second") if the applicant has
@@ -549,10 +549,10 @@ static bool check_no_second_file(struct staff_form *form, json_t *data)
     struct page *page = form->page;
     const json_t *facts = form->facts;
     const char *applicant = wf_text_in(facts, "applicant_id"), *code = page_field(page, "category");
-    if (reopens(facts)) {
+    if (reopens(form)) {
         code = entered_code(form);
         wf_put_flag(data, "isSecond", other_open_file(form, applicant, "")[0]);
-    } else if (!wf_flag_in(facts, "is_category") || strcmp(code, entered_code(form)) == 0) {
+    } else if (!staff_form_is(form, "category") || strcmp(code, entered_code(form)) == 0) {
         return true;
     }
     const char *other = other_open_file(form, applicant, code);
@@ -570,7 +570,7 @@ static bool check_no_return_request(struct staff_form *form, const char *applica
     const json_t *facts = form->facts;
     bool was_return = wf_text_in(facts, "entered_return")[0];
     json_t *theirs = page_keep(page, json_object());
-    if (was_return ? !reopens(facts) : !page_field(page, "returning")[0])
+    if (was_return ? !reopens(form) : !page_field(page, "returning")[0])
         return true;
     applications_add_request(page, theirs,
                              applicant[0] ? applicant : wf_text_in(facts, "applicant_id"));
@@ -650,7 +650,7 @@ static const char *result_of(const struct staff_form *form)
     const char *done = page_format_text(form->page, TEXT_DONE, {"what", form->row->did});
     wf_date arrived = WF_NO_DATE;
     /* Whoever wants to change a correction back needs what it replaced. */
-    if (form->has_changed && wf_flag_in(facts, "is_category")) {
+    if (form->has_changed && staff_form_is(form, "category")) {
         (void)wf_date_parse(wf_text_in(facts, "entered_arrival"), &arrived);
         return page_format_text(form->page,
                                 wf_text_in(facts, "entered_return")[0] ? TEXT_WAS_ENTERED_RETURN
@@ -686,8 +686,9 @@ static void serve(struct page *page, const char *name, json_t *facts)
                          {"owed", applications_format_owed(page, facts)},
                          {"route", applications_name("route", wf_text_in(facts, "route"))});
         wf_put_text(facts, "back", form.row->source);
+        applications_add_if_saved(&form);
         wf_put_flag(facts, "hides_supervisor", hides_supervisor(&form));
-        staff_form_show(&form, "applications_form.html");
+        staff_form_show(&form, "applications_form");
     }
 }
 
@@ -710,7 +711,7 @@ void applications_supervisor(struct page *page)
     }
     wf_put_text(form.facts, "lead", form.row->hint);
     wf_put_flag(form.facts, "is_of_person", true);
-    staff_form_show(&form, "applications_form.html");
+    staff_form_show(&form, "applications_form");
 }
 
 void applications_named(struct page *page)

@@ -198,6 +198,17 @@ void applications_add_link_outlook(struct page *page, json_t *facts, const json_
                                  {"all", wf_text_in(result, "all")}));
 }
 
+void applications_add_if_saved(const struct staff_form *form)
+{
+    const json_t *waiting = json_object_get(form->facts, "hours_waiting");
+    if (staff_form_is(form, "confirm"))
+        wf_put_text(form->facts, "if_saved", wf_text_in(waiting, "if_endorsed"));
+    else if (staff_form_is(form, "vet-person"))
+        wf_put_text(form->facts, "if_saved", wf_text_in(waiting, "if_vetted"));
+    else if (staff_form_is(form, "link"))
+        wf_put_text(form->facts, "if_saved", wf_text_in(waiting, "if_linked"));
+}
+
 /* Asks for a confirmation if hours would be left out.  A yes holds only for this answer (`answer_key`) and result. */
 static void ask_about(struct staff_form *form, const struct staff_row *row, const char *answer_key,
                       json_t *result)

@@ -290,5 +290,5 @@ void fees_form(struct page *page)
     else if (carry_out(&form))
         page_done(page, staff_url(page, "/more/fees"), form.done);
     else
-        staff_form_show(&form, "association_fees_form.html");
+        staff_form_show(&form, "association_form");
 }

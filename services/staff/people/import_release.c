@@ -409,7 +409,7 @@ static void show_check(struct page *page, const struct act_state *act)
     enum import_kind kind = people_list_kind(wf_text_in(act->history, "kind"));
     const json_t *stays = staying(page, act);
     json_t *model =
-        json_pack("{s:b s:b s:o s:o s:b s:b}", "narrow", true, "is_undo", act->is_undo, "whom",
+        json_pack("{s:b s:o s:o s:b s:b}", "narrow", true, "whom",
                   named_in(page, act, item_ids_except(page, act, untouched(page, act))), "letters",
                   letters_of(page, act), "has_letters", json_object_size(act->plan.letters) > 0,
                   page_format(page, "is_%s", import_kind_name(kind)), true);
@@ -438,8 +438,10 @@ static void show_check(struct page *page, const struct act_state *act)
     wf_put_flag(model, "can_send", json_array_size(act->plan.items) > 0 || act->plan.ends_import);
     if (!act->is_undo)
         staff_put_mail_pace(page, model, "renewal-opened", json_array_size(act->plan.items));
-    page_show(page, "people_import_act.html", act->is_undo ? TEXT_UNDO_TITLE : TEXT_RELEASE_TITLE,
-              model);
+    if (act->is_undo)
+        page_show(page, "people_import_undo.html", TEXT_UNDO_TITLE, model);
+    else
+        page_show(page, "people_import_release.html", TEXT_RELEASE_TITLE, model);
 }
 
 /* Returns `sentence`, followed by who has lapsed by the Undo.  It must fit a message, so it names only the first

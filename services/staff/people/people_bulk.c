@@ -1,7 +1,7 @@
 /* The coordinator's acts on the renewals of one or many people, such as reminding them, giving more time, or waiving a
  * requirement.  The forms are rows of people_bulk_forms.def, and the last word of the path names one.  A GET is the
  * check page: it shows who is in, and who is left out by the form's why_*() function, which returns a reason or "".  A
-  * POST sends the act for all who were shown.  staff_form_open() sets the fact "is_<form name>", such as "is_waive". */
+ * POST sends the act for all who were shown. */
 #include "lines/people_lines.h"
 
 #include "people_form.h"
@@ -60,10 +60,10 @@ static const struct staff_row forms[] = {
 #include "people_bulk_forms.def"
     {0}};
 
-static GPtrArray *chosen_ids(struct page *page, const json_t *facts)
+static GPtrArray *chosen_ids(struct page *page, const struct staff_form *form)
 {
     const json_t *ticked = page_fields(page, "person");
-    if (wf_flag_in(facts, "is_unremind") && !page_field(page, "person")[0])
+    if (staff_form_is(form, "unremind") && !page_field(page, "person")[0])
         return people_list(page, "held");
     if (!page->web.is_post && people_list_title(page, page_field(page, "list")))
         return people_list_on_line(page, page_field(page, "list"));
@@ -78,10 +78,10 @@ static GPtrArray *chosen_ids(struct page *page, const json_t *facts)
 }
 
 /* A debt can be waived whatever the person's state. */
-static bool waives_debt(const json_t *facts)
+static bool waives_debt(const struct staff_form *form)
 {
-    const char *requirement = wf_text_in(facts, "requirement");
-    return wf_flag_in(facts, "is_waive") &&
+    const char *requirement = wf_text_in(form->facts, "requirement");
+    return staff_form_is(form, "waive") &&
            (strcmp(requirement, "debt") == 0 || strcmp(requirement, "reinstatement-fee") == 0);
 }
 
@@ -91,14 +91,14 @@ static bool waives_debt(const json_t *facts)
 static bool choose(struct page *page, struct staff_bulk *bulk)
 {
     const struct staff_row *form = bulk->form.row;
-    g_autoptr(GPtrArray) ids = chosen_ids(page, bulk->form.facts);
+    g_autoptr(GPtrArray) ids = chosen_ids(page, &bulk->form);
     const json_t *rows = people_rows(page, ids, 0, ids ? ids->len : 0);
     const json_t *barred = page->web.is_post ? NULL : people_barred(page);
     FOR_EACH_IN (row, rows) {
         json_auto_t *person = json_copy(row);
         const char *why = wf_text_in(barred, wf_text_in(person, "id"));
         /* The form's why_*() function applies only on the check page, and never to the waiver of a debt. */
-        if (!why[0] && form->why_not && !page->web.is_post && !waives_debt(bulk->form.facts))
+        if (!why[0] && form->why_not && !page->web.is_post && !waives_debt(&bulk->form))
             why = form->why_not(person);
         if (!why[0] && json_array_size(bulk->in) == PEOPLE_BULK_MAX)
             why = TEXT_TOO_MANY;
@@ -158,7 +158,7 @@ static void add_reminders(struct page *page, json_t *facts, const json_t *in)
 static void add_check(struct page *page, const struct staff_bulk *bulk)
 {
     json_t *facts = bulk->form.facts;
-    bool is_back = strcmp(bulk->form.row->name, "bring-back") == 0;
+    bool is_back = staff_form_is(&bulk->form, "bring-back");
     wf_date ends = page->today, earliest = page->today;
     int64_t owed = 0;
     FOR_EACH_IN (person, bulk->in) {
@@ -170,17 +170,18 @@ static void add_check(struct page *page, const struct staff_bulk *bulk)
         ends = MAX(ends, people_int(person, "due") != 0 ? own : MAX(own, leave_end(person)));
         owed += wf_number_in(person, "feeOwed");
     }
-    if (wf_flag_in(facts, "is_waive") && owed > 0 && staff_is(facts, "requirement", "renewal-fee"))
+    if (staff_form_is(&bulk->form, "waive") && owed > 0 &&
+        staff_is(facts, "requirement", "renewal-fee"))
         wf_put_text(facts, "forgiven", staff_money(page, owed));
     wf_put_text(facts, "usual_end", staff_iso(page, ends + USUAL_EXTENSION_DAYS));
     wf_put_text(facts, "earliest", is_back ? staff_day(page, earliest) : "");
-    wf_put_text(facts, "lead", waives_debt(facts) ? TEXT_WAIVE_DEBT : bulk->form.row->hint);
+    wf_put_text(facts, "lead", waives_debt(&bulk->form) ? TEXT_WAIVE_DEBT : bulk->form.row->hint);
     wf_put_number(facts, "takes_fund",
-                  waives_debt(facts) || staff_is(facts, "requirement", "renewal-fee"));
+                  waives_debt(&bulk->form) || staff_is(facts, "requirement", "renewal-fee"));
     wf_put_flag(facts, "is_undone_singly", bulk->form.row->button[0]);
-    if (wf_flag_in(facts, "is_waive"))
+    if (staff_form_is(&bulk->form, "waive"))
         wf_put_text(facts, "need", people_need(wf_text_in(facts, "requirement")));
-    if (wf_flag_in(facts, "is_remind"))
+    if (staff_form_is(&bulk->form, "remind"))
         add_reminders(page, facts, bulk->in);
     staff_put_mail_pace(page, facts, bulk->form.row->letter, json_array_size(bulk->in));
 }
@@ -211,7 +212,7 @@ void people_bulk_page(struct page *page)
         const char *result = page_format_text(page, bulk.form.done, {"people", whom(page, done)});
         /* Renewals shows held reminders by itself, with their Undo. */
         bool is_held =
-            wf_flag_in(facts, "is_remind") && !wf_flag_in(json_array_get(done, 0), "isUrgent");
+            staff_form_is(&bulk.form, "remind") && !wf_flag_in(json_array_get(done, 0), "isUrgent");
         if (out == 0) {
             page_done(page, wf_text_in(facts, "back"), is_held ? NULL : result);
             return;
@@ -222,5 +223,5 @@ void people_bulk_page(struct page *page)
     wf_put_text(facts, "left_out", out > 0 ? people_counted(page, (int64_t)out) : "");
     wf_put_flag(facts, "are_many", in > 1);
     wf_put_flag(facts, "few_out", out <= NAMES_IN_VIEW);
-    staff_form_show(&bulk.form, "people_bulk.html");
+    staff_form_show(&bulk.form, "people_bulk_form");
 }

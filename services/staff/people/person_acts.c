@@ -76,7 +76,7 @@ static void read_parts(struct staff_form *form, const struct staff_row *row)
     (void)row;
     if (!page_field(page, "ethics")[0] && !page_field(page, "statement")[0] &&
         !page_field(page, "endorsement")[0] && !page_field(page, "request")[0] &&
-        !(strcmp(form->row->name, "renewal") == 0 && paper_has_entries(page)))
+        !(staff_form_is(form, "renewal") && paper_has_entries(page)))
         page_problem(page, "parts", TEXT_CHOOSE_PARTS);
     else if (page_field(page, "request")[0] && payment_return_file(person_of(form))[0])
         page_problem(page, "parts",
@@ -311,9 +311,8 @@ static void add_removed(struct page *page, json_t *facts, const json_t *person)
         entry = chosen_of(page, person, "payments");
         wf_put(facts, "removed_payment", entry ? payment_model(page, person, entry) : NULL);
         wf_put(facts, "setAsideMinor", json_incref(json_object_get(entry, "setAsideMinor")));
-        wf_put_flag(facts, "keeps_entry", strcmp(page->second_id, "undo-payment") != 0);
         wf_put_flag(facts, "came_with_paper",
-                    entry && !wf_flag_in(facts, "keeps_entry") &&
+                    entry && strcmp(page->second_id, "undo-payment") == 0 &&
                         staff_is(json_object_get(person, "paper"), "id", wf_text_in(entry, "id")));
     } else if (strcmp(page->second_id, "undo-waiver") == 0) {
         entry = chosen_of(page, person, "exceptions");
@@ -371,7 +370,7 @@ static bool start_hours(const struct staff_form *form, json_t *person)
 {
     struct page *page = form->page;
     json_t *typed = NULL;
-    if (strcmp(form->row->name, "edit-hours") == 0) {
+    if (staff_form_is(form, "edit-hours")) {
         if (!people_open_hours(page, person))
             return false;
         json_t *entry = (json_t *)chosen_of(page, person, "hours");
@@ -389,7 +388,6 @@ static bool start_hours(const struct staff_form *form, json_t *person)
         wf_append(topics,
                   json_pack("{s:s s:b}", "topic", import_topic_name(topic), "is_as_entered",
                             strcmp(import_topic_name(topic), wf_text_in(typed, "topic")) == 0));
-    wf_put_flag(form->facts, "asks_topic", true);
     return true;
 }
 
@@ -400,7 +398,7 @@ static void record(struct staff_form form)
     static const struct staff_row of_debt = {.did = TEXT_RECORD_UNDO_DEBT,
                                              .undoes = TEXT_RECORD_WAIVE_DEBT};
     const json_t *waiver = chosen_of(form.page, person_of(&form), "exceptions");
-    if (strcmp(form.row->name, "undo-waiver") == 0 && staff_is(waiver, "requirement", "debt"))
+    if (staff_form_is(&form, "undo-waiver") && staff_is(waiver, "requirement", "debt"))
         form.row = &of_debt;
     staff_form_record(&form);
 }
@@ -456,16 +454,14 @@ void person_act_page(struct page *page)
         wf_put_formatted(form.facts, "lead", form.row->hint, {"name", people_name(page, person)});
         wf_put_text(form.facts, "version",
                     wf_text_in(json_object_get(person, "signature"), "version"));
-        wf_put_flag(form.facts, "undoes_change",
-                    form.act->message == WF_MESSAGE_STANDING_CHANGE_WITHDRAWN);
         add_removed(page, form.facts, person);
         if (form.act->message == WF_MESSAGE_STANDING_FEE_PAID)
             payment_add_open_files(page, person, form.facts);
-        if (strcmp(form.row->name, "renewal") == 0)
+        if (staff_form_is(&form, "renewal"))
             paper_add_facts(&form);
-        if (strcmp(form.row->name, "undo-renewal") == 0)
+        if (staff_form_is(&form, "undo-renewal"))
             paper_add_undo_facts(&form);
         wf_put_flag(form.facts, "may_cancel_email", may_cancel_email(&form));
-        staff_form_show(&form, "people_act.html");
+        staff_form_show(&form, "people_form");
     }
 }

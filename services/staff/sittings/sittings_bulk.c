@@ -1,9 +1,7 @@
 /* The registrar's forms for many examinees at once: scheduling, moving, choosing exam forms, and holding and releasing
  * results.  They are rows of sittings_bulk_forms.def, where a form's `source` names the flag that an examinee needs to
  * be offered.  serve() lists those examinees with checkboxes, and sends the act for the checked ones.  A release goes
- * only to those whose result is still the one that the page showed.
- *
- * staff_form_open() sets the fact "is_<form name>", such as "is_release". */
+ * only to those whose result is still the one that the page showed. */
 #include "sittings.h"
 
 #include "sittings_texts.def"
@@ -23,9 +21,9 @@ static bool starts_checked(const struct staff_form *form, const json_t *row)
 {
     if (page_field(form->page, "all")[0])
         return page_field(form->page, "all")[0] == 'y';
-    if (wf_flag_in(form->facts, "is_release"))
+    if (staff_form_is(form, "release"))
         return strcmp(wf_text_in(row, "stage"), "held") == 0;
-    return wf_flag_in(form->facts, "is_hold") || wf_flag_in(form->facts, "is_choose");
+    return staff_form_is(form, "hold") || staff_form_is(form, "choose");
 }
 
 /* A digest of one examinee's result as the page shows it.  The form sends it back. */
@@ -41,7 +39,7 @@ static const char *obstacle_to(const struct staff_form *form, const json_t *row)
 {
     if (!wf_flag_in(row, form->row->source))
         return TEXT_MOVED_ON;
-    bool is_stale = wf_flag_in(form->facts, "is_release") &&
+    bool is_stale = staff_form_is(form, "release") &&
                     !strstr(page_field(form->page, "shown"), result_mark(form->page, row));
     return is_stale ? TEXT_RESULT_CHANGED : "";
 }
@@ -51,7 +49,7 @@ static void offer(const struct staff_form *form, const json_t *rows)
     struct page *page = form->page;
     json_t *offered = json_array(), *checked = page_keep(page, json_array());
     FOR_EACH_IN (row, rows) {
-        if (wf_flag_in(form->facts, "is_release"))
+        if (staff_form_is(form, "release"))
             wf_put_text(row, "result_mark", result_mark(form->page, row));
         wf_put_flag(row, "is_checked", !is_sent(page) && starts_checked(form, row));
         if (wf_flag_in(row, "is_checked"))
@@ -70,7 +68,7 @@ static json_t *act_data_of(const struct staff_form *form, const json_t *row)
 {
     json_t *data = json_object();
     wf_put_optional(data, "form", sittings_chosen_form(form, row));
-    if (wf_flag_in(form->facts, "is_choose"))
+    if (staff_form_is(form, "choose"))
         wf_put_text(data, "examId", wf_text_in(row, "examId"));
     return data;
 }
@@ -124,7 +122,7 @@ static bool act(struct staff_bulk *bulk)
     }
     wf_put_text(form->facts, "lead", done);
     wf_put_text(form->facts, "url", url);
-    staff_form_show(form, "sittings_left_out.html");
+    staff_form_show_step(form, "sittings_left_out.html");
     return true;
 }
 
@@ -137,14 +135,16 @@ static void serve(struct page *page, const char *name, const char *view, const c
         page_not_found(page);
         return;
     }
-    const char *only = is_sent(page) ? "" : wf_flag_in(facts, "is_release") ? "results" : "dates";
+    const char *only = is_sent(page)                          ? ""
+                       : staff_form_is(&bulk.form, "release") ? "results"
+                                                              : "dates";
     const json_t *rows = json_object_get(
         sittings_ask(page, view, json_pack("{s:s s:s}", "on", on, "only", only)), "rows");
     if (!rows)
         return;
     FOR_EACH_IN (row, rows) {
         if (wf_flag_in(row, bulk.form.row->source))
-            sittings_offer_forms(&bulk.form, row, wf_flag_in(facts, "is_move") ? "" : on);
+            sittings_offer_forms(&bulk.form, row, staff_form_is(&bulk.form, "move") ? "" : on);
     }
     if (is_sent(page)) {
         choose(&bulk, rows);
@@ -158,7 +158,7 @@ static void serve(struct page *page, const char *name, const char *view, const c
         on[0] ? page_format_text(page, TEXT_SITTING, {"date", staff_day(page, sittings_date(on))})
               : "");
     wf_put_flag(facts, "narrow", false);
-    staff_form_show(&bulk.form, "sittings_many.html");
+    staff_form_show(&bulk.form, "sittings_bulk_form");
 }
 
 void sittings_schedule(struct page *page)

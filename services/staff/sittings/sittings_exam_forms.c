@@ -24,9 +24,7 @@ static json_t *add_menu(const struct staff_form *form, const json_t *examinee, c
                        json_pack("{s:s s:s s:i s:s}", "view", "offers", "association",
                                  wf_text_in(examinee, "association"), "categoryNumber",
                                  (int)wf_number_in(examinee, "categoryNumber"), "on", on));
-    /* staff_form_open() sets "is_schedule" and "is_choose" from the name of the web form. */
-    bool is_first_scheduling =
-        wf_flag_in(form->facts, "is_schedule") && !wf_flag_in(examinee, "canMove");
+    bool is_first_scheduling = staff_form_is(form, "schedule") && !wf_flag_in(examinee, "canMove");
     json_t *choices = json_array();
     FOR_EACH_IN (offer, json_object_get(offers, "rows")) {
         const char *name = wf_text_in(offer, "name");
@@ -37,6 +35,7 @@ static json_t *add_menu(const struct staff_form *form, const json_t *examinee, c
                              "endorsement", wf_text_in(examinee, "endorsement"), "belongs_to",
                              wf_text_in(examinee, "belongs_to"), "choices", choices, "is_new",
                              is_first_scheduling);
+    wf_put_flag(menu, "is_required", staff_form_is(form, "choose"));
     wf_append(json_object_get(form->facts, "menus"), menu);
     return menu;
 }
@@ -63,7 +62,7 @@ const char *sittings_chosen_form(const struct staff_form *form, const json_t *ex
     if (!menu)
         return "";
     const char *key = key_of(form->page, examinee), *name = page_field(form->page, key);
-    bool is_valid = name[0] ? wf_id_is_valid(name) : !wf_flag_in(form->facts, "is_choose");
+    bool is_valid = name[0] ? wf_id_is_valid(name) : !staff_form_is(form, "choose");
     if (!is_valid && !wf_text_in(menu, "problem")[0]) {
         page_problem(form->page, key, TEXT_CHOOSE_FORM);
         wf_put_text(menu, "problem", page_error_of(form->page, key));

@@ -181,16 +181,15 @@ void sittings_form(struct page *page)
     if (!examinee)
         return;
     if (!staff_form_open(&form, forms, page->second_id) ||
-        (wf_flag_in(examinee, "is_choose") && !wf_flag_in(examinee, "canChooseForm"))) {
+        (staff_form_is(&form, "choose") && !wf_flag_in(examinee, "canChooseForm"))) {
         if (form.row)
             page_done(page, wf_text_in(examinee, "url"), TEXT_MOVED_ON);
         else
             page_not_found(page);
         return;
     }
-    sittings_offer_forms(
-        &form, examinee,
-        wf_text_in(examinee, wf_flag_in(examinee, "is_choose") ? "on" : "retakeOn"));
+    sittings_offer_forms(&form, examinee,
+                         wf_text_in(examinee, staff_form_is(&form, "choose") ? "on" : "retakeOn"));
     if (staff_form_read(&form)) {
         staff_form_record(&form);
         if (staff_form_send(&form)) {
@@ -205,5 +204,5 @@ void sittings_form(struct page *page)
                      {"questions", wf_number(wf_number_in(examinee, "questions"))},
                      {"earliest", wf_text_in(examinee, "earliest_day")},
                      {"last", wf_text_in(examinee, "last_day")});
-    staff_form_show(&form, "sittings_form.html");
+    staff_form_show(&form, "sittings_form");
 }
