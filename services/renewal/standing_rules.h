@@ -138,7 +138,7 @@ void standing_try(struct standing_work *work);
  * deadline, because no event announces that a new rule or release asks for less. */
 bool standing_renews_now(struct standing_work *work);
 
-/* ---- cycle/standing_deadline_core.c ---- */
+/* ---- cycle/standing_phases_core.c ---- */
 /* Lapses a designation for a missed renewal. Facts that are dated in time can still complete it. */
 void standing_lapse_overdue(struct standing_work *work, struct standing_designation *one,
                             wf_date since);

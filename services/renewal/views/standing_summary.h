@@ -28,7 +28,7 @@ extern const char *const standing_stage_names[STANDING_STAGE_COUNT];
     X(DUE, "due") X(MORE_TIME, "more-time") X(LISTING, "listing") X(LATE, "late")                  \
     X(LEAVE, "leave") X(AUDIT, "audit") X(ARCHIVE, "archive")
 /* clang-format on */
-enum standing_deadline {
+enum standing_deadline_kind {
 #define STANDING_X(symbol, name) STANDING_DEADLINE_##symbol,
     STANDING_DEADLINES(STANDING_X)
 #undef STANDING_X

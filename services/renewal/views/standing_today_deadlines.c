@@ -12,7 +12,7 @@ const char *const standing_deadline_names[STANDING_DEADLINE_COUNT] = {
 };
 
 /* Keeps, for each kind, the next deadline and the last one that has passed. */
-static void note(struct standing_summary *summary, wf_date today, enum standing_deadline kind,
+static void note(struct standing_summary *summary, wf_date today, enum standing_deadline_kind kind,
                  wf_date last_day)
 {
     if (last_day >= today && (summary->ends[kind] == 0 || last_day < summary->ends[kind]))
@@ -21,7 +21,7 @@ static void note(struct standing_summary *summary, wf_date today, enum standing_
         summary->ended[kind] = last_day;
 }
 
-static enum standing_deadline cause_of_lapse(const struct standing_designation *one)
+static enum standing_deadline_kind cause_of_lapse(const struct standing_designation *one)
 {
     if (one->leave_on != 0 && one->leave_until < one->since)
         return STANDING_DEADLINE_LEAVE;
