@@ -3,6 +3,7 @@
 #ifndef STANDING_CORE_H
 #define STANDING_CORE_H
 
+#include "standing_deadline.h"
 #include "wf_days.h"
 #include "wf_former.h"
 #include "wf_hours.h"
@@ -227,12 +228,7 @@ struct standing_designation {
         wf_date applied_on;
         char application[WF_ID_MAX + 1];
     } also;
-    struct standing_released {  /* the extension that the release of its import gave */
-        wf_date due, until;     /* the cycle, and its new last day; 0: an Undo takes none back */
-        wf_date extended_until; /* these four: the cycle before the release */
-        bool extended_late, could_undo;
-        int32_t given;
-    } released;
+    struct standing_released released;
 };
 
 /* Money that arrived. See docs/account.md. */
@@ -380,21 +376,10 @@ struct standing_cycle {
     wf_date due;                   /* 0: no cycle, and the signatures below are for a return */
     wf_date ethics_on;             /* the code was signed */
     wf_date no_sanction_on;        /* attested */
-    wf_date extended_until;        /* last day of an extension; 0: none */
-    bool extended_late;            /* extended after the due date, so the late fee stays */
-    wf_date on_time_until;         /* if extended_late: the last day that was on time */
     wf_date paid_from, paid_until; /* only standing_convert_money() reads them */
     wf_date member_from;           /* start of a membership bought late; 0: not known */
     int32_t reminders;             /* sent or skipped */
-    int32_t given;                 /* days added for delayed letters and outages */
-    int32_t late_given;            /* days added to the late period only */
-    struct {                       /* what the last extension replaced */
-        bool is_possible, extended_late;
-        wf_date extended_until;
-        int32_t given;
-        wf_date on_time_until; /* 0: the cycle's own stays */
-        wf_time watched_at;    /* the last check for an outage; 0: none is made */
-    } undo;
+    struct standing_deadline deadline;
     struct standing_doubted doubted;
     bool had_check_time;  /* a provider check has already extended this cycle */
     bool had_notice_time; /* the deadline has already waited for a notice in this cycle */
@@ -853,6 +838,9 @@ struct standing_policy {
 struct wf_verdict standing_step(const void *policy, const void *before, const void *event,
                                 wf_time now, void *after, void *effects);
 wf_time standing_next_deadline(const void *policy, const void *state);
+/* The next deadline of the renewal or the leave itself, without the audit and the timers of letters. */
+wf_time standing_phase_deadline(const struct standing_policy *policy,
+                                const struct standing *standing);
 bool standing_is_valid(const void *state, const char **broken);
 /* The name under which a state is stored. */
 const char *standing_phase_name(int phase);

@@ -9,6 +9,15 @@
 #define CYCLE(type, member, in_cycle, in_last, in_aside_last)                                      \
     RECORD(in_cycle, type, standing, cycle.member), RECORD(in_last, type, standing, last.member),  \
         RECORD(in_aside_last, type, standing, aside.last.member)
+/* A member of a cycle's deadline is labeled as one of the cycle. */
+#define IN_DEADLINE(number, type, cycle, member)                                                   \
+    {                                                                                              \
+        number, RECORD_##type, offsetof(struct standing, cycle.deadline.member),                   \
+            sizeof(((struct standing_deadline *)0)->member), NULL, 0, #cycle "." #member           \
+    }
+#define DEADLINE(type, member, in_cycle, in_last, in_aside_last)                                   \
+    IN_DEADLINE(in_cycle, type, cycle, member), IN_DEADLINE(in_last, type, last, member),          \
+        IN_DEADLINE(in_aside_last, type, aside.last, member)
 #define TERM(type, member, in_term, in_last, in_left, in_left_last, in_reopened_next)              \
     RECORD(in_term, type, standing_designation, term.member),                                      \
         RECORD(in_last, type, standing_designation, last.member),                                  \
@@ -122,24 +131,24 @@ static const struct record_member head[] = {
     CYCLE(INT, ethics_on, 6, 21, 72),
     CYCLE(INT, reminders, 7, 27, 78),
     CYCLE(INT, no_sanction_on, 11, 22, 73),
-    CYCLE(INT, extended_until, 16, 23, 74),
-    CYCLE(BOOL, extended_late, 17, 24, 75),
+    DEADLINE(INT, extended_until, 16, 23, 74),
+    DEADLINE(BOOL, extended_late, 17, 24, 75),
     CYCLE(INT, paid_from, 18, 25, 76),
     CYCLE(INT, paid_until, 19, 26, 77),
-    CYCLE(INT, given, 30, 31, 79),
-    CYCLE(BOOL, undo.is_possible, 48, 52, 80),
-    CYCLE(BOOL, undo.extended_late, 49, 53, 81),
-    CYCLE(INT, undo.extended_until, 50, 54, 82),
-    CYCLE(INT, undo.given, 51, 55, 83),
+    DEADLINE(INT, given, 30, 31, 79),
+    DEADLINE(BOOL, undo.is_possible, 48, 52, 80),
+    DEADLINE(BOOL, undo.extended_late, 49, 53, 81),
+    DEADLINE(INT, undo.extended_until, 50, 54, 82),
+    DEADLINE(INT, undo.given, 51, 55, 83),
     CYCLE(INT, doubted.state, 56, 60, 84),
     CYCLE(INT, doubted.on, 57, 61, 85),
     CYCLE(INT, doubted.heard_on, 58, 62, 86),
     CYCLE(TEXT, doubted.version, 59, 63, 87),
-    CYCLE(INT, on_time_until, 138, 139, 140),
+    DEADLINE(INT, on_time_until, 138, 139, 140),
     CYCLE(INT, member_from, 150, 151, 152),
-    CYCLE(INT, late_given, 197, 198, 199),
-    CYCLE(INT, undo.on_time_until, 200, 201, 202),
-    CYCLE(LONG, undo.watched_at, 203, 204, 205),
+    DEADLINE(INT, late_given, 197, 198, 199),
+    DEADLINE(INT, undo.on_time_until, 200, 201, 202),
+    DEADLINE(LONG, undo.watched_at, 203, 204, 205),
     CYCLE(BOOL, had_check_time, 206, 207, 208),
     CYCLE(BOOL, had_notice_time, 240, 241, 242),
     CYCLE(INT, notices[STANDING_NOTICE_FEE].state, 243, 244, 245),

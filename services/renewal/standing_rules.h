@@ -153,10 +153,6 @@ standing_rule_f standing_cycle_time;
 const struct wf_edition *standing_cycle_edition(const struct standing_work *work);
 /* The first day of the renewal due on a day; 0: any day. */
 wf_date standing_opens(const struct standing_work *work, wf_date due);
-/* The last day on time, with any extension, but without the days added for delays and outages. */
-wf_date standing_chosen_due(const struct standing_cycle *cycle, wf_date due);
-/* The due date or the end of its extension, plus the days added for delays and outages. */
-wf_date standing_moved_due(const struct standing_cycle *cycle, wf_date due);
 /* The last day to renew without being late: the due date, or its extension. */
 wf_date standing_in_time_until(const struct standing_work *work, wf_date due);
 /* The last day on the registry without a renewal. */
@@ -205,11 +201,6 @@ void standing_give_time_as_of(struct standing_work *work, wf_date from);
 /* Moves the running deadline by `days` after an outage. If an extension is undone later, at least
  * STANDING_OUTAGE_DAYS from today remain. See docs/delays.md, "Outages of Endorse itself". */
 void standing_give_outage_days(struct standing_work *work, int32_t days);
-/* Makes a renewal count as on time through `until`, even if its extension is undone later. */
-void standing_keep_on_time(struct standing_work *work, wf_date until);
-/* Call before setting a new last day. That day includes the days added for delays, so from now on
- * they lengthen only the late period. */
-void standing_move_given_to_late_period(struct standing_work *work);
 /* Sets `is_slip`. An Undo calls it with the day on which the undone act was entered. */
 void standing_note_slip(struct standing_work *work, wf_date entered_on);
 /* Returns `left`, raised to STANDING_FAIR_DAYS unless the step undoes a slip. */

@@ -265,7 +265,7 @@ static wf_date edge(wf_date first, wf_date last)
                             one->leave_on,
                             one->leave_until,
                             one->sanctioned_on,
-                            state.cycle.extended_until,
+                            state.cycle.deadline.extended_until,
                             state.charge_count,
                             state.member_until,
                             state.audit_until,

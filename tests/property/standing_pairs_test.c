@@ -146,8 +146,8 @@ static void keep_books(const struct standing_event *event, wf_time now)
     }
     books.is_behind |=
         books.has_lapsed || state.phase == STANDING_GRACE || state.audit == STANDING_AUDIT_FAILED;
-    books.got_time |= state.cycle.extended_until > before.cycle.extended_until ||
-                      state.cycle.given > 0 || state.audit_until > before.audit_until ||
+    books.got_time |= state.cycle.deadline.extended_until > before.cycle.deadline.extended_until ||
+                      state.cycle.deadline.given > 0 || state.audit_until > before.audit_until ||
                       (event->kind != STANDING_ON_TICK && state.cycle.due != before.cycle.due);
     books.now = now;
     before = state;
@@ -505,7 +505,7 @@ static struct seen seen_today(void)
                       .return_on = state.return_on,
                       .audit = state.audit >= STANDING_AUDIT_ASKED ? state.audit : 0,
                       .audit_until = state.audit_until,
-                      .given = state.leave_until != 0 ? state.last.given : 0,
+                      .given = state.leave_until != 0 ? state.last.deadline.given : 0,
                       .balance = account->owed - account->credit - account->undecided};
     if (standing_is_out(state.phase) && standing_out_since(&state) != 0)
         is.return_needs = standing_return_needs(&policy, &state, books.today).missing;
@@ -557,7 +557,7 @@ static bool try_slip(const struct life *start, size_t which, uint32_t chance)
     /* More time for an audit or a leave has no Undo, and neither it nor a due date has one after a renewal. */
     if (strcmp(slips[which].undo, "no-extend") == 0 &&
         (state.audit_until != was.audit_until || state.leave_until != 0 ||
-         !state.cycle.undo.is_possible || state.designations[0].term.due != due))
+         !state.cycle.deadline.undo.is_possible || state.designations[0].term.due != due))
         return false;
     if (is_correction && state.designations[0].granted.due == 0)
         return false;

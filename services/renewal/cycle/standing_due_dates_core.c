@@ -37,28 +37,18 @@ wf_date standing_opens(const struct standing_work *work, wf_date due)
     return opens == WF_NO_DATE ? 0 : opens;
 }
 
-wf_date standing_chosen_due(const struct standing_cycle *cycle, wf_date due)
-{
-    return standing_later(due, cycle->extended_late ? cycle->on_time_until : cycle->extended_until);
-}
-
-wf_date standing_moved_due(const struct standing_cycle *cycle, wf_date due)
-{
-    return standing_later(due, cycle->extended_until) + cycle->given;
-}
-
 wf_date standing_in_time_until(const struct standing_work *work, wf_date due)
 {
-    return standing_add_delay_days(work, due,
-                                   standing_chosen_due(standing_cycle_of(work->after, due), due));
+    return standing_add_delay_days(
+        work, due, standing_chosen_due(&standing_cycle_of(work->after, due)->deadline, due));
 }
 
 /* Adds the extension and any delays to `end`: the policy's last late day, or else the due date. */
 static wf_date late_end(const struct standing_work *work, wf_date due, wf_date end)
 {
     const struct standing_cycle *cycle = standing_cycle_of(work->after, due);
-    end += end > due ? cycle->late_given : 0;
-    return standing_add_delay_days(work, due, standing_later(end, cycle->extended_until));
+    end += end > due ? cycle->deadline.late_given : 0;
+    return standing_add_delay_days(work, due, standing_later(end, cycle->deadline.extended_until));
 }
 
 wf_date standing_calendar_grace_end(const struct wf_edition *edition, wf_date due)
@@ -166,6 +156,7 @@ struct standing_term standing_first_term(const struct standing_work *work, wf_da
 wf_date standing_valid_until(const struct standing *standing, int32_t designation)
 {
     const struct standing_designation *one = &standing->designations[designation];
-    wf_date until = standing_moved_due(standing_cycle_of(standing, one->term.due), one->term.due);
+    wf_date until =
+        standing_moved_due(&standing_cycle_of(standing, one->term.due)->deadline, one->term.due);
     return standing_later(one->time_brought, until);
 }

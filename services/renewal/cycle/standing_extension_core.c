@@ -1,11 +1,8 @@
 /* Gives a person more time, and takes the last extension of a renewal back. The event names only a date, so
  * standing_extend() picks what to extend: a leave, an audit that ends before the renewal, or else the renewal.
  * Extending a missed renewal ends its lapse. An extension that is given after the last day on time lengthens only the
- * late period, so the late fee stays. `cycle.undo` keeps what the extension replaced. See docs/deadlines.md,
- * "More time". */
+ * late period, so the late fee stays. See docs/deadlines.md, "More time". */
 #include "standing_rules.h"
-
-#include <string.h>
 
 /* Extends a leave, or an audit that ends before the renewal. False: there is neither. */
 static bool extend_leave_or_audit(struct standing_work *work, struct wf_verdict *verdict)
@@ -99,19 +96,10 @@ struct wf_verdict standing_extend(struct standing_work *work)
         return standing_refuse(STANDING_BECAUSE_STATEMENT_OWED);
     resume_missed_renewal(work, due);
     standing_restore_aside(work);
-    if (is_late && !after->cycle.extended_late)
-        after->cycle.on_time_until = standing_in_time_until(work, due);
-    /* Save what standing_withdraw_extension() restores, and then extend. */
-    after->cycle.undo.is_possible = true;
-    after->cycle.undo.extended_until = after->cycle.extended_until;
-    after->cycle.undo.extended_late = after->cycle.extended_late;
-    after->cycle.undo.on_time_until = 0;
-    after->cycle.undo.watched_at = work->now;
-    after->cycle.given += standing_restart_wait(work, STANDING_END_RENEWAL);
-    after->cycle.undo.given = after->cycle.given;
-    after->cycle.extended_until = until;
-    standing_move_given_to_late_period(work);
-    after->cycle.extended_late = is_late;
+    wf_date on_time_until = standing_in_time_until(work, due);
+    standing_deadline_give_days(&after->cycle.deadline,
+                                standing_restart_wait(work, STANDING_END_RENEWAL));
+    standing_deadline_extend(&after->cycle.deadline, until, is_late, on_time_until, work->now);
     if (is_late)
         after->phase = STANDING_GRACE;
     else if (work->today >= standing_opens(work, due))
@@ -129,22 +117,12 @@ struct wf_verdict standing_withdraw_extension(struct standing_work *work)
 {
     struct standing *after = work->after;
     struct standing_cycle *cycle = &after->cycle;
-    if (cycle->due == 0 || !cycle->undo.is_possible)
+    if (cycle->due == 0 || !cycle->deadline.undo.is_possible)
         return standing_refuse(STANDING_BECAUSE_EXTENSION_UNKNOWN);
-    after->withdrawn_until = cycle->extended_until + cycle->given;
-    cycle->extended_until = cycle->undo.extended_until;
-    cycle->extended_late = cycle->undo.extended_late;
-    if (cycle->undo.on_time_until != 0)
-        cycle->on_time_until = cycle->undo.on_time_until;
-    /* The extension had moved the given days to the late period, so move them back. */
-    cycle->given += cycle->undo.given;
-    cycle->late_given -=
-        cycle->late_given < cycle->undo.given ? cycle->late_given : cycle->undo.given;
-    wf_time watched_at = cycle->extended_until != 0 ? cycle->undo.watched_at : 0;
-    memset(&cycle->undo, 0, sizeof cycle->undo);
-    cycle->undo.watched_at = watched_at;
+    after->withdrawn_until = cycle->deadline.extended_until + cycle->deadline.given;
+    standing_deadline_undo_extension(&cycle->deadline);
     /* If the last day is unchanged, as after an outage, the letter must not withdraw it. */
-    if (after->withdrawn_until == standing_moved_due(cycle, cycle->due))
+    if (after->withdrawn_until == standing_moved_due(&cycle->deadline, cycle->due))
         after->withdrawn_until = 0;
     standing_report_open(work, cycle->due);
     if (after->phase == STANDING_OPEN)

@@ -1,32 +1,9 @@
 /* Gives back the time to renew that a mistake or an outage took. After a mistake, the person gets the days that they
- * had left, and at least STANDING_FAIR_DAYS. A slip, which staff undo on the day of its entry, gives none. Time is
- * stored in the cycle, either as a date (`extended_until`) or as days added to its deadlines (`given`, or `late_given`
- * for the late period alone). `cycle.undo` holds what the Undo of an extension would restore, and is adjusted here so
- * that such an Undo does not take the given time away. See docs/undo.md, "Lost time". */
+ * had left, and at least STANDING_FAIR_DAYS. A slip, which staff undo on the day of its entry, gives none.
+ * See docs/undo.md, "Lost time". */
 #include "standing_rules.h"
 
 #include "wf_fees.h"
-
-/* The person is owed STANDING_FAIR_DAYS, which an extension already covers. Records them in the
- * extension's Undo data, so that undoing the extension does not take them away. */
-static void keep_fair_days_after_undo(struct standing_work *work, bool is_late)
-{
-    struct standing_cycle *cycle = &work->after->cycle;
-    wf_date fair = work->today + STANDING_FAIR_DAYS;
-    if (!cycle->undo.is_possible ||
-        standing_later(cycle->due, cycle->undo.extended_until) + cycle->undo.given >= fair)
-        return;
-    cycle->undo.extended_until = fair;
-    cycle->undo.extended_late = is_late;
-    cycle->undo.given = 0;
-}
-
-void standing_move_given_to_late_period(struct standing_work *work)
-{
-    struct standing_cycle *cycle = &work->after->cycle;
-    cycle->late_given += cycle->given;
-    cycle->given = 0;
-}
 
 void standing_give_time(struct standing_work *work, wf_date from)
 {
@@ -38,14 +15,13 @@ void standing_give_time(struct standing_work *work, wf_date from)
     if (work->today < opens)
         return;
     if (until - work->today >= STANDING_FAIR_DAYS) {
-        keep_fair_days_after_undo(work, false);
+        standing_deadline_promise(&cycle->deadline, cycle->due, work->today + STANDING_FAIR_DAYS,
+                                  false);
         return;
     }
     wf_date left = until - standing_later(from, opens);
-    cycle->extended_until = work->today + standing_later(left, STANDING_FAIR_DAYS);
-    cycle->extended_late = false;
-    cycle->undo.is_possible = false;
-    standing_move_given_to_late_period(work);
+    standing_deadline_restart(&cycle->deadline,
+                              work->today + standing_later(left, STANDING_FAIR_DAYS));
 }
 
 bool standing_adopt_extension(struct standing_work *work, wf_date until)
@@ -53,20 +29,8 @@ bool standing_adopt_extension(struct standing_work *work, wf_date until)
     struct standing_cycle *cycle = &work->after->cycle;
     if (until == 0 || until <= standing_in_time_until(work, cycle->due))
         return false;
-    cycle->extended_until = until;
-    cycle->extended_late = cycle->undo.is_possible = false;
+    standing_deadline_adopt(&cycle->deadline, until);
     return true;
-}
-
-/* Extends the late period through `until`. The last day on time stays, and so does a late fee. */
-static void extend_late(struct standing_work *work, wf_date until)
-{
-    struct standing_cycle *cycle = &work->after->cycle;
-    cycle->on_time_until = standing_in_time_until(work, cycle->due);
-    cycle->extended_until = until;
-    cycle->extended_late = true;
-    cycle->undo.is_possible = false;
-    standing_move_given_to_late_period(work);
 }
 
 void standing_give_late_time(struct standing_work *work, wf_date from)
@@ -75,38 +39,19 @@ void standing_give_late_time(struct standing_work *work, wf_date from)
     wf_date until = standing_listed_until(work, cycle->due);
     work->after->phase = STANDING_GRACE;
     if (until - work->today >= STANDING_FAIR_DAYS) {
-        keep_fair_days_after_undo(work, true);
+        standing_deadline_promise(&cycle->deadline, cycle->due, work->today + STANDING_FAIR_DAYS,
+                                  true);
         return;
     }
-    extend_late(work, work->today + standing_later(until - from, STANDING_FAIR_DAYS));
+    standing_deadline_restart_late(&cycle->deadline,
+                                   work->today + standing_later(until - from, STANDING_FAIR_DAYS),
+                                   standing_in_time_until(work, cycle->due));
 }
 
 void standing_give_time_as_of(struct standing_work *work, wf_date from)
 {
     bool was_late = from > standing_in_time_until(work, work->after->cycle.due);
     (was_late ? standing_give_late_time : standing_give_time)(work, from);
-}
-
-/* The last day that would be on time if the extension were undone. */
-static wf_date on_time_if_undone(const struct standing_cycle *cycle)
-{
-    wf_date chosen = cycle->undo.extended_until;
-    if (cycle->undo.extended_late)
-        chosen = cycle->undo.on_time_until != 0 ? cycle->undo.on_time_until : cycle->on_time_until;
-    return standing_later(cycle->due, chosen) + cycle->undo.given + cycle->given;
-}
-
-static void give_late_outage_days(struct standing_work *work, int32_t days)
-{
-    struct standing_cycle *cycle = &work->after->cycle;
-    const struct standing_cycle was = *cycle;
-    extend_late(work, standing_listed_until(work, cycle->due) + days);
-    if (!was.undo.is_possible)
-        return;
-    cycle->undo.is_possible = cycle->undo.extended_late = true;
-    cycle->undo.extended_until = work->today + STANDING_OUTAGE_DAYS;
-    cycle->undo.on_time_until = on_time_if_undone(&was);
-    cycle->undo.given = 0;
 }
 
 /* The days that an outage gives if it swallows a reminder: the longest reminder lead time that is
@@ -129,7 +74,7 @@ static int32_t days_at_reminder(const struct standing_work *work, int32_t max)
 static void add_outage_days_lost_to_extension(struct standing_work *work, int32_t days)
 {
     struct standing_cycle *cycle = &work->after->cycle;
-    wf_date unextended_last_day = on_time_if_undone(cycle);
+    wf_date unextended_last_day = standing_on_time_if_undone(&cycle->deadline, cycle->due);
     int32_t days_after_letter = unextended_last_day - days -
                                 standing_later(work->after->asked_on, work->after->reminded_on);
     int32_t days_left = standing_in_time_until(work, cycle->due) - work->today;
@@ -137,36 +82,23 @@ static void add_outage_days_lost_to_extension(struct standing_work *work, int32_
         work->today +
         days_at_reminder(work, days_after_letter < days_left ? days_after_letter : days_left) -
         unextended_last_day;
-    if (!cycle->undo.is_possible || cycle->undo.extended_late || days_after_letter < 0 ||
-        extra_days <= 0)
-        return;
-    cycle->undo.given += extra_days;
-    cycle->late_given += extra_days;
+    if (days_after_letter >= 0 && extra_days > 0)
+        standing_deadline_make_up_days(&cycle->deadline, extra_days);
 }
 
 void standing_give_outage_days(struct standing_work *work, int32_t days)
 {
     struct standing_cycle *cycle = &work->after->cycle;
+    wf_date promised = work->today + STANDING_OUTAGE_DAYS;
     if (work->after->phase == STANDING_GRACE) {
-        give_late_outage_days(work, days);
+        standing_deadline_restart_after_outage(&cycle->deadline, cycle->due,
+                                               standing_listed_until(work, cycle->due) + days,
+                                               standing_in_time_until(work, cycle->due), promised);
         return;
     }
-    cycle->given += days;
+    standing_deadline_give_days(&cycle->deadline, days);
     add_outage_days_lost_to_extension(work, days);
-    wf_date promised = work->today + STANDING_OUTAGE_DAYS;
-    if (!cycle->undo.is_possible || on_time_if_undone(cycle) >= promised)
-        return;
-    /* The Undo adds both counts of given days to this date, so subtract them here. */
-    cycle->undo.extended_until = promised - cycle->given - cycle->undo.given;
-    cycle->undo.extended_late = false;
-}
-
-void standing_keep_on_time(struct standing_work *work, wf_date until)
-{
-    struct standing_cycle *cycle = &work->after->cycle;
-    cycle->extended_until = standing_later(cycle->extended_until, until - cycle->given);
-    if (cycle->undo.is_possible)
-        cycle->undo.given += standing_later(0, until - on_time_if_undone(cycle));
+    standing_deadline_promise_after_outage(&cycle->deadline, cycle->due, promised);
 }
 
 /* If today's act withdrew a delayed letter, the days of that delay were lost with it. Its Undo must
@@ -194,9 +126,9 @@ void standing_give_leave_time(const struct standing_work *work, struct standing_
 static void give_time_back(struct standing_work *work, wf_date from)
 {
     struct standing *after = work->after;
-    wf_date had = after->cycle.extended_until;
+    wf_date had = after->cycle.deadline.extended_until;
     standing_give_time_as_of(work, from);
-    wf_date until = after->cycle.extended_until;
+    wf_date until = after->cycle.deadline.extended_until;
     FOR_EACH (one, designations, after) {
         if (until != had && one->status == STANDING_IS_ACTIVE && one->term.due < until)
             one->term.back_until = until;

@@ -171,8 +171,8 @@ static struct deadline unextended_deadline(const struct standing_work *work)
 {
     const struct standing_cycle *cycle = &work->after->cycle;
     const struct wf_edition *edition = standing_cycle_edition(work);
-    wf_time since = cycle->undo.watched_at;
-    int32_t given = cycle->given + cycle->late_given;
+    wf_time since = cycle->deadline.undo.watched_at;
+    int32_t given = cycle->deadline.given + cycle->deadline.late_given;
     wf_date end = cycle->due + given, opens = standing_opens(work, cycle->due);
     if (since == 0 || standing_waits(work->after, STANDING_END_RENEWAL) ||
         standing_is_paused(work->policy, work->after))
@@ -219,11 +219,11 @@ static int32_t days_of_outage(const struct standing_work *work, wf_time at, wf_d
 static void match_unextended_deadline(struct standing_work *work, struct deadline theirs,
                                       int32_t days)
 {
-    work->after->cycle.late_given += days;
+    struct standing_cycle *cycle = &work->after->cycle;
     work->after->gives_all_days = true;
-    if (!theirs.is_late)
-        standing_keep_on_time(work, theirs.end + days);
-    standing_give_renewal(work, work->after->cycle.due, 0);
+    standing_deadline_match_outage(&cycle->deadline, cycle->due, days,
+                                   theirs.is_late ? 0 : theirs.end + days);
+    standing_give_renewal(work, cycle->due, 0);
 }
 
 /* Handles a deadline that an outage made late. `days` is 0 if it has been moved already. */
@@ -270,8 +270,8 @@ struct wf_verdict standing_cycle_time(struct standing_work *work)
     wf_date due = cycle->due, end = standing_renew_by(work);
     int32_t outage_days = days_of_outage(work, cycle_deadline(work), end);
     int32_t unextended_outage_days = days_of_outage(work, unextended.at, unextended.end);
-    if (unextended.at <= work->now || (outage_days > 0 && cycle->undo.watched_at != 0))
-        cycle->undo.watched_at = work->now;
+    if (unextended.at <= work->now || outage_days > 0)
+        standing_deadline_note_outage_check(&cycle->deadline, work->now);
     if (outage_days > 0)
         return time_after_outage(work, outage_days);
     if (unextended_outage_days > 0) {
@@ -285,6 +285,17 @@ struct wf_verdict standing_cycle_time(struct standing_work *work)
     return unextended.at <= work->now ? wf_applied() : verdict;
 }
 
+wf_time standing_phase_deadline(const struct standing_policy *policy,
+                                const struct standing *standing)
+{
+    struct standing_work work = standing_view(policy, standing, 0);
+    if (work.association == NULL || standing_is_unreleased(standing))
+        return WF_NEVER;
+    if (standing->leave_until != 0)
+        return standing_leave_deadline(&work);
+    return standing->cycle.due != 0 ? cycle_deadline(&work) : WF_NEVER;
+}
+
 wf_time standing_next_deadline(const void *policy, const void *state)
 {
     struct standing_work work = standing_view(policy, state, 0);
@@ -293,10 +304,9 @@ wf_time standing_next_deadline(const void *policy, const void *state)
     if (work.association == NULL || standing_is_unreleased(standing))
         return WF_NEVER;
     next = wf_earlier(next, standing->late_reminder_at);
-    if (standing->leave_until != 0)
-        return wf_earlier(next, standing_leave_deadline(&work));
-    if (standing->cycle.due == 0)
+    next = wf_earlier(next, standing_phase_deadline(policy, standing));
+    if (standing->leave_until != 0 || standing->cycle.due == 0)
         return next;
     next = wf_earlier(next, unextended_deadline(&work).at);
-    return wf_earlier(next, wf_earlier(cycle_deadline(&work), standing_audit_ends(&work)));
+    return wf_earlier(next, standing_audit_ends(&work));
 }

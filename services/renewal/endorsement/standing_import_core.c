@@ -137,7 +137,7 @@ static uint32_t hash_of_shared_facts(const struct standing *standing)
     bool has_paid = standing->payment_count > 0 &&
                     standing->payments[standing->payment_count - 1].paid_on > used_until;
     const int32_t facts[] = {standing->return_on,       cycle->ethics_on,
-                             cycle->no_sanction_on,     cycle->undo.is_possible,
+                             cycle->no_sanction_on,     cycle->deadline.undo.is_possible,
                              standing->exception_count, has_paid ? standing->payment_count : 0};
     uint32_t hash = 0;
     for (size_t i = 0; i < sizeof facts / sizeof facts[0]; i++)
@@ -248,11 +248,11 @@ static void give_release_time(struct standing_work *work)
         return;
     standing_give_time(work, work->today);
     const struct standing_released gave = {.due = was.due,
-                                           .until = after->cycle.extended_until,
-                                           .extended_until = was.extended_until,
-                                           .extended_late = was.extended_late,
-                                           .could_undo = was.undo.is_possible,
-                                           .given = was.given};
+                                           .until = after->cycle.deadline.extended_until,
+                                           .extended_until = was.deadline.extended_until,
+                                           .extended_late = was.deadline.extended_late,
+                                           .could_undo = was.deadline.undo.is_possible,
+                                           .given = was.deadline.given};
     FOR_EACH (one, designations, after) {
         if (gave.until != 0 && is_of_import(work, one))
             one->released = gave;
@@ -277,13 +277,10 @@ static void take_release_time(struct standing_work *work, const struct standing_
         other->until = until;
         return;
     }
-    if (cycle->extended_until != gave->until)
+    if (cycle->deadline.extended_until != gave->until)
         return;
     const struct standing_cycle longer = *cycle;
-    cycle->extended_until = gave->extended_until;
-    cycle->extended_late = gave->extended_late;
-    cycle->undo.is_possible = gave->could_undo;
-    cycle->given = gave->given;
+    standing_deadline_undo_release(&cycle->deadline, gave);
     if (work->today > standing_renew_by(work))
         *cycle = longer;
 }

@@ -359,14 +359,8 @@ static void add_facts(struct standing_cycle *sum, const struct standing_cycle *o
     }
     sum->ethics_on = keep(sum->ethics_on, one->ethics_on);
     sum->no_sanction_on = keep(sum->no_sanction_on, one->no_sanction_on);
-    if (one->extended_until > sum->extended_until) {
-        sum->extended_until = one->extended_until;
-        sum->extended_late = one->extended_late;
-        sum->on_time_until = one->on_time_until;
-        sum->undo = one->undo;
-    }
+    standing_deadline_merge(&sum->deadline, &one->deadline);
     sum->reminders = standing_later(sum->reminders, one->reminders);
-    sum->given = standing_later(sum->given, one->given);
 }
 
 /* Each of the two records has a running cycle, a previous one, and one that is set aside. */
@@ -386,34 +380,20 @@ static void gather(const struct standing_cycle *const all[static CYCLES], wf_dat
 
 static bool runs_longer(const struct standing_cycle *one, const struct standing_cycle *other)
 {
-    return standing_moved_due(one, one->due) > standing_moved_due(other, other->due);
+    return standing_moved_due(&one->deadline, one->due) >
+           standing_moved_due(&other->deadline, other->due);
 }
 
-/* Gives the joined cycle the later of each deadline. One record's days for delays are never added
- * to the other record's extension. */
 static void keep_later_days(const struct standing_cycle *const all[static CYCLES],
                             struct standing_cycle *sum)
 {
-    const struct standing_cycle *longest = NULL;
-    wf_date on_time = 0;
-    int32_t late_days = 0;
+    const struct standing_deadline *deadlines[CYCLES];
+    int count = 0;
     for (int i = 0; i < CYCLES && sum->due != 0; i++) {
-        const struct standing_cycle *one = all[i];
-        if (one->due != sum->due)
-            continue;
-        on_time = standing_later(on_time, standing_chosen_due(one, one->due) + one->given);
-        late_days = standing_later(late_days, one->given + one->late_given);
-        if (longest == NULL || runs_longer(one, longest))
-            longest = one;
+        if (all[i]->due == sum->due)
+            deadlines[count++] = &all[i]->deadline;
     }
-    if (longest == NULL || late_days == 0)
-        return;
-    sum->extended_until = longest->extended_until;
-    sum->extended_late = longest->extended_late;
-    sum->on_time_until = longest->extended_late ? on_time - longest->given : 0;
-    sum->undo = longest->undo;
-    sum->given = longest->given;
-    sum->late_given = late_days - longest->given;
+    standing_deadline_keep_later_days(&sum->deadline, sum->due, deadlines, count);
 }
 
 /* A record with nothing active keeps the cycle of its last renewal aside. */

@@ -35,7 +35,7 @@ bool standing_waits(const struct standing *standing, enum standing_end end)
 wf_date standing_add_delay_days(const struct standing_work *work, wf_date due, wf_date day)
 {
     const struct standing_late *late = &work->after->late[STANDING_END_RENEWAL];
-    int32_t days = standing_cycle_of(work->after, due)->given;
+    int32_t days = standing_cycle_of(work->after, due)->deadline.given;
     if (late->letter[0] != '\0' && late->due == due && work->today > late->since)
         days += work->today - late->since;
     if (days == 0 || work->after->gives_all_days)
@@ -54,7 +54,7 @@ void standing_give_renewal(struct standing_work *work, wf_date due, int32_t days
     struct standing_cycle *cycle = due == after->cycle.due ? &after->cycle : &after->last;
     if (due == 0 || cycle->due != due)
         return;
-    cycle->given += days;
+    standing_deadline_give_days(&cycle->deadline, days);
     work->effects->reports |= (uint16_t)THOSE(one, after, standing_is_due(one, due));
     standing_try(work);
 }

@@ -70,7 +70,7 @@ static struct days days_of(const struct standing_case *at, bool is_last)
     if (standing->phase == STANDING_ERASED)
         return days;
     wf_date given_on = standing->late[STANDING_END_RENEWAL].given_on;
-    if (cycle->due != 0 && (given_on != 0 || cycle->extended_until != 0)) {
+    if (cycle->due != 0 && (given_on != 0 || cycle->deadline.extended_until != 0)) {
         g_autofree struct standing *settled = g_memdup2(standing, sizeof *standing);
         settled->late[STANDING_END_RENEWAL].letter[0] = '\0';
         struct standing_mail needs = standing_needs_by(at->policy, settled, cycle->due, at->today);

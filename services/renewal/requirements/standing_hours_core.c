@@ -427,7 +427,8 @@ struct standing_hours standing_hours_for(const struct standing_policy *policy,
                                          const struct standing_designation *one, bool gives_rsc)
 {
     /* Hours count through the due date or its extension. */
-    wf_date last = standing_moved_due(standing_cycle_of(standing, one->term.due), one->term.due);
+    wf_date last =
+        standing_moved_due(&standing_cycle_of(standing, one->term.due)->deadline, one->term.due);
     return count_days(policy, standing, one, gives_rsc, first_day(policy, standing, one), last);
 }
 

@@ -54,7 +54,7 @@ void standing_give_time_after_wait(struct standing_work *work, bool is_only_toda
 {
     struct standing *after = work->after;
     struct standing_cycle *cycle = &after->cycle;
-    wf_date was_until = cycle->extended_until;
+    wf_date was_until = cycle->deadline.extended_until;
     wf_date signed_on = cycle->doubted.on != 0 ? cycle->doubted.on : work->today;
     if (after->leave_until != 0 && after->leave_until < work->today + STANDING_FAIR_DAYS)
         standing_end_leave_on(after, work->today + STANDING_FAIR_DAYS);
@@ -63,11 +63,10 @@ void standing_give_time_after_wait(struct standing_work *work, bool is_only_toda
     bool is_late = after->phase == STANDING_GRACE ||
                    cycle->doubted.on > standing_in_time_until(work, cycle->due);
     standing_give_time(work, signed_on);
-    if (cycle->extended_until == was_until)
+    if (cycle->deadline.extended_until == was_until)
         return;
-    if (is_only_today)
-        cycle->extended_until = work->today;
-    cycle->extended_late = is_late;
+    standing_deadline_end_wait(
+        &cycle->deadline, is_only_today ? work->today : cycle->deadline.extended_until, is_late);
     if (is_late)
         after->phase = STANDING_GRACE;
     else if (after->phase == STANDING_OPEN)

@@ -274,7 +274,7 @@ static void resume_renewal(struct standing_work *work, wf_date left_on, wf_date 
         memcpy(&after->last, &after->aside.last, sizeof after->last);
     if (lost > 0 && lacking > 0)
         after->before_return.given = lost < lacking ? lost : lacking;
-    after->cycle.given += after->before_return.given;
+    standing_deadline_give_days(&after->cycle.deadline, after->before_return.given);
     if (after->cycle.ethics_on == 0 && opens != 0 && signed_on >= opens)
         after->cycle.ethics_on = signed_on;
 }

@@ -43,8 +43,8 @@ static enum standing_stage stage_of(const struct standing_case *at,
                                     const struct standing_mail *needs)
 {
     const struct standing *standing = at->standing;
-    if (needs->missing != 0 && standing->cycle.undo.is_possible &&
-        standing->cycle.extended_until >= at->today)
+    if (needs->missing != 0 && standing->cycle.deadline.undo.is_possible &&
+        standing->cycle.deadline.extended_until >= at->today)
         return STANDING_STAGE_MORE_TIME;
     if (needs->missing != 0 && at->today > needs->due)
         return STANDING_STAGE_LATE;

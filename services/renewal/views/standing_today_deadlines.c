@@ -52,7 +52,7 @@ void standing_note_deadlines(const struct standing_case *at, struct standing_sum
         return;
     note(summary, at->today, STANDING_DEADLINE_LISTING, summary->listed_until);
     /* After an extension of a late renewal, the passed due date is no longer worth showing. */
-    if (summary->in_time_until < summary->listed_until && !standing->cycle.extended_late)
+    if (summary->in_time_until < summary->listed_until && !standing->cycle.deadline.extended_late)
         note(summary, at->today,
              summary->in_time_until > summary->due ? STANDING_DEADLINE_MORE_TIME
                                                    : STANDING_DEADLINE_DUE,

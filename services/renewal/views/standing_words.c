@@ -108,14 +108,12 @@ void standing_format_event_in(const struct wf_edition *edition, const struct sta
     }
 }
 
-/* The day of a current standing's next deadline, which is when its renewal opens; 0 if it has none. It asks about a
- * copy without the audit and the other timers. */
+/* The day of a current standing's next deadline, which is when its renewal opens; 0 if it has none. */
 static wf_date next_opening(const struct standing_case *at)
 {
     struct standing alone = *at->standing;
-    alone.audit = STANDING_AUDIT_NONE; /* no other deadline may come first */
-    alone.asks_at = alone.reminds_at = alone.late_reminder_at = alone.cycle.undo.watched_at = 0;
-    wf_time opens = standing_next_deadline(at->policy, &alone);
+    alone.audit = STANDING_AUDIT_NONE; /* a failed one affects whether the renewal is paused */
+    wf_time opens = standing_phase_deadline(at->policy, &alone);
     return opens == WF_NEVER ? 0 : wf_policy_local_date(at->policy->book, at->association, opens);
 }
 
