@@ -138,6 +138,8 @@ build() { # build FOLDER PRESET [TARGET...]
     is_tested_system || options=(-DWF_WERROR=OFF)
     mkdir -p "$folder"
     log=$(mktemp "$folder/build-XXXX.log")
+    # A plain `cmake -B` chooses Make, and CMake does not change a folder's generator.
+    [ ! -f "$folder/Makefile" ] || [ ! -f "$folder/CMakeCache.txt" ] || rm -r "$folder"/{Makefile,CMakeCache.txt,CMakeFiles}
     # With $fresh set, configures again: a library that was missing last time may be installed now.
     if [ ! -f "$folder/build.ninja" ] || [ -n "${fresh:-}" ]; then
         cmake -S "$root" -B "$folder" -G Ninja -C "$root/deploy/cmake/preset-$preset.cmake" "${options[@]}" \

@@ -22,13 +22,27 @@ foreach(label unit table property codec conformance sim regress)
     endforeach()
   endif()
 endforeach()
-# Gives the tests of the current folder that long.txt names the label `long`.
+# The programs are built, so the deploy/run of each installation neither installs packages nor builds.
+set(script_environment ENDORSE_BUILD=${CMAKE_BINARY_DIR} ENDORSE_BUILT=${CMAKE_BINARY_DIR}/bin)
+# Says which tests cannot run on this machine, now and again at the end of a plain ctest.
+function(wf_not_tried text)
+  message(STATUS "Not tried, ${text}")
+  set_property(GLOBAL APPEND_STRING PROPERTY wf_not_tried "Not tried, ${text}\n")
+endfunction()
+# Gives the tests of the current folder that long.txt names the label `long`, and notes all that have it for plain_ctest/.
 function(wf_label_long_tests folder)
   set(list ${CMAKE_SOURCE_DIR}/tests/long.txt)
   set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${list})
   file(STRINGS ${list} names REGEX "^${folder}/")
   list(TRANSFORM names REPLACE "^${folder}/([^ ]+).*" "\\1")
   set_tests_properties(${names} PROPERTIES LABELS long)
+  get_directory_property(tests TESTS)
+  foreach(test ${tests})
+    get_test_property(${test} LABELS label)
+    if(label STREQUAL "long")
+      set_property(GLOBAL APPEND PROPERTY wf_long_tests ${test})
+    endif()
+  endforeach()
 endfunction()
 # kit/, integration/, fault/, fuzz/, browser/ and bench/ say themselves how they are built and run.
 foreach(folder kit integration fault fuzz browser bench)
@@ -36,3 +50,4 @@ foreach(folder kit integration fault fuzz browser bench)
     add_subdirectory(${folder})
   endif()
 endforeach()
+add_subdirectory(plain_ctest) # last, because it changes the tests above

@@ -28,5 +28,5 @@ list(FILTER XLSXWRITER_INCLUDE_DIRS EXCLUDE REGEX minizip)
 set_target_properties(PkgConfig::XLSXWRITER PROPERTIES INTERFACE_INCLUDE_DIRECTORIES "${XLSXWRITER_INCLUDE_DIRS}")
 wf_dependency(EXPAT expat)
 wf_dependency(SQLITE sqlite3)
-# Running needs no test library: without it the tests are simply not built.
+# Running needs no test library: without it the tests are not built.
 pkg_check_modules(CHECK IMPORTED_TARGET GLOBAL check)

@@ -16,7 +16,7 @@ set_target_properties(bench-redaction PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAK
 if(NOT WF_SANITIZE)
   set_target_properties(endorse-bench PROPERTIES EXCLUDE_FROM_ALL FALSE)
   add_test(NAME store_size_test COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/store.py 2000 --journals 20)
-  set_tests_properties(store_size_test PROPERTIES LABELS integration TIMEOUT 900 ENVIRONMENT "ENDORSE_BUILD=${CMAKE_BINARY_DIR}")
+  set_tests_properties(store_size_test PROPERTIES LABELS integration TIMEOUT 900 ENVIRONMENT "${script_environment}")
   # No figure is judged: every chain must arrive once, with and without replicas.
   add_test(NAME bench_path_runs COMMAND endorse-bench path 2000)
   set_tests_properties(bench_path_runs PROPERTIES LABELS integration TIMEOUT 300)

@@ -10,7 +10,7 @@ foreach(script ${scripts})
   add_test(NAME ${name} COMMAND /usr/bin/python3 ${script})
   set_tests_properties(
     ${name} PROPERTIES LABELS browser TIMEOUT 1800 SKIP_RETURN_CODE 77 ENVIRONMENT
-                       "ENDORSE_BUILD=${CMAKE_BINARY_DIR};PYTHONPATH=${CMAKE_SOURCE_DIR}/tests/kit")
+                       "${script_environment};PYTHONPATH=${CMAKE_SOURCE_DIR}/tests/kit")
 endforeach()
 # The longest start first, so that none runs alone at the end.
 set_tests_properties(gateway_pages_test applicant_journey_test desk_way_test operations_test staff_first_day_test

@@ -7,7 +7,7 @@ set_target_properties(sync_recorder PROPERTIES LIBRARY_OUTPUT_DIRECTORY ${CMAKE_
 function(wf_fault_test name)
   add_test(NAME ${name} COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/crash_loop.py ${ARGN})
   set_tests_properties(${name} PROPERTIES LABELS fault TIMEOUT 1000 SKIP_RETURN_CODE 77 RUN_SERIAL TRUE
-                                          ENVIRONMENT "ENDORSE_BUILD=${CMAKE_BINARY_DIR}")
+                                          ENVIRONMENT "${script_environment}")
 endfunction()
 if(NOT WF_SANITIZE)
   add_executable(deadline_crash_test deadline_crash_test.c)
@@ -21,13 +21,13 @@ if(NOT WF_SANITIZE)
   execute_process(COMMAND unshare --mount mount -t tmpfs tmpfs ${CMAKE_CURRENT_BINARY_DIR} RESULT_VARIABLE cannot_mount
                   ERROR_QUIET)
   if(cannot_mount)
-    message(STATUS "Not tried, because this user cannot mount a small disk: disk_full_test")
+    wf_not_tried("because this user cannot mount a small disk: disk_full_test")
     list(FILTER scripts EXCLUDE REGEX disk_full_test)
   endif()
   execute_process(COMMAND unshare --net --pid --fork --mount-proc ip link add name switch type bridge
                   RESULT_VARIABLE cannot_make_network ERROR_QUIET)
   if(cannot_make_network)
-    message(STATUS "Not tried, because this user cannot make network namespaces: machines_*")
+    wf_not_tried("because this user cannot make network namespaces: machines_*")
     list(FILTER scripts EXCLUDE REGEX "/machines_[^/]*$")
   endif()
   foreach(script ${scripts})
@@ -35,15 +35,15 @@ if(NOT WF_SANITIZE)
     add_test(NAME ${name} COMMAND /usr/bin/python3 ${script})
     set_tests_properties(
       ${name} PROPERTIES LABELS fault TIMEOUT 1500 SKIP_RETURN_CODE 77 ENVIRONMENT
-                         "ENDORSE_BUILD=${CMAKE_BINARY_DIR};PYTHONPATH=${CMAKE_SOURCE_DIR}/tests/kit")
+                         "${script_environment};PYTHONPATH=${CMAKE_SOURCE_DIR}/tests/kit")
   endforeach()
   if(NOT cannot_make_network) # These three mostly wait, so each goes first in its layer, beside others.
     set_tests_properties(crash_loop_loses_and_doubles_nothing machines_test one_store_test PROPERTIES RUN_SERIAL FALSE COST 100)
     set_tests_properties(machines_history_test PROPERTIES LABELS long)
   endif()
-  wf_label_long_tests(fault)
   add_test(NAME planted_faults_are_noticed COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/planted_faults.py)
   set_tests_properties(planted_faults_are_noticed PROPERTIES TIMEOUT 1000)
   # These test the tests, which change less often than the product.
   set_tests_properties(planted_faults_are_noticed crash_loop_notices_missing_fsync PROPERTIES LABELS long)
+  wf_label_long_tests(fault)
 endif()

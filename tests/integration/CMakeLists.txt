@@ -17,13 +17,13 @@ endif()
 execute_process(COMMAND unshare --net --pid --fork --mount-proc mount -t overlay -o lowerdir=/etc:/usr overlay /usr
                 RESULT_VARIABLE cannot_isolate ERROR_QUIET)
 if(cannot_isolate)
-  message(STATUS "Not tried, because this user cannot make namespaces and overlays: postfix_*, dovecot_*")
+  wf_not_tried("because this user cannot make namespaces and overlays: postfix_*, dovecot_*")
   list(FILTER scripts EXCLUDE REGEX "/(postfix|dovecot)_[^/]*$")
 endif()
 foreach(script ${scripts})
   file(STRINGS ${script} wants_data_sets LIMIT_COUNT 1 REGEX "ENDORSE_SHARED_DATA")
   if(wants_data_sets AND NOT EXISTS ${data_sets})
-    message(STATUS "Not tried, for want of its data sets: ${script}")
+    wf_not_tried("for want of its data sets: ${script}")
     continue()
   endif()
   get_filename_component(name ${script} NAME_WE)
@@ -36,7 +36,7 @@ foreach(script ${scripts})
   endif()
   set_tests_properties(
     ${name} PROPERTIES LABELS ${label} TIMEOUT ${most_seconds} SKIP_RETURN_CODE 77 ENVIRONMENT
-                       "ENDORSE_BUILD=${CMAKE_BINARY_DIR};PYTHONPATH=${CMAKE_SOURCE_DIR}/tests/kit")
+                       "${script_environment};PYTHONPATH=${CMAKE_SOURCE_DIR}/tests/kit")
 endforeach()
 # The longest start first, so that none runs alone at the end.
 set_tests_properties(upgrade_test import_test access_test install_test status_test two_years_test erasure_words_test portal_journey_test

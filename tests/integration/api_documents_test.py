@@ -7,7 +7,7 @@ import sys
 import tempfile
 from pathlib import Path
 
-from system import BUILD, ROOT
+from system import BUILD, ROOT, need_node_package
 
 sys.path.insert(0, os.path.join(ROOT, "proto", "docs"))
 from api import Api  # noqa: E402
@@ -53,6 +53,7 @@ def lint(folder):
 
 
 def check_linters():
+    need_node_package("@redocly/openapi-core")
     errors = lint(MADE)
     assert not errors, errors
     with tempfile.TemporaryDirectory() as folder:
@@ -63,6 +64,6 @@ def check_linters():
 
 
 if __name__ == "__main__":
-    check_linters()
     check_gaps()
     check_links()
+    check_linters()

@@ -11,7 +11,7 @@ import urllib.error
 import urllib.request
 
 import story
-from system import BUILD, ROOT, System, skip, wait_until
+from system import BUILD, ROOT, System, need_node_package, wait_until
 
 CLIENT = os.path.join(ROOT, "tests", "integration", "clients", "verify_credential.mjs")
 NODE_FOLDER = os.path.join(BUILD, "node")
@@ -109,8 +109,7 @@ def strangers_get_nothing(system):
 
 
 def main():
-    if not shutil.which("node") or not os.path.isdir(os.path.join(NODE_FOLDER, "node_modules", "jose")):
-        skip("node and the packages of tests/package.json are needed; deploy/test fetches them with npm")
+    need_node_package("jose")
     folder = tempfile.mkdtemp(prefix="endorse-credential-")
     with System() as system:
         system.add_portal(PORTAL, "MassAIMH")

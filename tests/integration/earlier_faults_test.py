@@ -15,7 +15,7 @@ import tempfile
 
 from random_years.plan import rehearsal
 from random_years.run import play
-from system import BUILD, ROOT
+from system import BUILD, ROOT, skip
 
 Fault = collections.namedtuple("Fault", "what check scene months file right wrong")
 FAULTS = [
@@ -85,6 +85,8 @@ def complaint_about(fault):
 
 
 def main():
+    if not pathlib.Path(BUILD, "build.ninja").exists():
+        skip("it asks Ninja how to link; deploy/test builds with Ninja")
     faults = [fault for fault in FAULTS if fault.scene in sys.argv or len(sys.argv) == 1]
     missed = []
     for fault in faults:

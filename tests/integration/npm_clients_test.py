@@ -6,7 +6,7 @@ import subprocess
 import tempfile
 
 from portals import HttpPortal
-from system import BUILD, ROOT, System, free_ports, json_lines, skip, wait_until
+from system import BUILD, ROOT, System, free_ports, json_lines, need_node_package, wait_until
 
 CLIENTS = os.path.join(ROOT, "tests", "integration", "clients")
 NODE_FOLDER = os.path.join(BUILD, "node")
@@ -64,8 +64,7 @@ def outcomes_arrive(system, receiver):
 
 
 def main():
-    if not shutil.which("node") or not os.path.isdir(os.path.join(NODE_FOLDER, "node_modules", "cloudevents")):
-        skip("node and the packages of tests/package.json are needed; deploy/test fetches them with npm")
+    need_node_package("cloudevents")
     folder = tempfile.mkdtemp(prefix="endorse-npm-")
     with System(settings="webhook_allow_private = true\n") as system:
         port = free_ports()

@@ -14,7 +14,7 @@ import tempfile
 from pathlib import Path
 
 from documented_portal import DocumentedPortal
-from system import BUILD, PATIENCE, ROOT, System, wait_until
+from system import BUILD, PATIENCE, ROOT, System, need_node_package, wait_until
 from uploads import pdf
 
 EXAMPLE = Path(ROOT, "deploy", "examples", "portal")
@@ -234,6 +234,7 @@ def check_outbox(system, portal, path):
 
 
 def main():
+    need_node_package("openapi-typescript")
     with System() as system, tempfile.TemporaryDirectory() as name, \
             running(Path(ROOT, "tests", "kit", "webhook_server.py"), name, stdout=subprocess.PIPE) as receiver:
         folder, hook = Path(name), f"http://127.0.0.1:{int(receiver.stdout.readline())}/ok"

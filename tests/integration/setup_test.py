@@ -37,6 +37,12 @@ def check_bench_after_run(root):
     assert subprocess.check_output([root / "deploy" / "bench", "path"], env=environment) == b"path\n"
 
 
+def check_run_after_cmake(root):
+    """A plain `cmake -B` has chosen Make for the folder."""
+    subprocess.run(["cmake", "-S", root, "-B", root / "plain", "-G", "Unix Makefiles"], check=True)
+    subprocess.run([root / "deploy" / "run", "--build-only"], env=dict(os.environ, ENDORSE_BUILD=str(root / "plain")), check=True)
+
+
 def run_on(root, os_release, has_apt=True):
     """deploy/run on a pretended system without dpkg, whose apt knows no package."""
     tools = pathlib.Path(tempfile.mkdtemp(dir=root))
@@ -76,5 +82,6 @@ if __name__ == "__main__":
     check_count()
     with tempfile.TemporaryDirectory() as folder:
         check_bench_after_run(pathlib.Path(folder))
+        check_run_after_cmake(pathlib.Path(folder))
         check_systems(pathlib.Path(folder))
         check_mac(pathlib.Path(folder))

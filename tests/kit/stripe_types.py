@@ -7,7 +7,7 @@ import subprocess
 import tempfile
 
 from stripe_stand_in import nested
-from system import BUILD, PATIENCE, skip
+from system import BUILD, PATIENCE, need_node_package
 
 MODULES = os.path.join(BUILD, "node", "node_modules")
 # By method and path: the types of the parameters and of the answer.
@@ -27,8 +27,7 @@ type Some<T> = T extends (infer E)[] ? Some<E>[] : T extends string ? T : T exte
 
 
 def need_stripe_package():
-    if not os.path.isdir(os.path.join(MODULES, "stripe")):
-        skip("node and the packages of tests/package.json are needed; deploy/test fetches them with npm")
+    need_node_package("stripe")
 
 
 def typed(text):

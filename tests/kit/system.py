@@ -29,6 +29,11 @@ def skip(reason):
     raise SystemExit(77)
 
 
+def need_node_package(name):
+    if not shutil.which("node") or not os.path.isdir(os.path.join(BUILD, "node", "node_modules", name)):
+        skip("node and the packages of tests/package.json are needed; deploy/test fetches them with npm")
+
+
 def free_ports():
     """A port N with N+1 to N+3 free too, which no other test gets until this one ends.  A port that looks free may be that
     of an installation that is starting or restarting, so each test also holds a name that the kernel gives to one only."""

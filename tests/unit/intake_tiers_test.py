@@ -23,8 +23,9 @@ def compilations():
     for row in json.loads((BUILD / "compile_commands.json").read_text()):
         words = shlex.split(row["command"])
         place = words.index("-o")
-        if words[place + 1].startswith("services/intake/CMakeFiles/wf_"):
-            yield pathlib.Path(row["file"]).resolve(), words[:place], words[place + 1]
+        output = str(pathlib.Path(row["directory"], words[place + 1]).resolve().relative_to(BUILD))  # Make compiles in each folder
+        if output.startswith("services/intake/CMakeFiles/wf_"):
+            yield pathlib.Path(row["file"]).resolve(), words[:place], output
 
 
 def includes(compiled):

@@ -97,7 +97,7 @@ class Workshop:
         costs = USUAL_BUILD / "Testing/Temporary/CTestCostData.txt"
         timed = dict(re.findall(r"^(\S+) [1-9]\d* (\S+)$", costs.read_text() if costs.exists() else "", re.M))
         tests = []
-        for row in json.loads(output("ctest", "--test-dir", self.build, "--show-only=json-v1"))["tests"]:
+        for row in json.loads(output("ctest", "--test-dir", self.build, "-R", ".", "--show-only=json-v1"))["tests"]:
             said = {item["name"]: item["value"] for item in row["properties"]}
             layer = said["LABELS"][-1]
             # CTest names no command for a program that has not been built.
