@@ -20,13 +20,14 @@ from doors import Doors  # noqa: E402
 
 PATIENCE = 300  # seconds for a command that only a fault would keep from ending
 REGISTRY_SLICE = "{renewal:0}:x:h:registry-ended"
+SKIPPED = 77  # the exit code that CTest knows as SKIP_RETURN_CODE
 CLAIMS = []  # of ports, held until the test ends
 
 
 def skip(reason):
-    """Ends the test as skipped; CTest knows the code (SKIP_RETURN_CODE 77)."""
+    """Ends the test as skipped."""
     print(f"SKIPPED: {os.path.basename(sys.argv[0])}: {reason}")
-    raise SystemExit(77)
+    raise SystemExit(SKIPPED)
 
 
 def need_node_package(name):
@@ -125,9 +126,10 @@ class System:
 
     def __exit__(self, kind, value, trace):
         self.stop()
-        if kind is None and not self.keep:
+        has_failed = kind is not None and not (kind is SystemExit and value.code == SKIPPED)
+        if not has_failed and not self.keep:
             shutil.rmtree(self.state, ignore_errors=True)
-        elif kind is not None:
+        elif has_failed:
             print(f"the state folder is kept: {self.state}")
             self.print_logs()
 
