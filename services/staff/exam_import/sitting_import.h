@@ -32,12 +32,11 @@ enum {
     BROUGHT_BEFORE /* the score that it replaced, if any */
 };
 struct wf_bulk *sitting_bulk_of(const json_t *trial);
-/* `examinee` has the `examId`. */
-void sitting_add_withdrawal(struct wf_bulk *bulk, const json_t *examinee, enum sitting_part part,
-                            const char *reason);
+void sitting_add_withdrawal(struct wf_bulk *bulk, const struct exam_record *examinee,
+                            enum sitting_part part, const char *reason);
 /* Whether only one of their score and `other` passes, in the current attempt.  Any other score is just replaced. */
-bool sitting_needs_withdrawal(const json_t *examinee, int64_t other);
-void sitting_add_score(struct wf_bulk *bulk, const json_t *examinee, int64_t correct);
+bool sitting_needs_withdrawal(const struct exam_record *examinee, int64_t other);
+void sitting_add_score(struct wf_bulk *bulk, const struct exam_record *examinee, int64_t correct);
 
 /* ---- sitting_result.c ---- */
 page_f sitting_import_result;

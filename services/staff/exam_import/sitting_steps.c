@@ -13,30 +13,29 @@ static void add_step(struct wf_bulk *bulk, enum wf_message message, const Protob
                      &(struct wf_bulk_step){message, payload, .when = WF_BULK_WHEN(AFTER_SUCCESS)});
 }
 
-void sitting_add_withdrawal(struct wf_bulk *bulk, const json_t *examinee, enum sitting_part part,
-                            const char *reason)
+void sitting_add_withdrawal(struct wf_bulk *bulk, const struct exam_record *examinee,
+                            enum sitting_part part, const char *reason)
 {
     Endorse__V1__ExamPartWithdrawn withdrawn = ENDORSE__V1__EXAM_PART_WITHDRAWN__INIT;
-    withdrawn.exam_id = wf_text_in(examinee, "examId");
+    withdrawn.exam_id = examinee->exam_id;
     withdrawn.part = (int32_t)part;
     withdrawn.reason = reason;
     add_step(bulk, WF_MESSAGE_EXAM_PART_WITHDRAWN, &withdrawn.base);
 }
 
-bool sitting_needs_withdrawal(const json_t *examinee, int64_t other)
+bool sitting_needs_withdrawal(const struct exam_record *examinee, int64_t other)
 {
-    int64_t pass_mark = wf_number_in(examinee, "passMark");
-    return !wf_flag_in(examinee, "isEarlier") &&
-           (wf_number_in(examinee, "correct") >= pass_mark) != (other >= pass_mark);
+    int64_t pass_mark = examinee->pass_mark;
+    return !examinee->is_earlier && (examinee->correct >= pass_mark) != (other >= pass_mark);
 }
 
-void sitting_add_score(struct wf_bulk *bulk, const json_t *examinee, int64_t correct)
+void sitting_add_score(struct wf_bulk *bulk, const struct exam_record *examinee, int64_t correct)
 {
     Endorse__V1__ExamPartResult result = ENDORSE__V1__EXAM_PART_RESULT__INIT;
-    result.exam_id = wf_text_in(examinee, "examId");
+    result.exam_id = examinee->exam_id;
     result.part = SITTING_SCORE;
     result.correct = (int32_t)correct;
-    result.items = (int32_t)wf_number_in(examinee, "items");
+    result.items = (int32_t)examinee->items;
     add_step(bulk, WF_MESSAGE_EXAM_PART_RESULT, &result.base);
 }
 
@@ -65,18 +64,24 @@ static void add_item(struct wf_bulk *bulk, const json_t *ready, enum sitting_par
 {
     unsigned row = (unsigned)wf_bulk_items(bulk) + 1;
     g_autoptr(GString) brought = g_string_new(NULL);
+    struct exam_record before = {.exam_id = wf_text_in(ready, "examId"),
+                                 .correct = wf_number_in(ready, "before"),
+                                 .items = wf_number_in(ready, "items"),
+                                 .pass_mark = wf_number_in(ready, "passMark"),
+                                 .is_earlier = wf_flag_in(ready, "isEarlier")};
+    int64_t correct = wf_number_in(ready, "correct");
+    bool replaces = wf_flag_in(ready, "replaces");
     wf_bulk_add_item(bulk, wf_text_in(ready, "id"), row);
-    if (wf_flag_in(ready, "replaces") &&
-        (part == SITTING_ESSAYS || sitting_needs_withdrawal(ready, wf_number_in(ready, "before"))))
-        sitting_add_withdrawal(bulk, ready, part, TEXT_SITTING_REPLACED);
+    if (replaces && (part == SITTING_ESSAYS || sitting_needs_withdrawal(&before, correct)))
+        sitting_add_withdrawal(bulk, &before, part, TEXT_SITTING_REPLACED);
     if (part == SITTING_ESSAYS) {
         add_essays(bulk, ready);
         g_string_printf(brought, "%d %s", part, wf_text_in(ready, "mark"));
     } else {
-        sitting_add_score(bulk, ready, wf_number_in(ready, "correct"));
-        g_string_printf(brought, "%d %d", part, (int)wf_number_in(ready, "correct"));
-        if (wf_flag_in(ready, "replaces"))
-            g_string_append_printf(brought, " %d", (int)wf_number_in(ready, "before"));
+        sitting_add_score(bulk, &before, correct);
+        g_string_printf(brought, "%d %d", part, (int)correct);
+        if (replaces)
+            g_string_append_printf(brought, " %d", (int)before.correct);
     }
     wf_bulk_add_shared(bulk, wf_text_in(ready, "id"), row, brought->str, 0);
 }

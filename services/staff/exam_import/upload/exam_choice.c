@@ -8,84 +8,75 @@ enum { ESSAY_WORDS_MIN = 5, PLACEHOLDER_BYTES_MAX = 200 };
 
 /* ---- the form ---- */
 
-const json_t *exam_form_named(const struct exam_reading *reading, const char *name)
+const struct exam_form *exam_form_named(const struct exam_reading *reading, const char *name)
 {
-    FOR_EACH_IN (form, reading->terms->forms) {
-        if (name && g_ascii_strcasecmp(wf_text_in(form, "name"), name) == 0)
-            return form;
+    for (size_t i = 0; name && i < reading->form_count; i++) {
+        if (g_ascii_strcasecmp(reading->forms[i].name, name) == 0)
+            return &reading->forms[i];
     }
     return NULL;
 }
 
-/* Whether the form is for the examinee's category, and is either the network's or their association's.  `categories`
- * has one bit for each category's number. */
-static bool fits(const json_t *form, const json_t *row)
+/* Whether the form is for the examinee's category, and is either the network's or their association's. */
+static bool fits(const struct exam_form *form, const struct exam_record *record)
 {
-    const char *owner = wf_text_in(form, "association");
-    return wf_number_in(form, "categories") >> wf_number_in(row, "categoryNumber") & 1 &&
-           (!owner[0] || strcmp(owner, wf_text_in(row, "association")) == 0);
+    return form->categories >> record->category & 1 &&
+           (!form->association[0] || strcmp(form->association, record->association) == 0);
 }
 
 /* The form that is offered to the examinee's category at their association.  If there are several, the registrar is
  * asked.  NULL: there is none, or no form was chosen. */
-static const json_t *ask_form(struct exam_reading *reading, struct examinee *examinee,
-                              const char *where)
+static const struct exam_form *ask_form(struct exam_reading *reading, struct examinee *examinee,
+                                        const char *where)
 {
-    json_auto_t *options = json_object();
-    const char *association = wf_text_in(examinee->row, "association");
-    const json_t *found = NULL;
-    FOR_EACH_IN (form, reading->terms->forms) {
-        int64_t categories = wf_number_in(json_object_get(form, "offeredTo"), association);
-        if (!(categories >> wf_number_in(examinee->row, "categoryNumber") & 1))
+    struct exam_options *options = exam_options_new();
+    const char *association = examinee->record.association;
+    const struct exam_form *found = NULL;
+    for (size_t i = 0; i < reading->form_count; i++) {
+        const struct exam_form *form = &reading->forms[i];
+        int64_t categories = wf_number_in(form->offered_to, association);
+        if (!(categories >> examinee->record.category & 1))
             continue;
         found = form;
-        wf_put_text(options, wf_text_in(form, "name"), wf_text_in(form, "label"));
+        exam_offer(options, form->name, form->label);
     }
     if (!found)
         (void)exam_note(reading, "left_out", where,
                         exam_format_text(reading, TEXT_EXAM_NO_FORM, {"name", examinee->name}));
-    if (json_object_size(options) < 2)
+    if (options->values->len < 2) {
+        exam_options_free(options);
         return found;
-    const char *group = exam_format_text(reading, TEXT_EXAM_FROM,
-                                         {"what", wf_text_in(examinee->row, "categoryName")},
-                                         {"where", association});
-    struct exam_question question = {group, TEXT_EXAM_WHICH_FORM, json_incref(options),
-                                     .about = examinee};
+    }
+    const char *group = exam_format_text(
+        reading, TEXT_EXAM_FROM, {"what", examinee->record.category_name}, {"where", association});
+    struct exam_question question = {group, TEXT_EXAM_WHICH_FORM, options, .about = examinee};
     return exam_form_named(reading, exam_ask(reading, &question));
 }
 
-const json_t *exam_form_for(struct exam_reading *reading, struct examinee *examinee,
-                            const struct exam_essay *essay)
+const struct exam_form *exam_form_for(struct exam_reading *reading, struct examinee *examinee,
+                                      const struct exam_essay *essay)
 {
-    const json_t *row = examinee->row, *named = exam_form_named(reading, essay->form);
-    const json_t *form = exam_form_named(reading, wf_text_in(row, "sittingForm"));
-    if (!form && named && fits(named, row))
+    const struct exam_record *record = &examinee->record;
+    const struct exam_form *named = exam_form_named(reading, essay->form);
+    const struct exam_form *form = exam_form_named(reading, record->sitting_form);
+    if (!form && named && fits(named, record))
         form = named;
-    if (!form && (wf_flag_in(row, "hasEssays") || strcmp(wf_text_in(row, "stage"), "lost") == 0))
-        form = exam_form_named(reading, wf_text_in(row, "form"));
+    if (!form && (record->essays.is_on_record || record->has_lost_essays))
+        form = exam_form_named(reading, record->form);
     if (!form)
         form = ask_form(reading, examinee, essay->where);
-    if (!wf_flag_in(form, "isSecret") && !wf_flag_in(form, "isEarly"))
+    if (!form || (!form->is_secret && !form->is_early))
         return form;
     (void)exam_note(reading, "left_out", essay->where,
-                    wf_flag_in(form, "isSecret") ? TEXT_EXAM_FORM_SECRET : TEXT_EXAM_FORM_EARLY);
+                    form->is_secret ? TEXT_EXAM_FORM_SECRET : TEXT_EXAM_FORM_EARLY);
     return NULL;
 }
 
-int exam_prompt_count(const json_t *form)
+bool exam_is_required(const struct exam_form *form, int number)
 {
-    return (int)json_array_size(json_object_get(form, "prompts"));
-}
-
-int exam_answer_count(const json_t *form)
-{
-    /* `spare` is the number of prompts that an examinee leaves unanswered. */
-    return exam_prompt_count(form) - (int)wf_number_in(form, "spare");
-}
-
-bool exam_is_required(const json_t *form, int number)
-{
-    return !wf_number_in(form, "spare") || wf_number_in(form, "required") >> (number - 1) & 1;
+    /* A file may give a number that the form does not have. */
+    return number <= form->prompt_count ? form->prompts[number - 1].is_required
+                                        : form->answer_count == form->prompt_count;
 }
 
 /* ---- the prompts ---- */
@@ -109,21 +100,22 @@ struct choice {
 
 static const char *title_of(const struct choice *choice, int number)
 {
-    return exam_text_at(json_object_get(choice->examinee->form, "prompts"), (size_t)number - 1);
+    return choice->examinee->form->prompts[number - 1].title;
 }
 
 /* How many more prompts are chosen than the form asks for.  It is negative if answers are lacking. */
 static int surplus_of(const struct choice *choice)
 {
-    return __builtin_popcount(choice->chosen) - exam_answer_count(choice->examinee->form);
+    return __builtin_popcount(choice->chosen) - choice->examinee->form->answer_count;
 }
 
 static const char *text_for(const struct choice *choice, int number)
 {
     GString *all = g_string_new(NULL);
-    FOR_EACH_IN (piece, choice->examinee->texts) {
-        if (wf_number_in(piece, "number") == number)
-            g_string_append_printf(all, "%s%s", all->len ? "\n" : "", wf_text_in(piece, "text"));
+    for (guint i = 0; i < choice->examinee->pieces->len; i++) {
+        const struct exam_piece *piece = choice->examinee->pieces->pdata[i];
+        if (piece->number == number)
+            g_string_append_printf(all, "%s%s", all->len ? "\n" : "", piece->text);
     }
     return exam_keep(choice->reading, g_string_free(all, FALSE));
 }
@@ -145,8 +137,8 @@ static void drop(struct choice *choice, int number, const char *list)
 /* The title of a required prompt without an answer, or "". */
 static const char *blank_required(const struct choice *choice)
 {
-    const json_t *form = choice->examinee->form;
-    for (int number = 1; number <= exam_prompt_count(form); number++) {
+    const struct exam_form *form = choice->examinee->form;
+    for (int number = 1; number <= form->prompt_count; number++) {
         if (exam_is_required(form, number) && exam_is_placeholder(text_for(choice, number)))
             return title_of(choice, number);
     }
@@ -154,12 +146,12 @@ static const char *blank_required(const struct choice *choice)
 }
 
 /* The number of the prompt that the registrar picks, or 0.  Takes `options`. */
-static int ask_number(const struct choice *choice, const char *text, json_t *options)
+static int ask_number(const struct choice *choice, const char *text, struct exam_options *options)
 {
-    const json_t *form = choice->examinee->form;
+    const struct exam_form *form = choice->examinee->form;
     const char *question =
-        exam_format_text(choice->reading, text, {"needed", wf_number(exam_answer_count(form))},
-                         {"prompts", wf_number(exam_prompt_count(form))},
+        exam_format_text(choice->reading, text, {"needed", wf_number(form->answer_count)},
+                         {"prompts", wf_number(form->prompt_count)},
                          {"found", wf_number(__builtin_popcount(choice->chosen))},
                          {"blank", blank_required(choice)});
     const char *answer =
@@ -170,14 +162,15 @@ static int ask_number(const struct choice *choice, const char *text, json_t *opt
 
 static bool drop_one(struct choice *choice)
 {
-    json_t *options = json_object();
-    for (int number = 1; number <= exam_prompt_count(choice->examinee->form); number++) {
+    struct exam_options *options = exam_options_new();
+    for (int number = 1; number <= choice->examinee->form->prompt_count; number++) {
         const char *text = text_for(choice, number);
         if (may_drop(choice, number))
-            wf_put_formatted(options, wf_number(number), TEXT_EXAM_DROP,
-                             {"title", title_of(choice, number)},
-                             {"words", wf_number(exam_word_count(text))},
-                             {"text", exam_excerpt(choice->reading, text)});
+            exam_offer(options, wf_number(number),
+                       exam_format_text(choice->reading, TEXT_EXAM_DROP,
+                                        {"title", title_of(choice, number)},
+                                        {"words", wf_number(exam_word_count(text))},
+                                        {"text", exam_excerpt(choice->reading, text)}));
     }
     int number = ask_number(choice, TEXT_EXAM_ANSWERS_MANY, options);
     if (number)
@@ -194,11 +187,13 @@ static bool include(struct choice *choice, int number)
 
 static bool add_one(struct choice *choice)
 {
-    json_t *options = json_object();
-    for (int number = 1; number <= exam_prompt_count(choice->examinee->form); number++) {
+    struct exam_options *options = exam_options_new();
+    for (int number = 1; number <= choice->examinee->form->prompt_count; number++) {
         if (!(choice->chosen >> number & 1))
-            wf_put_formatted(options, wf_number(number), TEXT_EXAM_PROMPT,
-                             {"number", wf_number(number)}, {"title", title_of(choice, number)});
+            exam_offer(options, wf_number(number),
+                       exam_format_text(choice->reading, TEXT_EXAM_PROMPT,
+                                        {"number", wf_number(number)},
+                                        {"title", title_of(choice, number)}));
     }
     int number = ask_number(choice, TEXT_EXAM_ANSWERS_FEW, options);
     return number && include(choice, number);
@@ -207,9 +202,11 @@ static bool add_one(struct choice *choice)
 unsigned exam_settle_choice(struct exam_reading *reading, const struct examinee *examinee)
 {
     struct choice choice = {reading, examinee, 0};
-    int count = exam_prompt_count(examinee->form);
-    FOR_EACH_IN (piece, examinee->texts)
-        choice.chosen |= 1U << wf_number_in(piece, "number");
+    int count = examinee->form->prompt_count;
+    for (guint i = 0; i < examinee->pieces->len; i++) {
+        const struct exam_piece *piece = examinee->pieces->pdata[i];
+        choice.chosen |= 1U << piece->number;
+    }
     for (int number = 1; number <= count; number++) {
         if (exam_is_required(examinee->form, number) && !include(&choice, number))
             return 0;

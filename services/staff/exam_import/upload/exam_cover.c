@@ -88,10 +88,10 @@ static bool is_title(struct exam_reading *reading, const struct examinee *examin
                      const char *line)
 {
     const char *name = exam_words(reading, examinee->name),
-               *form = exam_words(reading, wf_text_in(examinee->form, "title"));
+               *form = exam_words(reading, examinee->form->title);
     const char *words = exam_words(reading, line);
     g_autofree char *known =
-        g_strconcat(name, form, exam_words(reading, wf_text_in(examinee->row, "categoryName")),
+        g_strconcat(name, form, exam_words(reading, examinee->record.category_name),
                     examinee->id_words[0], NULL);
     g_auto(GStrv) list = g_strsplit(words, " ", 0);
     size_t numbers = 0, name_words = 0;
@@ -139,30 +139,33 @@ bool exam_is_cover_line(struct exam_reading *reading, const struct examinee *exa
 
 enum { GAP_MAX = 40, PASSAGE_WORDS_MIN = 5, ALTERED_LETTERS = 60 };
 
+struct passage {
+    const char *letter, *text;
+    bool is_question;
+};
+
 /* Splits a text into paragraphs and questions, since an examinee may answer below each one. */
-static void add_passages(json_t *passages, const char *text, bool are_questions)
+static void add_passages(struct exam_reading *reading, GPtrArray *passages, const char *text,
+                         bool are_questions)
 {
     g_autofree char *tidy = exam_tidy(text);
     g_auto(GStrv) parts = g_regex_split_simple(
         "\\n\\n|(?<=\\?)\\s|\\n(?=\\(?\\w{1,3}[.)] )|(?<=[.:]) (?=\\(?\\w\\) )", tidy, 0, 0);
     for (char **part = parts; *part; part++) {
         size_t length = are_questions ? exam_letter_length(*part) : 0;
-        wf_append(passages, json_pack("{s:s% s:s s:b}", "letter", *part, length, "text",
-                                      *part + length, "is_question", are_questions));
+        struct passage passage = {exam_keep(reading, g_strndup(*part, length)),
+                                  exam_keep(reading, g_strdup(*part + length)), are_questions};
+        g_ptr_array_add(passages, g_memdup2(&passage, sizeof passage));
     }
 }
 
-json_t *exam_passages_of(const json_t *form)
+const GPtrArray *exam_passages_of(struct exam_reading *reading, const char *vignette,
+                                  const char *questions)
 {
-    const json_t *vignettes = json_object_get(form, "texts");
-    json_t *prompts = json_array();
-    for (size_t i = 0; i < json_array_size(vignettes); i++) {
-        json_t *passages = json_array();
-        add_passages(passages, exam_text_at(vignettes, i), false);
-        add_passages(passages, exam_text_at(json_object_get(form, "questions"), i), true);
-        wf_append(prompts, passages);
-    }
-    return prompts;
+    GPtrArray *passages = exam_list(reading, g_free);
+    add_passages(reading, passages, vignette, false);
+    add_passages(reading, passages, questions, true);
+    return passages;
 }
 
 static const char *next_letter(const char *at)
@@ -194,12 +197,13 @@ static const char *after_passage(const char *passage, const char *text, bool *is
     return letters && (end > text || !*end || *end == '\n') ? end + strspn(end, " \n") : NULL;
 }
 
-const char *exam_after_passages(const json_t *passages, const char *text, GString *letters,
+const char *exam_after_passages(const GPtrArray *passages, const char *text, GString *letters,
                                 bool *is_altered)
 {
     const char *at = text;
-    FOR_EACH_IN (passage, passages) {
-        const char *words = wf_text_in(passage, "text"), *letter = wf_text_in(passage, "letter");
+    for (guint i = 0; i < passages->len; i++) {
+        const struct passage *passage = passages->pdata[i];
+        const char *words = passage->text, *letter = passage->letter;
         const char *after = after_passage(words, at, is_altered);
         size_t typed_length = after ? 0 : exam_letter_length(at);
         if (typed_length)
@@ -211,16 +215,16 @@ const char *exam_after_passages(const json_t *passages, const char *text, GStrin
         /* Readers see the form's letters, so those win over the sheet's. */
         if (letter[0])
             g_string_append_printf(letters, "\n\n%s", letter);
-        else if (typed_length && wf_flag_in(passage, "is_question"))
+        else if (typed_length && passage->is_question)
             g_string_append_printf(letters, "\n\n%.*s", (int)typed_length, at);
         at = after;
     }
     return at;
 }
 
-const char *exam_after_introduction(const json_t *form, const char *text)
+const char *exam_after_introduction(const struct exam_form *form, const char *text)
 {
-    g_auto(GStrv) lines = g_strsplit(wf_text_in(form, "introduction"), "\n", 0);
+    g_auto(GStrv) lines = g_strsplit(form->introduction, "\n", 0);
     for (char **line = lines; *line; line++) {
         const char *after = after_passage(*line, text, &(bool){false});
         text = after ? after : text;

@@ -1,7 +1,7 @@
 /* Takes an imported essay, from a document or a spreadsheet's cell, apart into the answer to each prompt of the exam.
  * exam_read_essay() walks through the text with a `struct splitter`.  A heading such as "Vignette 2", or a prompt's own
  * text, begins the next "piece"; cover lines and the exam's own text are left out (exam_cover.c).  Each piece goes to
- * the examinee's `texts` under its prompt's number, and the registrar is asked if that number is unclear.
+ * the examinee's `pieces` under its prompt's number, and the registrar is asked if that number is unclear.
  *
  * exam_read_document() does this for a whole file, once it has found out whose file it is.  "Letters" are those of a
  * vignette's questions, such as "a)". */
@@ -18,8 +18,8 @@ static const char prompt_words[] = "vignette|question|prompt|essay|answer|respon
 struct heading {
     int number;    /* 0: it is none */
     unsigned word; /* which of the prompt_words it begins with; 0: a title, or a number alone */
-    const json_t *form; /* whose title it has, or NULL */
-    const char *rest;   /* the answer, if it begins on the same line; else "" */
+    const struct exam_form *form; /* whose title it has, or NULL */
+    const char *rest;             /* the answer, if it begins on the same line; else "" */
 };
 
 /* Reads a heading such as "Vignette 2", "Answer to question two", "Q2", or "2".  A second number or an unknown word
@@ -46,26 +46,29 @@ static struct heading numbered_heading(const char *words)
     return heading;
 }
 
-/* Reads a heading that is a prompt's title, alone or after a number such as "Vignette 2".  Forms may share a title,
- * so the examinee's `own` form is tried first. */
-static struct heading titled_heading(struct exam_reading *reading, const json_t *own,
-                                     const char *words)
+/* Reads a heading that is the title of one of the form's prompts, alone or after a number such as "Vignette 2". */
+static struct heading heading_in_form(const struct exam_form *form, const char *words)
 {
-    for (size_t i = 0; i <= json_array_size(reading->terms->forms); i++) {
-        const json_t *form = i ? json_array_get(reading->terms->forms, i - 1) : own;
-        const json_t *titles = json_object_get(reading->titles, wf_text_in(form, "name"));
-        for (size_t k = 0; k < json_array_size(titles); k++) {
-            /* A title such as "Vignette 1" says nothing about the form. */
-            if (!g_str_has_suffix(words, exam_text_at(titles, k)) ||
-                numbered_heading(exam_text_at(titles, k)).number)
-                continue;
-            g_autofree char *before =
-                g_strndup(words, strlen(words) - strlen(exam_text_at(titles, k)));
-            if (!before[0] || numbered_heading(before).number)
-                return (struct heading){(int)k + 1, numbered_heading(before).word, form, ""};
-        }
+    for (int i = 0; form && i < form->prompt_count; i++) {
+        const char *title = form->prompts[i].title_words;
+        /* A title such as "Vignette 1" says nothing about the form. */
+        if (!g_str_has_suffix(words, title) || numbered_heading(title).number)
+            continue;
+        g_autofree char *before = g_strndup(words, strlen(words) - strlen(title));
+        if (!before[0] || numbered_heading(before).number)
+            return (struct heading){i + 1, numbered_heading(before).word, form, ""};
     }
     return (struct heading){.rest = ""};
+}
+
+/* Forms may share a title, so the examinee's `own` form, which may be NULL, is tried first. */
+static struct heading titled_heading(struct exam_reading *reading, const struct exam_form *own,
+                                     const char *words)
+{
+    struct heading heading = heading_in_form(own, words);
+    for (size_t i = 0; !heading.number && i < reading->form_count; i++)
+        heading = heading_in_form(&reading->forms[i], words);
+    return heading;
 }
 
 /* The words of a heading, without a last remark such as "(required)". */
@@ -81,7 +84,7 @@ static const char *without_remark(struct exam_reading *reading, const char *word
 }
 
 /* A line that is only a heading.  Word may have put a number before it. */
-static struct heading whole_heading(struct exam_reading *reading, const json_t *form,
+static struct heading whole_heading(struct exam_reading *reading, const struct exam_form *form,
                                     const char *line)
 {
     const char *words = exam_words(reading, line);
@@ -98,7 +101,8 @@ static struct heading whole_heading(struct exam_reading *reading, const json_t *
 }
 
 /* Reads a line as a heading: the whole line, or its start before a mark, as in "Essay 2: I would ...". */
-static struct heading heading_of(struct exam_reading *reading, const json_t *form, const char *line)
+static struct heading heading_of(struct exam_reading *reading, const struct exam_form *form,
+                                 const char *line)
 {
     static const char *const marks[] = {":", ".", ")", " - ", "–", "—"};
     struct heading heading = whole_heading(reading, form, strlen(line) < LINE_BYTES ? line : "");
@@ -142,7 +146,7 @@ struct splitter {
     struct exam_reading *reading;
     struct examinee *examinee;
     const struct exam_essay *essay;
-    json_t *pieces; /* {number, text, dropped, has_prompt} */
+    GArray *pieces; /* of struct exam_piece */
     GString *text, *dropped;
     int number;
     unsigned word; /* of the first heading; UINT_MAX if that is only a title */
@@ -160,12 +164,12 @@ struct splitter {
  * vignettes, "Essay 2" may answer the third, unless there is a column "Essay 3" too. */
 static bool may_count_answers(const struct splitter *splitter, const char *heading, int columns)
 {
-    const json_t *form = splitter->examinee->form;
+    const struct exam_form *form = splitter->examinee->form;
     const char *words = exam_words(splitter->reading, heading);
     bool follows_choice = false;
     for (int number = 1; number <= splitter->number; number++)
         follows_choice |= !exam_is_required(form, number);
-    return follows_choice && MAX(splitter->number, columns) <= exam_answer_count(form) &&
+    return follows_choice && MAX(splitter->number, columns) <= form->answer_count &&
            import_has_any(words, "essay|answer|response|ensayo|respuesta") &&
            !import_has_any(words, "vignette|prompt|case|scenario|vineta|caso");
 }
@@ -200,13 +204,13 @@ static void end_piece(struct splitter *splitter)
     splitter->lead_length = 0;
     if (!text[0])
         return;
-    wf_append(splitter->pieces,
-              json_pack("{s:s s:i s:s s:s s:o*}", "where", splitter->essay->where, "number",
-                        splitter->is_unsure ? 0 : splitter->number, "text", text, "dropped",
-                        splitter->dropped->str, "has_prompt",
-                        splitter->last_prompt && splitter->last_prompt == splitter->number
-                            ? json_true()
-                            : NULL));
+    struct exam_piece piece = {
+        .where = splitter->essay->where,
+        .text = exam_keep(splitter->reading, g_steal_pointer(&text)),
+        .number = splitter->is_unsure ? 0 : splitter->number,
+        .dropped = exam_keep(splitter->reading, g_strdup(splitter->dropped->str)),
+        .has_prompt = splitter->last_prompt && splitter->last_prompt == splitter->number};
+    g_array_append_val(splitter->pieces, piece);
     g_string_truncate(splitter->text, 0);
     g_string_truncate(splitter->dropped, 0);
 }
@@ -250,16 +254,14 @@ static void take_heading(struct splitter *splitter, const struct heading *headin
  * if there are none.  Like a heading, they say which answer follows, so they may begin a new piece. */
 static const char *after_own_prompt(struct splitter *splitter, const char *text)
 {
-    const json_t *prompts =
-        json_object_get(splitter->reading->passages, wf_text_in(splitter->examinee->form, "name"));
-    size_t count = json_array_size(prompts);
+    const struct exam_form *form = splitter->examinee->form;
     bool is_altered = false;
     g_autoptr(GString) letters = g_string_new(NULL);
-    for (size_t i = 0; i < count; i++) {
+    for (int i = 0; i < form->prompt_count; i++) {
         /* Prompts may share a question, so the current one goes first. */
-        int number = (int)((i + (size_t)MAX(splitter->number - 1, 0)) % count) + 1;
-        const char *after = exam_after_passages(json_array_get(prompts, (size_t)number - 1), text,
-                                                letters, &is_altered);
+        int number = (i + MAX(splitter->number - 1, 0)) % form->prompt_count + 1;
+        const char *after =
+            exam_after_passages(form->prompts[number - 1].passages, text, letters, &is_altered);
         if (after == text)
             continue;
         if (!splitter->has_heading && !splitter->last_prompt)
@@ -300,8 +302,7 @@ static void take_line(struct splitter *splitter, const char *text)
             ? EXAM_ON_COVER
             : EXAM_ABOVE_ANSWER;
     /* Names on the cover were already weighed when the file was matched to its examinee. */
-    if (line.named && location != EXAM_ON_COVER &&
-        !json_object_get(line.named, wf_text_in(splitter->examinee->row, "id")))
+    if (line.named && location != EXAM_ON_COVER && !exam_is_among(line.named, splitter->examinee))
         splitter->doubt = exam_format_text(splitter->reading, TEXT_EXAM_NAMES_OTHER, {"text", text},
                                            {"name", splitter->examinee->name});
     if (exam_is_cover_line(splitter->reading, splitter->examinee, &line, location))
@@ -345,24 +346,22 @@ static const char *take_next(struct splitter *splitter, const char *text)
     return next;
 }
 
-/* Gives the examinee a copy of the piece, with this prompt number and text.  Also notes the examinee and the prompt
- * in `reading->writers`, by which exam_trial.c finds a text that was handed in twice. */
-static void add_text(struct exam_reading *reading, const struct examinee *examinee, json_t *piece,
-                     long number, const char *text)
+/* Gives the examinee the piece.  By `reading->uses`, exam_trial.c finds a text that was handed in twice. */
+static void add_piece(struct exam_reading *reading, const struct examinee *examinee,
+                      struct exam_piece piece)
 {
-    json_t *own = json_copy(piece);
-    g_autofree char *writer = g_strdup_printf("%s %ld", examinee->label, number);
-    wf_put_number(own, "number", number);
-    wf_put_text(own, "text", text);
-    wf_append(examinee->texts, own);
-    if (!json_object_get(reading->writers, text))
-        wf_put(reading->writers, text, json_object());
-    wf_put_flag(json_object_get(reading->writers, text), writer, true);
+    struct exam_use *first = g_hash_table_lookup(reading->uses, piece.text);
+    struct exam_use use = {examinee, piece.number, false};
+    g_ptr_array_add(examinee->pieces, g_memdup2(&piece, sizeof piece));
+    if (first)
+        first->is_shared |= first->examinee != examinee || first->number != piece.number;
+    else
+        g_hash_table_insert(reading->uses, (void *)piece.text, g_memdup2(&use, sizeof use));
 }
 
 /* Offers each line, or each paragraph if the lines are too many, as the place where `second` follows `first`. */
-static void offer_starts(struct exam_reading *reading, json_t *options, const char *text,
-                         unsigned first, unsigned second)
+static void offer_starts(struct exam_reading *reading, struct exam_options *options,
+                         const char *text, unsigned first, unsigned second)
 {
     g_auto(GStrv) lines = g_strsplit(text, "\n", STARTS_OFFERED);
     bool is_long = g_strv_length(lines) == STARTS_OFFERED && strstr(text, "\n\n");
@@ -371,82 +370,94 @@ static void offer_starts(struct exam_reading *reading, json_t *options, const ch
         at += strspn(at, "\n");
         g_autofree char *value =
             g_strdup_printf(START, (unsigned)(at - text), first, second, g_str_hash(text));
-        wf_put_formatted(options, value, first < second ? TEXT_EXAM_BOTH : TEXT_EXAM_BOTH_TURNED,
-                         {"text", exam_excerpt(reading, at)}, {"number", wf_number(second)});
+        exam_offer(
+            options, value,
+            exam_format_text(reading, first < second ? TEXT_EXAM_BOTH : TEXT_EXAM_BOTH_TURNED,
+                             {"text", exam_excerpt(reading, at)}, {"number", wf_number(second)}));
     }
 }
 
 /* If the answer marks a split in this piece, files the text after it as the other prompt's answer
  * and keeps the text before it. False if the answer is not about this piece. */
 static bool split_piece(struct exam_reading *reading, const struct examinee *examinee,
-                        json_t *piece, const char *answer)
+                        struct exam_piece *piece, const char *answer)
 {
-    g_autofree char *text = g_strdup(wf_text_in(piece, "text"));
+    const char *text = piece->text;
     unsigned at = 0, first = 0, second = 0, hash = 0;
     if (sscanf(answer, START, &at, &first, &second, &hash) != 4 || hash != g_str_hash(text) ||
-        at >= strlen(text))
+        at >= strlen(text) || !g_utf8_validate(text, at, NULL))
         return false;
-    json_auto_t *rest = json_pack("{s:s s:s}", "where", wf_text_in(piece, "where"), "dropped", "");
-    add_text(reading, examinee, rest, second, text + at);
-    text[at] = '\0';
-    wf_put_text(piece, "text", g_strchomp(text));
-    wf_put_number(piece, "number", first);
+    add_piece(reading, examinee,
+              (struct exam_piece){piece->where, text + at, (int)second, .dropped = ""});
+    piece->text = exam_keep(reading, g_strchomp(g_strndup(text, at)));
+    piece->number = (int)first;
     return true;
+}
+
+static bool has_piece_for(const struct examinee *examinee, int number)
+{
+    for (guint i = 0; i < examinee->pieces->len; i++) {
+        const struct exam_piece *piece = examinee->pieces->pdata[i];
+        if (piece->number == number)
+            return true;
+    }
+    return false;
 }
 
 bool exam_settle_lacking(struct exam_reading *reading, const struct examinee *examinee,
                          unsigned number, const char *title)
 {
-    if (FIRST_IN(piece, examinee->texts, wf_number_in(piece, "number") == number))
+    if (has_piece_for(examinee, (int)number))
         return true;
-    json_t *options = json_pack("{s:s}", "blank", TEXT_EXAM_LEFT_BLANK);
-    FOR_EACH_IN (piece, examinee->texts) {
-        unsigned own = (unsigned)wf_number_in(piece, "number");
-        offer_starts(reading, options, wf_text_in(piece, "text"), own, number);
+    struct exam_options *options = exam_option("blank", TEXT_EXAM_LEFT_BLANK);
+    for (guint i = 0; i < examinee->pieces->len; i++) {
+        const struct exam_piece *piece = examinee->pieces->pdata[i];
+        unsigned own = (unsigned)piece->number;
+        offer_starts(reading, options, piece->text, own, number);
         if (own > number)
-            offer_starts(reading, options, wf_text_in(piece, "text"), number, own);
+            offer_starts(reading, options, piece->text, number, own);
     }
     const char *text = exam_format_text(reading, TEXT_EXAM_TEXT_LACKING, {"title", title});
     const char *answer =
         exam_ask(reading, &(struct exam_question){examinee->label, text, .options = options});
-    for (size_t i = 0; answer && i < json_array_size(examinee->texts); i++)
-        (void)split_piece(reading, examinee, json_array_get(examinee->texts, i), answer);
+    for (size_t i = 0; answer && i < examinee->pieces->len; i++)
+        (void)split_piece(reading, examinee, examinee->pieces->pdata[i], answer);
     return answer != NULL;
 }
 
 /* An answer is a prompt's number, or a START. */
 static const char *ask_prompt(struct exam_reading *reading, struct examinee *examinee,
-                              const json_t *piece)
+                              const struct exam_piece *piece)
 {
-    const json_t *prompts = json_object_get(examinee->form, "prompts");
-    const char *text = wf_text_in(piece, "text"), *start = exam_excerpt(reading, text);
-    json_t *options = json_object();
-    for (size_t i = 0; i < json_array_size(prompts); i++)
-        wf_put_formatted(options, wf_number(i + 1), TEXT_EXAM_PROMPT, {"number", wf_number(i + 1)},
-                         {"title", exam_text_at(prompts, i)});
-    if (json_array_size(prompts) == 2)
+    const struct exam_form *form = examinee->form;
+    const char *text = piece->text, *start = exam_excerpt(reading, text);
+    struct exam_options *options = exam_options_new();
+    for (int i = 0; i < form->prompt_count; i++)
+        exam_offer(options, wf_number(i + 1),
+                   exam_format_text(reading, TEXT_EXAM_PROMPT, {"number", wf_number(i + 1)},
+                                    {"title", form->prompts[i].title}));
+    if (form->prompt_count == 2)
         offer_starts(reading, options, text, 1, 2);
     const char *question = exam_format_text(reading, TEXT_EXAM_WHICH_PROMPT,
                                             {"name", examinee->name}, {"text", start});
     const char *left_out = exam_format_text(reading, TEXT_EXAM_PASSAGE_OUT, {"text", start});
-    return exam_ask(reading, &(struct exam_question){wf_text_in(piece, "where"), question, options,
+    return exam_ask(reading, &(struct exam_question){piece->where, question, options,
                                                      .about = examinee, .left_out = left_out});
 }
 
-static void assign_piece(struct exam_reading *reading, struct examinee *examinee, json_t *piece)
+static void assign_piece(struct exam_reading *reading, struct examinee *examinee,
+                         struct exam_piece piece)
 {
-    long prompts = exam_prompt_count(examinee->form);
-    long number = prompts == 1 ? 1 : wf_number_in(piece, "number");
-    const char *text = wf_text_in(piece, "text");
-    if (number >= 1 && number <= prompts) {
-        add_text(reading, examinee, piece, number, text);
-        return;
+    if (examinee->form->prompt_count == 1)
+        piece.number = 1;
+    if (piece.number < 1 || piece.number > examinee->form->prompt_count) {
+        const char *answer = ask_prompt(reading, examinee, &piece);
+        if (!answer)
+            return;
+        if (!split_piece(reading, examinee, &piece, answer))
+            piece.number = (int)strtol(answer, NULL, 10);
     }
-    const char *answer = ask_prompt(reading, examinee, piece);
-    if (answer) {
-        number = split_piece(reading, examinee, piece, answer) ? 1 : strtol(answer, NULL, 10);
-        add_text(reading, examinee, piece, number, wf_text_in(piece, "text"));
-    }
+    add_piece(reading, examinee, piece);
 }
 
 /* Reads the heading of a column or row again once the form is known, since another form may have the same title for a
@@ -471,7 +482,7 @@ void exam_read_essay(struct exam_reading *reading, struct examinee *examinee,
         return;
     g_autoptr(GString) text = g_string_new(NULL), dropped = g_string_new(NULL),
                        letters = g_string_new(NULL);
-    json_auto_t *pieces = json_array();
+    g_autoptr(GArray) pieces = g_array_new(FALSE, FALSE, sizeof(struct exam_piece));
     struct splitter splitter = {
         reading,           examinee, essay, pieces, text, dropped, .number = essay->number,
         .letters = letters};
@@ -483,13 +494,13 @@ void exam_read_essay(struct exam_reading *reading, struct examinee *examinee,
     for (const char *at = essay->text; *at;)
         at = take_next(&splitter, at);
     end_piece(&splitter);
-    if (!json_array_size(pieces))
+    if (!pieces->len)
         (void)exam_note(reading, "refused", essay->where,
                         splitter.last_prompt ? TEXT_EXAM_ONLY_PROMPTS : TEXT_EXAM_NO_TEXT);
     if (splitter.doubt && !exam_confirm(reading, examinee, essay->where, splitter.doubt))
         return;
-    for (size_t i = 0; i < json_array_size(pieces); i++)
-        assign_piece(reading, examinee, json_array_get(pieces, i));
+    for (size_t i = 0; i < pieces->len; i++)
+        assign_piece(reading, examinee, g_array_index(pieces, struct exam_piece, i));
 }
 
 /* ---- a whole file ---- */
@@ -509,7 +520,7 @@ static const char *with_asides(struct exam_reading *reading, struct examinee *ex
         const char *answer = exam_answer(
             reading, &(struct exam_question){
                          essay->where, exam_format_text(reading, TEXT_EXAM_ASIDE, {"text", aside}),
-                         json_pack("{s:s}", "keep", TEXT_EXAM_KEEP_ASIDE), .about = examinee});
+                         exam_option("keep", TEXT_EXAM_KEEP_ASIDE), .about = examinee});
         is_unanswered |= !answer;
         if (g_strcmp0(answer, EXAM_OUT) == 0)
             (void)exam_note(reading, "remarks", essay->where,

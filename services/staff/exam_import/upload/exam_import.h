@@ -19,6 +19,29 @@ void exam_files_add(struct exam_files *files, const char *name, struct wf_bytes 
 void exam_files_pack(const json_t *list, struct wf_buffer *packed);
 json_t *exam_files_unpack(struct wf_bytes packed);
 
+/* ---- exam_roster.c: what is on record about an examinee ---- */
+
+struct exam_part {
+    bool is_on_record, is_wanted;
+    bool was_absent; /* ask only of a part that is not on record */
+};
+struct exam_record {
+    const char *id, *exam_id, *person, *name, *email, *association, *category_name;
+    int64_t category;
+    struct exam_part part_one, essays;
+    int64_t correct, items;             /* of the score on record */
+    int64_t questions, pass_mark;       /* of Part One */
+    const char *sitting_form;           /* the form that they were scheduled with, or "" */
+    const char *form, *essays_language; /* of the essays that they handed in */
+    const char *essays_mark;            /* NULL until intake has been asked for it */
+    const json_t *answer_marks;         /* intake's list, by prompt */
+    const json_t *earlier_marks;        /* intake's list for the previous attempt */
+    bool is_earlier;                    /* they have gone on to a retake */
+    bool has_result, has_lost_essays, is_endorsed, can_correct;
+};
+/* Reads a row of a sitting's roster, and borrows from it. */
+struct exam_record exam_record_of(const json_t *row);
+
 /* ---- exam_trial.c ---- */
 
 struct exam_terms {
@@ -31,7 +54,7 @@ struct exam_terms {
     const json_t *forms;
     const json_t *answers; /* by a question's `field`: a list with the `value` of an option */
 };
-/* A new object of lists:
+/* The model of the trial run's page, as a new object of lists:
  *   refused, left_out, remarks   {where, text}, and the `id` of an examinee whose page has the remedy
  *   questions                    {field, where, text, options, is_open, is_assumed, takes_anyone}
  *   scores, essays               what is ready: {id, examId, name, replaces}, and {where, correct, items, before} or

@@ -42,18 +42,19 @@ char *exam_without_letters(const char *text, enum exam_letters which)
     return g_string_free(bare, FALSE);
 }
 
-json_t *exam_marks_of(const char *text)
+GStrv exam_marks_of(const char *text)
 {
     g_autofree char *fewer = exam_without_letters(text, EXAM_LONE_LETTERS),
                     *none = exam_without_letters(text, EXAM_ALL_LETTERS);
     const char *const variants[] = {text, fewer, none};
-    json_t *marks = json_array();
+    GStrv marks = g_new0(char *, G_N_ELEMENTS(variants) + 1);
+    size_t count = 0;
     for (size_t i = 0; i < G_N_ELEMENTS(variants); i++) {
         char mark[WF_EXAM_MARK + 1];
         if (i > 0 && strcmp(variants[i], variants[i - 1]) == 0)
             continue;
         wf_exam_answer_mark(variants[i], mark);
-        wf_append(marks, json_string(mark));
+        marks[count++] = g_strdup(mark);
     }
     return marks;
 }

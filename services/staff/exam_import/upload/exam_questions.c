@@ -14,6 +14,13 @@ const char *exam_keep(struct exam_reading *reading, char *text)
     return text;
 }
 
+GPtrArray *exam_list(struct exam_reading *reading, GDestroyNotify free_element)
+{
+    GPtrArray *list = g_ptr_array_new_with_free_func(free_element);
+    g_ptr_array_add(reading->lists, list);
+    return list;
+}
+
 const char *exam_format_values(struct exam_reading *reading, const char *text,
                                const struct wf_value *values, size_t count)
 {
@@ -64,29 +71,62 @@ json_t *exam_note(struct exam_reading *reading, const char *list, const char *wh
     return row;
 }
 
-static json_t *add_question(struct exam_reading *reading, const struct exam_question *question,
-                            const char *field)
+struct exam_options *exam_options_new(void)
+{
+    struct exam_options *options = g_new(struct exam_options, 1);
+    options->values = g_ptr_array_new_with_free_func(g_free);
+    options->labels = g_hash_table_new(g_str_hash, g_str_equal);
+    return options;
+}
+
+struct exam_options *exam_option(const char *value, const char *label)
+{
+    struct exam_options *options = exam_options_new();
+    exam_offer(options, value, label);
+    return options;
+}
+
+void exam_options_free(struct exam_options *options)
+{
+    g_hash_table_unref(options->labels);
+    g_ptr_array_unref(options->values);
+    g_free(options);
+}
+
+void exam_offer(struct exam_options *options, const char *value, const char *label)
+{
+    void *own = NULL;
+    if (!g_hash_table_lookup_extended(options->labels, value, &own, NULL)) {
+        own = g_strdup(value);
+        g_ptr_array_add(options->values, own);
+    }
+    g_hash_table_insert(options->labels, own, (void *)label);
+}
+
+/* Adds the question to the trial, and returns its answer or "". */
+static const char *add_question(struct exam_reading *reading, const struct exam_question *question,
+                                const char *field)
 {
     json_t *row = exam_note(reading, "questions", question->where, question->text),
-           *options = json_array(), *label = NULL;
-    const char *answer = exam_text_at(json_object_get(reading->terms->answers, field), 0),
-               *value = NULL;
+           *options = json_array();
+    const char *answer = exam_text_at(json_object_get(reading->terms->answers, field), 0);
     const struct examinee *chosen = question->takes_anyone ? exam_examinee(reading, answer) : NULL;
     if (chosen)
-        wf_put_text(question->options, answer, chosen->label);
-    wf_put_text(question->options, EXAM_OUT, TEXT_EXAM_LEAVE_OUT);
-    if (!json_object_get(question->options, answer))
+        exam_offer(question->options, answer, chosen->label);
+    exam_offer(question->options, EXAM_OUT, TEXT_EXAM_LEAVE_OUT);
+    if (!g_hash_table_contains(question->options->labels, answer))
         answer = question->assumed;
-    json_object_foreach(question->options, value, label)
-    {
-        wf_append(options, json_pack("{s:s s:O s:b}", "value", value, "label", label, "is_chosen",
+    for (guint i = 0; i < question->options->values->len; i++) {
+        const char *value = question->options->values->pdata[i],
+                   *label = g_hash_table_lookup(question->options->labels, value);
+        wf_append(options, json_pack("{s:s s:s s:b}", "value", value, "label", label, "is_chosen",
                                      g_strcmp0(value, answer) == 0));
     }
     (void)json_object_update_new(row, json_pack("{s:s s:o s:s* s:b s:b s:b}", "field", field,
                                                 "options", options, "answer", answer, "is_open",
                                                 !answer, "is_assumed", question->assumed != NULL,
                                                 "takes_anyone", question->takes_anyone));
-    return row;
+    return answer ? answer : "";
 }
 
 const char *exam_answer(struct exam_reading *reading, const struct exam_question *question)
@@ -94,10 +134,11 @@ const char *exam_answer(struct exam_reading *reading, const struct exam_question
     g_autofree char *both = g_strconcat(question->where, "\n", question->text, NULL);
     g_autofree char *hash = g_compute_checksum_for_string(G_CHECKSUM_SHA256, both, -1);
     g_autofree char *field = g_strdup_printf("answer-%.16s", hash);
-    if (!json_object_get(reading->asked, field))
-        (void)json_object_set(reading->asked, field, add_question(reading, question, field));
-    json_decref(question->options);
-    const char *answer = wf_text_in(json_object_get(reading->asked, field), "answer");
+    if (!g_hash_table_contains(reading->asked, field))
+        g_hash_table_insert(reading->asked, g_strdup(field),
+                            g_strdup(add_question(reading, question, field)));
+    exam_options_free(question->options);
+    const char *answer = g_hash_table_lookup(reading->asked, field);
     if (!answer[0] && question->about)
         question->about->is_asked_about = true;
     return answer[0] ? answer : NULL;
@@ -105,11 +146,11 @@ const char *exam_answer(struct exam_reading *reading, const struct exam_question
 
 const char *exam_ask(struct exam_reading *reading, const struct exam_question *question)
 {
-    size_t asked = json_object_size(reading->asked);
+    size_t asked = g_hash_table_size(reading->asked);
     const char *answer = exam_answer(reading, question);
     if (g_strcmp0(answer, EXAM_OUT) != 0)
         return answer;
-    if (json_object_size(reading->asked) > asked)
+    if (g_hash_table_size(reading->asked) > asked)
         (void)exam_note(reading, "left_out", question->where,
                         question->left_out ? question->left_out
                                            : exam_format_text(reading, TEXT_EXAM_YOU_LEFT_OUT,
@@ -120,7 +161,7 @@ const char *exam_ask(struct exam_reading *reading, const struct exam_question *q
 bool exam_confirm(struct exam_reading *reading, struct examinee *about, const char *where,
                   const char *text)
 {
-    return exam_ask(reading, &(struct exam_question){where, text,
-                                                     json_pack("{s:s}", "import", TEXT_EXAM_TAKE),
-                                                     .about = about}) != NULL;
+    return exam_ask(reading,
+                    &(struct exam_question){where, text, exam_option("import", TEXT_EXAM_TAKE),
+                                            .about = about}) != NULL;
 }

@@ -78,7 +78,7 @@ static bool fits(const char *at, bool is_percent, int correct, int items)
 static int correct_of(struct exam_reading *reading, struct examinee *examinee, const char *where,
                       const struct exam_score_cells *cells)
 {
-    int items = (int)wf_number_in(examinee->row, "questions"), found = 0, count = 0;
+    int items = (int)examinee->record.questions, found = 0, count = 0;
     for (int correct = 0; items && correct <= items; correct++) {
         if (fits(cells->correct, false, correct, items) &&
             fits(cells->percent, true, correct, items)) {
@@ -88,11 +88,11 @@ static int correct_of(struct exam_reading *reading, struct examinee *examinee, c
     }
     if (count == 1 && fits(cells->items, false, items, items))
         return found;
-    json_t *options = json_object();
+    struct exam_options *options = exam_options_new();
     for (int correct = items; correct >= 0; correct--)
-        wf_put_formatted(options, exam_keep(reading, g_strdup_printf("%d", correct)),
-                         TEXT_EXAM_SCORE, {"correct", wf_number(correct)},
-                         {"items", wf_number(items)});
+        exam_offer(options, exam_keep(reading, g_strdup_printf("%d", correct)),
+                   exam_format_text(reading, TEXT_EXAM_SCORE, {"correct", wf_number(correct)},
+                                    {"items", wf_number(items)}));
     g_autofree char *written = g_strconcat(cells->correct, cells->items[0] ? "/" : "", cells->items,
                                            " ", cells->percent, NULL);
     const char *text = exam_format_text(reading, TEXT_EXAM_SCORE_UNCLEAR, {"name", examinee->name},
@@ -107,7 +107,7 @@ void exam_read_score(struct exam_reading *reading, struct examinee *examinee, co
                      const struct exam_score_cells *cells)
 {
     int correct = correct_of(reading, examinee, where, cells);
-    int64_t mark = wf_number_in(examinee->row, "passMark");
+    int64_t mark = examinee->record.pass_mark;
     const char *doubt = NULL;
     if (correct == 0)
         doubt = TEXT_EXAM_SCORE_ZERO;
@@ -121,5 +121,6 @@ void exam_read_score(struct exam_reading *reading, struct examinee *examinee, co
                                         {"text", cells->status}, {"correct", wf_number(correct)},
                                         {"mark", wf_number(mark)}))))
         return;
-    wf_append(examinee->scores, json_pack("{s:s s:i}", "where", where, "correct", correct));
+    struct exam_score score = {where, correct};
+    g_ptr_array_add(examinee->scores, g_memdup2(&score, sizeof score));
 }

@@ -195,7 +195,7 @@ static struct survey survey_of(const struct sheet *sheet, size_t column)
  * count and fails as a percentage. */
 static enum meaning score_means(const struct sheet *sheet, const struct survey *survey)
 {
-    int64_t items = wf_number_in(json_array_get(sheet->reading->terms->examinees, 0), "questions");
+    int64_t items = sheet->reading->count ? sheet->reading->examinees[0].record.questions : 0;
     bool is_backed = count_columns(sheet, PERCENT, ITEMS) || survey->bare >= SCORES_TO_TELL;
     if (count_columns(sheet, CORRECT, CORRECT))
         return survey->bare || count_columns(sheet, PERCENT, PERCENT) ? UNSURE : PERCENT;
@@ -268,7 +268,7 @@ static enum meaning ask_column(const struct sheet *sheet, size_t column, const c
                                      exam_format_text(reading, TEXT_EXAM_WHAT_COLUMN,
                                                       {"heading", heading},
                                                       {"cell", exam_excerpt(reading, first_cell)}),
-                                     json_object(),
+                                     exam_options_new(),
                                      .assumed = is_doubled(sheet, sheet->columns[column])
                                                     ? NULL
                                                     : answer_of(reading, sheet->columns[column])};
@@ -277,7 +277,7 @@ static enum meaning ask_column(const struct sheet *sheet, size_t column, const c
             exam_format_text(reading, TEXT_EXAM_MAY_CONTINUE, {"question", question.text});
     enum meaning meaning = 0;
     for (enum meaning each = 0; each < UNUSED; each++)
-        wf_put_text(question.options, answer_of(reading, each), label_of(reading, each));
+        exam_offer(question.options, answer_of(reading, each), label_of(reading, each));
     const char *answer = exam_answer(reading, &question);
     if (!answer)
         return UNSURE;
@@ -445,7 +445,7 @@ static void read_content(const struct sheet *sheet, size_t row, struct examinee 
             exam_format_text(reading, absence ? TEXT_EXAM_ABSENT : TEXT_EXAM_ROW_EMPTY,
                              {"name", examinee->name}, {"text", absence});
         wf_put_text(exam_note(reading, "left_out", row_where(sheet, row), why), "id",
-                    wf_text_in(examinee->row, "id"));
+                    examinee->record.id);
         return;
     }
     bool is_allowed = !note[0] || confirm_note(sheet, row, examinee, note);

@@ -3,39 +3,20 @@
  * one answer for each prompt, and compares them with what is on record.  The result has lists of what is ready, known
  * already, missing, left out, or a question for the registrar.
  *
- * An examinee's `row` is what is on record about them.  A "mark" is a digest by which an essay is known without its
- * text, except in `passMark`.  See SPEC.md. */
+ * A "mark" is a digest by which an essay is known without its text, except in `pass_mark`.  See SPEC.md. */
 #include "exam_reading.h"
 
 #include "wf_exam_answer_mark.h"
 
 enum { ANSWER_MAX = 30000 /* as in fields.def */, QUESTIONS_MAX = 5000 };
-enum { FOR_ESSAYS = false, FOR_SCORE = true }; /* the values of `is_score` */
-
-/* Whether the examinee is on record as absent from Part One (`is_score`) or the essays. Call it for
- * a part that has no result. A part that failed only by a deadline is no absence. */
-static bool was_absent(const json_t *row, bool is_score)
-{
-    const char *stage = wf_text_in(row, "stage");
-    if (wf_flag_in(row, "isEarlier"))
-        return strcmp(wf_text_in(row, is_score ? "partOne" : "partTwo"), "open") != 0 &&
-               !wf_flag_in(row, "isLapsed") && (is_score || strcmp(stage, "lost") != 0);
-    return strcmp(stage, "absent") == 0 ||
-           (wf_number_in(row, "unsatPart") == (is_score ? 1 : 2) && strcmp(stage, "lapsed") != 0);
-}
-
-static const char *absence_question(const json_t *row)
-{
-    return wf_text_in(row, "resultOn")[0] ? TEXT_EXAM_FAILED_ABSENT : TEXT_EXAM_WAS_ABSENT;
-}
 
 /* Adds a warning to the question if the examinee is endorsed already or has a retake. */
 static const char *with_stakes(struct exam_reading *reading, const struct examinee *examinee,
                                const char *question)
 {
-    const char *text = wf_flag_in(examinee->row, "isEndorsed")  ? TEXT_EXAM_IS_ENDORSED
-                       : wf_flag_in(examinee->row, "isEarlier") ? TEXT_EXAM_HAS_RETAKE
-                                                                : NULL;
+    const char *text = examinee->record.is_endorsed  ? TEXT_EXAM_IS_ENDORSED
+                       : examinee->record.is_earlier ? TEXT_EXAM_HAS_RETAKE
+                                                     : NULL;
     return text ? exam_format_text(reading, text, {"name", examinee->name}, {"question", question})
                 : question;
 }
@@ -45,28 +26,26 @@ static void leave_out(struct exam_reading *reading, const struct examinee *exami
 {
     wf_put_text(exam_note(reading, "left_out", where,
                           exam_format_text(reading, why, {"name", examinee->name})),
-                "id", wf_text_in(examinee->row, "id"));
+                "id", examinee->record.id);
 }
 
 /* Whether this part may be imported for the examinee; it asks if they are on record as absent.
- * `from` is the first row or text that brought the part. */
+ * `where` is the first row or text that brought the part, and `unwanted` the note if it is not expected. */
 static bool may_import_part(struct exam_reading *reading, const struct examinee *examinee,
-                            const json_t *from, bool is_score)
+                            struct exam_part part, const char *where, const char *part_name,
+                            const char *unwanted)
 {
-    const json_t *row = examinee->row;
-    const char *where = wf_text_in(from, "where");
-    if (wf_flag_in(row, is_score ? "hasOne" : "hasEssays"))
+    if (part.is_on_record)
         return true;
-    if (!wf_flag_in(row, is_score ? "wantsOne" : "wantsEssays")) {
-        leave_out(reading, examinee, where,
-                  is_score ? TEXT_EXAM_SCORE_UNWANTED : TEXT_EXAM_ESSAYS_UNWANTED);
+    if (!part.is_wanted) {
+        leave_out(reading, examinee, where, unwanted);
         return false;
     }
-    if (!was_absent(row, is_score))
+    if (!part.was_absent)
         return true;
-    const char *question =
-        exam_format_text(reading, absence_question(examinee->row), {"name", examinee->name},
-                         {"part", is_score ? TEXT_EXAM_PART_ONE : TEXT_EXAM_ESSAYS});
+    const char *question = exam_format_text(
+        reading, examinee->record.has_result ? TEXT_EXAM_FAILED_ABSENT : TEXT_EXAM_WAS_ABSENT,
+        {"name", examinee->name}, {"part", part_name});
     return exam_confirm(reading, NULL, where, with_stakes(reading, examinee, question));
 }
 
@@ -76,65 +55,72 @@ static bool may_import_part(struct exam_reading *reading, const struct examinee 
 static json_t *add_ready(struct exam_reading *reading, const struct examinee *examinee,
                          const char *list, const char *replacing)
 {
-    if (replacing && !wf_flag_in(examinee->row, "canCorrect")) {
+    if (replacing && !examinee->record.can_correct) {
         leave_out(reading, examinee, examinee->label, TEXT_EXAM_IS_FINAL);
         return NULL;
     }
     if (replacing &&
         !exam_ask(reading, &(struct exam_question){
                                examinee->label, with_stakes(reading, examinee, replacing),
-                               .options = json_pack("{s:s}", "replace", TEXT_EXAM_REPLACE)}))
+                               .options = exam_option("replace", TEXT_EXAM_REPLACE)}))
         return NULL;
-    json_t *ready =
-        json_pack("{s:s s:s s:s s:s s:b}", "id", wf_text_in(examinee->row, "id"), "examId",
-                  wf_text_in(examinee->row, "examId"), "name", examinee->name, "email",
-                  wf_text_in(examinee->row, "email"), "replaces", replacing != NULL);
+    json_t *ready = json_pack("{s:s s:s s:s s:s s:b}", "id", examinee->record.id, "examId",
+                              examinee->record.exam_id, "name", examinee->name, "email",
+                              examinee->record.email, "replaces", replacing != NULL);
     wf_append(json_object_get(reading->trial, list), ready);
     return ready;
 }
 
-/* Enters a score or a text under its key. For a duplicate, it adds a remark and returns false. */
-static bool add_distinct(struct exam_reading *reading, json_t *distinct, const char *key,
-                         json_t *found)
+static void remark_repeated(struct exam_reading *reading, const char *where, const char *first)
 {
-    const json_t *first = json_object_get(distinct, key);
-    if (first)
-        (void)exam_note(
-            reading, "remarks", wf_text_in(found, "where"),
-            exam_format_text(reading, TEXT_EXAM_REPEATED, {"where", wf_text_in(first, "where")}));
-    else
-        (void)json_object_set(distinct, key, found);
-    return !first;
+    (void)exam_note(reading, "remarks", where,
+                    exam_format_text(reading, TEXT_EXAM_REPEATED, {"where", first}));
 }
 
-/* The only score or text in `distinct`, or the one that is chosen. NULL: a question, or left
- * out. */
-static json_t *choose(struct exam_reading *reading, const struct examinee *examinee,
-                      json_t *distinct, json_t *options, const char *question)
+/* The only score or piece in `by_value`, or the one that is chosen. NULL: a question, or left out.  Takes `options`. */
+static const void *choose(struct exam_reading *reading, const struct examinee *examinee,
+                          GHashTable *by_value, struct exam_options *options, const char *question)
 {
-    if (json_object_size(distinct) == 1)
-        return json_object_iter_value(json_object_iter(distinct));
-    return json_object_get(
-        distinct, exam_ask(reading, &(struct exam_question){examinee->label, question,
-                                                            .options = json_incref(options)}));
+    if (options->values->len == 1) {
+        const void *only = g_hash_table_lookup(by_value, options->values->pdata[0]);
+        exam_options_free(options);
+        return only;
+    }
+    const char *value =
+        exam_ask(reading, &(struct exam_question){examinee->label, question, .options = options});
+    return value ? g_hash_table_lookup(by_value, value) : NULL;
 }
 
-/* Reduces the examinee's scores to one.  True if it is ready to import, or is on record already. */
+/* The examinee's one score.  Among several, the registrar picks one. */
+static const struct exam_score *score_of(struct exam_reading *reading,
+                                         const struct examinee *examinee)
+{
+    g_autoptr(GHashTable) by_value = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
+    struct exam_options *options = exam_options_new();
+    for (guint i = 0; i < examinee->scores->len; i++) {
+        struct exam_score *score = examinee->scores->pdata[i];
+        const char *value = wf_number(score->correct);
+        const struct exam_score *first = g_hash_table_lookup(by_value, value);
+        if (first) {
+            remark_repeated(reading, score->where, first->where);
+            continue;
+        }
+        g_hash_table_insert(by_value, g_strdup(value), score);
+        exam_offer(
+            options, value,
+            exam_format_text(reading, TEXT_EXAM_FROM, {"what", value}, {"where", score->where}));
+    }
+    return choose(reading, examinee, by_value, options, TEXT_EXAM_SCORES_DIFFER);
+}
+
+/* True if the examinee's score is ready to import, or is on record already. */
 static bool settle_score(struct exam_reading *reading, const struct examinee *examinee)
 {
-    json_auto_t *distinct = json_object(), *options = json_object();
-    FOR_EACH_IN (each, examinee->scores) {
-        const char *key = wf_number(wf_number_in(each, "correct"));
-        if (add_distinct(reading, distinct, key, each))
-            wf_put_formatted(options, key, TEXT_EXAM_FROM, {"what", key},
-                             {"where", wf_text_in(each, "where")});
-    }
-    json_t *score = choose(reading, examinee, distinct, options, TEXT_EXAM_SCORES_DIFFER);
-    int64_t correct = wf_number_in(score, "correct"),
-            before = wf_number_in(examinee->row, "correct");
-    bool is_on_record = wf_flag_in(examinee->row, "hasOne");
+    const struct exam_score *score = score_of(reading, examinee);
     if (!score)
         return false;
+    int64_t correct = score->correct, before = examinee->record.correct;
+    bool is_on_record = examinee->record.part_one.is_on_record;
     if (is_on_record && correct == before) {
         (void)exam_note(reading, "known", examinee->name, TEXT_EXAM_PART_ONE);
         return true;
@@ -146,12 +132,13 @@ static bool settle_score(struct exam_reading *reading, const struct examinee *ex
                                            : NULL);
     if (!ready)
         return false;
-    (void)json_object_update(ready, score);
+    wf_put_text(ready, "where", score->where);
+    wf_put_number(ready, "correct", correct);
     wf_put_number(ready, "before", before);
-    wf_put_flag(ready, "isEarlier", wf_flag_in(examinee->row, "isEarlier"));
-    wf_put_number(ready, "passMark", wf_number_in(examinee->row, "passMark"));
-    wf_put_number(ready, "items", wf_number_in(examinee->row, "questions"));
-    wf_put_flag(ready, "passes", correct >= wf_number_in(examinee->row, "passMark"));
+    wf_put_flag(ready, "isEarlier", examinee->record.is_earlier);
+    wf_put_number(ready, "passMark", examinee->record.pass_mark);
+    wf_put_number(ready, "items", examinee->record.questions);
+    wf_put_flag(ready, "passes", correct >= examinee->record.pass_mark);
     return true;
 }
 
@@ -159,22 +146,22 @@ static bool settle_score(struct exam_reading *reading, const struct examinee *ex
 
 /* The name of someone who has a text with one of these marks on record, unless the examinee has it too; or NULL. */
 static const char *other_owner(const struct exam_reading *reading, const struct examinee *examinee,
-                               const json_t *marks)
+                               const char *const *marks)
 {
-    FOR_EACH_IN (mark, marks) {
-        json_t *owners = json_object_get(reading->owners, json_string_value(mark));
-        if (json_object_get(owners, wf_text_in(examinee->row, "id")))
-            return NULL;
-        if (owners)
-            return json_string_value(json_object_iter_value(json_object_iter(owners)));
+    for (; *marks; marks++) {
+        const GPtrArray *owners = g_hash_table_lookup(reading->index.by_answer_mark, *marks);
+        if (!owners)
+            continue;
+        const struct examinee *first = owners->pdata[0];
+        return exam_is_among(owners, examinee) ? NULL : first->name;
     }
     return NULL;
 }
 
-static bool has_text(const struct examinee *examinee, const char *list, const json_t *marks)
+static bool has_any_mark(const json_t *stored, const char *const *marks)
 {
-    FOR_EACH_IN (stored, json_object_get(examinee->row, list)) {
-        if (FIRST_IN(mark, marks, json_equal(mark, stored)))
+    for (size_t i = 0; i < json_array_size(stored); i++) {
+        if (g_strv_contains(marks, exam_text_at(stored, i)))
             return true;
     }
     return false;
@@ -182,14 +169,16 @@ static bool has_text(const struct examinee *examinee, const char *list, const js
 
 /* Has the registrar confirm each doubt about an answer's text.  True if none is left. */
 static bool is_plausible(struct exam_reading *reading, const struct examinee *examinee,
-                         const json_t *answer)
+                         const struct exam_piece *answer)
 {
-    const char *text = wf_text_in(answer, "text");
-    json_auto_t *marks = exam_marks_of(text);
+    const char *text = answer->text;
+    g_auto(GStrv) own_marks = exam_marks_of(text);
+    const char *const *marks = (const char *const *)own_marks;
     const char *owner = other_owner(reading, examinee, marks);
-    bool is_shared = json_object_size(json_object_get(reading->writers, text)) > 1;
-    bool is_from_earlier_attempt =
-        has_text(examinee, "earlierMarks", marks) && !has_text(examinee, "answerMarks", marks);
+    const struct exam_use *use = g_hash_table_lookup(reading->uses, text);
+    bool is_shared = use && use->is_shared;
+    bool is_from_earlier_attempt = has_any_mark(examinee->record.earlier_marks, marks) &&
+                                   !has_any_mark(examinee->record.answer_marks, marks);
     bool is_empty = exam_is_placeholder(text);
     const char *const doubts[] = {is_empty                  ? TEXT_EXAM_TEXT_SHORT
                                   : owner                   ? TEXT_EXAM_TEXT_OWNED
@@ -200,7 +189,7 @@ static bool is_plausible(struct exam_reading *reading, const struct examinee *ex
                                   exam_has_markup(text) ? TEXT_EXAM_TEXT_MARKUP : NULL};
     for (size_t i = 0; i < G_N_ELEMENTS(doubts); i++) {
         if (doubts[i] &&
-            !exam_confirm(reading, NULL, wf_text_in(answer, "where"),
+            !exam_confirm(reading, NULL, answer->where,
                           exam_format_text(reading, doubts[i],
                                            {"text", exam_excerpt(reading, text)}, {"owner", owner},
                                            {"name", examinee->name})))
@@ -209,34 +198,51 @@ static bool is_plausible(struct exam_reading *reading, const struct examinee *ex
     return true;
 }
 
-/* The examinee's one answer to a prompt, as a new object.  Among several texts, the registrar picks one or joins
- * them.  NULL: a question is open, or the answer was left out. */
-static json_t *answer_to(struct exam_reading *reading, const struct examinee *examinee,
-                         size_t number, const char *title)
+/* Finds the examinee's one answer to a prompt.  Among several texts, the registrar picks one or joins
+ * them.  False: a question is open, or the answer was left out. */
+static bool find_answer(struct exam_reading *reading, const struct examinee *examinee, int number,
+                        struct exam_piece *answer)
 {
-    json_auto_t *distinct = json_object(), *options = json_object();
+    g_autoptr(GHashTable) by_value = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
     g_autoptr(GString) all = g_string_new(NULL), locations = g_string_new(NULL);
-    FOR_EACH_IN (each, examinee->texts) {
-        const char *text = wf_text_in(each, "text"), *where = wf_text_in(each, "where");
-        if ((size_t)wf_number_in(each, "number") != number)
+    struct exam_options *options = exam_options_new();
+    for (guint i = 0; i < examinee->pieces->len; i++) {
+        struct exam_piece *piece = examinee->pieces->pdata[i];
+        if (piece->number != number)
             continue;
-        g_autofree char *key = g_compute_checksum_for_string(G_CHECKSUM_SHA256, text, -1);
-        if (!add_distinct(reading, distinct, key, each))
+        g_autofree char *value = g_compute_checksum_for_string(G_CHECKSUM_SHA256, piece->text, -1);
+        const struct exam_piece *first = g_hash_table_lookup(by_value, value);
+        if (first) {
+            remark_repeated(reading, piece->where, first->where);
             continue;
-        wf_put_formatted(options, key, TEXT_EXAM_FROM, {"what", where},
-                         {"where", exam_excerpt(reading, text)});
-        g_string_append_printf(all, "%s%s", all->len ? "\n\n" : "", text);
-        g_string_append_printf(locations, "%s%s", locations->len ? "; " : "", where);
+        }
+        g_hash_table_insert(by_value, g_strdup(value), piece);
+        exam_offer(options, value,
+                   exam_format_text(reading, TEXT_EXAM_FROM, {"what", piece->where},
+                                    {"where", exam_excerpt(reading, piece->text)}));
+        g_string_append_printf(all, "%s%s", all->len ? "\n\n" : "", piece->text);
+        g_string_append_printf(locations, "%s%s", locations->len ? "; " : "", piece->where);
     }
-    if (!json_object_size(distinct))
-        return json_pack("{s:s s:s}", "where", TEXT_EXAM_LEFT_BLANK, "text", TEXT_EXAM_BLANK);
-    if (json_object_size(distinct) > 1) {
-        wf_put(distinct, "all", json_pack("{s:s s:s}", "where", locations->str, "text", all->str));
-        wf_put_text(options, "all", TEXT_EXAM_JOIN);
+    if (!options->values->len) {
+        exam_options_free(options);
+        *answer = (struct exam_piece){.where = TEXT_EXAM_LEFT_BLANK, .text = TEXT_EXAM_BLANK};
+        return true;
     }
-    json_t *chosen = choose(reading, examinee, distinct, options,
-                            exam_format_text(reading, TEXT_EXAM_TEXTS_DIFFER, {"title", title}));
-    return chosen && is_plausible(reading, examinee, chosen) ? json_copy(chosen) : NULL;
+    struct exam_piece joined = {0};
+    if (options->values->len > 1) {
+        joined.where = exam_keep(reading, g_strdup(locations->str));
+        joined.text = exam_keep(reading, g_strdup(all->str));
+        g_hash_table_insert(by_value, g_strdup("all"), &joined);
+        exam_offer(options, "all", TEXT_EXAM_JOIN);
+    }
+    const char *title = examinee->form->prompts[number - 1].title;
+    const struct exam_piece *chosen =
+        choose(reading, examinee, by_value, options,
+               exam_format_text(reading, TEXT_EXAM_TEXTS_DIFFER, {"title", title}));
+    if (!chosen || !is_plausible(reading, examinee, chosen))
+        return false;
+    *answer = *chosen;
+    return true;
 }
 
 /* The language of the essays, from the sheet's language cell and from the text itself.  The registrar is asked if
@@ -254,9 +260,10 @@ static const char *language_of(struct exam_reading *reading, const struct examin
         return found;
     if (given && !found)
         return given;
-    json_t *options = json_pack("{s:s s:s}", "en", TEXT_EXAM_ENGLISH, "es", TEXT_EXAM_SPANISH);
+    struct exam_options *options = exam_option("en", TEXT_EXAM_ENGLISH);
+    exam_offer(options, "es", TEXT_EXAM_SPANISH);
     if (!given && g_regex_match_simple("^[a-z]{2,3}(-[A-Za-z0-9]{2,8})?$", cell, 0, 0))
-        wf_put_text(options, cell, cell);
+        exam_offer(options, cell, cell);
     return exam_ask(reading,
                     &(struct exam_question){examinee->label,
                                             exam_format_text(reading, TEXT_EXAM_WHICH_LANGUAGE,
@@ -271,25 +278,49 @@ static bool lack_only_letters(const struct examinee *examinee, const char *const
 {
     bool lack = false;
     for (size_t i = 0; texts[i]; i++) {
-        json_auto_t *marks = exam_marks_of(texts[i]);
-        const json_t *stored = json_array_get(json_object_get(examinee->row, "answerMarks"), i);
-        if (!FIRST_IN(mark, marks, json_equal(mark, stored)))
+        g_auto(GStrv) marks = exam_marks_of(texts[i]);
+        const char *stored = exam_text_at(examinee->record.answer_marks, i);
+        if (!g_strv_contains((const char *const *)marks, stored))
             return false;
-        lack |= !json_equal(json_array_get(marks, 0), stored);
+        lack |= strcmp(marks[0], stored) != 0;
     }
-    return lack && strcmp(language, wf_text_in(examinee->row, "essaysLanguage")) == 0 &&
-           strcmp(wf_text_in(examinee->form, "name"), wf_text_in(examinee->row, "form")) == 0;
+    return lack && strcmp(language, examinee->record.essays_language) == 0 &&
+           strcmp(examinee->form->name, examinee->record.form) == 0;
 }
 
-/* `texts` has "" for each prompt that was not chosen. */
+/* The trial's rows for the answers that were chosen. */
+static json_t *answer_rows(struct exam_reading *reading, const struct exam_form *form,
+                           const struct exam_piece *answers)
+{
+    json_t *rows = json_array();
+    for (int i = 0; i < form->prompt_count; i++) {
+        const struct exam_piece *answer = &answers[i];
+        if (!answer->text)
+            continue;
+        json_t *row = json_pack("{s:s s:o* s:s s:s* s:o*}", "where", answer->where, "number",
+                                answer->number ? json_integer(answer->number) : NULL, "text",
+                                answer->text, "dropped", answer->dropped, "has_prompt",
+                                answer->has_prompt ? json_true() : NULL);
+        wf_put_optional(row, "promptId", form->prompts[i].id);
+        wf_put_formatted(row, "prompt", TEXT_EXAM_PROMPT, {"number", wf_number(i + 1)},
+                         {"title", form->prompts[i].title});
+        wf_put_number(row, "words", (int64_t)exam_word_count(answer->text));
+        wf_put_text(row, "start", exam_excerpt(reading, answer->text));
+        wf_append(rows, row);
+    }
+    return rows;
+}
+
+/* Both lists are by prompt.  For one that was not chosen, `answers` has no text, and `texts` has "". */
 static bool add_essays(struct exam_reading *reading, const struct examinee *examinee,
-                       json_t *answers, const char *const *texts, const char *language)
+                       const struct exam_piece *answers, const char *const *texts,
+                       const char *language)
 {
     char mark[WF_EXAM_MARK + 1];
-    const char *form = wf_text_in(examinee->form, "name");
-    bool is_on_record = wf_flag_in(examinee->row, "hasEssays");
-    wf_exam_essays_mark(form, language, texts, (size_t)exam_prompt_count(examinee->form), mark);
-    if (is_on_record && (strcmp(mark, wf_text_in(examinee->row, "essaysMark")) == 0 ||
+    const char *form = examinee->form->name;
+    bool is_on_record = examinee->record.essays.is_on_record;
+    wf_exam_essays_mark(form, language, texts, (size_t)examinee->form->prompt_count, mark);
+    if (is_on_record && (g_strcmp0(mark, examinee->record.essays_mark) == 0 ||
                          lack_only_letters(examinee, texts, language))) {
         (void)exam_note(reading, "known", examinee->name, TEXT_EXAM_ESSAYS);
         return true;
@@ -301,42 +332,36 @@ static bool add_essays(struct exam_reading *reading, const struct examinee *exam
                                                       : language;
     if (ready)
         (void)json_object_update_new(
-            ready, json_pack("{s:s s:s s:s s:s s:s s:O}", "form", form, "form_title",
-                             wf_text_in(examinee->form, "label"), "language", language,
-                             "language_name", named, "mark", mark, "answers", answers));
+            ready,
+            json_pack("{s:s s:s s:s s:s s:s s:o}", "form", form, "form_title",
+                      examinee->form->label, "language", language, "language_name", named, "mark",
+                      mark, "answers", answer_rows(reading, examinee->form, answers)));
     return ready != NULL;
 }
 
 static bool settle_essays(struct exam_reading *reading, const struct examinee *examinee)
 {
-    const json_t *prompts = json_object_get(examinee->form, "prompts");
-    const char *texts[WF_EXAM_PROMPTS_MAX + 1] = {0};
-    json_auto_t *answers = json_array();
+    const struct exam_form *form = examinee->form;
+    struct exam_piece answers[WF_EXAM_PROMPTS_MAX] = {0};
+    const char *texts[WF_EXAM_PROMPTS_MAX + 1] = {0}, *first_where = NULL;
     size_t longest = 0;
+    int found = 0;
     unsigned chosen = exam_settle_choice(reading, examinee);
-    for (size_t i = 0; i < MIN(json_array_size(prompts), WF_EXAM_PROMPTS_MAX); i++) {
-        json_t *answer = chosen >> (i + 1) & 1
-                             ? answer_to(reading, examinee, i + 1, exam_text_at(prompts, i))
-                             : NULL;
-        texts[i] = wf_text_in(answer, "text");
-        if (!answer)
+    for (int i = 0; i < form->prompt_count; i++) {
+        texts[i] = "";
+        if (!(chosen >> (i + 1) & 1) || !find_answer(reading, examinee, i + 1, &answers[i]))
             continue;
-        wf_put_optional(answer, "promptId",
-                        exam_text_at(json_object_get(examinee->form, "promptIds"), i));
+        texts[i] = answers[i].text;
         longest = MAX(longest, strlen(texts[i]));
-        wf_put_formatted(answer, "prompt", TEXT_EXAM_PROMPT, {"number", wf_number(i + 1)},
-                         {"title", exam_text_at(prompts, i)});
-        wf_put_number(answer, "words", (int64_t)exam_word_count(texts[i]));
-        wf_put_text(answer, "start", exam_excerpt(reading, texts[i]));
-        wf_append(answers, answer);
+        first_where = first_where ? first_where : answers[i].where;
+        found++;
     }
-    if ((int)json_array_size(answers) < exam_answer_count(examinee->form))
+    if (found < form->answer_count)
         return false;
     g_autofree char *all = g_strjoinv(" ", (char **)texts);
-    if (longest > ANSWER_MAX || strlen(all) >= WF_EXAM_ANSWER_MAX + json_array_size(prompts)) {
+    if (longest > ANSWER_MAX || strlen(all) >= WF_EXAM_ANSWER_MAX + (size_t)form->prompt_count) {
         (void)exam_note(reading, "refused",
-                        exam_format_text(reading, TEXT_EXAM_FROM,
-                                         {"what", wf_text_in(json_array_get(answers, 0), "where")},
+                        exam_format_text(reading, TEXT_EXAM_FROM, {"what", first_where},
                                          {"where", examinee->name}),
                         TEXT_EXAM_TEXT_LONG);
         return false;
@@ -351,22 +376,20 @@ static bool settle_essays(struct exam_reading *reading, const struct examinee *e
  * settled. */
 static void settle(struct exam_reading *reading, const struct examinee *examinee)
 {
-    const json_t *score = json_array_get(examinee->scores, 0),
-                 *text = json_array_get(examinee->texts, 0);
+    struct exam_part one = examinee->record.part_one, essays = examinee->record.essays;
+    const struct exam_score *score = examinee->scores->len ? examinee->scores->pdata[0] : NULL;
+    const struct exam_piece *piece = examinee->pieces->len ? examinee->pieces->pdata[0] : NULL;
     bool has_settled_score = score && !examinee->is_asked_about &&
-                             may_import_part(reading, examinee, score, FOR_SCORE) &&
+                             may_import_part(reading, examinee, one, score->where,
+                                             TEXT_EXAM_PART_ONE, TEXT_EXAM_SCORE_UNWANTED) &&
                              settle_score(reading, examinee);
-    bool has_settled_essays = text && !examinee->is_asked_about &&
-                              may_import_part(reading, examinee, text, FOR_ESSAYS) &&
+    bool has_settled_essays = piece && !examinee->is_asked_about &&
+                              may_import_part(reading, examinee, essays, piece->where,
+                                              TEXT_EXAM_ESSAYS, TEXT_EXAM_ESSAYS_UNWANTED) &&
                               settle_essays(reading, examinee);
-    const char *const parts[] = {wf_flag_in(examinee->row, "wantsOne") && !has_settled_score &&
-                                         !was_absent(examinee->row, FOR_SCORE)
-                                     ? TEXT_EXAM_PART_ONE
-                                     : "",
-                                 wf_flag_in(examinee->row, "wantsEssays") && !has_settled_essays &&
-                                         !was_absent(examinee->row, FOR_ESSAYS)
-                                     ? TEXT_EXAM_ESSAYS
-                                     : ""};
+    const char *const parts[] = {
+        one.is_wanted && !has_settled_score && !one.was_absent ? TEXT_EXAM_PART_ONE : "",
+        essays.is_wanted && !has_settled_essays && !essays.was_absent ? TEXT_EXAM_ESSAYS : ""};
     struct wf_buffer list = {0};
     wf_format_list(&list, parts, G_N_ELEMENTS(parts));
     if (list.length)
@@ -374,71 +397,50 @@ static void settle(struct exam_reading *reading, const struct examinee *examinee
     wf_buffer_fini(&list);
 }
 
-static void note_owner(struct exam_reading *reading, const struct examinee *examinee)
-{
-    const json_t *marks = json_object_get(examinee->row, "answerMarks");
-    for (size_t i = 0; i < json_array_size(marks); i++) {
-        const char *mark = exam_text_at(marks, i);
-        if (!json_object_get(reading->owners, mark))
-            wf_put(reading->owners, mark, json_object());
-        wf_put_text(json_object_get(reading->owners, mark), wf_text_in(examinee->row, "id"),
-                    examinee->name);
-    }
-}
-
 static void open_reading(struct exam_reading *reading)
 {
-    for (size_t i = 0; i < reading->count; i++) {
-        const json_t *row = json_array_get(reading->terms->examinees, i);
-        const char *id = wf_text_in(row, "id"), *name = wf_text_in(row, "name"),
-                   *email = wf_text_in(row, "email");
-        reading->examinees[i] = (struct examinee){
-            row, .name = name[0] ? name : id, .scores = json_array(), .texts = json_array(),
-            .label = exam_keep(
-                reading, g_strdup_printf("%s (%s%s%s)", name, email, email[0] ? ", " : "", id))};
-        (void)exam_note(reading, "everyone", id, reading->examinees[i].label);
-        note_owner(reading, &reading->examinees[i]);
-    }
-    exam_index(reading);
-    for (size_t i = 0; i < json_array_size(reading->terms->forms); i++) {
-        const json_t *form = json_array_get(reading->terms->forms, i),
-                     *prompts = json_object_get(form, "prompts");
-        json_t *titles = json_array();
-        for (size_t k = 0; k < json_array_size(prompts); k++)
-            wf_append(titles, json_string(exam_words(reading, exam_text_at(prompts, k))));
-        wf_put(reading->titles, wf_text_in(form, "name"), titles);
-        wf_put(reading->passages, wf_text_in(form, "name"), exam_passages_of(form));
-    }
+    reading->asked = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free);
+    reading->uses = g_hash_table_new_full(g_str_hash, g_str_equal, NULL, g_free);
+    reading->kept = g_ptr_array_new_with_free_func(g_free);
+    reading->lists = g_ptr_array_new_with_free_func((GDestroyNotify)g_ptr_array_unref);
+    exam_read_terms(reading);
+    exam_index_open(reading);
+    for (size_t i = 0; i < reading->count; i++)
+        (void)exam_note(reading, "everyone", reading->examinees[i].record.id,
+                        reading->examinees[i].label);
+}
+
+static void close_reading(struct exam_reading *reading)
+{
+    exam_index_close(&reading->index);
+    g_free(reading->examinees);
+    g_free(reading->forms);
+    g_hash_table_unref(reading->asked);
+    g_hash_table_unref(reading->uses);
+    g_ptr_array_unref(reading->lists);
+    g_ptr_array_unref(reading->kept);
 }
 
 json_t *exam_trial(const json_t *files, const struct exam_terms *terms)
 {
-    json_auto_t *asked = json_object(), *index = json_object(), *writers = json_object(),
-                *titles = json_object(), *passages = json_object(), *owners = json_object();
-    g_autoptr(GPtrArray) kept = g_ptr_array_new_with_free_func(g_free);
-    size_t count = json_array_size(terms->examinees);
-    g_autofree struct examinee *examinees = g_new0(struct examinee, count);
     json_t *trial =
         json_pack("{s[] s[] s[] s[] s[] s[] s[] s[] s[]}", "refused", "left_out", "remarks",
                   "questions", "scores", "essays", "known", "missing", "everyone");
-    struct exam_reading reading = {terms,   trial,  asked,    examinees, count, index,
-                                   writers, titles, passages, owners,    kept};
+    struct exam_reading reading = {.terms = terms, .trial = trial};
     open_reading(&reading);
     FOR_EACH_IN (file, files) {
         if (wf_text_in(file, "fault")[0])
             (void)exam_note(&reading, "refused", wf_text_in(file, "where"),
                             wf_text_in(file, "fault"));
-        else if (json_object_size(asked) > QUESTIONS_MAX)
+        else if (g_hash_table_size(reading.asked) > QUESTIONS_MAX)
             (void)exam_note(&reading, "refused", wf_text_in(file, "where"), TEXT_EXAM_TOO_MANY);
         else if (json_object_get(file, "rows"))
             exam_read_sheet(&reading, file);
         else
             exam_read_document(&reading, file);
     }
-    for (size_t i = 0; i < count; i++) {
-        settle(&reading, &examinees[i]);
-        json_decref(examinees[i].scores);
-        json_decref(examinees[i].texts);
-    }
+    for (size_t i = 0; i < reading.count; i++)
+        settle(&reading, &reading.examinees[i]);
+    close_reading(&reading);
     return trial;
 }

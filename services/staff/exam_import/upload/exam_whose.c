@@ -1,4 +1,4 @@
-/* Finds the examinee whom a row or a file of an exam import belongs to.  exam_index() lists the examinees under their
+/* Finds the examinee whom a row or a file of an exam import belongs to.  exam_index_open() lists the examinees under their
  * IDs, email addresses, and names.  Callers then collect "clues" from cells, the file's path, or its cover, each with
  * the examinees whom it fits.  For exam_whose(), a match is sure only if every clue that fits any examinee fits the
  * same one.  Otherwise it asks the registrar, and offers the likely ones. */
@@ -64,90 +64,139 @@ static struct name name_of(struct exam_reading *reading, const char *text)
     return name;
 }
 
-/* ---- the index.  The words of an ID have spaces around them, and those of a name do not. ---- */
+/* ---- the index ---- */
 
-static void add_to_index(struct exam_reading *reading, const char *key,
-                         const struct examinee *examinee)
+/* The key must live as long as the reading, and examinees must be added in the roster's order. */
+static void add_to(GHashTable *table, const char *key, struct examinee *examinee)
 {
-    if (strlen(key) < 2)
-        return;
-    if (!json_object_get(reading->index, key))
-        wf_put(reading->index, key, json_object());
-    wf_put_number(json_object_get(reading->index, key), wf_text_in(examinee->row, "id"),
-                  examinee - reading->examinees);
+    GPtrArray *group = g_hash_table_lookup(table, key);
+    if (!group) {
+        group = g_ptr_array_new();
+        g_hash_table_insert(table, (void *)key, group);
+    }
+    if (!exam_is_among(group, examinee))
+        g_ptr_array_add(group, examinee);
 }
 
-void exam_index(struct exam_reading *reading)
+static void index_name(struct exam_reading *reading, struct examinee *examinee)
 {
-    static const char *const ids[] = {"id", "person", "email"};
-    for (size_t i = 0; i < reading->count; i++) {
-        struct examinee *examinee = &reading->examinees[i];
-        struct name name = name_of(reading, examinee->name);
-        examinee->name_words = name.sorted;
-        examinee->initials = name.initials;
-        add_to_index(reading, name.sorted, examinee);
-        add_to_index(reading, name.joined, examinee);
-        add_to_index(reading, name.last_first, examinee);
-        g_auto(GStrv) words = g_strsplit(name.sorted, " ", 0);
-        /* Each word of the name is entered as "+word".  A word that may be a family name, because it does not begin
-         * the name or also ends it, is entered as "=word" too. */
-        for (char **word = words; *word; word++) {
-            add_to_index(reading, exam_keep(reading, g_strconcat("+", *word, NULL)), examinee);
-            if (!g_str_has_prefix(name.joined, *word) || g_str_has_suffix(name.joined, *word))
-                add_to_index(reading, exam_keep(reading, g_strconcat("=", *word, NULL)), examinee);
-        }
-        for (size_t k = 0; k < G_N_ELEMENTS(ids); k++) {
-            examinee->id_words[k] = exam_words(reading, wf_text_in(examinee->row, ids[k]));
-            add_to_index(reading, examinee->id_words[k], examinee);
-        }
+    struct name name = name_of(reading, examinee->name);
+    const char *const spellings[] = {name.sorted, name.joined, name.last_first};
+    examinee->name_words = name.sorted;
+    examinee->initials = name.initials;
+    for (size_t i = 0; i < G_N_ELEMENTS(spellings); i++) {
+        if (strlen(spellings[i]) > 1)
+            add_to(reading->index.by_name, spellings[i], examinee);
     }
+    g_auto(GStrv) words = g_strsplit(name.sorted, " ", 0);
+    for (char **each = words; *each; each++) {
+        const char *word = exam_keep(reading, g_strdup(*each));
+        add_to(reading->index.by_name_word, word, examinee);
+        if (!g_str_has_prefix(name.joined, word) || g_str_has_suffix(name.joined, word))
+            add_to(reading->index.by_family_name, word, examinee);
+    }
+}
+
+static void index_record(struct exam_reading *reading, struct examinee *examinee)
+{
+    const struct exam_record *record = &examinee->record;
+    const char *const ids[] = {record->id, record->person, record->email};
+    for (size_t i = 0; i < G_N_ELEMENTS(ids); i++) {
+        examinee->id_words[i] = exam_words(reading, ids[i]);
+        if (strlen(examinee->id_words[i]) > 1)
+            add_to(reading->index.by_id, examinee->id_words[i], examinee);
+    }
+    for (size_t i = 0; i < json_array_size(record->answer_marks); i++)
+        add_to(reading->index.by_answer_mark, exam_text_at(record->answer_marks, i), examinee);
+}
+
+static GHashTable *new_table(void)
+{
+    return g_hash_table_new_full(g_str_hash, g_str_equal, NULL, (GDestroyNotify)g_ptr_array_unref);
+}
+
+void exam_index_open(struct exam_reading *reading)
+{
+    reading->index =
+        (struct exam_index){new_table(), new_table(), new_table(), new_table(), new_table()};
+    for (size_t i = 0; i < reading->count; i++) {
+        index_name(reading, &reading->examinees[i]);
+        index_record(reading, &reading->examinees[i]);
+    }
+}
+
+void exam_index_close(struct exam_index *index)
+{
+    g_hash_table_unref(index->by_id);
+    g_hash_table_unref(index->by_name);
+    g_hash_table_unref(index->by_name_word);
+    g_hash_table_unref(index->by_family_name);
+    g_hash_table_unref(index->by_answer_mark);
+}
+
+static int by_place_in_roster(const void *examinee, const void *element)
+{
+    const void *other = *(void *const *)element;
+    return (examinee > other) - (examinee < other);
+}
+
+bool exam_is_among(const GPtrArray *group, const struct examinee *examinee)
+{
+    return group->len &&
+           bsearch(examinee, group->pdata, group->len, sizeof *group->pdata, by_place_in_roster);
 }
 
 struct examinee *exam_examinee(const struct exam_reading *reading, const char *application)
 {
     for (size_t i = 0; application && application[0] && i < reading->count; i++) {
-        if (strcmp(wf_text_in(reading->examinees[i].row, "id"), application) == 0)
+        if (strcmp(reading->examinees[i].record.id, application) == 0)
             return &reading->examinees[i];
     }
     return NULL;
 }
 
-const json_t *exam_named(struct exam_reading *reading, const char *text)
+const GPtrArray *exam_named(struct exam_reading *reading, const char *text)
 {
     if (!text[0] || strnlen(text, NAME_BYTES) == NAME_BYTES)
         return NULL;
-    json_t *hits = json_object_get(reading->index, exam_words(reading, text));
-    if (hits)
-        return hits;
+    const GPtrArray *group = g_hash_table_lookup(reading->index.by_id, exam_words(reading, text));
+    if (group)
+        return group;
     struct name name = name_of(reading, text);
-    hits = json_object_get(reading->index, name.sorted);
-    hits = hits ? hits : json_object_get(reading->index, name.joined);
-    if (json_object_size(hits) != 1)
-        return hits;
-    const char *initials =
-        reading->examinees[json_integer_value(json_object_iter_value(json_object_iter(hits)))]
-            .initials;
+    group = g_hash_table_lookup(reading->index.by_name, name.sorted);
+    group = group ? group : g_hash_table_lookup(reading->index.by_name, name.joined);
+    if (!group || group->len != 1)
+        return group;
+    const struct examinee *only = group->pdata[0];
+    const char *initials = only->initials;
     /* "Ada B. Sample" is not "Ada C. Sample". */
-    return initials[0] && name.initials[0] && initials[0] != name.initials[0] ? NULL : hits;
+    return initials[0] && name.initials[0] && initials[0] != name.initials[0] ? NULL : group;
 }
 
 /* ---- clues ---- */
 
-static void add_hits(struct exam_clues *clues, const json_t *hits)
+static bool is_same_group(const GPtrArray *one, const GPtrArray *other)
 {
-    for (size_t i = 0; i < clues->count; i++) {
-        if (json_equal(clues->hits[i], hits)) /* A name on every page must not crowd out another. */
-            return;
-    }
-    if (hits && clues->count < EXAM_CLUES)
-        clues->hits[clues->count++] = hits;
+    return one->len == other->len &&
+           memcmp(one->pdata, other->pdata, one->len * sizeof *one->pdata) == 0;
 }
 
-static void add_clue(struct exam_reading *reading, struct exam_clues *clues, const json_t *hits,
+static void add_group(struct exam_clues *clues, const GPtrArray *group)
+{
+    for (size_t i = 0; group && i < clues->count; i++) {
+        /* A name on every page must not crowd out another. */
+        if (is_same_group(clues->groups[i], group))
+            return;
+    }
+    if (group && clues->count < EXAM_CLUES)
+        clues->groups[clues->count++] = group;
+}
+
+static void add_clue(struct exam_reading *reading, struct exam_clues *clues, const GPtrArray *group,
                      const char *text)
 {
     const char *shown = exam_excerpt(reading, text);
-    add_hits(clues, hits);
+    add_group(clues, group);
     clues->summary =
         clues->summary ? exam_keep(reading, g_strjoin("; ", clues->summary, shown, NULL)) : shown;
 }
@@ -155,12 +204,25 @@ static void add_clue(struct exam_reading *reading, struct exam_clues *clues, con
 void exam_clue(struct exam_reading *reading, struct exam_clues *clues, const char *text,
                bool is_name)
 {
-    const json_t *hits = exam_named(reading, text);
+    const GPtrArray *group = exam_named(reading, text);
     if (!text[0])
         return;
-    add_clue(reading, clues, hits, text);
-    if (!hits && is_name)
+    add_clue(reading, clues, group, text);
+    if (!group && is_name)
         clues->stranger = exam_excerpt(reading, text);
+}
+
+/* Adds a clue for each of the examinee's IDs among the words, and removes it from `rest`. */
+static void take_ids(struct exam_reading *reading, struct exam_clues *clues,
+                     const struct examinee *examinee, const char *words, GString *rest)
+{
+    for (size_t i = 0; i < G_N_ELEMENTS(examinee->id_words); i++) {
+        const char *id = examinee->id_words[i];
+        if (strlen(id) >= ID_IN_PATH_MIN && strstr(words, id)) {
+            add_group(clues, g_hash_table_lookup(reading->index.by_id, id));
+            (void)g_string_replace(rest, id, " ", 0);
+        }
+    }
 }
 
 void exam_clues_of_path(struct exam_reading *reading, struct exam_clues *clues, const char *path)
@@ -170,28 +232,23 @@ void exam_clues_of_path(struct exam_reading *reading, struct exam_clues *clues, 
     for (char **folder = folders; *folder; folder++) {
         const char *whole = exam_words(reading, *folder);
         g_autoptr(GString) rest = g_string_new(whole), name = g_string_new(NULL);
-        /* Goes through the three `id_words` of each examinee. */
-        for (size_t i = 0; i < 3 * reading->count; i++) {
-            const char *id = reading->examinees[i / 3].id_words[i % 3];
-            if (strlen(id) >= ID_IN_PATH_MIN && strstr(whole, id)) {
-                add_hits(clues, json_object_get(reading->index, id));
-                (void)g_string_replace(rest, id, " ", 0);
-            }
-        }
+        for (size_t i = 0; i < reading->count; i++)
+            take_ids(reading, clues, &reading->examinees[i], whole, rest);
         g_auto(GStrv) words = g_strsplit(rest->str, " ", 0);
         for (char **word = words; *word; word++) {
             if (**word && !strpbrk(*word, "0123456789") && !import_rank(*word, file_words))
                 g_string_append_printf(name, "%s%s", *word,
                                        strcmp(*word, "o") == 0 ? "" : " "); /* O'Hara */
         }
-        add_hits(clues, exam_named(reading, name->str));
+        add_group(clues, exam_named(reading, name->str));
         /* A word with a digit may be part of the name, and is then no prompt's number. */
         for (char **word = words; name->len && *word; word++) {
             g_autofree char *spaced = g_strconcat(" ", *word, " ", NULL),
                             *longer = g_strconcat(name->str, spaced, NULL);
-            const json_t *hits = strpbrk(*word, "0123456789") ? exam_named(reading, longer) : NULL;
-            add_hits(clues, hits);
-            if (hits)
+            const GPtrArray *group =
+                strpbrk(*word, "0123456789") ? exam_named(reading, longer) : NULL;
+            add_group(clues, group);
+            if (group)
                 (void)g_string_replace(rest, spaced, " ", 1);
         }
         g_string_append(all, rest->str + 1);
@@ -206,7 +263,7 @@ static size_t clues_for(const struct exam_clues *clues, const struct examinee *e
 {
     size_t count = 0;
     for (size_t i = 0; i < clues->count; i++)
-        count += json_object_get(clues->hits[i], wf_text_in(examinee->row, "id")) != NULL;
+        count += exam_is_among(clues->groups[i], examinee);
     return count;
 }
 
@@ -239,27 +296,27 @@ static size_t weight_within(const char *words, const struct examinee *examinee, 
  * so they count only beside another clue. */
 void exam_clue_within(struct exam_reading *reading, struct exam_clues *clues, const char *line)
 {
-    json_auto_t *hits = json_object();
+    g_autoptr(GPtrArray) strongest = g_ptr_array_new();
     size_t max = 1;
     if (strlen(line) <= 3)
         return;
-    const json_t *named = exam_named(reading, line);
+    const GPtrArray *named = exam_named(reading, line);
     const char *words = words_of_name(reading, line), *all = exam_words(reading, line);
     for (size_t i = 0; !named && i < reading->count; i++) {
         size_t weight = MAX(weight_within(words, &reading->examinees[i], clues->count > 0),
                             weight_within(all, &reading->examinees[i], clues->count > 0));
         if (weight > max)
-            (void)json_object_clear(hits);
+            g_ptr_array_set_size(strongest, 0);
         if (weight >= max)
-            wf_put_number(hits, wf_text_in(reading->examinees[i].row, "id"), (int64_t)i);
+            g_ptr_array_add(strongest, &reading->examinees[i]);
         max = MAX(max, weight);
     }
-    if (json_object_size(hits)) /* The index keeps it, under a key that no name or ID has. */
-        (void)json_object_set(
-            reading->index,
-            exam_keep(reading, g_strdup_printf("#%zu", json_object_size(reading->index))), hits);
-    if (named || json_object_size(hits))
-        add_clue(reading, clues, named ? named : hits, line);
+    if (strongest->len) {
+        named = strongest;
+        g_ptr_array_add(reading->lists, g_steal_pointer(&strongest));
+    }
+    if (named)
+        add_clue(reading, clues, named, line);
 }
 
 /* Adds each examinee's family name in the line as a clue, which can only contradict the others. It
@@ -271,9 +328,9 @@ void exam_doubt_by_family(struct exam_reading *reading, struct exam_clues *clues
         g_strconcat(words_of_name(reading, line), exam_words(reading, line), NULL);
     g_auto(GStrv) words = g_regex_split_simple(" (?:page (?:\\d+|of)\\b)?", all, 0, 0);
     for (char **word = words; *word; word++) {
-        g_autofree char *any = g_strconcat("+", *word, NULL), *last = g_strconcat("=", *word, NULL);
-        if (json_object_get(reading->index, last) && !import_rank(*word, particles))
-            add_hits(clues, json_object_get(reading->index, any));
+        if (g_hash_table_contains(reading->index.by_family_name, *word) &&
+            !import_rank(*word, particles))
+            add_group(clues, g_hash_table_lookup(reading->index.by_name_word, *word));
     }
     if (clues->count > before && !strstr(clues->summary, line))
         add_clue(reading, clues, NULL, line);
@@ -302,18 +359,19 @@ static struct examinee *sure_one(struct exam_reading *reading, const struct exam
  *  0: those whom a clue fits;
  *  1: those with two words of their name in the clues, or with one word and a name like the stranger's;
  *  2: those with one word of their name in the clues. */
-static json_t *likely_ones(struct exam_reading *reading, const struct exam_clues *clues)
+static struct exam_options *likely_ones(struct exam_reading *reading,
+                                        const struct exam_clues *clues)
 {
-    json_t *options = json_object();
+    struct exam_options *options = exam_options_new();
     const char *words = exam_words(reading, clues->summary ? clues->summary : "");
-    for (int round = 0; round < 3 && json_object_size(reading->asked) < SEARCHES_MAX; round++) {
-        for (size_t i = 0; i < reading->count && json_object_size(options) < LIKELY_MAX; i++) {
+    for (int round = 0; round < 3 && g_hash_table_size(reading->asked) < SEARCHES_MAX; round++) {
+        for (size_t i = 0; i < reading->count && options->values->len < LIKELY_MAX; i++) {
             const struct examinee *examinee = &reading->examinees[i];
             size_t shared = round ? names_among(words, examinee) : clues_for(clues, examinee);
             if (shared &&
                 (round != 1 || shared > 1 ||
                  (clues->stranger && wf_names_are_alike(clues->stranger, examinee->name))))
-                wf_put_text(options, wf_text_in(examinee->row, "id"), examinee->label);
+                exam_offer(options, examinee->record.id, examinee->label);
         }
     }
     return options;
@@ -325,9 +383,9 @@ struct examinee *exam_whose(struct exam_reading *reading, const struct exam_clue
     struct examinee *sure = sure_one(reading, clues);
     if (sure)
         return sure;
-    json_t *options = likely_ones(reading, clues);
+    struct exam_options *options = likely_ones(reading, clues);
     const char *text = exam_format_text(
-        reading, json_object_size(options) ? TEXT_EXAM_WHO_UNSURE : TEXT_EXAM_WHO_UNKNOWN,
+        reading, options->values->len ? TEXT_EXAM_WHO_UNSURE : TEXT_EXAM_WHO_UNKNOWN,
         {"said", clues->summary});
     return exam_examinee(reading, exam_ask(reading, &(struct exam_question){where, text, options,
                                                                             .takes_anyone = true}));
