@@ -1,5 +1,6 @@
 #include "wf_address.h"
 
+#include "hash/wf_fnv.h"
 #include "wf_error.h"
 
 #include <stdio.h>
@@ -46,13 +47,10 @@ bool wf_id_is_valid(const char *id)
     return true;
 }
 
-/* Folded 64-bit FNV-1a: public domain, unseeded, and the same on every machine.  It only spreads load,
- * so forcing collisions gains nothing. */
+/* The hash only spreads load, so forcing collisions gains nothing. */
 unsigned wf_partition(const char *id)
 {
-    uint64_t hash = 14695981039346656037u;
-    for (; *id; id++)
-        hash = (hash ^ (uint8_t)*id) * 1099511628211u;
+    uint64_t hash = wf_fnv64_text(WF_FNV64_START, id);
     hash ^= hash >> 32;
     return (unsigned)((hash ^ (hash >> 16)) % WF_PARTITIONS);
 }

@@ -3,6 +3,8 @@
 #ifndef WF_FORMER_H
 #define WF_FORMER_H
 
+#include "hash/wf_fnv.h"
+
 #include <stdbool.h>
 #include <stdint.h>
 #include <string.h>
@@ -21,13 +23,10 @@ struct wf_former {
  * for a duplicate's ID on the continuing record, which the join merged into this entry. */
 static inline struct wf_former_id wf_former_id(const char *record, const char *entry)
 {
-    const char *const parts[] = {record, "/", entry};
-    uint64_t hash = 0xcbf29ce484222325u;
+    uint64_t hash = wf_fnv64_text(WF_FNV64_START, record);
+    hash = wf_fnv64_byte(hash, '/');
+    hash = wf_fnv64_text(hash, entry);
     struct wf_former_id id;
-    for (size_t i = 0; i < sizeof parts / sizeof parts[0]; i++) {
-        for (const char *at = parts[i]; *at; at++)
-            hash = (hash ^ (uint8_t)*at) * 0x100000001b3u;
-    }
     for (size_t i = 0; i < sizeof id.bytes; i++)
         id.bytes[i] = (uint8_t)(hash >> 8 * i);
     id.bytes[0] |= 1;

@@ -21,6 +21,7 @@ FORBIDDEN = [
     (r"(common|services)/.*\.c", r"\(const uint8_t \*\)([\w.>-]+),\s*(\.length = )?strlen\(\1\)\}", "text as bytes: wf_bytes_of"),
     (r"(common|services)/(?!base/wf_member|exam/recheck).*\.c",
      r"json_(integer_value|is_true)\(\s*json_object_get\(|\(void\)json_object_set_new\(", "members of JSON objects: wf_member.h"),
+    (r"(common|services)/(?!base/hash/wf_fnv\.h).*\.(c|h|def)", r"(?i)16777619|1099511628211|0x0*1000193|0x0*100000001b3", "the hash FNV-1a: wf_fnv.h"),
     (r"services/endorsectl/(?!main\.c).*", r"\barg[cv]\b|\bctl_option\b|\bCTL_FORM\b", "a command declares its options in ctl_commands.def"),
     (r"services/endorsectl/\w+/.*\.c", r"strcmp\(ctl->(command|words\[\d\]),", "each command has a row and a function: ctl_commands.def"),
     (r"(common/mail|services/courier|services/gateway/sandbox)/.*\.c", r'"(Content-Type|Content-Transfer-Encoding:?|boundary=)"',

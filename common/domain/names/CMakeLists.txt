@@ -1,1 +1,1 @@
-wf_library(wf_names PRIVATE PkgConfig::GLIB)
+wf_library(wf_names PRIVATE wf_base PkgConfig::GLIB)

@@ -4,6 +4,8 @@
  * hashes, so a collision only adds a candidate. */
 #include "name_words.h"
 
+#include "hash/wf_fnv.h"
+
 #include <glib.h>
 #include <string.h>
 
@@ -57,17 +59,16 @@ void wf_names_destroy(struct wf_names **names)
     *names = NULL;
 }
 
-/* FNV-1a. */
 static uint32_t key_with(uint32_t hash, struct name_span more)
 {
     for (size_t i = 0; i < more.length; i++)
-        hash = (hash ^ (uint8_t)more.text[i]) * 16777619u;
+        hash = wf_fnv32_byte(hash, (uint8_t)more.text[i]);
     return hash;
 }
 
 static uint32_t key_of(enum key_kind kind, struct name_span span)
 {
-    return key_with((2166136261u ^ (uint32_t)kind) * 16777619u, span);
+    return key_with(wf_fnv32_byte(WF_FNV32_START, (uint8_t)kind), span);
 }
 
 static struct postings *postings_of(const struct wf_names *names, uint32_t key)

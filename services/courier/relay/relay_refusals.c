@@ -5,15 +5,17 @@
  * See SPEC-relay.md, "Whose fault a refusal is". */
 #include "relay_refusals.h"
 
+#include "hash/wf_fnv.h"
+
 #include <string.h>
 
-/* FNV-1a: a collision costs one attempt. */
+/* A collision costs one attempt. */
 static uint64_t digest(const char *text)
 {
-    uint64_t sum = 14695981039346656037u;
+    uint64_t sum = WF_FNV64_START;
     for (; *text; text++) {
         uint8_t byte = (uint8_t)(*text >= 'A' && *text <= 'Z' ? *text - 'A' + 'a' : *text);
-        sum = (sum ^ byte) * 1099511628211u;
+        sum = wf_fnv64_byte(sum, byte);
     }
     return sum;
 }

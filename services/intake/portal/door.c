@@ -6,6 +6,7 @@
  * records are read in door_outcomes.c and door_records.c.  See proto/SPEC-doors.md, "The portals' doors". */
 #include "door_inner.h"
 
+#include "hash/wf_fnv.h"
 #include "wf_cloudevent.h"
 #include "wf_config.h"
 #include "wf_format_text.h"
@@ -38,13 +39,10 @@ enum {
  * proto/SPEC.md, "The order of a batch". */
 enum { CHAIN_WHOLE, CHAIN_BROKEN };
 
-/* FNV-1a.  GLib's hash is the same for many IDs that differ in two characters. */
+/* GLib's hash is the same for many IDs that differ in two characters. */
 static uint32_t hash_of(const Endorse__V1__Publish *publish)
 {
-    uint32_t hash = 2166136261u;
-    for (const char *at = publish->subject; *at; at++)
-        hash = (hash ^ (uint8_t)*at) * 16777619u;
-    return hash;
+    return wf_fnv32_text(WF_FNV32_START, publish->subject);
 }
 
 static uint32_t *chain_of(struct door *door, const Endorse__V1__Publish *publish)

@@ -8,6 +8,7 @@
  * See read/SPEC.md, "What staff read". */
 #include "application_briefs.h"
 
+#include "hash/wf_fnv.h"
 #include "person_directory.h"
 
 #include <glib.h>
@@ -20,9 +21,7 @@ enum { ANSWER_DAYS = 30, DRAFT_DAYS = 180 };
 
 uint32_t read_brief_person_hash(const char *person)
 {
-    uint32_t hash = 2166136261u; /* FNV-1a */
-    for (const char *at = person; *at; at++)
-        hash = (hash ^ (uint8_t)*at) * 16777619u;
+    uint32_t hash = wf_fnv32_text(WF_FNV32_START, person);
     return hash ? hash : 1;
 }
 

@@ -6,6 +6,8 @@
  * "Links". */
 #include "person_rules.h"
 
+#include "hash/wf_fnv.h"
+
 #include <string.h>
 
 /* Adds the roles to the effect that notifies all pages for this association, and creates that effect if needed.
@@ -79,9 +81,7 @@ void person_cut_link(struct person_link *links, int32_t *count, int32_t index)
 /* Folded FNV-1a.  It locates stored links, so it must never change. */
 static int32_t page_of(const struct person_link *link)
 {
-    uint32_t hash = 2166136261u;
-    for (const char *at = link->application; *at; at++)
-        hash = (hash ^ (uint8_t)*at) * 16777619u;
+    uint32_t hash = wf_fnv32_text(WF_FNV32_START, link->application);
     return (int32_t)((hash ^ hash >> 16) % PERSON_PAGES);
 }
 
