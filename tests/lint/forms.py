@@ -22,6 +22,7 @@ FORBIDDEN = [
     (r"(common|services)/(?!base/wf_member|exam/recheck).*\.c",
      r"json_(integer_value|is_true)\(\s*json_object_get\(|\(void\)json_object_set_new\(", "members of JSON objects: wf_member.h"),
     (r"(common|services)/(?!base/hash/wf_fnv\.h).*\.(c|h|def)", r"(?i)16777619|1099511628211|0x0*1000193|0x0*100000001b3", "the hash FNV-1a: wf_fnv.h"),
+    (r"(common|services)/(?!runtime/parts/wf_journal\.c).*\.[ch]", r"\bline\.data(\[[01]\]| \+ 2\b)|\[0\] [!=]= 0x0[aA]\b", "a look at a packed journal line: wf_journal.h"),
     (r"services/endorsectl/(?!main\.c).*", r"\barg[cv]\b|\bctl_option\b|\bCTL_FORM\b", "a command declares its options in ctl_commands.def"),
     (r"services/endorsectl/\w+/.*\.c", r"strcmp\(ctl->(command|words\[\d\]),", "each command has a row and a function: ctl_commands.def"),
     (r"(common/mail|services/courier|services/gateway/sandbox)/.*\.c", r'"(Content-Type|Content-Transfer-Encoding:?|boundary=)"',

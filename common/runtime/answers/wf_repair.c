@@ -117,7 +117,7 @@ static bool keep_line(void *context, uint64_t ms, uint64_t n, struct wf_bytes by
     struct rebuilding *rebuilding = context;
     (void)ms;
     (void)n;
-    if (wf_replay_is_line_of(bytes, rebuilding->name))
+    if (wf_journal_is_of(bytes, rebuilding->name))
         g_ptr_array_add(rebuilding->recent, g_bytes_new(bytes.data, bytes.length));
     return true;
 }

@@ -564,7 +564,7 @@ static bool is_of_other_aggregate(const struct slice *slice, struct wf_bytes lin
     if (!scope->kind[0])
         return false;
     (void)snprintf(text, sizeof text, "%s/%s", scope->kind, scope->id);
-    return !wf_replay_is_line_of(line, text);
+    return !wf_journal_is_of(line, text);
 }
 
 /* Checks a journal line against its aggregate's hash chain, reports any gap before it, and decides it again.

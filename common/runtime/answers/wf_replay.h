@@ -34,8 +34,6 @@ void wf_replay_line(struct wf_worker *worker, const struct wf_address *self,
 /* Steps a parked message as if it were retried now. */
 void wf_replay_work(struct wf_worker *worker, struct wf_work *work, struct wf_replayed *state,
                     struct wf_replay_result *result);
-/* Reads "<kind>/<id>" without unpacking, because most lines belong to other aggregates. */
-bool wf_replay_is_line_of(struct wf_bytes line, const char *aggregate);
 /* Steps the deadline that is due at `due`. */
 void wf_replay_tick(struct wf_worker *worker, const struct wf_address *self, wf_time due,
                     struct wf_replayed *state, struct wf_replay_result *result);

@@ -146,14 +146,6 @@ void wf_replay_work(struct wf_worker *worker, struct wf_work *work, struct wf_re
     note_problem(worker, status, &error, result);
 }
 
-/* A packed line begins with its aggregate (tag 0x0a, length, text), so the line need not be unpacked. */
-bool wf_replay_is_line_of(struct wf_bytes line, const char *aggregate)
-{
-    size_t length = strlen(aggregate);
-    return line.length > length + 2 && line.data[0] == 0x0a && line.data[1] == length &&
-           memcmp(line.data + 2, aggregate, length) == 0;
-}
-
 void wf_replay_tick(struct wf_worker *worker, const struct wf_address *self, wf_time due,
                     struct wf_replayed *state, struct wf_replay_result *result)
 {

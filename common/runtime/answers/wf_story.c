@@ -32,16 +32,14 @@ struct story {
     struct wf_error failure;    /* of opening a text */
 };
 
-/* Whether a packed line belongs to the story's aggregate, without unpacking it. Its first field is the aggregate:
- * the tag 0x0a, a length of one byte (below 0x80), and "<kind>/<id>". */
 static bool is_about(const struct story *story, struct wf_bytes line)
 {
     size_t id_length = strlen(story->id);
-    if (line.length < 2 || line.data[0] != 0x0a || line.data[1] >= 0x80 ||
-        line.length < 2u + line.data[1] || line.data[1] < id_length + 2)
+    struct wf_bytes aggregate = wf_journal_aggregate(line);
+    if (aggregate.length < id_length + 2)
         return false;
-    const char *text = (const char *)line.data + 2;
-    const char *slash = text + line.data[1] - id_length - 1;
+    const char *text = (const char *)aggregate.data;
+    const char *slash = text + aggregate.length - id_length - 1;
     return *slash == '/' && memcmp(slash + 1, story->id, id_length) == 0 &&
            (!story->kind[0] || ((size_t)(slash - text) == strlen(story->kind) &&
                                 memcmp(text, story->kind, (size_t)(slash - text)) == 0));

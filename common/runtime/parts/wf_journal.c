@@ -1,5 +1,6 @@
 #include "wf_journal.h"
 
+#include "wf_address.h"
 #include "wf_seal.h"
 
 #include <string.h>
@@ -42,4 +43,40 @@ bool wf_journal_follows(struct wf_bytes bytes, const Endorse__V1__JournalLine *l
         return false;
     memcpy(head, digest, WF_CHAIN_SIZE);
     return true;
+}
+
+/* ---- a look at a packed line ---- */
+
+/* The aggregate is field 1, so it is packed first: a tag, a length, and the text. */
+enum { AGGREGATE_TAG = 0x0a, AGGREGATE_HEAD = 2, ONE_BYTE_LENGTH_MAX = 0x7f };
+_Static_assert((int)WF_ADDRESS_MAX <= ONE_BYTE_LENGTH_MAX, "an aggregate's length takes one byte");
+
+struct wf_bytes wf_journal_aggregate(struct wf_bytes line)
+{
+    if (line.length < AGGREGATE_HEAD || line.data[0] != AGGREGATE_TAG)
+        return (struct wf_bytes){0};
+    size_t length = line.data[1];
+    if (length > ONE_BYTE_LENGTH_MAX || line.length < AGGREGATE_HEAD + length)
+        return (struct wf_bytes){0};
+    return (struct wf_bytes){line.data + AGGREGATE_HEAD, length};
+}
+
+bool wf_journal_is_of(struct wf_bytes line, const char *aggregate)
+{
+    struct wf_bytes name = wf_journal_aggregate(line);
+    bool has_more_fields = line.length > AGGREGATE_HEAD + name.length;
+    return name.data && has_more_fields && name.length == strlen(aggregate) &&
+           memcmp(name.data, aggregate, name.length) == 0;
+}
+
+bool wf_journal_may_be_of(struct wf_bytes line, const char *prefix)
+{
+    size_t length = strlen(prefix);
+    return line.length >= AGGREGATE_HEAD + length && line.data[1] >= length &&
+           memcmp(line.data + AGGREGATE_HEAD, prefix, length) == 0;
+}
+
+bool wf_journal_may_mention(struct wf_bytes line, const char *text)
+{
+    return line.length && memmem(line.data, line.length, text, strlen(text));
 }

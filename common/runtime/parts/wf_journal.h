@@ -22,4 +22,16 @@ Endorse__V1__JournalLine *wf_journal_decode(struct wf_bytes bytes, struct wf_are
 bool wf_journal_follows(struct wf_bytes bytes, const Endorse__V1__JournalLine *line,
                         uint8_t head[static WF_CHAIN_SIZE]);
 
+/* ---- a look at a packed line ----
+ * A scan of a journal wants few of its lines, so these answer without unpacking. */
+
+/* The line's aggregate, "<kind>/<id>", within `line`.  Its `data` is NULL if the bytes do not begin as a line does. */
+struct wf_bytes wf_journal_aggregate(struct wf_bytes line);
+bool wf_journal_is_of(struct wf_bytes line, const char *aggregate);
+/* Whether the aggregate begins with `prefix`.  The line may be cut off or have a damaged tag, so that an auditor's
+ * replay still reports it. */
+bool wf_journal_may_be_of(struct wf_bytes line, const char *prefix);
+/* False only if no field of the line has the text. */
+bool wf_journal_may_mention(struct wf_bytes line, const char *text);
+
 #endif

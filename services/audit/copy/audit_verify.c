@@ -5,6 +5,7 @@
 #include "audit_verify.h"
 
 #include "audit_scan.h"
+#include "wf_journal.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -246,15 +247,6 @@ struct line_query {
     uint64_t (*given)[2]; /* per stream, the id of the last entry returned */
 };
 
-/* Compares the line's aggregate, which is its first protobuf field, without decoding the line. */
-static bool is_of_aggregate(struct wf_bytes line, const char *aggregate)
-{
-    size_t length = strlen(aggregate);
-    /* 0x0a is the tag of field 1 as a string, and the next byte is its length. */
-    return line.length > length + 2 && line.data[0] == 0x0a && line.data[1] == length &&
-           memcmp(line.data + 2, aggregate, length) == 0;
-}
-
 /* Passes the record's line to the callback if it is wanted. Returns false to stop reading. */
 static bool give(struct line_query *wanted, const struct audit_record *record)
 {
@@ -271,7 +263,7 @@ static bool give(struct line_query *wanted, const struct audit_record *record)
         return true; /* an older generation gave it */
     last[0] = line.ms;
     last[1] = line.n;
-    if (wanted->aggregate && !is_of_aggregate(line.line, wanted->aggregate))
+    if (wanted->aggregate && !wf_journal_is_of(line.line, wanted->aggregate))
         return true;
     return wanted->each(wanted->context, &line, record->kind == AUDIT_LINE);
 }
@@ -350,7 +342,7 @@ static void collect_line(void *context, enum audit_walked walked, const struct a
     } else if ((collected_line.fits || record->kind == AUDIT_UNFIT) &&
                audit_line_read(record->body, &collected_line.line) &&
                strcmp(collected_line.line.stream, collection->stream) == 0 &&
-               is_of_aggregate(collected_line.line.line, collection->aggregate)) {
+               wf_journal_is_of(collected_line.line.line, collection->aggregate)) {
         collected_line.line.line.data =
             g_memdup2(collected_line.line.line.data, collected_line.line.line.length);
         g_array_append_val(collection->lines, collected_line);

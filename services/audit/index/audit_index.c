@@ -6,6 +6,7 @@
 #include "audit_index_pages.h"
 #include "audit_index_tables.h"
 
+#include "wf_journal.h"
 #include "wf_seal.h"
 
 #include <fcntl.h>
@@ -105,12 +106,11 @@ int64_t audit_table_number(const char *text)
 
 bool audit_table_name(struct wf_bytes line, char name[static WF_ADDRESS_MAX + 1])
 {
-    /* The aggregate is the line's first protobuf field: the tag 0x0a, one byte of length, and the name. */
-    if (line.length < 2 || line.data[0] != 0x0a || line.data[1] > WF_ADDRESS_MAX ||
-        line.length < 2u + line.data[1])
+    struct wf_bytes aggregate = wf_journal_aggregate(line);
+    if (!aggregate.data || aggregate.length > WF_ADDRESS_MAX)
         return false;
-    memcpy(name, line.data + 2, line.data[1]);
-    name[line.data[1]] = '\0';
+    memcpy(name, aggregate.data, aggregate.length);
+    name[aggregate.length] = '\0';
     return true;
 }
 

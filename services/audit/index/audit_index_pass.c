@@ -53,8 +53,7 @@ static void note_step(struct audit_index *index, struct wf_bytes bytes,
 static void note_portal(struct audit_index *index, struct wf_bytes bytes, struct pending_line *row)
 {
     static const char portal[] = "portal/";
-    if (row->stream / WF_PARTITIONS != WF_INTAKE ||
-        !memmem(bytes.data, bytes.length, portal, sizeof portal - 1))
+    if (row->stream / WF_PARTITIONS != WF_INTAKE || !wf_journal_may_mention(bytes, portal))
         return;
     wf_arena_clear(&index->arena);
     const Endorse__V1__JournalLine *line = wf_journal_decode(bytes, &index->arena);

@@ -373,15 +373,6 @@ void pool_replay_event(struct pool_replay *replay, const struct pool_event *even
 
 /* ---- one line ---- */
 
-/* Whether the packed line's aggregate begins with this text, so that other lines are skipped without unpacking.  The
- * aggregate is the first protobuf field: byte 0 is its tag, byte 1 its length, and the text follows. */
-static bool begins_with(struct wf_bytes line, const char *aggregate)
-{
-    size_t length = strlen(aggregate);
-    return line.length >= length + 2 && line.data[1] >= length &&
-           memcmp(line.data + 2, aggregate, length) == 0;
-}
-
 static void begin_event(struct pool_replay *replay, const Endorse__V1__JournalLine *line,
                         uint32_t message)
 {
@@ -462,8 +453,8 @@ static void take_pool_line(struct pool_replay *replay, struct wf_bytes bytes,
 
 void pool_replay_line(struct pool_replay *replay, struct wf_bytes bytes)
 {
-    bool is_pool = begins_with(bytes, pool_aggregate);
-    if (!is_pool && !begins_with(bytes, seat_aggregate))
+    bool is_pool = wf_journal_may_be_of(bytes, pool_aggregate);
+    if (!is_pool && !wf_journal_may_be_of(bytes, seat_aggregate))
         return;
     wf_arena_clear(&replay->arena);
     const Endorse__V1__JournalLine *line = wf_journal_decode(bytes, &replay->arena);
