@@ -3,7 +3,7 @@
  * job computes (pool_choose_readers.c).  The plan comes back as an event, and is used only if the pool has not changed
  * meanwhile.  Released papers stay on a "shelf", and are "lent" to readers as calibrations that look like real work.
  *
- * pool_step runs the rule_ function that pool_transitions.def names for the event.  By convention, `at` is an index in
+ * pool_step runs the pool_rule_ function that pool_transitions.def names for the event.  By convention, `at` is an index in
  * pool->papers and `who` one in pool->readers; `lent.paper` is such an index plus 1, or 0 for none.  See SPEC.md, "The
  * pool" and "Calibration". */
 #include "pool_core.h"
@@ -121,7 +121,7 @@ static void note_day(struct pool_reader *reader, wf_date today)
 
 /* Remembers that the reader has a paper of this writer. pool->authors holds all readers' writers, reader by reader,
  * so those of later readers shift by one. */
-static void add_author(struct pool *pool, int32_t who, const struct pool_token *author)
+static void pool_add_author(struct pool *pool, int32_t who, const struct pool_token *author)
 {
     struct pool_reader *reader = &pool->readers[who];
     int32_t index = reader->author_at + reader->author_count;
@@ -137,7 +137,7 @@ static void add_author(struct pool *pool, int32_t who, const struct pool_token *
         pool->readers[i].author_at++;
 }
 
-static void drop_author(struct pool *pool, int32_t who, const struct pool_token *author)
+static void pool_drop_author(struct pool *pool, int32_t who, const struct pool_token *author)
 {
     struct pool_reader *reader = &pool->readers[who];
     int32_t index = reader->author_at, end = index + reader->author_count;
@@ -154,8 +154,8 @@ static void drop_author(struct pool *pool, int32_t who, const struct pool_token 
         pool->readers[i].author_at--;
 }
 
-static void each_author(struct pool *pool, const struct pool_paper *paper, int32_t who,
-                        void (*change)(struct pool *, int32_t, const struct pool_token *))
+static void pool_each_author(struct pool *pool, const struct pool_paper *paper, int32_t who,
+                             void (*change)(struct pool *, int32_t, const struct pool_token *))
 {
     for (int32_t i = 0; i < paper->token_count; i++)
         if (paper->tokens[i].kind == EXAM_TOKEN_AUTHOR)
@@ -164,7 +164,7 @@ static void each_author(struct pool *pool, const struct pool_paper *paper, int32
 
 /* Puts the reader last among those whom the paper asks only as a last resort.  If that list is
  * full, its first reader is dropped from it. */
-static void pass_over(struct pool_paper *paper, int32_t reader, wf_date again_on)
+static void pool_pass_over(struct pool_paper *paper, int32_t reader, wf_date again_on)
 {
     int32_t index = pool_passed_at(paper, reader);
     if (index >= 0 && paper->passed[index].again_on > again_on)
@@ -179,14 +179,14 @@ static void pass_over(struct pool_paper *paper, int32_t reader, wf_date again_on
 
 /* Called before a place loses its reader.  A reader who never opened the paper can be asked again,
  * once their time to answer is over. */
-static void note_missed(const struct pool_turn *turn, struct pool_paper *paper,
-                        const struct pool_slot *slot)
+static void pool_note_missed(const struct pool_turn *turn, struct pool_paper *paper,
+                             const struct pool_slot *slot)
 {
     struct pool *pool = turn->pool;
     wf_date last_day = slot->on + pool->rules.respond_days;
     if (pool->rules.version < POOL_RULES_FREEING || slot->opened)
         return;
-    pass_over(paper, slot->reader, last_day);
+    pool_pass_over(paper, slot->reader, last_day);
     if (turn->today <= last_day || slot->is_declined)
         return;
     pool->readers[slot->reader].missed++;
@@ -194,7 +194,7 @@ static void note_missed(const struct pool_turn *turn, struct pool_paper *paper,
         pool->readers[slot->reader].silent_until = turn->today + POOL_SILENT_DAYS;
 }
 
-static void note_seating(struct pool_paper *paper, int32_t reader)
+static void pool_note_seating(struct pool_paper *paper, int32_t reader)
 {
     for (int32_t i = 0; i < paper->seating_count; i++)
         if (paper->seatings[i].reader == reader)
@@ -210,11 +210,11 @@ static void pool_note_seat(const struct pool_turn *turn, struct pool_paper *pape
     struct pool_reader *reader = &turn->pool->readers[who];
     note_day(reader, turn->today);
     reader->seats++;
-    each_author(turn->pool, paper, who, add_author);
-    note_seating(paper, who);
+    pool_each_author(turn->pool, paper, who, pool_add_author);
+    pool_note_seating(paper, who);
 }
 
-static void give(const struct pool_turn *turn, int32_t at, int32_t place, int32_t who)
+static void pool_give(const struct pool_turn *turn, int32_t at, int32_t place, int32_t who)
 {
     struct pool_paper *paper = &turn->pool->papers[at];
     pool_note_seat(turn, paper, who);
@@ -355,7 +355,7 @@ static bool admit(const struct pool_turn *turn, int32_t at)
     return true;
 }
 
-static bool is_reported_seated(const struct pool_event *event, const char *reader)
+static bool pool_is_reported_seated(const struct pool_event *event, const char *reader)
 {
     for (int32_t i = 0; i < event->held_count; i++)
         if (strcmp(event->held[i].id, reader) == 0)
@@ -369,7 +369,7 @@ static void take_back_refused_lendings(const struct pool_turn *turn, int32_t at)
     for (int32_t i = 0; i < turn->pool->reader_count; i++) {
         struct pool_reader *reader = &turn->pool->readers[i];
         if (reader->lent.paper == at + 1 && reader->lent.choice <= turn->event->seen &&
-            !is_reported_seated(turn->event, reader->id)) {
+            !pool_is_reported_seated(turn->event, reader->id)) {
             forget_lent(reader);
             reader->owed = true;
         }
@@ -505,7 +505,7 @@ static void pool_vacate_lent(const struct pool_turn *turn)
 
 /* ---- calibration: turning it off ---- */
 
-static bool says_calibration_is_off(const struct pool_event *planned)
+static bool pool_says_calibration_is_off(const struct pool_event *planned)
 {
     return planned->rules.version >= POOL_RULES_CALIBRATION_ENDS &&
            planned->calibration_percent == 0;
@@ -519,13 +519,13 @@ bool pool_is_calibrating(const struct pool *pool)
     return false;
 }
 
-static bool ends_calibration(const struct pool *pool, const struct pool_event *planned)
+static bool pool_ends_calibration(const struct pool *pool, const struct pool_event *planned)
 {
-    return says_calibration_is_off(planned) && pool_is_calibrating(pool);
+    return pool_says_calibration_is_off(planned) && pool_is_calibrating(pool);
 }
 
 /* Frees the readers who were kept from real work, and takes back the calibrations that no one has begun. */
-static struct wf_verdict end_calibration(const struct pool_turn *turn)
+static struct wf_verdict pool_end_calibration(const struct pool_turn *turn)
 {
     struct pool *pool = turn->pool;
     pool->is_calibration_off = true;
@@ -574,7 +574,7 @@ static void judge(const struct pool_turn *turn, struct pool_reader *reader, bool
 }
 
 /* Only the reader's current calibration counts; one whose paper left the shelf is ignored. */
-static struct wf_verdict rule_take_told(const struct pool_turn *turn)
+static struct wf_verdict pool_rule_take_told(const struct pool_turn *turn)
 {
     const struct pool_event *event = turn->event;
     int32_t who = pool_reader_of(turn->pool, event->reader);
@@ -645,7 +645,7 @@ static int32_t place_rows(const struct pool_turn *turn,
             pool_room(&turn->pool->readers[reader], turn->today) == 0 ||
             !pool_may_read(turn->pool, &turn->pool->papers[at], reader, turn->today))
             continue;
-        give(turn, at, row->place - 1, reader);
+        pool_give(turn, at, row->place - 1, reader);
         placed[count++] = (struct pool_placed){.paper = at, .reader = reader};
     }
     return count;
@@ -665,15 +665,15 @@ static void note_lacks(const struct pool_turn *turn)
 
 bool pool_is_stale(const struct pool *pool, const struct pool_event *planned, wf_date today)
 {
-    return planned->plan != pool->changes || ends_calibration(pool, planned) ||
+    return planned->plan != pool->changes || pool_ends_calibration(pool, planned) ||
            (planned->made_on != WF_NO_DATE && planned->made_on != today);
 }
 
-static struct wf_verdict rule_take_plan(const struct pool_turn *turn)
+static struct wf_verdict pool_rule_take_plan(const struct pool_turn *turn)
 {
     struct pool *pool = turn->pool;
-    if (ends_calibration(pool, turn->event))
-        return end_calibration(turn);
+    if (pool_ends_calibration(pool, turn->event))
+        return pool_end_calibration(turn);
     if (pool_is_stale(pool, turn->event, turn->today)) { /* plan again */
         if (!pool->planning)
             return wf_ignored();
@@ -681,7 +681,7 @@ static struct wf_verdict rule_take_plan(const struct pool_turn *turn)
         return wf_applied();
     }
     pool->rules = turn->event->rules;
-    pool->is_calibration_off = says_calibration_is_off(turn->event);
+    pool->is_calibration_off = pool_says_calibration_is_off(turn->event);
     release_moved(turn);
     struct pool_placed placed[POOL_ROWS_MAX];
     int32_t count = place_rows(turn, placed);
@@ -704,7 +704,7 @@ static struct wf_verdict rule_take_plan(const struct pool_turn *turn)
 /* ---- cards ---- */
 
 /* Takes places away from readers who may no longer read the paper, and tells it who avoids its writer. */
-static void vacate(const struct pool_turn *turn, int32_t at)
+static void pool_vacate(const struct pool_turn *turn, int32_t at)
 {
     struct pool_paper *paper = &turn->pool->papers[at];
     for (int32_t place = 0; place < EXAM_SLOTS; place++) {
@@ -786,11 +786,11 @@ static void keep_avoiding(struct pool *pool, int32_t who, const struct pool_card
         struct pool_paper *paper = &pool->papers[i];
         if (pool_avoids(pool, paper, who) &&
             !pool_tokens_common(next->avoids, next->avoid_count, paper->tokens, paper->token_count))
-            pass_over(paper, who, POOL_NEVER_AGAIN);
+            pool_pass_over(paper, who, POOL_NEVER_AGAIN);
     }
 }
 
-static struct wf_verdict rule_take_card(const struct pool_turn *turn)
+static struct wf_verdict pool_rule_take_card(const struct pool_turn *turn)
 {
     struct pool *pool = turn->pool;
     const struct pool_event *event = turn->event;
@@ -815,7 +815,7 @@ static struct wf_verdict rule_take_card(const struct pool_turn *turn)
     pool_retry_lacking(pool);
     for (int32_t i = 0; i < pool->paper_count; i++) {
         if (pool->papers[i].handle[0])
-            vacate(turn, i);
+            pool_vacate(turn, i);
         if (pool->papers[i].handle[0] && event->has_left)
             notify_reader_left(turn, i, who);
     }
@@ -856,7 +856,7 @@ static void take_reported_place(const struct pool_turn *turn, int32_t at, int32_
     if (slot->choice > turn->event->seen)
         return;
     if (slot->reader != POOL_NOBODY && slot->reader != reader) {
-        note_missed(turn, &turn->pool->papers[at], slot);
+        pool_note_missed(turn, &turn->pool->papers[at], slot);
         pool_take(turn->pool, slot);
     }
     slot->wanted = wish != NULL;
@@ -893,7 +893,7 @@ static void free_offered(struct pool *pool, int32_t at)
         for (int32_t place = 0; place < EXAM_SLOTS; place++)
             is_offered |= paper->slots[place].reader == who && !paper->slots[place].opened;
         if (is_offered)
-            each_author(pool, paper, who, drop_author);
+            pool_each_author(pool, paper, who, pool_drop_author);
     }
 }
 
@@ -923,7 +923,7 @@ static void describe_paper(const struct pool_turn *turn, struct pool_paper *pape
     for (int32_t i = 0; i < event->held_count; i++) {
         int32_t reader = pool_reader_of(turn->pool, event->held[i].id);
         if (reader != POOL_NOBODY)
-            note_seating(paper, reader);
+            pool_note_seating(paper, reader);
     }
     take_names(turn->pool, event->pinned, event->pinned_count, paper->pinned, &paper->pinned_count,
                POOL_PINNED_MAX);
@@ -938,13 +938,13 @@ static void free_unopened(const struct pool_turn *turn, struct pool_paper *paper
         return;
     for (int32_t i = paper->seating_count; i-- > 0;) {
         int32_t who = paper->seatings[i].reader;
-        if (is_reported_seated(turn->event, pool->readers[who].id)) {
-            each_author(pool, paper, who, add_author);
+        if (pool_is_reported_seated(turn->event, pool->readers[who].id)) {
+            pool_each_author(pool, paper, who, pool_add_author);
         } else if (!pool_has_slot(paper, who) &&
                    pool->readers[who].lent.paper != paper - pool->papers + 1) {
             if (paper->calibrates) /* do not offer them this calibration again */
-                pass_over(paper, who, turn->today);
-            each_author(pool, paper, who, drop_author);
+                pool_pass_over(paper, who, turn->today);
+            pool_each_author(pool, paper, who, pool_drop_author);
             paper->seatings[i] = paper->seatings[--paper->seating_count];
             paper->seatings[paper->seating_count].reader = 0;
         }
@@ -958,7 +958,7 @@ static void want_readers(const struct pool_turn *turn, int32_t at)
     for (int32_t place = 0; place < EXAM_SLOTS; place++)
         take_reported_place(turn, at, place);
     free_unopened(turn, &turn->pool->papers[at]);
-    vacate(turn, at);
+    pool_vacate(turn, at);
 }
 
 static void want_nobody(const struct pool_turn *turn, int32_t at)
@@ -986,7 +986,7 @@ static int32_t allocate_paper(struct pool *pool)
     return at < 0 ? pool_clear_shelf(pool) : at;
 }
 
-static struct wf_verdict rule_take_needs(const struct pool_turn *turn)
+static struct wf_verdict pool_rule_take_needs(const struct pool_turn *turn)
 {
     struct pool *pool = turn->pool;
     bool needs_no_readers = turn->event->round == 0;
@@ -1026,7 +1026,7 @@ static struct wf_verdict report_delay(const struct pool_turn *turn, int32_t read
     return wf_applied();
 }
 
-static struct wf_verdict rule_pass_delay(const struct pool_turn *turn)
+static struct wf_verdict pool_rule_pass_delay(const struct pool_turn *turn)
 {
     const struct exam_delay *delay = &turn->event->delay;
     int32_t who = pool_reader_of(turn->pool, delay->reader);
@@ -1062,7 +1062,7 @@ static bool is_announced(const struct pool_turn *turn, const struct pool_reader 
            turn->now < reader->offered_at + POOL_OFFERS_TOGETHER;
 }
 
-static struct wf_verdict rule_notice(const struct pool_turn *turn)
+static struct wf_verdict pool_rule_notice(const struct pool_turn *turn)
 {
     const struct pool_event *event = turn->event;
     int32_t who = pool_reader_of(turn->pool, event->reader);
@@ -1096,7 +1096,7 @@ static struct pool_slot *reported_slot(const struct pool_turn *turn, int32_t at)
 /* Decides whether an overdue seat is replaced: if its reader no longer has the place, if that was already granted
  * today, or if there is a spare reader. `replaced_on` notes the grant, because both readers of a paper are often
  * late on the same day, and one spare reader replaces only one. */
-static struct wf_verdict rule_judge_overdue(const struct pool_turn *turn)
+static struct wf_verdict pool_rule_judge_overdue(const struct pool_turn *turn)
 {
     int32_t at = pool_paper_of(turn->pool, turn->event->handle);
     struct pool_slot *slot = reported_slot(turn, at);
@@ -1110,7 +1110,7 @@ static struct wf_verdict rule_judge_overdue(const struct pool_turn *turn)
 
 /* Notes that a reader declined, which is an answer and so clears their missed offers. The paper's report of the
  * empty place can come before or after this, so they may no longer have the place. */
-static struct wf_verdict rule_note_declined(const struct pool_turn *turn)
+static struct wf_verdict pool_rule_note_declined(const struct pool_turn *turn)
 {
     int32_t reader = pool_reader_of(turn->pool, turn->event->reader);
     struct pool_slot *slot = reported_slot(turn, pool_paper_of(turn->pool, turn->event->handle));
@@ -1163,7 +1163,7 @@ wf_time pool_next_deadline(const void *policy, const void *state)
     return again < night ? again : night;
 }
 
-static struct wf_verdict rule_pass_time(const struct pool_turn *turn)
+static struct wf_verdict pool_rule_pass_time(const struct pool_turn *turn)
 {
     struct pool *pool = turn->pool;
     if (turn->now < pool_next_deadline(NULL, pool))
@@ -1184,7 +1184,7 @@ static struct wf_verdict rule_pass_time(const struct pool_turn *turn)
 enum { POOL_STATE_COUNT = 1 };
 typedef struct wf_verdict rule_f(const struct pool_turn *turn);
 static rule_f *const transitions[POOL_EVENT_COUNT][POOL_STATE_COUNT] = {
-#define WF_TRANSITIONS(event, ...) WF_ROW(POOL_STATE_COUNT, rule_, __VA_ARGS__),
+#define WF_TRANSITIONS(event, ...) WF_ROW(POOL_STATE_COUNT, pool_rule_, __VA_ARGS__),
 #include "pool_transitions.def"
 #undef WF_TRANSITIONS
 };
