@@ -3,10 +3,10 @@
  *
  * Part one arrives as a count of correct answers.  Part two is essays, which become a paper that readers score
  * elsewhere; each result of a paper is a numbered `resolution`.  An attempt goes from EXAM_SCHEDULED through
- * EXAM_SCORING to EXAM_FAILED or, if passed, EXAM_OVER.  decide() ends it when both parts have a result and nothing,
+ * EXAM_SCORING to EXAM_FAILED or, if passed, EXAM_OVER.  exam_decide() ends it when both parts have a result and nothing,
  * such as a hold on the results, is in the way.  A passed part carries over to the retake.
  *
- * An appeal or a correction can change an earlier attempt, and settle() then carries its passes into the current
+ * An appeal or a correction can change an earlier attempt, and exam_settle() then carries its passes into the current
  * one.  An integer `earlier` counts those attempts from 1, with 0 for the current one.  Sets of parts are bits
  * (EXAM_ONE, EXAM_TWO), while EXAM_PART_ONE and EXAM_PART_TWO are the numbers in events.
  * See SPEC-exam.md. */
@@ -41,7 +41,7 @@ static int32_t senders_hold(const struct application_work *work)
 
 /* Extends exam eligibility to at least held_days + more_days from today, so that our own delays do
  * not use it up. */
-static void extend_eligibility(struct application_work *work, int32_t more_days)
+static void exam_extend_eligibility(struct application_work *work, int32_t more_days)
 {
     struct application_state *after = work->after;
     wf_date min = application_today(work) + work->policy->held_days + more_days;
@@ -52,7 +52,7 @@ static void extend_eligibility(struct application_work *work, int32_t more_days)
     after->due = application_end_of(work, after->eligible_until);
 }
 
-static void forget_scores(struct application_exam *exam)
+static void exam_forget_scores(struct application_exam *exam)
 {
     exam->appeals = exam->appealed_on = 0;
     exam->resolution = exam->lost_resolutions = 0;
@@ -64,17 +64,17 @@ static void forget_scores(struct application_exam *exam)
     exam->score_hundredths = exam->max = exam->pass_percent = 0;
 }
 
-static void forget_essays(struct application_exam *exam)
+static void exam_forget_essays(struct application_exam *exam)
 {
     memset(exam->paper, 0, sizeof exam->paper);
     exam->essays_on = 0;
     exam->is_paper_gone = false;
-    forget_scores(exam);
+    exam_forget_scores(exam);
 }
 
-static void settle(struct application_work *work);
+static void exam_settle(struct application_work *work);
 
-static void remember_attempt(struct application_work *work, bool with_paper)
+static void exam_remember_attempt(struct application_work *work, bool with_paper)
 {
     if (work->after->exam.step == EXAM_FAILED)
         application_remember_attempt(work->after, with_paper);
@@ -82,7 +82,8 @@ static void remember_attempt(struct application_work *work, bool with_paper)
 
 /* The earlier attempt with this exam ID, or NULL.  While the current result is from elsewhere, only
  * an attempt that still lacks a part or its essays is found. */
-static struct application_attempt *earlier_attempt(struct application_work *work, const char *id)
+static struct application_attempt *exam_earlier_attempt(struct application_work *work,
+                                                        const char *id)
 {
     struct application_state *after = work->after;
     if (!id[0] || is_current(&after->exam, id))
@@ -97,7 +98,7 @@ static struct application_attempt *earlier_attempt(struct application_work *work
 }
 
 /* Counts the earlier attempts from 1.  0: none has the ID. */
-static int32_t earlier_with_id(const struct application_attempts *attempts, const char *id)
+static int32_t exam_earlier_with_id(const struct application_attempts *attempts, const char *id)
 {
     int32_t earlier = id[0] ? attempts->count : 0;
     while (earlier && strcmp(attempts->list[earlier - 1].id, id) != 0)
@@ -106,13 +107,14 @@ static int32_t earlier_with_id(const struct application_attempts *attempts, cons
 }
 
 /* Marks the effects from `first` on as being about the earlier attempt `earlier`. */
-static void tag_effects_with_attempt(struct application_work *work, int32_t first, int32_t earlier)
+static void exam_tag_effects_with_attempt(struct application_work *work, int32_t first,
+                                          int32_t earlier)
 {
     for (int32_t i = first; i < work->effects->count; i++)
         work->effects->list[i].attempt = earlier;
 }
 
-static void call_off_request(struct application_work *work)
+static void exam_call_off_request(struct application_work *work)
 {
     struct application_exam *exam = &work->after->exam;
     if (exam->retake_on != WF_NO_DATE)
@@ -123,13 +125,15 @@ static void call_off_request(struct application_work *work)
 
 /* ---- the form of a sitting ---- */
 
-static const struct wf_material *form_named(const struct application_work *work, const char *name)
+static const struct wf_material *exam_material_named(const struct application_work *work,
+                                                     const char *name)
 {
     return wf_material_named(work->policy->materials, WF_MATERIAL_EXAM, name, 0);
 }
 
 /* Any other form is refused as unknown, so that no one learns that it exists. */
-static bool is_available(const struct application_work *work, const struct wf_material *form)
+static bool exam_form_is_available(const struct application_work *work,
+                                   const struct wf_material *form)
 {
     const struct application_registration *registration = &work->after->registration;
     return wf_material_serves(form, registration->association) && form->since <= work->now &&
@@ -144,8 +148,8 @@ static enum application_reason_id choose_form(const struct application_work *wor
     const struct application_sitting *wish = &work->event->is.sitting;
     if (!wish->form[0] || strcmp(wish->form, chosen) == 0)
         return APPLICATION_REASON_NONE;
-    const struct wf_material *form = form_named(work, wish->form);
-    if (!form || !is_available(work, form))
+    const struct wf_material *form = exam_material_named(work, wish->form);
+    if (!form || !exam_form_is_available(work, form))
         return APPLICATION_REASON_FORM_UNKNOWN;
     if (form->until && form->until <= work->now &&
         form->until <= application_end_of(work, wish->on - 1))
@@ -212,7 +216,7 @@ static enum application_reason_id may_sit(const struct application_work *work,
 static void begin_attempt(struct application_work *work)
 {
     struct application_exam *exam = &work->after->exam;
-    remember_attempt(work, exam->retake_parts & EXAM_TWO);
+    exam_remember_attempt(work, exam->retake_parts & EXAM_TWO);
     memset(&work->after->exam_here, 0, sizeof work->after->exam_here);
     int32_t parts = exam->step == EXAM_FAILED ? exam->retake_parts : EXAM_BOTH;
     for (int32_t part = EXAM_PART_ONE; part <= EXAM_PART_TWO; part++) {
@@ -222,7 +226,7 @@ static void begin_attempt(struct application_work *work)
     exam->essays_on = 0;
     /* After a result from elsewhere, `paper` still has an earlier attempt's handle. */
     if (exam->part_two == EXAM_OPEN || (!exam->id[0] && exam->paper[0] && !exam->resolution))
-        forget_essays(exam);
+        exam_forget_essays(exam);
     exam->parts = exam_parts_owed(exam);
     exam->missed = exam->spared = exam->result_on = exam->first_result_on = 0;
     exam->attempt++;
@@ -263,7 +267,7 @@ struct wf_verdict application_rule_exam_scheduled(struct application_work *work)
         return correct_form(work);
     if (is_same_sitting && exam->step != EXAM_FAILED)
         return application_unchanged(work, APPLICATION_REASON_KNOWN);
-    struct application_attempt *earlier = earlier_attempt(work, wish->exam);
+    struct application_attempt *earlier = exam_earlier_attempt(work, wish->exam);
     if (earlier && wish->form[0] && earlier->sitting_on == wish->on &&
         earlier->parts & ~attempt_parts_in(earlier) & EXAM_TWO)
         return correct_earlier_form(work, earlier);
@@ -306,7 +310,7 @@ struct wf_verdict application_rule_exam_scheduled(struct application_work *work)
 /* ---- the end of an attempt ---- */
 
 /* After a failed attempt, sets the first day for a retake, and restarts the time of eligibility. */
-static void begin_waiting(struct application_work *work)
+static void exam_begin_waiting(struct application_work *work)
 {
     struct application_exam *exam = &work->after->exam;
     wf_date today = application_today(work);
@@ -323,7 +327,7 @@ static void begin_waiting(struct application_work *work)
     work->after->due = application_end_of(work, work->after->eligible_until);
 }
 
-static void date_result(struct application_work *work)
+static void exam_date_result(struct application_work *work)
 {
     struct application_exam *exam = &work->after->exam;
     exam->result_on = application_today(work);
@@ -332,49 +336,49 @@ static void date_result(struct application_work *work)
         exam->first_result_on = exam->result_on;
 }
 
-static void send_result(struct application_work *work)
+static void exam_send_result(struct application_work *work)
 {
     work->after->exam.is_two_unreleased = false;
     application_send_outcome(work, INTAKE_OUTCOME_EXAM_RESULT);
     application_mail(work, APPLICATION_MAIL_EXAM_FEEDBACK, application_today(work));
 }
 
-static void endorse(struct application_work *work)
+static void exam_endorse(struct application_work *work)
 {
     struct application_exam *exam = &work->after->exam;
     wf_date today = application_today(work);
-    call_off_request(work);
-    date_result(work);
+    exam_call_off_request(work);
+    exam_date_result(work);
     exam->step = EXAM_OVER;
     work->after->due = 0; /* a passed exam does not run out while a sanction holds up the grant */
-    send_result(work);
+    exam_send_result(work);
     application_endorse(work, today);
 }
 
 /* Once both parts have a result, the applicant is endorsed or waits for a retake. */
-static void decide(struct application_work *work)
+static void exam_decide(struct application_work *work)
 {
     struct application_exam *exam = &work->after->exam;
     if (exam->part_one == EXAM_OPEN || exam->part_two == EXAM_OPEN || exam->hold ||
         exam->is_doubted || exam->appealed_on ||
         (exam->id[0] && exam_awaits_correction(work->after)))
         return;
-    date_result(work);
+    exam_date_result(work);
     if (exam->part_one == EXAM_PASSED && exam->part_two == EXAM_PASSED) {
-        endorse(work);
+        exam_endorse(work);
         return;
     }
     exam->step = EXAM_FAILED;
-    begin_waiting(work);
+    exam_begin_waiting(work);
     /* A requested retake survives a correction, if its day is still allowed. */
     if (exam->retake_on != WF_NO_DATE && exam->retake_on >= exam_first_retake_day(exam))
         exam->retake_parts = exam_parts_to_pass(exam);
     else
-        call_off_request(work);
-    send_result(work);
+        exam_call_off_request(work);
+    exam_send_result(work);
 }
 
-static void begin_scoring(struct application_work *work)
+static void exam_begin_scoring(struct application_work *work)
 {
     struct application_exam *exam = &work->after->exam;
     if (exam->step == EXAM_ELIGIBLE) { /* the examinee had been reported absent */
@@ -415,7 +419,7 @@ static bool awaits_answer(const struct application_attempt *attempt)
 }
 
 /* Queues the letter that explains why a result comes again, unless this step already has. */
-static void explain_reading(struct application_work *work, int32_t part_two)
+static void exam_explain_reading(struct application_work *work, int32_t part_two)
 {
     for (int32_t i = 0; i < work->effects->count; i++) {
         const struct application_effect *effect = &work->effects->list[i];
@@ -431,7 +435,7 @@ static void release_earlier(struct application_work *work, int32_t earlier)
 {
     const struct application_state *after = work->after;
     struct application_attempt *attempt = &work->after->attempts.list[earlier - 1];
-    int32_t index = earlier_with_id(&work->before->attempts, attempt->id),
+    int32_t index = exam_earlier_with_id(&work->before->attempts, attempt->id),
             first = work->effects->count;
     if (attempt_parts_open(attempt))
         attempt->result_on = attempt->first_result_on = 0;
@@ -458,14 +462,14 @@ static void release_earlier(struct application_work *work, int32_t earlier)
         return;
     /* Two cases send nothing.  A new score is not sent if the current exam is finished and has the same paper, since
      * its result had that score.  Any other change is not sent if the exam stage is over, the attempt passed both
-     * parts, or it gained a pass while the current attempt is failed, whose result settle() sends again. */
+     * parts, or it gained a pass while the current attempt is failed, whose result exam_settle() sends again. */
     if (is_rescored) {
         const char *paper = attempt->paper[0] ? attempt->paper : attempt->essays;
         if (exam_is_finished(&after->exam) && after->exam.resolution &&
             strcmp(after->exam.paper, paper) == 0)
             return;
         if (!answers_appeal && !attempt_parts_open(was))
-            explain_reading(work, attempt->part_two);
+            exam_explain_reading(work, attempt->part_two);
     } else if (after->state != APPLICATION_EXAM_ELIGIBLE || after->exam.step == EXAM_OVER ||
                (gains_pass && after->exam.step == EXAM_FAILED) ||
                (attempt->part_one == EXAM_PASSED && attempt->part_two == EXAM_PASSED)) {
@@ -475,7 +479,7 @@ static void release_earlier(struct application_work *work, int32_t earlier)
     application_queue_mail(work, (struct application_mail_effect){
                                      APPLICATION_MAIL_EXAM_FEEDBACK, application_today(work),
                                      .exam_news = answers_appeal ? EXAM_NEWS_APPEAL : 0});
-    tag_effects_with_attempt(work, first, earlier);
+    exam_tag_effects_with_attempt(work, first, earlier);
 }
 
 void application_update_exam_waits(struct application_work *work)
@@ -508,7 +512,7 @@ void application_update_exam_waits(struct application_work *work)
 
 /* ---- taking a part back ---- */
 
-static void take_endorsement_back(struct application_work *work)
+static void exam_take_endorsement_back(struct application_work *work)
 {
     if (work->after->state != APPLICATION_ENDORSED)
         return;
@@ -518,13 +522,13 @@ static void take_endorsement_back(struct application_work *work)
 }
 
 /* Reopens these parts of the current attempt, and revokes an endorsement that rested on them. */
-static void reopen_parts(struct application_work *work, int32_t parts)
+static void exam_reopen_parts(struct application_work *work, int32_t parts)
 {
     struct application_state *after = work->after;
     struct application_exam *exam = &after->exam;
     bool was_released = exam_is_finished(exam);
     bool ends_appeal = parts & EXAM_TWO && (exam->appealed_on || exam_is_appealed(exam));
-    take_endorsement_back(work);
+    exam_take_endorsement_back(work);
     if (parts & EXAM_ONE) {
         exam->part_one = EXAM_OPEN;
         exam->correct = exam->items = 0;
@@ -534,7 +538,7 @@ static void reopen_parts(struct application_work *work, int32_t parts)
         if (exam->paper[0])
             application_push(work, APPLICATION_PAPER_END);
         exam->part_two = EXAM_OPEN;
-        forget_essays(exam);
+        exam_forget_essays(exam);
     }
     exam->missed &= ~parts;
     exam->retake_parts = exam->result_on = 0;
@@ -554,16 +558,16 @@ static void reopen_parts(struct application_work *work, int32_t parts)
 }
 
 /* Reopens the part if it was failed as missed or late, so that the result which has now arrived can count. */
-static void reopen_if_late(struct application_work *work, int32_t part)
+static void exam_reopen_if_late(struct application_work *work, int32_t part)
 {
     if (exam_parts_taken_late(&work->after->exam) & part)
-        reopen_parts(work, part);
+        exam_reopen_parts(work, part);
 }
 
 /* ---- correcting an earlier attempt ---- */
 
-static void mail_amendment(struct application_work *work, struct application_attempt *attempt,
-                           int32_t news)
+static void exam_mail_amendment(struct application_work *work, struct application_attempt *attempt,
+                                int32_t news)
 {
     if (news & (EXAM_NOW_PASSED | EXAM_NOW_NOT_PASSED))
         attempt->first_result_on = application_today(work);
@@ -594,17 +598,17 @@ static void drop_lost_passes(struct application_work *work)
     }
     if (lost & EXAM_TWO) {
         exam->part_two = EXAM_NOT_PASSED;
-        forget_essays(exam);
+        exam_forget_essays(exam);
     }
     exam->parts |= reopened;
     exam->spared &= ~reopened;
     if (exam->retake_parts)
         exam->retake_parts |= lost;
     if (reopened || (lost && exam->step == EXAM_OVER))
-        reopen_parts(work, reopened);
+        exam_reopen_parts(work, reopened);
     if (is_absent)
         exam->step = EXAM_ELIGIBLE;
-    settle(work);
+    exam_settle(work);
 }
 
 static void end_earlier_essays(struct application_work *work, struct application_attempt *attempt)
@@ -613,7 +617,7 @@ static void end_earlier_essays(struct application_work *work, struct application
     application_push(work, APPLICATION_PAPER_END)->attempt =
         (int32_t)(attempt - after->attempts.list) + 1;
     if (strcmp(after->exam.paper, attempt->essays) == 0)
-        forget_essays(&after->exam);
+        exam_forget_essays(&after->exam);
     for (int32_t i = 0; i < after->attempts.count; i++) {
         struct application_attempt *holder = &after->attempts.list[i];
         if (holder != attempt && strcmp(holder->paper, attempt->essays) != 0)
@@ -629,8 +633,8 @@ static void end_earlier_essays(struct application_work *work, struct application
     memset(attempt->essays, 0, sizeof attempt->essays);
 }
 
-static void reopen_earlier(struct application_work *work, struct application_attempt *attempt,
-                           int32_t part)
+static void exam_reopen_earlier(struct application_work *work, struct application_attempt *attempt,
+                                int32_t part)
 {
     const struct application_state *after = work->after;
     int32_t holder = application_essays_attempt(&after->exam, &after->attempts,
@@ -638,7 +642,7 @@ static void reopen_earlier(struct application_work *work, struct application_att
     bool ends_appeal =
         part == EXAM_TWO && attempt->essays[0] && application_exam_at(after, holder).appealed_on;
     if (!(attempt_parts_open(attempt) & part))
-        mail_amendment(work, attempt, part | (ends_appeal ? EXAM_APPEAL_ENDS : 0));
+        exam_mail_amendment(work, attempt, part | (ends_appeal ? EXAM_APPEAL_ENDS : 0));
     attempt->is_lapsed = false;
     *(part == EXAM_ONE ? &attempt->part_one : &attempt->part_two) = EXAM_OPEN;
     if (part == EXAM_ONE)
@@ -657,7 +661,7 @@ static struct wf_verdict withdraw_earlier(struct application_work *work,
         return application_refuse(APPLICATION_REASON_PART_NOT_KNOWN);
     if (exam->step == EXAM_OVER && !(attempt_passes(attempt) & part))
         return application_refuse(APPLICATION_REASON_PASSED_SINCE);
-    reopen_earlier(work, attempt, part);
+    exam_reopen_earlier(work, attempt, part);
     application_corrected(work);
     drop_lost_passes(work);
     return wf_applied();
@@ -665,15 +669,15 @@ static struct wf_verdict withdraw_earlier(struct application_work *work,
 
 /* Handles an absence from the parts that an earlier attempt still owes.  If it has another part, the owed one fails.
  * Otherwise the attempt does not count and is dropped. */
-static struct wf_verdict miss_earlier(struct application_work *work,
-                                      struct application_attempt *attempt)
+static struct wf_verdict exam_miss_earlier(struct application_work *work,
+                                           struct application_attempt *attempt)
 {
     int32_t owed = attempt_parts_owed(attempt);
     if (!owed)
         return application_refuse(APPLICATION_REASON_NOTHING_MISSING);
     if (attempt_parts_in(attempt) || attempt->gained) {
         *(owed == EXAM_ONE ? &attempt->part_one : &attempt->part_two) = EXAM_NOT_PASSED;
-        mail_amendment(work, attempt, owed | EXAM_NOW_NOT_PASSED);
+        exam_mail_amendment(work, attempt, owed | EXAM_NOW_NOT_PASSED);
     } else {
         application_mail(work, APPLICATION_MAIL_EXAM_UNCOUNTED, attempt->sitting_on);
         application_note_absence(&work->after->attempts, attempt->sitting_on, true);
@@ -685,8 +689,8 @@ static struct wf_verdict miss_earlier(struct application_work *work,
 }
 
 /* Takes a score of part one for an earlier attempt: its first score, or a correction by staff. */
-static struct wf_verdict score_earlier(struct application_work *work,
-                                       struct application_attempt *attempt)
+static struct wf_verdict exam_score_earlier(struct application_work *work,
+                                            struct application_attempt *attempt)
 {
     struct application_exam *exam = &work->after->exam;
     const struct application_part *part = &work->event->is.part;
@@ -715,23 +719,23 @@ static struct wf_verdict score_earlier(struct application_work *work,
     else if (has_score)
         return wf_applied();
     attempt->is_lapsed = false;
-    mail_amendment(work, attempt,
-                   EXAM_ONE | (verdict == EXAM_PASSED ? EXAM_NOW_PASSED : EXAM_NOW_NOT_PASSED));
+    exam_mail_amendment(
+        work, attempt, EXAM_ONE | (verdict == EXAM_PASSED ? EXAM_NOW_PASSED : EXAM_NOW_NOT_PASSED));
     if (changes_verdict)
         drop_lost_passes(work);
     else
-        settle(work);
+        exam_settle(work);
     return wf_applied();
 }
 
 /* Drops all earlier attempts whose results came from elsewhere. */
-static struct wf_verdict unrecord_earlier(struct application_work *work)
+static struct wf_verdict exam_unrecord_earlier(struct application_work *work)
 {
     struct application_attempts *attempts = &work->after->attempts;
     for (int32_t i = attempts->count - 1; i >= 0; i--) {
         if (!attempts->list[i].is_elsewhere)
             continue;
-        mail_amendment(work, &attempts->list[i], EXAM_BOTH);
+        exam_mail_amendment(work, &attempts->list[i], EXAM_BOTH);
         application_drop_attempt(work->after, &attempts->list[i]);
     }
     if (attempts->count == work->before->attempts.count)
@@ -743,7 +747,7 @@ static struct wf_verdict unrecord_earlier(struct application_work *work)
 
 /* ---- an absence, and a hold ---- */
 
-static void cancel_sitting(struct application_work *work, enum application_mail_id mail)
+static void exam_cancel_sitting(struct application_work *work, enum application_mail_id mail)
 {
     struct application_state *after = work->after;
     const struct wf_edition *edition = application_edition(work, application_today(work));
@@ -753,17 +757,17 @@ static void cancel_sitting(struct application_work *work, enum application_mail_
     /* Taking a result back cleared the last day of eligibility, so it starts anew. */
     if (after->eligible_until == WF_NO_DATE && edition && edition->exam_eligibility_days)
         after->eligible_until = application_today(work) + edition->exam_eligibility_days;
-    extend_eligibility(work, 0);
+    exam_extend_eligibility(work, 0);
     application_mail(work, mail, after->exam.sitting_on);
-    call_off_request(work);
+    exam_call_off_request(work);
 }
 
 struct wf_verdict application_rule_exam_missed(struct application_work *work)
 {
     struct application_exam *exam = &work->after->exam;
-    struct application_attempt *earlier = earlier_attempt(work, work->event->is.correction.id);
+    struct application_attempt *earlier = exam_earlier_attempt(work, work->event->is.correction.id);
     if (earlier)
-        return miss_earlier(work, earlier);
+        return exam_miss_earlier(work, earlier);
     if (!is_current(exam, work->event->is.correction.id))
         return application_refuse(APPLICATION_REASON_EXAM_UNKNOWN);
     if (exam->step == EXAM_ELIGIBLE || (exam->missed && !exam_parts_owed(exam)))
@@ -773,16 +777,16 @@ struct wf_verdict application_rule_exam_missed(struct application_work *work)
     if (exam_parts_owed(exam) & EXAM_TWO)
         exam->are_essays_lost = false;
     if (!exam_parts_in(exam)) {
-        reopen_parts(work, exam->missed);
+        exam_reopen_parts(work, exam->missed);
         application_corrected(work);
-        cancel_sitting(work, APPLICATION_MAIL_EXAM_CANCELED);
+        exam_cancel_sitting(work, APPLICATION_MAIL_EXAM_CANCELED);
         return wf_applied();
     }
     exam->missed = exam_parts_owed(exam);
     *part_of(exam, exam->missed == EXAM_ONE ? EXAM_PART_ONE : EXAM_PART_TWO) = EXAM_NOT_PASSED;
     if (exam->missed == EXAM_ONE)
         exam->correct = exam->items = 0;
-    decide(work);
+    exam_decide(work);
     return wf_applied();
 }
 
@@ -805,7 +809,7 @@ struct wf_verdict application_rule_exam_hold(struct application_work *work)
         exam->is_one_unreleased = false;
         application_send_outcome(work, INTAKE_OUTCOME_EXAM_PART);
     }
-    decide(work);
+    exam_decide(work);
     return wf_applied();
 }
 
@@ -818,7 +822,7 @@ struct wf_verdict application_rule_part_withdrawn(struct application_work *work)
     int32_t part = wish->part == EXAM_PART_ONE ? EXAM_ONE : EXAM_TWO;
     int32_t unsat = exam->missed | exam_parts_lapsed(exam);
     bool has_one = exam->part_one != EXAM_OPEN && exam->sat_one == exam->attempt;
-    struct application_attempt *earlier = earlier_attempt(work, wish->id);
+    struct application_attempt *earlier = exam_earlier_attempt(work, wish->id);
     if (earlier && exam->id[0])
         return withdraw_earlier(work, earlier, part);
     if (!is_current(exam, wish->id))
@@ -828,12 +832,12 @@ struct wf_verdict application_rule_part_withdrawn(struct application_work *work)
     if (work->event->is_by_vendor && (exam_is_finished(exam) || exam->appealed_on))
         return application_refuse(APPLICATION_REASON_REGISTRAR_ONLY);
     /* Reopens a missed part too, since it counts as failed only beside a part that was taken. */
-    reopen_parts(work, part | unsat);
+    exam_reopen_parts(work, part | unsat);
     application_corrected(work);
     if (exam->was_absent && !exam_parts_in(exam))
-        cancel_sitting(work, APPLICATION_MAIL_EXAM_UNCOUNTED);
+        exam_cancel_sitting(work, APPLICATION_MAIL_EXAM_UNCOUNTED);
     if (work->after->attempts.count)
-        settle(work);
+        exam_settle(work);
     return wf_applied();
 }
 
@@ -845,7 +849,7 @@ struct wf_verdict application_rule_lapse_undone(struct application_work *work)
     if (!is_current(exam, work->event->is.correction.id))
         return application_refuse(APPLICATION_REASON_EXAM_UNKNOWN);
     struct wf_verdict verdict = application_rule_reopening(work);
-    reopen_parts(work, exam_parts_lapsed(exam));
+    exam_reopen_parts(work, exam_parts_lapsed(exam));
     return verdict;
 }
 
@@ -884,9 +888,9 @@ struct wf_verdict application_rule_exam_part(struct application_work *work)
 {
     struct application_exam *exam = &work->after->exam;
     const struct application_part *part = &work->event->is.part;
-    struct application_attempt *earlier = earlier_attempt(work, part->exam);
+    struct application_attempt *earlier = exam_earlier_attempt(work, part->exam);
     if (earlier && part->part == EXAM_PART_ONE && !work->after->removed_on)
-        return score_earlier(work, earlier);
+        return exam_score_earlier(work, earlier);
     bool passed = false;
     enum application_reason_id reason = judge_part_one(work, part, &passed);
     /* Staff correct a score in place if its verdict stays, since nothing rests on the number. */
@@ -901,7 +905,7 @@ struct wf_verdict application_rule_exam_part(struct application_work *work)
         reason = APPLICATION_REASON_DATE_AHEAD;
     if (reason != APPLICATION_REASON_NONE)
         return application_refuse(reason);
-    reopen_if_late(work, EXAM_ONE);
+    exam_reopen_if_late(work, EXAM_ONE);
     /* Otherwise a portal could guess a held score, since resending it answers "known". */
     if (exam->is_one_unreleased && exam->hold == EXAM_HELD_BY_OFFICE && !application_by_staff(work))
         return application_refuse(APPLICATION_REASON_HELD_BY_OFFICE);
@@ -913,11 +917,11 @@ struct wf_verdict application_rule_exam_part(struct application_work *work)
     exam->sat_one = exam->attempt;
     exam->correct = part->correct;
     exam->items = part->items;
-    begin_scoring(work);
+    exam_begin_scoring(work);
     exam->is_one_unreleased = exam->hold != EXAM_NOT_HELD;
     if (!exam->hold)
         application_send_outcome(work, INTAKE_OUTCOME_EXAM_PART);
-    decide(work);
+    exam_decide(work);
     return wf_applied();
 }
 
@@ -929,8 +933,8 @@ static enum application_reason_id judge_form(const struct application_work *work
     const struct application_essay *essay = &work->event->is.essay;
     if (!essay->form_known || !(essay->form_categories >> work->after->registration.category & 1))
         return APPLICATION_REASON_FORM_UNKNOWN;
-    const struct wf_material *form = form_named(work, essay->form);
-    if (form && !is_available(work, form))
+    const struct wf_material *form = exam_material_named(work, essay->form);
+    if (form && !exam_form_is_available(work, form))
         return APPLICATION_REASON_FORM_UNKNOWN;
     if (scheduled[0] && strcmp(scheduled, essay->form) != 0)
         return APPLICATION_REASON_FORM_DIFFERS;
@@ -965,7 +969,7 @@ static struct wf_verdict hand_in_earlier(struct application_work *work,
     if (reason != APPLICATION_REASON_NONE)
         return application_refuse(reason);
     if (!attempt_lacks_essays(attempt)) {
-        reopen_earlier(work, attempt, EXAM_TWO);
+        exam_reopen_earlier(work, attempt, EXAM_TWO);
         attempt->essays_on = application_today(work);
     }
     memcpy(attempt->essays, essay->handle, sizeof attempt->essays);
@@ -979,10 +983,10 @@ static struct wf_verdict hand_in_earlier(struct application_work *work,
 struct wf_verdict application_rule_exam_essay(struct application_work *work)
 {
     struct application_exam *exam = &work->after->exam;
-    struct application_attempt *earlier = earlier_attempt(work, work->event->is.essay.exam);
+    struct application_attempt *earlier = exam_earlier_attempt(work, work->event->is.essay.exam);
     if (earlier)
         return hand_in_earlier(work, earlier);
-    reopen_if_late(work, EXAM_TWO);
+    exam_reopen_if_late(work, EXAM_TWO);
     enum application_reason_id reason = may_hand_in(work);
     if (reason != APPLICATION_REASON_NONE)
         return application_refuse(reason);
@@ -997,7 +1001,7 @@ struct wf_verdict application_rule_exam_essay(struct application_work *work)
     exam->lost_resolutions = exam->resolution;
     if (!exam->resolution) {
         exam->essays_on = application_today(work);
-        begin_scoring(work);
+        exam_begin_scoring(work);
     }
     application_push(work, APPLICATION_PAPER);
     application_send_outcome(work, INTAKE_OUTCOME_EXAM_IN_REVIEW);
@@ -1015,12 +1019,12 @@ static void extend_eligibility_for_retake(struct application_work *work)
 {
     const struct wf_edition *edition = application_edition(work, application_today(work));
     if (edition)
-        extend_eligibility(work, edition->exam_retake_notice_days);
+        exam_extend_eligibility(work, edition->exam_retake_notice_days);
 }
 
 /* Takes the part out of the requested retake.  Returns the retake's day if no part is left, or else
  * WF_NO_DATE. */
-static wf_date drop_request(struct application_exam *exam, int32_t part)
+static wf_date exam_drop_request(struct application_exam *exam, int32_t part)
 {
     wf_date day = exam->retake_on;
     exam->retake_parts &= ~part;
@@ -1030,25 +1034,25 @@ static wf_date drop_request(struct application_exam *exam, int32_t part)
     return day;
 }
 
-static void announce_again(struct application_work *work)
+static void exam_announce_again(struct application_work *work)
 {
     extend_eligibility_for_retake(work);
     if (has_passed(&work->after->exam))
-        endorse(work);
+        exam_endorse(work);
     else
-        send_result(work);
+        exam_send_result(work);
 }
 
 /* Makes the previous attempt current again, since a retake that is called off does not count. */
-static void return_to_last_attempt(struct application_work *work)
+static void exam_return_to_last_attempt(struct application_work *work)
 {
     struct application_exam *exam = &work->after->exam;
-    call_off_request(work);
+    exam_call_off_request(work);
     application_restore_attempt(work->after);
     if (exam->step != EXAM_FAILED)
         exam->retake_from = WF_NO_DATE;
     else if (exam->retake_from == WF_NO_DATE)
-        begin_waiting(work);
+        exam_begin_waiting(work);
     else
         extend_eligibility_for_retake(work);
 }
@@ -1058,14 +1062,14 @@ static void return_to_last_attempt(struct application_work *work)
 static wf_date drop_passed_part(struct application_work *work, int32_t part)
 {
     struct application_exam *exam = &work->after->exam;
-    wf_date called_off = drop_request(exam, part);
+    wf_date called_off = exam_drop_request(exam, part);
     exam->spared |= exam->parts & part;
     exam->missed &= ~part;
     exam->parts &= ~part;
     if (!exam_is_finished(exam) && !exam->parts) {
         if (exam_is_under_way(exam))
             called_off = exam->sitting_on;
-        return_to_last_attempt(work);
+        exam_return_to_last_attempt(work);
     } else if (exam->step == EXAM_SCORING && exam_parts_owed(exam)) {
         exam->step = exam_parts_in(exam) ? EXAM_SCORING : EXAM_SCHEDULED;
     }
@@ -1090,7 +1094,7 @@ static wf_date carry_essays(struct application_work *work,
     struct application_exam *exam = &work->after->exam;
     if (exam->paper[0] && strcmp(exam->paper, attempt->paper) != 0)
         application_push(work, APPLICATION_PAPER_END);
-    forget_essays(exam);
+    exam_forget_essays(exam);
     memcpy(exam->paper, attempt->paper, sizeof exam->paper);
     memcpy(exam->form, attempt->form, sizeof exam->form);
     exam->part_two = EXAM_PASSED;
@@ -1108,8 +1112,8 @@ static void send_carried_result(struct application_work *work, wf_date called_of
         application_mail(work, APPLICATION_MAIL_EXAM_CALLED_OFF, called_off);
     if (work->after->exam.step != EXAM_FAILED)
         return;
-    date_result(work);
-    announce_again(work);
+    exam_date_result(work);
+    exam_announce_again(work);
 }
 
 /* Sends the unsent news of an earlier attempt's essays, and carries their pass into the current attempt.  A first
@@ -1124,7 +1128,8 @@ static void settle_essays(struct application_work *work, struct application_atte
         return;
     attempt->unsent_news = 0;
     if (news & EXAM_NEWS_FIRST) {
-        mail_amendment(work, attempt, EXAM_TWO | (passed ? EXAM_NOW_PASSED : EXAM_NOW_NOT_PASSED));
+        exam_mail_amendment(work, attempt,
+                            EXAM_TWO | (passed ? EXAM_NOW_PASSED : EXAM_NOW_NOT_PASSED));
         if (carries)
             send_carried_result(work, carry_essays(work, attempt));
     } else if (carries) {
@@ -1137,7 +1142,7 @@ static void settle_essays(struct application_work *work, struct application_atte
 
 /* Carries new passes of earlier attempts into the current one.  Then decides the exam, or restarts
  * its deadline if no reading is awaited anymore. */
-static void settle(struct application_work *work)
+static void exam_settle(struct application_work *work)
 {
     struct application_state *after = work->after;
     struct application_exam *exam = &after->exam;
@@ -1154,7 +1159,7 @@ static void settle(struct application_work *work)
             settle_essays(work, attempt);
     }
     if (exam_is_under_way(exam))
-        decide(work);
+        exam_decide(work);
     else if (exam->step != EXAM_OVER && !after->due && !exam_awaits_reading(after))
         extend_eligibility_for_retake(work);
 }
@@ -1253,15 +1258,15 @@ static void send_later_result(struct application_work *work)
         if (news && (is_carried || was->appealed_on))
             application_mail_reading(work, news, WF_NO_DATE);
     } else if (news && exam->step == EXAM_FAILED) {
-        wf_date called_off = newly_passes ? drop_request(exam, EXAM_TWO) : WF_NO_DATE;
+        wf_date called_off = newly_passes ? exam_drop_request(exam, EXAM_TWO) : WF_NO_DATE;
         if (newly_passes)
-            date_result(work);
+            exam_date_result(work);
         if (!is_appeal || called_off != WF_NO_DATE)
             application_mail_reading(work, news, called_off);
-        announce_again(work);
+        exam_announce_again(work);
     } else if (exam->score_hundredths != was->score_hundredths) {
-        explain_reading(work, exam->part_two);
-        send_result(work);
+        exam_explain_reading(work, exam->part_two);
+        exam_send_result(work);
     }
 }
 
@@ -1286,7 +1291,7 @@ struct wf_verdict application_rule_paper_result(struct application_work *work)
     if (after->state == APPLICATION_EXPIRED && earlier && earlier->unsent_news & EXAM_NEWS_PASS &&
         !after->has_died && !after->ratings_removed_on)
         return application_rule_reopening(work);
-    settle(work);
+    exam_settle(work);
     return wf_applied();
 }
 
@@ -1315,7 +1320,7 @@ void application_resume_exam(struct application_work *work)
         if (attempt->part_two == EXAM_NOT_PASSED)
             memset(attempt->paper, 0, sizeof attempt->paper);
     }
-    settle(work);
+    exam_settle(work);
 }
 
 /* ---- an exam that was taken elsewhere ---- */
@@ -1331,7 +1336,7 @@ static void set_exam_aside(struct application_state *after)
     memset(exam->id, 0, sizeof exam->id);
     exam->correct = exam->items = exam->essays_on = exam->parts = exam->missed = 0;
     exam->hold = EXAM_NOT_HELD;
-    forget_scores(exam);
+    exam_forget_scores(exam);
 }
 
 struct wf_verdict application_rule_exam_recorded(struct application_work *work)
@@ -1347,7 +1352,7 @@ struct wf_verdict application_rule_exam_recorded(struct application_work *work)
         return application_refuse(APPLICATION_REASON_DATE_AHEAD);
     if (result->on <= exam->sitting_on && !was_canceled)
         return application_refuse(APPLICATION_REASON_EXAM_NOT_LATER);
-    remember_attempt(work, true);
+    exam_remember_attempt(work, true);
     if (exam->id[0])
         set_exam_aside(work->after);
     for (int32_t part = EXAM_PART_ONE; part <= EXAM_PART_TWO; part++) {
@@ -1358,7 +1363,7 @@ struct wf_verdict application_rule_exam_recorded(struct application_work *work)
     exam->sitting_on = result->on;
     exam->retake_parts = 0;
     work->after->noticed_at[NOTICE_EXAM] = 0;
-    decide(work);
+    exam_decide(work);
     return wf_applied();
 }
 
@@ -1372,10 +1377,10 @@ static void find_exam_here(struct application_work *work)
         memset(&attempts->list[--attempts->count], 0, sizeof attempts->list[0]);
     if (!attempts->count)
         return;
-    forget_essays(&after->exam);
+    exam_forget_essays(&after->exam);
     after->exam.part_one = after->exam.part_two = EXAM_OPEN;
     after->exam.retake_from = WF_NO_DATE;
-    return_to_last_attempt(work);
+    exam_return_to_last_attempt(work);
     after->exam_here = after->exam;
     after->due = work->before->due;
 }
@@ -1385,15 +1390,15 @@ struct wf_verdict application_rule_exam_unrecorded(struct application_work *work
     struct application_state *after = work->after;
     wf_date today = application_today(work);
     if (!application_exam_is_recorded(&after->exam))
-        return unrecord_earlier(work);
-    call_off_request(work);
+        return exam_unrecord_earlier(work);
+    exam_call_off_request(work);
     if (!after->exam_here.attempt)
         find_exam_here(work);
     bool has_passed_here = has_passed(&after->exam_here); /* an appeal may have passed it since */
     if (has_passed_here)
         after->exam_here.step = EXAM_OVER;
     else
-        take_endorsement_back(work);
+        exam_take_endorsement_back(work);
     after->exam_here.is_paper_gone |= after->exam.is_paper_gone;
     after->exam = after->exam_here;
     after->exam.is_doubted &= !after->exam.is_paper_gone;
@@ -1407,15 +1412,15 @@ struct wf_verdict application_rule_exam_unrecorded(struct application_work *work
         memset(&attempts->list[--attempts->count], 0, sizeof attempts->list[0]);
     if (has_passed_here) {
         if (after->state == APPLICATION_EXAM_ELIGIBLE && work->before->exam.step != EXAM_OVER)
-            endorse(work);
+            exam_endorse(work);
         return wf_applied();
     }
-    extend_eligibility(work, 0);
+    exam_extend_eligibility(work, 0);
     if (after->portal[0])
         application_corrected_as(work, APPLICATION_EVENT_PART_WITHDRAWN);
     application_mail(work, APPLICATION_MAIL_EXAM_CORRECTED, today);
     if (attempts->count)
-        settle(work);
+        exam_settle(work);
     return wf_applied();
 }
 
@@ -1473,17 +1478,17 @@ struct wf_verdict application_rule_retake_called_off(struct application_work *wo
     struct application_state *after = work->after;
     struct application_exam *exam = &after->exam;
     if (exam->retake_on != WF_NO_DATE) {
-        call_off_request(work);
+        exam_call_off_request(work);
     } else if (exam_is_unsat_retake(exam, &after->attempts)) {
         application_mail(work, APPLICATION_MAIL_EXAM_CALLED_OFF, exam->sitting_on);
-        return_to_last_attempt(work);
+        exam_return_to_last_attempt(work);
     } else {
         return application_refuse(after->attempts.count && has_results(exam)
                                       ? APPLICATION_REASON_RETAKE_SAT
                                       : APPLICATION_REASON_NO_RETAKE);
     }
     application_corrected_as(work, APPLICATION_EVENT_EXAM_MISSED);
-    settle(work);
+    exam_settle(work);
     return wf_applied();
 }
 
@@ -1523,7 +1528,7 @@ static enum application_reason_id open_appeal(struct application_work *work,
     application_queue_mail(work, (struct application_mail_effect){APPLICATION_MAIL_EXAM_APPEAL,
                                                                   application_today(work),
                                                                   .appeal_kind = kind});
-    tag_effects_with_attempt(work, first, earlier);
+    exam_tag_effects_with_attempt(work, first, earlier);
     return APPLICATION_REASON_NONE;
 }
 
@@ -1549,7 +1554,7 @@ struct wf_verdict application_rule_exam_appeal(struct application_work *work)
     struct application_exam *exam = &work->after->exam;
     const struct application_attempts *attempts = &work->after->attempts;
     const char *id = work->event->is.appeal.exam;
-    int32_t earlier = is_current(exam, id) ? 0 : earlier_with_id(attempts, id);
+    int32_t earlier = is_current(exam, id) ? 0 : exam_earlier_with_id(attempts, id);
     if (!earlier && !is_current(exam, id))
         return application_refuse(APPLICATION_REASON_EXAM_UNKNOWN);
     earlier = application_essays_attempt(exam, attempts, earlier);
