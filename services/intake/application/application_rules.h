@@ -54,13 +54,24 @@ application_rule_f application_rule_entry_late, application_rule_entry,
     application_rule_entry_withdrawn, application_rule_entry_restored, application_rule_transcript,
     application_rule_fee, application_rule_ethics, application_rule_agreement,
     application_rule_advisor;
+/* application_exam_appeal_core.c */
+application_rule_f application_rule_exam_appeal;
 /* application_exam_core.c */
-application_rule_f application_rule_exam_scheduled, application_rule_tick_exam,
-    application_rule_exam_part, application_rule_part_withdrawn, application_rule_exam_recorded,
-    application_rule_retake_called_off, application_rule_exam_unrecorded,
-    application_rule_exam_essay, application_rule_paper_result, application_rule_exam_retake,
-    application_rule_exam_appeal, application_rule_exam_missed, application_rule_exam_hold,
-    application_rule_lapse_undone;
+application_rule_f application_rule_tick_exam;
+/* application_exam_corrections_core.c */
+application_rule_f application_rule_part_withdrawn, application_rule_lapse_undone;
+/* application_exam_elsewhere_core.c */
+application_rule_f application_rule_exam_recorded, application_rule_exam_unrecorded;
+/* application_exam_essay_results_core.c */
+application_rule_f application_rule_paper_result;
+/* application_exam_parts_core.c */
+application_rule_f application_rule_exam_part, application_rule_exam_essay;
+/* application_exam_retake_core.c */
+application_rule_f application_rule_exam_retake, application_rule_retake_called_off;
+/* application_exam_sitting_core.c */
+application_rule_f application_rule_exam_scheduled, application_rule_exam_missed,
+    application_rule_exam_hold;
+/* application_exam_waits_core.c */
 /* Runs after each step.  Stops the deadline while the examinee waits for a result, and notes when
  * each wait began. */
 void application_update_exam_waits(struct application_work *work);
