@@ -86,8 +86,8 @@ static bool is_confirmed(const struct entry_comparison *comparison, struct impor
 /* ---- a row that may be on record ---- */
 
 /* True if the row is to come in.  Otherwise it is left out, or has the question. */
-static bool confirm_not_duplicate(const struct entry_comparison *comparison, struct import_row *row,
-                                  const char *text, bool was_removed)
+static bool import_confirm_not_duplicate(const struct entry_comparison *comparison,
+                                         struct import_row *row, const char *text, bool was_removed)
 {
     const char *answer = import_indexed_answer(comparison->on_record, row->number);
     bool is_membership = comparison->answers->kind == IMPORT_MEMBERSHIPS;
@@ -204,7 +204,7 @@ static void compare_membership(const struct entry_comparison *comparison, struct
     else if (until == recorded_until)
         import_leave_out(row, TEXT_OUT_HERE);
     else if (until < recorded_until)
-        row->whose.shortens_membership = confirm_not_duplicate(
+        row->whose.shortens_membership = import_confirm_not_duplicate(
             comparison, row,
             import_format_text(comparison->list, TEXT_LASTS_LONGER,
                                {"person", import_row_person(comparison->list, row)},
@@ -214,7 +214,7 @@ static void compare_membership(const struct entry_comparison *comparison, struct
 }
 
 /* Compares memberships with those on record. Of a person's rows, only the one that lasts longest counts. */
-static void compare_memberships(const struct entry_comparison *comparison)
+static void import_compare_memberships(const struct entry_comparison *comparison)
 {
     g_autoptr(GHashTable) latest = g_hash_table_new(g_str_hash, g_str_equal);
     for (guint i = 0; i < comparison->rows->len; i++) {
@@ -241,7 +241,8 @@ static void compare_memberships(const struct entry_comparison *comparison)
     }
 }
 
-static void note_replaced_days(const struct entry_comparison *comparison, const GPtrArray *rows)
+static void import_note_replaced_days(const struct entry_comparison *comparison,
+                                      const GPtrArray *rows)
 {
     for (guint i = 0; i < rows->len; i++) {
         struct import_row *row = rows->pdata[i];
@@ -260,7 +261,7 @@ static void note_replaced_days(const struct entry_comparison *comparison, const 
 /* ---- a sanction, or another ending ---- */
 
 /* Whether the row would give an active endorsement to someone whose endorsements here have all ceased to be active. */
-static bool may_bypass_reinstatement(const struct import_row *row)
+static bool import_may_bypass_reinstatement(const struct import_row *row)
 {
     return row->category && row->standing == IMPORT_ACTIVE && row->is_endorsed &&
            !row->is_on_record && !row->whose.has_active;
@@ -268,12 +269,12 @@ static bool may_bypass_reinstatement(const struct import_row *row)
 
 /* Renewal keeps an endorsement inactive if it arrives during a sanction, but not after the sanction
  * was lifted. In that case, this asks whether the person still needs a reinstatement. */
-static void judge_sanctions(const struct entry_comparison *comparison)
+static void import_judge_sanctions(const struct entry_comparison *comparison)
 {
     for (guint i = 0; i < comparison->rows->len; i++) {
         struct import_row *row = comparison->rows->pdata[i];
         const json_t *found = json_array_get(comparison->people, i);
-        if (!may_bypass_reinstatement(row))
+        if (!import_may_bypass_reinstatement(row))
             continue;
         const struct import_question question = {
             .code = "status-unclear",
@@ -296,7 +297,7 @@ static void judge_sanctions(const struct entry_comparison *comparison)
 
 /* Asks the questions in `whose.ending`, except for rows that may be corrections, which come
  * first. */
-static void ask_endings(const struct entry_comparison *comparison, const GPtrArray *ready)
+static void import_ask_endings(const struct entry_comparison *comparison, const GPtrArray *ready)
 {
     for (guint i = 0; i < ready->len; i++) {
         struct import_row *row = ready->pdata[i];
@@ -337,7 +338,7 @@ static const char *compare_contact(const struct entry_comparison *comparison,
     return text;
 }
 
-static void compare_contacts(const struct entry_comparison *comparison)
+static void import_compare_contacts(const struct entry_comparison *comparison)
 {
     for (guint i = 0; i < comparison->rows->len; i++) {
         struct import_row *row = comparison->rows->pdata[i];
@@ -408,7 +409,7 @@ static unsigned find_session(json_t *sessions, const struct import_row *row)
  * second import is idempotent. Without one, it depends on this file and the row's position, and the
  * same facts in another file are a question. Sets `same_as` if an earlier row has the same
  * facts. */
-static void name_entries(const struct entry_comparison *comparison)
+static void import_name_entries(const struct entry_comparison *comparison)
 {
     g_autofree char *file_digest = digest_of(comparison->source->table);
     json_auto_t *seen = json_object(), *first = json_object(), *sessions = json_object();
@@ -439,7 +440,7 @@ static void name_entries(const struct entry_comparison *comparison)
 
 /* ---- what is alike: one rule for the rows of lists and for forms ---- */
 
-static json_t *entry_query(enum import_kind kind, const struct import_row *row)
+static json_t *import_entry_query(enum import_kind kind, const struct import_row *row)
 {
     int32_t days = kind == IMPORT_PAYMENTS ? IMPORT_NEAR_DAYS : 0;
     return json_pack("{s:s s:i s:i s:i s:s s:b s:s*}", "person", row->id, "on", row->on - days,
@@ -510,8 +511,8 @@ static bool differ_by_card_fee(int64_t one, int64_t other)
  * may label one check differently. The row may also be the sum of one day's payments, or a part of
  * a payment whose other parts are on record or among the rows `beside`. Each part of a sum lists
  * the others as `with`, and an amount that differs by a card fee has `isClose`. */
-static json_t *near_entries(enum import_kind kind, const struct import_row *row, json_t *entries,
-                            json_t *beside)
+static json_t *import_near_entries(enum import_kind kind, const struct import_row *row,
+                                   json_t *entries, json_t *beside)
 {
     if (kind == IMPORT_HOURS)
         return json_copy(entries);
@@ -553,12 +554,13 @@ static json_t *without_replaced(const struct import_row *row, const json_t *entr
 json_t *import_ask_alike(const struct import_source *source, enum import_kind kind,
                          const struct import_row *row)
 {
-    json_auto_t *asked = json_pack("[o]", entry_query(kind, row)), *people = NULL,
+    json_auto_t *asked = json_pack("[o]", import_entry_query(kind, row)), *people = NULL,
                 *standings = NULL;
     if (!import_ask_entries(source, kind, asked, &people, &standings))
         return NULL;
     json_auto_t *alike = import_both_alike(json_array_get(people, 0), json_array_get(standings, 0)),
-                *kept = without_replaced(row, alike), *near = near_entries(kind, row, kept, NULL);
+                *kept = without_replaced(row, alike),
+                *near = import_near_entries(kind, row, kept, NULL);
     FOR_EACH_IN (one, alike) {
         if (strcmp(wf_text_in(one, "id"), row->whose.entry) == 0 ||
             wf_flag_in(one, "isSameProvider"))
@@ -617,7 +619,7 @@ static json_t *near_in_list(const struct entry_comparison *comparison, const str
         if (wf_number_in(json_array_get(listed, i), "row") != row->number)
             (void)json_array_append(beside, json_array_get(listed, i));
     }
-    return near_entries(comparison->answers->kind, row, foreign, beside);
+    return import_near_entries(comparison->answers->kind, row, foreign, beside);
 }
 
 /* Picks the entry that the row most likely duplicates: its own, or else the nearest in date,
@@ -681,7 +683,7 @@ static const char *question_about(const struct entry_comparison *comparison,
 /* ---- what the ID of an entry does not say: its supervisor, or its fee ---- */
 
 /* The fee of an application that the row's purpose names, or 0. */
-static int named_fee(const struct import_row *row)
+static int import_named_fee(const struct import_row *row)
 {
     static const int kinds[] = {[IMPORT_FOR_REINSTATEMENT] = FEE(REINSTATEMENT),
                                 [IMPORT_FOR_REGISTRATION] = FEE(REGISTRATION),
@@ -690,16 +692,17 @@ static int named_fee(const struct import_row *row)
 }
 
 /* The fee of any kind that the row's purpose names, or 0. */
-static int purpose_fee(const struct import_row *row)
+static int import_purpose_fee(const struct import_row *row)
 {
     return row->purpose == IMPORT_FOR_RENEWAL ? FEE(RENEWAL)
            : row->purpose == IMPORT_FOR_LATE  ? FEE(LATE)
-                                              : named_fee(row);
+                                              : import_named_fee(row);
 }
 
 static const char *listed_fee(const struct import_row *row)
 {
-    return purpose_fee(row) ? import_fee_name(purpose_fee(row)) : TEXT_APPLICATION_FEE;
+    return import_purpose_fee(row) ? import_fee_name(import_purpose_fee(row))
+                                   : TEXT_APPLICATION_FEE;
 }
 
 /* Whether the entry names another supervisor or fee than the row. A row for an application or a reinstatement fits
@@ -712,7 +715,7 @@ static bool has_other_details(const struct import_row *row, const json_t *entry)
     if (json_object_get(entry, "application") &&
         (row->purpose == IMPORT_FOR_APPLICATION || row->purpose == IMPORT_FOR_REINSTATEMENT))
         return false;
-    return row->purpose && kind && kind != purpose_fee(row);
+    return row->purpose && kind && kind != import_purpose_fee(row);
 }
 
 /* Returns the entry that has the row's ID but another supervisor or fee, or NULL. The row then gets
@@ -815,10 +818,10 @@ static bool confirm_separate_entry(const struct entry_comparison *comparison,
  *   its ID or its supervision is on record                the row is left out
  *   an entry differs only in its supervisor or fee        confirm_separate_entry() asks
  *   it resembles a live or removed entry, may correct
- *   one, or repeats an earlier row                        confirm_not_duplicate() asks
+ *   one, or repeats an earlier row                        import_confirm_not_duplicate() asks
  *   none of these                                         the row comes in */
-static bool compare_entry(const struct entry_comparison *comparison, struct import_row *row,
-                          const json_t *found, const json_t *standing)
+static bool import_compare_entry(const struct entry_comparison *comparison, struct import_row *row,
+                                 const json_t *found, const json_t *standing)
 {
     json_auto_t *alike = import_both_alike(found, standing), *removed = json_array();
     (void)json_array_extend(removed, json_object_get(found, "removed"));
@@ -843,11 +846,11 @@ static bool compare_entry(const struct entry_comparison *comparison, struct impo
     if (!row->is_left_out && twin)
         return confirm_separate_entry(comparison, row, twin, removed_match);
     if (!row->is_left_out && row->whose.corrects && !match)
-        return confirm_not_duplicate(comparison, row, row->whose.corrects, false);
+        return import_confirm_not_duplicate(comparison, row, row->whose.corrects, false);
     if (row->is_left_out || (!match && !row->whose.repeats))
         return !row->is_left_out;
     if (!match)
-        return confirm_not_duplicate(
+        return import_confirm_not_duplicate(
             comparison, row,
             import_format_text(comparison->list,
                                row->same_as ? TEXT_MAY_BE_ROW : TEXT_MAY_BE_SESSION,
@@ -858,7 +861,7 @@ static bool compare_entry(const struct entry_comparison *comparison, struct impo
             ? row->whose.corrects
             : with_fees(comparison, row, question_about(comparison, row, match, !live_match),
                         match);
-    bool comes_in = confirm_not_duplicate(
+    bool comes_in = import_confirm_not_duplicate(
         comparison, row,
         with_other_doubts(comparison, row, question, live_match ? removed_match : NULL),
         !live_match);
@@ -880,7 +883,7 @@ static void compare_hours(const struct entry_comparison *comparison, struct impo
                                                           wf_text_in(found, "refusal")));
         return;
     }
-    if (!compare_entry(comparison, row, found, NULL))
+    if (!import_compare_entry(comparison, row, found, NULL))
         return;
     if (wf_text_in(found, "providerName")[0])
         import_add_note(comparison->list, row,
@@ -939,7 +942,8 @@ static json_t *candidate_fees(const struct import_row *row, const json_t *applic
                                              : row->purpose == IMPORT_FOR_REINSTATEMENT && way_back;
         if (wf_flag_in(fee, "isClosed") && is_for_another)
             continue;
-        if (row->purpose == IMPORT_FOR_APPLICATION || wf_number_in(fee, "kind") == named_fee(row) ||
+        if (row->purpose == IMPORT_FOR_APPLICATION ||
+            wf_number_in(fee, "kind") == import_named_fee(row) ||
             (row->purpose == IMPORT_FOR_REINSTATEMENT && wf_flag_in(fee, "isReturn")) ||
             (has_no_purpose && (wf_number_in(fee, "owed") > 0 || !can_renew)))
             (void)json_array_append(fees, fee);
@@ -949,8 +953,8 @@ static json_t *candidate_fees(const struct import_row *row, const json_t *applic
     bool is_of_application = row->purpose >= IMPORT_FOR_APPLICATION || *lacks_application ||
                              (has_no_purpose && !can_renew && json_array_size(fees) > 0);
     if (row->is_endorsed && !is_of_application)
-        wf_append(fees,
-                  json_pack("{s:i}", "kind", has_no_purpose ? FEE(RENEWAL) : purpose_fee(row)));
+        wf_append(fees, json_pack("{s:i}", "kind",
+                                  has_no_purpose ? FEE(RENEWAL) : import_purpose_fee(row)));
     return fees;
 }
 
@@ -968,7 +972,7 @@ static const json_t *fee_meant(const struct entry_comparison *comparison,
         if (is_standing_fee && json_array_size(fees) > 1)
             count += 2; /* beside other fees, it always makes the row ambiguous */
         bool is_named =
-            wf_number_in(fee, "kind") == named_fee(row) && wf_number_in(fee, "owed") > 0;
+            wf_number_in(fee, "kind") == import_named_fee(row) && wf_number_in(fee, "owed") > 0;
         if (is_standing_fee ||
             ((is_named || wf_number_in(fee, "owed") == amount_for_fees(row)) &&
              !json_object_get(comparison->paid_fees, fee_value(comparison, fee)))) {
@@ -1094,8 +1098,8 @@ static int64_t owed_in_all(const struct import_row *row, const json_t *fee, cons
 
 /* Notes what a payment leaves owed or over. import_judge_fees() repeats that as a remark, since a
  * long list hides its ready rows. */
-static void note_balance(const struct import_source *source, struct import_list *list,
-                         struct import_row *row, const char *text, int64_t balance)
+static void import_note_balance(const struct import_source *source, struct import_list *list,
+                                struct import_row *row, const char *text, int64_t balance)
 {
     if (balance <= 0)
         return;
@@ -1106,8 +1110,8 @@ static void note_balance(const struct import_source *source, struct import_list 
 
 /* Sets aside what a payment has too much, if an answer asks for that, and says what is set aside.  A payment that no fee needs
  * at all is left as it is, so that the list shows what it leaves over.  Returns what this added. */
-static int64_t set_rest_aside(const struct import_source *source, struct import_list *list,
-                              struct import_row *row, int64_t extra)
+static int64_t import_set_rest_aside(const struct import_source *source, struct import_list *list,
+                                     struct import_row *row, int64_t extra)
 {
     bool sets_extra_aside =
         row->has_more_than_fee && !row->set_aside && extra > 0 && extra < row->hundredths;
@@ -1127,13 +1131,13 @@ static void note_excess(const struct entry_comparison *comparison, struct import
     if (!import_has_part(row, IMPORT_PART_FACT))
         return;
     g_autofree char *key = g_strconcat("sum ", fee_value(comparison, fee), NULL);
-    (void)set_rest_aside(comparison->source, comparison->list, row,
-                         wf_number_in(comparison->paid_fees, key) + row->hundredths - owed);
+    (void)import_set_rest_aside(comparison->source, comparison->list, row,
+                                wf_number_in(comparison->paid_fees, key) + row->hundredths - owed);
     int64_t paid = amount_for_fees(row), sum = wf_number_in(comparison->paid_fees, key) + paid,
             excess = MIN(sum - owed, paid);
     wf_put_number(comparison->paid_fees, key, sum);
-    note_balance(comparison->source, comparison->list, row, TEXT_PAYS_TOO_MUCH, excess);
-    note_balance(comparison->source, comparison->list, row, TEXT_LEAVES_OWED, owed - sum);
+    import_note_balance(comparison->source, comparison->list, row, TEXT_PAYS_TOO_MUCH, excess);
+    import_note_balance(comparison->source, comparison->list, row, TEXT_LEAVES_OWED, owed - sum);
 }
 
 /* Sets *owes if any of the debts is open.  True if the amount is 100 times one of them, or their sum. */
@@ -1152,7 +1156,7 @@ static bool is_hundredfold(const struct import_row *row, const json_t *debts, bo
 
 /* Asks whether the amounts are cents, if each row that has a debt pays 100 times as much.
  * import_payment_row.c applies the answer. */
-static void ask_cents(const struct entry_comparison *comparison, const json_t *standings)
+static void import_ask_cents(const struct entry_comparison *comparison, const json_t *standings)
 {
     const struct import_reading reading = {.list = comparison->list,
                                            .meanings = comparison->meanings};
@@ -1181,8 +1185,8 @@ static void ask_cents(const struct entry_comparison *comparison, const json_t *s
         (void)import_choose(&reading, comparison->rows->pdata[i], &question);
 }
 
-static void choose_fee(const struct entry_comparison *comparison, struct import_row *row,
-                       const json_t *open, const json_t *standing)
+static void import_choose_fee(const struct entry_comparison *comparison, struct import_row *row,
+                              const json_t *open, const json_t *standing)
 {
     const char *answer = import_indexed_answer(comparison->fees, row->number);
     bool lacks_application = false;
@@ -1221,8 +1225,9 @@ static void choose_fee(const struct entry_comparison *comparison, struct import_
 static void compare_payment(const struct entry_comparison *comparison, struct import_row *row,
                             const json_t *found, const json_t *standing)
 {
-    if (import_has_part(row, IMPORT_PART_FACT) && compare_entry(comparison, row, found, standing))
-        choose_fee(comparison, row, json_object_get(found, "fees"), standing);
+    if (import_has_part(row, IMPORT_PART_FACT) &&
+        import_compare_entry(comparison, row, found, standing))
+        import_choose_fee(comparison, row, json_object_get(found, "fees"), standing);
 }
 
 /* ---- the steps ---- */
@@ -1238,10 +1243,10 @@ bool import_judge_entries(const struct import_source *source, const struct impor
     for (guint i = 0; i < ready->len; i++) {
         struct import_row *row = ready->pdata[i];
         if (answers->kind == IMPORT_ENDORSEMENTS && !row->member_until && !row->phone[0] &&
-            !row->postal[0] && !may_bypass_reinstatement(row))
+            !row->postal[0] && !import_may_bypass_reinstatement(row))
             continue;
         g_ptr_array_add(rows, row);
-        wf_append(asked, entry_query(answers->kind, row));
+        wf_append(asked, import_entry_query(answers->kind, row));
     }
     if (!import_ask_entries(source, answers->kind, asked, &people, &standings) ||
         !import_judge_returns(source, list) || !import_judge_deaths(source, list))
@@ -1265,18 +1270,18 @@ bool import_judge_entries(const struct import_source *source, const struct impor
                                           meanings,
                                           skips_all(answers->on_record)};
     if (!is_payments && !is_hours) {
-        note_replaced_days(&comparison, ready);
-        judge_sanctions(&comparison);
-        ask_endings(&comparison, ready);
-        compare_memberships(&comparison);
-        compare_contacts(&comparison);
+        import_note_replaced_days(&comparison, ready);
+        import_judge_sanctions(&comparison);
+        import_ask_endings(&comparison, ready);
+        import_compare_memberships(&comparison);
+        import_compare_contacts(&comparison);
         return true;
     }
-    name_entries(&comparison);
+    import_name_entries(&comparison);
     if (!import_find_corrected(source, answers->kind, list, rows, own))
         return false;
     if (is_payments)
-        ask_cents(&comparison, standings);
+        import_ask_cents(&comparison, standings);
     for (guint i = 0; i < rows->len; i++) {
         if (is_hours)
             compare_hours(&comparison, rows->pdata[i], json_array_get(people, i));
@@ -1355,7 +1360,7 @@ bool import_judge_fees(const struct import_source *source, const struct import_a
         const json_t *trial = json_array_get(trials, i);
         const char *why = wf_text_in(trial, "text");
         wf_put_more(not_credited, row->id,
-                    set_rest_aside(source, list, row, wf_number_in(trial, "left")));
+                    import_set_rest_aside(source, list, row, wf_number_in(trial, "left")));
         int64_t spared = wf_number_in(not_credited, row->id),
                 credit = wf_number_in(trial, "credit") - spared;
         if (!wf_flag_in(trial, "isTaken"))
@@ -1366,10 +1371,10 @@ bool import_judge_fees(const struct import_source *source, const struct import_a
         else if (row->is_for_earlier)
             row->whose.pays = TEXT_PAYS_EARLIER;
         else if (credit > 0)
-            note_balance(source, list, row, TEXT_LEAVES_CREDIT, credit);
+            import_note_balance(source, list, row, TEXT_LEAVES_CREDIT, credit);
         /* What is still owed is noted only on a person's last row. */
         else if (i + 1 == paying->len || by_person(paying->pdata + i, paying->pdata + i + 1))
-            note_balance(source, list, row, TEXT_LEAVES_OWED, wf_number_in(trial, "owed"));
+            import_note_balance(source, list, row, TEXT_LEAVES_OWED, wf_number_in(trial, "owed"));
         wf_date due = (wf_date)wf_number_in(trial, "due");
         if (due && !row->whose.balance)
             row->whose.pays = import_format_text(list, TEXT_PAYS_RENEWAL,
