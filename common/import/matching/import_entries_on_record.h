@@ -32,7 +32,7 @@ struct import_missed import_missed_of(const json_t *standing);
 /* The name of a FeeKind. */
 const char *import_fee_name(int64_t kind);
 
-/* ---- shared by import_entries_on_record.c and import_refunds_on_record.c ---- */
+/* ---- shared by the files of the import ---- */
 
 const char *import_locale(const struct import_source *source);
 /* Sets `whose.entry` from the row's facts and its title. */
