@@ -64,6 +64,9 @@ application_rule_f application_rule_part_withdrawn, application_rule_lapse_undon
 application_rule_f application_rule_exam_recorded, application_rule_exam_unrecorded;
 /* application_exam_essay_results_core.c */
 application_rule_f application_rule_paper_result;
+/* Restores the exam after a reopening.  The closing destroyed the current paper, and an earlier
+ * attempt's paper may have been scored since. */
+void application_resume_exam(struct application_work *work);
 /* application_exam_parts_core.c */
 application_rule_f application_rule_exam_part, application_rule_exam_essay;
 /* application_exam_retake_core.c */
@@ -84,9 +87,6 @@ void application_update_written_feedback(struct application_work *work);
 void application_mail_reading(struct application_work *work, int32_t news, wf_date called_off);
 /* Queues a letter that says more than a day, unless the applicant is spared it. */
 void application_queue_mail(struct application_work *work, struct application_mail_effect mail);
-/* Restores the exam after a reopening.  The closing destroyed the current paper, and an earlier
- * attempt's paper may have been scored since. */
-void application_resume_exam(struct application_work *work);
 /* application_letters_core.c */
 application_rule_f application_rule_mail_reported;
 /* application_people_facts_core.c */
