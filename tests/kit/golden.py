@@ -49,6 +49,8 @@ class Lines(html.parser.HTMLParser):
         self.is_inside |= tag == self.part
         if tag in self.BLOCKS:
             self.lines.append("")
+        if tag == "dd":  # A template may begin a line here.
+            self.lines[-1] = self.lines[-1].rstrip()
         if tag == "a":
             self.target = has.get("href")
         if tag in ("input", "select", "textarea") and has.get("type") != "hidden":
