@@ -64,7 +64,8 @@ class Walk:
 
     def held(self, name):
         """By the column "Paid" of their account, less what it shows as set aside."""
-        rows = re.findall(r'<th scope="row">(.*?)</th>\s*<td[^>]*"Charged">(.*?)</td><td[^>]*"Paid">(.*?)</td>', self.office.person(name).html)
+        rows = re.findall(r'<th scope="row">((?:(?!</th>)[\s\S])*)</th>\s*<td[^>]*"Charged">(.*?)</td>\s*<td[^>]*"Paid">(.*?)</td>',
+                          self.office.person(name).html)
         return sum(cents(paid) - cents(charged) * ("Not for endorsement" in item) for item, charged, paid in rows)
 
     def erase(self, name):

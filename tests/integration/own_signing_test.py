@@ -1,6 +1,7 @@
 #!/usr/bin/python3
 """Applicants read an association's own Code of Ethics and agreement, and each signature stays with its text."""
 import pathlib
+import re
 
 import materials
 from applicant import Applicant
@@ -61,7 +62,7 @@ def a_published_code_is_shown_whole(house, robin):
     sees(signing(dia), "Visitas", "I call back"), sees(dia.get(f"/ethics/{MASS}"), "Visitas", "Versión 1 (")
     assert f"version 1 ({day})" in house.letter(cy.email, "The end.")
     assert "inglés" not in house.letter(dia.email, "El fin.")
-    assert any(">Visits</h2>" in letter.get_body(("html",)).get_content() for letter in house.relay.messages())
+    assert any(re.search(r">\s*Visits\s*</h2>", letter.get_body(("html",)).get_content()) for letter in house.relay.messages())
     sees(robin.get(f"/staff/{MASS}/more/emails/application-ethics/en"), "The end.")
     return cy
 

@@ -31,7 +31,7 @@ def shown_keys():
 
 def check_no_codes(page):
     codes = {code for *_, words in shown_keys() for code in words} - PLAIN | {"true", "false", "none"}
-    rows = re.findall(r'<th scope="row">(.*?)</th><td>(.*?)</td>', page.html)
+    rows = re.findall(r'<th scope="row">(.*?)</th>\s*<td>(.*?)</td>', page.html, re.S)
     assert len(rows) > 50, page
     for rule, cell in rows:
         value = html.unescape(re.sub("<[^>]*>", "", cell))

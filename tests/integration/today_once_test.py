@@ -15,7 +15,7 @@ TASKS = ("noticed", "to-decide", "to-check", "audited", "reopened", "to-confirm"
 def people_at(office, url):
     if found := re.fullmatch(r".*/people/([^/]+)", url):
         return {found[1]}
-    return set(re.findall(r'<th scope="row"><a href="[^"]*/people/([^"]+)"', sees(office.robin.get(url)).html))
+    return set(re.findall(r'<th scope="row">\s*<a href="[^"]*/people/([^"]+)"', sees(office.robin.get(url)).html))
 
 
 def reminded_at(office, url):
@@ -35,7 +35,7 @@ def check(office):
     office.robin = office.workspace.add("coordinator", "SCIMHA")
     today, counted, told, reminded = office.get("/today"), collections.Counter(), collections.defaultdict(set), set()
     for item in re.findall(r'<div class="what".*?</li>', today.html, re.DOTALL):
-        (url, title), *others = [(html.unescape(url), words) for url, words in re.findall(r'<a[^>]* href="([^"]+)"[^>]*>(.*?)</a>', item)]
+        (url, title), *others = [(html.unescape(url), words) for url, words in re.findall(r'<a[^>]* href="([^"]+)"[^>]*>(.*?)</a>', item, re.S)]
         if not re.search(r"/renewals\?|/people/", url):
             continue
         people = counted_at(office, url, title)
@@ -96,7 +96,7 @@ def main():
         today = check(office)
         assert "not renewed" not in today.text, "a line would lead to no reminder"
 
-        line = re.search(r'id="line-(\d+)"><a[^>]*>2 people have entered renewal hours', today.html)[1]
+        line = re.search(r'id="line-(\d+)">\s*<a[^>]*>2 people have entered renewal hours', today.html)[1]
         robin = office.robin
         sees(office.get(f"/today/{line}/aside").submit("Set", until=f"{year + 1}-06-01"), "Set aside (1)")
         office.go_to(year + 1, 1, 25)

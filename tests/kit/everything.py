@@ -26,7 +26,7 @@ def cents(amount):
 
 def balance_on(html):
     """Of a person's page, in cents.  A credit is negative."""
-    found = re.search(r'<tfoot>.*?Balance</th><td class="num">\$([\d,.]+)( credit)?', html)
+    found = re.search(r'<tfoot>\s*<tr>\s*<th[^>]*>Balance</th>\s*<td class="num">\$([\d,.]+)( credit)?', html)
     return cents(found[1]) * (-1 if found[2] else 1) if found else 0
 
 

@@ -76,7 +76,7 @@ def figures_of(member, path):
         if "/figures/" in url or "?event=" in url:
             count = int(link.text.split()[0])
             assert sees(member.get(url + "&page=all" * (count > 50))).html.count('<th scope="row">') == count, (url, link.text)
-    for url, amount in re.findall(r'<small><a href="([^"]+)">[^<]*</a></small></div><b>([^<]+)</b>', page.html):
+    for url, amount in re.findall(r'<small><a href="([^"]+)">[^<]*</a></small>\s*</div>\s*<b>([^<]+)</b>', page.html):
         listed = sees(member.get(url.replace("&amp;", "&")), f"Paid in all: {amount}.")
         amounts = re.findall(r">\$([\d,.]+)</td>", listed.html)
         assert round(sum(float(one.replace(",", "")) for one in amounts), 2) == float(amount[1:].replace(",", "")), listed

@@ -139,7 +139,7 @@ START_TEST(text_is_paragraphs_and_an_empty_answer_is_one)
     wf_buffer_append(&html, "", 1);
     const char *page = (const char *)html.data;
     ck_assert_ptr_nonnull(strstr(page, "<p>First &lt;b&gt;[NAME]&lt;/b&gt;.</p>"));
-    ck_assert_ptr_nonnull(strstr(page, "2</span>\n<p>Second.</p>"));
+    ck_assert(g_regex_match_simple("2</span>\\s*<p>Second\\.</p>", page, 0, 0));
     ck_assert_ptr_nonnull(strstr(page, "<p class=\"none\">No text.</p>"));
     wf_buffer_fini(&html);
     json_decref(model);

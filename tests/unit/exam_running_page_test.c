@@ -3,6 +3,7 @@
 #include "check_main.h"
 #include "command_exam.h"
 
+#include <glib.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -53,6 +54,9 @@ static void write_page(const char *json)
 }
 
 #define HAS(text) ck_assert_msg(strstr(page, text) != NULL, "not on the page: %s", text)
+#define HAS_CELLS(left, right)                                                                     \
+    ck_assert(                                                                                     \
+        g_regex_match_simple("<td>\\Q" left "\\E</td>\\s*<td>\\Q" right "\\E</td>", page, 0, 0))
 #define LACKS(text) ck_assert_msg(strstr(page, text) == NULL, "on the page: %s", text)
 
 START_TEST(spec_6_7_few_readings_are_counts)
@@ -61,7 +65,7 @@ START_TEST(spec_6_7_few_readings_are_counts)
     HAS("Released papers: 3.");
     HAS("mentor-1, en");
     HAS("<td>6 / 1 / 0</td>");
-    HAS("<td>3</td><td>4 (too few)</td>");
+    HAS_CELLS("3", "4 (too few)");
     HAS("mentor-1, total");
     HAS("2 of 3 the same");
     HAS("too few readings");
@@ -76,7 +80,7 @@ START_TEST(spec_6_7_many_readings_are_figures_under_random_names)
     HAS("mentor-1, trait 2");
     HAS("0.713");
     HAS("0.55 to 0.80");
-    HAS("<td>0.91</td><td>0.03 to 0.14</td>");
+    HAS_CELLS("0.91", "0.03 to 0.14");
     HAS("Reader 0JWXG3CT\u2026");
     HAS("0JWXG3CTBHHQZ66V2M8W4X82CA, mentor-1");
     HAS("-0.40 to -0.10");

@@ -17,7 +17,7 @@ def limit(system, setting):
 
 
 def takes(page, words):
-    notes = re.findall('<p class="note">(.*?)</p>', page.html)
+    notes = [" ".join(note.split()) for note in re.findall('<p class="note">(.*?)</p>', page.html, re.S)]
     assert any(words in note for note in notes), notes
     return page
 

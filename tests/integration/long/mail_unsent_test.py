@@ -16,7 +16,7 @@ def act(season, person, link, button, **fields):
 
 
 def unsent(season, path, mark="Not sent"):
-    return re.findall(rf'<div>(?:Email: )?([^<]*) <span class="tag[^"]*">{mark}', sees(season.get(path)).html)
+    return re.findall(rf'<div> ?(?:Email: )?([^<]*) <span class="tag[^"]*">{mark}', " ".join(sees(season.get(path)).html.split()))
 
 
 def a_sent_letter_is_repeated(season, person):

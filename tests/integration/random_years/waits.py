@@ -54,7 +54,7 @@ def of_workspace(world, rows, told, has_exam_work):
 
 def can_advance(visitor, path):
     """By the applicant's own page.  Someone whose raters have all answered cannot make one of them an endorsed professional."""
-    tasks = re.findall(r'<li><div><a href="[^"]*">(.*?)</div><b class="\w+">(.*?)</b>', visitor.get(path).html, re.DOTALL)
+    tasks = re.findall(r'<li>\s*<div>\s*<a href="[^"]*">(.*?)</div>\s*<b class="\w+">(.*?)</b>', visitor.get(path).html, re.DOTALL)
     to_do = [text for task, status in tasks if status == "To do" for text in re.findall("<small>(.*?)</small>", task)]
     if any(status == "With the coordinator" for _, status in tasks):
         return False

@@ -40,8 +40,8 @@ def wrong_balances(world, association, sheets):
 
 def decisions_on(page):
     """The history's decisions as (day, text), and the reviews of the last round as (day, verdict)."""
-    story = re.findall(r"<li><time>(.*?)</time><div>([^<]*)", page.partition('<h2 id="story">')[2])
-    reviews = re.findall(r'<span class="tag wrap [^"]*">([^<]+)</span>.*?<p class="who">[^<]*?, (\w+ \d+, \d{4})', page, re.DOTALL)
+    story = re.findall(r"<li>\s*<time>(.*?)</time>\s*<div>\s*([^<]*)", page.partition('<h2 id="story">')[2])
+    reviews = re.findall(r'<span class="tag wrap [^"]*">([^<]+)</span>.*?<p class="who">[^<]*?,\s+(\w+ \d+, \d{4})', page, re.DOTALL)
     return (collections.Counter((day, html.unescape(text).strip()) for day, text in story if DECIDES.search(text)),
             {(day, verdict) for verdict, day in reviews})
 
