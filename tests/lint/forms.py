@@ -9,6 +9,7 @@ import sys
 
 PRODUCT = r"(common|services)/.*\.(c|h|def)"
 FOLDER_FILES_MOST = 40
+TEMPLATE_COLUMNS_MOST = 160
 # In which files, what must not stand there, and the way to take.
 FORBIDDEN = [
     (r".*_transitions\.def", r"^(?!WF_TRANSITIONS\()[A-Z#]\w+", "a row of a grid is WF_TRANSITIONS(EVENT, rule, ...): wf_grid.h"),
@@ -111,6 +112,18 @@ def repeated_settings(files):
                 yield f"{path}: {first[name]} declares {name} too; a setting of several programs: wf_shared_settings.h"
 
 
+def long_template_lines():
+    """A line can be broken at a space or between two blocks, but not inside a tag, a text to translate, <pre>, or <textarea>."""
+    whole = r"<(pre|textarea)\b.*?</\1>|\[\[.*?\]\]|{{.*?}}|<(?P<tag>/?\w+)(?:{{.*?}}|[^>])*>"
+    block = r"</?(p|div|form|section|fieldset|details|h\d|[uod]l|li|d[td]|table|t[rhd])>"
+    for path in sorted(path for top in ("common", "services") for path in pathlib.Path(top).rglob("*.html")):
+        text = path.read_text()
+        outline = re.sub(whole, lambda m: f"<{m['tag'] or ''}>" + "\n" * m[0].count("\n"), text, flags=re.S)
+        for number, (line, rest) in enumerate(zip(text.split("\n"), outline.split("\n")), 1):
+            if len(line) > TEMPLATE_COLUMNS_MOST and re.search(rf"\S +\S|{block}(<>)*{block}", rest):
+                yield f"{path}:{number}: {len(line)} columns, and {TEMPLATE_COLUMNS_MOST} is the most; lay it out by its structure"
+
+
 def symbols(build, files):
     """What each object of today's sources defines and uses."""
     defined, used = collections.defaultdict(set), collections.defaultdict(set)
@@ -152,7 +165,7 @@ def main():
     files |= {str(path): path.read_text() for top in ("deploy", "services") for path in sorted(pathlib.Path(top).rglob("*.py"))}
     defined, used = symbols(pathlib.Path(sys.argv[1]), files)
     return "\n".join([*other_ways(files), *lonely_headers(files), *crowded_folders(files), *namesakes(files), *repeated_settings(files),
-                      *uncalled(files, defined, used), *circles(defined, used)]) or 0
+                      *long_template_lines(), *uncalled(files, defined, used), *circles(defined, used)]) or 0
 
 
 if __name__ == "__main__":
