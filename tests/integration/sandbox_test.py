@@ -23,7 +23,7 @@ def pages(system):
 
 def check_says(system, is_sandbox):
     for path, page in pages(system):
-        assert "</html>" in page and (NOTICE in page) == is_sandbox, (path, page[:900])
+        assert "</html>" in page and (NOTICE in " ".join(page.split())) == is_sandbox, (path, page[:900])
     assert system.doors.ctl("status", may_fail=True)["sandbox"] is is_sandbox
     said = subprocess.run([system.doors.endorsectl, "--state", system.state, "status"], capture_output=True, text=True, check=False)
     assert ("\n  sandbox " in said.stdout) == is_sandbox, said

@@ -148,7 +148,7 @@ def check_notices(house):
                   "Began an application", "A rater Declined to give a rating Ada"):
         assert words in page.text, (words, page.text)
     assert not [words for words in ("Erin", house.erased, "not complete", "board wrote", "A-late", "Ended the role", "sign-in link")
-                if words in page.html], page.text
+                if words in " ".join(page.html.split())], page.text
     for member, place, sees in ((house.casey, HOME, [True, False]), (house.stand_in, HOME, [False, True]),
                                 (house.other, OTHER, [False, False]), (house.chief, "network", [False, False])):
         text = house.page(member, place).text
