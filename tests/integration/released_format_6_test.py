@@ -15,8 +15,10 @@ SANCTIONED = [EXPECTED["cast"][key]["email"] for key in ("slip", "slip-kept")]  
 VISITORS = {page["who"] for page in EXPECTED["names"]["pages"].values() if "who" in page} - EXPECTED["typed"].keys()
 
 # Results that were wrong in that release.  The rows are as in released_format_4_test.py.
+NO_COLUMN = "That release had no column for what went to people who withdrew."
 CORRECTED = [
-    ("facts/scholarships/0/cells/(added)", 0, "That release had no column for what went to people who withdrew."),
+    ("facts/scholarships/0/cells/(added)", 0, NO_COLUMN),
+    ("afterwards/9 */scholarships/0/cells/(added)", 0, NO_COLUMN),
     ("afterwards/2 */part-waived/letters/0", MISSING, "That release told of a returned check in a letter of its own, beside the one that reopens the renewal."),
     ("afterwards/3 */files/*/letters/(added)", "application-rater", "That release told an applicant of a silent rater only when the link had ended."),
 ]
