@@ -71,13 +71,15 @@ enum { NO = -1 };
 CASES(CASE)
 #undef CASE
 
+enum { PACK8_CRITERIA = 6 };
 static struct adjudicate_pack pack8;
-static void core_case(const int32_t *a, const int32_t *b, unsigned triggers)
+static void core_case(const int32_t a[static PACK8_CRITERIA],
+                      const int32_t b[static PACK8_CRITERIA], unsigned triggers)
 {
     struct adjudicate_result result;
     struct adjudicate_sheet sheets[3] = {{.whole = true}, {.whole = true}, {0}};
-    memcpy(sheets[0].criteria, a, sizeof sheets[0].criteria);
-    memcpy(sheets[1].criteria, b, sizeof sheets[1].criteria);
+    memcpy(sheets[0].criteria, a, PACK8_CRITERIA * sizeof *a);
+    memcpy(sheets[1].criteria, b, PACK8_CRITERIA * sizeof *b);
     adjudicate(&pack8, sheets, &result);
     ck_assert_uint_eq(result.triggers, triggers);
 }
