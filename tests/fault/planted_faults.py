@@ -28,7 +28,7 @@ FAULTS = [
     ("no committee for totals", FIRST, "            times * pack->total_tolerance)\n        return true;", "            times * pack->total_tolerance)\n        return false;"),
     ("the pass mark itself fails", FIRST, "bool passes = result->score >= scale", "bool passes = result->score > scale"),
     ("a floor is forgotten", FIRST, "passes = passes && result->criteria[i] >= PLACES", "passes = passes || result->criteria[i] >= PLACES"),
-    ("an appeal may lower", FIRST, "return pack->never_lower && after < before ? before : after;", "return after;"),
+    ("an appeal may lower", FIRST, "return pack->never_lower && (passed", "return false && (passed"),
     ("an unasked third never counts", FIRST, "(wanted || pack->unasked == ADJUDICATE_UNASKED_COUNTS)", "wanted"),
     ("a total at the tolerance triggers", SECOND, "total(pack, b)) > pack->total_tolerance", "total(pack, b)) >= pack->total_tolerance"),
     ("a criterion at the tolerance triggers", SECOND, "> pack->criterion_tolerance)", ">= pack->criterion_tolerance)"),
@@ -59,7 +59,7 @@ def build_and_run(folder, fault):
         sources.append(copy)
     program = folder / "compared"
     subprocess.run(["cc", "-std=gnu17", "-O1", "-w", "-D_GNU_SOURCE", "-DWF_FEWER=1", f"-I{(EXAM / FIRST).parent}",
-                    f"-I{EXAM / 'recheck'}", f"-I{ROOT / 'tests'}", ROOT / "tests" / "check_main.c",
+                    f"-I{EXAM / 'recheck'}", f"-I{ROOT / 'common' / 'base'}", f"-I{ROOT / 'tests'}", ROOT / "tests" / "check_main.c",
                     "-o", program, COMPARED, *sources, "-ljansson", "-lcheck", "-lsubunit", "-lm", "-lrt", "-lpthread"], check=True)
     ended = subprocess.run([program], capture_output=True, text=True, timeout=120, check=False)
     return ended.returncode == 0
