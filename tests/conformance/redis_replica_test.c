@@ -77,8 +77,11 @@ START_TEST(what_was_answered_is_on_the_replica)
     static char ids[MANY][12];
     /* A new replica counts before the first write has reached it, which can take longer than a confirmation may. */
     struct wf_commit first = first_commit("first");
-    while (wf_store_commit(store, &first, 1, &error))
+    while (wf_store_commit(store, &first, 1, &error)) {
         ck_assert_msg(error.code == WF_AGAIN, "%s", error.text);
+        while (wf_store_reconnect(store, &error))
+            ck_assert_int_eq(error.code, WF_AGAIN);
+    }
     for (int i = 0; i < MANY; i++) {
         (void)snprintf(ids[i], sizeof ids[i], "A-%d", i);
         commits[i] = first_commit(ids[i]);
