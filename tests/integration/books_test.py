@@ -295,8 +295,9 @@ def stripe_has_not_always_moved_the_money(office):
     office.sweep()
     assert "asks about" not in today(office).text
     office.robin.get(page.path).submit("Record the refund")
-    stripe.conclude(refund, "failed")
+    # The courier may sweep while the clock moves, so the refund must not fail before the later day has come.
     office.advance("2d")
+    stripe.conclude(refund, "failed")
     office.sweep()
     office.robin.sign_in()
     sees(today(office), f"{FINLEY} did not get a refund of $10")
