@@ -95,7 +95,8 @@ def of_renewals(world, association, told):
 def of_papers(world, association, todays):
     for role, area in ("registrar", "/redaction"), ("chief-reader", "/papers"), ("committee", "/committee"):
         sign = r"/redaction/\w{20,}" if role == "registrar" else 'class="tag (watch|bad)">(You|A reader|Someone)'
-        if re.search(sign, world.page(association, area, role)) and not re.search(f'class="what".*{area}', todays[role]):
+        lines = "".join(re.findall('class="what".*?</div>', todays[role], re.DOTALL))
+        if re.search(sign, world.page(association, area, role)) and area not in lines:
             yield f"a paper waits for the {role} of {association}, and their Today does not say so"
 
 
