@@ -145,7 +145,6 @@ def main():
             if commit == "2b462e5a":
                 check_erasure_reaches_checkpoints(system)
                 check_erased_account_loses_its_checkpoint(system)
-            system.wait_quiet()  # A message that is still on its way would move its record after the repair.
             kinds |= records.damage_and_repair(system)
     assert kinds >= {"exam/paper", "exam/pool", "desk/seat", "courier/effect", "intake/account", "intake/reader"}, kinds
     check_kills_lose_nothing()
