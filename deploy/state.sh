@@ -24,7 +24,7 @@ own() { # own USER FILE...: does nothing without separate users
     [ -z "$separate_users" ] || chown -R "$user:${group}" "$@"
 }
 
-# Whether this is one machine of several (services/admin/machines/SPEC.md).  A private copy of its folder is not.
+# Whether this is one machine of several (services/admin/README.md).  A private copy of its folder is not.
 is_member() { [ -f "$state_dir/machines/members.json" ] && [ -z "${ENDORSE_COPY:-}" ]; }
 
 # Whether this runs in the image (container.sh).
@@ -36,7 +36,7 @@ become_chore() { # become_chore LOG COMMAND...
     exec setpriv --pdeathsig TERM "${@:2}" 6>&- 8>&-
 }
 
-# ---- damage (services/admin/repair/SPEC.md) ----
+# ---- damage (services/admin/README.md) ----
 
 # A private copy is judged by whoever made it.
 guard_files() { # guard_files refuse|note

@@ -158,7 +158,7 @@ class Installation:
         return True
 
     def is_member(self) -> bool:
-        """Of a group of machines (machines/SPEC.md)."""
+        """Of a group of machines."""
         return (self.state / "machines/members.json").exists()
 
     def refuse_standby(self) -> None:

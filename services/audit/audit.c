@@ -234,7 +234,7 @@ int audit_begin_anew(struct audit *audit, const char *location, struct wf_error 
 
 /* Resumes a copy that was restored from a backup. The lost folder may have recorded later trims, so
  * trims are decided again before any stream is compared. If the backup is older than journal_days,
- * lines may be lost, and a new generation starts. See SPEC-copy.md, "Seams". */
+ * lines may be lost, and a new generation starts. See SPEC.md, "Damage". */
 static int continue_refilled(struct audit *audit, struct wf_error *error)
 {
     const struct audit_state *state = audit_writer_state(audit->writer);
@@ -499,7 +499,7 @@ static void watch_mark(struct audit *audit, enum wf_condition condition)
 }
 
 /* Reports overdue and failed backups. If there was no backup yet, the hours count from the creation
- * of door.public, which is as old as the installation. See SPEC.md, "Backups". */
+ * of door.public, which is as old as the installation. */
 static void watch_backup(struct audit *audit)
 {
     const struct wf_config *config = wf_worker_config(audit->worker);

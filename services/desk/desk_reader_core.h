@@ -13,6 +13,7 @@ enum {
     DESK_READER_WORD_MAX = 15,
     DESK_READER_FULL_MS = 60 * 1000
 };
+/* WCAG 2.2.1 requires no warning of a timeout that is longer than 20 hours. */
 #define DESK_READER_SESSION WF_DAY
 #define DESK_READER_LINK_PAUSE (10 * WF_MINUTE)
 

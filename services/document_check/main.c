@@ -2,7 +2,7 @@
  * intake's options and credential, so that reading holds up no work, and so that it also serves a stopped installation.
  *
  * For each line "list SHELF" or "open SHELF", it prints one line with a JSON array.
- * See services/admin/repair/SPEC.md. */
+ * See services/admin/README.md, "Repairs". */
 #include "documents.h"
 
 #include "intake_service.h"

@@ -20,7 +20,6 @@ def tap(reader, selector):
 
 
 def begins_with_the_essay(browser, reader):
-    """DESK 5.15"""
     for width, height in (LAPTOP, PHONE):
         browser.driver.execute_cdp_cmd("Emulation.setDeviceMetricsOverride",
                                        {"width": width, "height": height, "deviceScaleFactor": 1, "mobile": width < 600})

@@ -1,5 +1,5 @@
 /* links: wf_audit_kit wf_audit */
-/* endorse-audit turn by turn, in virtual time and on journals in memory.  services/audit/SPEC.md 2.5 to 5.
+/* endorse-audit turn by turn, in virtual time and on journals in memory.  services/audit/SPEC.md.
  *
  * told/audit.txt has an act on each line, and under it what the program logged, counted, and reported.  This file
  * stands in for the worker and the log.  GOLDEN_WRITE=1 writes the transcript anew. */

@@ -1,5 +1,5 @@
 /* links: golden_kit wf_desk wf_http wf_forms wf_seal wf_base */
-/* What the desk makes of what it is told: seats and their reader, whole.  services/desk/SPEC.md 2, 3. */
+/* What the desk makes of what it is told: seats and their reader, whole.  services/desk/SPEC.md. */
 #include "check_main.h"
 #include "desk_service.h"
 #include "golden.h"

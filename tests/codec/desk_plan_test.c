@@ -1,5 +1,5 @@
 /* links: ratings_kit wf_desk */
-/* The largest sheet reaches exam whole.  services/desk/SPEC.md 2. */
+/* The largest sheet reaches exam whole.  services/desk/SPEC.md. */
 #include "check_main.h"
 #include "desk_service.h"
 #include "plan_recorder.h"

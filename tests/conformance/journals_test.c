@@ -1,5 +1,5 @@
 /* links: wf_kit wf_redis_store wf_audit_kit */
-/* AUDIT 3.1: what a copier is told of streams, by a real Redis: pages, lengths, exact entries, and whatever else
+/* What a copier is told of streams, by a real Redis: pages, lengths, exact entries, and whatever else
  * somebody may have put under the key of a journal. */
 #include "audit_streams.h"
 #include "check_main.h"

@@ -99,7 +99,7 @@ def check_follows(system, case):
 
 
 def check_own_user(system):
-    """XADD and the rest: refused to the copier itself; so is every key that is no journal, and to cut those of exam and desk."""
+    """XADD and the rest: refused to the copier itself; so is every key that is no journal, and to cut the journals of exam."""
     key = longest(system, "intake")
     length = system.redis("XLEN", key)
     for words in (["XADD", key, "MAXLEN", "0", "*", "m", "x"], ["XTRIM", "{exam:1}:j", "MAXLEN", "0"], ["XDEL", key, "0-1"],

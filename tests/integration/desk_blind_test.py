@@ -105,7 +105,7 @@ def check_one_of_two(house):
 
 
 def check_order(house):
-    """DESK 5.3: neither arrival nor due day moves a line."""
+    """Neither arrival nor due day moves a line."""
     name = random_name(26)
     codes = [house.offer(name, due_on=f"2027-0{9 - i}-01") for i in range(7)]
     reader = house.signed_in(name)
@@ -116,7 +116,7 @@ def check_order(house):
 
 
 def check_length(house):
-    """DESK 5.3 and 5.11: the list and the offer name the exam, and tell a paper's length only roughly."""
+    """The list and the offer name the exam, and tell a paper's length only roughly."""
     def shown(words, word="quokka", **fields):
         name = random_name(26)
         code = house.offer(name, answers={"vignette-1": f"{word} " * (words - 1), "vignette-2": word}, **fields)

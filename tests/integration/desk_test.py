@@ -21,7 +21,7 @@ def wait_listed(reader, code, there=True):
 
 
 def check_links(house):
-    """DESK 4: a GET never acts; a link is good once, and until its day has passed; a new one can be had."""
+    """A GET never acts; a link is good once, and until its day has passed; a new one can be had."""
     name = random_name(26)
     link, reader = house.link(name, 3), Reader(house)
     for _ in range(3):
@@ -164,7 +164,7 @@ def check_question(house):
 
 
 def check_accepted_on_hold(house):
-    """DESK 2.2: accepting shows no text that is on hold, and neither does its length."""
+    """Accepting shows no text that is on hold, and neither does its length."""
     name = random_name(26)
     code = house.offer(name)
     reader = house.signed_in(name)
@@ -181,7 +181,7 @@ def check_accepted_on_hold(house):
 
 
 def check_bad_offers(house):
-    """DESK 1.2, 2.8: what cannot be shown is parked, and nobody else is."""
+    """What cannot be shown is parked, and nobody else is."""
     name, code = random_name(26), random_name(13)
     offer = {"reader": name, "form": "mentor-clinical-1", "language": "en", "due_on": "2027-02-01"}
 

@@ -1,4 +1,4 @@
-"""An audit copy as files (services/audit/SPEC.md 2), read without a program of ours, and written as a forger would who has
+"""An audit copy as files (services/audit/SPEC.md), read without a program of ours, and written as a forger would who has
 the folder but not the signing key: everything fits, and there is no checkpoint."""
 import hashlib
 import os

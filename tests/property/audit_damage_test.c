@@ -1,5 +1,5 @@
 /* links: wf_audit_kit */
-/* AUDIT 2.7, 2.8, 3.8, 5.3: folders are damaged at random.  Only what was hit is lost, nothing forged passes as proved,
+/* Folders are damaged at random.  Only what was hit is lost, nothing forged passes as proved,
  * the damage is named, and repairing or giving up ends it.  The number of a loop is its seed. */
 #include "audit_index.h"
 #include "audit_kit.h"
@@ -375,7 +375,7 @@ static void lose_all_but(const char *spared)
             audit_kit_remove(&kit, name);
 }
 
-/* AUDIT 2.9.  The loop's number picks one of all combinations. */
+/* The whole folder is lost.  The loop's number picks one of all combinations. */
 START_LOOP_TEST(what_was_given_up_comes_back_or_stays_missing, 0, 48)
 {
     bool is_twice = _i & 1, is_backup_old = _i & 2, is_redis_lost = _i & 4;

@@ -1,5 +1,5 @@
 /* links: wf_audit_kit */
-/* AUDIT 2.4: lines come at random, the copier is killed with its last file cut at any byte, starts again and copies
+/* Lines come at random, the copier is killed with its last file cut at any byte, starts again and copies
  * what it lacks.  No line is ever lost or doubled, the copy always verifies, and any changed byte is found. */
 #include "audit_kit.h"
 #include "check_main.h"

@@ -1,6 +1,6 @@
 #!/usr/bin/python3
 """Files reach another machine whole, wherever the line breaks and whoever is active next, no byte of an audit copy
-is ever lost, and damage never replaces what is good (services/admin/machines/SPEC.md 4)."""
+is ever lost, and damage never replaces what is good."""
 import contextlib
 import hashlib
 import itertools

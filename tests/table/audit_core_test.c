@@ -1,5 +1,5 @@
 /* links: audit_core */
-/* AUDIT 3.2: every comparison of a stream with its copy. */
+/* Every comparison of a stream with its copy. */
 #include "audit_compare_core.h"
 #include "check_main.h"
 

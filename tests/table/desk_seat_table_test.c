@@ -1,5 +1,5 @@
 /* links: desk_witness transitions_kit desk_core */
-/* DESK 2.2 and 3, every cell: what happens to a seat and to a reader in that state. */
+/* Every cell: what happens to a seat and to a reader in that state. */
 #include "check_main.h"
 #include "desk_reader_core.h"
 #include "desk_seat_core.h"
@@ -165,7 +165,6 @@ static void sheet_is(enum desk_seat_reason reason, const struct seat_sheet *shee
     ck_assert_msg(found == reason, "%s, not %s", codes[found], codes[reason]);
 }
 
-/* DESK 2.4. */
 START_TEST(a_sheet_outside_the_rubric_is_refused)
 {
     const struct seat_sheet whole = event_of(DESK_SEAT_EVENT_SUBMIT).entered;
@@ -204,7 +203,6 @@ static void refuses(const struct desk_seat_state *before, const struct desk_seat
     ck_assert_msg(verdict.reason == reason, "%s, not %s", codes[verdict.reason], codes[reason]);
 }
 
-/* DESK 2.3 to 2.6. */
 START_TEST(pauses_versions_and_second_times)
 {
     struct desk_seat_state seat = in_state(DESK_SEAT_OPENED);
@@ -262,7 +260,7 @@ START_TEST(what_is_locked_stays_locked)
 }
 END_TEST
 
-/* ---- readers: DESK 3 ---- */
+/* ---- readers ---- */
 
 static struct desk_reader_state reader, next;
 static struct desk_reader_effects wants;

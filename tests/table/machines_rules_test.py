@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""What an agent does and tells, for each state of the group (services/admin/machines/SPEC.md 2 and 3)."""
+"""What an agent does and tells, for each state of the group."""
 import dataclasses
 import itertools
 import unittest

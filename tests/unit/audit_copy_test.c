@@ -1,5 +1,5 @@
 /* links: wf_audit_kit */
-/* AUDIT 2: the copy as files: what is written can be proved, what was changed is found, what a crash leaves is
+/* The copy as files: what is written can be proved, what was changed is found, what a crash leaves is
  * continued. */
 #include "audit_kit.h"
 #include "check_main.h"

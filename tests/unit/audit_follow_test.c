@@ -1,5 +1,5 @@
 /* links: wf_audit_kit */
-/* AUDIT 3: journals are followed, what is not as it was left is told, and told once. */
+/* Journals are followed, what is not as it was left is told, and told once. */
 #include "audit_streams.h"
 #include "check_main.h"
 

@@ -1,5 +1,5 @@
 /* links: wf_audit_kit */
-/* AUDIT 5: lines are found again by their aggregate, whatever became of the index, and some are given to nobody. */
+/* Lines are found again by their aggregate, whatever became of the index, and some are given to nobody. */
 #include "audit_index.h"
 #include "audit_kit.h"
 #include "check_main.h"

@@ -1,5 +1,5 @@
 /* links: audit_copy */
-/* The texts of blocks are read only if they are whole.  services/audit/SPEC.md 2.2, 2.3. */
+/* The texts of blocks are read only if they are whole.  services/audit/SPEC.md. */
 #include "audit_scan.h"
 #include "audit_state.h"
 #include "audit_walk.h"

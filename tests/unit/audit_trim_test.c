@@ -1,5 +1,5 @@
 /* links: wf_audit_kit */
-/* AUDIT 3.5: old lines leave the journals, the copy stays exact, and a loss beside it is still seen. */
+/* Old lines leave the journals, the copy stays exact, and a loss beside it is still seen. */
 #include "audit_streams.h"
 #include "audit_trim.h"
 #include "check_main.h"

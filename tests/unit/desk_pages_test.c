@@ -1,5 +1,5 @@
 /* links: wf_desk wf_http wf_materials */
-/* DESK 5.2: what reaches a page of a seat is exactly the allow-list; the stored forms of both machines come back as
+/* What reaches a page of a seat is exactly the allow-list; the stored forms of both machines come back as
  * they were. */
 #include "check_main.h"
 #include "desk_assets.h"

@@ -474,7 +474,7 @@ START_TEST(a_case_belongs_to_the_association_in_its_state_or_in_its_id)
 }
 END_TEST
 
-/* ---- lines that have left the store (audit SPEC 5.5) ---- */
+/* ---- lines that have left the store ---- */
 
 /* Each of four lines is in the [s]tore, [p]roved or [u]nproved in the copy, in [b]oth, or lost. */
 static const struct history {

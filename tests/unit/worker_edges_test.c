@@ -40,7 +40,7 @@ static void close_world(void)
     wf_buffer_fini(&told);
 }
 
-/* ---- outcomes (audit SPEC 5.5) ---- */
+/* ---- outcomes ---- */
 
 enum {
     LOG_FIRST = 10,

@@ -240,7 +240,7 @@ static void write_file(struct page_work *work, void *context)
 }
 
 /* Waits until the next machine has a copy of the file.  The agent reports the time up to which it
- * has copied our files.  See services/admin/machines/SPEC.md, "Files". */
+ * has copied our files.  See services/admin/README.md, "Three machines". */
 static void await_copy(struct page *page, struct upload *upload)
 {
     g_autofree char *path =

@@ -27,7 +27,7 @@ int wf_document_read(struct wf_document_location location, const uint8_t key[sta
                      struct wf_buffer *content, struct wf_error *error) WF_MUST_CHECK;
 /* Whether the file is missing, or a check has found that it does not open.  Reads none of it. */
 bool wf_document_is_lost(struct wf_document_location location);
-/* Has the shelf checked now, and not only by the slow pass (services/admin/repair/SPEC.md). */
+/* Has the shelf checked now, and not only by the slow pass (services/admin/README.md). */
 void wf_document_ask_for_check(struct wf_document_location location, const char *run_dir);
 /* Deletes the file, or with the file "" all of the shelf, and what a crash left of them.  A repeat changes nothing. */
 int wf_document_delete(struct wf_document_location location, struct wf_error *error) WF_MUST_CHECK;

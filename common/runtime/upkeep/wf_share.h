@@ -1,6 +1,5 @@
 /* wf_share.h - holds back a portal that fills more than its share of the store. endorse-audit
- * decides this from the journals and reports it in its heartbeat row. See services/audit/SPEC.md,
- * "How full the store is". */
+ * decides this from the journals and reports it in its heartbeat row. */
 #ifndef WF_SHARE_H
 #define WF_SHARE_H
 

@@ -1,1 +1,1 @@
-"""`endorsectl backup`.  SPEC.md."""
+"""`endorsectl backup`.  README.md, "Backups" and "A restore"."""

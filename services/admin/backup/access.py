@@ -1,4 +1,4 @@
-"""Which access was ended after a backup, and must be ended again.  Pure.  SPEC 3.1."""
+"""Which access was ended after a backup, and must be ended again.  Pure."""
 import base64
 import collections
 import itertools

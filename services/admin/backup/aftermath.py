@@ -1,4 +1,4 @@
-"""What follows when data has gone back: what is repeated, what staff are told, and the words for the operator.  SPEC 3."""
+"""What follows when data has gone back: what is repeated, what staff are told, and the words for the operator."""
 import json
 from pathlib import Path
 from typing import Any, NamedTuple

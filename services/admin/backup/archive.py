@@ -1,4 +1,4 @@
-"""What a backup holds, in which order, and how it is packed and opened.  SPEC 1."""
+"""What a backup holds, in which order, and how it is packed and opened."""
 import contextlib
 import errno
 import io
@@ -86,7 +86,7 @@ def add_audit(tar: tarfile.TarFile, folder: Path) -> dict[Path, int]:
 
 
 def refuse_if_trimmed(folder: Path, copied: dict[Path, int]) -> None:
-    mark = b"EA\x01T"  # services/audit/SPEC.md 2.2
+    mark = b"EA\x01T"  # begins a block that records a trim: services/audit/SPEC.md, "The files"
     for path in folder.glob("*.log"):
         with open(path, "rb") as file:
             file.seek(copied.get(path, 0))
@@ -114,7 +114,8 @@ def add_store(tar: tarfile.TarFile, source: Installation, work: Path) -> None:
 
 
 def dated_by(source: Installation) -> str:
-    """What tells the time of the data (SPEC 1)."""
+    """What tells the time of the data: the saving itself, the programs' newest heartbeat, or the machines' last beat.
+    A machine that is stopped or cut off saves data that is older than the file."""
     if source.is_member():
         return "machines" if json.loads((source.state / "machines/members.json").read_bytes()).get("must_confirm") else "programs"
     return "saving" if source.await_redis() else "programs"
@@ -131,7 +132,7 @@ def write(source: Installation, work: Path, out: IO[bytes]) -> int:
     with tarfile.open(fileobj=out, mode="w|", dereference=True) as tar:
         add_text(tar, "backup.json", json.dumps({"layout": LAYOUT, "saved_ms": int(time.time() * 1000), "dated_by": dated_by(source),
                                                  "damaged": damaged_small_files(source)}))
-        copied = add_audit(tar, source.audit())
+        copied = add_audit(tar, source.audit())  # first, because a store that is older than its audit copy raises alarms
         add_store(tar, source, work)
         refuse_if_trimmed(source.audit(), copied)
         elsewhere = (source.audit().resolve(), source.backups().resolve())

@@ -1,4 +1,4 @@
-"""What is known of each backup in a folder, without its key.  SPEC 4."""
+"""What is known of each backup in a folder, without its key."""
 import contextlib
 import dataclasses
 import hashlib

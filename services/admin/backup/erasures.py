@@ -1,5 +1,5 @@
 """The list of erasures: a person's "ID", "ID/association" for an erasure at one, or a staff account's "ID/time".  It is kept
-beside the backups, because it must be newer than they are.  Its entries in square brackets are those of access.py.  SPEC 3."""
+beside the backups, because it must be newer than they are.  Its entries in square brackets are those of access.py."""
 import fcntl
 import os
 import tempfile

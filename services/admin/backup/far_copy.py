@@ -1,4 +1,5 @@
-"""Runs the operator's command that copies the backups off the machine.  SPEC 5."""
+"""Runs the operator's command that copies the backups off the machine.  Under systemd it has a unit of its own, so that the
+unit that handles unencrypted data needs no network."""
 import contextlib
 import fcntl
 import os

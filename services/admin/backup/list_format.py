@@ -1,4 +1,4 @@
-"""The bytes of a list of erasures, and what they prove.  Pure.  services/audit/SPEC.md 3.7."""
+"""The bytes of a list of erasures, and what they prove.  Pure.  services/audit/SPEC.md, "The list of erasures"."""
 import hashlib
 import re
 from typing import Iterable, NamedTuple

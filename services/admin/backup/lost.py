@@ -1,4 +1,4 @@
-"""The journal lines that newer audit copies have and the data lacks, and the work of people among them.  SPEC 3.2."""
+"""The journal lines that newer audit copies have and the data lacks, and the work of people among them."""
 import collections
 import contextlib
 import filecmp

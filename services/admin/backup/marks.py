@@ -1,4 +1,4 @@
-"""Small files in the state folder, from which `endorsectl status` learns how the backups stand.  SPEC 6."""
+"""Small files in the state folder, from which `endorsectl status` learns how the backups stand."""
 import contextlib
 import errno
 import os

@@ -1,4 +1,4 @@
-"""Proves a backup's file by opening it as a restore would.  SPEC 2."""
+"""Proves a backup's file by opening it as a restore would."""
 import dataclasses
 import json
 import time

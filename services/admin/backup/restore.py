@@ -1,4 +1,4 @@
-"""Turns an unpacked backup into the installation.  SPEC 3."""
+"""Turns an unpacked backup into the installation."""
 import contextlib
 import json
 import os

@@ -1,4 +1,4 @@
-"""Which backups stay, however old they are.  Pure.  SPEC 4."""
+"""Which backups stay, however old they are.  Pure."""
 from pathlib import Path
 
 from .catalog import Backup

@@ -1,4 +1,4 @@
-"""Makes the marks say what the folder of the backups holds, and names the backup to go back to.  SPEC 6."""
+"""Makes the marks say what the folder of the backups holds, and names the backup to go back to."""
 import contextlib
 import json
 import shlex

@@ -1,4 +1,4 @@
-"""Runs Redis and single programs on an unpacked backup, with no door and no courier.  SPEC 2."""
+"""Runs Redis and single programs on an unpacked backup, with no door and no courier."""
 import contextlib
 import json
 import os
@@ -80,7 +80,7 @@ class Trial(Installation):
         return dict(json.loads((self.state.parent / "backup.json").read_bytes()))
 
     def data_ms(self) -> int:
-        """The time of the unpacked backup's data (SPEC 1).  Ask before a program runs on it."""
+        """The time of the unpacked backup's data.  Ask before a program runs on it."""
         described = self.of_backup()
         beat = self.redis("HGET", "wf:machines", "ms")
         times = {"machines": int(beat or 0),

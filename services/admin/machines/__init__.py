@@ -1,1 +1,1 @@
-"""`endorsectl machines`, and the agent on each machine.  SPEC.md."""
+"""`endorsectl machines`, and the agent on each machine.  README.md, "Three machines"."""

@@ -1,4 +1,4 @@
-"""Runs on each machine of a group: looks at its Redis and Sentinel, hears the others, and applies rules.py.  SPEC 2."""
+"""Runs on each machine of a group: looks at its Redis and Sentinel, hears the others, and applies rules.py."""
 import contextlib
 import dataclasses
 import functools
@@ -118,7 +118,7 @@ class Agent:
             self.take_members(me.members.changed(must_confirm=True))
 
     def confirm(self) -> bool:
-        """Beats only while the last beat is confirmed, so a primary that is left alone does not seem newer (SPEC 3.1)."""
+        """Beats only while the last beat is confirmed, so a primary that is left alone does not seem newer."""
         me = self.me
         if me.store and me.store.is_confirmed:
             held = rules.files_held(me, self.reports()) if self.duty.is_confirming() else FilesState()

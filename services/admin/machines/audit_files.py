@@ -1,4 +1,4 @@
-"""Finds places in an audit copy (services/audit/SPEC.md 2).  Proving it is the work of `endorsectl audit verify`."""
+"""Finds places in an audit copy (services/audit/SPEC.md, "The files").  Proving it is the work of `endorsectl audit verify`."""
 import hashlib
 import io
 import re

@@ -14,7 +14,8 @@ def starting(reports: Reports) -> list[str]:
 
 
 def blocked_ports(here: Machine, reports: Reports) -> list[str]:
-    """Some ways are used only after a switch, which is too late to learn of a firewall."""
+    """Some ways are used only after a switch, which is too late to learn of a firewall.  Redis and Sentinel log each try as
+    a failed TLS connection."""
     blocked = []
     for address in reports:
         with contextlib.suppress(Refused):

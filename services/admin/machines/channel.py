@@ -1,4 +1,4 @@
-"""Questions between machines: JSON over TLS, where both sides show the group's certificate.  SPEC 1."""
+"""Questions between machines: JSON over TLS, where both sides show the group's certificate."""
 import concurrent.futures
 import contextlib
 import hashlib

@@ -1,4 +1,4 @@
-"""The commands of `endorsectl machines`, and two for the supervisors: agent and configure.  SPEC.md."""
+"""The commands of `endorsectl machines`, and two for the supervisors: agent and configure."""
 import argparse
 import ipaddress
 from pathlib import Path

@@ -1,5 +1,5 @@
 """The sealed files of documents.  There are too many to list each second, but none ever changes, so machines compare
-the names in each of 16 folders.  SPEC 4."""
+the names in each of 16 folders."""
 import hashlib
 import os
 import re

@@ -1,5 +1,5 @@
 """The agent's slow work.  Where the primary is, it runs the programs and offers its files; elsewhere it copies them.
-One thread does both, so nothing is copied into a folder that a program writes to.  SPEC 2 and 4."""
+One thread does both, so nothing is copied into a folder that a program writes to."""
 import contextlib
 import dataclasses
 import json

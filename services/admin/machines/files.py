@@ -1,4 +1,4 @@
-"""What is not in Redis, as each machine lists and reads it.  SPEC 4."""
+"""What is not in Redis, as each machine lists and reads it."""
 import errno
 import fnmatch
 import hashlib

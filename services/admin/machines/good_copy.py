@@ -1,4 +1,4 @@
-"""What a file should hold here when the active machine's differs.  Either may be the damaged one.  Pure.  SPEC 4.1."""
+"""What a file should hold here when the active machine's differs.  Either may be the damaged one.  Pure."""
 import hashlib
 import re
 from typing import NamedTuple

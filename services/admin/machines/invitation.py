@@ -1,4 +1,4 @@
-"""The code by which a new machine and the active one prove themselves to each other.  SPEC 1."""
+"""The code by which a new machine and the active one prove themselves to each other."""
 import contextlib
 import dataclasses
 import hashlib

@@ -1,4 +1,4 @@
-"""The commands `invite`, `join`, and `leave`.  SPEC 1."""
+"""The commands `invite`, `join`, and `leave`."""
 import secrets
 import shutil
 import socket

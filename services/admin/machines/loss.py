@@ -1,4 +1,4 @@
-"""The command `loss`: what audit copies know and the store lacks, and going on without it.  SPEC 5."""
+"""The command `loss`: what audit copies know and the store lacks, and going on without it."""
 import collections
 import functools
 import os

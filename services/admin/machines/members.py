@@ -1,4 +1,4 @@
-"""Who belongs to the group, and what each machine keeps about it in the folder `machines`.  SPEC 1."""
+"""Who belongs to the group, and what each machine keeps about it in the folder `machines`."""
 import dataclasses
 import datetime
 import enum

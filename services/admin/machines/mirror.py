@@ -1,4 +1,4 @@
-"""Makes this machine's files those of the active one, except where those are damaged.  SPEC 4."""
+"""Makes this machine's files those of the active one, except where those are damaged."""
 import contextlib
 import hashlib
 import json

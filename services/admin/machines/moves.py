@@ -1,5 +1,5 @@
 """How machines change places: back into a chain, or in a planned switch.  The active machine's agent does both, one at
-a time, when conditions.py finds nothing against it.  SPEC 2.1 and 2.2."""
+a time, when conditions.py finds nothing against it."""
 import contextlib
 import threading
 import time

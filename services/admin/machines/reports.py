@@ -8,7 +8,7 @@ from .members import Members
 @dataclass(frozen=True)
 class StoreState:
     follows: str = ""  # empty: it is a primary
-    beat: int = 0  # SPEC 3.1
+    beat: int = 0  # a counter that the primary's agent raises each second
     beat_ms: int = 0  # by the clock of the machine that made the beat
     files_beat: int = 0  # its successor needs files at least this new; 0: there may be no successor yet
     history: str = ""  # the replication ID, which a restart makes anew

@@ -1,4 +1,4 @@
-"""A machine that stands by reads its documents again each week, and mends them from the others.  SPEC 4.2."""
+"""A machine that stands by reads its documents again each week, and mends them from the others."""
 import contextlib
 import hashlib
 import json

@@ -1,4 +1,4 @@
-"""What a machine does about what it hears.  Pure: no clock, file, or socket.  SPEC 2 and 3."""
+"""What a machine does about what it hears.  Pure: no clock, file, or socket."""
 from typing import NamedTuple
 
 from .reports import FilesState, Report, Reports, StoreState

@@ -1,1 +1,1 @@
-"""Finds and mends damaged files.  SPEC.md."""
+"""Finds and mends damaged files.  README.md, "Repairs"."""

@@ -1,4 +1,4 @@
-"""What can be told from the files alone, without Redis.  Backups and machines use this too.  SPEC 1."""
+"""What can be told from the files alone, without Redis.  Backups and machines use this too."""
 import hashlib
 import json
 import os

@@ -1,4 +1,4 @@
-"""Documents, as the store lists them.  endorse-shelves opens each file with its key.  SPEC 1."""
+"""Documents, as the store lists them.  endorse-shelves opens each file with its key."""
 import json
 from pathlib import Path
 from typing import Iterable, NamedTuple

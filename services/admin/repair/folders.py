@@ -1,4 +1,4 @@
-"""A whole folder that is gone, as when its disk is not mounted.  SPEC 3."""
+"""A whole folder that is gone, as when its disk is not mounted."""
 import os
 import re
 
@@ -22,7 +22,7 @@ def mount_of(here: Site, name: str) -> str:
 def note(here: Site) -> None:
     with notes.changing(here, "folders") as seen:
         seen.update({name: True for name, is_there in present(here).items() if is_there})
-        # If the audit folder is lost, the new one must leave these names free (AUDIT 2.9).
+        # If the audit folder is lost, the new one must leave these names free.
         seen["generation"] = max([seen.get("generation", 0), *(int(path.name[:4]) for path in here.audit().glob("[0-9]" * 4 + "-*.log"))])
     lost = {each.path for each in check(here)}
     with notes.changing(here, "mounts") as mounts:

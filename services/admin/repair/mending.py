@@ -1,4 +1,4 @@
-"""One run of `endorsectl repair`.  Secrets come first and documents last, since each part needs those before it.  SPEC 4."""
+"""One run of `endorsectl repair`.  Secrets come first and documents last, since each part needs those before it."""
 import contextlib
 import shutil
 import time

@@ -1,4 +1,4 @@
-"""Tells a snapshot that a newer Redis or Valkey wrote from a damaged one.  SPEC 5."""
+"""Tells a snapshot that a newer Redis or Valkey wrote from a damaged one."""
 import re
 import subprocess
 import tempfile

@@ -1,4 +1,4 @@
-"""The folder damage/: what the checks remember, and what they tell `status` and the pages.  SPEC 2."""
+"""The folder damage/: what the checks remember, and what they tell `status` and the pages."""
 import contextlib
 import fcntl
 import functools

@@ -1,4 +1,4 @@
-"""Redis's files: a snapshot with its own checksum, a log without one, and the manifest that lists them.  SPEC 1."""
+"""Redis's files: a snapshot with its own checksum, a log without one, and the manifest that lists them."""
 import concurrent.futures
 import hashlib
 import mmap

@@ -1,4 +1,4 @@
-"""One step of the check that runs in the background.  The audit program checks its own files.  SPEC 2."""
+"""One step of the check that runs in the background.  The audit program checks its own files."""
 import contextlib
 import re
 import time

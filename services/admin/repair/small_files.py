@@ -1,4 +1,4 @@
-"""Secrets, keys, settings, and lists: each is compared with what it was at the last check.  SPEC 1."""
+"""Secrets, keys, settings, and lists: each is compared with what it was at the last check."""
 import contextlib
 import fnmatch
 import os

@@ -1,4 +1,4 @@
-"""Where good copies may be.  Nothing that comes from here is trusted.  SPEC 4."""
+"""Where good copies may be.  Nothing that comes from here is trusted."""
 import functools
 import shutil
 from pathlib import Path

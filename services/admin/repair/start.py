@@ -1,4 +1,4 @@
-"""start.py refuse|note STATE RUN OWN AUDIT - two steps of every start (deploy/state.sh).  SPEC 3."""
+"""start.py refuse|note STATE RUN OWN AUDIT - two steps of every start (deploy/state.sh)."""
 import contextlib
 import os
 import sys

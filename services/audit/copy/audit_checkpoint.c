@@ -1,6 +1,6 @@
 /* Formats, signs, and verifies the checkpoints of the audit copy.  A checkpoint is one line of name=value pairs with
  * the counts and hashes of everything before it, followed by an Ed25519 signature.  Whether those values match the copy
- * is checked in audit_state.c.  See SPEC-copy.md, "Bodies". */
+ * is checked in audit_state.c.  See SPEC.md, "The files". */
 #include "audit_checkpoint.h"
 
 #include <inttypes.h>

@@ -1,5 +1,4 @@
-/* audit_checkpoint.h - the signed line of text over everything copied so far.  See SPEC-copy.md,
- * "Bodies". */
+/* audit_checkpoint.h - the signed line of text over everything copied so far.  See SPEC.md, "The files". */
 #ifndef AUDIT_CHECKPOINT_H
 #define AUDIT_CHECKPOINT_H
 

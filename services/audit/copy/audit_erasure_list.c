@@ -2,7 +2,7 @@
  * the audit copy passes each journal line here, and the table `notes` picks those that erase someone or change a right
  * of access.  An erasure is written as <...> and a change as [...], so that an entry cut short by a full disk is not
  * read as another.  Each line starts with a checksum, and the first line gives the file's size, so damage shows.
- * See SPEC.md, "Backups". */
+ * See SPEC.md, "The list of erasures". */
 #include "audit_erasure_list.h"
 
 #include "wf_arena.h"
@@ -141,7 +141,8 @@ static const struct {
     {WF_MESSAGE_READER_PUT, note_enrollment},
 };
 
-/* The first line is "<checksum> #list <size, 12 digits> <time, 13 digits>", which is HEAD_BYTES with its newline. */
+/* A checksum is the first SUM_DIGITS hexadecimal digits of the SHA-256 of the line's text.
+ * The first line is "<checksum> #list <size, 12 digits> <time, 13 digits>", which is HEAD_BYTES with its newline. */
 enum { SUM_DIGITS = 16, HEAD_BYTES = 50 };
 
 /* Appends "<checksum> <text>" and a newline. */

@@ -1,5 +1,5 @@
 /* audit_erasure_list.h - the file `erasures`, which lists what a restore must not undo.  See
- * SPEC.md, "Backups". */
+ * SPEC.md, "The list of erasures". */
 #ifndef AUDIT_ERASURE_LIST_H
 #define AUDIT_ERASURE_LIST_H
 

@@ -1,6 +1,6 @@
 /* Encodes and decodes the records (blocks) that the files of the audit copy consist of.  A record is three magic bytes,
  * a letter for its kind, a big-endian length, the body, and the start of the SHA-256 of all that.  The body is either a
- * journal line with its stream and entry ID, or a text of name=value pairs.  See SPEC-copy.md, "Blocks". */
+ * journal line with its stream and entry ID, or a text of name=value pairs.  See SPEC.md, "The files". */
 #include "audit_record.h"
 
 #include "wf_error.h"

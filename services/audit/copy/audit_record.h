@@ -1,4 +1,4 @@
-/* audit_record.h - the byte format of a record (block) of the copy. See SPEC-copy.md, "Blocks". */
+/* audit_record.h - the byte format of a record (block) of the copy. See SPEC.md, "The files". */
 #ifndef AUDIT_RECORD_H
 #define AUDIT_RECORD_H
 
@@ -52,7 +52,9 @@ bool audit_unhex(const char *text, uint8_t hash[static AUDIT_HASH]);
 
 /* ---- bodies ---- */
 
-/* The body of an AUDIT_LINE or AUDIT_UNFIT record. `line` is borrowed from the record. */
+/* The body of an AUDIT_LINE or AUDIT_UNFIT record: one byte of length and the stream's name ("intake:12"), the entry's ID
+ * as two big-endian 64-bit numbers, and the packed JournalLine exactly as Redis has it.  `line` is borrowed from the
+ * record. */
 struct audit_line {
     char stream[AUDIT_STREAM_NAME];
     uint64_t ms, n; /* id of the entry in Redis */

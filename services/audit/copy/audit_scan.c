@@ -1,7 +1,7 @@
 /* Lists the files of the audit copy, and reads the records of one generation in order.  A generation is a series of
  * numbered files with one hash chain.  The scan checks only each record's framing and digest, and stops with a reason
  * at the first break.  A break is "torn" if it is in the last file and no signed checkpoint follows it, as after a
- * crash.  See SPEC-copy.md, "Files". */
+ * crash.  See SPEC.md, "The files". */
 #include "audit_scan.h"
 
 #include "audit_checkpoint.h"

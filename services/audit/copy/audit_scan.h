@@ -1,5 +1,5 @@
 /* audit_scan.h - reads the records of one generation in order, and stops at the first damage. See
- * SPEC-copy.md, "Files". */
+ * SPEC.md, "The files". */
 #ifndef AUDIT_SCAN_H
 #define AUDIT_SCAN_H
 
@@ -42,7 +42,7 @@ enum audit_scanned {
 enum audit_scanned audit_scan_next(struct audit_scan *scan, struct audit_record *record);
 
 /* Whether a crash can explain the break at `begin`: it is in the last file, and no checkpoint
- * signed with our key follows it. See SPEC-copy.md, "Crashes". */
+ * signed with our key follows it. See SPEC.md, "Damage". */
 bool audit_scan_is_torn(struct audit_scan *scan, const uint8_t public_key[static AUDIT_HASH]);
 
 #endif

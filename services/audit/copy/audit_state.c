@@ -2,7 +2,7 @@
  * checks that a record can follow those before it, and applies it; a checkpoint must repeat the counts and hashes
  * computed here.  A "stream" is the journal of one service and partition.  A "head" is the chain hash of an aggregate's
  * latest line, and the next line "fits" if it continues that hash.  A line that does not fit is still copied, but
- * marked.  See SPEC-copy.md, "Bodies". */
+ * marked.  See SPEC.md, "The files". */
 #include "audit_state.h"
 
 #include "wf_journal.h"
@@ -65,7 +65,8 @@ unsigned audit_stream_index(const char *name)
 
 /* ---- heads: the last chain hash of each aggregate of a stream ---- */
 
-/* The key comes first, so the hash table can look up a head by a bare key. */
+/* The key comes first, so the hash table can look up a head by a bare key.  With its place in the table, a head takes
+ * about 90 bytes, and each aggregate that has not ended has one. */
 struct head {
     uint8_t key[AUDIT_TAIL], chain[AUDIT_HASH];
 };
@@ -237,6 +238,7 @@ static int by_name(const void *one, const void *other)
                   wf_service_name(*(const enum wf_service *)other));
 }
 
+/* Each result is the SHA-256 over one hash for each stream that has lines, in the order of service name and partition. */
 static void hash_streams(struct audit_state *state, uint8_t streams[static AUDIT_HASH],
                          uint8_t heads[static AUDIT_HASH])
 {

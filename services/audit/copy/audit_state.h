@@ -1,6 +1,6 @@
 /* audit_state.h - the state that a copy's records add up to: each stream's counts and hashes, the
  * aggregates' heads, the open alarms, and the last checkpoint.  Writer and verifier share this
- * code, so they cannot disagree.  See SPEC-copy.md, "Bodies". */
+ * code, so they cannot disagree.  See SPEC.md, "The files". */
 #ifndef AUDIT_STATE_H
 #define AUDIT_STATE_H
 

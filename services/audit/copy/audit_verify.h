@@ -1,5 +1,5 @@
 /* audit_verify.h - verifies an audit copy and reads its lines.  It needs only the folder, not Redis or a
- * running program.  See SPEC-copy.md.
+ * running program.  See SPEC.md.
  *
  * The copy can be read while it is written: anything after the last complete record is ignored. */
 #ifndef AUDIT_VERIFY_H

@@ -505,7 +505,8 @@ int audit_writer_begin_after_loss(struct audit_writer *writer, wf_time now, cons
                                   struct wf_error *error)
 {
     /* Start just after a multiple of AUDIT_SEAM (101, 201, ...).  Leave a margin of half a seam, because more
-     * generations may have begun since a check recorded `avoided`. */
+     * generations may have begun since a check recorded `avoided`.  If a second loss takes the folder damage/ too, the
+     * same numbers can be taken again, and the lost generations that had them cannot be brought back. */
     uint64_t last = MAX(writer->state->generation, writer->avoided) + AUDIT_SEAM / 2;
     writer->reached = (struct audit_mark){.alarms = writer->reached.alarms};
     return begin_generation(writer, (last / AUDIT_SEAM + 1) * AUDIT_SEAM + 1, now, location, error);

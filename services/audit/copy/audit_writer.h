@@ -1,4 +1,4 @@
-/* audit_writer.h - appends to the copy.  See SPEC-copy.md.
+/* audit_writer.h - appends to the copy.  See SPEC.md.
  *
  * After any call returns -1, memory is ahead of the files: destroy the writer and create a new one,
  * which resumes from disk. */
@@ -20,7 +20,7 @@ int audit_writer_create(struct audit_writer **writer, const char *folder,
                         struct wf_error *error) WF_MUST_CHECK;
 void audit_writer_destroy(struct audit_writer **writer);
 /* Opens a second writer for a repair, while the program may be running. The caller must hold the
- * flock on the folder itself. See SPEC-copy.md, "Mending and giving up". */
+ * flock on the folder itself. See SPEC.md, "Damage". */
 int audit_writer_create_for_repair(struct audit_writer **writer, const char *folder,
                                    const struct audit_key *key,
                                    struct wf_error *error) WF_MUST_CHECK;
@@ -83,7 +83,7 @@ int audit_writer_flush(struct audit_writer *writer, wf_time now, bool anyway,
 int audit_writer_begin_anew(struct audit_writer *writer, wf_time now, const char *location,
                             struct wf_error *error) WF_MUST_CHECK;
 /* Starts a new generation after files of unknown extent were lost. It skips generation numbers,
- * since the lost files may turn up again. See SPEC-copy.md, "Seams". */
+ * since the lost files may turn up again. See SPEC.md, "Damage". */
 int audit_writer_begin_after_loss(struct audit_writer *writer, wf_time now, const char *location,
                                   struct wf_error *error) WF_MUST_CHECK;
 /* Names a generation that lost files may have reached, so it is skipped. Call it before

@@ -1,5 +1,5 @@
 /* audit_repair.h - repairs damage to the copy or gives it up, whether or not the program is running.
- * See SPEC-copy.md, "Mending and giving up". */
+ * See SPEC.md, "Damage". */
 #ifndef AUDIT_REPAIR_H
 #define AUDIT_REPAIR_H
 

@@ -1,7 +1,7 @@
 /* Builds one file of the audit copy from two versions in memory, ours and theirs, for a repair.  It works by
  * "stretches", each of which is the blocks up to and including a signed checkpoint.  A stretch is put together from the
  * blocks that are whole in either version, and is proved if their hash chain gives the value that the checkpoint
- * signed.  One that cannot be proved is carried over with its damage.  See SPEC-copy.md, "Mending and giving up". */
+ * signed.  One that cannot be proved is carried over with its damage.  See SPEC.md, "Damage". */
 #include "audit_stitch.h"
 
 #include <string.h>

@@ -1,5 +1,5 @@
 /* audit_stitch.h - makes one file of two versions that may each be damaged or short.  It touches no
- * disk. See SPEC-copy.md, "Mending and giving up". */
+ * disk. See SPEC.md, "Damage". */
 #ifndef AUDIT_STITCH_H
 #define AUDIT_STITCH_H
 

@@ -2,7 +2,7 @@
  * file ID, and adds what shows only between files: a missing file, a missing end, or a gap after a lost folder.  Signed
  * "notes" in the copy say how far it once reached, and which damage was given up; other damage is "open".  After a lost
  * folder, the numbers of generations jump past the next multiple of AUDIT_SEAM, which is called a "seam".
- * See SPEC-copy.md, "Damage". */
+ * See SPEC.md, "Damage". */
 #include "audit_survey.h"
 
 #include "audit_scan.h"
@@ -221,7 +221,7 @@ static void add_damage(struct audit_survey *survey, struct audit_mark damage)
 }
 
 /* Whether a file ends too early or with unsigned bytes. Only the newest file may have bytes after
- * its last checkpoint. See SPEC-copy.md, "Crashes". */
+ * its last checkpoint. See SPEC.md, "Damage". */
 static bool lacks_end(const struct audit_survey *survey, const struct audit_extent *is)
 {
     const struct audit_point *end = audit_survey_end(survey, is->id);
@@ -264,7 +264,9 @@ static bool is_skipped(const struct audit_survey *survey, uint64_t generation)
 }
 
 /* Reports a gap between the files from before and after a lost folder. Lines leave Redis oldest
- * first, so there is none if the older files reach the oldest line that was copied again. */
+ * first, so there is none if the older files reach the oldest line that was copied again.  For example, the folder is lost
+ * on June 30, when Redis has the lines since May 31.  A backup of June 10 leaves no gap.  A backup of May 20 leaves one,
+ * even if nothing happened in between. */
 static void judge_seam(struct audit_survey *survey, uint64_t id)
 {
     uint64_t until = 0, since = UINT64_MAX;

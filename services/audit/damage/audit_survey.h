@@ -1,5 +1,5 @@
 /* audit_survey.h - lists the damage in an audit folder, from the walks of its files. The program
- * and endorsectl share this code, so they report the same damage. See SPEC-copy.md, "Damage". */
+ * and endorsectl share this code, so they report the same damage. See SPEC.md, "Damage". */
 #ifndef AUDIT_SURVEY_H
 #define AUDIT_SURVEY_H
 
@@ -15,8 +15,7 @@ int audit_folder_create(int folder, const char *name, int flags);
 /* The IDs of the files, in order; NULL if the folder cannot be listed. */
 GArray *audit_folder_list(int folder, struct wf_error *error);
 
-/* After a folder is lost, the copy goes on at generation 101, 201, ... See SPEC-copy.md,
- * "Seams". */
+/* After a folder is lost, the copy goes on at generation 101, 201, ... See SPEC.md, "Damage". */
 enum { AUDIT_SEAM = 100 };
 /* The highest generation that the checks of this state folder have seen; 0: none. */
 uint64_t audit_generation_seen(const char *state_dir);

@@ -2,7 +2,7 @@
  * a "hole", and are skipped.  A "point" is a count of records with the chain hash so far.  At each checkpoint, the
  * stretch before it is proved if it has no hole and the computed point equals the signed one.  The findings go into a
  * `struct audit_file`: its extent (`is`), and marks for damage and for the notes in proved stretches.
- * See SPEC-copy.md, "Damage". */
+ * See SPEC.md, "Damage". */
 #include "audit_walk.h"
 
 #include "audit_scan.h"

@@ -1,5 +1,5 @@
 /* audit_walk.h - reads one file past any damage, and proves it stretch by stretch.  A stretch is
- * the blocks up to a checkpoint.  See SPEC-copy.md, "Damage". */
+ * the blocks up to a checkpoint.  See SPEC.md, "Damage". */
 #ifndef AUDIT_WALK_H
 #define AUDIT_WALK_H
 

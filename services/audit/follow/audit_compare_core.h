@@ -1,11 +1,12 @@
-/* audit_compare_core.h - compares a stream in Redis with its copy.  Pure.  See SPEC.md,
- * "Comparing". */
+/* audit_compare_core.h - compares a stream in Redis with its copy.  Pure.  See SPEC.md, "Following the journals". */
 #ifndef AUDIT_COMPARE_CORE_H
 #define AUDIT_COMPARE_CORE_H
 
 #include <stdbool.h>
 #include <stdint.h>
 
+/* The length is read after the lines, so a line that arrives in between can only make a stream look too long.  A shorter
+ * stream therefore raises an alarm at once, and a longer one only when it stays so. */
 enum { AUDIT_LOOKS = 3 }; /* checks in a row that must find the same surplus */
 
 struct audit_facts {

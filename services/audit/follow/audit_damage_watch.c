@@ -1,7 +1,6 @@
 /* The running audit's watch over its own files; audit.c calls it from its loop.  It keeps the index up to date, and has
  * each file read again every few days (the "slow pass").  Damage raises a condition for operators.  If it is in the
- * generation that is being written, a new generation begins.  See SPEC.md, "The slow pass" and SPEC-copy.md,
- * "Generations". */
+ * generation that is being written, a new generation begins.  See SPEC.md, "Damage". */
 #include "audit.h"
 
 #include "audit_scan.h"

@@ -1,8 +1,8 @@
 /* Copies new journal lines from Redis to the audit copy.  A cycle takes the services one after another, and each call
  * of audit_follow_step is one "round": a single read of the service's streams, one for each partition, from their last
  * copied entries.  Streams that filled their page are asked again in the next round.  Each stream's length is also
- * compared with what was copied, and lines that were removed or inserted raise an alarm.  See SPEC.md, "A cycle" and
- * "Comparing". */
+ * compared with what was copied, and lines that were removed or inserted raise an alarm.
+ * See SPEC.md, "Following the journals". */
 #include "audit_follow.h"
 
 enum {

@@ -1,5 +1,5 @@
 /* audit_follow.h - one cycle over the journals: copies new lines and raises alarms about changed
- * streams.  See SPEC.md, "A cycle" and "Comparing". */
+ * streams.  See SPEC.md, "Following the journals". */
 #ifndef AUDIT_FOLLOW_H
 #define AUDIT_FOLLOW_H
 

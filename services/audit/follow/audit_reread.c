@@ -1,7 +1,7 @@
 /* Finds journal lines that were changed after they were copied, which a stream's length does not show.  Each step reads
  * the next few lines of the copy's newest generation, checks the copy's own hash chain, and fetches the same entries
  * from Redis.  An entry that differs, or is missing without a known cause, raises an alarm.  Damage in the files is
- * reported to the caller.  At the end, the reading starts over.  See SPEC.md, "Rereading". */
+ * reported to the caller.  At the end, the reading starts over.  See SPEC.md, "Following the journals". */
 #include "audit_reread.h"
 
 #include "wf_seal.h"

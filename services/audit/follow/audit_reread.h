@@ -1,5 +1,5 @@
-/* audit_reread.h - slowly rereads the newest generation and compares it with Redis. See SPEC.md,
- * "Rereading". */
+/* audit_reread.h - slowly rereads the newest generation and compares it with Redis.
+ * See SPEC.md, "Following the journals". */
 #ifndef AUDIT_REREAD_H
 #define AUDIT_REREAD_H
 

@@ -2,7 +2,7 @@
  * audit_index_follow does a budget of work in one transaction, and continues from `index->pass` on the next call.  A
  * file is walked block by block.  Its lines wait in memory until the next checkpoint shows whether they are proved, and
  * are entered then.  A portal's own lines also go into the table `steps`, from which its outcomes are numbered.
- * See SPEC.md, "The slow pass". */
+ * See SPEC.md, "Damage". */
 #include "audit_index_tables.h"
 
 #include "wf_journal.h"

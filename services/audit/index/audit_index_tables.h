@@ -11,7 +11,8 @@
 #include <sqlite3.h>
 
 /* A place packs a file's generation, its number, and an offset into one integer. An entry packs the
- * two parts of a Redis entry ID likewise. */
+ * two parts of a Redis entry ID likewise.  So the index can address 4,095 generations, each with 131,071 files of up to
+ * 32 GiB. */
 enum { AUDIT_FILE_BITS = 17, AUDIT_OFFSET_BITS = 35, AUDIT_ENTRY_BITS = 20 };
 static inline int64_t audit_table_location(uint64_t id, uint64_t offset)
 {

@@ -1,5 +1,4 @@
-/* Watches how full the store is, and forecasts when it will be full.  See SPEC.md, "How full the
- * store is". */
+/* Watches how full the store is, and forecasts when it will be full. */
 #include "audit.h"
 
 #include "wf_config.h"
