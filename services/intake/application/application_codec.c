@@ -93,6 +93,7 @@ static const struct record_member head[] = {
     RECORD(81, LONG, application_state, grant.emerging_ends),
     RECORD(82, INT, application_state, grant.decided_on),
     RECORD(83, BOOL, application_state, is_stopped),
+    RECORD(171, INT, application_state, undone_round),
     RECORD(84, LONG, application_state, free_from),
     RECORD(85, INT, application_state, trust),
     RECORD(90, INT, application_state, ratings_removed_on),
@@ -232,6 +233,7 @@ static const struct record_member provider[] = {
     RECORD(3, BOOL, application_provider, is_checked),
     RECORD(4, TEXT, application_provider, continues_as),
     RECORD(5, BOOL, application_provider, is_dated),
+    RECORD(6, BOOL, application_provider, is_unproven),
 };
 static const struct record_member span[] = {
     RECORD(1, TEXT, application_span, person),      RECORD(2, TEXT, application_span, association),
@@ -278,6 +280,7 @@ static const struct record_member rater[] = {
     RECORD(30, BOOL, application_rater, is_checked),
     RECORD(31, TEXT, application_rater, language),
     RECORD(32, BOOL, application_rater, was_overdue),
+    RECORD(33, BOOL, application_rater, is_unproven),
 };
 #define REASONS(ROW, first, object, path)                                                          \
     ROW(first, TEXT, object, path[0]), ROW(first + 1, TEXT, object, path[1]),                      \

@@ -297,6 +297,7 @@ struct application_rater {
     char kept_by[WF_ID_MAX + 1]; /* received elsewhere: who has the form; empty: asked for here */
     char continues_as[WF_ID_MAX + 1]; /* after a join or link; or empty */
     bool is_checked;   /* the coordinator has linked their record, or could confirm nothing */
+    bool is_unproven;  /* a supervisor, named by an ID that another portal may use too */
     int32_t repeats;   /* enum application_repeat */
     int32_t reminders; /* that the applicant has sent */
     wf_time reminded_at;
@@ -363,7 +364,8 @@ struct application_provider {
     bool known;      /* their record has answered */
     bool is_checked; /* this and the next: as in struct application_rater */
     char continues_as[WF_ID_MAX + 1];
-    bool is_dated; /* the dates of their endorsement came while they were on this application */
+    bool is_dated;    /* the dates of their endorsement came while they were on this application */
+    bool is_unproven; /* the portal named them by an ID that another portal may use too */
 };
 /* A period in which someone on the application was endorsed or vetted. */
 struct application_span {
@@ -415,6 +417,9 @@ struct application_facts { /* from a person; the role says which members matter 
     struct application_opposed opposed;
     int32_t span_count;
     struct application_span spans[APPLICATION_FACT_SPANS];
+    /* What may be a stranger's, since nothing proves that the association means this person. */
+    uint32_t unproven_spans; /* bits by index */
+    bool is_join_unproven;
 };
 #define COUNT_OF_spans span_count
 
@@ -538,7 +543,7 @@ struct application_event {
     const char *note, *typed_name, *typed_email; /* of a notice and of a rater, likewise */
     const char *marks;                           /* of a review: the competencies that are met */
     /* What intake found of the person whom the event names (person_sender_check.h). */
-    bool names_different, names_unrecognized, names_undescribed, names_erased;
+    bool names_different, names_unrecognized, names_undescribed, names_erased, names_unproven;
     bool names_involved, names_assigned; /* the reviewer is in the file under another ID */
     bool is_second;                      /* it reopens an application beside another that is open */
     bool grant_has_moved, grant_is_superseded; /* why a correction cannot revoke the grant */
@@ -700,6 +705,7 @@ struct application_state {
     int32_t trust;        /* enum application_trust */
     bool owes_welcome;    /* the letters that follow the registration have not left */
     bool contested;       /* it needs a decision although the rules ask for no review */
+    int32_t undone_round; /* in which a coordinator last undid the reviewers' decision; 0: none */
     bool is_stopped;      /* a decision was stopped, and a coordinator decides this round */
     struct application_opposed opposed;
     struct application_grant grant;
@@ -919,6 +925,8 @@ const char *application_who_provided(const struct application_state *state, cons
 /* A join or a link has shown that this provider is the applicant. */
 bool application_is_own_provider(const struct application_state *state, const char *person);
 /* Whether the person's record has any endorsement, past or present. */
+/* True for a supervisor whom the portal named by an ID that another portal may use too. */
+bool application_is_unproven(const struct application_state *state, const char *person);
 bool application_has_history(const struct application_state *state, const char *person);
 /* The association's date at an instant; the UTC date if the association has left the policy folder. */
 wf_date application_day(const struct intake_policy *policy, const struct application_state *state,

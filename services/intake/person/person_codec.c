@@ -103,6 +103,7 @@ static const struct record_member activity_rows[] = {
     RECORD(17, BOOL, person_activity, is_restated),
     RECORD(18, BYTES, person_activity, former),
     RECORD(19, TEXT, person_activity, unchecked_at),
+    RECORD(20, TEXT, person_activity, unproven_at),
 };
 static const struct record_member span_rows[] = {
     RECORD(1, TEXT, person_span, association), RECORD(2, INT, person_span, category),
@@ -164,6 +165,8 @@ static const struct record_collection collections[] = {
                       claim_rows, NULL),
     RECORD_COLLECTION("hold", person_state, known.hold_count, known.holds, PERSON_ASSOCIATIONS,
                       hold_rows, NULL),
+    RECORD_COLLECTION("unproven", person_state, known.unproven_count, known.unproven,
+                      PERSON_ASSOCIATIONS, portal_rows, NULL),
     RECORD_COLLECTION("named", person_state, known.named_count, known.named, PERSON_PORTALS,
                       named_rows, NULL),
     RECORD_COLLECTION("other", person_state, other_count, others, PERSON_OTHERS, other_rows, NULL),

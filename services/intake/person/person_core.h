@@ -152,6 +152,7 @@ struct person_activity {
     bool is_restated;     /* someone, not an import, edited its details or re-entered it */
     struct wf_former former;
     char unchecked_at[32]; /* the association that must still check the provider, or "" */
+    char unproven_at[32];  /* the association for which the provider's ID needs proof, or "" */
 };
 struct person_span { /* a period of endorsement; category 0: vetted by the association */
     char association[32];
@@ -201,11 +202,13 @@ struct person_hold { /* suspends an association's letters to the person */
     bool has_ended_links;
 };
 struct person_known { /* which portals and associations use the ID for this person */
-    int32_t claim_count, named_count, hold_count;
+    int32_t claim_count, named_count, hold_count, unproven_count;
     struct person_claim claims[PERSON_CLAIMS];
     struct person_hold holds[PERSON_ASSOCIATIONS];
     struct person_named
         named[PERSON_PORTALS]; /* where the keeper named them as rater or provider */
+    /* Who used the ID for a supervisor before there was proof.  person_is_unproven_at() says whether it has come. */
+    struct person_portal unproven[PERSON_ASSOCIATIONS];
     /* The name or address that a new keeper replaced, until it is clear that it means this person. */
     struct person_sealed replaced;
     wf_time replaced_at;  /* 0: there is none */
@@ -344,6 +347,7 @@ struct person_sender {
     bool is_alike;        /* the name or the address resembles the one on record */
     bool passes_keeper;   /* the event is about an association that the keeper does not serve */
     bool names_different; /* it means someone else by the ID of the hours' provider */
+    char unproven_at[32]; /* where the supervisor's ID may be another portal's too, or "" */
     struct person_associations serves, keeper_serves;
 };
 
@@ -389,7 +393,7 @@ struct person_event {
         struct {
             struct person_link link;
             char portal[WF_ID_MAX + 1];
-            bool ended, is_opposed;
+            bool ended, is_opposed, is_unproven;
             uint32_t asked; /* the answer names it */
         } linked;
         struct person_standing standing;
@@ -459,6 +463,7 @@ struct person_event {
             char activity[WF_ID_MAX + 1];
             wf_date on;
             struct person_link link; /* of the person who asks */
+            struct person_portal unproven;
             bool ended;
         } asked;
         struct {
@@ -469,6 +474,7 @@ struct person_event {
             uint32_t categories;
             char linked_at[32], continues_as[WF_ID_MAX + 1]; /* it answers a link, and no hours */
             char unchecked_at[32];
+            struct person_associations unproven;
         } provided;
     } is;
     /* Only for SAID: a joined record, without links and standings.  For other events, it is not even zeroed. */
