@@ -700,7 +700,11 @@ struct application_state {
      * applications do not apply.  0: none of those rules applies. */
     wf_date spared_rules_after;
     struct application_sanction sanction;
-    int32_t notified_bar; /* the requirements_bar that the applicant was last told of */
+    int32_t notified_bar; /* the requirements_bar that the application last acted on */
+    int32_t mailed_bar;   /* the one that the applicant knows of, while a letter waits */
+    /* When the letters leave that wait for an Undo: about the bar, and that the endorsement to be
+     * transferred has ended.  0: none waits. */
+    wf_time bar_letter_at, no_transfer_at;
     wf_time free_from;    /* after a sanction ends, a grant before this time is held for Undo */
     int32_t trust;        /* enum application_trust */
     bool owes_welcome;    /* the letters that follow the registration have not left */
