@@ -353,20 +353,16 @@ int standing_plan(void *service, const void *before, const void *event, struct w
                   struct wf_error *error)
 {
     static const Endorse__V1__MailWithdrawn withdrawn = ENDORSE__V1__MAIL_WITHDRAWN__INIT;
+    const struct standing_event *step_event = event;
     const struct standing_effects *done = effects;
     const struct standing_policy *policy = &((struct standing_service *)service)->policy;
     bool is_applied = verdict.step == WF_APPLIED;
     const struct standing *standing = is_applied ? after : before;
     struct standing_case at = standing_case_at(policy, standing, wf_plan_now(plan));
+    (void)error;
     if (!is_applied || done->reason != STANDING_BECAUSE_UNCHANGED)
         journal_judgement(plan, standing_judge_event(policy, before, event,
                                                      is_applied ? after : NULL, wf_plan_now(plan)));
-    /* The grant is parked, so an operator hears of it and can retry it once the policy is there. */
-    const struct standing_event *step_event = event;
-    if (!is_applied && step_event->kind == STANDING_ON_GRANTED && step_event->grant.asked != 0 &&
-        verdict.reason == STANDING_BECAUSE_ASSOCIATION_UNKNOWN)
-        return wf_fail(error, WF_BROKEN, "no policy for %s, which grants an endorsement",
-                       step_event->association);
     if (!is_applied) {
         report_reason(&at, event, verdict.reason, /* is_unchanged */ false, plan);
         standing_notify_applications(&at, before, event, verdict, plan);

@@ -327,6 +327,13 @@ def commands():
         yield f"ctl_commands.def: {name} is a flag in one command, and takes a value in another"
 
 
+def harmless_refusals():
+    receivers = {row[0]: row[5].removeprefix("WF_").lower() for row in rows(r"proto/.*/messages\w*\.def", "WF_MESSAGE")}
+    for message, reason in rows(".*/harmless_refusals.def", "WF_HARMLESS"):
+        if f'"{reason}"' not in code(f"services/{receivers[message]}/.*_reasons.def"):
+            yield f"harmless_refusals.def: {receivers[message]} has no reason {reason} for {message}"
+
+
 def remedies():
     tests = "".join(path.read_text() for pattern in ("*_test.py", "*_test.c", "*_trial.py") for path in pathlib.Path("tests").rglob(pattern))
     followed = set(re.findall(r'\bremedy\("([a-z-]+)"', tests))
@@ -340,5 +347,5 @@ def remedies():
 
 if __name__ == "__main__":
     checks = (policy_keys, requirements, event_fields, details_for_portals, stored_fields, stored_numbers, views, asked_views,
-              facts, members_read, people_read, values, metrics, messages, personal_texts, machines, commands, remedies)
+              facts, members_read, people_read, values, metrics, messages, personal_texts, machines, commands, harmless_refusals, remedies)
     sys.exit("\n".join(finding for check in checks for finding in check()) or 0)

@@ -19,9 +19,11 @@
 static struct toy_world world;
 static struct toy_program *intake, *reference, *asker;
 static struct toy_answer answer;
+static const char *owner; /* of the dead letters */
 
 static void open_world(void)
 {
+    owner = "intake";
     toy_world_open(&world, 1);
     intake = toy_world_add(&world, &toy_intake, NULL, 0);
     reference = toy_world_add(&world, &toy_reference, NULL, 0);
@@ -95,7 +97,7 @@ static const char *cards(void)
 {
     Endorse__V1__DeadCards wanted = ENDORSE__V1__DEAD_CARDS__INIT;
     wanted.find = "A";
-    toy_ask(&world, asker, WF_MESSAGE_DEAD_CARDS, "intake", "", &wanted.base, &answer);
+    toy_ask(&world, asker, WF_MESSAGE_DEAD_CARDS, owner, "", &wanted.base, &answer);
     return wf_buffer_string(&answer.payload);
 }
 
@@ -108,7 +110,7 @@ static const char *repair(Endorse__V1__MendStep step)
     g_autofree char *id = g_strndup(member + strlen("\"id\":\""), 26);
     act.id = id;
     act.step = step;
-    toy_ask(&world, asker, WF_MESSAGE_DEAD_MEND, "intake", new_key(), &act.base, &answer);
+    toy_ask(&world, asker, WF_MESSAGE_DEAD_MEND, owner, new_key(), &act.base, &answer);
     return wf_buffer_string(&answer.payload);
 }
 
@@ -177,6 +179,34 @@ START_TEST(a_discarded_letter_comes_back_once_and_holds_nothing_up)
     assert_says(repair(STEP(RETRY)), "\"done\":true");
     ck_assert_uint_eq(state().paid, 2);
     assert_says(cards(), "\"letters\":[],\"discarded\":[]");
+}
+END_TEST
+
+START_TEST(a_refusal_that_no_one_hears_of_is_parked)
+{
+    owner = "reference";
+    toy_refusal = TOY_REFUSES;
+    pay("A", 100);
+    pay("A", 100);
+    ck_assert_uint_eq(state().reported, 0);
+    assert_says(cards(), "refused (thirteen): Thirteen is refused.");
+    assert_says(cards(), "\"behind\":1");
+    assert_says(repair(STEP(TRIAL)), "fails-again");
+    assert_says(repair(STEP(RETRY)), "fails-again");
+    toy_refusal = TOY_TAKES;
+    assert_says(repair(STEP(RETRY)), "\"stuck\":false,\"followed\":1");
+    struct toy_state after = state();
+    ck_assert(after.reported == 2 && !after.disorder);
+}
+END_TEST
+
+START_TEST(a_refusal_that_is_answered_is_not_parked)
+{
+    owner = "reference";
+    toy_refusal = TOY_REFUSES_AND_ANSWERS;
+    pay("A", 100);
+    ck_assert_uint_eq(state().reported, 1);
+    assert_says(cards(), "\"letters\":[]");
 }
 END_TEST
 

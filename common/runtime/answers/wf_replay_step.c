@@ -67,6 +67,9 @@ static int make_plan(struct wf_worker *worker, struct wf_work *work, struct wf_v
     int status = work->machine->plan(worker->service, worker->before, worker->event, verdict,
                                      is_applied ? worker->after : NULL,
                                      is_applied ? worker->effects : NULL, plan, error);
+    /* A trial tells what a retry would do.  A refusal in the journal stays as it was decided. */
+    if (!status && !is_applied && work->is_from_parked)
+        status = wf_parking_check_refusal(work, plan, verdict, error);
     result->edition = plan->edition ? plan->edition : "";
     result->judgement = plan->judgement;
     result->is_end = plan->is_ending;

@@ -47,6 +47,10 @@ bool wf_checkpoint_read(const struct wf_entity *entity, const Endorse__V1__Journ
                         struct wf_buffer *pieces, struct wf_fields *fields);
 
 /* ---- wf_parking.c ---- */
+/* Fails if a refused message of another aggregate must be parked, because its plan answers no one
+ * and no row declares the refusal harmless. See proto/SPEC.md, "Refusals". */
+int wf_parking_check_refusal(const struct wf_work *work, const struct wf_plan *plan,
+                             struct wf_verdict verdict, struct wf_error *error) WF_MUST_CHECK;
 /* Makes the work's commit one that parks its message, with a dead letter for `cause`. `kept` is the
  * sealed payload, or NULL if sealing failed. */
 void wf_parking_park(struct wf_worker *worker, struct wf_work *work, const struct wf_bytes *kept,

@@ -68,6 +68,35 @@ static void put_letter(struct wf_worker *worker, struct wf_work *work, struct wf
     work->text = wf_pool_text(&worker->pool, cause);
 }
 
+static bool is_harmless(enum wf_message message, const char *reason)
+{
+    static const struct {
+        enum wf_message message;
+        const char *reason;
+    } rows[] = {
+#define WF_HARMLESS(message, reason) {WF_MESSAGE_##message, reason},
+#include "harmless_refusals.def"
+#undef WF_HARMLESS
+    };
+    for (size_t i = 0; i < G_N_ELEMENTS(rows); i++) {
+        if (rows[i].message == message && strcmp(rows[i].reason, reason) == 0)
+            return true;
+    }
+    return false;
+}
+
+int wf_parking_check_refusal(const struct wf_work *work, const struct wf_plan *plan,
+                             struct wf_verdict verdict, struct wf_error *error)
+{
+    const struct wf_reason *reason = &work->machine->reasons[verdict.reason];
+    /* The plan of a refusal sends and stores nothing but answers. */
+    bool is_answered = plan->send_count > 0 || plan->end_count > 0;
+    if (work->source != WF_WORK_LANE || is_answered ||
+        is_harmless(work->handler->message, reason->code))
+        return 0;
+    return wf_fail(error, WF_BROKEN, "refused (%s): %s", reason->code, reason->text);
+}
+
 void wf_parking_park(struct wf_worker *worker, struct wf_work *work, const struct wf_bytes *kept,
                      const char *cause)
 {

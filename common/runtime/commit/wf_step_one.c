@@ -1,7 +1,7 @@
 /* Decides one work (a message, act, or deadline) for one loaded aggregate, and drafts its commit.  step() validates and
  * seals the payload, reads the state into worker->before, decodes the event, and runs the machine.  The verdict is
  * applied, refused, ignored, or later; for the first two, the machine's plan adds the messages and index changes.  A
- * work that fails goes back to its sender, or is parked for an operator.
+ * work that fails goes back to its sender, or is parked for an operator, as is a refusal that no one would hear of.
  *
  * Nothing is committed here.  The cached aggregate (the "entity") is updated as if the commit had succeeded, so that
  * the batch's next work builds on it; wf_settle.c drops the entity if the commit fails. */
@@ -234,7 +234,8 @@ static int draft_refused(struct wf_worker *worker, struct wf_work *work, struct 
     WF_ASSERT(verdict.reason < machine->reason_count);
     work->reason = machine->reasons[verdict.reason].code;
     work->text = machine->reasons[verdict.reason].text;
-    if (make_plan(worker, work, verdict, error))
+    if (make_plan(worker, work, verdict, error) ||
+        wf_parking_check_refusal(work, work->plan, verdict, error))
         return -1;
     struct wf_commit *commit = wf_draft_begin(worker, work);
     wf_draft_line(worker, work, commit, ENDORSE__V1__JOURNAL_STEP__JOURNAL_STEP_REFUSED,

@@ -36,7 +36,11 @@ void standing_notify_applications(const struct standing_case *at, const struct s
     struct sanction was, is;
     bool is_applied = verdict.step == WF_APPLIED;
     uint32_t asked = event->kind == STANDING_ON_GRANTED ? event->grant.asked : 0;
-    bool is_stopped = asked != 0 && !is_applied;
+    /* An application can act on these answers alone.  After any other refusal it keeps waiting. */
+    bool is_stopped = asked != 0 && !is_applied &&
+                      (verdict.reason == STANDING_BECAUSE_SANCTIONED ||
+                       verdict.reason == STANDING_BECAUSE_STATEMENT_OWED ||
+                       verdict.reason == STANDING_BECAUSE_ERASED);
     /* After two records were joined, the standing that takes over the grant answers it. */
     bool is_listed = asked != 0 && is_applied && at->standing->joined_to[0] == '\0';
     describe(at, before, wf_plan_now(plan), &was);

@@ -25,6 +25,8 @@ enum {
 extern bool toy_is_cured;
 extern bool toy_is_hasty;    /* what judges waits for nothing */
 extern bool toy_is_stubborn; /* portals take no outcome */
+/* What reference does with a request. */
+extern enum toy_refusal { TOY_TAKES, TOY_REFUSES, TOY_REFUSES_AND_ANSWERS } toy_refusal;
 
 struct toy_state {
     uint32_t paid, reported, ratings, outcomes, mails, attempts, ticked, disorder;

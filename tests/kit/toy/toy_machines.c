@@ -7,6 +7,7 @@
 #include <string.h>
 
 bool toy_is_cured, toy_is_hasty, toy_is_stubborn;
+enum toy_refusal toy_refusal;
 
 static const struct wf_reason reasons[] = {{"none", ""}, {"thirteen", "Thirteen is refused."}};
 enum { REASON_THIRTEEN = 1 };
@@ -81,6 +82,8 @@ static struct wf_verdict ratings_step(const void *policy, const void *before, co
     struct toy_effects *effects = effects_out;
     (void)policy;
     (void)now;
+    if (toy_refusal != TOY_TAKES)
+        return wf_refused(REASON_THIRTEEN);
     *after = *(const struct toy_state *)before;
     count_number(&after->ratings, event->number, &after->disorder);
     effects->report = event->number;
@@ -193,6 +196,13 @@ static int plan(void *service, const void *before, const void *event_in, struct 
     (void)before;
     (void)after;
     (void)error;
+    if (verdict.step == WF_REFUSED && event->meta.message == WF_MESSAGE_RATING_REQUESTED) {
+        Endorse__V1__RatingReported report = ENDORSE__V1__RATING_REPORTED__INIT;
+        report.request = event->number;
+        if (toy_refusal == TOY_REFUSES_AND_ANSWERS)
+            wf_plan_send(plan, WF_MESSAGE_RATING_REPORTED, id, &report.base);
+        return 0;
+    }
     if (verdict.step == WF_REFUSED) {
         plan_outcome(event, "org.endorse.event.refused.v1", plan);
         return 0;

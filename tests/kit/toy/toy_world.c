@@ -17,6 +17,7 @@ void toy_world_open(struct toy_world *world, uint64_t seed)
     world->anchor = mem_store_create(WF_INTAKE);
     mem_store_set_now(world->anchor, (uint64_t)world->clock.wall_now);
     toy_is_cured = toy_is_hasty = toy_is_stubborn = false;
+    toy_refusal = TOY_TAKES;
 }
 
 void toy_world_start(struct toy_world *world, struct toy_program *program)
