@@ -263,6 +263,7 @@ int ratings_decode(void *service, const ProtobufCMessage *payload, void *event,
     case WF_MESSAGE_RATING_RESENT:
         ratings->kind = RATINGS_EVENT_RESENT;
         ratings->request = ((const Endorse__V1__RatingLinkWanted *)payload)->request;
+        ratings->addressed_at = ((const Endorse__V1__RatingLinkWanted *)payload)->addressed_ms;
         return 0;
     case WF_MESSAGE_RATER_ADDRESS_CHANGED:
         return decode_address((const Endorse__V1__RaterAddressChanged *)payload, ratings, error);

@@ -361,6 +361,13 @@ static struct wf_verdict rule_ask(struct rater_step *step)
     return wf_applied();
 }
 
+/* Intake repeats a request whenever its link is sent again, in case the first never arrived. */
+static struct wf_verdict rule_ask_again(struct rater_step *step)
+{
+    bool is_same = strcmp(request_of(step)->rater_id, step->event->rater_id) == 0;
+    return is_same ? wf_ignored() : wf_refused(RATINGS_REQUEST_EXISTS);
+}
+
 static struct wf_verdict rule_waive(struct rater_step *step)
 {
     struct ratings_request *request = request_of(step);
@@ -382,6 +389,13 @@ static struct wf_verdict rule_cancel(struct rater_step *step)
     return wf_applied();
 }
 
+/* Whether the link went to an address that the rater no longer has. */
+static bool has_moved(const struct rater_step *step)
+{
+    return step->event->kind == RATINGS_EVENT_ADDRESS ||
+           step->event->addressed_at > request_of(step)->link_at;
+}
+
 /* Replaces the link.  A new address drops the draft, because someone else may have had the old one.
  * See SPEC.md, "A new address". */
 static struct wf_verdict rule_new_link(struct rater_step *step)
@@ -391,7 +405,7 @@ static struct wf_verdict rule_new_link(struct rater_step *step)
     if (step->event->kind == RATINGS_EVENT_AGAIN &&
         request_of(step)->generation != step->event->generation)
         return wf_ignored();
-    if (step->event->kind == RATINGS_EVENT_ADDRESS)
+    if (has_moved(step))
         drop_paper(step);
     send_link(step);
     return wf_applied();
@@ -489,6 +503,8 @@ static struct wf_verdict rule_mail_again(struct rater_step *step)
     const struct ratings_request *request = request_of(step);
     if (step->event->kind == RATINGS_EVENT_AGAIN && request->generation != step->event->generation)
         return wf_ignored();
+    if (has_moved(step))
+        return rule_new_link(step);
     step->effects->mail[step->index] =
         request->mailed_at ? RATINGS_MAIL_REMINDER : RATINGS_MAIL_REQUEST;
     return wf_applied();
@@ -664,7 +680,6 @@ static struct wf_verdict rule_erase(struct rater_step *step)
     }
 FIXED_CELL(nothing, wf_ignored())
 FIXED_CELL(refuse_unknown, wf_refused(RATINGS_REQUEST_UNKNOWN))
-FIXED_CELL(refuse_exists, wf_refused(RATINGS_REQUEST_EXISTS))
 FIXED_CELL(refuse_answered, wf_refused(RATINGS_ALREADY_ANSWERED))
 FIXED_CELL(refuse_link, wf_refused(RATINGS_LINK_NOT_VALID))
 FIXED_CELL(refuse_unanswered, wf_refused(RATINGS_NOT_ANSWERED))

@@ -125,8 +125,9 @@ struct ratings_event {
     /* draft, submitted, declined */
     struct ratings_paper paper;
     uint8_t paper_bytes[RATINGS_PAPER_MAX];
-    bool is_corrected; /* ASKED: the category may differ from that of earlier requests */
-    bool is_withdrawn; /* CANCELLED: because the application was withdrawn */
+    wf_time addressed_at; /* RESENT: when the rater's address last changed, or 0 */
+    bool is_corrected;    /* ASKED: the category may differ from that of earlier requests */
+    bool is_withdrawn;    /* CANCELLED: because the application was withdrawn */
 };
 
 enum ratings_mail {

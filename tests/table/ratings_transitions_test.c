@@ -130,6 +130,9 @@ START_LOOP_TEST(the_case_holds, 0, cases.count)
     char text[64];
     event = event_of(kind);
     event.is_withdrawn = strstr(row->column[2], "withdrawn") != NULL;
+    event.addressed_at = strstr(row->column[2], "moved") ? ratings_day(1) : 0;
+    if (strstr(row->column[2], "another rater"))
+        strcpy(event.rater_id, "R-2");
     ck_assert_msg(ratings_are_valid(&before, &broken), "%s: %s", state_names[name], broken);
     wf_time now = ratings_day((int)strtol(row->column[2], NULL, 10));
     struct wf_verdict verdict =

@@ -104,11 +104,27 @@ static void change_waiver(struct planning *planning, const struct application_ra
                  &message.base);
 }
 
+/* Returns 0 if the address never changed, or the record cannot be read. */
+static wf_time addressed_at(const struct planning *planning, const char *id)
+{
+    struct wf_worker *worker = planning->intake->worker;
+    struct person_state *person = g_malloc0(sizeof *person);
+    bool is_read =
+        worker && wf_current_read(worker, &person_machine, id, person, &(struct wf_error){0}) == 0;
+    wf_time at = is_read ? person->addressed_at : 0;
+    g_free(person);
+    return at;
+}
+
+/* Repeats the request too, so that a rater whom reference never asked is asked now.  It goes last, or that rater would
+ * get two letters. */
 static void resend(struct planning *planning, const struct application_rater *rater)
 {
     Endorse__V1__RatingLinkWanted message = ENDORSE__V1__RATING_LINK_WANTED__INIT;
     message.request = rater->request;
+    message.addressed_ms = addressed_at(planning, rater->id);
     wf_plan_send(planning->outcomes.plan, WF_MESSAGE_RATING_RESENT, planning->id, &message.base);
+    ask_rater(planning, rater);
 }
 
 static void cancel_rater(struct planning *planning, const struct application_rater *rater,
