@@ -319,9 +319,7 @@ static void set_up(struct transfer *transfer, const struct wf_mail *mail, struct
     curl_easy_reset(easy); /* the connection stays */
     curl_easy_setopt(easy, CURLOPT_URL, settings->url);
     curl_easy_setopt(easy, CURLOPT_PROTOCOLS_STR, "smtp,smtps");
-    curl_easy_setopt(easy, CURLOPT_PROXY, "");
-    curl_easy_setopt(easy, CURLOPT_NOSIGNAL, 1L);
-    curl_easy_setopt(easy, CURLOPT_QUICK_EXIT, 1L); /* a slow resolver does not hold up the end */
+    curl_engine_set_basics(easy);
     curl_easy_setopt(easy, CURLOPT_USE_SSL,
                      settings->login_needs_tls ? (long)CURLUSESSL_ALL : tls[settings->tls]);
     if (settings->tls == CURL_MAILER_TLS_UNCHECKED) {

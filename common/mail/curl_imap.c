@@ -152,9 +152,7 @@ static void set_up(CURL *easy, const struct curl_mailbox_settings *settings)
     curl_easy_setopt(easy, CURLOPT_URL, settings->url);
     curl_easy_setopt(easy, CURLOPT_PROTOCOLS_STR, "imap,imaps");
     curl_easy_setopt(easy, CURLOPT_CONNECT_ONLY, 1L);
-    curl_easy_setopt(easy, CURLOPT_PROXY, "");
-    curl_easy_setopt(easy, CURLOPT_NOSIGNAL, 1L);
-    curl_easy_setopt(easy, CURLOPT_QUICK_EXIT, 1L); /* a slow resolver does not hold up the end */
+    curl_engine_set_basics(easy);
     curl_easy_setopt(easy, CURLOPT_TIMEOUT, (long)OPEN_SECONDS);
     curl_easy_setopt(easy, CURLOPT_USE_SSL, tls);
     if (settings->tls == CURL_MAILER_TLS_UNCHECKED) {

@@ -89,9 +89,7 @@ static void ask(struct curl_login *login)
     trust(login, easy);
     curl_easy_setopt(easy, CURLOPT_URL, login->settings.token_url);
     curl_easy_setopt(easy, CURLOPT_PROTOCOLS_STR, "https");
-    curl_easy_setopt(easy, CURLOPT_PROXY, "");
-    curl_easy_setopt(easy, CURLOPT_NOSIGNAL, 1L);
-    curl_easy_setopt(easy, CURLOPT_QUICK_EXIT, 1L); /* a slow resolver does not hold up the end */
+    curl_engine_set_basics(easy);
     curl_easy_setopt(easy, CURLOPT_FORBID_REUSE, 1L);
     curl_easy_setopt(easy, CURLOPT_TIMEOUT_MS, (long)REQUEST_TIMEOUT);
     curl_easy_setopt(easy, CURLOPT_POSTFIELDS, wf_buffer_string(&form));

@@ -6,7 +6,11 @@
 #include "curl_http_client.h"
 #include "zmq_bus.h"
 
+#include <dlfcn.h>
 #include <jansson.h>
+#include <netdb.h>
+#include <poll.h>
+#include <stdatomic.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -250,6 +254,38 @@ START_TEST(a_client_takes_its_most_and_drops_them_all_at_its_end)
     ck_assert_int_eq(error.code, WF_LIMIT);
     wf_http_client_destroy(&client);
     ck_assert(!client && !answered.count);
+}
+END_TEST
+
+/* This takes the place of the C library's lookup, also for libcurl.  The slow name is never looked up anywhere: its
+ * lookup only waits until the test writes to the pipe, or gives up as a name server would. */
+static int lookup_gate[2];
+static atomic_bool has_lookup_begun, has_lookup_ended;
+
+int getaddrinfo(const char *name, const char *service, const struct addrinfo *req,
+                struct addrinfo **pai)
+{
+    if (!name || strcmp(name, "slow.invalid") != 0) {
+        __typeof__(getaddrinfo) *real = NULL;
+        *(void **)&real = dlsym(RTLD_NEXT, "getaddrinfo");
+        return real(name, service, req, pai);
+    }
+    has_lookup_begun = true;
+    (void)poll(&(struct pollfd){.fd = lookup_gate[0], .events = POLLIN}, 1, 30000);
+    has_lookup_ended = true;
+    return EAI_AGAIN;
+}
+
+START_TEST(a_slow_name_lookup_does_not_hold_up_the_loop)
+{
+    struct curl_http_settings settings = {.reach = WF_REACH_PRIVATE, .max = 1, .timeout = 1500};
+    struct answered answered;
+    ck_assert_int_eq(pipe(lookup_gate), 0);
+    post_and_wait(&settings, "http://slow.invalid/", &answered);
+    ck_assert(has_lookup_begun);
+    ck_assert_msg(!has_lookup_ended, "the loop waited for the lookup");
+    ck_assert_int_eq(answered.last.result, WF_HTTP_FAILED);
+    ck_assert_int_eq(write(lookup_gate[1], "", 1), 1);
 }
 END_TEST
 

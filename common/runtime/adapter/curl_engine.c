@@ -185,6 +185,15 @@ void curl_engine_destroy(struct curl_engine **engine_at)
     free(engine);
 }
 
+void curl_engine_set_basics(CURL *easy)
+{
+    /* A proxy from the environment would bypass the check of a webhook's address. */
+    curl_easy_setopt(easy, CURLOPT_PROXY, "");
+    curl_easy_setopt(easy, CURLOPT_NOSIGNAL, 1L);
+    /* Otherwise a transfer that ends during a name lookup blocks until the name server has answered. */
+    curl_easy_setopt(easy, CURLOPT_QUICK_EXIT, 1L);
+}
+
 const char *curl_engine_word(CURLcode code)
 {
     static const struct {

@@ -25,6 +25,8 @@ int curl_engine_begin(struct curl_engine *engine, struct curl_transfer *transfer
 wf_time curl_engine_turn(struct curl_engine *engine, wf_time now);
 void curl_engine_destroy(struct curl_engine **engine);
 
+/* The options of every transfer, also of those that run outside an engine. */
+void curl_engine_set_basics(CURL *easy);
 /* A short name for the failure, with no text from the other side. */
 const char *curl_engine_word(CURLcode code);
 

@@ -103,9 +103,7 @@ static void set_up(const struct curl_client *client, struct transfer *transfer,
     curl_easy_setopt(easy, CURLOPT_PROTOCOLS_STR,
                      client->reach == WF_REACH_PUBLIC ? "https" : "http,https");
     curl_easy_setopt(easy, CURLOPT_FOLLOWLOCATION, 0L);
-    /* A proxy would bypass the address check. */
-    curl_easy_setopt(easy, CURLOPT_PROXY, "");
-    curl_easy_setopt(easy, CURLOPT_NOSIGNAL, 1L);
+    curl_engine_set_basics(easy);
     curl_easy_setopt(easy, CURLOPT_NETRC, (long)CURL_NETRC_IGNORED);
     curl_easy_setopt(easy, CURLOPT_CONNECTTIMEOUT_MS, (long)client->timeout);
     curl_easy_setopt(easy, CURLOPT_TIMEOUT_MS, (long)client->timeout);
