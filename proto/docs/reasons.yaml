@@ -17,7 +17,7 @@ Requests:
     file-lost: The document's file is missing or damaged. Repeat the upload with the same ID, name, and content, or ask an operator to repair it.
     file-type: Send a PDF, JPEG, or PNG.
     frame-too-large: The ZeroMQ frame has more than 96 KiB. Shorten the event.
-    frame-unreadable: The ZeroMQ frame is not a `DoorRequest`. Send one frame, without an empty delimiter.
+    frame-unreadable: The ZeroMQ message has several frames, or its frame is not a `DoorRequest`. Send one frame, without an empty delimiter.
     id-outside-prefix: The event names a new person or application. Begin its ID with [your prefix](/docs/guide#ids).
     id-reserved: The event names a new person or application with another portal's prefix. Use another ID.
     idempotency-conflict: This `Idempotency-Key` was used for other events. Use a new one.

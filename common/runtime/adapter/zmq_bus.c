@@ -94,13 +94,15 @@ static int bus_send(struct wf_bus *base, enum wf_service service, unsigned insta
                       wf_service_name(service), error);
 }
 
-static int send_routed(void *socket, const uint8_t *id, size_t id_length, struct wf_bytes bytes,
-                       struct wf_error *error)
+static int send_routed(void *socket, const uint8_t *id, size_t id_length, bool has_delimiter,
+                       struct wf_bytes bytes, struct wf_error *error)
 {
-    /* With ROUTER_MANDATORY, an unknown or full peer fails the first part, so the second never fails. */
+    /* With ROUTER_MANDATORY, an unknown or full peer fails the first part, so the others never fail. */
     if (check_send(zmq_send(socket, id, id_length, ZMQ_SNDMORE | ZMQ_DONTWAIT),
                    "the asking program", error) < 0)
         return -1;
+    if (has_delimiter)
+        (void)zmq_send(socket, "", 0, ZMQ_SNDMORE | ZMQ_DONTWAIT);
     return check_send(zmq_send(socket, bytes.data, bytes.length, ZMQ_DONTWAIT),
                       "the asking program", error);
 }
@@ -112,11 +114,12 @@ static int bus_answer(struct wf_bus *base, enum wf_frame_source source, const st
     void *socket = source == WF_FRAME_DOOR ? bus->door.socket : bus->local.socket;
     WF_ASSERT(source != WF_FRAME_ANSWER && socket);
     if (source == WF_FRAME_LOCAL)
-        return send_routed(socket, peer->bytes, peer->length, bytes, error);
+        return send_routed(socket, peer->bytes, peer->length, false, bytes, error);
     const struct zmq_routing_id *id = zmq_connections_route(&bus->connections, peer);
     if (!id)
         return wf_fail(error, WF_NOT_FOUND, "the asking portal has gone");
-    return send_routed(socket, id->bytes, id->length, bytes, error);
+    return send_routed(socket, id->bytes, id->length, zmq_connections_has_delimiter(peer), bytes,
+                       error);
 }
 
 /* ---- receiving ---- */
@@ -143,9 +146,29 @@ static bool take_part(struct zmq_bus *bus, void *socket)
     return zmq_msg_recv(&bus->current, socket, ZMQ_DONTWAIT) >= 0;
 }
 
-/* From a ROUTER: routing id, body.  A frame of any other number of parts is dropped: no client of ours sends
- * one. */
-static bool take_routed(struct zmq_bus *bus, struct zmq_end *end, struct zmq_routing_id *id)
+/* What a message has besides its body. */
+struct message_shape {
+    bool has_several_frames;
+    bool has_delimiter; /* the empty frame that a REQ socket sends first */
+};
+
+/* Of several frames, the body is the first one after any delimiter, and the rest is dropped. */
+static bool take_body(struct zmq_bus *bus, void *socket, struct message_shape *shape)
+{
+    if (!take_part(bus, socket))
+        return false;
+    shape->has_several_frames = zmq_msg_more(&bus->current);
+    shape->has_delimiter = shape->has_several_frames && zmq_msg_size(&bus->current) == 0;
+    if (shape->has_delimiter && !take_part(bus, socket))
+        return false;
+    if (zmq_msg_more(&bus->current))
+        drop_rest(socket);
+    return true;
+}
+
+/* From a ROUTER: routing id, body. */
+static bool take_routed(struct zmq_bus *bus, struct zmq_end *end, struct zmq_routing_id *id,
+                        struct message_shape *shape)
 {
     while (take_part(bus, end->socket)) {
         size_t length = zmq_msg_size(&bus->current);
@@ -156,22 +179,21 @@ static bool take_routed(struct zmq_bus *bus, struct zmq_end *end, struct zmq_rou
             memcpy(id->bytes, zmq_msg_data(&bus->current), length);
             id->length = (uint8_t)length;
         }
-        bool body = take_part(bus, end->socket);
-        if (body && zmq_msg_more(&bus->current))
-            drop_rest(end->socket);
-        else if (body && fits)
+        if (take_body(bus, end->socket, shape) && fits)
             return true;
     }
     end->maybe = false;
     return false;
 }
 
-/* Our own programs choose no routing id, and libzmq gives each a new one of five bytes.  So here it is the peer. */
+/* Our own programs choose no routing id, and libzmq gives each a new one of five bytes.  So here it is the peer.  None
+ * of them sends several frames. */
 static bool take_local(struct zmq_bus *bus, struct wf_frame *frame)
 {
     struct zmq_routing_id id;
-    while (bus->local.maybe && take_routed(bus, &bus->local, &id)) {
-        if (id.length > sizeof frame->peer.bytes)
+    struct message_shape shape;
+    while (bus->local.maybe && take_routed(bus, &bus->local, &id, &shape)) {
+        if (id.length > sizeof frame->peer.bytes || shape.has_several_frames)
             continue;
         frame->source = WF_FRAME_LOCAL;
         memcpy(frame->peer.bytes, id.bytes, id.length);
@@ -184,9 +206,11 @@ static bool take_local(struct zmq_bus *bus, struct wf_frame *frame)
 static bool take_from_door(struct zmq_bus *bus, struct wf_frame *frame)
 {
     struct zmq_routing_id id;
-    while (bus->door.maybe && !bus->is_door_paused && take_routed(bus, &bus->door, &id)) {
+    struct message_shape shape;
+    while (bus->door.maybe && !bus->is_door_paused && take_routed(bus, &bus->door, &id, &shape)) {
         frame->source = WF_FRAME_DOOR;
-        if (zmq_door_identify(bus, &id, frame))
+        frame->is_one_of_several = shape.has_several_frames;
+        if (zmq_door_identify(bus, &id, shape.has_delimiter, frame))
             return true;
     }
     return false;

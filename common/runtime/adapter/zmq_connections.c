@@ -18,7 +18,8 @@ struct zmq_descriptor {
 /* What a door's wf_peer holds. */
 struct connection {
     uint64_t number;
-    uint64_t fd;
+    uint32_t fd;
+    uint32_t has_delimiter;
 };
 _Static_assert(sizeof(struct connection) == sizeof((struct wf_peer *)0)->bytes, "a peer holds one");
 
@@ -86,9 +87,10 @@ uint64_t zmq_connections_admit(struct zmq_connections *connections)
 }
 
 struct wf_peer zmq_connections_peer(struct zmq_connections *connections, uint64_t number, int fd,
-                                    const struct zmq_routing_id *id)
+                                    const struct zmq_routing_id *id, bool has_delimiter)
 {
-    struct connection connection = {.number = number, .fd = (uint64_t)fd};
+    struct connection connection = {
+        .number = number, .fd = (uint32_t)fd, .has_delimiter = has_delimiter};
     struct zmq_descriptor *descriptor = descriptor_of(connections, connection.fd);
     struct wf_peer peer = {.length = sizeof connection};
     memcpy(peer.bytes, &connection, sizeof connection);
@@ -96,6 +98,13 @@ struct wf_peer zmq_connections_peer(struct zmq_connections *connections, uint64_
     if (number > descriptor->closed_through)
         descriptor->id = *id;
     return peer;
+}
+
+bool zmq_connections_has_delimiter(const struct wf_peer *peer)
+{
+    struct connection connection;
+    memcpy(&connection, peer->bytes, sizeof connection);
+    return connection.has_delimiter;
 }
 
 const struct zmq_routing_id *zmq_connections_route(struct zmq_connections *connections,

@@ -32,7 +32,9 @@ void zmq_connections_update(struct zmq_connections *connections);
 uint64_t zmq_connections_admit(struct zmq_connections *connections);
 /* The peer of a frame that came from that connection, on that descriptor, under that ID. */
 struct wf_peer zmq_connections_peer(struct zmq_connections *connections, uint64_t number, int fd,
-                                    const struct zmq_routing_id *id);
+                                    const struct zmq_routing_id *id, bool has_delimiter);
+/* Whether the frame came behind an empty one.  Its answer must too, or a REQ socket would drop it. */
+bool zmq_connections_has_delimiter(const struct wf_peer *peer);
 /* The ID that reaches the peer, or NULL if its connection has closed.  Send before reading from the door again: libzmq
  * frees an ID only after it has reported the close, and the door has read that connection to its end. */
 const struct zmq_routing_id *zmq_connections_route(struct zmq_connections *connections,

@@ -14,7 +14,8 @@
 
 /* libzmq closes the connection on a longer frame, and the receipts that are still due are lost.  So this is far
  * above what the door accepts.  The queue is short, so that one connection holds at most 256 MiB here; the rest
- * of a portal's credit waits in TCP and in its own queue. */
+ * of a portal's credit waits in TCP and in its own queue.  That holds for messages of one frame: libzmq counts whole
+ * messages, hands one over only when its last frame has arrived, and has no option that limits their frames. */
 enum { DOOR_FRAME_MAX = 4 * 1024 * 1024, DOOR_QUEUE_FRAMES = 64 };
 enum { HANDSHAKE_MS = 5000, KEY_BYTES = 32, KEY_Z85 = 40, ZAP_PARTS = 7, ZAP_REQUEST_ID_PART = 2 };
 
@@ -143,14 +144,15 @@ void zmq_door_admit(struct zmq_bus *bus)
 
 /* The user ID that zmq_door_admit gave is read from the body's metadata, because libzmq 4.3.4 loses it from the first
  * part on prefetch. */
-bool zmq_door_identify(struct zmq_bus *bus, const struct zmq_routing_id *id, struct wf_frame *frame)
+bool zmq_door_identify(struct zmq_bus *bus, const struct zmq_routing_id *id, bool has_delimiter,
+                       struct wf_frame *frame)
 {
     const char *user = zmq_msg_gets(&bus->current, "User-Id");
     int fd = zmq_msg_get(&bus->current, ZMQ_SRCFD);
     if (!user || strlen(user) <= KEY_Z85 || fd < 0)
         return false;
     memcpy(frame->identity, user, KEY_Z85);
-    frame->peer =
-        zmq_connections_peer(&bus->connections, strtoull(user + KEY_Z85, NULL, 10), fd, id);
+    frame->peer = zmq_connections_peer(&bus->connections, strtoull(user + KEY_Z85, NULL, 10), fd,
+                                       id, has_delimiter);
     return true;
 }

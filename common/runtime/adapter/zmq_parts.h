@@ -49,7 +49,7 @@ int zmq_door_open(struct wf_bus *base, const char *endpoint, const char *secret_
 /* Answers pending handshakes. */
 void zmq_door_admit(struct zmq_bus *bus);
 /* Says who sent the door's frame in `current`.  False if its handshake does not tell. */
-bool zmq_door_identify(struct zmq_bus *bus, const struct zmq_routing_id *id,
+bool zmq_door_identify(struct zmq_bus *bus, const struct zmq_routing_id *id, bool has_delimiter,
                        struct wf_frame *frame);
 void zmq_door_close(struct zmq_bus *bus);
 

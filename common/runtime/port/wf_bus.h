@@ -36,6 +36,7 @@ struct wf_frame {
     enum wf_service service; /* ANSWER: who answered ... */
     unsigned instance;       /* ... and which instance */
     char identity[41];       /* DOOR: the portal's CURVE key in Z85 */
+    bool is_one_of_several;  /* DOOR: its message had more frames, which were dropped */
     struct wf_bytes bytes;   /* borrowed until the next wf_bus_receive */
 };
 

@@ -568,15 +568,15 @@ bool door_still_admits(const struct door_call *call)
 }
 
 /* The answer names the request and the event if the frame can be read. */
-static void refuse_large(struct door *door, const struct wf_frame *frame)
+static void refuse_frame(struct door *door, const struct wf_frame *frame, const char *reason,
+                         const char *text)
 {
     const Endorse__V1__DoorRequest unreadable = ENDORSE__V1__DOOR_REQUEST__INIT;
     struct wf_arena arena;
     wf_arena_init(&arena, frame->bytes.length + DOOR_ARENA);
     const Endorse__V1__DoorRequest *request = (const Endorse__V1__DoorRequest *)wf_unpack(
         &endorse__v1__door_request__descriptor, frame->bytes, &arena);
-    refuse(door, &frame->peer, request ? request : &unreadable, INVALID, "", "frame-too-large",
-           TEXT_FRAME_TOO_LARGE);
+    refuse(door, &frame->peer, request ? request : &unreadable, INVALID, "", reason, text);
     wf_arena_fini(&arena);
 }
 
@@ -586,8 +586,12 @@ void door_frame(struct door *door, const struct wf_frame *frame)
     char path[WF_PATH_MAX] = "";
     if (door->stale)
         refresh_cards(door);
+    if (frame->is_one_of_several) {
+        refuse_frame(door, frame, "frame-unreadable", TEXT_SEVERAL_FRAMES);
+        return;
+    }
     if (frame->bytes.length > DOOR_FRAME_MAX) {
-        refuse_large(door, frame);
+        refuse_frame(door, frame, "frame-too-large", TEXT_FRAME_TOO_LARGE);
         return;
     }
     wf_arena_clear(&door->arena);

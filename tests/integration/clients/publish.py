@@ -119,6 +119,13 @@ def main():
         reply = portal.receive()
         check(f"{what} is refused by name", [0, "INVALID", "frame-unreadable"],
               [reply.request, status_name(reply.receipt), reply.receipt.reason])
+    whole = door_pb2.DoorRequest(request=70, publish=event(6, "person.name.changed", PERSON, b"")).SerializeToString()
+    for what, frames in ("two frames", [whole, whole]), ("10,000 frames", [whole] + [b"x"] * 9999), ("a delimiter", [b"", whole]):
+        portal.socket.send_multipart(frames)
+        *delimiter, body = portal.socket.recv_multipart() if portal.socket.poll(TIMEOUT_MS) else [b""]
+        reply = door_pb2.DoorReply.FromString(body)
+        check(f"a message with {what} is refused by name", [70, f"{NAME}-6", "INVALID", "frame-unreadable", frames.count(b"")],
+              [reply.request, reply.receipt.id, status_name(reply.receipt), reply.receipt.reason, len(delimiter)])
     portal.socket.send(b"\x08\x07\x1a\x04\x0a\x02\xc3\x28")  # a publish whose id is no UTF-8
     reply = portal.receive()
     check("an id of bad UTF-8 is invalid", [7, "INVALID", "publish.id"],
