@@ -3,7 +3,7 @@
 published materials, questions, and cash books are as they were, and its open work goes on as it did under that release."""
 import released
 from released_checks import MISSING
-from released_season import check_opening, check_work_goes_on
+from released_season import check_opening, check_work_goes_on, with_whole_story
 from system import wait_until
 
 from facts_b073f319 import afterwards, facts
@@ -24,15 +24,6 @@ CORRECTED = [
 ]
 
 
-def with_whole_story(found):
-    """`show` gives the newest 400 journal lines of a record.  Once audit has copied the upgrade's checkpoint, that takes a few of those places."""
-    was, now = EXPECTED["facts"]["season"]["career"], found["season"]["career"]
-    for kept, shown in (was["show"], now["show"]), (was["standings"]["SCIMHA"], now["standings"]["SCIMHA"]):
-        assert sum(line not in shown["lines"] for line in kept["lines"]) < 10 and len(shown["lines"]) > len(kept["lines"]) - 10
-        shown["lines"] = kept["lines"]
-    return found
-
-
 def check_rubric_stays_out_of_letters(house, exam):
     chief = house.staff(exam["who"])
     assert "kept out of results letters" in chief.get(exam["path"]).text
@@ -43,7 +34,7 @@ def facts_with_the_pause(house, cast, names):
     """The recorded words of the incidents do not suffice: the page names every queue, and also learns of crashes elsewhere."""
     page = names["pages"]["incidents"]
     assert "paused the queue Ratings" in house.staff(page["who"]).get(page["path"]).text
-    found = with_whole_story(facts(house, cast, names))
+    found = with_whole_story(EXPECTED, facts(house, cast, names))
     check_rubric_stays_out_of_letters(house, names["pages"]["exam version"])
     return found
 

@@ -16,6 +16,15 @@ GAIN_ROWS_ANYWHERE = "facts/*/requirements", "facts/season/*/staffActs"
 LAST_STEP_BEFORE_THE_YEAR = "2 undoing and paying"
 
 
+def with_whole_story(expected, found):
+    """`show` gives the newest 400 journal lines of a record.  Once audit has copied the upgrade's checkpoint, that takes a few of those places."""
+    was, now = expected["facts"]["season"]["career"], found["season"]["career"]
+    for kept, shown in (was["show"], now["show"]), (was["standings"]["SCIMHA"], now["standings"]["SCIMHA"]):
+        assert sum(line not in shown["lines"] for line in kept["lines"]) < 10 and len(shown["lines"]) > len(kept["lines"]) - 10
+        shown["lines"] = kept["lines"]
+    return found
+
+
 def check_facts(expected, facts, corrected):
     # Making a copy is itself an act of staff.  Which of the two copies of a joined record has that act depends on which is made first.
     for key in "joined", "joined-away":
