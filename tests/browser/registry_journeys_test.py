@@ -78,7 +78,7 @@ def checks_and_follows(house, visitor):
     visitor.open(house.letter(address, name).find("watcher"))
     visitor.press(_("Yes, email me"))
     house.sanction(person)
-    letter = house.letter(address, _("The endorsement is no longer on the registry."))
+    letter = house.news(address, _("The endorsement is no longer on the registry."))
     visitor.open(letter.find("entry"))
     visitor.sees(_("Not on the registry"), name)
     visitor.picture("ended")

@@ -164,7 +164,7 @@ def sealed_things_open(house, receiver, robin, old):
     assert all(words in record for words in ("The old reason", "The new reason", "Kai old")), record
     upload(house, credential(house, old.person)).says(VALID, old.name)
     house.sanction(old.person)
-    house.get(house.letter("old@employer.example", "no longer on the registry").find("watcher")).says()
+    house.get(house.news("old@employer.example", "no longer on the registry").find("watcher")).says()
 
 
 def play(house, receiver):

@@ -123,9 +123,15 @@ def an_employer_follows_an_entry(office):
     send(link("María Ejemplo", "listing"), do="save", place="Exampleton")
     shows(office, REGISTRY + "?name=ejemplo", "Exampleton")
     send(shows(office, "/check"), file=file)
+    def watch():
+        return office.system.redis("HVALS", office.system.redis("KEYS", "*:watches"))
+
+    active = watch()
     with untold():
         office.sam.get(f"/staff/{AT}/people/m0/end").submit("End", cause="ENDING_RESIGNATION", reason="She wrote.")
     shows(office, entry, "No longer")
+    wait_until("the gateway to notice", lambda: watch() != active)
+    assert office.system.doors.run("clock", "advance", "31m") == 0
     news, = wait_until("the news", lambda: office.letters("Employer", "has changed"))
     office.golden.show(news.subject, re.split(r"\n\s*\n", news.text))
     send(shows(office, "/check"), file=file)

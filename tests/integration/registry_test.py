@@ -169,8 +169,8 @@ def an_ending_is_told_without_its_reason(house, person, namesake, token):
     follow(house, person, "clicked@employer.example", "confirm")
     house.system.kill("gateway.0")
     day = house.sanction(person)
-    letter = house.letter("told@employer.example", "no longer on the registry")
-    headers = house.letter("clicked@employer.example", "no longer on the registry").headers
+    letter = house.news("told@employer.example", "no longer on the registry")
+    headers = house.news("clicked@employer.example", "no longer on the registry").headers
     house.get(headers["List-Unsubscribe"].strip("<>"), headers["List-Unsubscribe-Post"]).says()
     page = house.get(person.path).says(f"{ENDED} {day:%B} {day.day}, {day.year}.", "March 1, 2020", status=404)
     assert "sanction" not in (page.text + letter.text).lower() and person.path in letter.text and b"noindex" in page.body
@@ -179,7 +179,7 @@ def an_ending_is_told_without_its_reason(house, person, namesake, token):
     upload(house, token).says("not valid today", ENDED)
     house.get(person.path + "/certificate.pdf").says("Only an active", status=404)
     house.tell(person, "standing.change.withdrawn", association=person.association, change="CHANGE_SANCTION", reason="mistake")
-    house.letter("told@employer.example", "is now active")
+    house.news("told@employer.example", "is now active")
     assert [len(house.letters(f"{who}@employer.example")) for who in ("told", "unsure", "stopped", "clicked")] == [3, 1, 1, 2]
     house.post(stopped, do="confirm").says("This request has ended", status=409)
     house.post(link, do="other").says("could not read", status=400)

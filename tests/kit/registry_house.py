@@ -106,6 +106,15 @@ class House:
         return wait_until(f"{words!r} to {address}", lambda: [
             letter for letter in self.letters(address) if words in " ".join(letter.text.split())])[-1]
 
+    def news(self, address, words):
+        """A watcher's letter waits 30 minutes from when the gateway notices the change."""
+        def has_come():
+            assert self.system.doors.run("clock", "advance", "31m") == 0
+            return any(words in " ".join(letter.text.split()) for letter in self.letters(address))
+
+        wait_until(f"{words!r} to {address}", has_come)
+        return self.letter(address, words)
+
     def save(self, name, content):
         (self.folder / name).write_bytes(content)
         return str(self.folder / name)

@@ -24,12 +24,10 @@ static bool is_applied(struct wf_verdict verdict, const struct wf_reason *reason
     return verdict.step == WF_APPLIED;
 }
 
-static void step_watcher(enum watcher_event_id kind, uint32_t number)
+static void step_watcher(enum watcher_event_id kind, uint32_t number, bool is_gone)
 {
     struct watcher_event event = {
-        .kind = kind,
-        .address.length = 1,
-        .watch = {.number = number, .shown = kind == WATCHER_EVENT_SEEN ? 3 : 1}};
+        .kind = kind, .address.length = 1, .watch = {.number = number, .shown = is_gone ? 3 : 1}};
     struct watcher after = {0};
     struct watcher_effects did = {0};
     const char *broken;
@@ -38,7 +36,8 @@ static void step_watcher(enum watcher_event_id kind, uint32_t number)
                     watcher_reasons))
         return;
     ck_assert(watcher_is_valid(&after, &broken));
-    ck_assert(kind != WATCHER_EVENT_TICK || watcher_next_deadline(NULL, &after) > world.now);
+    ck_assert(kind != WATCHER_EVENT_TICK || did.notify ||
+              watcher_next_deadline(NULL, &after) > world.now);
     world.watcher = after;
     (void)g_snprintf(world.told, sizeof world.told, "%s %d%s%s%s%s",
                      watcher_state_name((int)after.state), after.watch_count,
@@ -65,12 +64,16 @@ static void play(const char *words)
     uint32_t number = (uint32_t)strtoul(words + strcspn(words, " "), NULL, 10);
     for (int kind = 0; kind < WATCHER_EVENT_COUNT; kind++) {
         if (g_str_has_prefix(words, events[kind]))
-            step_watcher((enum watcher_event_id)kind, number);
+            step_watcher((enum watcher_event_id)kind, number, kind == WATCHER_EVENT_SEEN);
     }
     for (uint32_t i = 1; g_str_has_prefix(words, "follow") && i <= number; i++) {
-        step_watcher(WATCHER_EVENT_ASKED, i);
-        step_watcher(WATCHER_EVENT_CONFIRMED, i);
+        step_watcher(WATCHER_EVENT_ASKED, i, false);
+        step_watcher(WATCHER_EVENT_CONFIRMED, i, false);
     }
+    if (g_str_has_prefix(words, "back"))
+        step_watcher(WATCHER_EVENT_SEEN, number, false);
+    if (g_str_has_prefix(words, "minutes"))
+        world.now += number * WF_MINUTE;
     if (g_str_has_prefix(words, "wait"))
         world.now += number * WF_DAY;
     if (g_str_has_prefix(words, "want"))

@@ -27,6 +27,7 @@ static const struct record_member watch[] = {
     RECORD(3, TEXT, watch, entry),        RECORD(4, TEXT, watch, person),
     RECORD(5, TEXT, watch, language),     RECORD(6, INT, watch, shown),
     RECORD(7, BOOL, watch, is_confirmed), RECORD(8, LONG, watch, until),
+    RECORD(9, INT, watch, announced),     RECORD(10, LONG, watch, notify_at),
 };
 static const struct record_collection watches =
     RECORD_COLLECTION("watch", watcher, watch_count, watches, WATCHES_MAX, watch, NULL);

@@ -6,6 +6,7 @@
 #include "watcher_core.h"
 
 #include "wf_grid.h"
+#include "wf_lists.h"
 
 #include <string.h>
 
@@ -144,15 +145,17 @@ static struct wf_verdict rule_stop(struct work *work)
     return after->watch_count < count ? wf_applied() : wf_ignored();
 }
 
-/* Sends a letter if what the registry shows for a confirmed watch has changed. */
+/* Notes that what the registry shows for a confirmed watch has changed.  The letter waits, since the change may be a
+ * slip, and none leaves if the entry is as before by then. */
 static struct wf_verdict rule_tell(struct work *work)
 {
     struct watch *watch = named_watch(work);
     if (!watch || !watch->is_confirmed || watch->shown == work->event->watch.shown)
         return wf_ignored();
+    if (!watch->notify_at)
+        watch->announced = watch->shown;
     watch->shown = work->event->watch.shown;
-    work->effects->notify = watch->number;
-    note_letter(work);
+    watch->notify_at = watch->shown != watch->announced ? work->now + WATCH_UNDO_WINDOW : 0;
     return wf_applied();
 }
 
@@ -245,6 +248,21 @@ static struct wf_verdict rule_expire(struct work *work)
     return is_over ? rule_forget(work) : wf_applied();
 }
 
+/* Sends one letter that has waited long enough.  The next tick sends the next. */
+static struct wf_verdict rule_due(struct work *work)
+{
+    for (int32_t i = 0; i < work->after->watch_count; i++) {
+        struct watch *watch = &work->after->watches[i];
+        if (!watch->notify_at || work->now < watch->notify_at)
+            continue;
+        watch->notify_at = 0;
+        work->effects->notify = watch->number;
+        note_letter(work);
+        return wf_applied();
+    }
+    return rule_expire(work);
+}
+
 /* last_number stays, so that an old link cannot confirm a new request. */
 static struct wf_verdict rule_end(struct work *work)
 {
@@ -278,9 +296,10 @@ wf_time watcher_next_deadline(const void *policy, const void *state)
     (void)policy;
     if (watcher->watch_count == 0)
         return watcher->state == WATCHER_NONE ? WF_NEVER : watcher->quiet_at;
-    wf_time first = watcher->watches[0].until;
-    for (int32_t i = 1; i < watcher->watch_count; i++)
-        first = watcher->watches[i].until < first ? watcher->watches[i].until : first;
+    wf_time first = WF_NEVER;
+    for (int32_t i = 0; i < watcher->watch_count; i++)
+        first = wf_earlier(wf_earlier(first, watcher->watches[i].until),
+                           watcher->watches[i].notify_at);
     return first;
 }
 

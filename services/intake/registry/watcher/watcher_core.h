@@ -9,6 +9,7 @@ enum { WATCHES_MAX = 64, WATCHER_UNANSWERED_MAX = 3, WATCHER_SEALED = 300 };
 #define SIGN_IN_WITHIN WF_HOUR
 enum { SIGN_IN_UNANSWERED_MAX = 5 };
 #define WATCH_LASTS (1096 * WF_DAY)
+#define WATCH_UNDO_WINDOW (30 * WF_MINUTE) /* in which staff can take a change back unannounced */
 
 enum watcher_state_id {
 #define WATCHER_STATE(symbol, name) WATCHER_##symbol,
@@ -33,7 +34,9 @@ enum watcher_reason_id {
 struct watch {
     uint32_t number; /* in its links; never used twice */
     char association[32], entry[33], person[WF_ID_MAX + 1], language[3];
-    int32_t shown; /* enum wf_shown, as the watcher last knew it */
+    int32_t shown;     /* enum wf_shown, as the registry last had it */
+    int32_t announced; /* what the watcher knows, while a letter waits */
+    wf_time notify_at; /* when that letter leaves; 0: none waits */
     bool is_confirmed;
     wf_time until;
 };

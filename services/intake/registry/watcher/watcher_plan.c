@@ -96,10 +96,11 @@ static int watcher_plan(void *service, const void *before, const void *event,
         if (decided->expired >> i & 1)
             send_letter(plan, EXPIRED, id, old, i);
     }
-    int32_t index = watcher_find(new, decided->ask ? decided->ask : input->watch.number);
+    uint32_t mailed = decided->ask ? decided->ask : decided->notify;
+    int32_t index = watcher_find(new, mailed ? mailed : input->watch.number);
     if (index >= 0)
         index_watch(plan, id, &new->watches[index], true);
-    if (index >= 0 && (decided->ask || decided->notify))
+    if (index >= 0 && mailed)
         send_letter(plan, decided->ask ? CONFIRM : CHANGED, id, new, index);
     if (old->watch_count > 0 || new->watch_count > 0)
         wf_plan_index(
