@@ -463,6 +463,26 @@ def documents(house, robin):
     staff_keep_documents(house, robin, cases[1])
 
 
+def a_coordinator_undoes_the_reviewers_approval(house):
+    case = house.submitted("Pat Placeholder", VIRGINIA)
+    vale = house.workspace.add("coordinator", VIRGINIA, name="Val Sample")
+    first, last = (house.workspace.add("reviewer", VIRGINIA, name=name) for name in ("Ash Template", "Elm Specimen"))
+    vale.get(case.url + "/reviewers").submit("Assign", reviewer=[first.person, last.person])
+    first.get(case.review_url).submit("Send my review", decision="approve", why="Fine, says Ash.")
+    before = outside(house, case)
+    held = last.get(case.review_url).submit("Send my review", decision="approve", why="Fine, says Elm.")
+    house.pass_time("20m")
+    sees(sees(vale.get(case.url), "Elm Specimen recorded: Approve").submit("Undo"), "Undone.", "Fine, says Elm.")
+    sees(held.submit("Undo"), "A coordinator undid the reviewers' decision", status=422)
+    house.pass_time()
+    assert house.read(case)["state"] == "under-review" and outside(house, case)[1:] == before[1:]
+    sees(first.get(case.review_url), "A coordinator undid the reviewers' decision")
+    sees(vale.get(f"/staff/{VIRGINIA}/today"), "Pat Placeholder waits for your decision")
+    decide(vale, case, "more", words="Please send the titles.").submit("Record it")
+    house.pass_time()
+    house.letter(case.email, "Please send the titles.")
+
+
 def words_are_stored_sealed(house):
     for path in pathlib.Path(house.system.state).rglob("*"):
         content = path.read_bytes() if path.is_file() else b""
@@ -487,6 +507,7 @@ def main():
         house.play(a_request_that_reached_no_one, house, robin)
         house.play(an_expiry_is_told_before_and_after, house, robin)
         house.play(documents, house, robin)
+        house.play(a_coordinator_undoes_the_reviewers_approval, house)
         house.play(words_are_stored_sealed, house)
 
 

@@ -49,7 +49,9 @@ json_t *read_own_data_notes(const struct application_showing *at)
         const char *text = is_about_applicant(entry) ? wf_text_in(entry, "why")
                            : is_ruling && !is_void   ? wf_text_in(entry, "words")
                                                      : "";
-        is_void = did(entry, APPLICATION_EVENT_UNDO) || (is_void && !is_ruling);
+        /* An Undo is about the ruling or the review before it. */
+        is_void = did(entry, APPLICATION_EVENT_UNDO) ||
+                  (is_void && !is_ruling && !did(entry, APPLICATION_EVENT_REVIEW));
         add_note(at, notes, entry, wf_text_in(entry, "did"), text);
         add_note(at, notes, entry, application_event_name(APPLICATION_EVENT_NOTICE),
                  wf_text_in(entry, "note"));

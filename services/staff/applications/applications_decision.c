@@ -243,13 +243,16 @@ void applications_undo(struct page *page)
     const json_t *file = applications_open(page);
     if (!file)
         return;
-    bool is_correction = !wf_flag_in(file, "is_in_review");
-    applications_log(page, (struct staff_record_entry){.what = TEXT_DID_UNDO,
-                                                       .undoes = is_correction ? TEXT_DID_CORRECT
-                                                                               : TEXT_DID_DECIDE});
+    bool is_review = wf_flag_in(json_object_get(file, "pending"), "is_review");
+    const char *undone = wf_flag_in(file, "is_in_review") ? TEXT_DID_DECIDE : TEXT_DID_CORRECT;
+    /* The review itself stays, so the Record does not show it as undone. */
+    applications_log(
+        page, is_review ? (struct staff_record_entry){.what = TEXT_DID_UNDO_REVIEWERS}
+                        : (struct staff_record_entry){.what = TEXT_DID_UNDO, .undoes = undone});
     if (applications_act(
             page, json_pack("{s:s s:s}", "kind", "FILE_UNDO", "seenMs", page_field(page, "seen"))))
-        page_done(page, applications_url(page, ""), TEXT_UNDONE);
+        page_done(page, applications_url(page, ""),
+                  is_review ? TEXT_REVIEWERS_UNDONE : TEXT_UNDONE);
     else if (!page_is_waiting(page))
         applications_page(page);
 }

@@ -281,19 +281,28 @@ static struct wf_verdict stop_resumption(struct application_work *work)
     return wf_applied();
 }
 
-/* A reviewer undoes only their own review, and a coordinator only a coordinator's decision. */
+/* Undoes the reviewers' decision.  The reviews are theirs, so all of them stay, as advice for the coordinator. */
+static void stop_reviewers(struct application_work *work)
+{
+    application_count_held_review(work->after);
+    application_leave_to_coordinator(work);
+    work->after->undone_round = work->after->round;
+}
+
+/* A reviewer undoes only their own review.  A coordinator, who names no reviewer, undoes whatever is held. */
 struct wf_verdict application_rule_undo(struct application_work *work)
 {
     struct application_state *after = work->after;
-    /* The reviewer's ID is empty on both sides when a coordinator undoes a coordinator's act. */
-    if (!after->pending.kind ||
-        strcmp(after->pending.reviewer, work->event->is.act.decision.reviewer) != 0)
+    const char *reviewer = work->event->is.act.decision.reviewer;
+    if (!after->pending.kind || (reviewer[0] && strcmp(after->pending.reviewer, reviewer) != 0))
         return application_refuse(APPLICATION_REASON_NOTHING_HELD);
     if (work->event->is.act.seen != 0 && work->event->is.act.seen != after->pending.until)
         return application_refuse(
             APPLICATION_REASON_MOVED_ON); /* the Undo was for an earlier decision */
     if (after->pending.kind == PENDING_RESUMPTION)
         return stop_resumption(work);
+    if (after->pending.kind == PENDING_REVIEW && !reviewer[0])
+        stop_reviewers(work);
     forget_pending(after);
     if (after->state == APPLICATION_UNDER_REVIEW)
         application_resolve(work);      /* a portal may have reported decisions meanwhile */
