@@ -179,6 +179,8 @@ open_store() {
     [ -n "$(admin_redis GET wf:listed)" ] ||
         admin_redis -e EVAL "$(cat "$share/redis/list-applications.lua")" 0 >/dev/null ||
         { stop_all; fail 78 "Redis refused $share/redis/list-applications.lua"; }
+    admin_redis -e EVAL "$(cat "$share/redis/list-had-work.lua")" 0 >/dev/null ||
+        { stop_all; fail 78 "Redis refused $share/redis/list-had-work.lua"; }
     build_id=$("$bin/endorse-intake" --build-id)
     [ "$(admin_redis GET wf:build)" = "$build_id" ] ||
         admin_redis -e EVAL "$(cat "$share/redis/list-upgrade.lua")" 0 "$build_id" >/dev/null ||

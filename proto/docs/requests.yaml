@@ -558,6 +558,7 @@ shapes:
     for    registration|submission|review-window|reviewer|decision|information|exam-scheduling|exam-sitting|exam-result|exam-retake|sanction The next step. `sanction` is its lift, or the statement after it.
     since  date The day the wait began.
     until? date The deadline.
+    materials? string[] The texts that the association has yet to publish or choose: `ethics`, `agreement`, `competencies`, `rating`, or `exam`. Steps that need them wait, and `until` is left out while the deadline waits too.
   Application: |
     +ApplicationSummary
     text               string        The state as a sentence.
@@ -846,6 +847,7 @@ shapes:
     title   string Its title.
     url     string The page with its text.
     sample? boolean True if it is our invented text, which the association has not adopted.
+    waits?  boolean True if no one is shown this sample until the association chooses it. Signatures that you collect on its own text still count.
   RatingRules: |
     answerDays integer The days that a rater has to answer.
     validDays? integer The days for which a rating counts.
@@ -874,6 +876,7 @@ shapes:
     renewal                 RenewalHours     The hours that a renewal needs.
   Material: |
     sample boolean It is an invented sample, which the association has neither replaced nor adopted.
+    waits? boolean True if steps that need it wait until the association does one or the other.
   Fit: |
     association string        The association's ID.
     on          date          Today, at the association.
@@ -909,6 +912,7 @@ shapes:
     eligibleDays?  integer    The days from approval in which to take the exam.
     retakeWaitDays integer    The days before a retake.
     forms          ExamForm[] The forms for part two. The first is the one that we propose.
+    waits?         boolean    True if there is no form, because the association has not published or chosen one yet.
   ExamForm: |
     form     string  The name to send with the essays.
     title    string  Its title.

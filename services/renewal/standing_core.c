@@ -129,14 +129,17 @@ static struct wf_verdict meet_deadline(struct standing_work *work)
         return standing_ask(work);
     if (work->after->reminds_at != 0 && work->now >= work->after->reminds_at)
         return standing_send_reminder(work);
+    if (standing_looks_for_code(work))
+        return wf_applied();
     if (work->after->leave_until != 0)
-        return standing_leave_time(work);
+        return work->after->code_awaited_on != 0 ? wf_ignored() : standing_leave_time(work);
     if (work->after->cycle.due == 0)
         return wf_ignored();
     if (work->now >= standing_audit_ends(work))
         return standing_audit_overdue(work);
-    return standing_waits(work->after, STANDING_END_RENEWAL) ? wf_ignored()
-                                                             : standing_cycle_time(work);
+    if (work->after->code_awaited_on != 0 || standing_waits(work->after, STANDING_END_RENEWAL))
+        return wf_ignored();
+    return standing_cycle_time(work);
 }
 
 /* The late reminder comes last, because after an outage its own deadline may have passed too. */
@@ -306,6 +309,7 @@ struct wf_verdict standing_step(const void *policy, const void *before, const vo
     if (work.association != NULL)
         standing_recheck_after_inactive(&work);
     standing_return_check_new_needs(&work);
+    standing_follow_code(&work);
     standing_end_pause(&work);
     standing_begin_pause(&work);
     standing_set_aside(&work);

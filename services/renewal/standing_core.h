@@ -520,9 +520,10 @@ struct standing {
         struct standing_ordered ordered;
     } result;
     struct standing_late late[STANDING_END_COUNT];
-    bool gives_all_days; /* false: the days in `given` end before the next due date */
-    bool is_behind;      /* an event, not an outage, has put the next deadline in the past */
-    bool has_ledger;     /* false: its money is stored as before format 5 */
+    bool gives_all_days;     /* false: the days in `given` end before the next due date */
+    bool is_behind;          /* an event, not an outage, has put the next deadline in the past */
+    wf_date code_awaited_on; /* when it last waited for a Code of Ethics; 0: it does not wait */
+    bool has_ledger;         /* false: its money is stored as before format 5 */
     /* Due dates through this day keep the longer late period that earlier releases promised. */
     wf_date long_grace_through;
     struct { /* when staff entered each act, to recognize a slip; 0: undone or not kept */

@@ -127,6 +127,7 @@ static const struct record_member head[] = {
     RECORD(290, LONG, standing, late_reminder_at),
     RECORD(291, BOOL, standing, is_unlisted),
     RECORD(292, BOOL, standing, is_unlisted_by_import),
+    RECORD(310, INT, standing, code_awaited_on),
     CYCLE(INT, due, 4, 20, 71),
     CYCLE(INT, ethics_on, 6, 21, 72),
     CYCLE(INT, reminders, 7, 27, 78),

@@ -139,6 +139,8 @@ void standing_try(struct standing_work *work);
 bool standing_renews_now(struct standing_work *work);
 
 /* ---- cycle/standing_phases_core.c ---- */
+/* When the phase CURRENT ends. */
+wf_time standing_opening(const struct standing_work *work);
 /* Lapses a designation for a missed renewal. Facts that are dated in time can still complete it. */
 void standing_lapse_overdue(struct standing_work *work, struct standing_designation *one,
                             wf_date since);
@@ -212,6 +214,12 @@ void standing_give_leave_time(const struct standing_work *work, struct standing_
 void standing_go_by_dates(struct standing_work *work);
 /* For someone who was inactive by mistake: gives time back, and opens the renewal if its window has begun. */
 void standing_resume_cycle(struct standing_work *work, wf_date from);
+
+/* ---- cycle/standing_code_wait_core.c ---- */
+/* Handles a tick that begins, continues, or ends the wait for a Code of Ethics.  False: it is no such tick. */
+bool standing_looks_for_code(struct standing_work *work);
+/* Does the same after any applied step, and gives back the days of the wait. */
+void standing_follow_code(struct standing_work *work);
 
 /* ---- cycle/standing_reopen_core.c ---- */
 /* Reopens a renewal that depended on something just withdrawn. */

@@ -183,7 +183,14 @@ struct staff_todo {
     bool lacks_registrar;            /* it waits for one, and the daily email says so */
 };
 void staff_todo(struct page *page, const struct staff_todo *todo);
-enum staff_side { STAFF_CHANGED, STAFF_OTHERS, STAFF_DATES, STAFF_FIRST_STEPS, STAFF_SAMPLES };
+enum staff_side {
+    STAFF_CHANGED,
+    STAFF_OTHERS,
+    STAFF_DATES,
+    STAFF_FIRST_STEPS,
+    STAFF_UNCHOSEN,
+    STAFF_SAMPLES
+};
 struct staff_beside {
     enum staff_side side;
     const char *label, *url, *figure; /* "Raters", its list, "7 files"; the last two may be NULL */

@@ -103,7 +103,7 @@ def publishing_and_retiring_say_what_changes(house):
     robin = house.robin
     adoption = robin.get(re.search(r'"([^"]*/rating-file-\w+/publish)', robin.get(HOME).html)[1])
     page = draft(robin, MASS, "rating", title="First form", categories=["FS"], **RATING).follow("Continue to publish")
-    shows(page, "It is for IFS and ECFS.", "What it replaces", "sample stays in use for IFA, ECFA, ", "under copyright",
+    shows(page, "It is for IFS and ECFS.", "What it replaces", "only an invented sample for IFA, ECFA, ", "under copyright",
           "after one minute", "keep the form").submit("Publish")
     first = id_of(page)
     own, sample = in_use(robin, "rating")

@@ -6,8 +6,8 @@ const struct wf_ethics *wf_ethics_of(const struct wf_materials *book, const char
                                      wf_time now)
 {
     const struct wf_material *material =
-        wf_material_choose(book, WF_MATERIAL_ETHICS,
-                           &(struct wf_material_need){.association = association, .now = now});
+        wf_material_first(book, WF_MATERIAL_ETHICS,
+                          &(struct wf_material_need){.association = association, .now = now});
     return material ? material->body : NULL;
 }
 

@@ -12,9 +12,12 @@
 #include "wf_ethics.h"
 #include "wf_exam_form.h"
 #include "wf_form.h"
+#include "wf_format_text.h"
 
 #include <glib.h>
 #include <string.h>
+
+#include "material_kind_texts.def"
 
 static const struct {
     const char *ending;
@@ -32,6 +35,14 @@ static const struct {
 const char *wf_material_ending(enum wf_material_kind kind)
 {
     return kinds[kind].ending;
+}
+
+const char *wf_material_kind_name(enum wf_material_kind kind)
+{
+    static const char *const names[WF_MATERIAL_KINDS] = {TEXT_KIND_ETHICS, TEXT_KIND_AGREEMENT,
+                                                         TEXT_KIND_COMPETENCIES, TEXT_KIND_RATING,
+                                                         TEXT_KIND_EXAM};
+    return names[kind];
 }
 
 static void drop_sources(struct wf_material *material)
@@ -67,6 +78,7 @@ void wf_materials_free(struct wf_materials *book)
     for (size_t i = 0; i < book->count; i++)
         wf_material_free(book->all[i]);
     g_free(book->all);
+    g_free(book->had_work);
     g_free(book);
 }
 
@@ -81,6 +93,30 @@ void wf_materials_mark_samples(struct wf_materials *book)
     book->marks_samples = true;
     for (size_t i = 0; i < book->count; i++)
         book->all[i]->is_marked = book->all[i]->origin == WF_MATERIAL_SAMPLE;
+}
+
+/* A copy is still the sample after an editor has changed its comments or spacing. */
+static uint8_t sample_row(const struct wf_material *material)
+{
+    static const char *const samples[] = {
+#define WF_SAMPLE(digest) digest,
+#include "samples.def"
+#undef WF_SAMPLE
+        NULL};
+    g_autofree char *text = g_strdup(material->source.text);
+    gssize length = 0;
+    if (kinds[material->kind].parse != wf_ethics_parse)
+        wf_conf_text_blank(text);
+    for (const char *at = text; *at; at++) {
+        if (!g_ascii_isspace(*at))
+            text[length++] = *at;
+    }
+    g_autofree char *digest = g_compute_checksum_for_string(G_CHECKSUM_SHA256, text, length);
+    for (uint8_t row = 0; samples[row]; row++) {
+        if (strcmp(samples[row], digest) == 0)
+            return row + 1;
+    }
+    return 0;
 }
 
 struct wf_material *wf_material_parse(const char *id, const char *text, const char *spanish,
@@ -99,6 +135,7 @@ struct wf_material *wf_material_parse(const char *id, const char *text, const ch
         wf_material_free(material);
         return NULL;
     }
+    material->sample = sample_row(material);
     drop_sources(material);
     material->association[0] = '\0';
     material->from = 0;
@@ -106,26 +143,6 @@ struct wf_material *wf_material_parse(const char *id, const char *text, const ch
 }
 
 /* ---- files ---- */
-
-/* A copy is still the sample after an editor has changed its comments or spacing. */
-static bool is_sample(const struct wf_material *material)
-{
-    static const char *const samples[] = {
-#define WF_SAMPLE(digest) digest,
-#include "samples.def"
-#undef WF_SAMPLE
-        NULL};
-    g_autofree char *text = g_strdup(material->source.text);
-    gssize length = 0;
-    if (kinds[material->kind].parse != wf_ethics_parse)
-        wf_conf_text_blank(text);
-    for (const char *at = text; *at; at++) {
-        if (!g_ascii_isspace(*at))
-            text[length++] = *at;
-    }
-    g_autofree char *digest = g_compute_checksum_for_string(G_CHECKSUM_SHA256, text, length);
-    return g_strv_contains(samples, digest);
-}
 
 static int load_source(const char *path, struct wf_material_source *source, struct wf_error *error)
 {
@@ -146,7 +163,8 @@ static int load_sources(const char *path, const char *name, struct wf_material *
     g_autofree char *spanish = g_build_filename(folder, "es", name, NULL);
     if (load_source(path, &material->source, error))
         return -1;
-    material->origin = is_sample(material) ? WF_MATERIAL_SAMPLE : WF_MATERIAL_FILE;
+    material->sample = sample_row(material);
+    material->origin = material->sample ? WF_MATERIAL_SAMPLE : WF_MATERIAL_FILE;
     if (material->kind == WF_MATERIAL_EXAM || !g_file_test(spanish, G_FILE_TEST_EXISTS))
         return 0;
     return load_source(spanish, &material->spanish_source, error);
@@ -244,6 +262,8 @@ int wf_materials_read(struct wf_materials *book, struct wf_material_folders fold
     }
     if (book->marks_samples)
         wf_materials_mark_samples(fresh);
+    fresh->withholds_samples = book->withholds_samples;
+    fresh->had_work = book->had_work;
     g_free(book->all);
     *book = *fresh;
     g_free(fresh);

@@ -1,6 +1,7 @@
 /* Chooses among the versions of a material, such as a rating form or an exam.  These functions only read the book.
  * wf_material_choose() takes the versions that fit the need (association, category, age line, and time), and picks the
- * best by rank().  A version is a shipped sample, a file, or a text that was published in the workspace. */
+ * best by rank().  A version is a shipped sample, a file, or a text that was published in the workspace.  Outside a
+ * sandbox, a sample is "withheld" until the association chooses it, and the work that needs it waits. */
 #include "wf_material.h"
 
 #include <string.h>
@@ -30,14 +31,19 @@ static bool includes(unsigned bits, int index, int count)
     return index >= 0 && index < count && (bits == 0 || (bits >> index & 1) != 0);
 }
 
-static bool fits(const struct wf_material *material, const struct wf_material_need *need)
+static bool is_in_force(const struct wf_material *material, wf_time now)
+{
+    return material->since <= now && (material->until == 0 || now < material->until);
+}
+
+bool wf_material_fits(const struct wf_material *material, const struct wf_material_need *need)
 {
     return material->origin != WF_MATERIAL_CANARY &&
            wf_material_serves(material, need->association) &&
            includes(material->categories, need->category, 16) &&
            includes(material->age_lines, need->age_line, 8) &&
            !(material->gaps[need->age_line] >> need->category & 1) &&
-           material->since <= need->now && (material->until == 0 || need->now < material->until);
+           is_in_force(material, need->now);
 }
 
 enum { CRITERIA = 7 };
@@ -72,25 +78,68 @@ static bool is_better(const struct wf_material *material, const struct wf_materi
     return material->origin == WF_MATERIAL_PUBLISHED && strcmp(material->name, best->name) < 0;
 }
 
-const struct wf_material *wf_material_choose(const struct wf_materials *book,
-                                             enum wf_material_kind kind,
-                                             const struct wf_material_need *need)
+const struct wf_material *wf_material_first(const struct wf_materials *book,
+                                            enum wf_material_kind kind,
+                                            const struct wf_material_need *need)
 {
     const struct wf_material *best = NULL;
     FOR_EACH_MATERIAL (material, book, kind) {
-        if (fits(material, need) && (!best || is_better(material, best, need->on)))
+        if (wf_material_fits(material, need) && (!best || is_better(material, best, need->on)))
             best = material;
     }
     return best;
 }
 
+static bool had_work(const struct wf_materials *book, const char *association)
+{
+    for (const char *at = book->had_work; at && *at; at += strspn(at, " ")) {
+        size_t length = strcspn(at, " ");
+        if (length == strlen(association) && strncmp(at, association, length) == 0)
+            return true;
+        at += length;
+    }
+    return false;
+}
+
+bool wf_material_is_withheld(const struct wf_materials *book, const struct wf_material *material,
+                             const char *association, wf_time now)
+{
+    if (!material || material->origin != WF_MATERIAL_SAMPLE || !book->withholds_samples ||
+        had_work(book, association))
+        return false;
+    /* Choosing a sample publishes a copy under another name, and essays may still name the original. */
+    FOR_EACH_MATERIAL (copy, book, material->kind) {
+        if (copy->origin == WF_MATERIAL_PUBLISHED && copy->sample == material->sample &&
+            wf_material_serves(copy, association) && is_in_force(copy, now))
+            return false;
+    }
+    return true;
+}
+
+bool wf_material_is_awaited(const struct wf_materials *book, enum wf_material_kind kind,
+                            const struct wf_material_need *need)
+{
+    return book && book->withholds_samples &&
+           wf_material_is_withheld(book, wf_material_first(book, kind, need), need->association,
+                                   need->now);
+}
+
+const struct wf_material *wf_material_choose(const struct wf_materials *book,
+                                             enum wf_material_kind kind,
+                                             const struct wf_material_need *need)
+{
+    const struct wf_material *first = wf_material_first(book, kind, need);
+    return wf_material_is_withheld(book, first, need->association, need->now) ? NULL : first;
+}
+
 bool wf_material_is_offered(const struct wf_materials *book, const struct wf_material *material,
                             const struct wf_material_need *need)
 {
-    if (!fits(material, need))
+    if (!wf_material_fits(material, need) ||
+        wf_material_is_withheld(book, material, need->association, need->now))
         return false;
     return material->origin != WF_MATERIAL_SAMPLE ||
-           wf_material_choose(book, material->kind, need)->origin == WF_MATERIAL_SAMPLE;
+           wf_material_first(book, material->kind, need)->origin == WF_MATERIAL_SAMPLE;
 }
 
 const struct wf_material *wf_material_named(const struct wf_materials *book,

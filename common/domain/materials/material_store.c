@@ -39,7 +39,7 @@ struct loading {
     GHashTable *known; /* the book's published versions by ID */
     GHashTable *added; /* the same for new ones, which join the book once their owners are known */
     char change[WF_MATERIAL_CHANGE_MAX + 1];
-    bool marks_samples;
+    struct wf_materials *book;
     struct wf_error broken;
 };
 
@@ -98,9 +98,13 @@ static void take_change(void *context, struct wf_bytes member, struct wf_bytes v
     struct loading *loading = context;
     g_autofree char *name = text_of(member), *change = text_of(value);
     if (strcmp(name, "marks-samples") == 0)
-        loading->marks_samples = true;
-    else
+        wf_materials_mark_samples(loading->book);
+    else if (strcmp(name, "last") == 0)
         (void)g_strlcpy(loading->change, change, sizeof loading->change);
+    if (strcmp(name, "had-work") == 0) {
+        g_free(loading->book->had_work);
+        loading->book->had_work = g_steal_pointer(&change);
+    }
 }
 
 static int read_index(struct wf_store *store, const char *name, wf_store_hash_f *each,
@@ -135,11 +139,9 @@ static gboolean add_to_book(void *id, void *material, void *book)
 int wf_materials_load(struct wf_materials *book, struct wf_store *store, const uint8_t *desk_key,
                       struct wf_error *error)
 {
-    struct loading loading = {.desk_key = desk_key};
+    struct loading loading = {.desk_key = desk_key, .book = book};
     if (read_index(store, WF_MATERIALS_CHANGE, take_change, &loading, error))
         return -1;
-    if (loading.marks_samples)
-        wf_materials_mark_samples(book);
     if (strcmp(loading.change, book->change) == 0)
         return 0;
     g_autoptr(GHashTable) known = loading.known = g_hash_table_new(g_str_hash, g_str_equal);

@@ -42,6 +42,7 @@ struct wf_material {
     enum wf_material_origin origin;
     bool is_marked;       /* a sample that says so to applicants, raters, and readers too */
     bool poses_as_sample; /* an own file that has a sample's name and version */
+    uint8_t sample;       /* its row in samples.def, from 1, also of a published copy; 0: none */
     /* Work keeps its version by these two.  A published version's name is its ID. */
     char name[WF_MATERIAL_NAME_MAX + 1];
     int32_t version; /* of a rating form; otherwise 0 */
@@ -61,8 +62,10 @@ struct wf_material {
 struct wf_materials {
     struct wf_material **all;
     size_t count;
-    unsigned kinds;                          /* bits of those that the program reads */
-    bool marks_samples;                      /* false in a store that an earlier release made */
+    unsigned kinds;         /* bits of those that the program reads */
+    bool marks_samples;     /* false in a store that an earlier release made */
+    bool withholds_samples; /* outside a sandbox, until they are chosen */
+    char *had_work; /* the associations that count as having chosen, between spaces; or NULL */
     char change[WF_MATERIAL_CHANGE_MAX + 1]; /* the last one that was loaded from the store */
 };
 
@@ -82,11 +85,22 @@ struct wf_material_need {
     wf_time now;
 };
 
-/* The version that new work gets, or NULL if none fits. */
+/* The version that new work gets.  NULL: none fits, or the work waits. */
 const struct wf_material *wf_material_choose(const struct wf_materials *book,
                                              enum wf_material_kind kind,
                                              const struct wf_material_need *need);
-/* Whether a menu shows it: new work could get it, and it is no sample that an own text has replaced. */
+/* The same, even if it is withheld.  Use it to name a version, never to show or score one. */
+const struct wf_material *wf_material_first(const struct wf_materials *book,
+                                            enum wf_material_kind kind,
+                                            const struct wf_material_need *need);
+/* Whether it is a sample that the association has not chosen.  `material` may be NULL. */
+bool wf_material_is_withheld(const struct wf_materials *book, const struct wf_material *material,
+                             const char *association, wf_time now);
+/* Whether the work waits, because nothing but a withheld sample fits. */
+bool wf_material_is_awaited(const struct wf_materials *book, enum wf_material_kind kind,
+                            const struct wf_material_need *need);
+bool wf_material_fits(const struct wf_material *material, const struct wf_material_need *need);
+/* Whether a menu shows it: new work could get it, and it is no sample that is withheld or replaced. */
 bool wf_material_is_offered(const struct wf_materials *book, const struct wf_material *material,
                             const struct wf_material_need *need);
 /* This exact version, even if it was retired.  NULL if the book lacks it. */

@@ -28,7 +28,8 @@ struct wf_material_folders {
  * unchanged. */
 int wf_materials_read(struct wf_materials *book, struct wf_material_folders folders,
                       struct wf_error *error) WF_MUST_CHECK;
-const char *wf_material_ending(enum wf_material_kind kind); /* of its files: ".conf" */
+const char *wf_material_kind_name(enum wf_material_kind kind); /* in a sentence: "rating form" */
+const char *wf_material_ending(enum wf_material_kind kind);    /* of its files: ".conf" */
 
 /* ---- the store ---- */
 
@@ -38,7 +39,8 @@ enum {
 };
 #define WF_MATERIALS_INDEX "materials:"        /* and a kind's code: ID -> packed MaterialIndexed */
 #define WF_MATERIALS_OWNERS "materials:owners" /* ID -> association, unless it is for everyone */
-/* Its member "last" is new at each change.  deploy/state.sh gives a new store the member "marks-samples". */
+/* Its member "last" is new at each change.  deploy/state.sh gives a new store the member "marks-samples", and
+ * deploy/redis/list-had-work.lua writes "had-work". */
 #define WF_MATERIALS_CHANGE "materials:change"
 
 /* The ID of a new version.  The same seed gives the same ID, so a form that is sent twice makes one version. */

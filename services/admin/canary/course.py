@@ -157,9 +157,18 @@ class Course:
     def publish(self, lines):
         self.doors.publish(self.canary.portal, lines)
 
+    def check_rating_form(self) -> None:
+        """The canary's raters get the association's form, like any others."""
+        canary = self.canary
+        for row in (self.doors.ctl("status", may_fail=True).get("materials") or {}).get("samples", []):
+            if row["association"] == canary.association and row["waits"] and "rating" in row["kinds"]:
+                raise Stopped(f"{canary.association} has not chosen a rating form for every category, so raters may not be asked; "
+                              "see Materials in its workspace, or `endorsectl materials adopt`")
+
     def to_the_exam(self):
         canary = self.canary
         self.doors.add_portal(canary.portal, canary.association)
+        self.check_rating_form()
         self.publish(canary.opening())
         waiting = {each.email: each for each in canary.raters}
 

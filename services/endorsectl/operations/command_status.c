@@ -247,8 +247,8 @@ static void print_waiting(const struct wf_health *health)
     }
 }
 
-/* Adds "materials", the notices about samples and unused files, if intake can answer. They stop no work, so they are
- * not conditions. */
+/* Adds "materials", the notices about samples and unused files, if intake can answer. They are an association's to settle
+ * and no fault of the installation, so they are not conditions. */
 static void add_materials(struct ctl *ctl, const struct wf_health *health, json_t *value)
 {
     if (!wf_health_live_row(health, WF_INTAKE, 0) ||
@@ -262,12 +262,16 @@ static void print_materials(const json_t *materials)
 {
     const json_t *samples = json_object_get(materials, "samples"),
                  *files = json_object_get(materials, "files");
-    FOR_EACH_IN (row, samples)
-        print_part("samples",
-                   ctl_fill(TEXT_SAMPLES, {"association", wf_text_in(row, "association")},
-                            {"names", wf_text_in(row, "names")}));
+    bool any_waits = false;
+    FOR_EACH_IN (row, samples) {
+        bool waits = wf_flag_in(row, "waits");
+        any_waits |= waits;
+        print_part("samples", ctl_fill(waits ? TEXT_SAMPLES_UNCHOSEN : TEXT_SAMPLES,
+                                       {"association", wf_text_in(row, "association")},
+                                       {"names", wf_text_in(row, "names")}));
+    }
     if (json_array_size(samples))
-        print_part("", TEXT_SAMPLES_REMEDY);
+        print_part("", any_waits ? TEXT_SAMPLES_UNCHOSEN_REMEDY : TEXT_SAMPLES_REMEDY);
     FOR_EACH_IN (row, files) {
         if (wf_flag_in(row, "isUnused"))
             print_part("unused",

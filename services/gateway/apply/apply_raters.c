@@ -227,7 +227,9 @@ void apply_rater(struct page *page)
         apply_done(&visit, "/raters", TEXT_RATER_MOVED_ON);
     } else if (page->web.is_post) {
         if (name_rater(&visit, replaced))
-            apply_done(&visit, "/raters", TEXT_RATER_ASKED);
+            apply_done(&visit, "/raters",
+                       wf_flag_in(visit.model, "lacks_rating_form") ? TEXT_RATER_SAVED_FOR_LATER
+                                                                    : TEXT_RATER_ASKED);
     } else if (replaced && !is_erased && page_field(page, "correct")[0]) {
         apply_fill(page, "name", wf_text_in(replaced, "rater"));
         apply_fill(page, "email", wf_text_in(replaced, "address"));

@@ -11,7 +11,7 @@
 
 /* Returns the form that a rater would get today for a designation such as "MHS-IMH", or NULL. */
 static const struct wf_form *form_of(struct page *page, struct rate_view *view,
-                                     const struct wf_association *association)
+                                     const struct wf_association *association, bool *is_awaited)
 {
     const char *designation = page->web.params.values[1], *dash = strrchr(designation, '-');
     if (!association || !dash)
@@ -23,9 +23,11 @@ static const struct wf_form *form_of(struct page *page, struct rate_view *view,
     if (!view->category || !view->age_line ||
         !wf_policy_offers(wf_policy_edition(association, today), view->category, view->age_line))
         return NULL;
-    return wf_form_for(gateway_materials(page->gateway),
-                       &(struct wf_material_need){association->id, view->category, view->age_line,
-                                                  today, page->web.now});
+    const struct wf_materials *book = gateway_materials(page->gateway);
+    struct wf_material_need need = {association->id, view->category, view->age_line, today,
+                                    page->web.now};
+    *is_awaited = wf_material_is_awaited(book, WF_MATERIAL_RATING, &need);
+    return wf_form_for(book, &need);
 }
 
 void serve_questions(struct page *page)
@@ -34,7 +36,13 @@ void serve_questions(struct page *page)
     struct rate_view view = {.token = "", .applicant = "", .due = WF_NO_DATE};
     const struct wf_association *association =
         wf_policy_association(gateway->policies, page->web.params.values[0]);
-    view.form = form_of(page, &view, association);
+    bool is_awaited = false;
+    view.form = form_of(page, &view, association, &is_awaited);
+    if (is_awaited) {
+        gateway_page_for(page, association);
+        gateway_show_message(page, 404, TEXT_NOT_PUBLISHED, TEXT_NOT_PUBLISHED_HELP, NULL);
+        return;
+    }
     if (!view.form) {
         gateway_page_in_english(page, NULL);
         gateway_show_message(page, 404, TEXT_NO_QUESTIONS, TEXT_NO_QUESTIONS_HELP, NULL);

@@ -51,7 +51,7 @@ void serve_ethics(struct page *page)
                                      ? WF_MATERIAL_AGREEMENT
                                      : WF_MATERIAL_ETHICS;
     const struct wf_material *text = association ? in_force(page, kind, association->id) : NULL;
-    if (!text || !text->spanish)
+    if (!association || (text && !text->spanish))
         gateway_page_in_english(page, NULL);
     if (!association) {
         gateway_show_message(page, 404, TEXT_NO_ASSOCIATION, TEXT_SEE_HOME_PAGE, NULL);
@@ -59,7 +59,7 @@ void serve_ethics(struct page *page)
     }
     gateway_page_for(page, association);
     if (!text) {
-        page_not_found(page);
+        gateway_show_message(page, 404, TEXT_NOT_PUBLISHED, TEXT_NOT_PUBLISHED_HELP, NULL);
         return;
     }
     json_t *model = gateway_ethics(page, text, 2);

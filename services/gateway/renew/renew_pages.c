@@ -30,6 +30,12 @@ static bool is_open(const struct renewal *renewal)
     return wf_flag_in(renewal->standing, "isOwing") || wf_flag_in(renewal->standing, "isReturn");
 }
 
+bool renew_can_sign_code(const struct renewal *renewal)
+{
+    return renew_lacks(renewal, "code-of-ethics") &&
+           gateway_text_to_sign(renewal->page, WF_MATERIAL_ETHICS);
+}
+
 /* Whether the renewal cannot go on until the page is sent.  A signature that the office is checking may be replaced,
  * but need not be. */
 static bool must_send(const struct renewal *renewal)
@@ -37,7 +43,7 @@ static bool must_send(const struct renewal *renewal)
     const json_t *standing = renewal->standing;
     return wf_flag_in(standing, "lacksForm") || wf_flag_in(standing, "needsNotice") ||
            renew_lacks(renewal, "no-sanction") ||
-           (renew_lacks(renewal, "code-of-ethics") && wf_number_in(standing, "doubtedSince") == 0);
+           (renew_can_sign_code(renewal) && wf_number_in(standing, "doubtedSince") == 0);
 }
 
 /* After the office's "no", the deadline waits for no new notice, but the office hears of one at once. */
@@ -50,7 +56,7 @@ static bool takes_notice(const struct renewal *renewal)
 bool renew_can_send(const struct renewal *renewal)
 {
     return is_open(renewal) &&
-           (must_send(renewal) || takes_notice(renewal) || renew_lacks(renewal, "code-of-ethics"));
+           (must_send(renewal) || takes_notice(renewal) || renew_can_sign_code(renewal));
 }
 
 bool renew_can_correct(const struct renewal *renewal)
@@ -251,15 +257,16 @@ static void put_endorsements(const struct renewal *renewal, json_t *model)
 static void put_signing(const struct renewal *renewal, json_t *model)
 {
     const struct wf_material *code = gateway_text_to_sign(renewal->page, WF_MATERIAL_ETHICS);
-    wf_put(model, "code", gateway_ethics(renewal->page, code, 3));
-    wf_put_text(model, "version", code->name);
+    wf_put(model, "code", code ? gateway_ethics(renewal->page, code, 3) : NULL);
+    wf_put_text(model, "version", code ? code->name : "");
+    wf_put_flag(model, "awaits_code", !code && renew_lacks(renewal, "code-of-ethics"));
     wf_put_flag(model, "can_send", renew_can_send(renewal));
     wf_put_flag(model, "can_correct", renew_can_correct(renewal));
     wf_put_flag(model, "has_boxes",
-                wf_flag_in(renewal->standing, "lacksForm") ||
-                    renew_lacks(renewal, "code-of-ethics") || renew_lacks(renewal, "no-sanction"));
+                wf_flag_in(renewal->standing, "lacksForm") || renew_can_sign_code(renewal) ||
+                    renew_lacks(renewal, "no-sanction"));
     wf_put_flag(model, "lacks_form", wf_flag_in(renewal->standing, "lacksForm"));
-    wf_put_flag(model, "lacks_ethics", renew_lacks(renewal, "code-of-ethics"));
+    wf_put_flag(model, "lacks_ethics", renew_can_sign_code(renewal));
     wf_put_flag(model, "lacks_statement", renew_lacks(renewal, "no-sanction"));
     wf_put_flag(model, "supervises",
                 renewal->page->web.is_post ? page_field(renewal->page, "supervises")[0] != '\0'

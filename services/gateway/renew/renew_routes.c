@@ -8,6 +8,7 @@
 
 #include "http_guard.h"
 #include "pay.h"
+#include "renew_ethics.h"
 #include "wf_json.h"
 #include "wf_language.h"
 #include "wf_people.h"
@@ -418,11 +419,9 @@ static bool ask_to_wait(struct renewal *renewal)
 static void send_renewal(struct renewal *renewal)
 {
     json_t *facts = page_keep(renewal->page, json_array());
-    const char *version = wf_ethics_of(gateway_materials(renewal->page->gateway),
-                                       renewal->association->id, renewal->page->web.now)
-                              ->version;
-    if (require_box(renewal, renew_lacks(renewal, "code-of-ethics"), "ethics",
-                    TEXT_RENEW_SIGN_ETHICS))
+    const struct wf_material *code = gateway_text_to_sign(renewal->page, WF_MATERIAL_ETHICS);
+    const char *version = code ? code->name : "";
+    if (require_box(renewal, renew_can_sign_code(renewal), "ethics", TEXT_RENEW_SIGN_ETHICS))
         add_fact(renewal, facts, WF_MESSAGE_RENEWAL_ETHICS_SIGNED, "signedOn",
                  json_pack("{s:s}", "version", version));
     if (page_field(renewal->page, "ethics")[0] &&

@@ -134,6 +134,8 @@ static const struct record_member head[] = {
     RECORD(162, INT, application_state, gathered.fees),
     RECORD(163, BOOL, application_state, gathered.has_answer),
     RECORD(164, TEXT, application_state, gathered.known),
+    RECORD(190, INT, application_state, awaited_materials),
+    RECORD(191, LONG, application_state, materials_held_at),
 };
 static const struct record_member exam[] = {
     RECORD(1, INT, application_exam, step),

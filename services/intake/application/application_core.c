@@ -9,6 +9,7 @@
 #include "application_rules.h"
 
 #include "application_judge.h"
+#include "application_materials.h"
 #include "wf_grid.h"
 
 #include <string.h>
@@ -701,8 +702,9 @@ static struct wf_verdict take_event(struct application_work *work)
     }
     if (releases)
         application_release(work);
+    bool have_materials_changed = is_tick && application_follow_materials(work);
     struct wf_verdict verdict = application_apply(work);
-    if (releases)
+    if (releases || have_materials_changed)
         verdict = wf_applied();
     if (verdict.step == WF_APPLIED) {
         application_check_pending(work);
@@ -711,6 +713,7 @@ static struct wf_verdict take_event(struct application_work *work)
         application_update_notices(work);
         application_update_exam_waits(work);
         application_update_written_feedback(work);
+        (void)application_follow_materials(work);
     }
     verdict = application_follow_up(work, verdict);
     if (!is_tick || application_next_staff_timer(work->after) > work->now)
@@ -761,6 +764,8 @@ wf_time application_next_deadline(const void *policy, const void *state)
     (void)policy; /* deadlines are fixed when a state is entered, by the edition of that day */
     if (application->pending.kind)
         return application->pending.look == LOOK_ASKED ? WF_NEVER : application->pending.until;
+    if (application->awaited_materials != 0)
+        return application->since; /* It stays due, so that the application keeps looking. */
     wf_time staff_deadline = application_next_staff_timer(application);
     wf_time other_deadline = application_public_deadline(application);
     if (application->state == APPLICATION_MORE_INFORMATION && application->remind_at != 0 &&
@@ -776,12 +781,12 @@ wf_time application_next_deadline(const void *policy, const void *state)
 wf_time application_public_deadline(const struct application_state *application)
 {
     bool is_running =
-        application->due != 0 && !application_waits_for_letter(application, application->due);
+        application->due != 0 && !application_is_on_hold(application, application->due);
     wf_time due = is_running ? application->due : WF_NEVER;
     if (is_running && application->remind_at != 0)
         due = application->remind_at;
     bool ends = application->emerging && application->emerging_ends != 0 &&
-                !application_waits_for_letter(application, application->emerging_ends);
+                !application_is_on_hold(application, application->emerging_ends);
     if (ends && application->emerging_ends < due)
         due = application->emerging_ends;
     FOR_EACH (rater, raters, application) {

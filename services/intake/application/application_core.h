@@ -675,6 +675,8 @@ struct application_state {
     char late_letter[WF_ID_MAX + 1];    /* an unsent letter that names a deadline, or "" */
     wf_time late_ends;                  /* the deadline that `late_letter` has paused */
     wf_time late_since;                 /* since when; 0: not known */
+    int32_t awaited_materials;          /* bits by enum wf_material_kind */
+    wf_time materials_held_at;          /* since when they hold the deadline; 0: they do not */
     wf_time extended_at;                /* 0: not known */
     struct application_ruling ruling;   /* the coordinator's, of this round */
     struct application_pending pending; /* not in effect yet; only staff may learn of it */

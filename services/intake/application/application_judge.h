@@ -4,6 +4,7 @@
 #define APPLICATION_JUDGE_H
 
 #include "requirements_core.h"
+#include "wf_material.h"
 
 /* Judges it as if it were submitted today, or tomorrow if a portal on UTC dated a fact so.
  * False: no rules are known for it. */
@@ -47,6 +48,10 @@ int32_t application_words_sent(const struct application_state *state,
                                const char *words[static APPLICATION_VOICES]);
 bool application_is_draft(enum application_state_id state);
 bool application_is_with_reviewers(enum application_state_id state);
+/* Whether a step that needs this kind would wait, because the association has only a sample that it has not chosen. */
+bool application_lacks_material(const struct intake_policy *policy,
+                                const struct application_state *state, enum wf_material_kind kind,
+                                wf_time now);
 /* The last day of the applicant's next deadline; WF_NO_DATE: there is none. */
 wf_date application_last_day(const struct intake_policy *policy,
                              const struct application_state *state);

@@ -577,13 +577,27 @@ static bool is_only_advised(const struct intake_policy *policy,
                 WF_DECIDED_BY_COORDINATOR);
 }
 
+static void format_awaited_materials(const struct application_state *state, struct wf_buffer *out)
+{
+    const char *names[WF_MATERIAL_KINDS] = {0};
+    struct wf_buffer list = {0};
+    for (enum wf_material_kind kind = 0; kind < WF_MATERIAL_KINDS; kind++)
+        names[kind] = state->awaited_materials >> kind & 1 ? wf_material_kind_name(kind) : NULL;
+    wf_format_list(&list, names, WF_MATERIAL_KINDS);
+    wf_format_text(spaced(out), TEXT_MATERIALS_AWAITED, {"names", wf_buffer_string(&list)});
+    wf_buffer_fini(&list);
+    if (state->materials_held_at)
+        wf_buffer_text(spaced(out), TEXT_MATERIALS_HOLD);
+}
+
 static void format_open_work(const struct intake_policy *policy,
                              const struct application_state *state, const char *locale,
                              struct wf_buffer *out)
 {
     int32_t ratings = 0;
     FOR_EACH (rater, raters, state)
-        ratings += application_rating_is_open(rater);
+        ratings += application_rating_is_open(rater) &&
+                   (rater->asked || !(state->awaited_materials >> WF_MATERIAL_RATING & 1));
     int32_t bar = requirements_bar(state);
     if (bar != SANCTION_NONE && bar != BAR_NOT_NEEDED)
         wf_buffer_text(spaced(out),
@@ -591,12 +605,14 @@ static void format_open_work(const struct intake_policy *policy,
     if (state->emerging && state->emerging_ends != 0)
         wf_format_text(spaced(out), TEXT_EMERGING_ENDS,
                        {"date", wf_day(locale, state->emerging_until)});
+    if (state->awaited_materials)
+        format_awaited_materials(state, out);
     if (state->late_letter[0] || state->ruling.late_letter[0])
         wf_buffer_text(spaced(out), TEXT_LETTER_LATE);
     else if (state->ruling.answer_by && state->state == APPLICATION_MORE_INFORMATION)
         wf_format_text(spaced(out), TEXT_ANSWER_ASKED,
                        {"date", wf_day(locale, state->ruling.answer_by)});
-    else if (application_public_deadline(state) == WF_NEVER &&
+    else if (application_public_deadline(state) == WF_NEVER && !state->materials_held_at &&
              state->pending.kind != PENDING_RESUMPTION)
         wf_buffer_text(spaced(out), TEXT_NO_DEADLINE);
     if (state->form.event[0])
@@ -647,7 +663,9 @@ void application_format_waiting_with(const struct intake_policy *policy,
                                      struct wf_buffer *out)
 {
     const char *locale = application_locale(policy, state);
-    wf_date last = state->due ? application_day(policy, state, state->due - 1) : WF_NO_DATE;
+    wf_date last = state->due && !state->materials_held_at
+                       ? application_day(policy, state, state->due - 1)
+                       : WF_NO_DATE;
     struct wf_buffer reasons = {0};
     for (size_t i = 0; i < json_array_size(codes); i++)
         list_reason(json_string_value(json_array_get(codes, i)), NULL, &reasons);

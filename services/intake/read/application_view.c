@@ -385,7 +385,7 @@ static bool is_confidential(enum requirement_id id)
 static const char *version_in_force(const SHOWING *at, enum wf_material_kind kind)
 {
     struct wf_material_need need = {.association = at->brief->association, .now = at->now};
-    const struct wf_material *text = wf_material_choose(at->policy->materials, kind, &need);
+    const struct wf_material *text = wf_material_first(at->policy->materials, kind, &need);
     return text ? text->name : "paper";
 }
 

@@ -67,8 +67,14 @@ json_t *read_waiting(const struct intake_policy *policy, const struct applicatio
     wf_date since = application_is_being_scored(state)
                         ? state->exam.essays_on
                         : application_day(policy, state, state->since);
-    return json_pack("{s:s s:o s:o*}", "for", code, "since", json_date(since), "until",
-                     json_date(until));
+    json_t *materials = state->awaited_materials ? json_array() : NULL;
+    for (enum wf_material_kind kind = 0; kind < WF_MATERIAL_KINDS; kind++) {
+        if (state->awaited_materials >> kind & 1)
+            wf_append(materials, json_string(wf_material_kind_code(kind)));
+    }
+    return json_pack("{s:s s:o s:o* s:o*}", "for", code, "since", json_date(since), "until",
+                     json_date(state->materials_held_at ? WF_NO_DATE : until), "materials",
+                     materials);
 }
 
 json_t *read_missing(const struct requirement_list *list)

@@ -39,8 +39,12 @@ static const struct wf_material *material_of(const struct application_showing *a
 {
     const struct application_registration *registration = &at->state->registration;
     const struct wf_materials *book = at->intake->materials;
-    if (!registration->competencies[0])
-        return wf_competencies_by_date(book, registration->association, registration->on);
+    if (!registration->competencies[0]) {
+        const struct wf_material *file =
+            wf_competencies_by_date(book, registration->association, registration->on);
+        return wf_material_is_withheld(book, file, registration->association, at->now) ? NULL
+                                                                                       : file;
+    }
     struct wf_material_need need = need_at_creation(at);
     const struct wf_material *stored =
         wf_material_named(book, WF_MATERIAL_COMPETENCIES, registration->competencies, 0);

@@ -121,6 +121,13 @@ static json_t *exam_form_json(const struct wf_exam_form *form, const struct rule
     return object;
 }
 
+/* True while work waits for the association's choice, and otherwise absent. */
+static json_t *waits_json(const struct rules *rules, enum wf_material_kind kind,
+                          const struct wf_material_need *need)
+{
+    return wf_material_is_awaited(rules->policy->materials, kind, need) ? json_true() : NULL;
+}
+
 static json_t *exam_json(const struct rules *rules, int32_t category)
 {
     const struct wf_materials *book = rules->policy->materials;
@@ -137,6 +144,7 @@ static json_t *exam_json(const struct rules *rules, int32_t category)
     wf_put(exam, "eligibleDays", limit_json(rules->edition->exam_eligibility_days));
     wf_put_number(exam, "retakeWaitDays", rules->edition->exam_retake_wait_days);
     wf_put(exam, "forms", forms);
+    wf_put(exam, "waits", waits_json(rules, WF_MATERIAL_EXAM, &need));
     return exam;
 }
 
@@ -144,18 +152,20 @@ static json_t *exam_json(const struct rules *rules, int32_t category)
 static json_t *material_json(const struct rules *rules, enum wf_material_kind kind,
                              int32_t category)
 {
-    bool has_any = false, is_sample = false;
+    bool has_any = false, is_sample = false, waits = false;
     for (int line = 1; line < WF_AGE_LINES; line++) {
         struct wf_material_need need = {rules->association->id, category, line, rules->on,
                                         rules->now};
-        const struct wf_material *chosen =
-            wf_material_choose(rules->policy->materials, kind, &need);
+        const struct wf_material *chosen = wf_material_first(rules->policy->materials, kind, &need);
         if (chosen && wf_policy_offers(rules->edition, category, line)) {
             has_any = true;
             is_sample |= chosen->origin == WF_MATERIAL_SAMPLE;
+            waits |= wf_material_is_awaited(rules->policy->materials, kind, &need);
         }
     }
-    return has_any ? json_pack("{s:b}", "sample", is_sample) : NULL;
+    return has_any
+               ? json_pack("{s:b s:o*}", "sample", is_sample, "waits", waits ? json_true() : NULL)
+               : NULL;
 }
 
 static json_t *renewal_hours_json(const struct wf_category_policy *own)
@@ -217,12 +227,13 @@ static void add_dates(json_t *object, const struct rules *rules)
 static json_t *ethics_json(const struct rules *rules, enum wf_material_kind kind)
 {
     struct wf_material_need need = {.association = rules->association->id, .now = rules->now};
-    const struct wf_material *text = wf_material_choose(rules->policy->materials, kind, &need);
+    const struct wf_material *text = wf_material_first(rules->policy->materials, kind, &need);
     if (!text)
         return NULL;
-    return json_pack("{s:s s:s s:o s:o*}", "version", text->name, "title", text->title, "url",
+    return json_pack("{s:s s:s s:o s:o* s:o*}", "version", text->name, "title", text->title, "url",
                      json_sprintf("/%s/%s", wf_material_kind_code(kind), need.association),
-                     "sample", text->origin == WF_MATERIAL_SAMPLE ? json_true() : NULL);
+                     "sample", text->origin == WF_MATERIAL_SAMPLE ? json_true() : NULL, "waits",
+                     waits_json(rules, kind, &need));
 }
 
 static json_t *rules_json(const struct rules *rules)

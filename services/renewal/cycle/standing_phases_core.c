@@ -83,7 +83,7 @@ static struct wf_verdict time_due(struct standing_work *work)
 /* When the phase CURRENT ends: at the start of the window, or without one at the first reminder, and no later than
  * due_ends().  Someone endorsed or reinstated after the opening hears the next morning, when their other facts have
  * arrived. */
-static wf_time opening(const struct standing_work *work)
+wf_time standing_opening(const struct standing_work *work)
 {
     wf_date opens = standing_opens(work, work->after->cycle.due);
     wf_time end = due_ends(work);
@@ -111,7 +111,7 @@ static bool has_heard_of_opening(const struct standing_work *work)
 static struct wf_verdict time_current(struct standing_work *work)
 {
     wf_date due = work->after->cycle.due;
-    if (work->now < opening(work))
+    if (work->now < standing_opening(work))
         return wf_ignored();
     bool has_heard = has_heard_of_opening(work);
     standing_cycle_open(work);
@@ -152,7 +152,7 @@ static wf_time cycle_deadline(const struct standing_work *work)
     if (standing_is_paused(work->policy, standing))
         return reminds_while_paused(standing) ? next_reminder(work) : WF_NEVER;
     if (standing->phase == STANDING_CURRENT)
-        return opening(work);
+        return standing_opening(work);
     if (standing->phase == STANDING_GRACE)
         return grace_ends(work);
     return wf_earlier(next_reminder(work), due_ends(work));
@@ -174,7 +174,8 @@ static struct deadline unextended_deadline(const struct standing_work *work)
     wf_time since = cycle->deadline.undo.watched_at;
     int32_t given = cycle->deadline.given + cycle->deadline.late_given;
     wf_date end = cycle->due + given, opens = standing_opens(work, cycle->due);
-    if (since == 0 || standing_waits(work->after, STANDING_END_RENEWAL) ||
+    if (since == 0 || work->after->code_awaited_on != 0 ||
+        standing_waits(work->after, STANDING_END_RENEWAL) ||
         standing_is_paused(work->policy, work->after))
         return (struct deadline){.at = WF_NEVER};
     if (work->after->phase == STANDING_GRACE || standing_midnight(work, end + 1) <= since) {
@@ -183,7 +184,7 @@ static struct deadline unextended_deadline(const struct standing_work *work)
         return (struct deadline){is_ahead ? standing_midnight(work, end + 1) : WF_NEVER, end, true};
     }
     if (work->after->phase == STANDING_CURRENT && opens != 0)
-        return (struct deadline){opening(work), end, false};
+        return (struct deadline){standing_opening(work), end, false};
     for (int32_t i = 0; i < edition->renewal_reminders; i++) {
         wf_time at =
             standing_midnight(work, end - edition->renewal_reminder_days[i]) + STANDING_MORNING;
@@ -291,6 +292,8 @@ wf_time standing_phase_deadline(const struct standing_policy *policy,
     struct standing_work work = standing_view(policy, standing, 0);
     if (work.association == NULL || standing_is_unreleased(standing))
         return WF_NEVER;
+    if (standing->code_awaited_on != 0)
+        return standing_midnight(&work, standing->code_awaited_on + 1) + STANDING_MORNING;
     if (standing->leave_until != 0)
         return standing_leave_deadline(&work);
     return standing->cycle.due != 0 ? cycle_deadline(&work) : WF_NEVER;

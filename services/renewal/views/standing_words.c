@@ -289,7 +289,9 @@ void standing_format_waiting_on(const struct standing_case *at, struct wf_buffer
         wf_buffer_text(out, TEXT_NO_POLICY);
         return;
     }
-    if (standing_is_paused(at->policy, standing))
+    if (standing->code_awaited_on != 0)
+        wf_buffer_text(out, TEXT_CODE_AWAITED);
+    else if (standing_is_paused(at->policy, standing))
         wf_buffer_text(out, TEXT_PAUSED);
     else
         format_state(at, out);

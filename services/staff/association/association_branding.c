@@ -202,16 +202,17 @@ void own_pages_form(struct page *page)
                   turns_on ? TEXT_OWN_PAGES_ON : TEXT_OWN_PAGES_OFF);
         return;
     }
-    const char *samples = samples_in_use(page);
+    const json_t *found = samples_ask(page);
+    const char *samples = wf_text_in(found, "names");
     if (page_is_waiting(page))
         return;
     bool is_read = staff_read_branding(page, &branding);
     if (!is_read)
         page_problem(page, NULL, TEXT_BRANDING_UNREAD);
     page_show(page, "association_own_pages.html", TEXT_OWN_PAGES,
-              json_pack("{sb ss* sb sb sb sb}", "narrow", true, "samples",
-                        samples[0] ? samples : NULL, "is_known", is_read, "is_on",
-                        branding.has_own_pages, "says_how_to_pay",
+              json_pack("{sb sb ss* sb sb sb sb}", "narrow", true, "waits",
+                        wf_flag_in(found, "waits"), "samples", samples[0] ? samples : NULL,
+                        "is_known", is_read, "is_on", branding.has_own_pages, "says_how_to_pay",
                         branding.paying.text[0] || branding.paying.link[0], "has_contact",
                         branding.contact.email[0] || branding.contact.phone[0]));
 }

@@ -1,6 +1,8 @@
 /* The list: for each kind, what is in use, the drafts, and the other versions. */
 #include "materials.h"
 
+#include "samples/samples.h"
+
 #include "materials_texts.def"
 
 enum { USED_SHOWN = 16 /* one for each category and age line */, DRAFTS_SHOWN = 3 };
@@ -72,6 +74,7 @@ void materials_list(struct page *page)
     FOR_EACH_IN (chief, chiefs)
         names = page_join(page, names, ", ", wf_text_in(chief, "name"));
     wf_put_text(model, "chiefs", names);
+    wf_put_flag(model, "waits", wf_flag_in(samples_ask(page), "waits"));
     for (enum wf_material_kind kind = 0; kind < WF_MATERIAL_KINDS; kind++) {
         if (!is_chief || kind == WF_MATERIAL_EXAM)
             wf_append(staff_list_in(model, "kinds"), section_of(page, &catalog, kind));

@@ -3,6 +3,8 @@
  * list, the findings of the outline's conversion in words, and the warnings about an exam. */
 #include "materials.h"
 
+#include "samples/samples.h"
+
 #include "wf_branding.h"
 #include "wf_config.h"
 #include "wf_exam_page.h"
@@ -77,6 +79,8 @@ json_t *materials_status_row(struct page *page, const struct wf_materials *book,
     uint32_t audiences = materials_audiences(page, book, usage, head);
     json_t *row = materials_row(page, head, materials_audience_names(page, usage, audiences));
     wf_put_flag(row, "is_used", audiences != 0);
+    wf_put_flag(row, "is_unchosen",
+                head->origin == WF_MATERIAL_SAMPLE && wf_flag_in(samples_ask(page), "waits"));
     wf_put_flag(row, "may_adopt",
                 audiences && head->origin == WF_MATERIAL_SAMPLE &&
                     !materials_would_displace(page, usage, head));

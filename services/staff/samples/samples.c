@@ -4,27 +4,29 @@
 
 #include "samples_texts.def"
 
-const char *samples_in_use(struct page *page)
+const json_t *samples_ask(struct page *page)
 {
-    return wf_text_in(
-        page_ask(page, WF_MESSAGE_MATERIALS_ASKED, "intake", json_pack("{ss}", "view", "samples")),
-        "names");
+    return page_ask(page, WF_MESSAGE_MATERIALS_ASKED, "intake",
+                    json_pack("{ss}", "view", "samples"));
 }
 
-/* It is no line of Today, because no one's case waits for it, and it must not be set aside. */
+/* It is no line of Today, because it is about no single case, and it must not be set aside. */
 static void add_notice(struct page *page)
 {
     if (page->is_stand_in || page->role == STAFF_COMMITTEE)
         return;
-    const char *names = samples_in_use(page);
+    const json_t *samples = samples_ask(page);
+    const char *names = wf_text_in(samples, "names");
+    bool waits = wf_flag_in(samples, "waits");
     bool is_registrar = page->role == STAFF_REGISTRAR;
     if (names[0])
-        staff_beside(page,
-                     &(struct staff_beside){
-                         .side = STAFF_SAMPLES,
-                         .label = page_format_text(page, TEXT_SAMPLES_IN_USE, {"names", names}),
-                         .url = is_registrar ? NULL : staff_url(page, "/materials"),
-                         .figure = is_registrar ? TEXT_SAMPLES_CHIEF_READER : NULL});
+        staff_beside(page, &(struct staff_beside){
+                               .side = waits ? STAFF_UNCHOSEN : STAFF_SAMPLES,
+                               .label = page_format_text(
+                                   page, waits ? TEXT_SAMPLES_UNCHOSEN : TEXT_SAMPLES_IN_USE,
+                                   {"names", names}),
+                               .url = is_registrar ? NULL : staff_url(page, "/materials"),
+                               .figure = is_registrar ? TEXT_SAMPLES_CHIEF_READER : NULL});
 }
 
 static const struct staff_route no_routes[] = {{0}};

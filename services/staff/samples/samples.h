@@ -4,7 +4,8 @@
 
 #include "staff_page.h"
 
-/* "Code of Ethics and exam": those that new work gets, as far as they concern this role.  "": none, or not known yet. */
-const char *samples_in_use(struct page *page);
+/* The samples that concern this role, or NULL if they are not known yet.  `names` is like "Code of Ethics and exam", or
+ * "" for none.  With `waits`, work waits for a choice; without it, new work gets them. */
+const json_t *samples_ask(struct page *page);
 
 #endif

@@ -1,6 +1,8 @@
 /* The rules for an exam's sitting: its day and form, an absence, and a hold on its results.  See SPEC-exam.md. */
 #include "application_exam_rules.h"
 
+#include "application_judge.h"
+
 #include <string.h>
 
 /* The kind of hold that the event's sender can set or lift.  Holds are compared as numbers, and the office's
@@ -21,8 +23,13 @@ const struct wf_material *exam_material_named(const struct application_work *wor
 bool exam_form_is_available(const struct application_work *work, const struct wf_material *form)
 {
     const struct application_registration *registration = &work->after->registration;
+    /* Essays on a withheld sample wait for its choice, which will not come once an own exam has replaced it. */
+    bool is_rejected =
+        wf_material_is_withheld(work->policy->materials, form, registration->association,
+                                work->now) &&
+        !application_lacks_material(work->policy, work->after, WF_MATERIAL_EXAM, work->now);
     return wf_material_serves(form, registration->association) && form->since <= work->now &&
-           form->categories >> registration->category & 1;
+           form->categories >> registration->category & 1 && !is_rejected;
 }
 
 /* Stores the event's form, if it names a new one.  A form that was retired since can still be

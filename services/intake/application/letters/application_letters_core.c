@@ -9,6 +9,7 @@
 
 #include "application_exam.h"
 #include "application_judge.h"
+#include "application_materials.h"
 #include "wf_bulk_key.h"
 #include "wf_card.h"
 #include "wf_days.h"
@@ -386,7 +387,7 @@ bool application_remind(struct application_work *work)
 {
     struct application_state *after = work->after;
     if (after->remind_at == 0 || work->now < after->remind_at ||
-        application_waits_for_letter(after, after->due))
+        application_is_on_hold(after, after->due))
         return false;
     after->remind_at = 0;
     application_mail(work, APPLICATION_MAIL_EXPIRING,
@@ -463,7 +464,7 @@ struct wf_verdict application_follow_up(struct application_work *work, struct wf
 
 bool application_is_over(const struct application_state *state, wf_time ends, wf_time now)
 {
-    return ends != 0 && now >= ends && !application_waits_for_letter(state, ends);
+    return ends != 0 && now >= ends && !application_is_on_hold(state, ends);
 }
 
 bool application_waits_for_letter(const struct application_state *state, wf_time ends)
@@ -509,7 +510,7 @@ static void move_deadline_copies(struct application_work *work, wf_time ends, in
         application_put_off(&after->extension.was, days);
 }
 
-static void extend_by_lost_days(struct application_work *work, wf_time ends, int32_t days)
+void application_give_days(struct application_work *work, wf_time ends, int32_t days)
 {
     struct application_state *after = work->after;
     move_deadline_copies(work, ends, days);
@@ -584,7 +585,7 @@ static bool extend_changed_deadline(struct application_work *work)
     if (mail->state == MAIL_IS_WITHDRAWN || (is_older && last == after->extension.until))
         return false;
     if (ends != 0) {
-        extend_by_lost_days(work, ends, mail->days);
+        application_give_days(work, ends, mail->days);
         return true;
     }
     if (after->state != APPLICATION_EXAM_ELIGIBLE || !exam_is_under_way(&after->exam) || is_draft ||
@@ -610,7 +611,7 @@ static bool settle_late_letter(struct application_work *work)
     if (mail->days > 0 && !(is_awaited && is_current_deadline))
         return extend_changed_deadline(work) || is_awaited;
     if (mail->days > 0)
-        extend_by_lost_days(work, ends, mail->days);
+        application_give_days(work, ends, mail->days);
     return is_awaited;
 }
 
@@ -642,7 +643,7 @@ static bool honor_printed_deadline(struct application_work *work)
     }
     int32_t days = wf_days_short(application_day(work->policy, after, ends - 1), mail->named);
     if (days > 0)
-        extend_by_lost_days(work, ends, days);
+        application_give_days(work, ends, days);
     return days > 0;
 }
 

@@ -40,8 +40,11 @@ static bool send_welcome(struct application_work *work, bool is_late)
     after->owes_welcome = false;
     if (after->state != APPLICATION_REGISTERED)
         return false;
-    application_mail(work, APPLICATION_MAIL_REGISTERED, application_last_day(work->policy, after));
-    if (edition && edition->code_of_ethics && !(is_late && after->ethics[0]))
+    application_mail(work, APPLICATION_MAIL_REGISTERED,
+                     after->materials_held_at ? WF_NO_DATE
+                                              : application_last_day(work->policy, after));
+    if (edition && edition->code_of_ethics && !(is_late && after->ethics[0]) &&
+        !application_lacks_material(work->policy, after, WF_MATERIAL_ETHICS, work->now))
         application_mail(work, APPLICATION_MAIL_ETHICS, WF_NO_DATE);
     return true;
 }

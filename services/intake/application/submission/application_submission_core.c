@@ -9,6 +9,7 @@
 #include "application_rules.h"
 
 #include "application_judge.h"
+#include "application_materials.h"
 #include "application_statement.h"
 
 #include <string.h>
@@ -419,6 +420,8 @@ static struct wf_verdict submit_by_hand(struct application_work *work, wf_date o
         return application_refuse(application_why_barred(work->after));
     if (!judge(work, on, &list) || !is_enough(work, &list))
         return application_refuse(APPLICATION_REASON_STILL_MISSING);
+    if (application_awaits_competencies(work))
+        return application_refuse(APPLICATION_REASON_COMPETENCIES_AWAITED);
     work->after->form.on = on;
     accept(work, &list);
     return wf_applied();

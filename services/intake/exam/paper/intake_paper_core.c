@@ -8,6 +8,7 @@
 #include "intake_paper_core.h"
 
 #include "wf_grid.h"
+#include "wf_material.h"
 
 #include <string.h>
 
@@ -32,6 +33,7 @@ const char *intake_paper_state_name(int state)
 }
 
 struct work {
+    const struct intake_policy *policy;
     const struct intake_paper_event *event;
     wf_time now;
     struct intake_paper_state *after;
@@ -70,6 +72,16 @@ static enum intake_paper_state_id resting(const struct intake_paper_state *state
     if (state->text.version == 0)
         return INTAKE_PAPER_GATHERING;
     return state->resolution > 0 ? INTAKE_PAPER_RESOLVED : INTAKE_PAPER_SEALED;
+}
+
+/* No reader gets essays on a sample exam before the association has chosen it. */
+static bool awaits_choice(const struct work *work)
+{
+    const struct intake_paper_state *paper = work->after;
+    const struct wf_materials *book = work->policy ? work->policy->materials : NULL;
+    return paper->state == INTAKE_PAPER_GATHERING &&
+           wf_material_is_withheld(book, wf_material_named(book, WF_MATERIAL_EXAM, paper->form, 0),
+                                   paper->association, work->now);
 }
 
 static void gather(struct work *work)
@@ -138,7 +150,7 @@ static struct wf_verdict rule_received(struct work *work)
 
 static struct wf_verdict rule_gather_again(struct work *work)
 {
-    if (work->after->due == 0 || work->now < work->after->due)
+    if (work->after->due == 0 || work->now < work->after->due || awaits_choice(work))
         return wf_ignored();
     gather(work);
     return wf_applied();
@@ -155,7 +167,7 @@ static struct wf_verdict rule_touched(struct work *work)
     if (work->event->is.touched.answer && after->awaited > 0)
         after->awaited--;
     /* If some linked records have not answered yet, their last answer starts the job instead. */
-    if (after->awaited == 0)
+    if (after->awaited == 0 && !awaits_choice(work))
         gather(work);
     return wf_applied();
 }
@@ -578,8 +590,7 @@ struct wf_verdict intake_paper_step(const void *policy, const void *before, cons
                                     wf_time now, void *after, void *effects)
 {
     const struct intake_paper_state *paper = before;
-    struct work work = {.event = event, .now = now, .after = after, .effects = effects};
-    (void)policy;
+    struct work work = {policy, event, now, after, effects};
     *work.after = *paper;
     struct wf_verdict verdict = transitions[work.event->kind][paper->state](&work);
     if (verdict.step != WF_APPLIED) {

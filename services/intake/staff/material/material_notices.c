@@ -57,6 +57,7 @@ static size_t list_needs(const struct intake *intake, const struct wf_associatio
 /* By kind, whose new work gets a sample and whose an own text, as the bits of wf_category_format_short(). */
 struct sample_use {
     unsigned sample[WF_MATERIAL_KINDS], own[WF_MATERIAL_KINDS];
+    unsigned awaited;                 /* bits of the kinds whose sample is withheld */
     const struct wf_edition *edition; /* names the categories; NULL for several associations */
 };
 
@@ -67,11 +68,13 @@ static void add_use(const struct intake *intake, const char *code, struct sample
         struct wf_material_need needs[NEEDS_MAX];
         size_t count = list_needs(intake, association, kind, 0, needs);
         for (const struct wf_material_need *need = needs; need < needs + count; need++) {
-            const struct wf_material *chosen = wf_material_choose(intake->materials, kind, need);
+            const struct wf_material *chosen = wf_material_first(intake->materials, kind, need);
             unsigned *bits =
                 chosen && chosen->origin == WF_MATERIAL_SAMPLE ? use->sample : use->own;
             if (chosen)
                 bits[kind] |= 1u << (need->category * WF_AGE_LINES + need->age_line);
+            if (wf_material_is_withheld(intake->materials, chosen, code, need->now))
+                use->awaited |= 1u << kind;
             use->edition = wf_policy_edition(association, need->on);
         }
     }
@@ -81,17 +84,14 @@ static void add_use(const struct intake *intake, const char *code, struct sample
 static void format_kind(const struct sample_use *use, enum wf_material_kind kind,
                         struct wf_buffer *out)
 {
-    static const char *const names[WF_MATERIAL_KINDS] = {TEXT_NOTICE_ETHICS, TEXT_NOTICE_AGREEMENT,
-                                                         TEXT_NOTICE_COMPETENCIES,
-                                                         TEXT_NOTICE_RATING, TEXT_NOTICE_EXAM};
     bool has_categories = kind != WF_MATERIAL_ETHICS && kind != WF_MATERIAL_AGREEMENT;
     if (!has_categories || !(use->own[kind] & ~use->sample[kind])) {
-        wf_buffer_text(out, names[kind]);
+        wf_buffer_text(out, wf_material_kind_name(kind));
         return;
     }
     struct wf_buffer categories = {0};
     wf_category_format_short(use->edition, use->sample[kind], use->own[kind], &categories);
-    wf_format_text(out, TEXT_NOTICE_ONLY_FOR, {"kind", names[kind]},
+    wf_format_text(out, TEXT_NOTICE_ONLY_FOR, {"kind", wf_material_kind_name(kind)},
                    {"categories", wf_buffer_string(&categories)});
     wf_buffer_fini(&categories);
 }
@@ -109,7 +109,8 @@ static json_t *kinds_json(const struct sample_use *use, unsigned only)
         names[kind] = wf_buffer_string(&phrases[kind]);
     }
     wf_format_list(&list, names, WF_MATERIAL_KINDS);
-    json_t *answer = json_pack("{so ss}", "kinds", codes, "names", wf_buffer_string(&list));
+    json_t *answer = json_pack("{so ss sb}", "kinds", codes, "names", wf_buffer_string(&list),
+                               "waits", (use->awaited & only) != 0);
     for (size_t i = 0; i < WF_MATERIAL_KINDS; i++)
         wf_buffer_fini(&phrases[i]);
     wf_buffer_fini(&list);
@@ -129,6 +130,36 @@ json_t *material_samples(struct intake *intake, const char *association, unsigne
         add_use(intake, json_object_iter_key(at), &use);
     use.edition = NULL;
     return served ? kinds_json(&use, only) : NULL;
+}
+
+/* Whether a copy of the sample would be used, and would replace no own text. */
+static bool can_adopt(const struct intake *intake, const struct wf_association *association,
+                      const struct wf_material *sample)
+{
+    struct wf_material_need needs[NEEDS_MAX];
+    size_t count = list_needs(intake, association, sample->kind, 0, needs);
+    bool is_used = false;
+    for (const struct wf_material_need *need = needs; need < needs + count; need++) {
+        const struct wf_material *first = wf_material_first(intake->materials, sample->kind, need);
+        if (wf_material_fits(sample, need) && first->origin != WF_MATERIAL_SAMPLE)
+            return false;
+        is_used |= first == sample;
+    }
+    return is_used;
+}
+
+json_t *material_adoptable(const struct intake *intake, const struct wf_association *association)
+{
+    json_t *rows = json_array();
+    for (enum wf_material_kind kind = 0; kind < WF_MATERIAL_KINDS; kind++) {
+        FOR_EACH_MATERIAL (sample, intake->materials, kind) {
+            if (sample->origin == WF_MATERIAL_SAMPLE && can_adopt(intake, association, sample))
+                wf_append(rows, json_pack("{ss ss si ss}", "kind", wf_material_kind_code(kind),
+                                          "id", sample->name, "number", sample->version, "title",
+                                          sample->title));
+        }
+    }
+    return json_pack("{so}", "rows", rows);
 }
 
 /* ---- files ---- */

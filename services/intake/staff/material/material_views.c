@@ -230,13 +230,17 @@ static json_t *view_samples(void *context, const json_t *asked, struct wf_error 
                             only, error);
 }
 
+/* "notices": those of all associations, or with {association} the samples that it can adopt. */
 static json_t *view_notices(void *context, const json_t *asked, struct wf_error *error)
 {
     const struct viewing *viewing = context;
-    (void)asked;
-    if (strcmp(viewing->question->association, STAFF_OPS) != 0)
+    const char *code = wf_text_in(asked, "association");
+    const struct wf_association *association =
+        wf_policy_association(viewing->intake->policy.book, code);
+    if (strcmp(viewing->question->association, STAFF_OPS) != 0 || (code[0] && !association))
         return not_found(error);
-    return material_notices(viewing->intake, error);
+    return association ? material_adoptable(viewing->intake, association)
+                       : material_notices(viewing->intake, error);
 }
 
 /* A page that has just published something must find it, so these answers do not wait for the next `amend`. */
