@@ -29,6 +29,8 @@ derive_settings() { # derive_settings [PORT]
     derived[staff_url]=$(setting staff_url "http://127.0.0.1:${derived[staff_port]}")
     derived[restored_ms]=$(cat "$state_dir/restored-ms" 2>/dev/null || echo 0)
     for name in "${!text_folders[@]}"; do derived[$name]=$(folder_list "$name"); done
+    name=${derived[policy_dir]%"$share/policy"}
+    derived[own_policy_dir]=${name%:}
 }
 
 declare -A text_folders=([policy_dir]=policy [forms_dir]=forms [ethics_dir]=ethics [mail_dir]=mail

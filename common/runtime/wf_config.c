@@ -184,6 +184,8 @@ static const struct wf_setting common_settings[] = {
      "Format of the stored data and the first release that reads it; deploy/run keeps this line."},
     {"restored_ms", WF_SETTING_NUMBER, "0", 0, INT64_MAX,
      "When the data was last restored from a backup; each start sets it."},
+    {"own_policy_dir", WF_SETTING_TEXT, "", 0, 0,
+     "The part of policy_dir that is not shipped; each start sets it."},
     {"hold_deadlines", WF_SETTING_FLAG, "no", 0, 0,
      "No deadline fires; a restore sets it for its copy."},
     {"group_sockets", WF_SETTING_FLAG, "no", 0, 0,

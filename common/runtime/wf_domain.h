@@ -62,6 +62,8 @@ struct wf_machine {
                 const void *after, const void *effects, struct wf_plan *plan,
                 struct wf_error *error);
 
+    /* The association whose rules the state waits for if they are missing, or "".  NULL: it never has one. */
+    const char *(*ruled_by)(const void *state);
     /* The locale in which its story is told; NULL: "en-US". */
     const char *(*locale)(const void *policy, const void *state);
     /* Appends the story's sentence about an event, without personal data.  NULL, or nothing appended: the
@@ -135,6 +137,12 @@ struct wf_rules {
      * anything is decided or answered, unless it ran in the last second. NULL: the files hold all
      * rules. */
     int (*amend)(struct wf_store *store, void *rules, struct wf_error *error);
+    /* Before rules from the settings' folder take effect: takes out those that stand in for an own file that is gone.
+     * NULL: it has no own files, and then the next two are NULL too. */
+    int (*withhold)(struct wf_worker *worker, void *rules, struct wf_error *error);
+    const char *(*gone)(const void *rules); /* the names of those files, or NULL */
+    /* Whether the association's work must wait for its rules.  `is_known`: it has records, so it is no typing mistake. */
+    bool (*lacks)(const void *rules, const char *association, bool is_known);
 };
 
 /* ---- aggregates that wait for longer than they should ---- */

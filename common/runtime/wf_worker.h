@@ -103,8 +103,9 @@ struct wf_ask {
 };
 void wf_worker_ask(struct wf_worker *worker, const struct wf_ask *ask);
 /* Reasons of WF_REPLY_BUSY that concern one aggregate, not the whole program. */
-#define WF_REASON_EARLY "early"     /* the event of `after_key` was not taken right before */
-#define WF_REASON_DAMAGED "damaged" /* the aggregate waits for its repair */
+#define WF_REASON_EARLY "early"            /* the event of `after_key` was not taken right before */
+#define WF_REASON_DAMAGED "damaged"        /* the aggregate waits for its repair */
+#define WF_REASON_NO_RULES "rules-missing" /* its association waits for its policy file */
 
 /* A search for one applied message in an aggregate's journal. */
 struct wf_payload_search {

@@ -36,6 +36,7 @@ Requests:
     readers-not-allowed: Ask an operator to let your portal enroll exam readers.
     repeated-parameter: Send each parameter once.
     revoked: Your portal was revoked. Ask an operator.
+    rules-missing: The association's work waits for an operator to bring its rules back. Send the event again later, and go on with other subjects.
     token-expired: The token was replaced, revoked, or never issued. Ask an operator for the current one.
     token-malformed: Send the whole token, which is your portal's ID, a period, and 43 characters.
     token-missing: "Send the header `Authorization: Bearer` with your token."

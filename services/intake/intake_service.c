@@ -47,9 +47,10 @@ static int reload(void *service, struct wf_error *error)
     struct intake *intake = service;
     if (intake_read_texts(intake, error))
         return -1;
-    /* If a policy file is gone, the answer to the reload must say whether even the newest records need it. */
-    if (policy_watch_files(intake) && intake->owns_door)
+    /* If a policy file is missing, the answer to the reload must say whether even the newest records need it. */
+    if (intake->owns_door)
         person_doubts_look(intake);
+    policy_watch_reloaded(intake);
     return 0;
 }
 

@@ -43,9 +43,15 @@ static const struct wf_reason reasons[] = {
 #undef RATINGS_REASON
 };
 
+static const char *ruled_by(const void *state)
+{
+    return ((const struct ratings_state *)state)->association;
+}
+
 const struct wf_machine ratings_machine = {
     .kind = "ratings",
     .is_ruled = true,
+    .ruled_by = ruled_by,
     .state_size = sizeof(struct ratings_state),
     .event_size = sizeof(struct ratings_event),
     .effects_size = sizeof(struct ratings_effects),

@@ -52,9 +52,15 @@ static struct wf_verdict step(const void *policy, const void *before, const void
     return wf_applied();
 }
 
+static const char *ruled_by(const void *state)
+{
+    return ((const struct standing *)state)->association;
+}
+
 const struct wf_machine standing_machine = {
     .kind = "standing",
     .is_ruled = true,
+    .ruled_by = ruled_by,
     .state_size = sizeof(struct standing),
     .layout = &standing_layout,
     .event_size = sizeof(struct standing_event),

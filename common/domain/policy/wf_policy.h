@@ -284,7 +284,11 @@ struct wf_association {
 /* Several MB, of which wf_policy_open() touches only the pages of editions that exist. */
 struct wf_policy_book {
     int32_t count;
-    char digest[WF_POLICY_DIGEST + 1];                       /* of all files that were read */
+    char digest[WF_POLICY_DIGEST + 1]; /* of all files that were read */
+    /* The associations whose own file is gone, which the book therefore lacks (wf_own_policies.h). */
+    char gone_files[160]; /* "One.conf, Two.conf" */
+    int32_t gone_count;
+    char gone[2 * WF_ASSOCIATIONS_MAX][32];
     struct wf_association associations[WF_ASSOCIATIONS_MAX]; /* by id */
     /* Local midnight as UTC instants needs the tz database, which a pure core must not read: the
      * loader fills, for each association, the UTC offset changes from 2000 to 2060. */
@@ -386,6 +390,9 @@ int wf_policy_read(const char *folder, struct wf_policy_book *book,
 /* Like wf_policy_read(), into a new book, which the caller frees. */
 int wf_policy_open(const char *folder, struct wf_policy_book **book,
                    struct wf_error *error) WF_MUST_CHECK;
+
+/* Lists the association as gone, and takes it out of the book if it is there. */
+void wf_policy_withhold(struct wf_policy_book *book, const char *id);
 
 /* For wf_domain.rules: the policies in the setting policy_dir, as a struct wf_policy_book. */
 extern const struct wf_rules wf_policy_rules;

@@ -209,6 +209,21 @@ int wf_policy_read(const char *folder, struct wf_policy_book *book, struct wf_er
     return 0;
 }
 
+void wf_policy_withhold(struct wf_policy_book *book, const char *id)
+{
+    if (book->gone_count < (int32_t)G_N_ELEMENTS(book->gone))
+        (void)g_strlcpy(book->gone[book->gone_count++], id, sizeof book->gone[0]);
+    const struct wf_association *found = wf_policy_association(book, id);
+    if (!found)
+        return;
+    book->count--;
+    for (ptrdiff_t i = found - book->associations; i < book->count; i++) {
+        association_copy(&book->associations[i], &book->associations[i + 1]);
+        book->zones[i] = book->zones[i + 1];
+    }
+    book_digest(book);
+}
+
 int wf_policy_open(const char *folder, struct wf_policy_book **book, struct wf_error *error)
 {
     *book = sparse_new(sizeof **book);

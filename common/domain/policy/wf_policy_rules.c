@@ -4,6 +4,7 @@
 #include "wf_config.h"
 #include "wf_domain.h"
 #include "wf_fees.h"
+#include "wf_own_policies.h"
 
 #include <glib.h>
 
@@ -62,5 +63,19 @@ static int add_fees(struct wf_store *store, void *rules, struct wf_error *error)
     return wf_store_end_walk(store, result, error);
 }
 
-const struct wf_rules wf_policy_rules = {open_book, digest, NULL};
-const struct wf_rules wf_policy_rules_with_fees = {open_book, digest, add_fees};
+static const char *gone(const void *rules)
+{
+    const struct wf_policy_book *book = rules;
+    return book->gone_count > 0 ? book->gone_files : NULL;
+}
+
+static bool lacks(const void *rules, const char *association, bool is_known)
+{
+    return is_known ? !wf_policy_association(rules, association)
+                    : wf_own_policy_is_gone(rules, association);
+}
+
+const struct wf_rules wf_policy_rules = {open_book, digest, NULL, wf_own_policies_withhold,
+                                         gone,      lacks};
+const struct wf_rules wf_policy_rules_with_fees = {
+    open_book, digest, add_fees, wf_own_policies_withhold, gone, lacks};

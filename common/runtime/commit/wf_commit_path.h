@@ -62,6 +62,10 @@ void wf_parking_queue(struct wf_worker *worker, struct wf_work *work, const stru
 /* Reconstructs a work from a parked message, whose bytes must outlive it. False if unreadable. */
 bool wf_parking_restore(struct wf_worker *worker, struct wf_bytes frame, struct wf_work *work);
 
+/* ---- wf_await_rules.c ---- */
+/* Call it with the state in worker->before.  True if the work must wait; it has then been answered BUSY. */
+bool wf_await_rules(struct wf_worker *worker, struct wf_work *work, struct wf_bytes kept);
+
 /* ---- wf_order.c ---- */
 /* Whether a portal's event is next in its order. If not, the work has been answered BUSY, or waits
  * for the next round. */

@@ -468,6 +468,8 @@ static void step(struct wf_worker *worker, struct wf_work *work)
         handle_failure(worker, work, &kept, path, &error);
         return;
     }
+    if (wf_await_rules(worker, work, kept))
+        return;
     if (work->source == WF_WORK_TICK && reset_timer_if_not_due(worker, work))
         return;
     if (wf_event_decode(worker, work, kept, entropy, &error) ||

@@ -129,7 +129,7 @@ int wf_worker_create(struct wf_worker **worker, const struct wf_domain *domain,
 int wf_worker_resume(struct wf_worker *worker, struct wf_error *error)
 {
     wf_clock_guard_read(worker);
-    if (wf_resume_all(worker, error))
+    if (wf_resume_all(worker, error) || wf_rules_resume(worker, error))
         return -1;
     wf_resume_watch(worker);
     if (worker->domain->start && worker->domain->start(worker->service, worker, error))
@@ -366,10 +366,12 @@ int wf_worker_run(struct wf_worker *worker, struct wf_error *error)
 {
     while (!worker->is_stopping) {
         struct wf_error reload_error = {0};
-        if (worker->is_reload_wanted)
+        /* Only the store knows which own files should be there, so a reload waits for it. */
+        if (worker->is_reload_wanted && !worker->is_store_lost) {
+            worker->is_reload_wanted = false;
             (void)wf_worker_reload(worker,
                                    &reload_error); /* the log and the heartbeat show failure */
-        worker->is_reload_wanted = false;
+        }
         if (wf_worker_turn(worker, WF_NEVER, error))
             return -1;
     }

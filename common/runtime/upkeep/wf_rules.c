@@ -46,12 +46,17 @@ static int read_files(struct wf_worker *worker, bool with_others, struct wf_erro
     const struct wf_domain *domain = worker->domain;
     void *rules = NULL;
     int status = domain->rules ? domain->rules->open(worker->config, NULL, &rules, error) : 0;
-    if (!status && worker->store && !worker->is_store_lost) /* otherwise resuming does it */
+    bool has_store = worker->store && !worker->is_store_lost; /* otherwise resuming does it */
+    if (!status && has_store && rules && domain->rules->withhold)
+        status = domain->rules->withhold(worker, rules, error);
+    if (!status && has_store)
         status = wf_rules_amend(worker, rules, error);
     if (!status && with_others)
         status = domain->reload(worker->service, error);
     if (!status && rules)
         wf_rules_swap(worker, &rules);
+    if (!status && has_store && rules && domain->rules->gone)
+        wf_worker_condition(worker, WF_CONDITION_RULES_GONE, domain->rules->gone(worker->rules));
     free(rules);
     return status;
 }
@@ -59,6 +64,21 @@ static int read_files(struct wf_worker *worker, bool with_others, struct wf_erro
 int wf_rules_open(struct wf_worker *worker, struct wf_error *error)
 {
     return read_files(worker, false, error);
+}
+
+int wf_rules_resume(struct wf_worker *worker, struct wf_error *error)
+{
+    const struct wf_rules *kind = worker->domain->rules;
+    return kind && kind->withhold ? read_files(worker, false, error) : 0;
+}
+
+/* Deadlines that waited for their rules come again soon, but after the messages that waited for them. */
+static void release_deadlines(struct wf_worker *worker)
+{
+    if (!worker->timers.held_count)
+        return;
+    wf_timers_release(&worker->timers, WF_NEVER);
+    worker->deadlines_from = MAX(worker->deadlines_from, worker->monotonic + 2 * WF_BUSY_MS);
 }
 
 int wf_worker_reload(struct wf_worker *worker, struct wf_error *error)
@@ -75,6 +95,7 @@ int wf_worker_reload(struct wf_worker *worker, struct wf_error *error)
         wf_log(WF_LOG_RELOAD_REFUSED, "text=%s", error->text);
         return -1;
     }
+    release_deadlines(worker);
     wf_count(&worker->metrics, WF_METRIC_RELOADS);
     worker->rules_error[0] = '\0';
     worker->rules_since = worker->clock->wall(worker->clock);

@@ -17,6 +17,8 @@ int wf_clock_guard_accept(struct wf_worker *worker, struct wf_error *error) WF_M
 
 /* ---- wf_rules.c ---- */
 int wf_rules_open(struct wf_worker *worker, struct wf_error *error) WF_MUST_CHECK;
+/* At the start: reads the files again, now that the store can say which own ones should be there. */
+int wf_rules_resume(struct wf_worker *worker, struct wf_error *error) WF_MUST_CHECK;
 /* Adds what the store has to a block of rules: those in force, new ones, or those of a replay. */
 int wf_rules_amend(struct wf_worker *worker, void *rules, struct wf_error *error) WF_MUST_CHECK;
 /* Before a turn's work: amends the rules in force again if that is due. */

@@ -1,10 +1,12 @@
-/* endorsectl policy reload.  Each program checks all files before it uses any. */
+/* endorsectl policy reload and use-shipped.  Each program checks all files before it uses any. */
 #include "command_policy.h"
 
 #include "ctl_installation.h"
 #include "ctl_materials.h"
+#include "ctl_record.h"
 #include "ctl_rows.h"
 #include "endorse/v1/internal.pb-c.h"
+#include "endorse/v1/ops.pb-c.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -23,7 +25,10 @@ static bool reload_one(struct ctl *ctl, enum wf_service service, unsigned instan
                                   &empty.base, &answer, &error) == 0;
     json_auto_t *beat = ctl_row_in(&answer);
     (void)json_object_set(row, "digest", json_object_get(json_object_get(beat, "rules"), "digest"));
-    (void)json_object_set(row, "gone", json_object_get(beat, "policies_gone"));
+    FOR_EACH_IN (raised, json_object_get(beat, "conditions")) {
+        if (strcmp(wf_text_in(raised, "id"), "rules-gone") == 0)
+            wf_put_text(row, "gone", wf_text_in(raised, "detail"));
+    }
     (void)json_object_set(row, "missing", json_object_get(beat, "policies_missing"));
     wf_put(row, "result",
            json_string(!heard      ? "silent"
@@ -55,21 +60,15 @@ static bool is_one_digest(const json_t *rows)
     return true;
 }
 
-/* Prints the policy files that are gone or missing, from intake's row. Returns false if an association that has
- * records is left without rules. With CTL_OK, ctl_refuse() only warns. */
+/* Prints the policy files that are gone or missing, from intake's row. Returns false if there are any. */
 static bool report_lost_files(const json_t *intake)
 {
-    const json_t *gone = json_object_get(intake, "gone");
-    FOR_EACH_IN (one, gone) {
-        const char *file = wf_text_in(one, "file"), *instead = wf_text_in(one, "instead");
-        (void)ctl_refuse(CTL_OK, instead[0] ? ctl_fill(TEXT_POLICY_REPLACED, {"file", file},
-                                                       {"instead", instead})
-                                            : ctl_fill(TEXT_POLICY_GONE, {"file", file}));
-    }
-    const char *missing = wf_text_in(intake, "missing");
+    const char *gone = wf_text_in(intake, "gone"), *missing = wf_text_in(intake, "missing");
+    if (gone[0])
+        (void)ctl_refuse(CTL_NO, ctl_fill(TEXT_POLICY_GONE, {"files", gone}));
     if (missing[0])
         (void)ctl_refuse(CTL_NO, ctl_fill(TEXT_POLICY_MISSING, {"files", missing}));
-    return !missing[0];
+    return !gone[0] && !missing[0];
 }
 
 static void warn_of_idle_files(struct ctl *ctl)
@@ -102,4 +101,18 @@ int ctl_policy_reload(struct ctl *ctl, struct wf_error *error)
         warn_of_idle_files(ctl);
     good = report_lost_files(json_array_get(rows, 0)) && good;
     return good ? CTL_OK : CTL_NO;
+}
+
+int ctl_policy_use_shipped(struct ctl *ctl, struct wf_error *error)
+{
+    Endorse__V1__PolicyGivenUp act = ENDORSE__V1__POLICY_GIVEN_UP__INIT;
+    act.association = ctl->words[0];
+    if (g_str_has_suffix(act.association, ".conf")) /* as `status` names it */
+        act.association =
+            ctl_format("%.*s", (int)(strlen(act.association) - strlen(".conf")), act.association);
+    if (ctl_send(ctl, WF_MESSAGE_POLICY_GIVEN_UP, "intake", &act.base, error))
+        return -1;
+    ctl_record(ctl, STAFF_OPS, ctl_fill(TEXT_POLICY_GIVEN_UP, {"association", act.association}),
+               NULL, NULL);
+    return ctl_policy_reload(ctl, error);
 }

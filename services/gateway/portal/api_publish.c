@@ -95,10 +95,14 @@ static bool has_reason(const struct wf_outcome *outcome, const char *reason)
     return outcome->reply == WF_REPLY_BUSY && g_strcmp0(outcome->reason, reason) == 0;
 }
 
+static bool does_subject_wait(const struct wf_outcome *outcome)
+{
+    return has_reason(outcome, WF_REASON_DAMAGED) || has_reason(outcome, WF_REASON_NO_RULES);
+}
+
 static struct event_end event_end_of(const struct wf_outcome *outcome)
 {
-    bool is_explained =
-        has_reason(outcome, WF_SHARE_REASON) || has_reason(outcome, WF_REASON_DAMAGED);
+    bool is_explained = has_reason(outcome, WF_SHARE_REASON) || does_subject_wait(outcome);
     struct event_end end = {.text = outcome->text, .reason = outcome->reason};
     switch (outcome->reply) {
     case WF_REPLY_OK:
@@ -480,12 +484,12 @@ static void on_done(void *context, const struct wf_outcome *outcome)
     struct event_end end = event_end_of(outcome);
     event->is_in_flight = false;
     batch->in_flight--;
-    /* An early event is sent again.  A busy one stops the rest of the batch, unless only its subject is damaged. */
+    /* An early event is sent again.  A busy one stops the rest of the batch, unless only its subject waits. */
     if (has_reason(outcome, WF_REASON_EARLY)) {
         event->was_early = true;
         batch->next = MIN(batch->next, (unsigned)(event - batch->events));
     } else {
-        batch->is_busy |= end.receipt == EVENT_BUSY && !has_reason(outcome, WF_REASON_DAMAGED);
+        batch->is_busy |= end.receipt == EVENT_BUSY && !does_subject_wait(outcome);
         end_event(event, &end);
     }
     send_next_events(batch);

@@ -600,9 +600,15 @@ static int application_plan(void *service, const void *before, const void *event
                : recheck_paper_conflicts(&planning, before, error);
 }
 
+static const char *ruled_by(const void *state)
+{
+    return ((const struct application_state *)state)->registration.association;
+}
+
 const struct wf_machine application_machine = {
     .kind = "application",
     .is_ruled = true,
+    .ruled_by = ruled_by,
     .state_size = sizeof(struct application_state),
     .event_size = sizeof(struct application_event),
     .effects_size = sizeof(struct application_effects),

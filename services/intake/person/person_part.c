@@ -33,6 +33,7 @@ static const struct wf_handler handlers[] = {
 static const struct wf_question questions[] = {
     {WF_MESSAGE_NUMBERS_ASKED, NULL, NULL, person_numbers_answer},
     {WF_MESSAGE_DOUBTS_ASKED, NULL, NULL, person_doubts_answer},
+    {WF_MESSAGE_POLICY_GIVEN_UP, NULL, NULL, policy_watch_give_up},
     {0},
 };
 

@@ -139,13 +139,15 @@ def lost_rules():
         system.doors.publish("applied", opening)
         system.wait_quiet()
         ctl("backup", "save")
-        for name, words in (("MassAIMH", "now applies in its place"), ("Unused", "no longer served")):
+        for name in ("MassAIMH", "Unused"):
             (own / f"policy/{name}.conf").unlink()
             code, said = reload()
-            assert code == 0 and f"{name}.conf is gone" in said and words in said, said
+            assert code == 1 and f"is gone: {name}.conf" in said, said
+            ctl("policy", "use-shipped", name)
         assert reload() == (0, "") and "rules-missing" not in system.conditions()
         for name in ("Staffed", "Applied"):
             (own / f"policy/{name}.conf").unlink()
+            assert system.doors.run("policy", "use-shipped", name) == 1
         code, said = reload()
         assert code == 1 and "no policy file: Applied.conf, Staffed.conf" in said, said
         restart(system)

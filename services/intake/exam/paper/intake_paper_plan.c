@@ -367,9 +367,15 @@ static void paper_show(const void *state, struct wf_buffer *json)
     json_decref(object);
 }
 
+static const char *ruled_by(const void *state)
+{
+    return ((const struct intake_paper_state *)state)->association;
+}
+
 const struct wf_machine intake_paper_machine = {
     .kind = "paper",
     .discreet = true, /* its story would join a handle with an application */
+    .ruled_by = ruled_by,
     .state_size = sizeof(struct intake_paper_state),
     .event_size = sizeof(struct intake_paper_event),
     .effects_size = sizeof(struct intake_paper_effects),

@@ -1,24 +1,20 @@
-/* Warns operators of policy files that have disappeared.  It compares the files at each reload with those of the last,
- * and collects the associations that are in use: those with an open application, a standing, or a staff role.  If one
- * of them has no policy, it raises a condition that names the missing file.  See proto/SPEC-operations.md,
- * "Reloading". */
+/* Warns operators of policy files that are missing.  It collects the associations that are in use: those with an open
+ * application, a standing, or a staff role.  If one of them has no policy, although no own file of it is known to be
+ * gone, it raises a condition that names the missing file.  See proto/SPEC-operations.md, "Reloading". */
 #include "policy_watch.h"
 
 #include "account.h"
 #include "intake.h"
 #include "person_belonging_core.h"
 #include "person_tier.h"
-#include "wf_config.h"
 #include "wf_member.h"
-#include "wf_policy_figures.h"
+#include "wf_named_field.h"
+#include "wf_own_policies.h"
 
 #include <glib.h>
-#include <stdlib.h>
 #include <string.h>
 
 struct policy_watch {
-    json_t *paths; /* of the files in force, by name */
-    json_t *gone;  /* [{file, instead}], as of the last reload */
     json_t *of_people,
         *of_staff; /* sets of associations; the second is NULL until the first look */
     bool has_reloaded;
@@ -28,40 +24,14 @@ static struct policy_watch *watch_of(struct intake *intake)
 {
     if (!intake->person->policy_watch) {
         intake->person->policy_watch = g_new0(struct policy_watch, 1);
-        intake->person->policy_watch->gone = json_array();
         intake->person->policy_watch->of_people = json_object();
     }
     return intake->person->policy_watch;
 }
 
-static int add_path(void *paths, const char *path, const char *name, struct wf_error *error)
+void policy_watch_reloaded(struct intake *intake)
 {
-    (void)error;
-    wf_put_text(paths, name, path);
-    return 0;
-}
-
-bool policy_watch_files(struct intake *intake)
-{
-    struct policy_watch *watch = watch_of(intake);
-    struct wf_error error = {0};
-    json_auto_t *paths = json_object();
-    const char *name;
-    json_t *path;
-    watch->has_reloaded = true;
-    (void)json_array_clear(watch->gone);
-    if (wf_policy_each_file(wf_config_text(wf_worker_config(intake->worker), "policy_dir"),
-                            add_path, paths, &error))
-        return false; /* Loading the policies reports this error. */
-    json_object_foreach(watch->paths, name, path)
-    {
-        if (!g_file_test(json_string_value(path), G_FILE_TEST_EXISTS))
-            wf_append(watch->gone,
-                      json_pack("{s:O s:s}", "file", path, "instead", wf_text_in(paths, name)));
-    }
-    json_decref(watch->paths);
-    watch->paths = json_incref(paths);
-    return json_array_size(watch->gone) > 0;
+    watch_of(intake)->has_reloaded = true;
 }
 
 static void note_in_use(struct intake *intake, const struct person_state *state,
@@ -98,9 +68,10 @@ static char *missing_files(const struct intake *intake)
     GString *names = g_string_new("");
     (void)json_object_update(used, intake->person->policy_watch->of_staff);
     for (void *at = json_object_iter(used); at; at = json_object_iter_next(used, at)) {
-        if (!wf_policy_association(intake->policy.book, json_object_iter_key(at)))
-            g_string_append_printf(names, "%s%s.conf", names->len ? ", " : "",
-                                   json_object_iter_key(at));
+        const char *id = json_object_iter_key(at);
+        if (!wf_policy_association(intake->policy.book, id) &&
+            !wf_own_policy_is_gone(intake->policy.book, id))
+            g_string_append_printf(names, "%s%s.conf", names->len ? ", " : "", id);
     }
     return g_string_free(names, names->len == 0);
 }
@@ -141,32 +112,25 @@ wf_time policy_watch_turn(struct intake *intake, wf_time now)
     return WF_NEVER;
 }
 
-static void report(struct wf_buffer *json, const char *name, const json_t *value)
-{
-    char *text = json_dumps(value, JSON_COMPACT | JSON_ENCODE_ANY);
-    if (text)
-        wf_buffer_format(json, ",\"%s\":%s", name, text);
-    free(text);
-}
-
 void policy_watch_report(const void *service, struct wf_buffer *json)
 {
     const struct policy_watch *watch = ((const struct intake *)service)->person->policy_watch;
-    if (!watch)
-        return;
-    g_autofree char *names = missing_files(service);
-    json_auto_t *missing = json_string(names);
-    if (missing)
-        report(json, "policies_missing", missing);
-    if (json_array_size(watch->gone) > 0)
-        report(json, "policies_gone", watch->gone);
+    g_autofree char *names = watch ? missing_files(service) : NULL;
+    if (names) /* An association's ID needs no escaping. */
+        wf_buffer_format(json, ",\"policies_missing\":\"%s\"", names);
+}
+
+int policy_watch_give_up(void *service, struct wf_worker *worker, const ProtobufCMessage *payload,
+                         const char *id, const void *state, struct wf_buffer *reply,
+                         struct wf_error *error)
+{
+    (void)service, (void)id, (void)state, (void)reply;
+    return wf_own_policy_give_up(worker, wf_named_text(payload, "association"), error);
 }
 
 void policy_watch_close(struct intake *intake)
 {
     struct policy_watch *watch = watch_of(intake);
-    json_decref(watch->paths);
-    json_decref(watch->gone);
     json_decref(watch->of_people);
     json_decref(watch->of_staff);
     g_clear_pointer(&intake->person->policy_watch, g_free);

@@ -8,8 +8,8 @@
 struct intake;
 struct person_state;
 
-/* Call it whenever the files have been read and take effect.  True if one is gone. */
-bool policy_watch_files(struct intake *intake);
+/* Call it whenever the files have been read and take effect. */
+void policy_watch_reloaded(struct intake *intake);
 void policy_watch_person(struct intake *intake, const struct person_state *state);
 /* True if the person has a case there, which needs its policy.  A change must reload the record. */
 bool policy_watch_is_needed(const struct person_state *state, const char *association);
@@ -17,8 +17,12 @@ bool policy_watch_is_needed(const struct person_state *state, const char *associ
 int policy_watch_look(struct intake *intake, struct wf_error *error) WF_MUST_CHECK;
 /* Sets the condition at once after a reload. */
 wf_time policy_watch_turn(struct intake *intake, wf_time now);
-/* For wf_domain.report: `policies_gone` and `policies_missing`, if there are any. */
+/* For wf_domain.report: `policies_missing`, if there are any. */
 void policy_watch_report(const void *service, struct wf_buffer *json);
+/* For `endorsectl policy use-shipped`. */
+int policy_watch_give_up(void *service, struct wf_worker *worker, const ProtobufCMessage *payload,
+                         const char *id, const void *state, struct wf_buffer *reply,
+                         struct wf_error *error) WF_MUST_CHECK;
 void policy_watch_close(struct intake *intake);
 
 #endif
