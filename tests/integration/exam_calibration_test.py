@@ -169,6 +169,14 @@ def desk_heard(house, code):
     return [e.type for e in house.desk_peer.taken if e.to.endswith("/" + code)]
 
 
+def submit_or_discard(house, code, points, **versions):
+    """A sheet that the desk would never send is parked.  Returns how it ended, and why."""
+    ending, letters = house.submit(code, points, **versions), house.ctl("dead", "list")
+    for letter in letters:
+        house.ctl("dead", "discard", letter["id"], "--reason", "A trial")
+    return ending, [letter["cause"] for letter in letters]
+
+
 def check_life_is_alike(house, name, measured, work):
     """Questioned, redacted anew, locked, asked to be corrected: the same answers, and the paper of the result is untouched."""
     old = house.handle_of(measured)
@@ -191,8 +199,8 @@ def check_life_is_alike(house, name, measured, work):
         house.papers[text["sealed_text"]] = handle
         assert house.of_paper(handle, "paper.text.replaced", house.exam_pb2.PaperTextReplaced(**text)) == "applied"
         wait_until("back", lambda: "endorse.desk.seat.text.replaced.v1" in desk_heard(house, code))
-        said += [house.submit(code, [9, 9, 9, 9], text_version=2), house.submit(code, BAD, text_version=1),
-                 house.submit(code, GOOD, text_version=2), house.submit(code, BAD, version=2, text_version=2),
+        said += [submit_or_discard(house, code, [9, 9, 9, 9], text_version=2), submit_or_discard(house, code, BAD, text_version=1),
+                 submit_or_discard(house, code, GOOD, text_version=2), submit_or_discard(house, code, BAD, version=2, text_version=2),
                  house.of_seat(code, "correction.requested", house.exam_pb2.SeatCorrectionRequested()),
                  "wrong-role" in house.ctl("exam", "correct", code, "--as", "ben", check=False).stderr,
                  isinstance(house.ctl("exam", "correct", code, "--as", "ann"), dict)]

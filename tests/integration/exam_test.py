@@ -62,17 +62,25 @@ def check_third_reader(house):
     assert house.words(handle)[0] == "review" and "committee" not in house.words(handle)
 
 
+def discard(house, ending, reason):
+    """No one would hear of this refusal, so it is parked."""
+    assert ending == "parked", ending
+    letter, = house.ctl("dead", "list")
+    assert f"refused ({reason})" in letter["cause"], letter
+    house.ctl("dead", "discard", letter["id"], "--reason", "A trial")
+
+
 def check_bad_sheets(house):
-    """What is outside the rubric, twice, or for a seat that is gone is refused, and nothing changes."""
+    """What is outside the rubric or comes twice is parked, a sheet for a seat that is gone is refused, and nothing changes."""
     known = set(house.offers())
     handle = house.seal()
     first, second = pair(house, known)
-    assert house.submit(first, [6, 0, 0, 0]) == "refused"
-    assert house.submit(first, [1, 1, 1]) == "refused"
-    assert house.submit(first, {"trait1": 1, "trait9": 1, "trait2": 1, "trait3": 1}) == "refused"
-    assert house.submit(first, [4, 4, 4, 4], text_version=2) == "refused"
+    discard(house, house.submit(first, [6, 0, 0, 0]), "points-outside")
+    discard(house, house.submit(first, [1, 1, 1]), "criterion-missing")
+    discard(house, house.submit(first, {"trait1": 1, "trait9": 1, "trait2": 1, "trait3": 1}), "criterion-unknown")
+    discard(house, house.submit(first, [4, 4, 4, 4], text_version=2), "text-unknown")
     house.read(first, [4, 4, 4, 4])
-    assert house.submit(first, [1, 1, 1, 1], version=2) == "refused", "locked"
+    discard(house, house.submit(first, [1, 1, 1, 1], version=2), "seat-locked")
     assert house.submit("0000000000000", [4, 4, 4, 4]) == "refused", "a code of nobody's"
     assert house.of_seat(second, "declined", house.exam_pb2.SeatDeclined(reason="time")) == "applied"
     assert house.submit(second, [4, 4, 4, 4]) == "refused", "gone"
@@ -291,7 +299,7 @@ def check_kept(house):
     house.advance(7)
     wait_until("kept no more", lambda: not text_is_there())
     appeal = house.exam_pb2.PaperAppealed
-    assert house.of_paper(handle, "paper.appealed", appeal(kind=2)) == "refused"
+    discard(house, house.of_paper(handle, "paper.appealed", appeal(kind=2)), "text-forgotten")
     text = house.exam_pb2.PaperTextReplaced(text_version=2, text_sha256=b"2" * 32, sealed_text=b"late", sealed_key=b"k" * 72)
     assert house.of_paper(handle, "paper.text.replaced", text) == "ignored" and not text_is_there()
     assert house.of_paper(handle, "paper.appealed", appeal(kind=1)) == "applied"
