@@ -27,6 +27,7 @@ derive_settings() { # derive_settings [PORT]
     derived[public_url]=$(setting public_url "http://127.0.0.1:$http_port")
     derived[desk_url]=$(setting desk_url "http://127.0.0.1:${derived[desk_port]}")
     derived[staff_url]=$(setting staff_url "http://127.0.0.1:${derived[staff_port]}")
+    derived[default_urls]=$(for name in public_url desk_url staff_url; do [ -n "$(setting $name)" ] || printf '%s ' $name; done)
     derived[restored_ms]=$(cat "$state_dir/restored-ms" 2>/dev/null || echo 0)
     for name in "${!text_folders[@]}"; do derived[$name]=$(folder_list "$name"); done
     name=${derived[policy_dir]%"$share/policy"}

@@ -13,6 +13,7 @@ static const struct {
     const char *result;
     enum wf_mail_cause cause;
 } rows[] = {
+    {refused, "* not set", WF_CAUSE_SETTING},
     {refused, "*tls*", WF_CAUSE_TLS},
     {refused, "53*", WF_CAUSE_LOGIN},
     {refused, "login*", WF_CAUSE_LOGIN},

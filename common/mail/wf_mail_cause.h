@@ -4,7 +4,8 @@
 #define WF_MAIL_CAUSE_H
 
 enum wf_mail_cause {
-    WF_CAUSE_NONE, /* The letter's state says all that is known. */
+    WF_CAUSE_NONE,    /* The letter's state says all that is known. */
+    WF_CAUSE_SETTING, /* One that the letter needs is missing. */
     WF_CAUSE_RELAY_DOWN,
     WF_CAUSE_TLS,
     WF_CAUSE_LOGIN,

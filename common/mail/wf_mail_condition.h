@@ -13,6 +13,7 @@ static const enum wf_condition wf_mail_conditions[] = {
 #undef WF_LOGIN_FAULT
     WF_CONDITION_MAIL_UNREACHABLE,
     WF_CONDITION_MAIL_DAILY_LIMIT,
+    WF_CONDITION_MAIL_SETTING_MISSING,
 };
 enum { WF_MAIL_CONDITIONS = sizeof wf_mail_conditions / sizeof wf_mail_conditions[0] };
 

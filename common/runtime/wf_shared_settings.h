@@ -26,8 +26,8 @@
     "Where exam readers reach the desk; it begins their links, and with https their cookies are " \
     "for https only."}
 #define WF_SHARED_SMTP_URL {"smtp_url", WF_SETTING_TEXT, "", 0, 0, \
-    "The relay, smtp://host:port/our.name or smtps://; empty: the sandbox keeps the mail, and " \
-    "/sandbox/mail shows it."}
+    "The relay, smtp://host:port/our.name or smtps://; empty: emails wait, but a sandbox " \
+    "keeps them, and /sandbox/mail shows them."}
 #define WF_SHARED_WEBHOOK_ALLOW_PRIVATE {"webhook_allow_private", WF_SETTING_FLAG, "no", 0, 0, \
     "Webhooks may go to private addresses and by plain HTTP; a sandbox may call its own machine " \
     "anyway."}

@@ -11,7 +11,7 @@ from typing import Iterator, NamedTuple
 
 DEPLOY = pathlib.Path(__file__).resolve().parent.parent
 # Whoever starts the programs sets these.
-NOT_FOR_OPERATORS = re.compile(r"state_dir|run_dir|redis_socket|instances?|secrets_file|\w+_fd|\w+_config|data_format|hold_deadlines|group_sockets|restored_ms|own_policy_dir|replicas_confirm")
+NOT_FOR_OPERATORS = re.compile(r"state_dir|run_dir|redis_socket|instances?|secrets_file|\w+_fd|\w+_config|data_format|hold_deadlines|group_sockets|restored_ms|own_policy_dir|default_urls|replicas_confirm")
 # The default of these is worked out at each start, as the manual page's introduction says.
 DERIVED = re.compile(r"(policy|forms|ethics|mail|rules|exam_forms)_dir|door_endpoint")
 LINK = re.compile(r"(?P<picture>!?)\[(?P<text>[^][]*)\]\((?P<path>[^):#]+)(?P<anchor>(#[^)]*)?)\)")  # to another file, in Markdown

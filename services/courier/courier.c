@@ -15,6 +15,7 @@
 #include "mail_probe.h"
 #include "mail_sender.h"
 #include "mail_template.h"
+#include "missing_settings.h"
 #include "pace_queue.h"
 #include "pace_wait.h"
 #include "relay_settings.h"
@@ -35,6 +36,8 @@ const struct wf_setting courier_settings[] = {
     WF_SHARED_PUBLIC_URL,
     WF_SHARED_DESK_URL,
     WF_SHARED_STAFF_URL("http://127.0.0.1:8083"),
+    {"default_urls", WF_SETTING_TEXT, "", 0, 0,
+     "Those of public_url, desk_url, and staff_url that are not set; each start sets it."},
     {"mail_from", WF_SETTING_TEXT, MAIL_NO_SENDER, 0, 0,
      "The sender, in ASCII: \"Name <address>\", or only an address to show each association's "
      "name."},
@@ -117,8 +120,8 @@ static int read_settings(struct courier *courier, const struct wf_config *config
 {
     static const char *const urls[] = {"public_url", "desk_url", "staff_url", "stripe_url"};
     courier->public_url = wf_config_text(config, "public_url");
-    courier->links_fail =
-        wf_config_text(config, "smtp_url")[0] && mail_relay_is_here(courier->public_url);
+    courier->links_fail = wf_config_text(config, "smtp_url")[0] &&
+                          mail_relay_is_here(courier->public_url) && !missing_setting(config, NULL);
     courier->bounce_domain = wf_config_text(config, "mail_bounce_domain");
     courier->in_hand_max = (unsigned)wf_config_number(config, "mails_in_hand_most");
     courier->desk_url = wf_config_text(config, "desk_url");
@@ -288,6 +291,11 @@ wf_time courier_turn(void *service, struct wf_worker *worker, wf_time now)
 void courier_write_heartbeat(const void *service, struct wf_buffer *json)
 {
     const struct courier *courier = service;
-    if (!wf_config_text(courier->config, "smtp_url")[0])
+    g_autofree char *missing = missing_settings(courier->config);
+    if (missing[0])
+        wf_buffer_format(json, ",\"missing_settings\":\"%s\"", missing);
+    if (missing_setting(courier->config, NULL))
+        wf_buffer_text(json, ",\"holds_mail\":true");
+    else if (!wf_config_text(courier->config, "smtp_url")[0])
         wf_buffer_text(json, ",\"keeps_mail\":true");
 }

@@ -87,7 +87,7 @@ def main():
             return subprocess.run(["unshare", "--mount", sys.executable, __file__, disk], check=False).returncode
     disk = sys.argv[1]
     subprocess.run(["mount", "-t", "tmpfs", "-o", "size=128m", "tmpfs", disk], check=True)
-    with System(settings='audit_cycle_seconds = "1"\n', state=disk) as system:
+    with System(settings='sandbox = true\naudit_cycle_seconds = "1"\n', state=disk) as system:
         try:
             check(system, os.path.join(disk, "ballast"))
         finally:  # also ends programs that outlived deploy/run

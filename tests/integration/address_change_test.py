@@ -142,7 +142,7 @@ def main():
         folder.chmod(0o755)
         rules = pathlib.Path(shutil.copytree(f"{ROOT}/deploy/policy", folder / "policy"), f"{ASSOCIATION}.conf")
         rules.write_text(rules.read_text().replace("shows_inactive", "namesakes_by = place\nshows_inactive", 1))
-        with System(settings=f'policy_dir = "{folder}/policy"\n') as system:
+        with System(settings=f'sandbox = true\npolicy_dir = "{folder}/policy"\n') as system:
             office = Office(system)
             for trial in (every_link_ends, each_former_address_is_told, not_before_the_release, not_after_a_bounce,
                           a_notice_that_bounces_is_no_ones_trouble):

@@ -75,7 +75,7 @@ def install(machine):
     wait_well(machine)
     machine.run("systemctl is-active endorse-backup.timer; endorsectl policy new Trial; test -f /etc/endorse/policy/Trial.conf\n"
                 "systemctl reload endorse; endorsectl portals add trial --associations Trial")
-    assert "never sent" in machine.run("endorsectl status")
+    assert "waits if it needs smtp_url" in machine.run("endorsectl status")
     machine.run("touch /etc/endorse/endorse.conf; if systemctl reload endorse; then exit 1; fi\n"
                 "systemctl restart endorse; systemctl reload endorse")
     follow_manual(machine, "install", "A first event")

@@ -34,6 +34,17 @@ def fly(options: argparse.Namespace, has_profile: bool) -> scanner.Report:
     return report
 
 
+def check_mail(options: argparse.Namespace) -> None:
+    """The canary follows the links in its emails.  Those to the workspace it gets from endorsectl."""
+    for row in Doors(options.state, options.port).ctl("workers", may_fail=True):
+        if row["name"] != "courier.0":
+            continue
+        if missing := [name for name in row.get("missing_settings", "").split(", ") if name not in ("", "staff_url")]:
+            raise course.Stopped(f"its emails cannot leave until you set {', '.join(missing)}")
+        if not row.get("keeps_mail") and not options.maildir:
+            raise course.Stopped("with a relay, it needs --mail-domain and --maildir to read its emails")
+
+
 def main():
     parser = Options("canary/run", __doc__)
     parser.add_argument("--state", default="var", help="folder of the installation (default var/)")
@@ -52,6 +63,7 @@ def main():
         parser.error("--maildir and --mail-domain belong together")
     try:
         Installation(Path(options.state)).refuse_if_absent()
+        check_mail(options)
         report = fly(options, has_profile=True)
         if not report.finds:
             report = fly(options, has_profile=False)

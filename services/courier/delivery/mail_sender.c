@@ -11,6 +11,7 @@
 #include "effect_codec.h"
 #include "mail_letter.h"
 #include "mail_probe.h"
+#include "missing_settings.h"
 #include "news_facts.h"
 #include "news_other_letters.h"
 #include "pace_queue.h"
@@ -135,6 +136,8 @@ static void report_underway(struct mail_sender *sender, const struct job *job)
 static void report_trouble(struct mail_sender *sender, const struct wf_mail_answer *refusal)
 {
     for (size_t i = 0; i < WF_MAIL_CONDITIONS; i++) {
+        if (wf_mail_conditions[i] == WF_CONDITION_MAIL_SETTING_MISSING)
+            continue; /* a test email that leaves does not end this one */
         bool holds = refusal && wf_mail_condition(refusal) == wf_mail_conditions[i];
         /* Alert rules from earlier releases know only the general condition. */
         holds |= refusal && !refusal->is_silence && i == WF_FAULT_NONE;
@@ -374,6 +377,11 @@ static bool send_one(struct mail_sender *sender, struct job *job, const struct w
                          to->is_in_doubt ? "person in doubt" : "no address");
     if (!wf_email_for_smtp(to->email, address))
         return end_early(job, ATTEMPT(REJECTED), "address refused");
+    const char *setting = missing_setting_report(courier->worker, &job->effect.mail);
+    if (setting) {
+        g_autofree char *detail = g_strconcat(setting, " not set", NULL);
+        return end_early(job, ATTEMPT(REFUSED_US), detail);
+    }
     if (!job->effect.mail.language[0])
         memcpy(job->effect.mail.language, to->language, sizeof to->language);
     g_autofree char *own_path = g_strconcat(job->id, "@", courier->bounce_domain, NULL);
@@ -585,7 +593,7 @@ unsigned mail_sender_in_hand(const struct mail_sender *sender)
 
 bool mail_sender_is_refused(const struct mail_sender *sender)
 {
-    return sender->refusal.result != 0;
+    return sender->refusal.result != 0 || missing_setting(sender->courier->config, NULL);
 }
 
 bool mail_sender_is_engaged(const struct mail_sender *sender)

@@ -7,6 +7,7 @@
 #include "pace_queue.h"
 
 #include "courier_acts.h"
+#include "missing_settings.h"
 #include "pace_queue_stored.h"
 #include "relay_provider.h"
 #include "relay_settings.h"
@@ -40,6 +41,7 @@ struct pace_queue {
     struct pace pace;
     GHashTable *known; /* owns the entries, each of which is in one queue */
     GQueue paced[PACE_RANKS], refused[PACE_RANKS], released;
+    GQueue held; /* refused for a missing setting, so no probe can help before a restart */
     /* The relay has accepted a letter since it last refused us, or that refusal only named a limit. */
     bool relay_takes_mail;
     bool knows_use;                /* the recent attempts have been read from the store */
@@ -114,7 +116,12 @@ static void add(void *release_at, const char *id, const struct effect *effect)
         promote_older_bulk(release, &release->paced[PACE_BULK], entry->matter);
     }
     (void)g_hash_table_insert(release->known, entry->id, entry);
-    move(entry, is_refused ? &release->refused[entry->rank] : &release->paced[entry->rank]);
+    /* One that waited for another setting is tried once more, so that it names the right one. */
+    const char *setting = is_refused ? missing_setting_report(release->worker, mail) : NULL;
+    if (setting && g_str_has_prefix(effect->detail, setting))
+        move(entry, &release->held);
+    else
+        move(entry, is_refused ? &release->refused[entry->rank] : &release->paced[entry->rank]);
 }
 
 unsigned pace_queue_expect(struct pace_queue *release, enum pace_rank rank)

@@ -3,10 +3,12 @@
  * notes.  See SPEC-relay.md, "TLS". */
 #include "relay_login_check.h"
 
+#include "missing_settings.h"
 #include "relay_provider.h"
 #include "relay_settings.h"
 #include "wf_mail_condition.h"
 
+#include <glib.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -26,8 +28,11 @@ static void note_return_path(const struct courier *courier)
 static void note_links(const struct wf_config *config)
 {
     static const char *const names[] = {"public_url", "desk_url", "staff_url"};
+    g_autofree char *missing = missing_settings(config);
     for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) {
-        if (mail_relay_is_here(wf_config_text(config, names[i])))
+        if (strstr(missing, names[i]))
+            (void)printf("note: emails that need %s wait until it is set\n", names[i]);
+        else if (mail_relay_is_here(wf_config_text(config, names[i])))
             (void)printf("note: emails link to %s, which opens only on this machine; set it to "
                          "the address that people use\n",
                          names[i]);

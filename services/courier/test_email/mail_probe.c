@@ -7,6 +7,7 @@
 #include "mail_message.h"
 #include "mail_probe_report.h"
 #include "mail_sender.h"
+#include "missing_settings.h"
 #include "relay_settings.h"
 #include "wf_config.h"
 #include "wf_json.h"
@@ -173,6 +174,7 @@ static int write_report(const struct courier *courier, const struct mail_probe *
     facts.file = wf_config_text(courier->config, "smtp_url")[0] ? NULL : file;
     facts.has_login = wf_config_text(courier->config, "smtp_user")[0] != '\0';
     facts.is_relay_here = mail_relay_is_here(wf_config_text(courier->config, "smtp_url"));
+    facts.missing = missing_setting(courier->config, NULL);
     facts.is_paused = wf_worker_is_paused(courier->worker);
     json_auto_t *report = mail_probe_report(&facts);
     wf_put_text(report, "id", probe->id);

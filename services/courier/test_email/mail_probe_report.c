@@ -196,6 +196,8 @@ json_t *mail_probe_report(const struct mail_probe_facts *facts)
     if (facts->stage <= MAIL_PROBE_SENDING)
         return report;
     wf_put_text(report, "result", report_end(report, facts));
+    if (facts->missing)
+        advise_with(report, TEXT_TEST_OTHERS_WAIT, (struct wf_value){"setting", facts->missing});
     advise(report, facts->is_paused ? TEXT_TEST_PAUSED : "");
     advise(report, TEXT_TEST_RESTART);
     return report;

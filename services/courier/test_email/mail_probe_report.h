@@ -18,8 +18,9 @@ struct mail_probe_facts {
     bool has_returned;
     char returned[WF_MAIL_DETAIL]; /* the codes of the bounce */
 
-    const char *file; /* where it is kept while no relay is set; otherwise NULL */
-    bool has_login;   /* in the settings */
+    const char *file;    /* where it is kept while no relay is set; otherwise NULL */
+    bool has_login;      /* in the settings */
+    const char *missing; /* a setting that all other emails wait for, or NULL */
     bool is_relay_here;
     bool is_paused; /* the courier's queue */
 };

@@ -18,6 +18,7 @@ static const char *const causes[WF_CAUSE_COUNT] = {
     [WF_CAUSE_IN_DOUBT] = TEXT_WHY_IN_DOUBT,    [WF_CAUSE_NO_TEMPLATE] = TEXT_WHY_UNWRITTEN,
     [WF_CAUSE_UNREADABLE] = TEXT_WHY_UNWRITTEN, [WF_CAUSE_OUTDATED] = TEXT_WHY_OUTDATED,
     [WF_CAUSE_EXPIRED] = TEXT_WHY_EXPIRED,      [WF_CAUSE_NOT_STARTED] = TEXT_WHY_NOT_STARTED,
+    [WF_CAUSE_SETTING] = TEXT_WHY_SETTING,
 };
 
 static const struct state {
@@ -58,7 +59,9 @@ void mail_cause_put(json_t *row, const struct effect *letter, const char *holdup
     enum effect_state state = letter->state;
     bool awaits_retry = state == EFFECT_WAITING || state == EFFECT_REFUSED;
     bool has_timer = awaits_retry || state == EFFECT_HELD;
+    bool is_held = wf_mail_cause_of(effect_state_name(state), letter->detail) == WF_CAUSE_SETTING;
     const char *more = has_timer && is_paused    ? TEXT_WHY_PAUSED
+                       : is_held                 ? TEXT_AWAITS_SETTING
                        : state == EFFECT_REFUSED ? TEXT_PROBING
                                                  : NULL;
     g_autofree char *cause =

@@ -5,6 +5,7 @@
  * "refused-us" means that the mail server takes no email from us. */
 #include "ctl_record.h"
 #include "ctl_rows.h"
+#include "wf_mail_cause.h"
 
 #include "wf_arena.h"
 #include "wf_mail_return.h"
@@ -337,7 +338,10 @@ static void print_outcome(const struct ctl *ctl, const struct outcome *outcome)
     if (outcome->passed_over)
         (void)printf(", %zu passed over: the person was erased", outcome->passed_over);
     (void)puts("");
-    if (outcome->is_refusing)
+    if (wf_mail_cause_of("refused-us", outcome->refusal) == WF_CAUSE_SETTING)
+        (void)printf("A setting is missing (%s). Set it and restart, and they will be sent.\n",
+                     outcome->refusal);
+    else if (outcome->is_refusing)
         (void)printf("The mail server refuses our emails (%s). Check its sending limit, smtp_url, "
                      "its login, and mail_from. They will then be sent automatically.\n",
                      outcome->refusal);

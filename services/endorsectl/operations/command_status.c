@@ -279,6 +279,14 @@ static void print_materials(const json_t *materials)
     }
 }
 
+static const char *email_part(const struct ctl *ctl, const struct wf_health *health)
+{
+    const char *missing = wf_text_in(wf_health_live_row(health, WF_COURIER, 0), "missing_settings");
+    if (missing[0])
+        return ctl_fill(TEXT_MAIL_WAITS, {"settings", missing});
+    return health->is_sandbox && wf_flag_in(ctl->installation, "keeps_mail") ? TEXT_KEEPS_MAIL : "";
+}
+
 static void print_status(const struct ctl *ctl, const struct wf_health *health, const json_t *value)
 {
     size_t i = 0;
@@ -299,7 +307,7 @@ static void print_status(const struct ctl *ctl, const struct wf_health *health, 
         return;
     }
     print_part("sandbox", health->is_sandbox ? TEXT_SANDBOX : "");
-    print_part("email", wf_flag_in(ctl->installation, "keeps_mail") ? TEXT_KEEPS_MAIL : "");
+    print_part("email", email_part(ctl, health));
     print_part("starting", health->starting);
     print_part("programs", ctl_fill(TEXT_PROGRAMS, {"count", wf_number(health->all.reported)},
                                     {"total", wf_number(health->all.instances)}));

@@ -41,11 +41,14 @@ static struct fact courier_fact(const struct wf_health *health, const char *if_f
 
 static struct fact mail_fact(struct page *page, const struct wf_health *health)
 {
-    (void)page;
-    if (!wf_flag_in(wf_health_live_row(health, WF_COURIER, 0), "keeps_mail"))
-        return courier_fact(health, TEXT_MAIL_FINE);
-    return health->is_sandbox ? courier_fact(health, TEXT_MAIL_KEPT)
-                              : (struct fact){TEXT_MAIL_KEPT, WATCH};
+    const json_t *courier = wf_health_live_row(health, WF_COURIER, 0);
+    if (wf_flag_in(courier, "holds_mail"))
+        return (struct fact){
+            page_format_text(page, TEXT_MAIL_HELD,
+                             {"settings", wf_text_in(courier, "missing_settings")}),
+            WATCH};
+    return courier_fact(health,
+                        wf_flag_in(courier, "keeps_mail") ? TEXT_MAIL_KEPT : TEXT_MAIL_FINE);
 }
 
 static struct fact dead_fact(struct page *page, const struct wf_health *health)

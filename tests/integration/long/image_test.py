@@ -132,7 +132,8 @@ def try_image(store):
         assert not list(image.files.glob("usr/share/endorse/**/private")), "the ignore file let something in"
         assert "chown -R 10001:10001 /data" in image.run(work, code=78)
         settings = {"ENDORSE_SMTP_URL": f"smtp://127.0.0.1:{relay.port}", "ENDORSE_MAIL_FROM": "endorse@example.org",
-                    "ENDORSE_SMTP_USER": "endorse", "ENDORSE_SMTP_PASSWORD": PASSWORD}
+                    "ENDORSE_SMTP_USER": "endorse", "ENDORSE_SMTP_PASSWORD": PASSWORD,
+                    "ENDORSE_PUBLIC_URL": "http://127.0.0.1:8080", "ENDORSE_STAFF_URL": "http://127.0.0.1:8083"}
         volume, empty = (image.new_volume(pathlib.Path(work, name)) for name in ("first", "second"))
         check_first_day(image, volume, settings, relay)
         check_restore(image, empty, settings, relay, *check_kill_and_night(image, volume, settings))

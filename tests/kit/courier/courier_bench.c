@@ -118,6 +118,8 @@ static void read_config(struct courier_bench *bench)
                     (char *)WF_SOURCE_DIR "/deploy/ethics",
                     (char *)"--policy-dir",
                     (char *)WF_SOURCE_DIR "/deploy/policy",
+                    (char *)"--smtp-url", /* start_service() names the real port */
+                    (char *)"smtp://127.0.0.1",
                     (char *)"--mail-from",
                     (char *)"Endorse <no-reply@endorse.test>",
                     (char *)"--mail-bounce-domain",
