@@ -34,6 +34,7 @@ def main():
         # Only one association's deadline passes by the end of January, and that one charges no fee.
         assert all(used[f"a deadline that waits: {topic}"] for topic in ("member", "signature", "provider")), used
         assert all(used[seen] for seen in ("an application that owes", "a person who owes", "a decision in the workbook")), used
+        assert used["work accepted without a policy"], used
 
 
 if __name__ == "__main__":

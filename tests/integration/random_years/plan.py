@@ -152,6 +152,16 @@ class Planner:
         if at % 2:
             self.add_step(at, "month-ends")
 
+    def add_lost_policies(self):
+        """Once in the first months, and then now and then.  Each time has its own person, numbered apart from the scenes'."""
+        first = self.random.randrange(4)
+        for at in range(len(self.days)):
+            if at == first or self.random.random() < 0.06:
+                person = f"{self.random.choice(ASSOCIATIONS)[0]}{9000 + at}"
+                killed = self.random.choice(("nothing", "intake", "reference", "renewal"))
+                day = str(self.days[at])
+                self.acts[at][:0] = [Act(day, "+ person", person=person), Act(day, "+ policy-is-away", person=person, places=[killed])]
+
     def in_order(self):
         return [act for at in range(len(self.days)) for act in self.acts[at]]
 
@@ -167,6 +177,7 @@ def plan(seed, months=17, opening=()):
     planner.cast["holder"].pop()
     for at in range(len(planner.days)):
         planner.add_day(at)
+    planner.add_lost_policies()
     return planner.in_order()
 
 

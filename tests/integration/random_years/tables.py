@@ -22,7 +22,7 @@ TAKES_BACK = {"reopen": "withdraw", "put-back": "give-up", "undo-audit": "start-
 OFFICE_TOPICS = {"paid": "renewal-fee", "member": "membership", "signature": "code-of-ethics", "provider": "rsc"}
 OFFICE_USES = [f"{what}: {topic}" for what in ("a deadline that waits", "a yes after the deadline") for topic in OFFICE_TOPICS]
 OTHER_USES = (*OFFICE_USES, "gateway POST /rate/{}", "gateway POST /renew/{}", "a reader's scores", "a killed intake", "a killed redis",
-              "a portal's newcomer", "committee: propose", "committee: confirm",
+              "a portal's newcomer", "work accepted without a policy", "committee: propose", "committee: confirm",
               *(f"chief reader: {answer}" for answer in ("remind", "take-back", "allow", "decline", "rescore")))
 PLAYED = {"portal", "coordinator", "reviewer", "advisor", "registrar"}
 
