@@ -137,6 +137,7 @@ static const json_t *find_elsewhere(const struct wf_materials *book,
     const struct wf_material *latest = NULL;
     FOR_EACH_MATERIAL (list, book, WF_MATERIAL_COMPETENCIES) {
         if (!wf_material_serves(list, need->association) ||
+            wf_material_is_withheld(book, list, need->association, need->now) ||
             !wf_array_find(items_of(list), "code", code))
             continue;
         struct wf_material *copy = g_memdup2(list, sizeof *list);

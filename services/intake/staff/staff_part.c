@@ -30,6 +30,7 @@ static const struct wf_handler handlers[] = {
     {WF_MESSAGE_DEED_ENTERED, .seal = staff_log_seal},
     {WF_MESSAGE_STAFF_REVIEW_NOTED, .seal = staff_log_seal},
     {WF_MESSAGE_MATERIAL_SAVED, .seal = material_seal},
+    {WF_MESSAGE_SAMPLE_ADOPTED, .seal = material_seal_adopted},
     {WF_MESSAGE_RESTORE_NOTED, .seal = restores_seal},
     {WF_MESSAGE_OPERATOR_ENDED_AGAIN, .seal = restores_admit_unsigned},
     {WF_MESSAGE_READER_ENDED_AGAIN, .seal = restores_admit_unsigned},

@@ -78,7 +78,7 @@ static void add_rater(struct page *page, json_t *story, json_t *emails, const js
     if (wf_flag_in(rater, "is_answered"))
         (void)applications_add_line(page, story, at,
                                     page_format_text(page, TEXT_STORY_RATED, {"person", name}));
-    if (wf_flag_in(rater, "elsewhere"))
+    if (wf_flag_in(rater, "elsewhere") || wf_flag_in(rater, "is_unsent"))
         return;
     json_t *line =
         applications_add_line(page, emails, wf_number_in(rater, "named_at"),

@@ -43,6 +43,8 @@ static void read_config(struct intake_world *world)
                            WF_SOURCE_DIR "/deploy/exam/forms",
                            "--door-endpoint",
                            "inproc://door",
+                           "--sandbox",
+                           "yes",
                            "--log-level",
                            "error",
                            NULL};

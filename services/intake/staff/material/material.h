@@ -12,7 +12,7 @@ extern const char *const material_part_names[MATERIAL_PARTS];
 
 int material_read(const struct wf_fields *fields, void *state, struct wf_error *error);
 void material_write(const void *state, struct wf_fields *fields);
-intake_seal_f material_seal;
+intake_seal_f material_seal, material_seal_adopted;
 intake_decode_f material_decode;
 /* A part as it is stored, which is sealed for an exam. */
 struct wf_bytes material_stored(const struct material_content *content, enum material_part part);

@@ -145,6 +145,48 @@ int material_seal(void *service, const struct wf_event_meta *meta, struct wf_byt
     return result;
 }
 
+static ProtobufCBinaryData data_of(char *text)
+{
+    return (ProtobufCBinaryData){text ? strlen(text) : 0, (uint8_t *)text};
+}
+
+/* Adds the sample's words, so that the journal has them even after a release has changed the file. */
+static int pack_with_sample(const struct intake *intake, const char *id,
+                            Endorse__V1__SampleAdopted adopted, struct wf_buffer *kept,
+                            struct wf_error *error)
+{
+    const struct wf_material *sample = wf_material_named(intake->materials, wf_material_kind_of(id),
+                                                         adopted.name, adopted.version);
+    if (!wf_material_is_id(id) || !sample || sample->origin != WF_MATERIAL_SAMPLE ||
+        !wf_policy_association(intake->policy.book, adopted.association))
+        return wf_fail(error, WF_INVALID, "%s", TEXT_MATERIAL_UNKNOWN);
+    Endorse__V1__MaterialSaved copy = ENDORSE__V1__MATERIAL_SAVED__INIT;
+    struct wf_buffer sealed = {0};
+    copy.title = (char *)sample->title;
+    copy.text = data_of(sample->source.text);
+    copy.spanish = data_of(sample->spanish_source.text);
+    if (sample->kind == WF_MATERIAL_EXAM) {
+        wf_seal(intake->desk_key, id, bytes_of(copy.text), &sealed);
+        copy.text = (ProtobufCBinaryData){sealed.length, sealed.data};
+    }
+    adopted.kept = &copy;
+    wf_pack(&adopted.base, kept);
+    wf_buffer_fini(&sealed);
+    return 0;
+}
+
+int material_seal_adopted(void *service, const struct wf_event_meta *meta, struct wf_bytes payload,
+                          struct wf_buffer *kept, struct wf_error *error)
+{
+    Endorse__V1__SampleAdopted *adopted =
+        endorse__v1__sample_adopted__unpack(NULL, payload.length, payload.data);
+    if (!adopted)
+        return wf_fail(error, WF_INVALID, "the choice cannot be unpacked");
+    int result = pack_with_sample(service, meta->self.id, *adopted, kept, error);
+    endorse__v1__sample_adopted__free_unpacked(adopted, NULL);
+    return result;
+}
+
 char *material_open(const struct intake *intake, const char *id,
                     const struct material_content *content, enum material_part part)
 {
@@ -175,6 +217,19 @@ static int decode_saved(const Endorse__V1__MaterialSaved *from, struct material_
     return reader.bad ? -1 : 0;
 }
 
+static int decode_adopted(const Endorse__V1__SampleAdopted *from, struct material_event *event,
+                          struct wf_error *error)
+{
+    struct wf_payload_reader reader = {.error = error};
+    if (!from->kept)
+        return wf_fail(error, WF_INVALID, "the sample's words are missing");
+    PAYLOAD_FIELD(&reader, event->association, sample_adopted, from, association);
+    if (reader.bad || decode_saved(from->kept, event, error))
+        return -1;
+    event->kind = MATERIAL_EVENT_ADOPT;
+    return 0;
+}
+
 int material_decode(void *service, const ProtobufCMessage *payload, void *event,
                     struct wf_error *error)
 {
@@ -182,6 +237,8 @@ int material_decode(void *service, const ProtobufCMessage *payload, void *event,
     (void)service;
     if (act->meta.message == WF_MESSAGE_MATERIAL_SAVED)
         return decode_saved((const void *)payload, act, error);
+    if (act->meta.message == WF_MESSAGE_SAMPLE_ADOPTED)
+        return decode_adopted((const void *)payload, act, error);
     if (act->meta.message == WF_MESSAGE_MATERIAL_PUBLISHED) {
         act->kind = MATERIAL_EVENT_PUBLISH;
     } else {

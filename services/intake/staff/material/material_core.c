@@ -79,6 +79,17 @@ static struct wf_verdict rule_publish(const struct work *work)
     return apply_if_seen(work);
 }
 
+/* An operator's copy of a sample belongs to the association, so its staff can retire it. */
+static struct wf_verdict rule_adopt(const struct work *work)
+{
+    struct material_state *after = work->after;
+    memcpy(after->scope, work->event->association, sizeof after->scope);
+    memcpy(after->saved_by, work->event->meta.actor, sizeof after->saved_by);
+    after->saved_at = work->now;
+    after->content = work->event->content;
+    return rule_publish(work);
+}
+
 static struct wf_verdict rule_retire(const struct work *work)
 {
     work->after->until = work->now + WF_MATERIAL_DELAY;
@@ -100,7 +111,8 @@ struct wf_verdict material_step(const void *policy, const void *before, const vo
     const char *actor = work.event->meta.actor;
     (void)policy, (void)effects;
     bool may_act = state->version ? wf_is_staff_of(actor, state->scope) : wf_is_staff(actor);
-    if (!may_act && work.event->kind != MATERIAL_EVENT_TICK)
+    if (!may_act && work.event->kind != MATERIAL_EVENT_TICK &&
+        work.event->kind != MATERIAL_EVENT_ADOPT)
         return wf_refused(MATERIAL_REASON_NOT_YOURS);
     *work.after = *state;
     return transitions[work.event->kind][material_state_of(state)](&work);

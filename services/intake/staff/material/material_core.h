@@ -52,8 +52,9 @@ enum material_event_id {
 struct material_event {
     struct wf_event_meta meta;
     enum material_event_id kind;
-    uint32_t version;                /* that the form showed */
-    struct material_content content; /* SAVE */
+    uint32_t version;                      /* that the form showed */
+    struct material_content content;       /* SAVE, ADOPT */
+    char association[STAFF_SCOPE_MAX + 1]; /* ADOPT */
 };
 struct wf_verdict material_step(const void *policy, const void *before, const void *event,
                                 wf_time now, void *after, void *effects);

@@ -80,7 +80,8 @@ static void format_event(const void *event, const char *locale, struct wf_buffer
         [MATERIAL_EVENT_TICK] = "",
         [MATERIAL_EVENT_SAVE] = TEXT_MATERIAL_SAVED,
         [MATERIAL_EVENT_PUBLISH] = TEXT_MATERIAL_PUBLISHED,
-        [MATERIAL_EVENT_RETIRE] = TEXT_MATERIAL_RETIRED};
+        [MATERIAL_EVENT_RETIRE] = TEXT_MATERIAL_RETIRED,
+        [MATERIAL_EVENT_ADOPT] = TEXT_MATERIAL_ADOPTED};
     (void)locale;
     wf_buffer_text(out, texts[((const struct material_event *)event)->kind]);
 }
