@@ -103,7 +103,7 @@ static void show(const void *state, struct wf_buffer *json)
 static struct wf_machine machine;
 static struct wf_handler handlers[8];
 static struct wf_domain domain;
-static const struct wf_rules rules = {rules_open, rules_digest, NULL};
+static const struct wf_rules rules = {.open = rules_open, .digest = rules_digest};
 
 static void make_domain(void)
 {
