@@ -370,6 +370,10 @@ int standing_plan(void *service, const void *before, const void *event, struct w
     }
     if (step_event->kind == STANDING_ON_ERASED)
         wf_plan_erase(plan);
+    /* Applications hear of a sanction before its effects, or they would write about those at once. */
+    bool is_sanctioned = standing->phase == STANDING_SANCTIONED;
+    if (is_sanctioned)
+        standing_notify_applications(&at, before, event, verdict, plan);
     report_all(&at, before, event, done, plan);
     send_grants(&at, before, event, done->moves, plan);
     if (done->hands_on)
@@ -383,7 +387,8 @@ int standing_plan(void *service, const void *before, const void *event, struct w
         send_note(standing, "audit", standing_audit_note(standing, event, done), plan);
     for (int32_t i = 0; i < done->mail_count; i++)
         standing_letter(&at, event, done, i, plan);
-    standing_notify_applications(&at, before, event, verdict, plan);
+    if (!is_sanctioned)
+        standing_notify_applications(&at, before, event, verdict, plan);
     for (int i = 0; i < STANDING_END_COUNT; i++) {
         if (done->recall[i][0] != '\0')
             wf_plan_send(plan, WF_MESSAGE_MAIL_WITHDRAWN, done->recall[i], &withdrawn.base);

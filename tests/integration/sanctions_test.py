@@ -52,6 +52,7 @@ def a_sanction_comes_before_the_first_fee(house, robin):
     first = next(place for place, event in enumerate(opening) if "application.registered" in event["type"])
     house.office.tell(*opening[:first], sanction(house, case))
     house.office.tell(opening[first])
+    house.pass_time()
     assert "do not pay any fee" in house.letter(case.email, "on hold")
     assert not house.letters(case.email, "$")
     assert [data["waitsFor"] for data in told(house, case, "sanction.changed")] == ["lift"]
@@ -61,6 +62,7 @@ def a_sanction_comes_before_the_first_fee(house, robin):
         sees(robin.get(case.url + page), "A sanction is in force.", "ask for no fee")
     sees(robin.get(case.url + "/do/submit").submit("Submit it"), "once the licensing board has lifted it", status=422)
     house.office.tell(lift(house, case))
+    house.pass_time()
     assert "for the registration fee" in house.letter(case.email, "is open")
     assert "Sasha Sample" not in robin.get(TODAY).text
     return case
@@ -104,14 +106,17 @@ def a_sanction_overtakes_an_approval(house, robin):
         wait_until("the approval", lambda: house.read(case)["state"] == "endorsed")
     finally:
         os.kill(renewal, signal.SIGCONT)
-    house.letter(case.email, "on hold")
     house.system.wait_quiet()
+    house.pass_time()
+    house.letter(case.email, "on hold")
     assert house.read(case)["state"] != "endorsed" and not is_listed(house, case)
     assert not told(house, case, "endorsed") and not house.letters(case.email, "Congratulations")
     assert "for the licensing board to lift" in house.read(case)["text"], house.read(case)
     house.office.tell(lift(house, case))
-    assert "no longer on hold. It is complete" in house.letter(case.email, "can go on")
+    assert not house.letters(case.email, "no longer on hold")
     sees(sees(robin.get(case.url), "Its approval goes out at").submit("Undo"), "Undone.", "was stopped or taken back")
+    house.pass_time()
+    house.letter(case.email, "no longer on hold")
     sees(robin.get(TODAY), "Remy Instance waits for your decision")
     assert not is_listed(house, case) and not house.letters(case.email, "Congratulations")
     approve(robin, case)
@@ -196,6 +201,8 @@ def undoing_a_sanction_makes_a_return_needless(house, robin, case):
     register_return(house, case, (True, True, False), "return-3")
     demands = [len(house.letters(case.email, words)) for words in ("can go on", "is open")]
     sees(robin.get(url).follow("Undo the sanction").submit("Undo", reason="The wrong person."), "It is undone")
+    house.system.wait_quiet()
+    house.pass_time()
     assert "Please do not send or pay anything" in house.letter(case.email, "do not need to be")
     house.system.wait_quiet()
     assert demands == [len(house.letters(case.email, words)) for words in ("can go on", "is open")]

@@ -210,6 +210,8 @@ static void assert_step(const struct application_script *script,
     ck_assert_msg(
         mails == 0 || corrected || before->owes_welcome != after->owes_welcome ||
             before->notified_bar != after->notified_bar ||
+            before->bar_letter_at > after->bar_letter_at ||
+            before->no_transfer_at > after->no_transfer_at ||
             before->grant.is_awaited != after->grant.is_awaited ||
             mails <= is_about_someone + lacks_transfer + (before->nudged_at != after->nudged_at) +
                          (before->advice_at != after->advice_at) +

@@ -10,6 +10,7 @@
 
 #include "application_judge.h"
 #include "application_materials.h"
+#include "application_undo_window.h"
 #include "wf_grid.h"
 
 #include <string.h>
@@ -709,6 +710,7 @@ static struct wf_verdict take_event(struct application_work *work)
     if (verdict.step == WF_APPLIED) {
         application_check_pending(work);
         application_apply_sanction_change(work);
+        application_watch_transfer(work);
         application_send_opposed(work);
         application_update_notices(work);
         application_update_exam_waits(work);
@@ -775,6 +777,8 @@ wf_time application_next_deadline(const void *policy, const void *state)
         if (fee->notify_at != 0 && fee->notify_at < other_deadline)
             other_deadline = fee->notify_at;
     }
+    other_deadline = wf_earlier(other_deadline, application->bar_letter_at);
+    other_deadline = wf_earlier(other_deadline, application->no_transfer_at);
     return staff_deadline < other_deadline ? staff_deadline : other_deadline;
 }
 

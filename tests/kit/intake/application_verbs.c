@@ -422,11 +422,15 @@ static void verb_member(const struct words *words, struct application_event *eve
 }
 static const char *const sanctions[] = {"none", "force", "statement", "asking"};
 
-/* <state> <as of> <ended on> */
+/* <state> <as of> <ended on>.  An <as of> of "12:10" is on the script's first day, which begins at 12:00. */
 static void fill_sanction(const struct words *words, struct application_sanction *sanction)
 {
     sanction->state = NUMBER_OF(word_or(words, 1, "none"), sanctions);
-    sanction->as_of = atoi(word_or(words, 2, "1"));
+    const char *as_of = word_or(words, 2, "1");
+    sanction->as_of = atoi(as_of);
+    if (strchr(as_of, ':'))
+        sanction->as_of = wf_time_from_utc_date(date_or_none("2026-03-02")) +
+                          atoi(as_of) * WF_HOUR + atoi(strchr(as_of, ':') + 1) * WF_MINUTE;
     if (words->count > 3)
         sanction->ended_on = date_or_none(words->word[3]);
 }

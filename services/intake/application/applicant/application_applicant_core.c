@@ -375,6 +375,13 @@ static bool confirms_last_copy(const struct application_work *work)
            !ANY(copy, transcripts, work->after, !copy->official);
 }
 
+/* Whether the step's news is in a letter that waits for an Undo, or the step is that Undo. */
+static bool changes_waiting_letter(const struct application_work *work)
+{
+    return work->before->bar_letter_at != work->after->bar_letter_at ||
+           work->before->no_transfer_at != work->after->no_transfer_at;
+}
+
 void application_update_notices(struct application_work *work)
 {
     const struct application_state *before = work->before;
@@ -414,7 +421,7 @@ void application_update_notices(struct application_work *work)
      * only from a letter. */
     if (gather(work, was.stands, is.stands) || !after->by_applicant || after->portal[0] ||
         is_by_applicant || before->state != after->state || !application_is_draft(after->state) ||
-        mails_applicant(work))
+        mails_applicant(work) || changes_waiting_letter(work))
         return;
     /* At most one letter goes out, for the first of these that holds: an exception gave the consent that was needed;
      * the last rating came in; the draft became complete; or the applicant has something to do, now that the draft

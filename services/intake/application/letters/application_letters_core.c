@@ -10,6 +10,7 @@
 #include "application_exam.h"
 #include "application_judge.h"
 #include "application_materials.h"
+#include "application_undo_window.h"
 #include "wf_bulk_key.h"
 #include "wf_card.h"
 #include "wf_days.h"
@@ -150,23 +151,45 @@ static bool lacks_transfer(const struct application_work *work,
     return false;
 }
 
-/* Tells the applicant that the endorsement to be transferred is not active: when it ends after the
- * registration, or when a submission first fails for that reason. */
+static bool awaits_inactive_endorsement(const struct application_work *work)
+{
+    const struct application_state *after = work->after;
+    return after->registration.transfer_from[0] && after->member_known &&
+           !application_state_is_final(after->state) && lacks_transfer(work, after);
+}
+
+static bool is_transfer_letter_due(const struct application_work *work)
+{
+    return work->after->no_transfer_at && work->now >= work->after->no_transfer_at;
+}
+
+void application_watch_transfer(struct application_work *work)
+{
+    if (!awaits_inactive_endorsement(work))
+        work->after->no_transfer_at = 0;
+    else if (work->before->member_known && !lacks_transfer(work, work->before))
+        work->after->no_transfer_at = work->now + APPLICATION_UNDO_WINDOW;
+}
+
+/* Tells the applicant that the endorsement to be transferred is not active: once its end can no longer be a
+ * slip, or when a submission first fails for that reason. */
 static void mail_if_transfer_inactive(struct application_work *work)
 {
     struct application_state *after = work->after;
-    bool has_failed = false;
+    bool has_failed = false, is_due = is_transfer_letter_due(work);
     bool had_failed = work->before->form.event[0] && work->before->form.notify_by == 0;
-    if (!after->registration.transfer_from[0] || !after->member_known ||
-        application_state_is_final(after->state) || !lacks_transfer(work, after))
+    if (is_due)
+        after->no_transfer_at = 0;
+    if (!awaits_inactive_endorsement(work))
         return;
     for (int32_t i = 0; i < work->effects->count; i++)
         has_failed |= work->effects->list[i].kind == APPLICATION_SEND_OUTCOME &&
                       work->effects->list[i].outcome.reason == APPLICATION_REASON_INCOMPLETE;
     after->recheck |= application_is_with_reviewers(after->state);
-    if ((has_failed && !had_failed) ||
-        (work->before->member_known && !lacks_transfer(work, work->before)))
+    if (is_due || (has_failed && !had_failed)) {
+        after->no_transfer_at = 0;
         application_mail(work, APPLICATION_MAIL_NO_TRANSFER, WF_NO_DATE);
+    }
 }
 
 /* ---- what lies ahead, and receipts ---- */
@@ -447,6 +470,8 @@ struct wf_verdict application_follow_up(struct application_work *work, struct wf
     bool was_due = mail_about_unreached(work);
     was_due |= remind_of_request(work);
     was_due |= mail_about_returns(work);
+    if (work->event->kind == APPLICATION_EVENT_TICK)
+        was_due |= application_mail_about_bar(work) || is_transfer_letter_due(work);
     if (!was_due && verdict.step != WF_APPLIED)
         return verdict;
     mail_receipts(work);

@@ -1,11 +1,12 @@
 /* Pauses an application while something bars its grant, and resumes it afterward.  A bar (requirements_bar) is a
  * sanction in force, a statement that is still owed after one, or a reinstatement that is not needed because the
  * applicant is still endorsed.  After each step, application_apply_sanction_change() compares the bar with the one
- * that was last announced, and acts on a change.
+ * that was last announced, and acts on a change at once.  Only the letter waits, since the change may be a slip.
  * See SPEC-reinstatement.md, "Sanctions" and "Reinstatement". */
 #include "application_rules.h"
 
 #include "application_judge.h"
+#include "application_undo_window.h"
 
 #include <string.h>
 
@@ -53,7 +54,7 @@ static bool send_welcome(struct application_work *work, bool is_late)
 void application_welcome(struct application_work *work)
 {
     if (requirements_bar(work->after) == SANCTION_NONE &&
-        work->after->notified_bar == SANCTION_NONE)
+        work->after->notified_bar == SANCTION_NONE && !work->after->bar_letter_at)
         (void)send_welcome(work, /*is_late=*/false);
 }
 
@@ -108,7 +109,6 @@ static void pause_for_sanction(struct application_work *work)
     struct application_pending *pending = &work->after->pending;
     if (pending->kind == PENDING_RESUMPTION)
         memset(pending, 0, sizeof *pending);
-    application_mail(work, APPLICATION_MAIL_PAUSED, WF_NO_DATE);
     if (work->before->pending.kind == PENDING_RESUMPTION &&
         work->after->state == APPLICATION_UNDER_REVIEW)
         application_resolve(work); /* a portal may have reported decisions meanwhile */
@@ -120,7 +120,6 @@ static void set_aside(struct application_work *work)
 {
     if (application_is_with_reviewers(work->after->state))
         application_leave_to_coordinator(work);
-    application_mail(work, APPLICATION_MAIL_NOT_NEEDED, WF_NO_DATE);
 }
 
 /* Resumes the application when its bar has ended.  A held approval gets a new time for Undo.  If the application is
@@ -133,8 +132,40 @@ static void resume_after_bar(struct application_work *work)
     if (!application_is_draft(work->after->state) || work->after->form.event[0])
         work->after->free_from = work->now + APPLICATION_UNDO_WINDOW;
     application_resume(work);
-    if (!send_welcome(work, /*is_late=*/true))
+}
+
+bool application_mail_about_bar(struct application_work *work)
+{
+    struct application_state *after = work->after;
+    if (!after->bar_letter_at || work->now < after->bar_letter_at)
+        return false;
+    after->bar_letter_at = 0;
+    if (application_state_is_final(after->state))
+        return true; /* the letter about its end says all */
+    if (after->notified_bar == BAR_NOT_NEEDED)
+        application_mail(work, APPLICATION_MAIL_NOT_NEEDED, WF_NO_DATE);
+    else if (after->notified_bar != SANCTION_NONE)
+        application_mail(work, APPLICATION_MAIL_PAUSED, WF_NO_DATE);
+    else if (!send_welcome(work, /*is_late=*/true))
         application_mail(work, APPLICATION_MAIL_RESUMED, WF_NO_DATE);
+    return true;
+}
+
+/* The wait counts from the change of the sanction or the endorsement, so someone who applies after it hears sooner.  If
+ * the bar is again the one that the applicant knows of, nothing is left to tell. */
+static void schedule_letter(struct application_work *work, int32_t bar)
+{
+    struct application_state *after = work->after;
+    bool is_endorsement_changed = work->event->kind == APPLICATION_EVENT_PERSON_FACTS &&
+                                  work->before->member_known &&
+                                  (bar == BAR_NOT_NEEDED || after->notified_bar == BAR_NOT_NEEDED);
+    wf_time changed_at = is_endorsement_changed ? work->now : after->sanction.as_of;
+    if (!after->bar_letter_at)
+        after->mailed_bar = after->notified_bar;
+    after->notified_bar = bar;
+    after->bar_letter_at = bar != after->mailed_bar ? changed_at + APPLICATION_UNDO_WINDOW : 0;
+    if (!application_mail_about_bar(work))
+        application_welcome(work);
 }
 
 static int32_t sanction_in(int32_t bar)
@@ -158,5 +189,5 @@ void application_apply_sanction_change(struct application_work *work)
         pause_for_sanction(work);
     else
         resume_after_bar(work);
-    after->notified_bar = bar;
+    schedule_letter(work, bar);
 }
