@@ -298,8 +298,8 @@ wf_time watcher_next_deadline(const void *policy, const void *state)
         return watcher->state == WATCHER_NONE ? WF_NEVER : watcher->quiet_at;
     wf_time first = WF_NEVER;
     for (int32_t i = 0; i < watcher->watch_count; i++)
-        first = wf_earlier(wf_earlier(first, watcher->watches[i].until),
-                           watcher->watches[i].notify_at);
+        first =
+            wf_earlier(wf_earlier(first, watcher->watches[i].until), watcher->watches[i].notify_at);
     return first;
 }
 
