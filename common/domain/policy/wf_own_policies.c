@@ -100,8 +100,8 @@ int wf_own_policy_give_up(struct wf_worker *worker, const char *id, struct wf_er
     if (list_own(worker, present, noted, error))
         return -1;
     if (has(present, id))
-        return wf_fail(error, WF_INVALID, "The own file %s.conf is there. Move it away first.", id);
+        return wf_fail(error, WF_INVALID, "Your file %s.conf is there. Move it away first.", id);
     if (!has(noted, id))
-        return wf_fail(error, WF_INVALID, "No own file %s.conf is gone.", id);
+        return wf_fail(error, WF_INVALID, "%s.conf is not a lost file of yours.", id);
     return write_note(worker, WF_INDEX_HASH_DROP, id, error);
 }

@@ -36,13 +36,9 @@ def fly(options: argparse.Namespace, has_profile: bool) -> scanner.Report:
 
 def check_mail(options: argparse.Namespace) -> None:
     """The canary follows the links in its emails.  Those to the workspace it gets from endorsectl."""
-    for row in Doors(options.state, options.port).ctl("workers", may_fail=True):
-        if row["name"] != "courier.0":
-            continue
-        if missing := [name for name in row.get("missing_settings", "").split(", ") if name not in ("", "staff_url")]:
-            raise course.Stopped(f"its emails cannot leave until you set {', '.join(missing)}")
-        if not row.get("keeps_mail") and not options.maildir:
-            raise course.Stopped("with a relay, it needs --mail-domain and --maildir to read its emails")
+    courier = [row for row in Doors(options.state, options.port).ctl("workers", may_fail=True) if row["name"] == "courier.0"]
+    if missing := [name for row in courier for name in row.get("missing_settings", "").split(", ") if name not in ("", "staff_url")]:
+        raise course.Stopped(f"its emails cannot leave until you set {', '.join(missing)}")
 
 
 def main():
