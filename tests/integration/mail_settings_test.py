@@ -42,7 +42,7 @@ def check_without_relay(system, case):
     rows = ctl("mails", "list")["mails"]
     assert rows and {(row["state"], row["code"]) for row in rows} == {("refused-us", "smtp_url not set")}, rows
     assert not list(pathlib.Path(system.state, "mail/new").iterdir())
-    wait_until("Today", lambda: "No email is going out" in robin.get(f"/staff/{ASSOCIATION}/today").text)
+    wait_until("Today", lambda: "Email is not set up yet" in robin.get(f"/staff/{ASSOCIATION}/today").text)
     assert ctl("mails", "test", "you@office.example", may_fail=True)["result"] == "no-relay"
     code, text = canary(system)
     assert code == 2 and "smtp_url, public_url, desk_url" in text, text

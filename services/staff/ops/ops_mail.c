@@ -73,6 +73,16 @@ const struct wf_finding *ops_mail_trouble(const struct wf_health *health)
     return NULL;
 }
 
+static bool lacks_setting(const struct wf_health *health)
+{
+    return health->findings[WF_CONDITION_MAIL_SETTING_MISSING].applies;
+}
+
+static const char *outage_meaning(const struct wf_health *health)
+{
+    return lacks_setting(health) ? TEXT_TODAY_MAIL_NOT_SET_UP : TEXT_TODAY_NO_MAIL_MEANS;
+}
+
 /* ---- asking the couriers ---- */
 
 static void add_counts(json_t *sums, json_t *counts)
@@ -229,7 +239,10 @@ static const char *mail_part(struct page *page, const struct wf_health *health)
                 add_cause(page, found, model);
         }
     }
-    put_outage(health, TEXT_OUTAGE_FOR_OPERATIONS, model);
+    put_outage(health,
+               lacks_setting(health) ? wf_condition_row(WF_CONDITION_MAIL_SETTING_MISSING)->sentence
+                                     : TEXT_OUTAGE_FOR_OPERATIONS,
+               model);
     if (health->findings[WF_CONDITION_DESK_MAILS_FAILED].applies)
         ops_add_weeks(page, ask_exam_weeks(page), model);
     return page_render(page, "ops_mail.html", model);
@@ -284,7 +297,7 @@ static void add_outage(struct page *page, json_t *model)
     if (page_is_waiting(page))
         return;
     ops_look(page, &health);
-    put_outage(&health, page_format(page, "%s %s", TEXT_NO_MAIL_LEAVES, TEXT_TODAY_NO_MAIL_MEANS),
+    put_outage(&health, page_format(page, "%s %s", TEXT_NO_MAIL_LEAVES, outage_meaning(&health)),
                model);
 }
 
@@ -329,7 +342,7 @@ void ops_mail_today(struct page *page, const struct wf_health *health)
 {
     struct staff_todo todo = {.key = "mail-server",
                               .title = TEXT_TODAY_NO_MAIL,
-                              .detail = TEXT_TODAY_NO_MAIL_MEANS,
+                              .detail = outage_meaning(health),
                               .url = staff_url(page, "/undelivered"),
                               .button = TEXT_SEE_EMAILS};
     const struct wf_finding *trouble = ops_mail_trouble(health);
