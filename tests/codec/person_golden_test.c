@@ -235,6 +235,14 @@ static void tell_row(void *context, struct wf_bytes member, struct wf_bytes valu
                      (const char *)member.data, (int)value.length, (const char *)value.data);
 }
 
+/* "+" */
+static void pass_undo_window(void)
+{
+    virtual_clock_advance(&world.clock, PERSON_UNDO_WINDOW);
+    intake_world_settle(&world);
+    tell_news();
+}
+
 /* "? person/p1" */
 static void show(const char *input)
 {
@@ -291,6 +299,8 @@ START_TEST(spec_3_all_that_comes_of_each_message)
             play(line);
         else if (line[0] == '*')
             play_often(line);
+        else if (line[0] == '+')
+            pass_undo_window();
         else if (line[0] == '?')
             show(line);
     }

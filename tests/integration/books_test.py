@@ -189,7 +189,7 @@ def a_fund_pays_for_renewals_too(office):
     report = sees(office.get("/scholarships").follow("Sample Grant"), "$90", f"Renewal due December 31, {office.year}")
     save(report.follow(f"Undo the waiver for {kit}"), "Undo the waiver", reason=WHY)
     stays, ends = office.id_of(kit), office.id_of(twin)
-    sees(office.get(f"/people/{stays}/join?other={ends}").submit("Join", stays=stays, reason=WHY))
+    office.join(office.get(f"/people/{stays}/join?other={ends}"), stays=stays, reason=WHY)
     erase(office, jo)
     assert granted() == [(ida, "In progress", "15", "0"), (kit, "In progress", "25", "0"), ("Someone who was erased", "Closed", "25", "25")]
     assert (hint := "erased before they finished") not in report.text and hint in office.get("/scholarships").text

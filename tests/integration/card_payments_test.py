@@ -268,7 +268,7 @@ def a_join_keeps_the_payment_in_view(office):
     """Devon has paid, and their record ends in that of Emery, who has paid too."""
     stays, ended = office.id_of(EMERY), office.id_of(DEVON)
     payment, = recorded(office.renewer(DEVON))
-    sees(sees(office.get(f"/people/{stays}/join?other={ended}"), "After the join").submit("Join", stays=stays, reason=WHY))
+    office.join(sees(office.get(f"/people/{stays}/join?other={ended}"), "After the join"), stays=stays, reason=WHY)
     office.stripe.refund(payment, 1500)
     office.sweep()
     page = next(page for link in today(office).all("a") if "/cards/" in link.attributes.get("href", "")

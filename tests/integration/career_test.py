@@ -116,8 +116,7 @@ def a_full_record_is_renewed(office):
 def two_full_records_are_joined(office, stays, ends):
     page = sees(office.get(f"/people/{stays.id}/join?other={ends.id}"), "After the join", "the oldest stop counting")
     assert page.text.count("Left out:") == LIMIT
-    sees(page.submit("Join", stays=stays.id, reason="One person."))
-    office.system.wait_quiet()
+    office.join(page, stays=stays.id, reason="One person.")
     both = sorted(stays.sent + ends.sent, key=lambda one: one["untilOn"])
     assert set(stays.hours()) == {one["activityId"] for one in both[-LIMIT:]}
     assert titles(stays.copy()["person"]["hours"]) == titles(both)
@@ -126,8 +125,7 @@ def two_full_records_are_joined(office, stays, ends):
 def duplicates_are_no_burden(office):
     stays, ends = full_record(office, "Dee Double", 300), Record(office, "Deb Double")
     ends.enter(stays.sent)
-    sees(sees(office.get(f"/people/{stays.id}/join?other={ends.id}"), "After the join").submit("Join", stays=stays.id, reason="One person."))
-    office.system.wait_quiet()
+    office.join(sees(office.get(f"/people/{stays.id}/join?other={ends.id}"), "After the join"), stays=stays.id, reason="One person.")
     assert titles(stays.copy()["person"]["hours"]) == titles(stays.sent)
 
 

@@ -155,7 +155,7 @@ def check_acts_before_the_undo(office):
         [*office.row(name, "IFS" if name == ends else "IFA"), f"{office.year + 6}-06-30"] for name in names if name != older)])
     ids = {name: office.id_of(name) for name in names}
     for one, other in (stays, ends), (older, newer):
-        office.get(f"/people/{ids[one]}/join?other={ids[other]}").submit("Join", stays=ids[one], reason="One person.")
+        office.join(office.get(f"/people/{ids[one]}/join?other={ids[other]}"), stays=ids[one], reason="One person.")
     office.get(f"/people/{ids[moved]}/transfer").submit("Transfer", toAssociation="VAIMH", reason="Moved.")
     asked = office.get(f"/people/{ids[dead]}/death").submit("Record", on="2001-10-01", reason="An obituary.")
     sees(sees(asked, "before their endorsement of", status=422).submit("Record", early="2001-10-01"), "The death is recorded")
@@ -573,7 +573,7 @@ def check_hours_that_a_join_counted_once(office):
             *([*office.row(name)[:2], "Training", "8", f"{office.year}-10-01", title] for name, title in zip(names, ["Sleep", "Play"]))]
     bring(office, False, "hours", rows)
     ends, stays = map(office.id_of, names)
-    office.get(f"/people/{stays}/join?other={ends}").submit("Join", stays=stays, hours="once-1", reason="One person.")
+    office.join(office.get(f"/people/{stays}/join?other={ends}"), stays=stays, hours="once-1", reason="One person.")
     sees(office.trial(*rows, kind="hours"), "0 ready", "1 with a question", "already on record")
 
 

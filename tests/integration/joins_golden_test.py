@@ -21,7 +21,7 @@ def an_ended_record_leads_to_the_one_that_goes_on(office):
     check = sees(office.get(f"/people/{stays}/join?other={ended}"), "After the join")
     result = check.text.partition("After the join")[2]
     assert "Early Childhood Family" in result and "$25 on" in result and "Missing: Code of Ethics" not in result, result
-    check.submit("Join", stays=stays, reason=WHY)
+    office.join(check, stays=stays, reason=WHY)
     wait_until("the payment", lambda: "Remove the payment" in office.get(f"/people/{stays}").text)
     sees(office.get(f"/import/{number}/undo"), f"Stays {new} A record that was joined")
     page = sees(office.get(f"/people/{stays}"), f"Earlier record {old}", "555-0142", "Called about a name change.",
@@ -63,7 +63,7 @@ def applications_follow_a_join(office):
     first = enter(asked, newcomer="yes")
     first.follow("Payment").submit("Save", kind="FEE_REGISTRATION", amountMinor="60", paidOn=day)
     ended = office.search("tobit@work.example").found(name).path.rpartition("/")[2]
-    sees(office.get(f"/people/{stays}/join?other={ended}"), "Application: Infant Family Associate").submit("Join", stays=stays, reason=WHY)
+    office.join(sees(office.get(f"/people/{stays}/join?other={ended}"), "Application: Infant Family Associate"), stays=stays, reason=WHY)
     for email in "tobit@work.example", email_of(name):
         sees(office.trial(["Email", "Amount", "Date"], [email, "60", day], kind="payments"), "Is this row that payment?")
     second = enter(office.get(f"/paper?person={stays}"))
@@ -94,7 +94,7 @@ def typed_people_are_recognized(office):
     office.get(f"/people/{stays}/sanction").submit("Record a sanction", reason=WHY)
     check = sees(office.get(f"/people/{ended}/join?other={stays}"), "This record has to stay", "besides those of the applications")
     assert "Active" not in check.text.partition("After the join")[2], check.text
-    check.submit("Join", stays=stays, reason=WHY)
+    office.join(check, stays=stays, reason=WHY)
     for name, email in (old, email_of(old)), (old, email_of(new)), (new, email_of(old)):
         sees(paper(name, email), new)
     for name, email in (old, ""), (new, email_of(new)), ("Dab Disguised", email_of(old)):
@@ -142,7 +142,7 @@ def a_join_asks_about_alike_entries(office):
         check = check.submit("Show the result", payments=f"{payments}-1", hours=f"{hours}-1")
         result = check.text.partition("After the join")[2]
         assert (result.count("$7 on") + 1, result.count("3 hours") + 1) == left and "again: $3 on" in result, result
-        sees(check.submit("Join"), "now one")
+        office.join(check)
         page = office.get(f"/people/{stays}").text
         assert (page.count("Remove the payment"), page.count("Remove the hours")) == left, page
         assert "Afternoon: Feeding" in page and ("Morning: Sleep" in page) == (hours == "both"), page
@@ -159,7 +159,7 @@ def a_join_shows_who_rated(office):
                            ("Ray Between", "Ray Early", ("1 of", "is the applicant"))):
         ended, stays = (office.search(email_of(name)).found(name).path.rpartition("/")[2] for name in (old, new))
         check = office.get(f"/people/{stays}/join?other={ended}")
-        check.submit("Join", stays=stays, reason=WHY)
+        office.join(check, stays=stays, reason=WHY)
         sees(office.robin.get(path + "/raters"), *said)
     sees(check, "own rating")
     sees(office.robin.get(path), "has another rating", "is the applicant")
@@ -172,7 +172,7 @@ def a_join_asks_before_it_overrides_an_ending(office):
         sees(office.get(f"/people/{both[resigned]}").follow("Record a resignation").submit("End", cause="ENDING_MOVE", reason=WHY))
         check = sees(office.get(f"/people/{stays}/join?other={ended}"), "The records disagree")
         check = sees(check.submit("Join", stays=stays, reason=WHY), "Confirm that", status=422)
-        sees(check.submit("Join", active="yes"), "record it again now")
+        sees(office.join(check, active="yes"), "record it again after the join")
 
 
 def nobody_is_taken_for_someone_like_them(office):
@@ -221,7 +221,7 @@ def a_join_keeps_the_past_of_both_records(office):
         return [val.get(base + "/people").follow(row[0]).path.rpartition("/")[2] for row in rows]
 
     def join(both, stays):
-        sees(val.get(f"{base}/people/{both[0]}/join?other={both[1]}").submit("Join", stays=both[stays], active="yes", reason=WHY))
+        office.join(val.get(f"{base}/people/{both[0]}/join?other={both[1]}"), stays=both[stays], active="yes", reason=WHY)
 
     for stays, names in enumerate((("Una Early", "Vic Later"), ("Wes Sooner", "Xia Latest"))):
         join(endorse(*([*office.row(name)[:4], f"{office.year + ahead}-12-31"] for ahead, name in enumerate(names, 1))), stays)
@@ -307,7 +307,7 @@ def a_transfer_has_a_way_back_after_a_join(office):
         path = f"{base}/people/{stays}"
         sees(office.get(f"/people/{stays}/transfer").submit("Transfer", toAssociation="VAIMH", reason=WHY))
         wait_until("the transfer", lambda path=path: "Undo the transfer" in sam.get(path).text)
-        sees(sam.get(f"{path}/join?other={ends}").submit("Join", stays=stays, reason=WHY))
+        office.join(sam.get(f"{path}/join?other={ends}"), stays=stays, reason=WHY)
         wait_until("the join", lambda path=path: all(words in sam.get(path).text for words in ("Undo the transfer", "Joined with")))
         letter = wait_until("its letter", lambda name=name: office.letters(f"Winnie {name}", "We joined"))[0]
         assert "Virginia" in letter.text and "South Carolina" not in letter.text, letter.text

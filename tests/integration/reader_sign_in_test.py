@@ -99,6 +99,7 @@ def a_join_moves_no_sign_in(office):
     office.tell("puppet", "membership.verified", association=ASSOCIATION, untilOn=day(-400))
     office.post("puppet", "contact", name=one.name, email=PRIVATE)
     office.post("puppet", "join", other=one.key, stays="puppet")
+    office.exams.advance("31m")
     assert "joined with record puppet" in str(office.exams.story(one.key))
     office.tell(one.key, "exam.reader.enrolled", windowDays=30, active=True)
     assert not office.link_for(PRIVATE) and opens(office.link_for(one.address))
@@ -153,7 +154,9 @@ def only_the_terminal_tells_who_reads(office, one):
     for who in (one.key, writer):
         handed = office.robin.get(f"/staff/{ASSOCIATION}/people/{who}/download/file").text
         assert "Whether you read or check" in handed and "Your work on exams" not in handed, handed
-    assert "is an exam reader" not in office.robin.get(f"/staff/{ASSOCIATION}/people/{one.key}/erase").text
+    for who in (one.key, writer):
+        check = office.robin.get(f"/staff/{ASSOCIATION}/people/{who}/erase").text
+        assert "ask the chief reader" in check and "is an exam reader" not in check and "also have a staff account" not in check, check
     exam = exams.doors.ctl("people", "export", writer, *place)["applications"][0]["exam"]
     assert (exam["partOne"], exam["correct"]) == ("passed", 55) and "result" not in exam, exam
 

@@ -318,6 +318,7 @@ def a_restore_repeats_completed_erasures_and_drops_waiting_ones():
                   mass.event("membership.verified", "person/new", association=MASS, untilOn="2040-12-31"))
         robin = Workspace(system).add("coordinator", MASS)
         sees(robin.post(f"/staff/{MASS}/people/new/join", other="old", stays="new", reason="One person."), "Juno Joined")
+        ctl(system, "clock", "advance", "31m")
         is_listed(system, MASS, "Juno Joined", True)
         assert [system.doors.ctl("people", "export", "new", "--association", at)["person"]["ids"]
                 for at in (MASS, VIRGINIA)] == [["new", "old"], ["new"]]
@@ -653,6 +654,7 @@ def hours_and_their_portal_follow_a_join(system, mass, virginia, robin, vera):
                   virginia.event("renewal.activity.added", "person/802", activityId="h1", topic="TRAINING_IMH", trainingHundredths=1600,
                                  fromOn=virginia.day(), untilOn=virginia.day()))
     sees(vera.post(f"/staff/{VIRGINIA}/people/705/join", other="802", stays="705", reason="One person."))
+    ctl(system, "clock", "advance", "31m")
     system.wait_quiet()
     assert "undo-hours" not in sees(robin.get(f"/staff/{MASS}/people/705"), "Entered by another association").html
     assert "undo-hours" in vera.get(f"/staff/{VIRGINIA}/people/705").html

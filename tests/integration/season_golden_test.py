@@ -282,7 +282,7 @@ def check_joining_and_undoing_an_import(office):
     imported = sees(office.trial(HEADINGS, office.row("Kai Sample"), office.row("Lane Sample")).submit("Import"), "2 rows imported")
     ended = office.id_of("R. Married")
     compare = office.get(f"/people/{office.id_of(MENTOR)}/join?other={ended}")
-    sees(compare.submit("Join", stays=office.id_of(MENTOR), reason=WHY), "now one")
+    office.join(compare, stays=office.id_of(MENTOR), reason=WHY)
     wait_until("both endorsements", lambda: "Early Childhood Family Associate" in office.get(f"/people/{ended}").text)
     assert "/people/" in office.search(email_of(MENTOR)).path
     office.person("Kai Sample").follow("Enter a payment").submit("Save")
@@ -570,8 +570,7 @@ def a_join_keeps_a_lapse_whichever_record_stays(office):
         new = ("Rita Returning", "Tom Comeback")[place]
         office.endorse([*office.row(new)[:3], f"{office.year}-03-02", office.due])
         both = office.id_of(old), office.id_of(new)
-        office.get(f"/people/{both[0]}/join?other={both[1]}").submit("Join", stays=both[place], reason=WHY)
-        office.system.wait_quiet()
+        office.join(office.get(f"/people/{both[0]}/join?other={both[1]}"), stays=both[place], reason=WHY)
         assert counted() == before, (place, before, counted())
         sees(office.get(f"/people/{both[place]}"), f"Joined with another record of the same person. {office.robin.name}")
 

@@ -99,6 +99,12 @@ class Office:
         self.system.doors.ctl("clock", "advance", span)
         self.system.wait_quiet()
 
+    def join(self, comparison, **fields):
+        """Orders the join, and waits out its time for Undo."""
+        ordered = sees(comparison.submit("Join", **fields), "We will join")
+        self.advance("31m")
+        return ordered
+
     def go_to(self, *day, hour=16, minute=0):
         """In UTC; the usual hour is around noon at the association."""
         offset = datetime.timedelta(milliseconds=self.system.doors.ctl("clock", "show")["offset_ms"])

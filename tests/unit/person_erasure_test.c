@@ -145,7 +145,7 @@ START_LOOP_TEST(each_erases_only_its_own_and_the_name_goes_with_the_last, 0, G_N
                            cases[_i].actor, cases[_i].association),
                      cases[_i].refusal);
     if (!is_portal) {
-        pass(PERSON_ERASURE_UNDO_WINDOW - 1);
+        pass(PERSON_UNDO_WINDOW - 1);
         ck_assert(!person_is_erased_at(&state, cases[_i].association) && effects.count == 0);
         pass(1);
     }
@@ -172,8 +172,7 @@ START_TEST(an_undo_leaves_no_trace_and_only_its_own_association_can)
     before = state;
     order(PERSON_EVENT_SCHEDULED, STAFF("One"), "One");
     ck_assert_int_eq(effects.count, 0);
-    ck_assert(person_next_deadline(&rules.policy, &state) ==
-              rules.now + PERSON_ERASURE_UNDO_WINDOW);
+    ck_assert(person_next_deadline(&rules.policy, &state) == rules.now + PERSON_UNDO_WINDOW);
     strcpy(begin(PERSON_EVENT_JOINED, "portal/A")->is.join.person, "p2");
     ck_assert_str_eq(step(), "erasure-waiting");
     const char *const undoers[][2] = {
@@ -273,6 +272,56 @@ START_LOOP_TEST(periods_end_with_the_erasure, 0, 2)
     ck_assert(person_cut_span_for(&state, "One", &elsewhere));
     state.erasures[0].done_on = 0; /* an erasure that is stored without its day kept none */
     ck_assert(!person_cut_span_for(&state, "One", &elsewhere));
+}
+END_TEST
+
+/* ---- a join by staff has the same wait ---- */
+
+static const char *end_in(const char *actor, const char *into, bool has_waited, int64_t holdings)
+{
+    strcpy(begin(PERSON_EVENT_JOINING, actor)->is.join.portal, actor);
+    strcpy(event.is.join.person, into);
+    event.is.join.has_waited = has_waited;
+    event.is.join.holdings = holdings;
+    return step();
+}
+
+static const char *undo_join(const char *actor)
+{
+    strcpy(begin(PERSON_EVENT_JOIN_UNDONE, actor)->is.join.person, "p2");
+    return step();
+}
+
+START_TEST(a_join_by_staff_waits)
+{
+    make("portal/A", "portal/A", NULL);
+    ck_assert_str_eq(end_in(STAFF("One"), "p2", false, 7), "");
+    ck_assert(state.state == PERSON_KNOWN && effects.count == 0);
+    ck_assert(person_next_deadline(&rules.policy, &state) == rules.now + PERSON_UNDO_WINDOW);
+    ck_assert_str_eq(end_in(STAFF("One"), "p3", false, 7), "join-waiting");
+    ck_assert_str_eq(undo_join(STAFF("Two")), "no-join");
+    pass(PERSON_UNDO_WINDOW - 1);
+    ck_assert_int_eq(count(PERSON_REPEAT_JOIN, ""), 0);
+    pass(1);
+    ck_assert_int_eq(count(PERSON_REPEAT_JOIN, ""), 1);
+    ck_assert(person_next_deadline(&rules.policy, &state) == WF_NEVER);
+    ck_assert_str_eq(end_in(STAFF("One"), "p3", true, 7), "join-outdated");
+    ck_assert_str_eq(end_in(STAFF("One"), "p2", true, 8), "join-outdated");
+    ck_assert_str_eq(end_in(STAFF("One"), "p2", true, 7), "");
+    ck_assert_int_eq(state.state, PERSON_JOINED);
+    ck_assert_str_eq(undo_join(STAFF("One")), "no-join");
+}
+END_TEST
+
+START_TEST(an_undo_wins_over_a_join_that_is_on_its_way)
+{
+    make("portal/A", "portal/A", NULL);
+    ck_assert_str_eq(end_in(STAFF("One"), "p2", false, 0), "");
+    pass(PERSON_UNDO_WINDOW);
+    ck_assert_str_eq(undo_join(STAFF("One")), "");
+    ck_assert_str_eq(end_in(STAFF("One"), "p2", true, 0), "join-outdated");
+    ck_assert_str_eq(end_in("portal/A", "p2", false, 0), "");
+    ck_assert_int_eq(state.state, PERSON_JOINED);
 }
 END_TEST
 

@@ -164,6 +164,7 @@ json_t *wf_own_data_erasure(const json_t *data)
     add_counted(goes, TEXT_GOES_FILES, json_array_size(applications), TEXT_FILE, TEXT_FILES);
     add_counted(goes, TEXT_GOES_OPEN, open, TEXT_OPEN_FILE, TEXT_OPEN_FILES);
     wf_append(goes, json_string(TEXT_GOES_REST));
-    return json_pack("{s:o s:[s s s s]}", "goes", goes, "stays", TEXT_STAYS_NUMBER,
-                     TEXT_STAYS_GIVEN, TEXT_STAYS_ELSEWHERE, TEXT_STAYS_COPIES);
+    return json_pack("{s:o s:[s s s s s]}", "goes", goes, "stays", TEXT_STAYS_NUMBER,
+                     TEXT_STAYS_GIVEN, TEXT_STAYS_ACCOUNTS, TEXT_STAYS_ELSEWHERE,
+                     TEXT_STAYS_COPIES);
 }

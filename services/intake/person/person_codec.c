@@ -42,6 +42,15 @@ static const struct record_member head[] = {
     RECORD(43, TEXT, person_state, pick.association),
     RECORD(44, TEXT, person_state, pick.by),
     RECORD(45, TEXT, person_state, pick.supervisor),
+    RECORD(60, TEXT, person_state, join_order.into),
+    RECORD(61, TEXT, person_state, join_order.actor),
+    RECORD(62, TEXT, person_state, join_order.event),
+    RECORD(63, LONG, person_state, join_order.due),
+    RECORD(64, LONG, person_state, join_order.asked_at),
+    RECORD(65, BOOL, person_state, join_order.same_payments),
+    RECORD(66, BOOL, person_state, join_order.same_hours),
+    RECORD(67, LONG, person_state, join_order.holdings),
+    RECORD(68, LONG, person_state, join_order.into_holdings),
 };
 static const struct record_member membership_rows[] = {
     RECORD(1, TEXT, person_membership, association), RECORD(2, DATE, person_membership, until),

@@ -67,6 +67,12 @@ struct wf_verdict person_rule_refuse_unknown(struct person_work *work)
     return person_refuse(PERSON_REASON_UNKNOWN);
 }
 
+static struct wf_verdict person_rule_due(struct person_work *work)
+{
+    return work->now >= person_join_due(work->after) ? person_rule_join_due(work)
+                                                     : person_rule_erasure_due(work);
+}
+
 static person_rule *const transitions[PERSON_EVENT_COUNT][PERSON_STATE_COUNT] = {
 #define WF_TRANSITIONS(event, ...) WF_ROW(PERSON_STATE_COUNT, person_rule_, __VA_ARGS__),
 #include "person_transitions.def"
@@ -168,6 +174,8 @@ static void finish(struct person_work *work, const struct person_state *before)
     int traits = event_traits[work->event->kind];
     if (person_only_reads(after)) /* an invited exam reader is hidden from all associations */
         return;
+    if (person_only_orders_join(work->event)) /* no one hears of it, so an Undo leaves no trace */
+        return;
     person_note_time(work);
     person_follow_import(work);
     person_follow_address(work, before);
@@ -242,7 +250,8 @@ wf_time person_next_deadline(const void *policy, const void *state)
 {
     const struct person_state *person = state;
     (void)policy;
-    return person_erasure_deadline(person);
+    wf_time erasure = person_erasure_deadline(person), join = person_join_due(person);
+    return join < erasure ? join : erasure;
 }
 
 bool person_is_valid(const void *state, const char **broken)

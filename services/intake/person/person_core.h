@@ -52,7 +52,7 @@ enum {
                      PERSON_PORTALS + 4 * PERSON_ERASURES + 8
 };
 
-#define PERSON_ERASURE_UNDO_WINDOW (30 * WF_MINUTE) /* in which an erasure by hand can be undone */
+#define PERSON_UNDO_WINDOW (30 * WF_MINUTE) /* of an erasure by hand, and of a join by staff */
 
 enum person_state_id {
 #define PERSON_STATE(symbol, name) PERSON_##symbol,
@@ -235,6 +235,16 @@ struct person_erasure { /* at one association */
     wf_date done_on; /* 0: still pending, or done by a release that kept no periods */
 };
 
+struct person_join_order {    /* staff have ordered that this record end in another */
+    char into[WF_ID_MAX + 1]; /* "": there is no order */
+    char actor[WF_ID_MAX + 1], event[WF_ID_MAX + 1];
+    wf_time due; /* it waits for an Undo until then */
+    wf_time
+        asked_at; /* when the wait ended; 0: not yet.  An order that stays after this has failed */
+    bool same_payments, same_hours;
+    int64_t holdings, into_holdings; /* person_holdings() of both records when it was given */
+};
+
 enum { /* the protocol's ImportedPart */
        PERSON_PART_MEMBERSHIP = 1,
        PERSON_PART_PHONE,
@@ -292,6 +302,7 @@ struct person_state {
     int32_t recognition_count;
     struct person_recognition recognitions[PERSON_RECOGNITIONS];
     struct person_pick pick;
+    struct person_join_order join_order;
     int32_t contact_count;
     struct person_contact contacts[PERSON_CONTACTS];
     struct person_known known;
@@ -433,6 +444,8 @@ struct person_event {
             char portal[WF_ID_MAX + 1], event[WF_ID_MAX + 1]; /* JOINING: who said so */
             struct person_associations erased; /* JOINING: where the other one is erased */
             struct person_associations own;    /* JOINING: and whose it is */
+            int64_t holdings;                  /* JOINING: and its person_holdings() */
+            bool has_waited;                   /* the time for Undo of staff's order is over */
         } join;
         struct person_claim ruled;
         struct {
@@ -512,6 +525,7 @@ enum person_effect_id {
     PERSON_ASK_PROVIDER,     /* index of the activity */
     PERSON_LEAVE_PROVIDER,   /* portal: the person whose hours are gone */
     PERSON_JOIN_OTHER,       /* asks the other record to end in this one */
+    PERSON_REPEAT_JOIN,      /* sends the join that has waited to the continuing record */
     PERSON_SEND_ALL,         /* sends the old state to the continuing record */
     PERSON_SEND_OTHERS,      /* sends the new state to joined records */
     PERSON_PASS_LINK,        /* tells the continuing record of an application of this one */
@@ -577,6 +591,13 @@ const struct person_recognition *person_recognition_at(const struct person_state
                                                        const char *association);
 /* Why this record cannot be joined into another, whoever asks; PERSON_REASON_COUNT if it can. */
 enum person_reason_id person_why_cannot_be_joined(const struct person_state *state);
+/* A number that changes with what staff weigh before a join: the statuses of the endorsements at the actor's
+ * association, a death, and other joins. */
+int64_t person_holdings(const struct person_state *state, const char *actor);
+/* When the wait of a join that staff ordered ends, or WF_NEVER. */
+wf_time person_join_due(const struct person_state *state);
+/* True if the event only orders or undoes a join that waits. */
+bool person_only_orders_join(const struct person_event *event);
 /* The record that goes on after all joins, or "" if this one does. */
 const char *person_continues_as(const struct person_state *state);
 /* Previews a join: changes `state` as if the record in `handed` had been joined into it. */

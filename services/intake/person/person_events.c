@@ -299,6 +299,8 @@ DECODING(activity_withdrawn, ActivityWithdrawn)
 DECODING(joined, PersonJoined)
 {
     PAYLOAD_FIELD(reader, event->is.join.person, person_joined, from, other_person_id);
+    /* Only the record that is to end sends a join with itself on behalf of staff. */
+    event->is.join.has_waited = strcmp(event->sent_to, event->is.join.person) == 0;
     event->same_payments = from->same_payments;
     event->same_hours = from->same_hours;
 }
@@ -310,10 +312,17 @@ DECODING(joining, PersonJoining)
     PAYLOAD_TEXT(reader, event->is.join.event, from, event_id);
     event->same_payments = from->same_payments;
     event->same_hours = from->same_hours;
+    event->is.join.has_waited = from->has_waited;
+    event->is.join.holdings = from->holdings;
     for (size_t i = 0; i < from->n_erased_at; i++)
         person_associations_add(&event->is.join.erased, from->erased_at[i]);
     for (size_t i = 0; i < from->n_belongs_to; i++)
         person_associations_add(&event->is.join.own, from->belongs_to[i]);
+}
+
+DECODING(join_undone, JoinUndone)
+{
+    PAYLOAD_FIELD(reader, event->is.join.person, join_undone, from, other_person_id);
 }
 
 DECODING(provider_asked, ProviderAsked)
@@ -561,6 +570,7 @@ static const struct decoding decodings[WF_MESSAGE_COUNT] = {
     [WF_MESSAGE_PERSON_RULED] = {decode_ruled, PERSON_EVENT_RULED},
     [WF_MESSAGE_PERSON_JOINED] = {decode_joined, PERSON_EVENT_JOINED},
     [WF_MESSAGE_PERSON_JOINING] = {decode_joining, PERSON_EVENT_JOINING},
+    [WF_MESSAGE_JOIN_UNDONE] = {decode_join_undone, PERSON_EVENT_JOIN_UNDONE},
     [WF_MESSAGE_PERSON_SAID] = {decode_said, PERSON_EVENT_SAID},
     [WF_MESSAGE_PROVIDER_ASKED] = {decode_provider_asked, PERSON_EVENT_PROVIDER_ASKED},
     [WF_MESSAGE_PROVIDER_TOLD] = {decode_provider_told, PERSON_EVENT_PROVIDER_TOLD},

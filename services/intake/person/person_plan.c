@@ -634,10 +634,33 @@ static void person_send_joining(struct person_planning *person)
     message.belongs_to = belongs_to;
     message.same_payments = person->event->same_payments;
     message.same_hours = person->event->same_hours;
+    if (wf_is_staff(person->event->meta.actor)) {
+        message.has_waited = person->event->is.join.has_waited;
+        message.holdings = person_holdings(person->after, person->event->meta.actor);
+    }
     message.portal = person->event->meta.actor;
     message.event_id = person->event->meta.message_id;
     wf_plan_send(person->outcomes.plan, WF_MESSAGE_PERSON_JOINING, person->event->is.join.person,
                  &message.base);
+}
+
+/* Sends staff's order once more to the record that continues, so that both records check it as they are now. */
+static void repeat_join(struct person_planning *person)
+{
+    const struct person_join_order *order = &person->after->join_order;
+    Endorse__V1__PersonJoined data = ENDORSE__V1__PERSON_JOINED__INIT;
+    Endorse__V1__PersonForwarded message = ENDORSE__V1__PERSON_FORWARDED__INIT;
+    struct wf_buffer packed = {0};
+    data.other_person_id = message.person_id = message.sent_to = person->id;
+    data.same_payments = order->same_payments;
+    data.same_hours = order->same_hours;
+    wf_pack(&data.base, &packed);
+    message.type = wf_message_row(WF_MESSAGE_PERSON_JOINED)->type;
+    message.data = (ProtobufCBinaryData){.data = packed.data, .len = packed.length};
+    message.event_id = order->event;
+    message.portal = order->actor;
+    wf_plan_send(person->outcomes.plan, WF_MESSAGE_PERSON_FORWARDED, order->into, &message.base);
+    wf_buffer_fini(&packed);
 }
 
 /* Sends the record without its standings, and of its links only the open applications.  Only a record that ends sends
@@ -1024,6 +1047,9 @@ static void carry_out(struct person_planning *person, const struct person_effect
         break;
     case PERSON_JOIN_OTHER:
         person_send_joining(person);
+        break;
+    case PERSON_REPEAT_JOIN:
+        repeat_join(person);
         break;
     case PERSON_SEND_ALL:
         send_whole_record(person);

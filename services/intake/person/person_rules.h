@@ -226,6 +226,8 @@ person_rule person_rule_key_destroyed;
 
 /* ---- person_join_core.c ---- */
 person_rule person_rule_join;
+person_rule person_rule_join_due;
+person_rule person_rule_undo_join;
 person_rule person_rule_take_over;
 person_rule person_rule_end_in;
 person_rule person_rule_forward;

@@ -243,7 +243,12 @@ void person_format_event(const void *event, const char *locale, struct wf_buffer
         wf_format_text(out, TEXT_JOINED, {"record", person_event->is.join.person});
         break;
     case PERSON_EVENT_JOINING:
-        wf_format_text(out, TEXT_JOINING, {"record", person_event->is.join.person});
+        wf_format_text(out,
+                       person_only_orders_join(person_event) ? TEXT_JOIN_ORDERED : TEXT_JOINING,
+                       {"record", person_event->is.join.person});
+        break;
+    case PERSON_EVENT_JOIN_UNDONE:
+        wf_format_text(out, TEXT_JOIN_UNDONE, {"record", person_event->is.join.person});
         break;
     case PERSON_EVENT_SAID:
         wf_format_text(out, TEXT_SAID, {"record", person_event->meta.from.id});
@@ -303,6 +308,8 @@ void person_format_waiting(const void *policy, const void *state, struct wf_buff
         is_erasing |= erasure->key_due != 0;
     if (person_erasure_due(person, NULL) != WF_NEVER)
         wf_buffer_text(out, TEXT_ERASURE_WAITS);
+    else if (person_join_due(person) != WF_NEVER)
+        wf_buffer_text(out, TEXT_JOIN_WAITS);
     else if (is_erasing)
         wf_buffer_text(out, TEXT_ERASING);
     else

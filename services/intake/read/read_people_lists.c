@@ -1,17 +1,18 @@
 /* The views that list an association's people, mostly from the directory in memory.  A page first asks for "ids",
  * and then for the "rows" of those that it shows.  A record that the association has linked to another person, such
  * as a rater who proved to be someone endorsed, can be folded into that person's row.  Other views list possible
- * duplicates, joined records, and waiting erasures.  The comment on each view gives its "name" and its JSON
- * {arguments}.
+ * duplicates, joined records, and waiting erasures and joins.  The comment on each view gives its "name" and its
+ * JSON {arguments}.
  * See person/SPEC.md, "Names for the staff". */
 #include "read_people_pages.h"
 
 #include "person_log.h"
 #include "wf_slice.h"
+#include "wf_staff.h"
 
-enum { NEAR_MAX = 10, DOUBLES_MAX = 20, ERASURES_MAX = 200, ENDED_AT_ONCE = 20 };
+enum { NEAR_MAX = 10, DOUBLES_MAX = 20, ERASURES_MAX = 200, JOINS_MAX = 100, ENDED_AT_ONCE = 20 };
 
-/* With {only: {ID: true}}, "ids", "doubles", and "erasures" name no one else.  The gate demands it of a stand-in. */
+/* With {only: {ID: true}}, "ids", "doubles", "erasures", and "joins" name no one else.  The gate demands it of a stand-in. */
 static bool is_asked_for(const json_t *asked, const struct person_entry *entry)
 {
     const json_t *only = json_object_get(asked, "only");
@@ -219,7 +220,7 @@ json_t *viewing_doubles(void *viewing, const json_t *asked, struct wf_error *err
     (void)error;
     for (guint i = 0; i < entries->len && json_array_size(pairs) < DOUBLES_MAX; i++) {
         const struct person_entry *entry = entries->pdata[i];
-        if (!is_asked_for(asked, entry))
+        if (!is_asked_for(asked, entry) || entry->join_order) /* "joins" has that one */
             continue;
         char *email = g_ascii_strdown(entry->email, -1);
         const struct person_entry *first = g_hash_table_lookup(seen, email);
@@ -285,4 +286,44 @@ json_t *viewing_erasures(void *context, const json_t *asked, struct wf_error *er
                                   due == WF_NEVER ? NULL : json_integer(due)));
     }
     return json_pack("{s:O}", "rows", rows);
+}
+
+/* {id, name} of the record under which this one goes on; NULL if the association no longer has it. */
+static json_t *joined_side(const struct viewing *viewing, const char *id)
+{
+    const struct person_entry *entry =
+        viewing_entry(viewing, person_directory_continued(viewing->intake, id));
+    return entry ? json_pack("{s:s s:s}", "id", entry->id, "name", entry->name) : NULL;
+}
+
+/* "joins" {person?}: {rows} of the association's joins that wait for an Undo or have failed, each {id, into, at,
+ * hasFailed, ends?, stays?}.  With a person, only those of their record. */
+json_t *viewing_joins(void *context, const json_t *asked, struct wf_error *error)
+{
+    const struct viewing *viewing = context;
+    const GPtrArray *sorted = person_directory_sorted(viewing->intake, "");
+    const char *person = wf_text_in(asked, "person");
+    /* The two records carry out a join in a moment, so an order that is still there after a minute was refused. */
+    wf_time failed_by = wf_worker_now(viewing->intake->worker) - WF_MINUTE;
+    json_t *rows = json_array();
+    (void)error;
+    for (guint i = 0; i < sorted->len && json_array_size(rows) < JOINS_MAX; i++) {
+        const struct person_entry *entry = sorted->pdata[i];
+        const struct person_join_order *order = entry->join_order;
+        if (!order || !wf_is_staff_of(order->actor, viewing->association) ||
+            !is_asked_for(asked, entry) ||
+            !is_asked_for(asked, person_directory_get(viewing->intake, order->into)))
+            continue;
+        json_auto_t *ends = joined_side(viewing, entry->id);
+        json_auto_t *stays = joined_side(viewing, order->into);
+        const char *one = wf_text_in(ends, "id"), *other = wf_text_in(stays, "id");
+        /* Nothing is left to tell if both are gone, or have become one in another way. */
+        if (strcmp(one, other) != 0 &&
+            (!person[0] || strcmp(person, one) == 0 || strcmp(person, other) == 0))
+            wf_append(rows, json_pack("{s:s s:s s:I s:b s:O* s:O*}", "id", entry->id, "into",
+                                      order->into, "at", (json_int_t)order->due, "hasFailed",
+                                      order->asked_at && order->asked_at <= failed_by, "ends", ends,
+                                      "stays", stays));
+    }
+    return json_pack("{s:o}", "rows", rows);
 }

@@ -401,6 +401,7 @@ int person_views_answer(void *service, struct wf_worker *worker, const ProtobufC
         {WF_VIEW_PEOPLE_HELD_ARCHIVE, view_held_archive},
         {WF_VIEW_PEOPLE_TRAININGS, view_trainings},
         {WF_VIEW_PEOPLE_ERASURES, viewing_erasures},
+        {WF_VIEW_PEOPLE_JOINS, viewing_joins},
         {WF_VIEW_PEOPLE_PROVIDER, viewing_provider},
         {WF_VIEW_PEOPLE_NAMED, viewing_named},
         {WF_VIEW_PEOPLE_SUPERVISORS, viewing_supervisors},

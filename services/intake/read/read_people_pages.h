@@ -38,7 +38,7 @@ json_t *viewing_show(const struct viewing *viewing, const struct person_entry *e
 GPtrArray *viewing_other_records(const struct viewing *viewing, const char *id);
 
 typedef json_t *viewing_f(void *viewing, const json_t *asked, struct wf_error *error);
-viewing_f viewing_ids, viewing_rows, viewing_doubles, viewing_ended,
+viewing_f viewing_ids, viewing_rows, viewing_doubles, viewing_ended, viewing_joins,
     viewing_erasures;                                     /* read_people_lists.c */
 viewing_f viewing_provider, viewing_named, viewing_match; /* read_people_matches.c */
 viewing_f viewing_supervisors;                            /* read_people_supervisors.c */

@@ -17,6 +17,7 @@ static const struct staff_route routes[] = {
     {STAFF_SEARCH, "/A/people", READERS, people_page},
     {STAFF_GET, "/A/people/{}", READERS, person_page},
     STAFF_GET_AND_POST("/A/people/{}/join", STAFF_COORDINATOR, person_join_page),
+    {STAFF_POST, "/A/people/{}/undo-join", STAFF_COORDINATOR, person_undo_join},
     {STAFF_GET, "/A/people/{}/download", STAFF_COORDINATOR, person_copy_page},
     {STAFF_GET, "/A/people/{}/download/file", STAFF_COORDINATOR, person_copy_download},
     STAFF_GET_AND_POST("/A/people/{}/erase", STAFF_COORDINATOR, person_erase_page),

@@ -26,7 +26,7 @@ static const char *address_of(struct page *page, enum wf_message owner)
 static json_t *question_of(struct page *page, const char *view, json_t *arguments)
 {
     static const char *const lists[] = {"ids",      "summary", "deadlines", "doubles",
-                                        "erasures", "book",    NULL};
+                                        "erasures", "joins",   "book",      NULL};
     json_auto_t *asked = arguments ? arguments : json_object();
     wf_put_text(asked, "view", view);
     if (!page->is_stand_in || !g_strv_contains(lists, view) || json_object_get(asked, "only"))

@@ -13,6 +13,7 @@
 #include "applications/applications.h"
 #include "import_person_and_events.h"
 #include "wf_labels.h"
+#include "wf_names.h"
 
 #include "people_texts.def"
 
@@ -357,6 +358,7 @@ void person_page(struct page *page)
 {
     json_t *person = people_one(page, page->id);
     json_t *files = people_files_by(page, "person", page->id);
+    json_t *joins = page_keep(page, person_join_orders(page, page->id));
     if (!person || !files)
         return;
     if (json_object_get(person, "joinedTo")) {
@@ -370,6 +372,7 @@ void person_page(struct page *page)
     add_ended(page, model, person);
     payment_add_debts(page, json_object_get(model, "files"), model);
     add_providers(page, model, person);
+    wf_put(model, "joins", json_incref(joins));
     if (json_object_get(person, "erasesAt"))
         wf_put_text(model, "erases_at", staff_clock(page, wf_number_in(person, "erasesAt")));
     wf_put_text(model, "email_language", wf_label("language", wf_text_in(person, "language"), ""));
@@ -584,6 +587,61 @@ static bool join(struct page *page, const char *other, const json_t *result)
         ->is_ok;
 }
 
+static const char *held_in_words(struct page *page, const json_t *record)
+{
+    const json_t *held = json_object_get(record, "endorsements");
+    const char *words = "";
+    FOR_EACH_IN (one, held) {
+        const char *line = page_format_text(
+            page, wf_text_in(one, "since")[0] ? TEXT_DIFFERS_HOLDS : TEXT_DIFFERS_HOLDS_UNDATED,
+            {"endorsement", wf_text_in(one, "endorsement")}, {"status", wf_text_in(one, "status")},
+            {"since", wf_text_in(one, "since")});
+        words = page_format(page, "%s%s%s", words, words[0] ? "; " : "", line);
+    }
+    return words;
+}
+
+/* A new array of {label, value}, with the same labels for every person.  `record` is their row's model. */
+static json_t *facts_to_compare(struct page *page, const json_t *person, const json_t *record)
+{
+    const char *const facts[][2] = {
+        {TEXT_DIFFERS_NAME, wf_text_in(person, "name")},
+        {TEXT_DIFFERS_EMAIL, wf_text_in(person, "email")},
+        {TEXT_DIFFERS_TOWN, wf_text_in(person, "place")},
+        {TEXT_DIFFERS_PHONE, wf_text_in(person, "phone")},
+        {TEXT_DIFFERS_POSTAL, wf_text_in(person, "enteredPostal")},
+        {TEXT_DIFFERS_HELD, held_in_words(page, record)},
+        {TEXT_DIFFERS_REGISTRY,
+         wf_flag_in(person, "unlisted") ? TEXT_DIFFERS_UNLISTED : TEXT_DIFFERS_LISTED},
+        {TEXT_DIFFERS_MEMBER, people_day(page, person, "memberUntil")},
+        {TEXT_DIFFERS_LANGUAGE, wf_label("language", wf_text_in(person, "language"), "")}};
+    json_t *list = json_array();
+    for (size_t i = 0; i < G_N_ELEMENTS(facts); i++)
+        wf_append(list, json_pack("{s:s s:s}", "label", facts[i][0], "value", facts[i][1]));
+    return list;
+}
+
+/* Adds the facts in which the records differ, and whether nothing but the coordinator's word makes them one person. */
+static void add_differences(struct page *page, json_t *model, const json_t *const both[static 2],
+                            const json_t *records)
+{
+    json_auto_t *first = facts_to_compare(page, both[0], json_array_get(records, 0));
+    json_auto_t *second = facts_to_compare(page, both[1], json_array_get(records, 1));
+    json_t *rows = json_array();
+    for (size_t i = 0; i < json_array_size(first); i++) {
+        const json_t *one = json_array_get(first, i), *other = json_array_get(second, i);
+        if (!json_equal(one, other))
+            wf_append(rows,
+                      json_pack("{s:s s:s s:s}", "label", wf_text_in(one, "label"), "first",
+                                wf_text_in(one, "value"), "second", wf_text_in(other, "value")));
+    }
+    const char *email = wf_text_in(both[0], "email");
+    wf_put(model, "differences", rows);
+    wf_put_flag(model, "may_be_two",
+                !wf_names_are_alike(wf_text_in(both[0], "name"), wf_text_in(both[1], "name")) &&
+                    (!email[0] || g_ascii_strcasecmp(email, wf_text_in(both[1], "email")) != 0));
+}
+
 static void compare(struct page *page, const json_t *person, const json_t *other)
 {
     const json_t *both[] = {person, other};
@@ -597,7 +655,7 @@ static void compare(struct page *page, const json_t *person, const json_t *other
         return;
     if (page->web.is_post && !page_field(page, "look")[0] && join(page, other_id, result)) {
         page_done(page, staff_url(page, "/people/%s", chosen),
-                  json_object_get(result, "ask_active") ? TEXT_JOINED_ACTIVE : TEXT_JOINED);
+                  json_object_get(result, "ask_active") ? TEXT_JOINED_ACTIVE : NULL);
         return;
     }
     json_t *model = people_row_model(page, person), *records = json_array();
@@ -617,6 +675,7 @@ static void compare(struct page *page, const json_t *person, const json_t *other
         with_files += json_array_size(json_object_get(record, "files")) > 0;
         wf_append(records, record);
     }
+    add_differences(page, model, both, records);
     wf_put_flag(model, "is_barred",
                 wf_flag_in(other, "mustStay") && wf_flag_in(person, "mustStay"));
     wf_put_flag(result, "has_files", with_files > 0);
@@ -626,6 +685,12 @@ static void compare(struct page *page, const json_t *person, const json_t *other
     page_show(page, "people_join.html", TEXT_JOIN_TITLE, model);
 }
 
+static bool awaits_join(struct page *page, const char *id)
+{
+    const json_t *orders = page_keep(page, person_join_orders(page, id));
+    return ANY_IN(order, orders, !wf_flag_in(order, "has_failed"));
+}
+
 void person_join_page(struct page *page)
 {
     const char *other_id = page_field(page, "other");
@@ -633,10 +698,16 @@ void person_join_page(struct page *page)
     const json_t *other = wf_id_is_valid(other_id) && strcmp(other_id, page->id) != 0
                               ? people_one(page, other_id)
                               : NULL;
+    /* The result of a second join cannot be shown before the first is done. */
+    const char *busy = awaits_join(page, page->id)            ? page->id
+                       : other && awaits_join(page, other_id) ? other_id
+                                                              : NULL;
     if (!person || page_is_waiting(page))
         return;
     if (json_object_get(person, "joinedTo") || json_object_get(other, "joinedTo"))
         page_done(page, staff_url(page, "/people/%s", page->id), TEXT_JOINED_BEFORE);
+    else if (busy)
+        page_done(page, staff_url(page, "/people/%s", busy), TEXT_JOIN_ANOTHER_WAITS);
     else if (!other)
         offer_others(page, person);
     else

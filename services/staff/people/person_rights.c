@@ -73,6 +73,22 @@ static bool erase(struct page *page)
     return send_erasure(page, /* is_undone */ false)->is_ok;
 }
 
+/* One role of the person here, or an account whose roles have ended.  The link leads to the next step on Staff. */
+static json_t *account_model(struct page *page, const json_t *member)
+{
+    const char *account = wf_text_in(member, "account");
+    unsigned role = (unsigned)wf_required_number(member, "role");
+    bool is_former = role == STAFF_FORMER;
+    wf_time erase_at = wf_number_in(member, "eraseAt");
+    const char *url = is_former ? staff_url(page, "/former-staff/%s", account)
+                                : staff_url(page, "/staff/%s/%s", account, wf_role_code(role));
+    return json_pack("{s:s s:s s:s s:b s:s s:s}", "name", wf_text_in(member, "name"), "email",
+                     wf_text_in(member, "email"), "role", is_former ? "" : staff_role_name(role),
+                     "is_namesake", wf_flag_in(member, "isNamesake"), "erased_at",
+                     erase_at ? staff_clock(page, erase_at) : "", "url",
+                     erase_at || page->is_stand_in ? "" : url);
+}
+
 void person_erase_page(struct page *page)
 {
     const json_t *person = NULL, *own_data = gather(page, &person, false);
@@ -87,10 +103,14 @@ void person_erase_page(struct page *page)
     g_autoptr(GPtrArray) ids = people_ids_noting(
         page, WF_MESSAGE_PEOPLE_READ, json_pack("{s:s}", "besides", page->id), &is_incomplete);
     const json_t *others = people_rows(page, ids, 0, PEOPLE_BULK_MAX);
-    if (!others)
+    const json_t *accounts = staff_ask_rows(
+        page, WF_MESSAGE_TEAM_ASKED, "intake",
+        json_pack("{s:i s:s}", "roles", STAFF_ANY_ROLE | STAFF_FORMER, "person", page->id));
+    if (!others || !accounts)
         return;
     json_t *model = people_row_model(page, person);
     (void)json_object_update_new(model, wf_own_data_erasure(own_data));
+    wf_put(model, "accounts", staff_models(page, accounts, account_model));
     wf_put(model, "others", people_row_models(page, others));
     wf_put_flag(model, "is_incomplete", is_incomplete);
     int64_t left = payment_sum(person, "creditMinor") + payment_sum(person, "surplusMinor");

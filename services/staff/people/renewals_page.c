@@ -230,6 +230,7 @@ static void add_beside(struct page *page, const json_t *summary)
 void people_today(struct page *page)
 {
     person_erasures_today(page);
+    person_joins_today(page);
     const json_t *summary = people_summary(page);
     const json_t *doubles = people_view(page, WF_MESSAGE_PEOPLE_READ, "doubles", NULL);
     people_lines_today(page);

@@ -98,6 +98,8 @@ class Player:
         is_stranger = act.who == "other-portal" and act.person not in world.moved
         before = checks.record(world, act.person) if is_stranger or "!mistake" in act.flags else None
         result = send(world, act)
+        if result.is_done and act.what.endswith("/join"):  # In the workspace, it waits for an Undo.
+            world.move_clock(by="31m")
         if result.is_done and ("toAssociation" in act.fields or act.fields.get("association", acts.association_of(act)) != acts.association_of(act)):
             world.moved.add(act.person)
         world.touched.add(act.person)

@@ -191,6 +191,8 @@ enum person_reason_id person_admit(const struct person_state *state,
         is_staff ? PERSON_REASON_OTHER_ASSOCIATION : PERSON_REASON_OTHER_PORTAL;
     if (event->kind == PERSON_EVENT_INVITED) /* its rule checks the sender's exam office */
         return PERSON_REASON_NONE;
+    if (event->kind == PERSON_EVENT_JOIN_UNDONE) /* its rule checks whose order it is */
+        return PERSON_REASON_NONE;
     if (event->kind == PERSON_EVENT_PICKED)
         return may_pick(state, event) ? PERSON_REASON_NONE : PERSON_REASON_NOT_OWN_WORD;
     /* No one can turn a pick into a person, and only its association's staff answer it. */

@@ -558,6 +558,7 @@ static void free_entry(void *item)
     g_free(entry->endorsed_at);
     g_strfreev(entry->recognized);
     g_free(entry->pick);
+    g_free(entry->join_order);
     free_ended(entry->ended);
     g_free(entry);
 }
@@ -667,6 +668,8 @@ static void put_entry(const struct intake *intake, const struct wf_person_card *
     entry->died_at = list_deaths(&directory->state);
     entry->has_died = directory->state.death_count > 0;
     entry->joined = g_strdup(directory->state.joined);
+    if (directory->state.join_order.into[0])
+        entry->join_order = g_memdup2(&directory->state.join_order, sizeof *entry->join_order);
     entry->addresses = g_ptr_array_ref(addresses);
     read_profile(directory, entry, profile);
     copy_lists(entry, &directory->state);
@@ -888,6 +891,8 @@ void person_directory_plan(struct wf_plan *plan, const char *id, const struct pe
         strcmp(before->joined, after->joined) != 0 || before->death_count != after->death_count ||
         memcmp(before->contacts, after->contacts, sizeof after->contacts) != 0 ||
         before->other_count != after->other_count ||
+        before->join_order.due != after->join_order.due ||
+        before->join_order.asked_at != after->join_order.asked_at ||
         strcmp(fingerprint_ties(before, &ties_before), fingerprint_ties(after, &ties_after)) != 0)
         wf_mirror_touch(plan, &person_directory_source, id);
     keep_earlier_address(plan, id, before, after);

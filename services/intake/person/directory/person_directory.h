@@ -51,6 +51,7 @@ struct person_entry {
     char **name_pairs;          /* of such a person, as wf_name_pairs gives them; else NULL */
     char **recognized;          /* use person_entry_recognized_as */
     struct person_pick *pick;   /* NULL unless the record is a pick */
+    struct person_join_order *join_order; /* NULL unless one waits or has failed */
 };
 
 /* Updates the cache.  Call it once in each answer, before any of the functions below. */

@@ -485,7 +485,7 @@ struct wf_verdict person_rule_schedule(struct person_work *work)
     if (!erasure)
         return person_refuse(PERSON_REASON_ERASURES_FULL);
     if (erasure->due == 0) {
-        erasure->due = work->now + PERSON_ERASURE_UNDO_WINDOW;
+        erasure->due = work->now + PERSON_UNDO_WINDOW;
         save_keeper_serves(erasure, &event->sender.keeper_serves);
     }
     return wf_applied();

@@ -2,12 +2,98 @@
  * record that will continue asks the other to end (person_rule_join).  The other checks that it may, ends, and sends
  * its data (person_rule_end_in).  The first then merges that data into its own (person_rule_take_over).  From then on,
  * the ended record forwards events to the continuing one, and mirrors its data for the applications that still follow
- * the old ID (person_rule_mirror).  `joined` in an event is the state that the other record sent.  See
+ * the old ID (person_rule_mirror).  `joined` in an event is the state that the other record sent.
+ *
+ * A join by staff takes the first two steps twice.  The first time, the other record only keeps the order, which can
+ * be undone there.  When that is due, the record sends it to the first one again (person_rule_join_due).  See
  * SPEC-identity.md, "Two records of one person". */
 #include "person_belonging_core.h"
 #include "person_rules.h"
+#include "wf_staff.h"
 
 #include <string.h>
+
+/* ---- a join by staff waits for its Undo ---- */
+
+bool person_only_orders_join(const struct person_event *event)
+{
+    return event->kind == PERSON_EVENT_JOIN_UNDONE ||
+           ((event->kind == PERSON_EVENT_JOINED || event->kind == PERSON_EVENT_JOINING) &&
+            wf_is_staff(person_actor_of(event)) && !event->is.join.has_waited);
+}
+
+wf_time person_join_due(const struct person_state *state)
+{
+    const struct person_join_order *order = &state->join_order;
+    return order->into[0] && !order->asked_at ? order->due : WF_NEVER;
+}
+
+/* Each count has four bits.  The statuses take the first eight places. */
+int64_t person_holdings(const struct person_state *state, const char *actor)
+{
+    int64_t counts = (int64_t)state->other_count << 32 | (int64_t)(state->death_count > 0) << 36;
+    FOR_EACH (standing, standings, state) {
+        if (wf_is_staff_of(actor, standing->association))
+            counts += (int64_t)1 << 4 * (standing->status & 7);
+    }
+    return counts;
+}
+
+/* A new order replaces one that has failed. */
+static struct wf_verdict keep_order(struct person_work *work)
+{
+    const struct person_event *event = work->event;
+    struct person_join_order *order = &work->after->join_order;
+    memcpy(order->into, event->is.join.person, sizeof order->into);
+    memcpy(order->actor, event->is.join.portal, sizeof order->actor);
+    memcpy(order->event, event->is.join.event, sizeof order->event);
+    order->due = work->now + PERSON_UNDO_WINDOW;
+    order->asked_at = 0;
+    order->same_payments = event->same_payments;
+    order->same_hours = event->same_hours;
+    order->holdings = person_holdings(work->after, order->actor);
+    order->into_holdings = event->is.join.holdings;
+    return wf_applied();
+}
+
+/* True if the order that comes back after its wait still stands, and both records hold what they held.  Otherwise
+ * the join could, say, override a resignation that no one has weighed. */
+static bool is_as_ordered(const struct person_state *state, const struct person_event *event)
+{
+    const struct person_join_order *order = &state->join_order;
+    return order->asked_at && strcmp(order->into, event->is.join.person) == 0 &&
+           order->holdings == person_holdings(state, order->actor) &&
+           order->into_holdings == event->is.join.holdings;
+}
+
+/* Why staff cannot order a join of this record now, or carry out the one that has waited; or NONE. */
+static enum person_reason_id why_staff_cannot_join(const struct person_work *work)
+{
+    if (!wf_is_staff(person_actor_of(work->event)))
+        return PERSON_REASON_NONE;
+    if (work->after->state == PERSON_NONE) /* as after the Undo of its import */
+        return PERSON_REASON_UNKNOWN;
+    return person_join_due(work->after) == WF_NEVER ? PERSON_REASON_NONE
+                                                    : PERSON_REASON_JOIN_WAITING;
+}
+
+struct wf_verdict person_rule_join_due(struct person_work *work)
+{
+    work->after->join_order.asked_at = work->now;
+    person_push(work, PERSON_REPEAT_JOIN, 0);
+    return wf_applied();
+}
+
+struct wf_verdict person_rule_undo_join(struct person_work *work)
+{
+    struct person_join_order *order = &work->after->join_order;
+    char association[STAFF_SCOPE_MAX + 1];
+    if (strcmp(order->into, work->event->is.join.person) != 0 ||
+        !wf_is_staff_of(work->event->meta.actor, wf_staff_association(order->actor, association)))
+        return person_refuse(PERSON_REASON_NO_JOIN);
+    memset(order, 0, sizeof *order);
+    return wf_applied();
+}
 
 /* ---- joining two records: the one that continues ---- */
 
@@ -33,6 +119,8 @@ struct wf_verdict person_rule_join(struct person_work *work)
     }
     if (person_erasure_due(after, NULL) != WF_NEVER)
         return person_refuse(PERSON_REASON_ERASURE_WAITING);
+    if (why_staff_cannot_join(work) != PERSON_REASON_NONE)
+        return person_refuse(why_staff_cannot_join(work));
     if (after->other_count == PERSON_OTHERS)
         return person_refuse(PERSON_REASON_OTHERS_FULL);
     person_set_known_and_keeper(work);
@@ -295,6 +383,15 @@ struct wf_verdict person_rule_end_in(struct person_work *work)
         if (person_belongs_to(after, work->event->is.join.erased.ids[i]))
             return person_refuse(PERSON_REASON_JOINED_ERASED);
     }
+    if (why_staff_cannot_join(work) != PERSON_REASON_NONE)
+        return person_refuse(why_staff_cannot_join(work));
+    if (person_only_orders_join(work->event))
+        return keep_order(work);
+    if (work->event->is.join.has_waited && !is_as_ordered(after, work->event))
+        return person_refuse(PERSON_REASON_JOIN_OUTDATED);
+    /* An order to end in a third record stays, so that staff learn that it has failed. */
+    if (strcmp(after->join_order.into, work->event->is.join.person) == 0)
+        memset(&after->join_order, 0, sizeof after->join_order);
     after->state = PERSON_JOINED;
     memcpy(after->joined, work->event->is.join.person, sizeof after->joined);
     person_push(work, PERSON_SEND_ALL, 0);

@@ -122,7 +122,29 @@ static int add_deaths(struct intake *intake, const char *association, const json
     return 0;
 }
 
-/* {roles, everywhere?, needs?}: the staff with these roles, in slices.  With {everywhere}, operations gets the staff
+/* Keeps the rows of the accounts whose own record the person's is, or may be, as `isNamesake` then says. */
+static int keep_accounts_of(struct intake *intake, const char *association, const char *person,
+                            json_t *team, struct wf_error *error)
+{
+    if (own_refresh(intake, error))
+        return -1;
+    bool is_known = person_entry_is_known_at(person_directory_get(intake, person), association);
+    for (size_t i = json_array_size(team); i-- > 0;) {
+        json_t *row = json_array_get(team, i);
+        struct own own;
+        own_open_as_read(&own, intake, wf_text_in(row, "account"), association);
+        enum own_kind kind = is_known ? own_relation(&own, person) : OWN_OTHER;
+        own_close(&own);
+        if (kind == OWN_OTHER)
+            (void)json_array_remove(team, i);
+        else
+            wf_put_flag(row, "isNamesake", kind == OWN_NAMESAKE);
+    }
+    return 0;
+}
+
+/* {roles, everywhere?, needs?, person?}: the staff with these roles, in slices.  With a {person}, only the accounts at
+ * this association that may be theirs.  With {everywhere}, operations gets the staff
  * of all scopes.  Any other scope gets its own, the auditors of all associations, and the network's exam office.
  * "hasOperations" says only whether operations has anyone.  The question is refused if the account {needs} is
  * damaged. */
@@ -133,10 +155,13 @@ int account_team_answer(void *service, struct wf_worker *worker, const ProtobufC
     const Endorse__V1__StaffQuestion *question = (const void *)payload;
     (void)worker, (void)id, (void)state;
     json_auto_t *asked = json_loads(question->json, 0, NULL);
-    bool asks_everywhere = wf_flag_in(asked, "everywhere");
+    bool asks_everywhere = wf_flag_in(asked, "everywhere") && !wf_text_in(asked, "person")[0];
     bool gets_all_staff = asks_everywhere && strcmp(question->association, STAFF_OPS) == 0;
     json_auto_t *team = account_team(service, gets_all_staff ? "" : question->association,
                                      (uint32_t)wf_number_in(asked, "roles"), error);
+    const char *person = wf_text_in(asked, "person");
+    if (team && person[0] && keep_accounts_of(service, question->association, person, team, error))
+        return -1;
     json_auto_t *auditors =
         team && asks_everywhere && !gets_all_staff
             ? account_team(service, STAFF_OPS,
