@@ -106,6 +106,7 @@ int gateway_create(struct gateway **out, struct wf_worker *worker, struct wf_err
     gateway->site = (struct page_site){.style = &gateway_style, .worker = worker};
     gateway->config = wf_worker_config(worker);
     gateway->materials = wf_materials_new();
+    gateway->materials->withholds_samples = !wf_config_flag(gateway->config, "sandbox");
     gateway->brandings = g_new0(struct wf_brandings, 1);
     gateway->preferences = registry_preferences_create();
     gateway->drawings = draw_queue_create();

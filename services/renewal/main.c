@@ -42,6 +42,7 @@ static int open_renewal(struct wf_worker *worker, void **service, struct wf_erro
     standing_service_init(renewal);
     *service = renewal;
     renewal->policy.ethics = renewal->ethics = wf_materials_new();
+    renewal->ethics->withholds_samples = !wf_config_flag(wf_worker_config(worker), "sandbox");
     renewal->ethics_folder = wf_config_text(wf_worker_config(worker), "ethics_dir");
     if (read_ethics(renewal, error) == 0)
         return 0;

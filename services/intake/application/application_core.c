@@ -675,6 +675,8 @@ struct wf_verdict application_apply(struct application_work *work)
     reason = application_admit(work);
     if (reason != APPLICATION_REASON_NONE)
         return application_refuse(reason);
+    if (application_defers_rater(work))
+        return wf_ignored();
     work->after->takes_later_checks |= work->event->has_findings;
     struct wf_verdict verdict = transitions[work->event->kind][work->after->state](work);
     reason =

@@ -52,6 +52,7 @@ int intake_open(struct intake *intake, struct wf_error *error)
     if (!wf_id_is_valid(intake->exam_office))
         return wf_fail(error, WF_CONFIG, "exam_office must be the code of an association");
     intake->policy.materials = intake->materials = wf_materials_new();
+    intake->materials->withholds_samples = !wf_config_flag(config, "sandbox");
     if (wf_config_key(config, "person-key", intake->person_key, error) < 0 ||
         wf_config_key(config, "essay-key", intake->essay_key, error) < 0 ||
         wf_config_key(config, "desk-key", intake->desk_key, error) < 0)

@@ -8,6 +8,9 @@
 bool application_follow_materials(struct application_work *work);
 /* Whether the submission waits, because reviewers here would go by competencies that are not chosen yet. */
 bool application_awaits_competencies(const struct application_work *work);
+/* Whether the event is the answer of a rater's record, which would send them a form that is not chosen yet.  The record
+ * is asked again after the choice. */
+bool application_defers_rater(const struct application_work *work);
 /* Whether the deadline `ends` waits for its letter, or for a material. */
 bool application_is_on_hold(const struct application_state *state, wf_time ends);
 /* application_letters_core.c: moves the deadline `ends` by days that were lost. */

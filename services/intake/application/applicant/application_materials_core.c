@@ -29,6 +29,15 @@ static bool is_unasked(const struct application_rater *rater)
     return !rater->asked && application_rating_is_open(rater);
 }
 
+bool application_defers_rater(const struct application_work *work)
+{
+    const struct application_facts *facts = &work->event->is.facts;
+    return work->event->kind == APPLICATION_EVENT_PERSON_FACTS && facts->role == ROLE_RATER &&
+           ANY(rater, raters, work->after,
+               is_unasked(rater) && strcmp(rater->id, facts->person) == 0) &&
+           application_lacks_material(work->policy, work->after, WF_MATERIAL_RATING, work->now);
+}
+
 /* Essays answer one exam only, so they go on waiting for that sample if the association publishes another. */
 static bool has_withheld_essays(const struct application_work *work)
 {
