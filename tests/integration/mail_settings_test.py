@@ -35,6 +35,7 @@ def check_without_relay(system, case):
     ctl = system.doors.ctl
     code, status = said(system.doors.endorsectl, "--state", system.state, "status")
     assert code == 0 and "waits if it needs smtp_url, public_url, desk_url, staff_url" in status, status
+    ctl("materials", "adopt", ASSOCIATION)
     system.doors.publish(PORTAL, case.opening())
     robin = Workspace(system).add("coordinator", ASSOCIATION)
     ctl("staff", "add", STAFF, "--name", "Pat Example", "--role", "operations")
