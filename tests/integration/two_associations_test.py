@@ -321,6 +321,64 @@ def check_naming_reveals_nothing(system, relay, east, west):
                          providerId=provider) == result
 
 
+def check_a_supervisor_needs_proof(system, _relay, east, west):
+    """West's supervisors have the numbers of East's people, and are judged like one whose number no one else uses."""
+    def mentor(key):
+        east.enter(key, endorsed=False)
+        east.tell("standing.imported", f"person/{key}", association=MASS, category="MHS", ageLine="IMH",
+                  endorsedOn="2015-06-15", renewedUntilOn=day(0)[:4] + "-12-31", importId="old")
+        system.wait_quiet()
+
+    def supervised(side, key, supervisor):
+        side.name(key, "Vera Supervised")
+        side.tell("standing.imported", f"person/{key}", association=side.association, category="FS", ageLine="ECMH",
+                  endorsedOn="2020-06-15", renewedUntilOn=day(0)[:4] + "-12-31", importId="old")
+        assert "applied" == side.tell("application.registered", f"application/{key}", association=side.association, personId=key,
+                                      category="FS", ageLine="IMH", registeredOn=day(5)) \
+            == side.tell("application.rsc.added", f"application/{key}", entryId="r", providerId=supervisor,
+                         hoursHundredths=2400, fromOn=day(500), untilOn=day(30)) \
+            == side.tell("application.rating.received", f"application/{key}", raterId=supervisor, role="RATER_RSC_PROVIDER",
+                         receivedOn=day(1), recommended=True, keptBy="office") \
+            == side.tell("renewal.activity.added", f"person/{key}", activityId="h", rscHundredths=1200, fromOn=day(1),
+                         untilOn=day(0), providerId=supervisor)
+
+    def judged(side, key):
+        system.wait_quiet()
+        return [side.portal.get(f"/v1/applications/{key}").json["requirements"],
+                side.portal.get(f"/v1/people/{key}").json["renewals"]]
+
+    mentor("1001"), mentor("1002")
+    for number in "1001", "1003", "1901":
+        supervised(west, f"under-{number}", number)
+    mentor("1003")
+    unused = judged(west, "under-1901")
+    assert judged(west, "under-1001") == judged(west, "under-1003") == unused
+    seen = west.reads(*(f"/{page}/under-{number}" for page in ("applications", "people") for number in ("1001", "1003")))
+    assert "Aardvark 100" not in seen
+
+    # The address on record is proof, and so is an operator's word until it is taken back.
+    west.address("1001", "1001@home.example")
+    proven = judged(west, "under-1001")
+    assert proven[0] != unused[0] and proven[1] != unused[1], proven
+    rule(system, "confirm", "1003", "--portal", "west")
+    assert judged(west, "under-1003") == proven
+    rule(system, "separate", "1003", "--portal", "west")
+    assert judged(west, "under-1003") == unused
+
+    # What West verifies of its own 1004 counts there, and not for East's.
+    east.enter("1004", endorsed=False)
+    supervised(east, "east-1004", "1004"), supervised(west, "under-1004", "1004")
+    before = judged(east, "east-1004")
+    west.tell("person.endorsement.verified", "person/1004", association=VIRGINIA, category="MHS", ageLine="IMH", fromOn="2015-06-15")
+    assert judged(west, "under-1004") == proven and judged(east, "east-1004") == before
+
+    # A prefix says whose person is meant.
+    assert system.doors.run("portals", "set", "east", "--id-prefix", "ma-") == 0
+    mentor("ma-1001")
+    supervised(west, "under-prefixed", "ma-1001")
+    assert judged(west, "under-prefixed") == proven
+
+
 def main():
     with contextlib.closing(Relay()) as relay, System(settings=relay.settings()) as system:
         system.add_portal("east", MASS)
@@ -329,7 +387,8 @@ def main():
         wait_until("the portals", lambda: east.portal.get("/v1/associations").status == west.portal.get("/v1/associations").status == 200)
         for check in (check_every_order, check_confirmation_and_the_way_back, check_one_person_of_two_associations,
                       check_each_has_its_own_part_of_a_shared_person,
-                      check_a_namesake_is_no_proof, check_naming_reveals_nothing, check_a_rater_in_doubt_is_not_asked):
+                      check_a_namesake_is_no_proof, check_naming_reveals_nothing, check_a_rater_in_doubt_is_not_asked,
+                      check_a_supervisor_needs_proof):
             check(system, relay, east, west)
 
 

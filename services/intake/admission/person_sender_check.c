@@ -67,6 +67,7 @@ struct checking {
     Endorse__V1__SenderChecked found;
     struct competency_lists lists;
     const char *serves[PERSON_ASSOCIATIONS], *keeper_serves[PERSON_ASSOCIATIONS];
+    char unproven_at[32];
 };
 
 /* True for what renewal or a joined record reports to a person, of which only the audience is looked up. */
@@ -104,7 +105,49 @@ static int look_up_served(struct checking *checking, const char *actor, struct w
     return 0;
 }
 
+/* Notes that a supervisor's ID needs proof at the association, unless it can only mean the person in
+ * `checking->person`.  An unused ID needs it too, because another portal may use it tomorrow. */
+static int check_supervisor(struct checking *checking, const char *actor, const char *id,
+                            const char *association, struct wf_error *error)
+{
+    if (!person_is_portal(actor) || strcmp(checking->person->keeper, actor) == 0)
+        return 0;
+    if (look_up_served(checking, actor, error))
+        return -1;
+    const struct person_sender *sender = &checking->sender;
+    bool is_own = false;
+    for (int32_t i = 0; i < sender->serves.count; i++)
+        is_own |= person_is_home(checking->person, sender->serves.ids[i], &sender->keeper_serves);
+    if (is_own || !portal_id_may_clash(portal_cards_as_read(checking->intake), actor, id))
+        return 0;
+    (void)g_strlcpy(checking->unproven_at, association, sizeof checking->unproven_at);
+    checking->found.unproven_at = checking->unproven_at;
+    return 0;
+}
+
 /* ---- events of applications ---- */
+
+static bool names_supervisor(const struct checking *checking)
+{
+    const ProtobufCMessage *event = checking->message;
+    Endorse__V1__RaterRole role;
+    switch (checking->meta->message) {
+    case WF_MESSAGE_RATER_NAMED:
+        role = ((const Endorse__V1__RaterNamed *)event)->role;
+        break;
+    case WF_MESSAGE_RATER_REPLACED:
+        role = ((const Endorse__V1__RaterReplaced *)event)->role;
+        break;
+    case WF_MESSAGE_RATING_RECEIVED:
+        role = ((const Endorse__V1__RatingReceived *)event)->role;
+        break;
+    default:
+        return checking->meta->message == WF_MESSAGE_WORK_ADDED ||
+               checking->meta->message == WF_MESSAGE_RSC_ADDED;
+    }
+    return role == ENDORSE__V1__RATER_ROLE__RATER_SUPERVISOR ||
+           role == ENDORSE__V1__RATER_ROLE__RATER_RSC_PROVIDER;
+}
 
 static int check_registration(struct checking *checking, struct wf_error *error)
 {
@@ -243,6 +286,9 @@ static int check_application(struct checking *checking, struct wf_error *error)
          application_find_twins(checking->intake, file, id, &twins, error)) ||
         person_check_read(checking->intake, id, checking->person, error))
         return -1;
+    if (names_supervisor(checking) &&
+        check_supervisor(checking, meta->actor, id, file->registration.association, error))
+        return -1;
     checking->found.has_part = twins.has_part;
     checking->found.is_assigned = twins.is_assigned;
     /* Flag a new application of an erased person, or it would store their data again. */
@@ -326,17 +372,36 @@ static bool needs_no_cards(const struct checking *checking, const char *actor,
             person->erasure_count == 0);
 }
 
-/* Flags hours whose sender means someone else by the provider's ID, so that they are refused. */
+/* Hours name no association, so this is the first of the portal's that has the person, or else its first. */
+static int find_association_of_hours(struct checking *checking, const char *actor,
+                                     char association[static 32], struct wf_error *error)
+{
+    const struct person_associations *serves = &checking->sender.serves;
+    if (person_check_read(checking->intake, checking->meta->self.id, checking->person, error) ||
+        look_up_served(checking, actor, error))
+        return -1;
+    for (int32_t i = serves->count; i-- > 0;) {
+        if (person_belongs_to(checking->person, serves->ids[i]) || (i == 0 && !association[0]))
+            memcpy(association, serves->ids[i], sizeof serves->ids[i]);
+    }
+    return 0;
+}
+
+/* Flags hours whose sender means someone else by the provider's ID, so that they are refused, or may mean someone
+ * else. */
 static int check_provider(struct checking *checking, const char *actor,
                           const ProtobufCMessage *hours, struct wf_error *error)
 {
     const char *provider = wf_named_text(hours, "provider_id");
+    char association[32] = "";
     if (!provider[0])
         return 0;
-    if (person_check_read(checking->intake, provider, checking->person, error))
+    if ((person_is_portal(actor) &&
+         find_association_of_hours(checking, actor, association, error)) ||
+        person_check_read(checking->intake, provider, checking->person, error))
         return -1;
     checking->found.is_different = person_is_mistaken(checking->person, actor, "");
-    return 0;
+    return check_supervisor(checking, actor, provider, association, error);
 }
 
 static size_t list_of(struct person_associations *list, const char **texts)
@@ -447,6 +512,10 @@ static int check_person(struct checking *checking, struct wf_arena *arena, struc
             ? wf_current_read(checking->intake->worker, &person_machine, id, checking->person,
                               error)
             : person_check_record(checking->intake, &person_machine, id, checking->person, error))
+        return -1;
+    if (event->descriptor == &endorse__v1__endorsement_verified__descriptor &&
+        !person_is_unclaimed(checking->person) &&
+        check_supervisor(checking, actor, id, wf_named_text(event, "association"), error))
         return -1;
     bool may_edit = message == WF_MESSAGE_ACTIVITY_ADDED &&
                     person_find_activity_by_sent_id(checking->person, sent_to,

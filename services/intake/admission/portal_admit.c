@@ -76,6 +76,12 @@ static bool is_reserved_for_other(const struct act *act, const char *id)
            !(portal_card_allows_association(owner, act->association) || is_made_here(id));
 }
 
+bool portal_id_may_clash(const struct portal_cards *cards, const char *actor, const char *id)
+{
+    const struct portal_card *sender = portal_cards_of_actor(cards, actor);
+    return sender && !sender->id_prefix[0] && !portal_prefix_owner(cards, id) && !is_made_here(id);
+}
+
 /* Refuses a new ID that breaks a portal's prefix.  Only an ID that breaks one is looked up. */
 static int admit_id(const struct act *act, const char *kind, const char *id, bool is_subject,
                     struct wf_error *error)

@@ -9,6 +9,8 @@
 /* wf_domain.screen: refuses an act before it is stored, and sets `reason`. */
 int portal_admit(void *service, const struct wf_event_meta *meta, const ProtobufCMessage *payload,
                  const char **reason, struct wf_error *error);
+/* True if the portal may mean its own person by an ID that another portal uses too, since no prefix tells them apart. */
+bool portal_id_may_clash(const struct portal_cards *cards, const char *actor, const char *id);
 /* The events of a testing vendor. */
 bool portal_vendor_sends(enum wf_message message);
 /* For a PortalPut or a PortalSet: WF_DENIED if its prefix overlaps another, or if others use such IDs. */

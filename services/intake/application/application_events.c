@@ -312,6 +312,20 @@ DECODING(grant_answered, GrantAnswered)
     PAYLOAD_DATE(reader, is->answer.endorsed_since, from, held_since_on);
     PAYLOAD_DATE(reader, is->answer.endorsed_until, from, renewal_due_on);
 }
+/* Without proof, all may be a stranger's but what the application's own association has put on the record. */
+static void fill_unproven(const Endorse__V1__PersonFacts *from, struct application_facts *facts)
+{
+    bool is_unproven = false;
+    for (size_t i = 0; i < from->n_unproven; i++)
+        is_unproven |= strcmp(from->unproven[i], from->member_of) == 0;
+    for (int32_t i = 0; is_unproven && i < facts->span_count; i++) {
+        const Endorse__V1__EndorsedSpan *span = from->endorsed[i];
+        if (!span->linked_at[0] && strcmp(span->association, from->member_of) != 0)
+            facts->unproven_spans |= 1u << i;
+    }
+    facts->is_join_unproven =
+        is_unproven && (from->n_recognized == 0 || !from->recognized[0]->endorsed_id[0]);
+}
 DECODING(person_facts, PersonFacts)
 {
     is->facts.role = (int32_t)from->role;
@@ -337,6 +351,7 @@ DECODING(person_facts, PersonFacts)
         (int32_t)(from->n_opposed < APPLICATION_OPPOSED ? from->n_opposed : APPLICATION_OPPOSED);
     for (size_t i = 0; i < from->n_endorsed && i < APPLICATION_FACT_SPANS; i++)
         fill_span(reader, from->endorsed[i], &is->facts.spans[is->facts.span_count++]);
+    fill_unproven(from, &is->facts);
 }
 DECODING(mail_reported, MailReported)
 {
@@ -599,6 +614,7 @@ void application_decode_check(const ProtobufCMessage *payload, struct applicatio
     event->names_unrecognized = found->is_unrecognized;
     event->names_erased = found->is_erased;
     event->names_undescribed = found->is_undescribed;
+    event->names_unproven = found->unproven_at[0] != '\0';
     event->names_involved = found->has_part;
     event->names_assigned = found->is_assigned;
     event->grant_has_moved = found->has_moved;

@@ -161,6 +161,8 @@ static void link_person(struct planning *planning, const struct application_effe
     message.portal = planning->after->portal;
     message.role = (Endorse__V1__LinkRole)effect->link.role;
     message.ended = effect->link.ended;
+    message.is_unproven =
+        application_is_unproven(planning->after, linked_person(planning->after, effect));
     message.is_opposed =
         effect->link.role == ROLE_APPLICANT && application_is_opposed(planning->after);
     wf_plan_send(planning->outcomes.plan, WF_MESSAGE_APPLICATION_LINKED,

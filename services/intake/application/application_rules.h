@@ -221,8 +221,6 @@ bool application_emerging_over(struct application_work *work);
 /* Links a provider or supervisor to their record, which answers with their endorsements. */
 enum application_reason_id application_add_provider(struct application_work *work,
                                                     const char *person, bool look_only);
-/* Replaces the person's known endorsements with those in the event; true if they differ. */
-bool application_take_spans(struct application_work *work);
 /* A reviewer who was assigned earlier has not decided. */
 bool application_earlier_waits(const struct application_state *state, int32_t index);
 void application_forget_reviews(struct application_state *state);

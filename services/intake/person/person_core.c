@@ -212,6 +212,7 @@ const struct wf_sparse person_layout = {
      WF_SPARSE_LIST(person_state, activities, activity_count),
      WF_SPARSE_LIST(person_state, contacts, contact_count),
      WF_SPARSE_LIST(person_state, known.claims, known.claim_count),
+     WF_SPARSE_LIST(person_state, known.unproven, known.unproven_count),
      WF_SPARSE_LIST(person_state, erasures, erasure_count),
      WF_SPARSE_LIST(person_state, changes, change_count)}};
 
@@ -243,6 +244,8 @@ struct wf_verdict person_step(const void *policy, const void *before, const void
         finish(&work, before);
     else if (person->other_count > 0)
         person_push(&work, PERSON_SEND_OTHERS, 0);
+    if (verdict.step == WF_APPLIED)
+        person_follow_proof(&work, person);
     return verdict;
 }
 
@@ -257,15 +260,15 @@ wf_time person_next_deadline(const void *policy, const void *state)
 bool person_is_valid(const void *state, const char **broken)
 {
     const struct person_state *p = state;
-    bool bounded = p->membership_count <= PERSON_MEMBERSHIPS &&
-                   p->erasure_count <= PERSON_ERASURES && p->enrolment_count <= PERSON_ENROLMENTS &&
-                   p->contact_count <= PERSON_CONTACTS && p->link_count <= PERSON_LINKS &&
-                   p->other_count <= PERSON_OTHERS && p->portal_count <= PERSON_PORTALS &&
-                   p->standing_count <= PERSON_STANDINGS && p->known.claim_count <= PERSON_CLAIMS &&
-                   p->known.hold_count <= PERSON_ASSOCIATIONS &&
-                   p->change_count <= PERSON_CHANGES && p->activity_count <= PERSON_ACTIVITIES &&
-                   p->recognition_count <= PERSON_RECOGNITIONS && p->span_count <= PERSON_SPANS &&
-                   p->joint_count <= PERSON_JOINT;
+    bool bounded =
+        p->membership_count <= PERSON_MEMBERSHIPS && p->erasure_count <= PERSON_ERASURES &&
+        p->enrolment_count <= PERSON_ENROLMENTS && p->contact_count <= PERSON_CONTACTS &&
+        p->link_count <= PERSON_LINKS && p->other_count <= PERSON_OTHERS &&
+        p->portal_count <= PERSON_PORTALS && p->standing_count <= PERSON_STANDINGS &&
+        p->known.claim_count <= PERSON_CLAIMS && p->known.hold_count <= PERSON_ASSOCIATIONS &&
+        p->known.unproven_count <= PERSON_ASSOCIATIONS && p->change_count <= PERSON_CHANGES &&
+        p->activity_count <= PERSON_ACTIVITIES && p->recognition_count <= PERSON_RECOGNITIONS &&
+        p->span_count <= PERSON_SPANS && p->joint_count <= PERSON_JOINT;
     bool blank = p->link_count == 0 && p->name.length == 0 && p->email.length == 0;
     if (!bounded)
         *broken = "every collection is bounded";

@@ -114,6 +114,7 @@ DECODING(linked, ApplicationLinked)
     event->is.linked.link.role = (int32_t)from->role;
     event->is.linked.ended = from->ended;
     event->is.linked.is_opposed = from->is_opposed;
+    event->is.linked.is_unproven = from->is_unproven;
     event->is.linked.asked = from->asked;
 }
 
@@ -331,6 +332,8 @@ DECODING(provider_asked, ProviderAsked)
     PAYLOAD_TEXT(reader, event->is.asked.link.association, from, linked_at);
     event->is.asked.link.role = from->linked_at[0] ? LINKED_RECOGNIZED : LINKED_SUPERVISED;
     event->is.asked.ended = from->ended;
+    PAYLOAD_TEXT(reader, event->is.asked.unproven.association, from, unproven_at);
+    PAYLOAD_TEXT(reader, event->is.asked.unproven.portal, from, portal);
     PAYLOAD_TEXT(reader, event->is.asked.activity, from, activity_id);
     PAYLOAD_DATE(reader, event->is.asked.on, from, on);
 }
@@ -343,6 +346,8 @@ DECODING(provider_told, ProviderTold)
     PAYLOAD_TEXT(reader, event->is.provided.linked_at, from, linked_at);
     PAYLOAD_TEXT(reader, event->is.provided.continues_as, from, continues_as);
     PAYLOAD_TEXT(reader, event->is.provided.unchecked_at, from, unchecked_at);
+    for (size_t i = 0; i < from->n_unproven; i++)
+        person_associations_add(&event->is.provided.unproven, from->unproven[i]);
     for (size_t i = 0; i < from->n_endorsed && i < PERSON_SPANS; i++) {
         struct person_span *span = &event->is.provided.spans[event->is.provided.span_count++];
         span->category = (int32_t)from->endorsed[i]->category;
@@ -640,6 +645,7 @@ static void decode_sender(const ProtobufCMessage *payload, struct person_sender 
     sender->passes_keeper = found->passes_keeper;
     sender->is_alike = found->is_alike;
     sender->names_different = found->is_different;
+    (void)snprintf(sender->unproven_at, sizeof sender->unproven_at, "%s", found->unproven_at);
     for (size_t i = 0; i < found->n_serves; i++)
         person_associations_add(&sender->serves, found->serves[i]);
     for (size_t i = 0; i < found->n_keeper_serves; i++)

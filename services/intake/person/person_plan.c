@@ -53,6 +53,7 @@ struct facts {
     Endorse__V1__EndorsedSpan *list[PERSON_SPANS];
     char from[PERSON_SPANS][WF_DATE_TEXT], until[PERSON_SPANS][WF_DATE_TEXT];
     const char *mistaken[PERSON_CLAIMS], *opposed[PERSON_OPPOSED_SENT_MAX];
+    const char *unproven[PERSON_ASSOCIATIONS];
     char member_until[WF_DATE_TEXT], enrolled_until[WF_DATE_TEXT];
     Endorse__V1__SanctionTold sanction;
     char sanction_ended[WF_DATE_TEXT];
@@ -78,6 +79,10 @@ static void fill_spans(struct facts *facts, const struct person_state *state,
         row->association = state->spans[i].association;
         row->vetted = state->spans[i].category == 0;
         row->linked_at = state->spans[i].linked_at;
+        /* What an association verified without proof may be about someone else, so it counts only there. */
+        if (span.is_verified && !span.linked_at[0] &&
+            person_is_unproven_at(state, span.association))
+            row->linked_at = row->association;
         row->is_given_up = person_has_given_up(state, &state->spans[i]);
         facts->list[facts->message.n_endorsed++] = row;
     }
@@ -126,6 +131,11 @@ static void fill_facts(struct facts *facts, const struct person_planning *person
     for (int32_t i = 0; i < state->known.claim_count; i++) {
         if (state->known.claims[i].finding == PERSON_DIFFERENT)
             facts->mistaken[message->n_mistaken++] = person_claim_party(&state->known.claims[i]);
+    }
+    message->unproven = facts->unproven;
+    for (int32_t i = 0; i < state->known.unproven_count; i++) {
+        if (person_is_unproven_at(state, state->known.unproven[i].association))
+            facts->unproven[message->n_unproven++] = state->known.unproven[i].association;
     }
 }
 
@@ -181,6 +191,8 @@ void person_send_facts(struct wf_plan *plan, const Endorse__V1__PersonFacts *fac
         periods.endorsed = message.endorsed;
         periods.n_endorsed = message.n_endorsed;
         periods.unchecked_at = facts->unchecked_at;
+        periods.unproven = facts->unproven;
+        periods.n_unproven = facts->n_unproven;
         periods.linked_at = link->association;
         periods.continues_as = link->association[0] ? facts->continues_as : "";
         wf_plan_send(plan, WF_MESSAGE_PROVIDER_TOLD, link->application, &periods.base);
@@ -374,6 +386,10 @@ static void send_subscription(const struct person_planning *person, const char *
     message.activity_id = hours ? hours->id : "";
     message.on = on;
     message.linked_at = linked_at;
+    if (hours && hours->unproven_at[0] && person_is_portal(person->event->meta.actor)) {
+        message.unproven_at = hours->unproven_at;
+        message.portal = person->event->meta.actor;
+    }
     message.ended = ends;
     wf_plan_send(person->outcomes.plan, WF_MESSAGE_PROVIDER_ASKED, record, &message.base);
 }

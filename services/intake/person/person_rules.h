@@ -109,6 +109,10 @@ void person_note_keeper(struct person_work *work);
 void person_forget_replaced(struct person_state *state);
 /* Gives the record to an association that had it without proof, once all others have erased the person. */
 void person_hand_over(struct person_work *work, const char *association);
+/* Notes that the portal has used the ID for a supervisor at the association.  "": it has not. */
+void person_note_unproven(struct person_state *state, const char *portal, const char *association);
+/* Tells followers the periods again if this step has brought proof, or has shown that it is needed. */
+void person_follow_proof(struct person_work *work, const struct person_state *before);
 void person_take_claims(struct person_state *after, const struct person_state *joined);
 /* Compares a name or an address from a portal that may not change it, and keeps the finding. */
 person_rule person_compare_only;

@@ -86,10 +86,10 @@ static bool knows_all(const struct application_state *state, const struct applic
     return index == facts->span_count;
 }
 
-bool application_take_spans(struct application_work *work)
+/* Replaces the person's known endorsements; true if they differ. */
+static bool take_spans(struct application_work *work, const struct application_facts *facts)
 {
     struct application_state *after = work->after;
-    const struct application_facts *facts = &work->event->is.facts;
     int32_t kept = 0;
     if (knows_all(after, facts))
         return false;
@@ -159,6 +159,32 @@ const char *application_who_provided(const struct application_state *state, cons
     return provider && provider->continues_as[0] ? provider->continues_as : person;
 }
 
+/* The first entry with a provider settles it, so that hours keep the meaning that they were stored with. */
+bool application_is_unproven(const struct application_state *state, const char *person)
+{
+    const struct application_provider *provider = application_provider_of(state, person);
+    return provider
+               ? provider->is_unproven
+               : ANY(rater, raters, state, rater->is_unproven && strcmp(rater->id, person) == 0);
+}
+
+/* The event's facts about a rater or a provider, without those that may be a stranger's. */
+static struct application_facts trusted_facts(const struct application_work *work)
+{
+    const struct application_facts *sent = &work->event->is.facts;
+    struct application_facts facts = *sent;
+    if (!application_is_unproven(work->after, sent->person))
+        return facts;
+    facts.span_count = 0;
+    for (int32_t i = 0; i < sent->span_count; i++) {
+        if (!(sent->unproven_spans >> i & 1))
+            facts.spans[facts.span_count++] = sent->spans[i];
+    }
+    if (sent->is_join_unproven)
+        memset(facts.continues_as, 0, sizeof facts.continues_as);
+    return facts;
+}
+
 bool application_is_own_provider(const struct application_state *state, const char *person)
 {
     return strcmp(application_who_provided(state, person),
@@ -175,22 +201,25 @@ enum application_reason_id application_add_provider(struct application_work *wor
         return APPLICATION_REASON_PROVIDERS_FULL;
     if (look_only)
         return APPLICATION_REASON_NONE;
+    bool is_unproven = work->event->names_unproven || application_is_unproven(after, person);
     struct application_provider *provider = &after->providers[after->provider_count++];
+    provider->is_unproven = is_unproven;
     memcpy(provider->id, person, strlen(person));
     application_link(work, ROLE_PROVIDER, after->provider_count - 1, false);
     return APPLICATION_REASON_NONE;
 }
 
-static struct wf_verdict provider_facts(struct application_work *work)
+static struct wf_verdict provider_facts(struct application_work *work,
+                                        const struct application_facts *facts)
 {
-    int32_t index = find_provider(work->after, work->event->is.facts.person);
+    int32_t index = find_provider(work->after, facts->person);
     if (index < 0)
         return wf_ignored();
     struct application_provider *provider = &work->after->providers[index];
     bool has_changed = !provider->known;
-    has_changed |= application_take_spans(work);
+    has_changed |= take_spans(work, facts);
     provider->known = true;
-    if (take_identity(&work->event->is.facts, provider->continues_as, &provider->is_checked)) {
+    if (take_identity(facts, provider->continues_as, &provider->is_checked)) {
         application_require_recheck(work->after);
         has_changed = true;
     }
@@ -228,7 +257,7 @@ static struct wf_verdict applicant_facts(struct application_work *work)
                 strcmp(after->earlier, facts->earlier) == 0 &&
                 memcmp(&after->opposed, &facts->opposed, sizeof after->opposed) == 0;
     bool has_changed = application_end_stop(work);
-    has_changed |= application_take_spans(work);
+    has_changed |= take_spans(work, facts);
     has_changed |= trust_spans(work);
     has_changed |= take_join(facts, after->continues_as);
     has_changed |= application_take_sanction(work, &facts->sanction);
@@ -246,18 +275,18 @@ static struct wf_verdict applicant_facts(struct application_work *work)
     return wf_applied();
 }
 
-static struct wf_verdict rater_facts(struct application_work *work)
+static struct wf_verdict rater_facts(struct application_work *work,
+                                     const struct application_facts *facts)
 {
-    const char *person = work->event->is.facts.person;
+    const char *person = facts->person;
     if (!application_is_rater(work->after, person))
         return wf_ignored();
-    bool has_changed = application_take_spans(work);
+    bool has_changed = take_spans(work, facts);
     FOR_EACH (rater, raters, work->after) {
         if (strcmp(rater->id, person) == 0)
-            has_changed |=
-                take_identity(&work->event->is.facts, rater->continues_as, &rater->is_checked);
+            has_changed |= take_identity(facts, rater->continues_as, &rater->is_checked);
     }
-    if (work->event->is.facts.has_died)
+    if (facts->has_died)
         has_changed |= application_lose_rater(work, person);
     bool asked = application_rater_linked(work, person).step == WF_APPLIED;
     return has_changed || asked ? wf_applied() : wf_ignored();
@@ -284,15 +313,16 @@ struct wf_verdict application_rule_person_facts(struct application_work *work)
 {
     if (application_means_another(work))
         return application_drop_person(work);
-    switch (work->event->is.facts.role) {
+    const struct application_facts trusted = trusted_facts(work);
+    switch (trusted.role) {
     case ROLE_APPLICANT:
         return applicant_facts(work);
     case ROLE_RATER:
-        return rater_facts(work);
+        return rater_facts(work, &trusted);
     case ROLE_REVIEWER:
         return reviewer_facts(work);
     case ROLE_PROVIDER:
-        return provider_facts(work);
+        return provider_facts(work, &trusted);
     default:
         return wf_ignored();
     }

@@ -210,6 +210,7 @@ static void add_rater(struct application_work *work, const char person[static WF
                                         .at = work->now};
     memcpy(rater->language, wish->language, sizeof rater->language);
     memcpy(rater->id, person, sizeof rater->id);
+    rater->is_unproven = work->event->names_unproven;
     if (work->event->names_undescribed)
         rater->ask_at = work->now + DESCRIBED_WITHIN;
     apply_early_rater_facts(after, rater);

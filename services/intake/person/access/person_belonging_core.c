@@ -219,8 +219,10 @@ bool person_shows_name(const struct person_state *state, const char *association
         return false;
     if (tie != PERSON_STRANGER)
         return true;
-    return state->standing_count > 0 || helps(state, association) ||
-           (state->keeper[0] && person_associations_have(keeper_serves, association));
+    if (state->keeper[0] && person_associations_have(keeper_serves, association))
+        return true;
+    return !person_is_unproven_at(state, association) &&
+           (state->standing_count > 0 || helps(state, association));
 }
 
 /* An ID alone may be mistyped, so it does not reveal the name.  An endorsed person's name is
@@ -325,6 +327,23 @@ bool person_is_undescribed(const struct person_state *state, const char *portal,
            strcmp(state->keeper, portal) != 0 && person_find_claim(state, portal, "") < 0 &&
            !person_is_home(state, association, keeper_serves) &&
            person_tie_to(state, association, keeper_serves) == PERSON_STRANGER;
+}
+
+bool person_is_unproven_at(const struct person_state *state, const char *association)
+{
+    const char *portal = NULL;
+    for (int32_t i = 0; i < state->known.unproven_count; i++) {
+        if (strcmp(state->known.unproven[i].association, association) == 0)
+            portal = state->known.unproven[i].portal;
+    }
+    /* Only an association that had the person can have erased them, and its portal is no longer the keeper then. */
+    if (!portal || person_portal_finding(state, portal) == PERSON_SAME ||
+        person_association_finding(state, association) == PERSON_SAME ||
+        person_is_erased_at(state, association))
+        return false;
+    if (state->keeper[0])
+        return strcmp(state->keeper, portal) != 0;
+    return state->portal_count > 0 && strcmp(state->portals[0].association, association) != 0;
 }
 
 static bool has_open_case(const struct person_state *state, const char *association)

@@ -94,6 +94,10 @@ bool person_is_undescribed(const struct person_state *state, const char *portal,
                            const char *association,
                            const struct person_associations *keeper_serves);
 
+/* True if the association has used the ID for a supervisor, the record is someone else's, and nothing proves that
+ * both mean one person. */
+bool person_is_unproven_at(const struct person_state *state, const char *association);
+
 /* Why an operator should look at a record. */
 enum person_doubt {
     PERSON_NO_DOUBT,

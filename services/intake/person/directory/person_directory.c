@@ -67,7 +67,7 @@ static void add_word(struct wf_buffer *words, const char *word)
         wf_buffer_format(words, "%s ", word);
 }
 
-/* Fills in the entry's sets `associations`, `open_to`, `named_at`, `withheld`, and `mistaken`. */
+/* Fills in the entry's sets `associations`, `open_to`, `named_at`, `withheld`, `mistaken`, and `unproven`. */
 static void list_associations(const struct intake *intake, const struct person_state *state,
                               struct person_entry *entry)
 {
@@ -96,6 +96,15 @@ static void list_associations(const struct intake *intake, const struct person_s
         const char *association = state->known.holds[i].association;
         add_word(person_is_mistaken_at(state, association) ? &mistaken : &withheld_at, association);
     }
+    struct wf_buffer unproven = {0};
+    for (int32_t i = 0; i < state->known.unproven_count; i++) {
+        const char *association = state->known.unproven[i].association;
+        if (person_is_unproven_at(state, association) &&
+            !person_shows_name(state, association, &keeper_serves))
+            add_word(&unproven, association);
+    }
+    entry->unproven = g_strdup(wf_buffer_string(&unproven));
+    wf_buffer_fini(&unproven);
     entry->withheld = g_strdup(wf_buffer_string(&withheld_at));
     entry->mistaken = g_strdup(wf_buffer_string(&mistaken));
     wf_buffer_fini(&mistaken);
@@ -540,9 +549,10 @@ static void free_entry(void *item)
 {
     struct person_entry *entry = item;
     const char *const texts[] = {
-        entry->id,      entry->name,         entry->email,    entry->sort_key, entry->location,
-        entry->postal,  entry->associations, entry->joined,   entry->open_to,  entry->erased,
-        entry->erasing, entry->withheld,     entry->mistaken, entry->died_at,  entry->named_at};
+        entry->id,       entry->name,    entry->email,        entry->sort_key,
+        entry->location, entry->postal,  entry->associations, entry->joined,
+        entry->open_to,  entry->erased,  entry->erasing,      entry->withheld,
+        entry->mistaken, entry->died_at, entry->named_at,     entry->unproven};
     for (size_t i = 0; i < G_N_ELEMENTS(texts); i++) {
         explicit_bzero((char *)texts[i], strlen(texts[i]));
         g_free((char *)texts[i]);
@@ -921,8 +931,24 @@ bool person_directory_is_read(const struct intake *intake)
 
 const struct person_entry *person_directory_get(const struct intake *intake, const char *id)
 {
-    static const struct person_entry unknown = {"",   "", "", "", "", "", "", "",           "",
-                                                NULL, 0,  0,  "", "", "", "", .died_at = ""};
+    static const struct person_entry unknown = {"",
+                                                "",
+                                                "",
+                                                "",
+                                                "",
+                                                "",
+                                                "",
+                                                "",
+                                                "",
+                                                NULL,
+                                                0,
+                                                0,
+                                                "",
+                                                "",
+                                                "",
+                                                "",
+                                                .died_at = "",
+                                                .unproven = ""};
     const struct person_entry *entry = g_hash_table_lookup(intake->person->directory->entries, id);
     return entry ? entry : &unknown;
 }
@@ -932,7 +958,9 @@ const char *person_directory_name(const struct intake *intake, const char *id,
 {
     const struct person_entry *entry =
         person_directory_get(intake, person_directory_picked(intake, id, association));
-    return person_entry_is_erased_at(entry, association) || has_word(entry->mistaken, association)
+    bool is_unproven = has_word(person_directory_get(intake, id)->unproven, association);
+    return person_entry_is_erased_at(entry, association) ||
+                   has_word(entry->mistaken, association) || is_unproven
                ? ""
                : entry->name;
 }

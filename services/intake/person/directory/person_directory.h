@@ -40,6 +40,7 @@ struct person_entry {
     const char *erased, *erasing; /* associations where that is done, and where it waits */
     const char *withheld;         /* use person_entry_withheld */
     const char *mistaken;         /* associations that mean someone else */
+    const char *unproven;         /* associations that may mean someone else, and see no name */
     GArray *former;               /* of struct person_former; NULL if the profile has none */
     const char *died_at;          /* the associations that recorded a death */
     const char *named_at;         /* use person_entry_is_named_at */
@@ -67,7 +68,7 @@ bool person_directory_is_incomplete(const struct intake *intake);
 const struct person_entry *person_directory_get(const struct intake *intake, const char *id);
 /* The ID of the record in which this one continues after joins. */
 const char *person_directory_continued(const struct intake *intake, const char *person);
-/* "" where the association erased or mistook them.  For display, use person_cards_name(). */
+/* "" where the association erased or mistook them, or may have.  For display, use person_cards_name(). */
 const char *person_directory_name(const struct intake *intake, const char *id,
                                   const char *association);
 /* By name, whole email address, or ID, over all associations.  Each owner is a struct person_entry. */

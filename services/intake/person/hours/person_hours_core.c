@@ -121,6 +121,19 @@ static void note_origin(const struct person_work *work, struct person_activity *
     }
 }
 
+/* Where the ID of a new entry's provider needs proof, or "".  Staff and the person can only repeat an ID that a
+ * portal has sent, so their entries follow the portal's. */
+static const char *unproven_at_for(const struct person_work *work, const char *provider)
+{
+    if (person_is_portal(work->event->meta.actor))
+        return work->event->sender.unproven_at;
+    FOR_EACH (other, activities, work->after) {
+        if (other->unproven_at[0] && strcmp(other->provider, provider) == 0)
+            return other->unproven_at;
+    }
+    return "";
+}
+
 /* True if the sender may edit or withdraw these hours.  Operators and the person serve no association, and always
  * may. */
 static bool sender_manages(const struct person_work *work, const struct person_activity *activity)
@@ -329,6 +342,10 @@ static struct wf_verdict edit(struct person_work *work, int32_t index)
     kept->is_edited = true;
     kept->is_keepers = was.is_keepers;
     memcpy(kept->association, was.association, sizeof kept->association);
+    const char *unproven_at = strcmp(was.provider, sent->provider) == 0
+                                  ? was.unproven_at
+                                  : unproven_at_for(work, sent->provider);
+    memcpy(kept->unproven_at, unproven_at, strlen(unproven_at));
     leave_provider(work, was.provider);
     ask_or_pass(work, index);
     return wf_applied();
@@ -384,6 +401,8 @@ struct wf_verdict person_rule_activity(struct person_work *work)
         wf_former_add(&added->former, wf_former_id(work->event->sent_to, activity->id));
     added->is_restated = !is_bulk_step(work) && wf_removed_has(&after->removed_hours, added->id);
     note_origin(work, added);
+    const char *unproven_at = unproven_at_for(work, added->provider);
+    memcpy(added->unproven_at, unproven_at, strlen(unproven_at));
     ask_or_pass(work, after->activity_count - 1);
     return wf_applied();
 }
@@ -607,22 +626,28 @@ uint32_t person_endorsed_as(const struct person_span *spans, int32_t count, wf_d
 struct wf_verdict person_rule_provider_asked(struct person_work *work)
 {
     const struct person_link *link = &work->event->is.asked.link;
+    const struct person_portal *unproven = &work->event->is.asked.unproven;
     if (work->event->is.asked.ended)
         return person_drop_link(work, link);
     if (person_keep_link(work, link) == PERSON_LINKS)
         return person_refuse(PERSON_REASON_LINKS_FULL);
+    person_note_unproven(work->after, unproven->portal, unproven->association);
     person_push(work, PERSON_FACTS, -1);
     return wf_applied();
 }
 
 /* Copies the provider's periods that count for this person, and returns their number.  A linked period or a vetting
- * (category 0) counts only if the person belongs to the association that made it. */
-static int32_t spans_that_count(const struct person_work *work,
+ * (category 0) counts only if the person belongs to the association that made it.  With `only_at`, the
+ * record may be a stranger's, so only what that association has on it counts. */
+static int32_t spans_that_count(const struct person_work *work, const char *only_at,
                                 struct person_span spans[static PERSON_SPANS])
 {
     int32_t count = 0;
     for (int32_t i = 0; i < work->event->is.provided.span_count; i++) {
         const struct person_span *span = &work->event->is.provided.spans[i];
+        if (only_at &&
+            strcmp(span->linked_at[0] ? span->linked_at : span->association, only_at) != 0)
+            continue;
         if ((!span->linked_at[0] || person_belongs_to(work->after, span->linked_at)) &&
             (span->category > 0 || person_belongs_to(work->after, span->association)))
             spans[count++] = *span;
@@ -636,24 +661,28 @@ struct wf_verdict person_rule_provider_notice(struct person_work *work)
 {
     struct person_state *after = work->after;
     const char *provider = work->event->is.provided.provider;
-    const char *unchecked_at = work->event->is.provided.unchecked_at;
     bool has_changes = false;
     if (!provider[0])
         return wf_ignored();
     if (work->event->is.provided.linked_at[0])
         return person_take_linked(work);
     struct person_span spans[PERSON_SPANS];
-    int32_t count = spans_that_count(work, spans);
     for (int32_t i = 0; i < after->activity_count; i++) {
         struct person_activity *activity = &after->activities[i];
+        if (activity->rsc == 0 || strcmp(activity->provider, provider) != 0)
+            continue;
+        bool is_unproven =
+            person_associations_have(&work->event->is.provided.unproven, activity->unproven_at);
+        const char *unchecked_at = is_unproven ? "" : work->event->is.provided.unchecked_at;
+        int32_t count = spans_that_count(work, is_unproven ? activity->unproven_at : NULL, spans);
         uint32_t categories = person_endorsed_as(spans, count, activity->from, activity->until);
-        if (activity->rsc == 0 || strcmp(activity->provider, provider) != 0 ||
-            (!activity->is_asked && activity->categories == categories &&
-             strcmp(activity->unchecked_at, unchecked_at) == 0))
+        if (!activity->is_asked && activity->categories == categories &&
+            strcmp(activity->unchecked_at, unchecked_at) == 0)
             continue;
         activity->is_asked = false;
         activity->categories = categories;
-        memcpy(activity->unchecked_at, unchecked_at, sizeof activity->unchecked_at);
+        memset(activity->unchecked_at, 0, sizeof activity->unchecked_at);
+        memcpy(activity->unchecked_at, unchecked_at, strlen(unchecked_at));
         pass_to_all(work, i);
         has_changes = true;
     }

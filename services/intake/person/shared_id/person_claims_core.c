@@ -132,6 +132,33 @@ void person_take_claims(struct person_state *after, const struct person_state *j
     }
 }
 
+/* ---- a supervisor's ID without proof ---- */
+
+void person_note_unproven(struct person_state *state, const char *portal, const char *association)
+{
+    struct person_known *known = &state->known;
+    bool adds = association[0] && known->unproven_count < PERSON_ASSOCIATIONS;
+    for (int32_t i = 0; i < known->unproven_count && adds; i++)
+        adds = strcmp(known->unproven[i].association, association) != 0;
+    if (!adds)
+        return;
+    struct person_portal *added = &known->unproven[known->unproven_count++];
+    memcpy(added->association, association, strlen(association));
+    memcpy(added->portal, portal, strlen(portal));
+}
+
+void person_follow_proof(struct person_work *work, const struct person_state *before)
+{
+    bool has_changed = false;
+    for (int32_t i = 0; i < before->known.unproven_count; i++) {
+        const char *association = before->known.unproven[i].association;
+        has_changed |= person_is_unproven_at(before, association) !=
+                       person_is_unproven_at(work->after, association);
+    }
+    if (has_changed && before->span_count > 0)
+        person_send_spans(work);
+}
+
 /* ---- another person ---- */
 
 /* Records that the portal means someone else by the ID, and holds its associations' letters.  They

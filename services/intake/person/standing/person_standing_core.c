@@ -238,6 +238,7 @@ struct wf_verdict person_rule_verified(struct person_work *work)
     if (index == after->span_count)
         after->span_count++;
     after->spans[index] = *verified;
+    person_note_unproven(after, work->event->meta.actor, work->event->sender.unproven_at);
     person_send_spans(work);
     return wf_applied();
 }
