@@ -361,7 +361,7 @@ def a_restore_repeats_completed_erasures_and_drops_waiting_ones():
 
         wait_until("the list", is_all_listed)
         assert not {"<old>", "<new>", "<kept>"} & set(erasures.read_text().split())
-        assert "wombat" not in sees(robin.get(f"/staff/{MASS}/record"), "Joined two records").text
+        assert "wombat" not in sees(robin.get(f"/staff/{MASS}/record"), "Ordered a join of two records").text
         system.stop()
         told = ctl(system, "backup", "restore", saved)
         system.start()

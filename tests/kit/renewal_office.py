@@ -101,6 +101,7 @@ class Office:
 
     def join(self, comparison, **fields):
         """Orders the join, and waits out its time for Undo."""
+        self.advance("5m")  # The letters of earlier acts wait as long, and would race the join to an address.
         ordered = sees(comparison.submit("Join", **fields), "We will join")
         self.advance("31m")
         return ordered
