@@ -11,7 +11,7 @@ install(
   DIRECTORY ${deploy}/
   DESTINATION share/endorse
   USE_SOURCE_PERMISSIONS
-  REGEX "/deploy/(README.md|[a-z]+/README.md|bench|cmake|container|debian|install|manual|package|packages|pictures|systemd|test)$" EXCLUDE
+  REGEX "/deploy/(README.md|CHANGELOG.md|[a-z]+/README.md|bench|cmake|container|debian|install|manual|package|packages|pictures|systemd|test)$" EXCLUDE
   REGEX "/(__pycache__|make-alerts|make-dashboard)$" EXCLUDE)
 install(DIRECTORY ${CMAKE_SOURCE_DIR}/services/admin DESTINATION share/endorse REGEX "(/__pycache__|[.]md)$" EXCLUDE)
 file(CONFIGURE OUTPUT ${CMAKE_BINARY_DIR}/release CONTENT "${PROJECT_VERSION}\n")

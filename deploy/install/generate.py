@@ -145,7 +145,7 @@ def documents(folder: str, programs: list[Program], prefix: str) -> Files:
 
 def manual() -> Files:
     """The manual's pages, and under reference/ the files that they link to.  Links that lead further become plain text."""
-    pages = (*DEPLOY.glob("**/README.md"), *DEPLOY.glob("manual/**/*.md"))
+    pages = (*DEPLOY.glob("**/README.md"), DEPLOY / "CHANGELOG.md", *DEPLOY.glob("manual/**/*.md"))
     places = {page: str(page.relative_to(DEPLOY)) for page in pages if "examples" not in page.relative_to(DEPLOY).parts}
     for page in list(places):
         for link in LINK.finditer(page.read_text(encoding="utf-8")):
