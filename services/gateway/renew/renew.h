@@ -59,9 +59,9 @@ json_t *renew_fees_owed(const struct renewal *renewal);
 /* The same; NULL if the page has no button "Pay by card". */
 json_t *renew_card_fees(const struct renewal *renewal);
 bool renew_can_send(const struct renewal *renewal);
-/* Whether the form says that the person provides supervision, and lacks the training for that.  It may be a slip. */
 /* Whether a signature is missing, and the association has a Code of Ethics to sign. */
 bool renew_can_sign_code(const struct renewal *renewal);
+/* Whether the form says that the person provides supervision, and lacks the training for that.  It may be a slip. */
 bool renew_can_correct(const struct renewal *renewal);
 
 /* ---- renew_hours.c: what the application's list, form, and spreadsheet need of a renewal ---- */
