@@ -110,6 +110,8 @@ static void read_change(bool is_mistake, struct standing_event *event)
 {
     event->is_undone = is_mistake && event->kind == STANDING_ON_UNARCHIVED;
     event->kind = is_mistake ? STANDING_ON_MISTAKEN : event->kind;
+    if (event->kind == STANDING_ON_ARCHIVED && event->is_of_application)
+        event->kind = STANDING_ON_EMERGING_ENDED;
     if (event->kind == STANDING_ON_ARCHIVED)
         event->archive.can_be_undone = wf_is_staff(event->fact_portal);
 }

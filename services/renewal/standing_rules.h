@@ -566,6 +566,7 @@ standing_rule_f standing_sign, standing_attest;
 
 /* ---- status/standing_ending_core.c ---- */
 standing_rule_f standing_end, standing_undo_end, standing_archive, standing_unarchive;
+standing_rule_f standing_end_emerging;
 /* Removes a designation that was never held, or puts back one that was taken out. */
 standing_rule_f standing_repair;
 /* Called after each step: someone who has died holds nothing, and gets no letter. */

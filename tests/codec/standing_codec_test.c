@@ -442,15 +442,37 @@ START_TEST(spec_2_18_what_an_application_withdraws_is_known_by_its_sender)
 }
 END_TEST
 
+START_TEST(what_an_application_archives_is_the_end_of_emerging_status)
+{
+    Endorse__V1__CategoryChanged archived = ENDORSE__V1__CATEGORY_CHANGED__INIT;
+    Endorse__V1__StandingFact message = ENDORSE__V1__STANDING_FACT__INIT;
+    struct wf_buffer packed = {0};
+    archived.association = "SCIMHA";
+    archived.category = ENDORSE__V1__CATEGORY__FS;
+    archived.age_line = ENDORSE__V1__AGE_LINE__IMH;
+    wf_pack(&archived.base, &packed);
+    message.type = wf_message_row(WF_MESSAGE_CATEGORY_ARCHIVED)->type;
+    message.data = (ProtobufCBinaryData){.data = packed.data, .len = packed.length};
+    struct standing_event event = {
+        .meta = {.message = WF_MESSAGE_STANDING_FACT,
+                 .self = wf_address_make(WF_RENEWAL, "standing", "SCIMHA~p1"),
+                 .from = wf_address_make(WF_INTAKE, "application", "app-1")}};
+    ck_assert_int_eq(standing_decode(&service, &message.base, &event, &error), 0);
+    ck_assert_int_eq(event.kind, STANDING_ON_EMERGING_ENDED);
+    wf_buffer_fini(&packed);
+}
+END_TEST
+
 START_TEST(spec_5_sanction_leaves_no_active_entry)
 {
     grant();
     struct standing_event event = {.kind = STANDING_ON_SANCTIONED};
     ck_assert_int_eq(run(&event, at("2025-04-01")), WF_APPLIED);
     ck_assert(index_is(0, WF_INDEX_HASH_DROP, "registry", "SCIMHA~p1~FS~IMH", ""));
-    const Endorse__V1__StandingChanged *changed = sent(0, WF_MESSAGE_STANDING_CHANGED, "p1");
+    /* The applications hear first. */
+    const Endorse__V1__StandingChanged *changed = sent(1, WF_MESSAGE_STANDING_CHANGED, "p1");
     ck_assert_int_eq(changed->status, ENDORSE__V1__STANDING_STATUS__STANDING_INACTIVE_SANCTION);
-    const Endorse__V1__MailRequested *mail = sent(1, WF_MESSAGE_MAIL_REQUESTED, NULL);
+    const Endorse__V1__MailRequested *mail = sent(2, WF_MESSAGE_MAIL_REQUESTED, NULL);
     ck_assert_str_eq(mail->template_name, "standing-inactive");
     ck_assert_str_eq(mail->arguments[1]->value, "2025-04-01");
     fields_agree();
@@ -502,6 +524,18 @@ START_TEST(spec_5_1_who_still_holds_an_endorsement_is_not_inactive)
 }
 END_TEST
 
+START_TEST(the_end_of_emerging_status_keeps_the_day_of_a_lapse)
+{
+    grant();
+    while (state.cycle.due != 0)
+        happens(STANDING_ON_TICK, "2026-02-02");
+    happens(STANDING_ON_EMERGING_ENDED, "2026-06-01");
+    ck_assert(index_is(0, WF_INDEX_HASH_PUT, "registry-ended", "SCIMHA~p1~FS~IMH",
+                       "ended|2025-03-01|2026-02-01"));
+    fields_agree();
+}
+END_TEST
+
 START_TEST(spec_5_1_what_an_earlier_release_stored_catches_up)
 {
     grant();
@@ -542,10 +576,12 @@ START_TEST(spec_4_every_asked_grant_is_answered_or_parked)
                      ENDORSE__V1__SANCTION_STATE__SANCTION_BEING_ASKED);
     struct standing_event unknown = {
         .kind = STANDING_ON_GRANTED, .association = "Nowhere", .grant.asked = 1};
+    size_t answers = plan.send_count;
     ck_assert_int_eq(standing_plan(&service, &(struct standing){0}, &unknown,
                                    wf_refused(STANDING_BECAUSE_ASSOCIATION_UNKNOWN), NULL, NULL,
                                    &plan, &error),
-                     -1);
+                     0);
+    ck_assert_uint_eq(plan.send_count, answers); /* so the runtime parks it */
 }
 END_TEST
 

@@ -98,7 +98,10 @@ static struct drawn event_draw(const struct wf_association *association, wf_date
     drawn.on = today + 1 - (wf_date)draw(40);
     drawn.applied_on = today - (wf_date)draw(400);
     /* Ends of the life are rare, so that lives are long. */
-    enum standing_kind kind = (enum standing_kind)draw(STANDING_EVENT_COUNT);
+    enum standing_kind kind = (enum standing_kind)draw(STANDING_EVENT_COUNT - 1);
+    /* The last row, the end of emerging status, takes a share of the archiving. */
+    if (kind == STANDING_ON_ARCHIVED && today % 2 == 0)
+        kind = STANDING_ON_EMERGING_ENDED;
     bool ends = kind == STANDING_ON_ERASED || kind == STANDING_ON_SANCTIONED ||
                 kind == STANDING_ON_RETIRED || kind == STANDING_ON_JOINED;
     ends |= kind == STANDING_ON_ENDED || kind == STANDING_ON_AUDIT_ORDERED;

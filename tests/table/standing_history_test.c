@@ -87,6 +87,10 @@ static const struct {
     {OLD "; 2027-03-01 grant FA app again back asked; 2027-03-02 no-grant FA on 2027-03-01",
      "2027-03-03", "2026: start lapsed 2027:"},
     {OLD "; 2026-05-01 no-grant FA on 2022-06-01", "2026-06-01", "2026: 2027:"},
+    {OLD "; 2027-06-01 archive FA by-application", "2027-07-01", "2026: start lapsed 2027:"},
+    {OLD "; 2026-12-01 end resignation; 2027-01-10 archive FA by-application; 2027-01-11 no-end "
+         "resignation",
+     "2027-02-01", "2026: start end 2027: start left"},
     {OLD "; 2026-05-01 sanction", "2027-03-01", "2026: start left 2027:"},
     {OLD "; 2026-05-01 sanction; 2026-06-01 no-change sanction", "2026-07-01",
      "2026: start end 2027: start end"},

@@ -48,8 +48,7 @@ static wf_date gone_since(const struct standing_designation *one)
 {
     const wf_date ways[] = {one->leave_on, one->retired_on, one->sanctioned_on};
     wf_date since = one->since;
-    bool ended_inactive =
-        one->ended.by != STANDING_ENDED_BY_NOTHING && one->ended.status != STANDING_IS_ACTIVE;
+    bool ended_inactive = one->ended.since != 0 && one->ended.status != STANDING_IS_ACTIVE;
     if (one->status == STANDING_IS_ARCHIVED && !ended_inactive)
         return since;
     if (ended_inactive && one->ended.since < since)
@@ -92,7 +91,8 @@ bool standing_registry_ending(const struct standing *before, const struct standi
                    is_inactive ? "|inactive" : "", listing_mark(after));
     bool is_corrected = is_inactive && fresh->imported_as && fresh->unreleased &&
                         (old->since != fresh->since || old->endorsed_on != fresh->endorsed_on);
-    is_corrected |= old->since != fresh->since && fresh->ended.by != STANDING_ENDED_BY_NOTHING;
+    is_corrected |= old->since != fresh->since && (fresh->ended.by != STANDING_ENDED_BY_NOTHING ||
+                                                   old->ended.status == STANDING_IS_ARCHIVED);
     return was_active || is_corrected || standing_is_unindexed(before) ||
            before->is_unlisted != after->is_unlisted ||
            is_inactive != standing_is_inactive(before, designation);

@@ -219,6 +219,8 @@ struct wf_verdict standing_undo_end(struct standing_work *work)
         from = one->ended.recorded_on < from ? one->ended.recorded_on : from;
         bool is_sanctioned = after->phase == STANDING_SANCTIONED || after->lifted_on != 0;
         return_on = bring_back(work, one);
+        if (one->status == STANDING_IS_ARCHIVED)
+            continue; /* its emerging status has ended since */
         if (is_sanctioned && one->status != STANDING_IS_LAPSED &&
             one->status != STANDING_IS_SANCTIONED) /* a sanction was reported after the ending */
             standing_put_under_sanction(work, one);
@@ -306,6 +308,42 @@ struct wf_verdict standing_archive(struct standing_work *work)
     designation->term.renewal_on = 0;
     standing_report(work, designation);
     standing_cycle_settle(work);
+    return wf_applied();
+}
+
+/* Archives an emerging endorsement in any status.  Only a new grant brings it back: it keeps no term to restore, and
+ * `ended.status` makes the Undo of an ending leave it archived.  `ended.since` keeps the day on which it left the
+ * registry.  A death also withdraws the application, but its Undo reopens that, so nothing changes here. */
+struct wf_verdict standing_end_emerging(struct standing_work *work)
+{
+    struct standing *after = work->after;
+    struct standing_designation *one = STANDING_LIKE(after, work->event);
+    if (one == NULL || one->status == STANDING_IS_NOTHING || standing_has_moved(one) ||
+        after->died_on != 0)
+        return wf_ignored();
+    if (one->ended.by == STANDING_ENDED_BY_NOTHING) {
+        memset(&one->ended, 0, sizeof one->ended); /* staff can no longer put it back */
+        one->ended.since = one->since;
+    }
+    if (one->status == STANDING_IS_ACTIVE || one->ended.status == STANDING_IS_ACTIVE)
+        one->ended.since = work->today;
+    if (can_end(one)) {
+        standing_note_change(one, STANDING_IS_ARCHIVED, work->today, 0);
+        one->status = STANDING_IS_ARCHIVED;
+        one->since = work->today;
+        standing_report(work, one);
+    }
+    one->ended.status = STANDING_IS_ARCHIVED;
+    one->overdue = one->ended.was_overdue = false;
+    one->term = (struct standing_term){0};
+    standing_cycle_settle(work);
+    if (work->before->cycle.due != 0 || after->phase == STANDING_SANCTIONED)
+        return wf_applied();
+    /* The person's other endorsements keep their way back. */
+    struct standing_way_back way = {after->lifted_on, 0, after->return_on};
+    standing_recompute_phase(work);
+    standing_restore_way_back(after, &way);
+    standing_try(work);
     return wf_applied();
 }
 

@@ -11,9 +11,7 @@ void standing_set_aside(struct standing_work *work)
 {
     const struct standing *before = work->before;
     enum standing_kind kind = work->event->kind;
-    /* An application undoes its archiving of an emerging endorsement with a new grant instead. */
-    bool is_given_up = (kind == STANDING_ON_ARCHIVED && !work->event->is_of_application) ||
-                       kind == STANDING_ON_TRANSFERRED;
+    bool is_given_up = kind == STANDING_ON_ARCHIVED || kind == STANDING_ON_TRANSFERRED;
     bool can_be_undone = is_given_up || kind == STANDING_ON_SANCTIONED ||
                          kind == STANDING_ON_LEAVE || kind == STANDING_ON_RETIRED ||
                          kind == STANDING_ON_ENDED || kind == STANDING_ON_MISTAKEN;

@@ -374,6 +374,7 @@ static void read_own(struct reading *reading, char *word)
     case STANDING_ON_INDEXED:
     case STANDING_ON_NO_SANCTION:
     case STANDING_ON_ARCHIVED:
+    case STANDING_ON_EMERGING_ENDED:
     case STANDING_ON_UNARCHIVED:
     case STANDING_ON_MISTAKEN:
     case STANDING_ON_SANCTIONED:
@@ -512,6 +513,8 @@ static struct standing_event read_event(const char *text, const char *today)
                  !(event.kind == STANDING_ON_ACTIVITY && read_hours(&reading, word)))
             read_own(&reading, word);
     }
+    if (event.kind == STANDING_ON_ARCHIVED && event.is_of_application)
+        event.kind = STANDING_ON_EMERGING_ENDED;
     ck_assert_msg(!standing_is_transfer_in(&event) || event.grant.from_association[0] != '\0' ||
                       event.is_undone,
                   "no standing sends '%s'", text);
