@@ -79,6 +79,7 @@ static GPtrArray *entries_on_no_list(const struct viewing *viewing)
  *   {onNoList}       the raters and others whom its portal entered, who have a page but are on none of its lists
  * These narrow the result:
  *   {once}           a linked record is replaced by its person's entry
+ *   {sanctionedElsewhere}  only those of whose sanction at another association this one is told
  *   {diedElsewhere}  only those whose death the association has not recorded itself
  *   {withoutEmail}   only the living who have no address; ignored with {diedElsewhere} */
 json_t *viewing_ids(void *context, const json_t *asked, struct wf_error *error)
@@ -87,7 +88,8 @@ json_t *viewing_ids(void *context, const json_t *asked, struct wf_error *error)
     const char *typed = wf_text_in(asked, "find"), *near = wf_text_in(asked, "near"),
                *besides = wf_text_in(asked, "besides"), *quoted = wf_text_in(asked, "quoted");
     bool without_email = wf_flag_in(asked, "withoutEmail"),
-         only_died_elsewhere = wf_flag_in(asked, "diedElsewhere");
+         only_died_elsewhere = wf_flag_in(asked, "diedElsewhere"),
+         only_sanctioned = wf_flag_in(asked, "sanctionedElsewhere");
     g_autoptr(GPtrArray) ids = g_ptr_array_new();
     g_autoptr(GPtrArray) entries =
         typed[0]     ? viewing_find(viewing, viewing->association, typed, WF_NAME_MATCHES)
@@ -102,7 +104,8 @@ json_t *viewing_ids(void *context, const json_t *asked, struct wf_error *error)
         entries = each_once(viewing, entries);
     for (guint i = 0; i < entries->len && (!near[0] || i < NEAR_MAX); i++) {
         const struct person_entry *entry = entries->pdata[i];
-        if (!is_asked_for(asked, entry))
+        if (!is_asked_for(asked, entry) ||
+            (only_sanctioned && !json_object_get(entry->sanctions_elsewhere, viewing->association)))
             continue;
         if (only_died_elsewhere ? person_entry_died_elsewhere(entry, viewing->association)
                                 : !without_email || (!entry->email[0] && !entry->has_died))

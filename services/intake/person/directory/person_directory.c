@@ -11,6 +11,7 @@
 #include "person_belonging_core.h"
 #include "person_codec.h"
 #include "person_mixed_records.h"
+#include "person_sanction_notices.h"
 #include "person_sender.h"
 #include "person_tier.h"
 #include "policy_watch.h"
@@ -568,6 +569,7 @@ static void free_entry(void *item)
     g_free(entry->endorsed_at);
     g_strfreev(entry->recognized);
     g_free(entry->pick);
+    json_decref(entry->sanctions_elsewhere);
     g_free(entry->join_order);
     free_ended(entry->ended);
     g_free(entry);
@@ -677,6 +679,7 @@ static void put_entry(const struct intake *intake, const struct wf_person_card *
     entry->addressed_at = directory->state.addressed_at;
     entry->died_at = list_deaths(&directory->state);
     entry->has_died = directory->state.death_count > 0;
+    entry->sanctions_elsewhere = person_sanction_notices(intake, &directory->state);
     entry->joined = g_strdup(directory->state.joined);
     if (directory->state.join_order.into[0])
         entry->join_order = g_memdup2(&directory->state.join_order, sizeof *entry->join_order);
@@ -901,6 +904,7 @@ void person_directory_plan(struct wf_plan *plan, const char *id, const struct pe
         strcmp(before->joined, after->joined) != 0 || before->death_count != after->death_count ||
         memcmp(before->contacts, after->contacts, sizeof after->contacts) != 0 ||
         before->other_count != after->other_count ||
+        person_sanction_notices_may_differ(before, after) ||
         before->join_order.due != after->join_order.due ||
         before->join_order.asked_at != after->join_order.asked_at ||
         strcmp(fingerprint_ties(before, &ties_before), fingerprint_ties(after, &ties_after)) != 0)

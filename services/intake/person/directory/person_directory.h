@@ -11,6 +11,7 @@
 #include "wf_names.h"
 
 #include <glib.h>
+#include <jansson.h>
 
 struct intake;
 struct person_state;
@@ -52,6 +53,8 @@ struct person_entry {
     char **name_pairs;          /* of such a person, as wf_name_pairs gives them; else NULL */
     char **recognized;          /* use person_entry_recognized_as */
     struct person_pick *pick;   /* NULL unless the record is a pick */
+    /* By association, the others' sanctions that it is told of, as [{association, toldAt}].  NULL: none. */
+    json_t *sanctions_elsewhere;
     struct person_join_order *join_order; /* NULL unless one waits or has failed */
 };
 

@@ -408,6 +408,32 @@ static void todo_task(const struct line *line, const struct task *task)
     add_links(line);
 }
 
+/* Each sanction at another association has a line of its own, which takes the person off no other line.  A later
+ * sanction has another key, so it is news even if the first was set aside. */
+static void todo_sanctions_elsewhere(struct page *page)
+{
+    g_autoptr(GPtrArray) ids =
+        people_ids(page, WF_MESSAGE_PEOPLE_READ, json_pack("{s:b}", "sanctionedElsewhere", true));
+    const json_t *rows = people_rows(page, ids, 0, PEOPLE_BULK_MAX);
+    FOR_EACH_IN (person, rows) {
+        const json_t *sanctions = json_object_get(person, "sanctionsElsewhere");
+        struct staff_todo todo = {.detail = TEXT_TODO_SANCTION_DETAIL,
+                                  .button = TEXT_OPEN,
+                                  .person = wf_text_in(person, "id"),
+                                  .name = people_name(page, person)};
+        todo.url = staff_url(page, "/people/%s", todo.person);
+        FOR_EACH_IN (one, sanctions) {
+            const char *code = wf_text_in(one, "association");
+            const struct wf_association *other = wf_policy_association(page->book, code);
+            todo.key = page_format(page, "sanction/%s/%s/%lld", todo.person, code,
+                                   (long long)wf_number_in(one, "toldAt"));
+            todo.title = page_format_text(page, TEXT_TODO_SANCTION, {"name", todo.name},
+                                          {"association", other ? other->name : code});
+            staff_todo(page, &todo);
+        }
+    }
+}
+
 /* ---- deadlines, and all others who have not renewed ---- */
 
 static void todo_deadline(const struct line *line, const struct staff_deadline *deadline)
@@ -457,6 +483,7 @@ static void todo_owing(const struct line *line)
 void people_lines_today(struct page *page)
 {
     struct sorting sorting;
+    todo_sanctions_elsewhere(page);
     if (!sort_people(page, &sorting))
         return;
     for (const struct task *task = tasks; task->list; task++) {
