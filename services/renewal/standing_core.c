@@ -111,12 +111,13 @@ static bool try_to_complete(struct standing_work *work)
     return is_changed;
 }
 
-/* Any applied event updates the registry, so this one applies if the registry is stale. Otherwise
- * it completes whatever the current rules no longer hold up. */
+/* Any applied event updates the registry and reports an undone transfer, so this one applies if an earlier
+ * release left either to do. Otherwise it completes whatever the current rules no longer hold up. */
 static struct wf_verdict standing_index(struct standing_work *work)
 {
-    return standing_is_unindexed(work->after) || try_to_complete(work) ? wf_applied()
-                                                                       : wf_ignored();
+    bool is_stale = standing_is_unindexed(work->after) ||
+                    work->after->sent_back != standing_sent_back(work->after);
+    return is_stale || try_to_complete(work) ? wf_applied() : wf_ignored();
 }
 
 /* ---- the grid ---- */
@@ -316,6 +317,7 @@ struct wf_verdict standing_step(const void *policy, const void *before, const vo
     standing_audit_come_back(&work);
     done.audit_changed |= was->audit >= STANDING_AUDIT_ASKED && next.audit == STANDING_AUDIT_NEXT;
     next.is_indexed = standing_out_since(&next) != 0;
+    next.sent_back = standing_sent_back(&next);
     if (next.phase != was->phase || next.phase_since == 0 ||
         (next.phase == STANDING_CURRENT && next.cycle.due != was->cycle.due))
         next.phase_since = work.today;

@@ -521,6 +521,7 @@ struct standing {
     } result;
     struct standing_late late[STANDING_END_COUNT];
     bool gives_all_days;     /* false: the days in `given` end before the next due date */
+    int32_t sent_back;       /* enum standing_sent_back, as intake was told */
     bool is_behind;          /* an event, not an outage, has put the next deadline in the past */
     wf_date code_awaited_on; /* when it last waited for a Code of Ethics; 0: it does not wait */
     bool has_ledger;         /* false: its money is stored as before format 5 */
@@ -969,6 +970,9 @@ bool standing_leave_ran_out(const struct standing *standing,
 bool standing_has_moved(const struct standing_designation *one);
 /* Whether the designation left by the Undo of the transfer that had brought it here. */
 bool standing_was_sent_back(const struct standing_designation *one);
+/* Whether all that the association had of the person came with transfers that are undone.  Stored. */
+enum standing_sent_back { STANDING_NOT_SENT_BACK, STANDING_SENT_BACK, STANDING_SENT_BACK_PAID };
+int32_t standing_sent_back(const struct standing *standing);
 /* Whether the event is a transfer that undoes the one by which the designation came here. */
 bool standing_goes_back(const struct standing_event *event, const struct standing_designation *one,
                         wf_date today);

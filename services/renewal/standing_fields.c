@@ -102,6 +102,7 @@ static const struct record_member head[] = {
     RECORD(194, BOOL, standing, gives_all_days),
     RECORD(195, LONG, standing, had_bounced_at),
     RECORD(196, BOOL, standing, is_behind),
+    RECORD(300, INT, standing, sent_back),
     RECORD(220, BOOL, standing, has_ledger),
     RECORD(221, TEXT, standing, fee_note.id),
     RECORD(222, BOOL, standing, fee_note.is_refused),

@@ -9,6 +9,7 @@
 #include "wf_bulk_key.h"
 
 #include <stdlib.h>
+#include <string.h>
 
 /* ---- reports to intake ---- */
 
@@ -162,6 +163,18 @@ static void send_note(const struct standing *standing, const char *about, char *
     message.data_json = data_json;
     wf_plan_send(plan, WF_MESSAGE_RENEWAL_NOTED, standing->person, &message.base);
     free(data_json);
+}
+
+/* Tells intake that the association has nothing of the person but undone transfers.  A report of a designation
+ * makes intake forget that, so this follows each. */
+static void report_sent_back(const struct standing *before, const struct standing *after,
+                             const struct standing_effects *done, struct wf_plan *plan)
+{
+    if (after->sent_back == STANDING_NOT_SENT_BACK ||
+        (after->sent_back == before->sent_back && done->reports == 0))
+        return;
+    send_note(after, after->sent_back == STANDING_SENT_BACK ? "sent-back" : "sent-back-paid",
+              strdup("{}"), plan);
 }
 
 /* Tells a portal that the form which it sent short of hours has enough now. */
@@ -375,6 +388,7 @@ int standing_plan(void *service, const void *before, const void *event, struct w
     if (is_sanctioned)
         standing_notify_applications(&at, before, event, verdict, plan);
     report_all(&at, before, event, done, plan);
+    report_sent_back(before, standing, done, plan);
     send_grants(&at, before, event, done->moves, plan);
     if (done->hands_on)
         hand_on(before, step_event, standing, plan);

@@ -312,7 +312,8 @@ def a_transfer_has_a_way_back_after_a_join(office):
         letter = wait_until("its letter", lambda name=name: office.letters(f"Winnie {name}", "We joined"))[0]
         assert "Virginia" in letter.text and "South Carolina" not in letter.text, letter.text
         stale = sam.get(path + "/undo-transfer")
-        sees(sam.get(path + "/undo-transfer").submit("Undo", reason=WHY), "Lapsed" if status else "Active since March 4, 2021")
+        sees(sam.get(path + "/undo-transfer").submit("Undo", reason=WHY), "It is undone")
+        sees(sam.get(path), "Lapsed" if status else "Active since March 4, 2021")
         wait_until("the way back", lambda stays=stays: "Active since May 20, 2019" in office.get(f"/people/{stays}").text)
         sees(stale.submit("Undo", reason=WHY), "There is no transfer to undo", status=422)
     assert figures_of(sam, base + "/figures") == figures, (figures, figures_of(sam, base + "/figures"))

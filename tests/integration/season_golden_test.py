@@ -456,7 +456,9 @@ def endings_and_corrections(office):
     corrected = sees(arrived.follow("Correct the category").submit("Save", newCategory="FS-IMH", reason=WHY))
     assert figures_of(sam, "/staff/VAIMH/figures")["Moved here"] == 1, "a corrected category keeps its history"
     sees(corrected.follow("Undo the correction").submit("Undo", reason=WHY))
-    assert "recently transferred" not in sees(arrived.follow("Undo the transfer").submit("Undo", reason=WHY), "Transfer undone").text
+    sees(arrived.follow("Undo the transfer").submit("Undo", reason=WHY), "It is undone")
+    office.system.wait_quiet()
+    assert sam.get(f"/staff/VAIMH/people/{ben_id}").status == 404, "an undone transfer shows nothing either"
     assert not figures_of(sam, "/staff/VAIMH/figures").get("Moved here"), "an undone transfer counts nowhere"
     wait_until("the way back", lambda: "Active since May 20, 2019" in office.get(f"/people/{ben_id}").text)
     assert "recently transferred" not in office.get(f"/people/{ben_id}").text

@@ -412,6 +412,75 @@ START_LOOP_TEST(an_accepted_transfer_brings_the_person_along, 0, 2)
 }
 END_TEST
 
+static void report_standing(const char *association, int32_t status, const char *from,
+                            const char *to)
+{
+    begin(PERSON_EVENT_STANDING_CHANGED, "");
+    event->is.standing =
+        (struct person_standing){.category = 1, .age_line = 1, .since = 20000, .status = status};
+    strcpy(event->is.standing.association, association);
+    strcpy(event->transfer.from, from);
+    strcpy(event->transfer.to, to);
+    strcpy(event->transfer.sender, strcmp(from, "One") == 0 ? STAFF_ONE : STAFF_TWO);
+    ck_assert_str_eq(step(), "none");
+}
+
+static void transfer(const char *from, const char *to, bool is_undo)
+{
+    enum { ARCHIVED = 5 };
+    begin(PERSON_EVENT_TRANSFERRED, OPERATOR);
+    strcpy(event->is.fact.association, from);
+    strcpy(event->is.fact.target, to);
+    event->is.fact.undoes_transfer = is_undo;
+    ck_assert_str_eq(step(), "none");
+    report_standing(from, ARCHIVED, from, to);
+    report_standing(to, STANDING_ACTIVE, from, to);
+}
+
+static const struct {
+    enum { NO_CASE, PROVEN_BEFORE, UNPROVEN_BEFORE, APPLIES_MEANWHILE } its_case;
+    bool is_of_earlier_release;
+    const char *about;
+    enum person_tie tie;
+} undone[] = {{NO_CASE, false, "sent-back", PERSON_STRANGER},
+              {NO_CASE, true, "sent-back", PERSON_STRANGER},
+              {NO_CASE, false, "sent-back-paid", PERSON_UNPROVEN},
+              {PROVEN_BEFORE, false, "sent-back", PERSON_OWN},
+              {PROVEN_BEFORE, true, "sent-back", PERSON_OWN},
+              {UNPROVEN_BEFORE, false, "sent-back", PERSON_UNPROVEN},
+              {APPLIES_MEANWHILE, false, "sent-back", PERSON_OWN}};
+
+START_LOOP_TEST(an_undone_transfer_takes_back_only_what_it_gave, 0,
+                sizeof undone / sizeof undone[0])
+{
+    enter_alice(KEPT);
+    report_standing("One", STANDING_ACTIVE, "", "");
+    if (undone[_i].its_case == PROVEN_BEFORE)
+        (void)tell_both(WEST, ALICE);
+    if (undone[_i].its_case == PROVEN_BEFORE || undone[_i].its_case == UNPROVEN_BEFORE) {
+        link_as(LINKED_APPLICANT, WEST, "Two", false);
+        link_as(LINKED_APPLICANT, WEST, "Two", true);
+    }
+    transfer("One", "Two", false);
+    ck_assert_int_eq(tie_to("Two"), PERSON_OWN);
+    if (undone[_i].its_case == APPLIES_MEANWHILE)
+        link_as(LINKED_APPLICANT, WEST, "Two", false);
+    if (undone[_i].is_of_earlier_release)
+        state->arrival_count = 0;
+    transfer("Two", "One", true);
+    begin(PERSON_EVENT_NOTED, "");
+    strcpy(event->is.note.association, "Two");
+    strcpy(event->is.note.about, undone[_i].about);
+    ck_assert_str_eq(step(), "none");
+    ck_assert_int_eq(tie_to("Two"), undone[_i].tie);
+    ck_assert_int_eq(tie_to("One"), PERSON_OWN);
+    if (undone[_i].its_case == NO_CASE)
+        ck_assert_str_eq(send(PERSON_EVENT_ACTIVITY, STAFF_TWO), "other-association");
+    transfer("One", "Two", false);
+    ck_assert_int_eq(tie_to("Two"), PERSON_OWN);
+}
+END_TEST
+
 START_TEST(a_portal_of_two_associations_enters_a_rater_for_one)
 {
     ck_assert_str_eq(tell_both(BOTH, ALICE), "none");

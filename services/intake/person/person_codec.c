@@ -78,7 +78,12 @@ static const struct record_member standing_rows[] = {
     RECORD(5, DATE, person_standing, since),       RECORD(6, DATE, person_standing, renewal_due),
     RECORD(7, TEXT, person_standing, application), RECORD(8, INT, person_standing, ended),
     RECORD(20, INT, person_standing, ended_by),    RECORD(21, INT, person_standing, listed_until),
-    RECORD(22, BOOL, person_standing, has_moved),
+    RECORD(22, BOOL, person_standing, has_moved),  RECORD(23, INT, person_standing, remains),
+};
+static const struct record_member arrival_rows[] = {
+    RECORD(1, TEXT, person_arrival, association),
+    RECORD(2, INT, person_arrival, tie),
+    RECORD(3, INT, person_arrival, other_count),
 };
 static const struct record_member death_rows[] = {
     RECORD(1, TEXT, person_death, association),
@@ -197,6 +202,8 @@ static const struct record_collection collections[] = {
                       sanction_rows, NULL),
     RECORD_COLLECTION("activity", person_state, activity_count, activities, PERSON_ACTIVITIES,
                       activity_rows, NULL),
+    RECORD_COLLECTION("arrival", person_state, arrival_count, arrivals, PERSON_PORTALS,
+                      arrival_rows, NULL),
     RECORD_COLLECTION("death", person_state, death_count, deaths, PERSON_DEATHS, death_rows, NULL),
     RECORD_COLLECTION("closed", person_state, closed_count, closed, PERSON_CLOSED, person_link_rows,
                       NULL),

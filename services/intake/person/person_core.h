@@ -117,6 +117,15 @@ struct person_standing {
     int32_t ended;    /* how often it stopped being active; each time revokes a credential */
     int32_t ended_by; /* the protocol's EndingCause */
     bool has_moved;   /* a transfer took it to another association */
+    int32_t remains;  /* enum person_remains */
+};
+/* What a standing still gives its association.  After the Undo of a transfer that was its only tie to the person, that is
+ * nothing, or the account if it has payments.  Stored. */
+enum person_remains { PERSON_ALL_REMAINS, PERSON_NOTHING_REMAINS, PERSON_ACCOUNT_REMAINS };
+struct person_arrival { /* the last transfer to an association, for its Undo */
+    char association[32];
+    int32_t tie;         /* the enum person_tie that the association had before */
+    int32_t other_count; /* of the record then: a later join may have brought a closer tie */
 };
 struct person_mistake {         /* what a standing had before staff corrected it */
     int32_t category, age_line; /* 0: nothing was corrected */
@@ -315,10 +324,13 @@ struct person_state {
     int32_t change_count;
     struct person_change changes[PERSON_CHANGES]; /* oldest first */
     struct wf_removed removed_hours;
+    int32_t arrival_count;
+    struct person_arrival arrivals[PERSON_PORTALS];
 };
 extern const struct wf_sparse person_layout;
 #define COUNT_OF_standings standing_count
 #define COUNT_OF_spans span_count
+#define COUNT_OF_arrivals arrival_count
 #define COUNT_OF_portals portal_count
 #define COUNT_OF_others other_count
 #define COUNT_OF_memberships membership_count
@@ -411,7 +423,8 @@ struct person_event {
         struct person_sanction sanction;
         struct { /* STANDING_FACT, and both membership events */
             char association[32];
-            char target[32];        /* TRANSFERRED */
+            char target[32]; /* TRANSFERRED */
+            bool undoes_transfer;
             wf_date until, bought;  /* membership */
             bool imports, releases; /* an endorsement is imported, or an import released */
             bool undoes_import, sanctions, withdraws_fee;

@@ -241,6 +241,7 @@ DECODING(transferred, Transferred)
 {
     PAYLOAD_FIELD(reader, event->is.fact.association, transferred, from, from_association);
     PAYLOAD_FIELD(reader, event->is.fact.target, transferred, from, to_association);
+    event->is.fact.undoes_transfer = from->is_mistake;
     keep_data(reader, &from->base, event);
 }
 

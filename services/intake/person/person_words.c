@@ -125,6 +125,8 @@ static const char *note_text(const char *about)
 {
     if (strcmp(about, "opened") == 0)
         return TEXT_RENEWAL_OPENED;
+    if (strstr(about, "sent-back"))
+        return TEXT_SENT_BACK;
     return strcmp(about, "audit") == 0 ? TEXT_AUDIT_NOTED : TEXT_RENEWAL_NOTED;
 }
 

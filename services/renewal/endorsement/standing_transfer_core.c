@@ -42,6 +42,18 @@ bool standing_was_sent_back(const struct standing_designation *one)
     return standing_has_moved(one) && one->moved.on == 0;
 }
 
+/* An account stays one after its last payment is removed, since that removal can be undone. */
+int32_t standing_sent_back(const struct standing *standing)
+{
+    unsigned sent_back = THOSE(one, standing, standing_was_sent_back(one));
+    if (sent_back == 0 || sent_back != THOSE(one, standing, one->status != STANDING_IS_NOTHING))
+        return STANDING_NOT_SENT_BACK;
+    return standing->payment_count > 0 || standing->returned_count > 0 ||
+                   standing->sent_back == STANDING_SENT_BACK_PAID
+               ? STANDING_SENT_BACK_PAID
+               : STANDING_SENT_BACK;
+}
+
 static bool is_renamed(const struct standing_designation *one)
 {
     return one->moved.category != 0 && !IS_SAME_KIND(&one->moved, one);

@@ -447,7 +447,11 @@ void person_act_page(struct page *page)
         (form.row[1].send == send_hours && !start_hours(&form, person))) {
         page_not_found(page);
     } else if (carry_out(&form)) {
-        page_done(page, staff_url(page, "/people/%s", wf_text_in(person, "id")),
+        /* The Undo of a transfer may close the person's page to this association. */
+        page_done(page,
+                  staff_form_is(&form, "undo-transfer")
+                      ? staff_url(page, "/today")
+                      : staff_url(page, "/people/%s", wf_text_in(person, "id")),
                   page_format_text(page, form.done, {"entry", entry_words(page, person)},
                                    {"returned", people_day(page, person, "returnedOn")}));
     } else {

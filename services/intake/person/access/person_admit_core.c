@@ -123,6 +123,9 @@ static enum person_reason_id may_add(const struct person_state *state,
 {
     const struct person_sender *sender = &event->sender;
     const char *actor = person_actor_of(event), *association = association_of(event);
+    if (person_needs_case(event) && person_has_only_account(state, association) &&
+        person_associations_have(&sender->serves, association))
+        return PERSON_REASON_NONE;
     enum person_reason_id reason = person_may_enter(state, actor, sender, association, "");
     for (int32_t i = 0; i < sender->serves.count && reason && !association[0]; i++)
         reason = person_may_enter(state, actor, sender, sender->serves.ids[i], "");
@@ -250,8 +253,9 @@ void person_note_admitted(struct person_work *work, const struct person_state *b
     if (before->state != PERSON_KNOWN || needs[event->kind] != NEEDS_CASE || !association[0] ||
         strcmp(before->keeper, actor) == 0)
         return;
-    if (person_needs_case(event) && (!person_belongs_to(before, association) ||
-                                     (!wf_is_staff(actor) && !person_is_portal(actor))))
+    if (person_needs_case(event) &&
+        (!person_belongs_to(before, association) || person_has_only_account(before, association) ||
+         (!wf_is_staff(actor) && !person_is_portal(actor))))
         return;
     /* An operator's import has compared the name and the address. */
     if (!wf_is_staff(actor) && !person_is_portal(actor))

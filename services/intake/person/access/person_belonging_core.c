@@ -92,8 +92,10 @@ void person_associations_on_record(const struct person_state *state,
     list->count = 0;
     FOR_EACH (portal, portals, state)
         add_unless_erased(state, list, portal->association);
-    FOR_EACH (standing, standings, state)
-        add_unless_erased(state, list, standing->association);
+    FOR_EACH (standing, standings, state) {
+        if (standing->remains != PERSON_NOTHING_REMAINS)
+            add_unless_erased(state, list, standing->association);
+    }
     FOR_EACH (membership, memberships, state)
         add_unless_erased(state, list, membership->association);
 }
@@ -116,12 +118,27 @@ bool person_belongs_to(const struct person_state *state, const char *association
     return person_associations_have(&own, association);
 }
 
+bool person_has_only_account(const struct person_state *state, const char *association)
+{
+    bool has_account = false;
+    FOR_EACH (one, standings, state) {
+        if (strcmp(one->association, association) != 0)
+            continue;
+        if (one->remains != PERSON_ACCOUNT_REMAINS)
+            return false;
+        has_account = true;
+    }
+    return has_account && !person_membership_at(state, association) &&
+           !ANY(one, portals, state, strcmp(one->association, association) == 0);
+}
+
 static bool belongs_to_any(const struct person_state *state, const struct person_associations *list)
 {
     struct person_associations own;
     person_associations(state, &own);
     for (int32_t i = 0; i < own.count; i++) {
-        if (person_associations_have(list, own.ids[i]))
+        if (person_associations_have(list, own.ids[i]) &&
+            !person_has_only_account(state, own.ids[i]))
             return true;
     }
     return false;
@@ -164,7 +181,8 @@ bool person_is_only_named(const struct person_state *state, const char *associat
     FOR_EACH (span, spans, state)
         is_named |= span->is_verified && strcmp(span->association, association) == 0;
     FOR_EACH (standing, standings, state)
-        is_named &= strcmp(standing->association, association) != 0;
+        is_named &= strcmp(standing->association, association) != 0 ||
+                    standing->remains == PERSON_NOTHING_REMAINS;
     const struct person_link *open = NULL;
     for (int32_t at = 0; is_named && (open = person_next_application(state, &at));)
         is_named = strcmp(open->association, association) != 0;
@@ -200,6 +218,8 @@ enum person_tie person_tie_to(const struct person_state *state, const char *asso
         return PERSON_MISTAKEN;
     if (!person_belongs_to(state, association))
         return is_entered_for(state, association, keeper_serves) ? PERSON_ENTERED : PERSON_STRANGER;
+    if (person_has_only_account(state, association))
+        return PERSON_UNPROVEN;
     return finding == PERSON_SAME || person_is_home(state, association, keeper_serves)
                ? PERSON_OWN
                : PERSON_UNPROVEN;
@@ -254,7 +274,7 @@ bool person_was_known_at(const struct person_state *ended, const char *associati
     FOR_EACH (portal, portals, ended)
         was |= strcmp(portal->association, association) == 0;
     FOR_EACH (standing, standings, ended)
-        was |= strcmp(standing->association, association) == 0;
+        was |= strcmp(standing->association, association) == 0 && !standing->remains;
     for (int32_t i = 0; i < ended->known.named_count; i++)
         was |= strcmp(ended->known.named[i].association, association) == 0;
     return was;
@@ -358,7 +378,7 @@ enum person_doubt person_doubt_at(const struct person_state *state, const char *
                                   const struct person_associations *keeper_serves)
 {
     enum person_tie tie = person_tie_to(state, association, keeper_serves);
-    if (state->state != PERSON_KNOWN)
+    if (state->state != PERSON_KNOWN || person_has_only_account(state, association))
         return PERSON_NO_DOUBT;
     if (tie == PERSON_MISTAKEN && has_open_case(state, association))
         return PERSON_DOUBT_LEFT;

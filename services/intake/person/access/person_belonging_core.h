@@ -7,7 +7,7 @@
 
 #define PERSON_SELF "self" /* the actor of hours that someone enters through their renewal link */
 
-/* What a person is to one association, from least to most. */
+/* What a person is to one association, from least to most.  Stored: never change a number. */
 enum person_tie {
     PERSON_MISTAKEN, /* it means someone else by this ID */
     PERSON_STRANGER, /* at most it has named them as a rater, reviewer, or supervisor */
@@ -26,6 +26,9 @@ const char *person_actor_of(const struct person_event *event);
  * One that means someone else by the ID is left out. */
 void person_associations(const struct person_state *state, struct person_associations *list);
 bool person_belongs_to(const struct person_state *state, const char *association);
+/* True if all that the association has is an account with payments, left from an undone transfer.  Its tie is then
+ * PERSON_UNPROVEN: it sees the name, and can change only that account. */
+bool person_has_only_account(const struct person_state *state, const char *association);
 /* True for the associations of the keeper's portal or, without a keeper, for the first one on the record. */
 bool person_is_home(const struct person_state *state, const char *association,
                     const struct person_associations *keeper_serves);

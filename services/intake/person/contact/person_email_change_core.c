@@ -72,7 +72,7 @@ static const struct person_standing *standing_to_ask(const struct person_work *w
     const struct person_state *state = work->after;
     const struct person_standing *chosen = NULL;
     FOR_EACH (one, standings, state) {
-        if (!association_if_may_write(state, one->association)[0])
+        if (one->remains || !association_if_may_write(state, one->association)[0])
             continue;
         if (!chosen || (strcmp(one->association, state->unreleased) != 0 &&
                         (wf_is_staff_of(work->event->meta.actor, one->association) ||

@@ -5,6 +5,7 @@
  * their ratings and supervision count.  See SPEC.md, "Standing" and "Endorsements of raters and providers". */
 #include "person_belonging_core.h"
 #include "person_rules.h"
+#include "person_transfer_core.h"
 #include "wf_staff.h"
 
 #include <string.h>
@@ -81,6 +82,7 @@ struct wf_verdict person_rule_transferred(struct person_work *work)
         reason = PERSON_REASON_TRANSFER_NOT_POSSIBLE;
     if (reason != PERSON_REASON_NONE)
         return person_refuse(reason);
+    person_note_arrival(work->after, work->event);
     person_set_known_and_keeper(work);
     person_push(work, PERSON_PASS_ON, 0);
     return wf_applied();
@@ -424,6 +426,12 @@ struct wf_verdict person_rule_fact_refused(struct person_work *work)
 
 struct wf_verdict person_rule_noted(struct person_work *work)
 {
-    person_notify_portals(work, PERSON_NOTIFY_NOTE, 0, work->event->is.note.association);
+    const char *about = work->event->is.note.about, *association = work->event->is.note.association;
+    if (strcmp(about, "sent-back") == 0)
+        person_undo_arrival(work->after, association, PERSON_NOTHING_REMAINS);
+    else if (strcmp(about, "sent-back-paid") == 0)
+        person_undo_arrival(work->after, association, PERSON_ACCOUNT_REMAINS);
+    else
+        person_notify_portals(work, PERSON_NOTIFY_NOTE, 0, association);
     return wf_applied();
 }
