@@ -935,24 +935,21 @@ bool person_directory_is_read(const struct intake *intake)
 
 const struct person_entry *person_directory_get(const struct intake *intake, const char *id)
 {
-    static const struct person_entry unknown = {"",
-                                                "",
-                                                "",
-                                                "",
-                                                "",
-                                                "",
-                                                "",
-                                                "",
-                                                "",
-                                                NULL,
-                                                0,
-                                                0,
-                                                "",
-                                                "",
-                                                "",
-                                                "",
-                                                .died_at = "",
-                                                .unproven = ""};
+    static const struct person_entry unknown = {.id = "",
+                                                .name = "",
+                                                .email = "",
+                                                .sort_key = "",
+                                                .location = "",
+                                                .postal = "",
+                                                .associations = "",
+                                                .open_to = "",
+                                                .joined = "",
+                                                .erased = "",
+                                                .erasing = "",
+                                                .withheld = "",
+                                                .mistaken = "",
+                                                .unproven = "",
+                                                .died_at = ""};
     const struct person_entry *entry = g_hash_table_lookup(intake->person->directory->entries, id);
     return entry ? entry : &unknown;
 }
