@@ -114,13 +114,14 @@ static bool is_implied_by_rating_count(const struct visit *visit, const json_t *
            (!wf_flag_in(count, "is_coming") || wf_flag_in(requirement, "is_coming"));
 }
 
-/* Sorts the section's open requirements into the row's lists "checking" (with the coordinator), "coming", and
- * "missing".  Returns how many of its requirements ask for anything.  A NULL section takes those that no section
- * names. */
+/* Sorts the section's open requirements into the row's lists "withheld" (until the association has a material),
+ * "checking" (with the coordinator), "coming", and "missing".  Returns how many of its requirements ask for anything.
+ * A NULL section takes those that no section names. */
 static size_t add_missing(struct visit *visit, const struct section *section, json_t *row)
 {
     const json_t *all = json_object_get(visit->model, "requirements");
-    json_t *missing = json_array(), *coming = json_array(), *checking = json_array();
+    json_t *missing = json_array(), *coming = json_array(), *checking = json_array(),
+           *withheld = json_array();
     size_t asking = 0;
     FOR_EACH_IN (one, all) {
         if (section_of(visit->page, one) != section)
@@ -128,13 +129,19 @@ static size_t add_missing(struct visit *visit, const struct section *section, js
         asking += wf_number_in(one, "needed") > 0;
         if (is_implied_by_rating_count(visit, one))
             continue;
-        if (wf_flag_in(one, "is_with_coordinator"))
+        if (wf_flag_in(one, "is_withheld"))
+            (void)json_array_append(withheld, json_object_get(one, "missing"));
+        else if (wf_flag_in(one, "is_with_coordinator"))
             (void)json_array_append(checking, json_object_get(one, "missing"));
         else if (wf_flag_in(one, "is_coming"))
             (void)json_array_append(coming, json_object_get(one, "missing"));
         else if (!wf_flag_in(one, "met"))
             (void)json_array_append(missing, json_object_get(one, "missing"));
     }
+    if (section && strcmp(section->name, "competencies") == 0 &&
+        wf_flag_in(visit->model, "awaits_competencies"))
+        wf_append(withheld, json_string(apply_in(visit, TEXT_LACKS_COMPETENCIES)));
+    wf_put(row, "withheld", withheld);
     wf_put_flag(row, "is_checking", json_array_size(checking) > 0);
     wf_put(row, "checking", checking);
     wf_put_flag(row, "awaits", json_array_size(coming) > 0);
@@ -179,7 +186,7 @@ static void add_next(struct visit *visit, size_t current)
         add_notice(visit, one, row);
         if ((wf_flag_in(row, "lacks") && !wf_flag_in(row, "is_reported")) ||
             (strcmp(one->name, "competencies") == 0 && one > &sections[current] &&
-             !apply_is_short(visit)))
+             !apply_is_short(visit) && !wf_flag_in(visit->model, "lacks_competencies")))
             url = url_of(visit, one), title = one->title;
     }
     wf_put_text(visit->model, "next_url", url);
@@ -217,6 +224,8 @@ static void add_status(struct visit *visit, size_t asking, json_t *row)
         wf_flag_in(row, "awaits_consent") ||
         (wf_flag_in(row, "is_checking") && !wf_flag_in(row, "lacks") && !wf_flag_in(row, "awaits")))
         words = TEXT_WITH_COORDINATOR, tone = "waits";
+    else if (!wf_flag_in(row, "lacks") && json_array_size(json_object_get(row, "withheld")) > 0)
+        words = TEXT_WITH_ASSOCIATION, tone = "waits";
     else if (!wf_flag_in(row, "lacks") && wf_flag_in(row, "awaits"))
         words = TEXT_WITH_RATERS, tone = "waits";
     else if (!wf_flag_in(row, "lacks"))
@@ -256,6 +265,7 @@ void apply_add_tasks(struct visit *visit)
         add_notice(visit, one, row);
         bool is_used = count > 0 || json_is_object(json_object_get(row, "comment"));
         if (!asking && !wf_flag_in(row, "lacks") &&
+            !json_array_size(json_object_get(row, "withheld")) &&
             !(one->is_always_shown && (is_used || !apply_is_short(visit))))
             continue;
         wf_put_flag(row, "awaits_consent",

@@ -70,7 +70,9 @@ void apply_add_raters(struct visit *visit)
             state++;
         if (wf_flag_in(rater, "is_erased"))
             wf_put_text(rater, "rater", apply_in(visit, TEXT_RATER_ERASED));
-        wf_put_text(rater, "status", apply_in(visit, state->words));
+        wf_put_text(
+            rater, "status",
+            apply_in(visit, wf_flag_in(rater, "is_unsent") ? TEXT_RATING_UNSENT : state->words));
         wf_put_text(rater, "tone", state->tone);
         wf_put_text(rater, "role_words",
                     apply_in(visit, wf_label("role", wf_text_in(rater, "role"), "")));
@@ -78,7 +80,9 @@ void apply_add_raters(struct visit *visit)
         wf_put_flag(rater, "has_answered",
                     strcmp(wf_text_in(rater, "state"), "RATING_COMPLETED") == 0);
     }
-    wf_put_flag(visit->model, "awaits_rating", wf_array_find(raters, "tone", "waits"));
+    wf_put_flag(
+        visit->model, "awaits_rating",
+        ANY_IN(rater, raters, wf_flag_in(rater, "is_awaited") && !wf_flag_in(rater, "is_unsent")));
 }
 
 static bool open_raters(struct page *page, struct visit *visit)

@@ -145,6 +145,10 @@ void apply_sign(struct page *page)
     apply_add_section(&visit, "sign");
     wf_put_flag(model, "has_ethics", apply_requirement(&visit, "code-of-ethics"));
     wf_put_flag(model, "has_agreement", apply_requirement(&visit, "agreement"));
+    wf_put_flag(model, "awaits_ethics",
+                wf_flag_in(apply_requirement(&visit, "code-of-ethics"), "is_withheld"));
+    wf_put_flag(model, "awaits_agreement",
+                wf_flag_in(apply_requirement(&visit, "agreement"), "is_withheld"));
     wf_put_flag(model, "owes_ethics", code);
     wf_put_flag(model, "owes_agreement", agreement);
     wf_put_flag(model, "can_sign", code || agreement || owes_statement);

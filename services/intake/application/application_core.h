@@ -837,10 +837,13 @@ struct application_outcome_effect {
 
 struct application_mail_effect {
     enum application_mail_id id;
-    wf_date day;              /* the day that it names; WF_NO_DATE: none */
-    union {                   /* by `id` */
-        int32_t rater;        /* RATER */
-        bool was_complete;    /* REMINDER: the draft was complete before this step */
+    wf_date day;               /* the day that it names; WF_NO_DATE: none */
+    union {                    /* by `id` */
+        int32_t rater;         /* RATER */
+        struct {               /* REMINDER */
+            bool was_complete; /* the draft was complete before this step */
+            bool ends_hold;    /* it waited for a material until this step */
+        };
         int32_t checked_news; /* CHECKED: bits of APPLICATION_NEWS, or CHECKED_CONSENT */
         int32_t exam_news;    /* EXAM_FEEDBACK, EXAM_RESCORED: bits of enum exam_news */
         int32_t

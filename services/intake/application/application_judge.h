@@ -52,6 +52,17 @@ bool application_is_with_reviewers(enum application_state_id state);
 bool application_lacks_material(const struct intake_policy *policy,
                                 const struct application_state *state, enum wf_material_kind kind,
                                 wf_time now);
+/* Whether the rater is named, and will be asked once there is a rating form. */
+bool application_rater_awaits_form(const struct application_state *state,
+                                   const struct application_rater *rater);
+/* Whether the requirement at that index of the list is unmet, and the applicant can do no more for it until the
+ * association has a material. */
+bool application_is_withheld(const struct intake_policy *policy,
+                             const struct application_state *state, wf_time now,
+                             const struct requirement_list *list, int32_t index);
+/* Whether the submission waits, because reviewers here would go by competencies that are not chosen yet. */
+bool application_awaits_competencies(const struct intake_policy *policy,
+                                     const struct application_state *state, wf_time now);
 /* The last day of the applicant's next deadline; WF_NO_DATE: there is none. */
 wf_date application_last_day(const struct intake_policy *policy,
                              const struct application_state *state);
@@ -121,7 +132,13 @@ bool application_awaits_reviewer(const struct intake_policy *policy,
 struct application_needs {
     bool ratings;   /* a requirement about ratings is not met */
     bool applicant; /* another requirement is unmet, or a request is unanswered */
+    bool
+        materials; /* it cannot be submitted until the association has one; the others leave that out */
 };
+static inline bool application_needs_only_materials(struct application_needs needs)
+{
+    return needs.materials && !needs.ratings && !needs.applicant;
+}
 struct application_needs application_needs(const struct intake_policy *policy,
                                            const struct application_state *state, wf_time now);
 

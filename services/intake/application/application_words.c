@@ -596,8 +596,8 @@ static void format_open_work(const struct intake_policy *policy,
 {
     int32_t ratings = 0;
     FOR_EACH (rater, raters, state)
-        ratings += application_rating_is_open(rater) &&
-                   (rater->asked || !(state->awaited_materials >> WF_MATERIAL_RATING & 1));
+        ratings +=
+            application_rating_is_open(rater) && !application_rater_awaits_form(state, rater);
     int32_t bar = requirements_bar(state);
     if (bar != SANCTION_NONE && bar != BAR_NOT_NEEDED)
         wf_buffer_text(spaced(out),

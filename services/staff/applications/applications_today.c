@@ -30,6 +30,7 @@ static const struct line {
      "/confirm"},
     {"consent", TEXT_TODO_CONSENT, TEXT_TODO_CONSENT_MORE, TEXT_DO_CHECK,
      "/do/waive?requirement=degree-replaced"},
+    {"materials", TEXT_TODO_MATERIALS, TEXT_TODO_MATERIALS_MORE, TEXT_DO_SEE_MATERIALS, NULL},
     {"notice", TEXT_TODO_NOTICE, TEXT_TODO_NOTICE_MORE, TEXT_DO_CHECK, "/confirm"},
     {"sanction", TEXT_TODO_SANCTION, TEXT_TODO_SANCTION_MORE, TEXT_DO_CHECK, ""},
     {"statement", TEXT_TODO_STATEMENT, TEXT_TODO_STATEMENT_MORE, TEXT_DO_ENTER, "/do/statement"},
@@ -66,6 +67,8 @@ static const char *button_url(struct page *page, const struct line *line, const 
         return staff_url(page, "/examinees/%s", id);
     if (strcmp(line->wait, "sanction") == 0)
         return staff_url(page, "/people/%s", wf_text_in(row, "applicant_id"));
+    if (strcmp(line->wait, "materials") == 0)
+        return staff_url(page, "/materials");
     if (line->path)
         return staff_url(page, "/applications/%s%s", id, line->path);
     return staff_url(page, "%s",

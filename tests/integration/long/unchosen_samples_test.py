@@ -41,7 +41,8 @@ class RealHouse(House):
 
 
 def an_applicant_is_shown_no_sample(house, robin):
-    sees(robin.get(f"/staff/{MASS}/today"), "Work waits for your materials")
+    today = sees(robin.get(f"/staff/{MASS}/today"), "Work waits for your materials")
+    assert "people get an invented sample" not in today.text, today
     sees(robin.get(f"/staff/{MASS}/materials"), "Not chosen")
     ada = Applicant(house, "ada@home.example").sign_in()
     sees(ada.start("Ada Example", "FS-IMH"), WAITS)
@@ -53,8 +54,24 @@ def an_applicant_is_shown_no_sample(house, robin):
         sees(ada.get(path), "Not published yet", status=404)
     sees(robin.get(ada.staff_url), "Not asked yet", "wait until you publish")
     house.letter(ada.email, "application is open")
+    assert house.letters(ada.email, "has not published yet") and not house.letters(ada.email, "/questions/")
     assert not house.letters(ada.email, "Please sign") and not house.letters("rae@work.example")
     return ada
+
+
+def her_pages_say_what_waits(ada):
+    for role in "RATER_SUPERVISOR", "RATER_RSC_PROVIDER":
+        ada.name_rater(f"Pat {role[6:].title().replace('_', '')}", f"{role.lower()}@work.example", role)
+    for part, true, untrue in (
+            ("", "Competencies Waits for the association", "With your raters"),
+            ("/competencies", "has not published its competencies", "has no list"),
+            ("/sign", "has not published this yet", "nothing to sign"),
+            ("/raters", "Not asked yet", "With your raters"),
+            ("/rater", "Name a rater", "With your raters"),
+            ("/check", "Waits for the association: its list of competencies", "With your raters")):
+        page = ada.get(ada.url + part)
+        assert true in " ".join(page.text.split()) and untrue not in page.text, page
+        assert not any(link.attributes.get("href", "").startswith("/questions/") for link in page.all("a")), page
 
 
 def a_portal_is_told_why(house):
@@ -104,9 +121,11 @@ def all_goes_on_after_the_choice(house, robin, ada, case, mentor):
         materials.adopt(robin, MASS, kind)
     house.system.doors.ctl("materials", "adopt", MASS, "--kind", "exam")
     house.system.doors.ctl("materials", "adopt", VIRGINIA)
-    assert "samples" not in house.status() and "your materials" not in robin.get(f"/staff/{MASS}/today").text
+    assert "samples" not in house.status() and "not chosen yet" not in robin.get(f"/staff/{MASS}/today").text
     wait_until("the letters", lambda: house.letters("rae@work.example", "/rate/") and house.letters(case.raters[0].email, "/rate/"), 180)
     house.letter(ada.email, "We knock.")
+    house.letter(ada.email, "no longer waits for the association")
+    wait_until("Today", lambda: "your materials" not in robin.get(f"/staff/{MASS}/today").text, 90)
     assert WAITS not in sees(ada.get(ada.url + "/sign"), "We knock.", "What I enter in this application").text
     assert "materials" not in house.read(case)["waiting"]
     assert house.door.get(f"/v1/applications/{case.id}/competencies").json["items"]
@@ -145,9 +164,11 @@ def main():
             house = RealHouse(system, relay)
             robin = switch_on_own_pages(house.workspace, MASS)
             ada, case = an_applicant_is_shown_no_sample(house, robin), a_portal_is_told_why(house)
+            her_pages_say_what_waits(ada)
             first = application(50, "portal")
             house.tell(*first.opening())
             the_canary_names_what_is_missing(house)
+            sees(robin.get(f"/staff/{MASS}/today"), "waits for your materials")
             all_goes_on_after_the_choice(house, robin, ada, case, what_comes_from_elsewhere_never_waits(house))
             the_first_applicant_is_endorsed(house, first)
             work_at_an_upgrade_counts_as_a_choice(house)

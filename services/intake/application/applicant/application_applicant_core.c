@@ -173,7 +173,8 @@ static struct draft_summary summarize_draft(const struct application_work *work,
         return summary;
     if (ignores_waiting)
         (void)application_count_waiting(work->policy, state, work->now, true, &list);
-    summary.lacks = 0;
+    summary.lacks =
+        application_awaits_competencies(work->policy, state, work->now) ? 1u << NOTICE_NONE : 0;
     summary.ready_on = list.on;
     for (int32_t i = 0; i < list.count; i++) {
         const struct requirement_result *result = &list.results[i];

@@ -6,8 +6,6 @@
 
 /* Notes which materials the application waits for, and goes on with what waited.  True if they changed. */
 bool application_follow_materials(struct application_work *work);
-/* Whether the submission waits, because reviewers here would go by competencies that are not chosen yet. */
-bool application_awaits_competencies(const struct application_work *work);
 /* Whether the event is the answer of a rater's record, which would send them a form that is not chosen yet.  The record
  * is asked again after the choice. */
 bool application_defers_rater(const struct application_work *work);

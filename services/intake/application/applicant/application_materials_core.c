@@ -77,13 +77,31 @@ static int32_t find_awaited(const struct application_work *work)
     return awaited;
 }
 
-bool application_awaits_competencies(const struct application_work *work)
+bool application_rater_awaits_form(const struct application_state *state,
+                                   const struct application_rater *rater)
 {
-    const struct application_state *state = work->after;
+    return state->awaited_materials >> WF_MATERIAL_RATING & 1 && is_unasked(rater);
+}
+
+bool application_is_withheld(const struct intake_policy *policy,
+                             const struct application_state *state, wf_time now,
+                             const struct requirement_list *list, int32_t index)
+{
+    enum requirement_id id = list->results[index].id;
+    enum wf_material_kind kind = id == REQUIREMENT_ETHICS      ? WF_MATERIAL_ETHICS
+                                 : id == REQUIREMENT_AGREEMENT ? WF_MATERIAL_AGREEMENT
+                                                               : WF_MATERIAL_RATING;
+    return !list->results[index].met && state->awaited_materials >> kind & 1 &&
+           (kind != WF_MATERIAL_RATING || application_is_coming(policy, state, now, list, index));
+}
+
+bool application_awaits_competencies(const struct intake_policy *policy,
+                                     const struct application_state *state, wf_time now)
+{
     return !state->portal[0] && application_is_draft(state->state) &&
            !state->registration.competencies[0] &&
-           application_lacks_material(work->policy, state, WF_MATERIAL_COMPETENCIES, work->now) &&
-           application_route(work->policy, state, application_today(work)) == ROUTE_REVIEW;
+           application_lacks_material(policy, state, WF_MATERIAL_COMPETENCIES, now) &&
+           application_route(policy, state, application_day(policy, state, now)) == ROUTE_REVIEW;
 }
 
 static void take_competencies(struct application_work *work)
@@ -143,7 +161,8 @@ static void end_hold(struct application_work *work)
     bool works_here =
         application_is_draft(after->state) && (!after->portal[0] || after->by_applicant);
     if ((works_here || last != was) && !work->before->owes_welcome)
-        application_mail(work, APPLICATION_MAIL_REMINDER, last);
+        application_queue_mail(work, (struct application_mail_effect){APPLICATION_MAIL_REMINDER,
+                                                                      last, .ends_hold = true});
 }
 
 bool application_follow_materials(struct application_work *work)
@@ -157,7 +176,8 @@ bool application_follow_materials(struct application_work *work)
     /* A portal may do without our list of competencies, so that alone holds none of its deadlines. */
     bool holds =
         (application_is_draft(after->state) || after->state == APPLICATION_EXAM_ELIGIBLE) &&
-        (awaited & ~(1 << WF_MATERIAL_COMPETENCIES) || application_awaits_competencies(work));
+        (awaited & ~(1 << WF_MATERIAL_COMPETENCIES) ||
+         application_awaits_competencies(work->policy, after, work->now));
     if (holds && after->materials_held_at == 0)
         after->materials_held_at = work->now;
     else if (!holds && after->materials_held_at != 0)

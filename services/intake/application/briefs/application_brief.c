@@ -287,9 +287,12 @@ struct read_brief *read_brief_new(const struct intake_policy *policy,
     brief->is_transfer = state->registration.transfer_from[0];
     add_dates(brief, state);
     add_ends(brief, state);
+    if (state->materials_held_at)
+        brief->due = brief->ends[READ_END_FILE] = brief->ends[READ_END_EMERGING] = 0;
     add_payments(brief, state);
     for (int32_t i = 0; i < state->rater_count; i++) {
-        add_rater(brief, &state->raters[i]);
+        if (!application_rater_awaits_form(state, &state->raters[i]))
+            add_rater(brief, &state->raters[i]);
         if (may_have_declined(&state->raters[i]) && brief->has_ratings && !brief->is_removed)
             brief->decliners[i] = read_brief_person_hash(state->raters[i].id);
     }
@@ -300,7 +303,7 @@ struct read_brief *read_brief_new(const struct intake_policy *policy,
     if (has_exam)
         add_exam(brief, state);
     if (application_is_draft(state->state) &&
-        (brief->awaited || brief->trouble || brief->by_hand)) {
+        (brief->awaited || brief->trouble || brief->by_hand || state->awaited_materials)) {
         brief->needs = application_needs(policy, state, now);
         brief->judged_on = application_day(policy, state, now);
     }
@@ -434,6 +437,8 @@ static struct read_progress progress_of_draft(const struct read_asked *asked,
     wf_time since = is_first_draft
                         ? MIN(brief->since, start_of(asked, brief->registered_on + 1) - 1)
                         : brief->since;
+    if (application_needs_only_materials(brief->needs))
+        return (struct read_progress){stage, "materials", "me", NULL, since, 0};
     if (brief->by_hand && (is_first_draft || brief->state == APPLICATION_EMERGING) &&
         !brief->needs.ratings && !brief->needs.applicant)
         return (struct read_progress){stage, "ready", "me", NULL, since, due};

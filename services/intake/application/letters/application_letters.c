@@ -111,7 +111,7 @@ static void put_designation(struct draft *draft)
     }
 }
 
-/* Only if the application takes ratings, and its category still has a page of questions. */
+/* Only if the application takes ratings, and its category has a page of questions today. */
 static void put_questions(struct draft *draft)
 {
     const struct application_registration *registration = &draft->state->registration;
@@ -119,6 +119,7 @@ static void put_questions(struct draft *draft)
     struct requirement_list list;
     bool takes_ratings = false;
     if (!edition || !wf_policy_offers(edition, registration->category, registration->age_line) ||
+        application_lacks_material(draft->policy, draft->state, WF_MATERIAL_RATING, draft->now) ||
         !application_judge(draft->policy, draft->state, draft->now, &list))
         return;
     for (int32_t i = 0; i < list.count; i++)
@@ -149,6 +150,8 @@ static void format_missing(struct draft *draft, const struct requirement_list *l
         wf_buffer_text(next_item(draft), wf_in(list->locale, TEXT_AWAITS_RATERS));
     if (is_reported)
         wf_buffer_text(next_item(draft), wf_in(list->locale, TEXT_AWAITS_CONFIRMATION));
+    if (application_needs(draft->policy, draft->state, draft->now).materials)
+        wf_buffer_text(next_item(draft), wf_in(list->locale, TEXT_AWAITS_MATERIALS));
     requirements_format_uncounted(draft->state, list, &draft->text);
 }
 
@@ -323,12 +326,14 @@ static void put_reminder(struct draft *draft, const struct application_effect *e
 {
     const struct application_state *state = draft->state;
     bool is_asked = state->state == APPLICATION_MORE_INFORMATION;
-    put_day(draft, "until", effect->mail.day);
+    put_day(draft, "until", state->materials_held_at ? WF_NO_DATE : effect->mail.day);
     put(draft, "task",
-        effect->mail.was_complete            ? TEXT_TASK_COMPLETE_AGAIN
-        : is_asked                           ? TEXT_TASK_ANSWER
-        : application_is_draft(state->state) ? TEXT_TASK_SUBMIT
-                                             : TEXT_TASK_EXAM);
+        !application_is_draft(state->state)                             ? TEXT_TASK_EXAM
+        : application_needs(draft->policy, state, draft->now).materials ? TEXT_TASK_MEANWHILE
+        : effect->mail.was_complete                                     ? TEXT_TASK_COMPLETE_AGAIN
+        : is_asked                                                      ? TEXT_TASK_ANSWER
+        : effect->mail.ends_hold                                        ? TEXT_TASK_GO_ON
+                                                                        : TEXT_TASK_SUBMIT);
     if (is_asked && state->ruling.answer_by >= draft->today && !state->ruling.late_letter[0])
         put_day(draft, "answer-by", state->ruling.answer_by);
     if (application_is_draft(state->state))

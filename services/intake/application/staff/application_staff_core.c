@@ -93,12 +93,18 @@ struct application_needs application_needs(const struct intake_policy *policy,
                                            const struct application_state *state, wf_time now)
 {
     struct requirement_list list;
-    struct application_needs needs = {.applicant = owes_answer(state)};
+    struct application_needs needs = {.applicant = owes_answer(state),
+                                      .materials =
+                                          application_awaits_competencies(policy, state, now)};
     wf_date on = application_is_draft(state->state) ? WF_NO_DATE : state->submitted_on;
     if (!application_judge_on(policy, state, on, now, &list))
-        return (struct application_needs){true, true};
+        return (struct application_needs){.ratings = true, .applicant = true};
     for (int32_t i = 0; i < list.count; i++) {
         bool is_rating = requirement_row(list.results[i].id)->of == REQUIREMENT_OF_RATERS;
+        if (application_is_withheld(policy, state, now, &list, i)) {
+            needs.materials = true;
+            continue;
+        }
         needs.ratings |= !list.results[i].met && is_rating;
         needs.applicant |= !list.results[i].met && !is_rating;
     }
@@ -133,7 +139,8 @@ struct application_reminded application_whom_to_remind(const struct intake_polic
         application_judge(policy, state, now, &list) &&
         application_count_waiting(policy, state, now, /*with_questions=*/true, &list) &&
         requirements_met(&list);
-    bool owes_draft = application_is_draft(state->state) && !is_up_to_raters && !is_up_to_staff;
+    bool owes_draft = application_is_draft(state->state) && !is_up_to_raters && !is_up_to_staff &&
+                      !application_needs_only_materials(needs);
     whom.applicant = !is_quiet && (owes_exam || owes_draft);
     /* Raters who are not needed are skipped, unless no one else is left.  Refusing that reminder
      * would change the replay of journals that accepted it. */

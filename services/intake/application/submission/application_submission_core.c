@@ -420,7 +420,7 @@ static struct wf_verdict submit_by_hand(struct application_work *work, wf_date o
         return application_refuse(application_why_barred(work->after));
     if (!judge(work, on, &list) || !is_enough(work, &list))
         return application_refuse(APPLICATION_REASON_STILL_MISSING);
-    if (application_awaits_competencies(work))
+    if (application_awaits_competencies(work->policy, work->after, work->now))
         return application_refuse(APPLICATION_REASON_COMPETENCIES_AWAITED);
     work->after->form.on = on;
     accept(work, &list);
