@@ -18,6 +18,7 @@ static void add_notice(struct page *page)
     const json_t *samples = samples_ask(page);
     const char *names = wf_text_in(samples, "names");
     bool waits = wf_flag_in(samples, "waits");
+    bool lacks_exam = waits && wf_array_has(json_object_get(samples, "kinds"), "exam");
     bool is_registrar = page->role == STAFF_REGISTRAR;
     if (names[0])
         staff_beside(page, &(struct staff_beside){
@@ -26,7 +27,9 @@ static void add_notice(struct page *page)
                                    page, waits ? TEXT_SAMPLES_UNCHOSEN : TEXT_SAMPLES_IN_USE,
                                    {"names", names}),
                                .url = is_registrar ? NULL : staff_url(page, "/materials"),
-                               .figure = is_registrar ? TEXT_SAMPLES_CHIEF_READER : NULL});
+                               .figure = is_registrar ? TEXT_SAMPLES_CHIEF_READER
+                                         : lacks_exam ? TEXT_SAMPLES_EXAM
+                                                      : NULL});
 }
 
 static const struct staff_route no_routes[] = {{0}};

@@ -41,7 +41,7 @@ class RealHouse(House):
 
 
 def an_applicant_is_shown_no_sample(house, robin):
-    today = sees(robin.get(f"/staff/{MASS}/today"), "Work waits for your materials")
+    today = sees(robin.get(f"/staff/{MASS}/today"), "your materials are not chosen yet", "For an exam, a chief reader does this")
     assert "people get an invented sample" not in today.text, today
     sees(robin.get(f"/staff/{MASS}/materials"), "Not chosen")
     ada = Applicant(house, "ada@home.example").sign_in()
@@ -80,7 +80,7 @@ def a_portal_is_told_why(house):
     read = house.read(case)
     assert read["waiting"]["materials"] == ["competencies", "rating"] and "publishes its own" in read["text"], read
     assert house.door.get(f"/v1/associations/{VIRGINIA}/requirements").json["ethics"]["waits"]
-    assert f"{VIRGINIA}: work waits for its Code of Ethics" in house.status(), house.status()
+    assert f"{VIRGINIA}: work waits if it needs the Code of Ethics" in house.status(), house.status()
     assert not house.letters(case.raters[0].email)
     return case
 
