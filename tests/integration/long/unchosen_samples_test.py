@@ -67,7 +67,7 @@ def her_pages_say_what_waits(ada):
             ("/competencies", "has not published its competencies", "has no list"),
             ("/sign", "has not published this yet", "nothing to sign"),
             ("/raters", "Not asked yet", "With your raters"),
-            ("/rater", "Name a rater", "With your raters"),
+            ("/rater?item=1", "This replaces your request", "link that we sent"),
             ("/check", "Waits for the association: its list of competencies", "With your raters")):
         page = ada.get(ada.url + part)
         assert true in " ".join(page.text.split()) and untrue not in page.text, page
