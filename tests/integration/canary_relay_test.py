@@ -5,7 +5,7 @@ import os
 import subprocess
 
 from relay import Relay
-from system import ROOT, System
+from system import ROOT, System, wait_until
 
 from admin.canary import course, scanner
 
@@ -52,10 +52,23 @@ def without_its_mailbox_it_ends_with_2(system, relay):
     print("without_its_mailbox_it_ends_with_2: ok", flush=True)
 
 
+def real_installation(relay):
+    system = System(settings=relay.settings() + 'sandbox = "no"\n')
+    system.settings += f'public_url = "{system.http}"\ndesk_url = "http://127.0.0.1:{system.port + 1}"\n'
+    return system
+
+
+def choose_the_samples(system):
+    system.doors.add_portal("first", "MassAIMH")  # `status` lists only associations with staff or a portal
+    system.doors.ctl("materials", "adopt", "MassAIMH")
+    wait_until("the choice", lambda: not system.doors.ctl("status", may_fail=True)["materials"]["samples"], 180)
+
+
 def main():
     relay = Relay(maildir=True)
     try:
-        with System(settings=relay.settings()) as system:
+        with real_installation(relay) as system:
+            choose_the_samples(system)
             comes_through(system, relay)
             what_the_relay_added_is_searched(system, relay)
             without_its_mailbox_it_ends_with_2(system, relay)

@@ -31,7 +31,7 @@ def own_association(system):
         with open(os.path.join(folder, name + ".conf"), "w", encoding="utf-8") as file:
             file.write(text)
     os.chmod(folder, 0o755)
-    system.settings, system.association = f'policy_dir = "{folder}"\n', key
+    system.settings, system.association = f'sandbox = "yes"\npolicy_dir = "{folder}"\n', key
     return key, word
 
 
