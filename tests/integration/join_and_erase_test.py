@@ -1,5 +1,6 @@
 #!/usr/bin/python3
 """Before what cannot be taken back: a join waits for its Undo, and the page of an erasure tells of a staff account."""
+from applications_house import MASS, applications_house
 from association import Association
 from renewal_office import ASSOCIATION, email_of, open_office, sees
 from system import wait_until
@@ -99,8 +100,21 @@ def an_erasure_leads_to_the_account(office):
     assert sasha.name not in office.get("/staff").text
 
 
+def a_file_calls_an_erased_account_so(house):
+    robin, leaver = (house.workspace.add("coordinator", MASS, name=name) for name in ("Robin Stays", "Lee Leaver"))
+    case = house.draft("Vale Specimen")
+    sees(leaver.get(case.url).submit("Save the note", note="Called her."), "Lee Leaver")
+    sees(robin.get(f"/staff/{MASS}/staff/{leaver.account}/coordinator").submit("Save", role="none", reason=WHY))
+    sees(robin.get(f"/staff/{MASS}/former-staff/{leaver.account}").submit("Erase the account", reason=WHY))
+    house.pass_time()
+    text = sees(robin.get(case.url), "Called her.").text
+    assert "An erased account" in text and leaver.account not in text and "Leaver" not in text, text
+
+
 if __name__ == "__main__":
     with open_office() as opened:
         a_join_can_be_undone_from_either_record(opened)
         a_change_during_the_wait_stops_the_join(opened)
         an_erasure_leads_to_the_account(opened)
+    with applications_house(others=()) as applications:
+        a_file_calls_an_erased_account_so(applications)

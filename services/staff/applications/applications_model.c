@@ -74,6 +74,8 @@ const char *applications_format_wait(struct page *page, const json_t *row)
 const char *applications_person(struct page *page, const char *person)
 {
     const char *name = staff_name(page, person);
+    if (!name[0] && wf_is_staff_account(person))
+        return TEXT_ERASED_ACCOUNT;
     return name[0] ? name : page_format_text(page, TEXT_NAMELESS, {"id", person});
 }
 
