@@ -29,6 +29,7 @@ def act(house, member, url, button, **fields):
 def an_undo_closes_the_record(house, robin, vera):
     here, there = endorse(house, "tess", "Tess Example")
     act(house, robin, here + "/transfer", "Transfer", toAssociation=VIRGINIA)
+    assert len(house.office.told("person/tess", "staff.acted")) == 1, "the portal hears once of one act"
     stale = sees(vera.get(there), "tess@home.example").follow("Correct name or email")
     sees(act(house, vera, there + "/undo-transfer", "Undo"), "It is undone")
     assert vera.get(there).status == 404 and "Tess" not in vera.get(f"/staff/{VIRGINIA}/people").text

@@ -107,13 +107,18 @@ static const int event_traits[PERSON_EVENT_COUNT] = {
     [PERSON_EVENT_IMPORT_UNDONE] = SHARED,
 };
 
-/* True if the event changed nothing but `keeper`, `known`, or `state`.  It sets those three back for the
+/* True if the event changed nothing but `keeper`, `known`, `arrivals`, or `state`.  It sets those back for the
  * comparison, and then restores them. */
 static bool says_nothing_new(const struct person_state *before, struct person_state *after)
 {
     struct person_portal keeper;
     enum person_state_id state = after->state;
     struct person_known known = after->known;
+    struct person_arrival arrivals[PERSON_PORTALS];
+    int32_t arrival_count = after->arrival_count;
+    memcpy(arrivals, after->arrivals, sizeof arrivals);
+    memcpy(after->arrivals, before->arrivals, sizeof arrivals);
+    after->arrival_count = before->arrival_count;
     after->known = before->known;
     memcpy(keeper.portal, after->keeper, sizeof keeper.portal);
     memcpy(after->keeper, before->keeper, sizeof after->keeper);
@@ -123,6 +128,8 @@ static bool says_nothing_new(const struct person_state *before, struct person_st
     memcpy(after->keeper, keeper.portal, sizeof after->keeper);
     after->state = state;
     after->known = known;
+    memcpy(after->arrivals, arrivals, sizeof arrivals);
+    after->arrival_count = arrival_count;
     return is_unchanged;
 }
 
