@@ -348,6 +348,7 @@ def check_a_supervisor_needs_proof(system, _relay, east, west):
                 side.portal.get(f"/v1/people/{key}").json["renewals"]]
 
     mentor("1001"), mentor("1002")
+    assert "Aardvark 1001" in east.reads("/people/1001"), "the directory has read the record before West uses its ID"
     for number in "1001", "1003", "1901":
         supervised(west, f"under-{number}", number)
     mentor("1003")

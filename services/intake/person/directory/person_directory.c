@@ -168,6 +168,9 @@ static const char *fingerprint_ties(const struct person_state *state, struct wf_
     for (int32_t i = 0; i < state->known.hold_count; i++)
         wf_buffer_format(words, "%s:%d ", state->known.holds[i].association,
                          person_doubt_at(state, state->known.holds[i].association, &all));
+    for (int32_t i = 0; i < state->known.unproven_count; i++)
+        wf_buffer_format(words, "%s:%d ", state->known.unproven[i].association,
+                         person_is_unproven_at(state, state->known.unproven[i].association));
     FOR_EACH (enrolment, enrolments, state)
         add_word(words, enrolment->association);
     for (int32_t i = 0; i < state->known.claim_count; i++) {
