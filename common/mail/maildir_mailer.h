@@ -1,5 +1,4 @@
-/* maildir_mailer.h - the sandbox's mailer: a maildir instead of a relay. See
- * services/courier/SPEC-mail.md, "The sandbox's mailbox". */
+/* maildir_mailer.h - the sandbox's mailer: a maildir instead of a relay. */
 #ifndef MAILDIR_MAILER_H
 #define MAILDIR_MAILER_H
 

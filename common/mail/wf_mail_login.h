@@ -1,5 +1,4 @@
-/* wf_mail_login.h - how to sign in at a mail server. A text that is NULL or empty is not set.
- * See services/courier/SPEC-relay.md, "Signing in". */
+/* wf_mail_login.h - how to sign in at a mail server. A text that is NULL or empty is not set. */
 #ifndef WF_MAIL_LOGIN_H
 #define WF_MAIL_LOGIN_H
 

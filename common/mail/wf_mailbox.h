@@ -1,6 +1,5 @@
 /* wf_mailbox.h - a place where bounces arrive, and the thread that watches it. Two adapters:
- * maildir_mailbox and curl_mailbox (IMAP). See services/courier/SPEC-relay.md, "Bounces that arrive
- * by mail". */
+ * maildir_mailbox and curl_mailbox (IMAP). */
 #ifndef WF_MAILBOX_H
 #define WF_MAILBOX_H
 

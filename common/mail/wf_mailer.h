@@ -1,5 +1,5 @@
 /* wf_mailer.h - sends one mail to one recipient. Two adapters: curl_mailer (an SMTP relay) and
- * maildir_mailer (a folder, for the sandbox). See services/courier/SPEC-mail.md, "Letters". */
+ * maildir_mailer (a folder, for the sandbox). */
 #ifndef WF_MAILER_H
 #define WF_MAILER_H
 

@@ -1,7 +1,6 @@
 /* Counts the letters and webhook updates that still have to leave, for the queues that operators see.  Each plan
  * reports the count of its own letter (an "effect") or webhook (an "endpoint").  At a start, courier_find_pending
- * rebuilds the counts from the stored timers and from the lists of queued letters and of webhooks that were given up.
- * See proto/SPEC-operations.md, "Queues". */
+ * rebuilds the counts from the stored timers and from the lists of queued letters and of webhooks that were given up. */
 #include "courier_pending.h"
 
 #include "effect_codec.h"

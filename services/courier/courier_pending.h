@@ -1,4 +1,4 @@
-/* courier_pending.h - what the queues Email and Webhooks count. See proto/SPEC-operations.md, "Queues". */
+/* courier_pending.h - what the queues Email and Webhooks count. */
 #ifndef COURIER_PENDING_H
 #define COURIER_PENDING_H
 

@@ -144,8 +144,7 @@ void gateway_page_for(struct page *page, const struct wf_association *associatio
 /* A person's own pages and their letters have one language.  `person` has the "id", "email", and "language" of their
  * record.  True: this request changed the language of their letters. */
 bool gateway_share_language(struct page *page, const json_t *person);
-/* The associations that this installation serves, and the page's own, by name: [{"id", "name"}].
- * See SPEC-registry.md, "Pages for newcomers". */
+/* The associations that this installation serves, and the page's own, by name: [{"id", "name"}]. */
 json_t *gateway_served(struct page *page);
 /* For a page that exists only in English.  `here` is its place among the main links, or NULL. */
 void gateway_page_in_english(struct page *page, const char *here);
@@ -205,7 +204,7 @@ struct gateway_frame gateway_visitor_frame(const struct gateway *gateway,
 void gateway_send_not_found(struct gateway *gateway, const struct wf_http_request *request);
 /* Puts a page in the place of a JSON problem, unless the address is one for programs. */
 wf_http_refuse_f gateway_refuse;
-/* May this request see the operations pages?  See SPEC.md, "Who sees the pages". */
+/* May this request see the operations pages? */
 bool gateway_is_operator(const struct gateway *gateway, const struct wf_http_request *request);
 /* Every page of the share GATEWAY_OPERATIONS is served through this, so only to operators. */
 void ops_serve(struct gateway *gateway, const struct wf_http_request *request,
@@ -214,7 +213,7 @@ void ops_serve(struct gateway *gateway, const struct wf_http_request *request,
 /* Authenticates the portal.  On failure, answers the request and returns NULL. */
 struct portal_slot *gateway_portal(struct gateway *gateway, const struct wf_http_request *request);
 
-/* Every link that we did not make gets this same page, so that it reveals nothing.  See SPEC.md, "Tokens". */
+/* Every link that we did not make gets this same page, so that it reveals nothing. */
 page_f rate_show_dead_link;
 
 /* ---- the handlers, one file a part ---- */

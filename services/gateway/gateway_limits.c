@@ -1,7 +1,7 @@
 /* Limits what visitors may use of the email and the disk.  Each row of gateway_limits.def has a window of time, and
  * a maximum for one mailbox, for one client, and for everyone.  Recent uses are kept in memory and summed at each
  * check.  A page function may run several times for one request, so the page remembers in limits_met and limits_hit
- * which limits it has passed or reached, and is counted only once.  See SPEC-applicants.md, "Limits". */
+ * which limits it has passed or reached, and is counted only once. */
 #include "gateway.h"
 
 #include "wf_entry.h"

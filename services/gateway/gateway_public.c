@@ -1,7 +1,7 @@
 /* Pages that anyone may open: the home page, an association's page with its categories and fees, the privacy notice,
  * and also style sheets, scripts, robots.txt, and /livez.  The policy files can name associations that do not use
  * this installation, so the home page lists only those that are "served": intake says so, or their registry has
- * entries.  See SPEC-registry.md, "Pages for newcomers". */
+ * entries. */
 
 #include "apply_find.h"
 #include "gateway_assets.h"

@@ -1,4 +1,4 @@
-/* http_address.h - finds the client's address behind trusted proxies.  Pure.  See services/gateway/SPEC-http.md, "Bounds". */
+/* http_address.h - finds the client's address behind trusted proxies.  Pure. */
 #ifndef HTTP_ADDRESS_H
 #define HTTP_ADDRESS_H
 

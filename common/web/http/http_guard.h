@@ -1,6 +1,6 @@
 /* http_guard.h - validates the raw header block of every request and finds where the request ends.
  * Pure.  Nothing else parses lengths and codings, so two parsers cannot disagree and let a request be
- * smuggled in.  See services/gateway/SPEC-http.md, "The guard". */
+ * smuggled in. */
 #ifndef HTTP_GUARD_H
 #define HTTP_GUARD_H
 

@@ -1,5 +1,4 @@
-/* http_slots.h - assigns connections to shares, and picks one to evict when a share is full.  Pure.
- * See services/gateway/SPEC-http.md, "Bounds". */
+/* http_slots.h - assigns connections to shares, and picks one to evict when a share is full.  Pure. */
 #ifndef HTTP_SLOTS_H
 #define HTTP_SLOTS_H
 

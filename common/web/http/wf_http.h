@@ -1,5 +1,4 @@
 /* wf_http.h - HTTP server: requests one after the other on each connection, answered now or later.
- * See services/gateway/SPEC-http.md.
  *
  * The server has one descriptor, readable when there is work, and never blocks; one thread.  The
  * handler gets a complete request that the guard has passed.  It answers with wf_http_answer, at

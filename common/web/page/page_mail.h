@@ -1,4 +1,4 @@
-/* page_mail.h - tells someone who has asked for an email that it may be late.  See services/courier/SPEC-mail.md, "Pace". */
+/* page_mail.h - tells someone who has asked for an email that it may be late. */
 #ifndef PAGE_MAIL_H
 #define PAGE_MAIL_H
 

@@ -1,5 +1,4 @@
-/* bounce_mailbox.h - what the settings of the hosted mailbox mean.
- * See SPEC-relay.md, "Bounces that arrive by mail". */
+/* bounce_mailbox.h - what the settings of the hosted mailbox mean. */
 #ifndef BOUNCE_MAILBOX_H
 #define BOUNCE_MAILBOX_H
 

@@ -1,7 +1,7 @@
 /* Reads bounces that arrive by email, and reports each to the letter that caused it.  There are two sources, a local
  * maildir and a hosted mailbox, and each gives at most one message in a turn of the loop.  Every message is settled
  * with a fate: it is done, not understood ("unread"), another instance's, or to be tried again later.  Trouble with a
- * source becomes a condition for operators.  See SPEC-relay.md, "Bounces that arrive by mail". */
+ * source becomes a condition for operators. */
 #include "bounce_to_letter.h"
 
 #include "effect_codec.h"

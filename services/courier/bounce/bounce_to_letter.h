@@ -1,5 +1,5 @@
 /* bounce_to_letter.h - takes bounces to their letters, from a maildir and from a hosted mailbox
- * alike.  See SPEC-relay.md, "Bounces that arrive by mail". */
+ * alike. */
 #ifndef BOUNCE_TO_LETTER_H
 #define BOUNCE_TO_LETTER_H
 

@@ -1,5 +1,5 @@
 /* Reads each account's payments, refunds, and disputes once an hour.  The sweep stores nothing: it reports all that is
- * ours, and the payer's machine ignores what it knows.  See SPEC.md, "The sweep". */
+ * ours, and the payer's machine ignores what it knows. */
 #include "cards.h"
 
 static const wf_time sweep_every = WF_HOUR, sweep_retry = WF_MINUTE, deep_sweep_every = WF_DAY;
@@ -16,7 +16,8 @@ struct sweep {
 };
 
 /* Whether the association has, or has again, the money of a refund or a dispute.  Stripe prevents a dispute either by
- * blocking it, or by a "resolution", which pays the cardholder back (cards/SPEC.md has the sources). */
+ * blocking it, or by a "resolution", which pays the cardholder back.  The sources are
+ * docs.stripe.com/changelog/basil/2025-08-27/add-preventions-to-dispute and docs.stripe.com/radar/rules/disputes. */
 static bool is_money_kept(const json_t *object)
 {
     static const char *const kept_statuses[] = {"failed", "canceled", "won", "warning_closed",

@@ -1,4 +1,4 @@
-/* cards.h - the courier's shell for payments by card.  See SPEC.md. */
+/* cards.h - the courier's shell for payments by card. */
 #ifndef CARDS_H
 #define CARDS_H
 

@@ -2,7 +2,7 @@
  * checkout at Stripe, is paid, and is recorded at intake one fee at a time; an unpaid one ends.  Only one checkout can
  * be open.  A "task" is a refused fee, a refund, or a dispute that the coordinator should look at.  payer_step finds
  * the event's order and runs the rule_ function that payer_transitions.def names for the event and the order's state.  Then
- * advance() asks for the next call that is due.  See SPEC.md, "An order". */
+ * advance() asks for the next call that is due. */
 #include "payer_core.h"
 
 #include "wf_grid.h"

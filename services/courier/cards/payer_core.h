@@ -1,5 +1,5 @@
 /* payer_core.h - the card orders of one application, or of one person's account at an association.  One record holds
- * them all, so that only one of them can be paid at a time.  Pure.  See SPEC.md, "An order". */
+ * them all, so that only one of them can be paid at a time.  Pure. */
 #ifndef PAYER_CORE_H
 #define PAYER_CORE_H
 

@@ -12,7 +12,7 @@
 
 #include <string.h>
 
-/* The wait after attempt 1, 2, and so on.  See SPEC-mail.md, "Retries". */
+/* The wait after attempt 1, 2, and so on. */
 static const wf_time delays[EFFECT_ATTEMPTS_MAX - 1] = {
     1 * WF_MINUTE, 5 * WF_MINUTE, 30 * WF_MINUTE, 2 * WF_HOUR,
     5 * WF_HOUR,   10 * WF_HOUR,  14 * WF_HOUR,   24 * WF_HOUR,
@@ -97,7 +97,7 @@ static struct wf_verdict finish(const struct work *work, enum effect_state state
 }
 
 /* Tells the asker, once, that the letter is late, so that it pauses the deadline that the letter
- * names.  See SPEC-delays.md, "Letters that announce a deadline". */
+ * names. */
 static void report_late_once(const struct work *work, bool is_late)
 {
     struct effect *after = work->after;
@@ -140,7 +140,7 @@ static struct wf_verdict wait_after_stall(const struct work *work)
 }
 
 /* Whether a letter that may have arrived is sent again.  The limit also ends a letter that crashes the courier each
- * time.  See SPEC-mail.md, "Unknown results". */
+ * time. */
 static bool may_resend(const struct effect *effect)
 {
     return !effect->mail.never_resends && !effect->unwanted &&
@@ -148,7 +148,7 @@ static bool may_resend(const struct effect *effect)
 }
 
 /* Queues the letter until pace_queue.c releases it.  Its timer is only for reporting it late, or
- * for dropping a link that is about to expire.  See SPEC-mail.md, "Pace". */
+ * for dropping a link that is about to expire. */
 static struct wf_verdict queue_letter(const struct work *work, bool is_late)
 {
     struct effect *after = work->after;
@@ -176,7 +176,7 @@ static void take_detail(const struct work *work)
     memcpy(work->after->detail, work->event->detail, sizeof work->after->detail);
 }
 
-/* A failure counts only for the current attempt.  See SPEC-mail.md, "States and events". */
+/* A failure counts only for the current attempt. */
 static bool take_result(const struct work *work)
 {
     if (work->event->attempt != work->after->attempt)
@@ -303,7 +303,7 @@ static struct wf_verdict rule_overdue(const struct work *work)
 }
 
 /* The address may still arrive, so try three times.  A letter with a link does not wait: a first
- * address makes its asker issue a new link.  See SPEC-mail.md, "No address". */
+ * address makes its asker issue a new link. */
 static struct wf_verdict rule_miss(const struct work *work)
 {
     struct effect *after = work->after;
@@ -375,7 +375,7 @@ static struct wf_verdict rule_reopen(const struct work *work)
 }
 
 /* A withdrawal during an attempt waits for the attempt's result.  One that arrives before its
- * request is stored, so that the letter never leaves.  See SPEC-mail.md, "Held and withdrawn". */
+ * request is stored, so that the letter never leaves. */
 static struct wf_verdict rule_take_back(const struct work *work)
 {
     struct effect *after = work->after;
@@ -395,7 +395,7 @@ static struct wf_verdict rule_say_sent(const struct work *work)
 }
 
 /* An operator's retry restarts the schedule and the count of lost days.  A rater's link may have
- * expired, so reference writes a new letter instead.  See SPEC-mail.md, "Undelivered letters". */
+ * expired, so reference writes a new letter instead. */
 static struct wf_verdict rule_again(const struct work *work)
 {
     struct effect *after = work->after;

@@ -1,5 +1,5 @@
 /* effect_core.h - the life of one letter: holds, attempts, retries, bounces, unknown results.
- * Pure.  See SPEC-mail.md. */
+ * Pure. */
 #ifndef EFFECT_CORE_H
 #define EFFECT_CORE_H
 

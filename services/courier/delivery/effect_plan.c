@@ -2,8 +2,7 @@
  * to the "asker" that requested the letter, and its row in the operators' list of undelivered letters.  effect_plan, at
  * the end, is the entry point.  A letter that names a deadline and leaves late gives the lost days back: the printed
  * date moves, and the asker is told how far.  Letters of the exam desk are not listed, since that would reveal who is a
- * reader.  See SPEC-mail.md, "Reports" and "Undelivered letters", and SPEC-delays.md, "Letters that announce a
- * deadline". */
+ * reader. */
 #include "courier_pending.h"
 #include "deliveries.h"
 #include "effect_codec.h"
@@ -114,8 +113,7 @@ static void report_bounce(const struct effect *before, const struct effect *afte
     }
 }
 
-/* This report goes on to exam, so it names no person, letter, or answer of the relay.
- * See exam/seat/SPEC.md, "A late email". */
+/* This report goes on to exam, so it names no person, letter, or answer of the relay. */
 static void report_delay(const struct effect *before, const struct effect *after,
                          const struct effect_effects *effects, struct wf_plan *plan)
 {

@@ -1,6 +1,6 @@
 /* The machine `recall` (id = effect id) withdraws a letter.  A letter accepts only one message from
  * its asker, so the withdrawal needs an aggregate of its own.  It passes the withdrawal on and ends
- * after a day.  See SPEC-mail.md, "Held and withdrawn". */
+ * after a day. */
 #include "effect_codec.h"
 #include "record_collection.h"
 #include "wf_format_text.h"

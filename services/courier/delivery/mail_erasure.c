@@ -1,7 +1,7 @@
 /* After a person is erased, withdraws the unsent letters that are to or about them, and deletes their emails from the
  * maildir that stands in for a missing relay.  Both scans check a few letters in each turn of the loop.  A kept file is
  * named after its letter, whose stored state says whom it concerns.  If that state has been removed, the letter's first
- * journal line in the audit copy is asked for instead.  See SPEC-mail.md, "After an erasure". */
+ * journal line in the audit copy is asked for instead. */
 #include "mail_erasure.h"
 
 #include "courier_acts.h"

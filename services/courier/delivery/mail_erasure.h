@@ -1,6 +1,5 @@
 /* mail_erasure.h - deletes the emails that were kept for lack of a relay, and withdraws the letters
- * that have not left, if they are to or about someone who was erased.
- * See SPEC-mail.md, "After an erasure". */
+ * that have not left, if they are to or about someone who was erased. */
 #ifndef MAIL_ERASURE_H
 #define MAIL_ERASURE_H
 

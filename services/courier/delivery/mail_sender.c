@@ -2,8 +2,7 @@
  * which waits until a connection to the relay is free.  The sender then reads the recipient's record, checks that the
  * letter is not outdated, writes it, and hands it to the mailer.  The result goes back to the machine as a
  * MailAttempted message, also when the attempt ends before the relay has it.  The relay's answers also set the pace of
- * the queue, and raise or end the operators' conditions about the relay.  See SPEC-templates.md, "Headers" and
- * "Templates", and SPEC.md, "The shell". */
+ * the queue, and raise or end the operators' conditions about the relay. */
 #include "mail_sender.h"
 
 #include "courier_acts.h"

@@ -1,5 +1,4 @@
-/* mail_sender.h - carries out the attempts of mails: finds the address, writes, sends, reports.
- * See SPEC-templates.md, "Headers" and "Templates", and SPEC.md, "The shell". */
+/* mail_sender.h - carries out the attempts of mails: finds the address, writes, sends, reports. */
 #ifndef MAIL_SENDER_H
 #define MAIL_SENDER_H
 

@@ -1,6 +1,5 @@
 /* Finds the "look" of a letter: the association's branding, the language, and the association's own wording if it has
- * one.  These are read from intake's store, and cached briefly by association, template, and language.
- * See SPEC-templates.md, "Branding and language". */
+ * one.  These are read from intake's store, and cached briefly by association, template, and language. */
 #include "mail_branding.h"
 
 #include "mail_own_wording.h"

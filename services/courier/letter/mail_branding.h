@@ -1,5 +1,4 @@
-/* mail_branding.h - what the association decides about a letter: branding, language, and text.
- * See SPEC-templates.md, "Branding and language". */
+/* mail_branding.h - what the association decides about a letter: branding, language, and text. */
 #ifndef MAIL_BRANDING_H
 #define MAIL_BRANDING_H
 

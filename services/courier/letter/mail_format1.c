@@ -1,7 +1,7 @@
 /* Rewords the arguments of a letter that a release with data format 1 requested, so that the current templates can
  * print them.  Codes become words, dates and amounts are formatted, and one-line lists get one item on each line.
  * mail_letter.c passes every letter through here; one whose categories are not in an old form stays as it is.  Each
- * argument is built in `older->text`, and put_text then stores it.  See SPEC-templates.md, "Templates". */
+ * argument is built in `older->text`, and put_text then stores it. */
 #include "mail_format1.h"
 
 #include "wf_category_names.h"

@@ -1,6 +1,5 @@
 /* mail_format1.h - letters that programs of data format 1 asked for, and that still wait or are
- * retried.  Their arguments have codes and one-line lists where the templates expect words.
- * See SPEC-templates.md, "Templates". */
+ * retried.  Their arguments have codes and one-line lists where the templates expect words. */
 #ifndef MAIL_FORMAT1_H
 #define MAIL_FORMAT1_H
 

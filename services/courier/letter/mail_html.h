@@ -1,5 +1,4 @@
-/* mail_html.h - a letter's text once more as simple HTML: no images, nothing fetched.
- * See SPEC-templates.md, "Headers". */
+/* mail_html.h - a letter's text once more as simple HTML: no images, nothing fetched. */
 #ifndef MAIL_HTML_H
 #define MAIL_HTML_H
 

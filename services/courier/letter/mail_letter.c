@@ -3,7 +3,7 @@
  * arguments of the request.  mail_letter_fill computes both, puts any notes about a delay first, and renders the
  * subject and body.  mail_letter_write adds the HTML part and the headers.  A letter's "look" is its association's
  * branding, language, and wording.  effect_value returns a request's argument, or NULL, so many arguments serve as
- * flags.  See SPEC-templates.md, "Headers" and "Templates". */
+ * flags. */
 #include "mail_letter.h"
 
 #include "cards.h"

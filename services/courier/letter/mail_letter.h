@@ -1,5 +1,5 @@
 /* mail_letter.h - one letter, ready to send: its template, filled from the request, the people's
- * records, and the association's branding.  See SPEC-templates.md, "Headers" and "Templates". */
+ * records, and the association's branding. */
 #ifndef MAIL_LETTER_H
 #define MAIL_LETTER_H
 

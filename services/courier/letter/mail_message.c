@@ -1,6 +1,5 @@
 /* Writes a finished email as the bytes that go to the relay: the headers, and then the text, alone or with an HTML
- * alternative.  Bodies are quoted-printable, and a subject or sender's name beyond plain ASCII becomes encoded words.
- * See SPEC-templates.md, "Headers". */
+ * alternative.  Bodies are quoted-printable, and a subject or sender's name beyond plain ASCII becomes encoded words. */
 #include "mail_message.h"
 
 #include "wf_mail_return.h"

@@ -1,5 +1,4 @@
-/* mail_message.h - one mail as bytes: headers and quoted-printable text.  Pure but for memory.
- * See SPEC-templates.md, "Headers". */
+/* mail_message.h - one mail as bytes: headers and quoted-printable text.  Pure but for memory. */
 #ifndef MAIL_MESSAGE_H
 #define MAIL_MESSAGE_H
 

@@ -1,5 +1,4 @@
-/* mail_own_wording.h - an association's own text in place of a template's.
- * See SPEC-templates.md, "Branding and language". */
+/* mail_own_wording.h - an association's own text in place of a template's. */
 #ifndef MAIL_OWN_WORDING_H
 #define MAIL_OWN_WORDING_H
 

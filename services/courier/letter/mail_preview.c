@@ -1,7 +1,6 @@
 /* Answers two questions from the workspace: which letters an association can reword, and how one letter would read.  A
  * preview builds a temporary letter from the request, or from sample values, and fills it with the same code as a real
- * one (mail_letter.c).  It can try a wording that is not saved yet.  Nothing is sent or stored.  See SPEC-templates.md,
- * "Branding and language". */
+ * one (mail_letter.c).  It can try a wording that is not saved yet.  Nothing is sent or stored. */
 #include "mail_preview.h"
 
 #include "mail_letter.h"

@@ -1,5 +1,4 @@
-/* mail_preview.h - the workspace's questions about letters.  Nothing is sent or stored.
- * See SPEC-templates.md, "Branding and language". */
+/* mail_preview.h - the workspace's questions about letters.  Nothing is sent or stored. */
 #ifndef MAIL_PREVIEW_H
 #define MAIL_PREVIEW_H
 

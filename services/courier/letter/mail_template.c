@@ -1,7 +1,7 @@
 /* Loads, checks, and renders the templates of letters.  templates.def names each letter and its arguments.  Its text is
  * a file with a "Subject:" line, an empty line, and a body with {{placeholders}}, and may have a Spanish version in
  * es/. Loading fails on a placeholder that the letter does not have.  Rendering goes paragraph by paragraph, and leaves
- * out a sentence whose placeholder is empty.  See SPEC-templates.md, "Templates". */
+ * out a sentence whose placeholder is empty. */
 #include "mail_template.h"
 
 #include "courier_assets.h"

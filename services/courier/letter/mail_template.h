@@ -1,5 +1,4 @@
-/* mail_template.h - the texts of mails and what may be filled into them.
- * See SPEC-templates.md, "Templates". */
+/* mail_template.h - the texts of mails and what may be filled into them. */
 #ifndef MAIL_TEMPLATE_H
 #define MAIL_TEMPLATE_H
 

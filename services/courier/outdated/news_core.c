@@ -1,8 +1,7 @@
 /* Decides whether a delayed letter should still be sent, given the other letters from the same asker (the aggregate
  * that requested it) to the same person.  The bits below are topics.  For each template, news.def gives the topics that
  * it announces, those that it ends, and those that it corrects as a mistake.  news_judge drops a letter that a newer
- * one has ended.  It also drops a correction of a letter that never left, unless the recipient still needs it.
- * See SPEC-delays.md, "Outdated letters". */
+ * one has ended.  It also drops a correction of a letter that never left, unless the recipient still needs it. */
 #include "news_core.h"
 
 #include <string.h>

@@ -1,5 +1,5 @@
 /* news_core.h - whether a letter that has waited is still true, judged by the other letters from
- * its asker to its recipient.  Pure.  See SPEC-delays.md, "Outdated letters". */
+ * its asker to its recipient.  Pure. */
 #ifndef NEWS_CORE_H
 #define NEWS_CORE_H
 

@@ -1,5 +1,4 @@
-/* news_dates.h - what a delay does to each date in a letter.
- * See SPEC-delays.md, "Outdated letters". */
+/* news_dates.h - what a delay does to each date in a letter. */
 #ifndef NEWS_DATES_H
 #define NEWS_DATES_H
 

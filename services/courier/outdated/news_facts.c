@@ -1,7 +1,7 @@
 /* Edits the arguments of a delayed letter just before it is sent, so that it is still true.  The letter's asker (the
  * aggregate that requested it) notes later changes as facts, which the caller passes in `facts->noted`.  From them,
  * this file renames or removes categories, moves deadlines, and marks the letter as dropped if it has no point any
- * more.  Emptying an argument removes its sentence from the letter.  See SPEC-delays.md, "Outdated letters". */
+ * more.  Emptying an argument removes its sentence from the letter. */
 #include "news_facts.h"
 
 #include "news_dates.h"
@@ -145,8 +145,7 @@ void news_facts_follow_standing(GHashTable *noted, wf_time written, bool names_r
 
 /* ---- deadlines ---- */
 
-/* An exam reader's delays are all counted from the same notice, so only the longest counts.
- * See exam/seat/SPEC.md, "A late email". */
+/* An exam reader's delays are all counted from the same notice, so only the longest counts. */
 void news_facts_add_try(struct news_facts *facts, const struct effect_mail *mail, int32_t days)
 {
     if (strcmp(mail->asker.kind, "reader") == 0)

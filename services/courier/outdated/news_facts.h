@@ -1,5 +1,5 @@
 /* news_facts.h - brings a delayed letter up to date with what its asker has noted since
- * (wf_mail_facts.h).  It reads nothing itself.  See SPEC-delays.md, "Outdated letters". */
+ * (wf_mail_facts.h).  It reads nothing itself. */
 #ifndef NEWS_FACTS_H
 #define NEWS_FACTS_H
 

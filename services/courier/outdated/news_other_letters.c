@@ -2,8 +2,7 @@
  * asker (the aggregate that requested them) to one person, by the time of writing.  Before an attempt, the mail sender
  * calls effect_news_judge, which loads those letters and the facts that the asker has noted since.  news_core.c then
  * gives the verdict, and news_facts.c updates the letter.  A fresh letter that corrects nothing skips this,
- * except that one which says "endorsed" is always checked against its recipient's standing.
- * See SPEC-delays.md, "Outdated letters". */
+ * except that one which says "endorsed" is always checked against its recipient's standing. */
 #include "news_other_letters.h"
 
 #include "effect_codec.h"

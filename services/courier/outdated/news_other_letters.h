@@ -1,5 +1,4 @@
-/* news_other_letters.h - finds the other letters from one asker to one person, for news_core.h.
- * See SPEC-delays.md, "Outdated letters". */
+/* news_other_letters.h - finds the other letters from one asker to one person, for news_core.h. */
 #ifndef NEWS_OTHER_LETTERS_H
 #define NEWS_OTHER_LETTERS_H
 

@@ -1,7 +1,7 @@
 /* The arithmetic of the sending limits, without any I/O.  A ring logs the time and rank of each letter that counts, and
  * three rolling windows over it give the use in the last second, minute, and day.  A rank is a letter's urgency, and
  * may use only its share of each limit.  Refusals by the relay pause sending, and one that names a limit of rate or
- * connections lowers ours for a while (`learned`).  See SPEC-mail.md, "Pace". */
+ * connections lowers ours for a while (`learned`). */
 #include "pace_core.h"
 
 #include <limits.h>

@@ -1,5 +1,5 @@
 /* pace_core.h - whether a letter may leave now, by the sending limits and the relay's latest
- * answers.  Pure.  See SPEC-mail.md, "Pace". */
+ * answers.  Pure. */
 #ifndef PACE_CORE_H
 #define PACE_CORE_H
 

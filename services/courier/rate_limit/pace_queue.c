@@ -2,8 +2,7 @@
  * wait under a sending limit, and `refused` for those that the relay turned away.  In each turn, the most urgent
  * letters that pace_core.c allows get a MailReleased message, and stay in `released` until their attempt ends.  While
  * the relay refuses us, refused letters leave only one at a time, as a "probe".  The queues are refilled from the store
- * at the start and once a minute.  Throughout, `release` is the pace_queue itself.  See SPEC-mail.md, "A relay that
- * refuses us" and "Pace". */
+ * at the start and once a minute.  Throughout, `release` is the pace_queue itself. */
 #include "pace_queue.h"
 
 #include "courier_acts.h"

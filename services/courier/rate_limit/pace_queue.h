@@ -1,6 +1,5 @@
 /* pace_queue.h - the queue of letters that wait for their turn under a sending limit, or because
- * the relay refuses us.  It holds only their IDs, and releases each when pace_core.h allows it.
- * See SPEC-mail.md, "A relay that refuses us" and "Pace". */
+ * the relay refuses us.  It holds only their IDs, and releases each when pace_core.h allows it. */
 #ifndef PACE_QUEUE_H
 #define PACE_QUEUE_H
 

@@ -1,6 +1,6 @@
 /* Writes and reads the two sorted sets from which pace_queue.c recovers after a restart: the letters that wait, and the
  * recent attempts that count against the sending limits.  Both change in the letter's own commit.  An attempt is added
- * when its letter is released, and removed if it turns out not to have used the limit.  See SPEC-mail.md, "Pace". */
+ * when its letter is released, and removed if it turns out not to have used the limit. */
 #include "pace_queue_stored.h"
 
 #include "effect_codec.h"

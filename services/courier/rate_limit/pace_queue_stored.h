@@ -1,6 +1,5 @@
 /* pace_queue_stored.h - what the queue of letters keeps across a restart: who waits, and what has
- * used the limits.  Both are indexes that a letter's own commit writes.
- * See SPEC-mail.md, "Pace". */
+ * used the limits.  Both are indexes that a letter's own commit writes. */
 #ifndef PACE_QUEUE_STORED_H
 #define PACE_QUEUE_STORED_H
 

@@ -1,6 +1,6 @@
 /* Applies the sending limits outside the queue itself.  mail_pace_mark runs before a request for a letter is journaled,
  * and writes into it whether the letter must be queued, so that the letter's machine stays pure.  mail_pace_answer
- * tells staff how long a number of letters would take, by simulating the queue on a copy.  See SPEC-mail.md, "Pace". */
+ * tells staff how long a number of letters would take, by simulating the queue on a copy. */
 #include "pace_wait.h"
 
 #include "courier.h"

@@ -1,5 +1,4 @@
-/* pace_wait.h - tells a new letter whether it must wait, and staff how long.
- * See SPEC-mail.md, "Pace". */
+/* pace_wait.h - tells a new letter whether it must wait, and staff how long. */
 #ifndef PACE_WAIT_H
 #define PACE_WAIT_H
 

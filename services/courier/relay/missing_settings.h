@@ -1,5 +1,4 @@
-/* missing_settings.h - outside a sandbox, a letter waits until the settings let it leave with links that work.  See
- * SPEC-mail.md, "Missing settings". */
+/* missing_settings.h - outside a sandbox, a letter waits until the settings let it leave with links that work. */
 #ifndef MISSING_SETTINGS_H
 #define MISSING_SETTINGS_H
 

@@ -1,6 +1,6 @@
 /* Builds the login at the mail relay from the settings and secrets, and checks that they are complete.  It uses OAuth
  * if oauth_client_id is set, and otherwise a password.  oauth_tenant selects Microsoft 365; without it, the token comes
- * from Google, unless oauth_token_url names another server.  See SPEC-relay.md, "Signing in". */
+ * from Google, unless oauth_token_url names another server. */
 #include "relay_login.h"
 
 #include "relay_provider.h"

@@ -1,4 +1,4 @@
-/* relay_login.h - the settings and secrets for the login.  See SPEC-relay.md, "Signing in". */
+/* relay_login.h - the settings and secrets for the login. */
 #ifndef RELAY_LOGIN_H
 #define RELAY_LOGIN_H
 

@@ -1,6 +1,6 @@
 /* Checks the mail relay when the courier runs with check_config and check_relay, as before an upgrade.  The check fails
  * only if the relay offers no TLS, so that the password or token would be withheld.  Other findings are printed as
- * notes.  See SPEC-relay.md, "TLS". */
+ * notes. */
 #include "relay_login_check.h"
 
 #include "missing_settings.h"

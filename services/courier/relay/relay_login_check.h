@@ -1,5 +1,4 @@
-/* relay_login_check.h - the check before an upgrade asks the relay whether we can sign in.
- * See SPEC-relay.md, "TLS". */
+/* relay_login_check.h - the check before an upgrade asks the relay whether we can sign in. */
 #ifndef RELAY_LOGIN_CHECK_H
 #define RELAY_LOGIN_CHECK_H
 

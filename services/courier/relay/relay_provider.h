@@ -1,5 +1,5 @@
 /* relay_provider.h - the relay's provider and its limits, from wf_mail_providers.def and the
- * settings.  See SPEC-mail.md, "Limits". */
+ * settings. */
 #ifndef RELAY_PROVIDER_H
 #define RELAY_PROVIDER_H
 

@@ -1,8 +1,7 @@
 /* Decides whether the relay's refusal of a letter is about that letter or about us, since its reply often does not say.
  * The evidence is what happened to other letters.  If others were accepted meanwhile, the refusal is "narrow": it
  * concerns only this recipient.  If several domains get the same refusal and nothing is accepted, the relay refuses us.
- * A "doubt" remembers how many letters had been accepted when one was first refused.  Addresses are kept as hashes.
- * See SPEC-relay.md, "Whose fault a refusal is". */
+ * A "doubt" remembers how many letters had been accepted when one was first refused.  Addresses are kept as hashes. */
 #include "relay_refusals.h"
 
 #include "hash/wf_fnv.h"

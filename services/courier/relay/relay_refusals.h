@@ -1,5 +1,5 @@
 /* relay_refusals.h - uses the relay's answers to other letters to tell whether a refusal is about
- * us.  Pure.  See SPEC-relay.md, "Whose fault a refusal is". */
+ * us.  Pure. */
 #ifndef RELAY_REFUSALS_H
 #define RELAY_REFUSALS_H
 

@@ -1,6 +1,6 @@
 /* Checks the smtp_ settings, and turns them into what the mailer needs: the URL, the use of TLS, the login, and the
  * number of connections.  A relay "is here" if it is on this machine.  By default, such a relay may have any
- * certificate, and may get the login without TLS.  See SPEC-relay.md, "TLS", and SPEC-mail.md, "Limits". */
+ * certificate, and may get the login without TLS. */
 #include "relay_settings.h"
 
 #include "courier.h"

@@ -1,5 +1,4 @@
-/* relay_settings.h - what the settings of the relay mean.  See SPEC-relay.md, "TLS", and
- * SPEC-mail.md, "Limits". */
+/* relay_settings.h - what the settings of the relay mean. */
 #ifndef RELAY_SETTINGS_H
 #define RELAY_SETTINGS_H
 

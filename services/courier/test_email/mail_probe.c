@@ -1,7 +1,6 @@
 /* Sends test emails, for operators at the terminal and for staff, who can write only to their own address.  A test (a
  * "probe") is not a stored letter: it lives in a list in memory, waits for a free connection, and is tried once.  The
- * asker repeats its question with the same key to follow the test, and gets the report of mail_probe_report.c.
- * See SPEC-mail.md, "Test emails". */
+ * asker repeats its question with the same key to follow the test, and gets the report of mail_probe_report.c. */
 #include "mail_probe.h"
 
 #include "mail_message.h"

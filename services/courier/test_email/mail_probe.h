@@ -1,5 +1,4 @@
-/* mail_probe.h - test emails.  Each is tried once, and only memory knows it.
- * See SPEC-mail.md, "Test emails". */
+/* mail_probe.h - test emails.  Each is tried once, and only memory knows it. */
 #ifndef MAIL_PROBE_H
 #define MAIL_PROBE_H
 

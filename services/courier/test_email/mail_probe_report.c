@@ -1,6 +1,6 @@
 /* Builds the JSON report on a test email: a result, a summary, the state of each step from getting a token to handing
  * over the message, and advice.  The advice for a failure is the remedy of its condition if the fault is a known one,
- * and otherwise the first row of mail_probe_fixes.def that matches.  See SPEC-mail.md, "Test emails". */
+ * and otherwise the first row of mail_probe_fixes.def that matches. */
 #include "mail_probe_report.h"
 
 #include "wf_mail_condition.h"

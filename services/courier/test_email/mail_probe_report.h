@@ -1,5 +1,5 @@
 /* mail_probe_report.h - puts what became of a test email into words, for the terminal and the
- * workspace alike.  Pure but for memory.  See SPEC-mail.md, "Test emails". */
+ * workspace alike.  Pure but for memory. */
 #ifndef MAIL_PROBE_REPORT_H
 #define MAIL_PROBE_REPORT_H
 

@@ -1,7 +1,7 @@
 /* Lets operators and staff handle undelivered letters in bulk.  Both questions here scan the index "mails", which has a
  * row for each listed letter.  mail_causes_answer counts the stuck ones by cause, which is their state and the relay's
  * code.  mail_resend_answer retries the chosen ones as a named "run".  The last few runs are kept in memory, so that a
- * later count can say what became of their letters.  See proto/SPEC-operations.md, "Emails by cause". */
+ * later count can say what became of their letters. */
 #include "undelivered_causes.h"
 
 #include "courier.h"

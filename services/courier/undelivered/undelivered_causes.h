@@ -1,5 +1,4 @@
-/* undelivered_causes.h - undelivered letters counted by cause, sent again in bulk, and followed.
- * See proto/SPEC-operations.md, "Emails by cause". */
+/* undelivered_causes.h - undelivered letters counted by cause, sent again in bulk, and followed. */
 #ifndef UNDELIVERED_CAUSES_H
 #define UNDELIVERED_CAUSES_H
 

@@ -1,5 +1,4 @@
-/* undelivered_list.h - answers operators' questions about undelivered letters.
- * See SPEC-mail.md, "Undelivered letters". */
+/* undelivered_list.h - answers operators' questions about undelivered letters. */
 #ifndef UNDELIVERED_LIST_H
 #define UNDELIVERED_LIST_H
 

@@ -1,6 +1,5 @@
 /* Keeps an index for each asker (the aggregate that requests letters) of its letters that are waiting, were never sent,
- * or were sent again.  A letter's plan updates it, and pages that list someone's emails read it.  See SPEC-delays.md,
- * "Letters that were not sent". */
+ * or were sent again.  A letter's plan updates it, and pages that list someone's emails read it. */
 #include "undelivered_of_person.h"
 
 #include "effect_codec.h"

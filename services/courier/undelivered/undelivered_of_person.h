@@ -1,5 +1,5 @@
 /* undelivered_of_person.h - the letters that have not left, for the pages that list
- * someone's emails.  See SPEC-delays.md, "Letters that were not sent". */
+ * someone's emails. */
 #ifndef UNDELIVERED_OF_PERSON_H
 #define UNDELIVERED_OF_PERSON_H
 

@@ -11,7 +11,7 @@
 #include <string.h>
 
 /* The wait after each failure in a row.  The last one repeats, so that a receiver that is back does
- * not wait half a day.  See SPEC-webhooks.md, "Answers". */
+ * not wait half a day. */
 static const wf_time delays[] = {5 * WF_SECOND, 5 * WF_MINUTE, 30 * WF_MINUTE, 2 * WF_HOUR};
 enum { DELAY_COUNT = sizeof delays / sizeof delays[0] };
 

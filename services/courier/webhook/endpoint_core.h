@@ -1,5 +1,5 @@
 /* endpoint_core.h - one webhook receiver: a cursor into its portal's log of outcomes, strictly in
- * order.  Pure.  See SPEC-webhooks.md. */
+ * order.  Pure. */
 #ifndef ENDPOINT_CORE_H
 #define ENDPOINT_CORE_H
 

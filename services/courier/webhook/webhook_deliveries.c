@@ -1,6 +1,6 @@
 /* Keeps a numbered log of the latest requests to each portal's webhook, with the receiver's answers.  The endpoint's
  * plan appends to it.  A portal can page through the newest entries, and timelines read when each outcome was
- * delivered.  See SPEC-webhooks.md, "What a portal does itself". */
+ * delivered. */
 #include "webhook_deliveries.h"
 
 #include "courier_codec.h"

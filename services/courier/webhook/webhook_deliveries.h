@@ -1,5 +1,4 @@
-/* webhook_deliveries.h - the last requests to each webhook, and what the receiver answered.
- * See SPEC-webhooks.md, "What a portal does itself". */
+/* webhook_deliveries.h - the last requests to each webhook, and what the receiver answered. */
 #ifndef WEBHOOK_DELIVERIES_H
 #define WEBHOOK_DELIVERIES_H
 

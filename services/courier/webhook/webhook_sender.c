@@ -1,7 +1,7 @@
 /* Posts the webhooks that an endpoint's machine (endpoint_core.c) has decided to send.  Each attempt or test is a
  * `struct call` in one list.  When a call starts, it reads the portal's next outcome and its current URL and secrets,
  * signs the body, and posts it.  The answer, or the failure to start, goes back to the machine as a WebhookAttempted
- * message; retries are the machine's business.  See SPEC-webhooks.md, "A request" and "Answers". */
+ * message; retries are the machine's business. */
 #include "webhook_sender.h"
 
 #include "courier_acts.h"

@@ -1,5 +1,4 @@
-/* webhook_sender.h - carries out the attempts of webhooks: signs, posts, reports.
- * See SPEC-webhooks.md, "A request" and "Answers". */
+/* webhook_sender.h - carries out the attempts of webhooks: signs, posts, reports. */
 #ifndef WEBHOOK_SENDER_H
 #define WEBHOOK_SENDER_H
 

@@ -1,6 +1,5 @@
 /* webhook_source.h - reads outcome, URL, and secrets from intake's store at the moment of sending.
- * So a corrected address applies to the next attempt, and a revoked portal gets nothing more.
- * See SPEC-webhooks.md, "A request". */
+ * So a corrected address applies to the next attempt, and a revoked portal gets nothing more. */
 #ifndef WEBHOOK_SOURCE_H
 #define WEBHOOK_SOURCE_H
 

@@ -1,4 +1,4 @@
-/* apply.h - the pages on which people apply by themselves, under /my/<association>.  See SPEC-applicants.md. */
+/* apply.h - the pages on which people apply by themselves, under /my/<association>. */
 #ifndef APPLY_H
 #define APPLY_H
 

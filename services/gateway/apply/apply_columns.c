@@ -2,8 +2,7 @@
  * apply_read_sheet() parses it on a thread, chooses a sheet, finds the row of headings, and gives each column a
  * "meaning", such as title, day, or hours.  It guesses from the headings and the cells, and asks the visitor when it
  * is unsure.  Each cell then becomes a field named for its meaning and row, such as "day7".  The meaning UNITS is
- * continuing education units (CEUs), and SAID is the row's topic in the sheet's own words.
- * See SPEC-applicants.md, "Trainings from a spreadsheet". */
+ * continuing education units (CEUs), and SAID is the row's topic in the sheet's own words. */
 #include "apply_trainings.h"
 
 #include "import_ranges.h"

@@ -1,8 +1,7 @@
 /* The pages on which an applicant says which of their entries (education, work, training, supervision) show each
  * competency.  They go through one area of competencies at a time, or through one competency (an "item") at a time,
  * and check a box for each entry that shows it.  The codes of competencies are stored on the entries, so saving
- * sends each changed entry to intake again with its new list.  apply_competencies() chooses the page.
- * See SPEC-applicants.md, "Competencies". */
+ * sends each changed entry to intake again with its new list.  apply_competencies() chooses the page. */
 #include "apply_trainings.h"
 #include "wf_competencies.h"
 #include "wf_locale.h"

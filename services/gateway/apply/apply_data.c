@@ -1,4 +1,4 @@
-/* A person fetches their own copy of what the association holds.  See SPEC-applicants.md, "Endorsements, and one's own data". */
+/* A person fetches their own copy of what the association holds. */
 #include "apply.h"
 
 #include "wf_own_data_page.h"

@@ -1,7 +1,7 @@
 /* The page that divides entries of supervision at the edges of the applicant's best period.  Where supervision
  * counts only within a window of months, intake reports the best such window.  For each entry that crosses an edge
  * of it, the applicant types how many hours fell inside.  The entry is cut down to those, and the other hours become
- * new entries before and after the period, in proportion to their days.  See SPEC-applicants.md, "The best period". */
+ * new entries before and after the period, in proportion to their days. */
 #include "apply_trainings.h"
 #include "import_typed.h"
 #include "wf_hours.h"

@@ -2,7 +2,7 @@
  * documents of one application, or a person's proof for audits if the address names no application (params.values[1]
  * is empty).  wf_document_page.h moves the files; this file checks the limit on uploads, and ties a transcript to
  * its degree.  Several files of one form are stored one after the other, and wf_document_turn() says which one is in
- * hand.  See SPEC-applicants.md, "The task list". */
+ * hand. */
 #include "apply_trainings.h"
 
 #include "wf_document_page.h"

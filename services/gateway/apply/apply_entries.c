@@ -2,8 +2,7 @@
  * reflective supervision ("rsc", whose supervisor is the "provider").  apply_entries() is the list of one kind, and
  * apply_entry() is the form.  Entries are read from intake as JSON, and saved by sending the event that a portal
  * would send.  A removed entry is kept, with the flag "dropped".  A page function runs again from the top when the
- * answers that it asked for have arrived (page.h), so NULL or false often means "not yet".
- * See SPEC-applicants.md, "The task list". */
+ * answers that it asked for have arrived (page.h), so NULL or false often means "not yet". */
 #include "apply_trainings.h"
 #include "import_typed.h"
 #include "wf_hours.h"

@@ -2,7 +2,7 @@
  * apply_open_file() asks intake for it and copies the answer into the page's model, and the application's other
  * pages begin with that too.  Intake has already judged each requirement.  This file groups the requirements into
  * the sections of the task list, and gives each section its status, what is missing, and any notice (the applicant's
- * message to the coordinator).  See SPEC-applicants.md, "The task list". */
+ * message to the coordinator). */
 #include "apply.h"
 
 #include "apply_texts.def"

@@ -2,7 +2,7 @@
  * which categories of endorsement they fit and what the others lack.  serve_find() is the public form, and
  * serve_fit() is the same question in the portals' API.  Both check the figures, collect them in the JSON object
  * `profile`, and ask intake, which judges them and stores nothing.  Other public pages get their fees from the same
- * question, through find_ask_fees().  See SPEC-registry.md, "Find my category". */
+ * question, through find_ask_fees(). */
 #include "apply_find.h"
 
 #include "api.h"

@@ -1,4 +1,4 @@
-/* apply_find.h - what "Find my category" lends to the association's page.  See SPEC-registry.md, "Find my category". */
+/* apply_find.h - what "Find my category" lends to the association's page. */
 #ifndef APPLY_FIND_H
 #define APPLY_FIND_H
 

@@ -1,8 +1,7 @@
 /* Three pages of someone who is signed in at /my/<association>: apply_home() lists their applications and
  * endorsements, apply_details() changes their name, residence, and email address, and apply_begin() starts an
  * application.  A newcomer has no record in intake (visit->person is NULL) until they start their first application.
- * If a portal keeps the record ("is_portals"), the name and the address cannot be changed here.
- * See SPEC-applicants.md, "Starting". */
+ * If a portal keeps the record ("is_portals"), the name and the address cannot be changed here. */
 #include "apply_trainings.h"
 
 #include "page_mail.h"

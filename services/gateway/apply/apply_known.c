@@ -2,7 +2,7 @@
  * and trainings also pass between applications and the hours for their renewal.  A "source" is an application's ID,
  * or RECORD for those hours, and an "offer" is an entry of a source that the target lacks.  A copy shares an ID with
  * its original (lasting_id), so that an edit of a training can be applied to its copies.  apply_known() copies into
- * an application, and apply_hours() into the renewal.  See SPEC-applicants.md, "An entry is typed once". */
+ * an application, and apply_hours() into the renewal. */
 #include "apply_trainings.h"
 
 #include "import_list.h"

@@ -3,7 +3,7 @@
  * between: the cells travel in the form, and every row is judged again whenever it is sent.  judge() takes one row,
  * and leaves it out (a total, or a "twin" of a known entry), asks about it (complain, doubt), or finds it ready.
  * Questions such as the order of day and month are asked once for all rows.  Rows are saved only when no question is
- * open.  See SPEC-applicants.md, "Trainings from a spreadsheet". */
+ * open. */
 #include "apply_trainings.h"
 
 #include "import_ranges.h"

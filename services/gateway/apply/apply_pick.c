@@ -1,6 +1,6 @@
 /* Offers the people on the active public registry who have the name that someone typed for their supervisor, in an
  * application or a renewal.  The offers are made anew for each form that is sent, so only one that the registry still
- * shows can be picked.  See services/intake/person/SPEC.md, "A pick from the registry". */
+ * shows can be picked. */
 #include "apply.h"
 
 #include "registry_pages.h"

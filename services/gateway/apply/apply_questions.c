@@ -1,5 +1,4 @@
-/* "Ask a question", with the questions and answers so far.
- * See services/intake/application/SPEC-applicant.md, "Questions". */
+/* "Ask a question", with the questions and answers so far. */
 #include "apply.h"
 
 #include "wf_labels.h"

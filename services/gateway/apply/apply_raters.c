@@ -2,7 +2,7 @@
  * apply_raters() lists each request with its state, and apply_rater() is the form.  A rater with a known name and
  * address keeps their record in intake, and anyone else gets a new one.  With each rater, the applicant chooses
  * whether to waive seeing the rating.  These pages show only what the applicant typed, never a rater's record or
- * answers.  See SPEC-applicants.md, "Raters". */
+ * answers. */
 #include "apply.h"
 
 #include "page_mail.h"

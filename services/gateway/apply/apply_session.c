@@ -2,8 +2,7 @@
  * exchanges it for a sealed cookie with the address and the link's number.  Each later page begins with
  * apply_open(), which asks intake whether that session still holds and which people have the address.  Intake keeps
  * an address's links in an aggregate called its "watcher".  A link can also carry a "move", which changes the
- * address of a person (the "mover").  A restore from a backup ends all earlier links and sessions.
- * See SPEC-applicants.md, "Signing in". */
+ * address of a person (the "mover").  A restore from a backup ends all earlier links and sessions. */
 #include "apply.h"
 
 #include "http_guard.h"

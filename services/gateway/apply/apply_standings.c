@@ -1,5 +1,4 @@
-/* Where a person's endorsements stand, and the way back to one that is not active.
- * See SPEC-applicants.md, "Endorsements, and one's own data". */
+/* Where a person's endorsements stand, and the way back to one that is not active. */
 #include "apply_trainings.h"
 
 #include "registry_pages.h"

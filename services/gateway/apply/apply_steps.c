@@ -1,8 +1,7 @@
 /* The smaller pages of an application: signing, fees, messages to the coordinator ("notices"), checking and
  * submitting, changing the category, withdrawing, and the exam.  Each page function opens the application, which
  * loads it into visit.model; on a POST it sends events to intake; and it ends by showing its template.  That last
- * step also follows a successful POST, where the redirect of apply_done() has already answered the request.
- * See SPEC-applicants.md, "The task list" and "Afterward". */
+ * step also follows a successful POST, where the redirect of apply_done() has already answered the request. */
 #include "apply_trainings.h"
 
 #include "pay.h"

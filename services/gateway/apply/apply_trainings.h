@@ -1,4 +1,4 @@
-/* apply_trainings.h - trainings that are not typed one by one, and the way to renewal.  See SPEC-applicants.md.
+/* apply_trainings.h - trainings that are not typed one by one, and the way to renewal.
  *
  * A training here is the data of a TrainingAdded. */
 #ifndef APPLY_TRAININGS_H

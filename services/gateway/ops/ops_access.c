@@ -1,7 +1,7 @@
 /* Decides who may see the operations pages.  A request passes with the secret ops-token in its Authorization header,
  * or with the session cookie that a link from `endorsectl ops link` sets.  A local request needs neither if there is
  * no token, or in a sandbox on a loopback address.  A browser that brings no credentials to /ops is sent to the
- * workspace, if there is one.  See SPEC.md, "Who sees the pages". */
+ * workspace, if there is one. */
 
 #include "api.h"
 #include "wf_format_text.h"

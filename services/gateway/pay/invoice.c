@@ -1,7 +1,7 @@
 /* An invoice for someone who pays another person's fees.  Nothing of it is stored: invoice_offer() makes a signed
  * link that names the person, the application (none for a renewal), and the link's last day.  serve_invoice() asks
  * what is owed whenever the link is opened, and lets the visitor print the invoice or pay by card.  The link opens
- * nothing else.  See services/courier/cards/SPEC.md, "Invoices". */
+ * nothing else. */
 #include "pay.h"
 
 #include "registry_pages.h"

@@ -1,4 +1,4 @@
-/* pay.h - "Pay by card", for the pages that say what someone owes.  See services/courier/cards/SPEC.md. */
+/* pay.h - "Pay by card", for the pages that say what someone owes. */
 #ifndef PAY_H
 #define PAY_H
 

@@ -1,4 +1,4 @@
-/* accepted_page.h - one page of a portal's accepted events, merged from all partitions.  See SPEC.md, "`GET /v1/events`". */
+/* accepted_page.h - one page of a portal's accepted events, merged from all partitions. */
 #ifndef ACCEPTED_PAGE_H
 #define ACCEPTED_PAGE_H
 

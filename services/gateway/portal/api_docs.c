@@ -1,4 +1,4 @@
-/* The documentation for portals, which the build makes from proto/docs.  See SPEC.md, "Documentation". */
+/* The documentation for portals, which the build makes from proto/docs. */
 
 #include "gateway.h"
 #include "gateway_assets.h"

@@ -1,4 +1,4 @@
-/* The documents of a portal's applications and people.  See SPEC.md, "Documents". */
+/* The documents of a portal's applications and people. */
 
 #include "api.h"
 #include "wf_document_page.h"

@@ -1,8 +1,7 @@
 /* The two logs that a portal can page through.  serve_held() is GET /v1/events, which lists the events that were
  * accepted from it.  serve_outcomes() is GET /v1/outcomes, which lists what happened to its cases.  Outcomes are
  * read through a callback, so that page runs twice: the first run starts the read and sleeps, take_rows() collects
- * into the page's stash and wakes it, and the second run answers.
- * See SPEC.md, "`GET /v1/events`" and "`GET /v1/outcomes`". */
+ * into the page's stash and wakes it, and the second run answers. */
 
 #include "accepted_page.h"
 #include "api.h"

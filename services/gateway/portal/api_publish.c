@@ -2,8 +2,7 @@
  * validates each event, takes its quota, and binds an Idempotency-Key to the events.  send_next_events() then sends
  * the events to intake, a window at a time, and on_done() takes each receipt and calls send_next_events() again.  An
  * event names the unanswered one before it about the same subject, so that intake keeps their order.  A struct batch
- * holds the request until every event has ended, so an event is reported as accepted only after intake's commit.
- * See SPEC.md, "Authentication" and "`POST /v1/events`". */
+ * holds the request until every event has ended, so an event is reported as accepted only after intake's commit. */
 
 #include "api.h"
 #include "api_result.h"
@@ -106,7 +105,7 @@ static struct event_end event_end_of(const struct wf_outcome *outcome)
     struct event_end end = {.text = outcome->text, .reason = outcome->reason};
     switch (outcome->reply) {
     case WF_REPLY_OK:
-    case WF_REPLY_REFUSED: /* stored; its result gives the reason (proto/SPEC-doors.md, "Receipts") */
+    case WF_REPLY_REFUSED: /* stored; its result gives the reason */
         return (struct event_end){.receipt = EVENT_ACCEPTED, .taken = outcome};
     case WF_REPLY_DUPLICATE:
         return (struct event_end){.receipt = EVENT_DUPLICATE, .taken = outcome};

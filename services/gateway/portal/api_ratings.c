@@ -1,5 +1,5 @@
 /* GET /v1/applications/<id>/ratings?reviewer=<person>: what raters wrote.  Intake confirms that the
- * reviewer is assigned; reference records the access and only then answers.  See SPEC.md, "`GET /v1/applications/<id>/ratings`". */
+ * reviewer is assigned; reference records the access and only then answers. */
 
 #include "api.h"
 

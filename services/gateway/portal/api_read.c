@@ -2,8 +2,7 @@
  * route fills a struct read_request, and begin() turns the query into a PortalRead question.  The owner of the data
  * (intake, or renewal for a standing) decides whether the case is this portal's, and makes the JSON; the gateway
  * opens the sealed texts in it.  A list is collected slice by slice across the partitions.  A route runs again when
- * its answers have arrived (page.h), so a list keeps its progress in the page's stash.
- * See services/intake/read/SPEC.md. */
+ * its answers have arrived (page.h), so a list keeps its progress in the page's stash. */
 
 #include "api.h"
 #include "wf_json.h"

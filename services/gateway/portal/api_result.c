@@ -1,4 +1,4 @@
-/* What became of an event: in its receipt, and at GET /v1/events/{id}.  See proto/SPEC-doors.md, "Receipts". */
+/* What became of an event: in its receipt, and at GET /v1/events/{id}. */
 #include "api_result.h"
 
 #include "api.h"

@@ -1,7 +1,6 @@
 /* The routes under /v1/webhook, by which a portal manages its own webhook; the token alone says whose it is.  Intake
  * keeps the address and the secret, and the courier knows the deliveries.  Every change is one WebhookOrdered act,
- * which order() checks and sends to intake.  Most routes then answer with the settings as they stand.
- * See services/courier/SPEC-webhooks.md, "What a portal does itself". */
+ * which order() checks and sends to intake.  Most routes then answer with the settings as they stand. */
 
 #include "api.h"
 #include "wf_seal.h"

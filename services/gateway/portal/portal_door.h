@@ -1,4 +1,4 @@
-/* portal_door.h - authenticates portals by bearer token and limits their rate.  See SPEC.md, "Authentication". */
+/* portal_door.h - authenticates portals by bearer token and limits their rate. */
 #ifndef PORTAL_DOOR_H
 #define PORTAL_DOOR_H
 

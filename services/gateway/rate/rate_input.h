@@ -1,5 +1,4 @@
-/* rate_input.h - what a rater has entered, between the posted form, the draft and the message.  Pure.
- * See SPEC.md, "What is checked here". */
+/* rate_input.h - what a rater has entered, between the posted form, the draft and the message.  Pure. */
 #ifndef RATE_INPUT_H
 #define RATE_INPUT_H
 

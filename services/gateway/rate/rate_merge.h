@@ -1,5 +1,4 @@
 /* rate_merge.h - a posted form and the stored draft become one, answer by answer.  Pure but for memory.
- * See SPEC.md, "Two devices".
  *
  * A page carries the hidden field "seen": its own random number, then a digest of each field as the page last knew
  * it to be stored.  That tells who changed what.  The draft notes which page wrote each field, so a page that

@@ -1,4 +1,4 @@
-/* rate_model.h - the rater's pages as models for their templates.  Pure.  See SPEC.md, "Pages". */
+/* rate_model.h - the rater's pages as models for their templates.  Pure. */
 #ifndef RATE_MODEL_H
 #define RATE_MODEL_H
 

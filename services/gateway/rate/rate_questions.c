@@ -1,4 +1,4 @@
-/* /questions/<association>/<category>-<line>: what raters will be asked, for applicants to read.  See SPEC.md, "For applicants". */
+/* /questions/<association>/<category>-<line>: what raters will be asked, for applicants to read. */
 
 #include "gateway.h"
 #include "rate_model.h"

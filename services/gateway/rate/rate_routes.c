@@ -29,8 +29,7 @@ static void write_digest(struct wf_bytes bytes, char *digits, size_t size)
 }
 
 /* The idempotency key is a hash of the content, so a double click is one act.  The content includes
- * the draft that the answers were based on, so changing back to earlier answers is a new act.  See
- * SPEC.md, "Acts". */
+ * the draft that the answers were based on, so changing back to earlier answers is a new act. */
 static const char *act_key(struct page *page, enum wf_message message,
                            const ProtobufCMessage *payload)
 {

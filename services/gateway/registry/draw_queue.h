@@ -1,5 +1,5 @@
 /* draw_queue.h - has endorse-draw make files, one at a time, without ever waiting for it.  The latest files
- * are kept, because a badge in an email signature is fetched again and again.  See SPEC-registry.md, "Proof". */
+ * are kept, because a badge in an email signature is fetched again and again. */
 #ifndef DRAW_QUEUE_H
 #define DRAW_QUEUE_H
 

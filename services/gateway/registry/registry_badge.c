@@ -1,4 +1,4 @@
-/* Serves the credentials of registry entries, which intake signs.  See SPEC-registry.md, "Credentials". */
+/* Serves the credentials of registry entries, which intake signs. */
 
 #include "api.h"
 #include "registry_pages.h"

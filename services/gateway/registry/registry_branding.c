@@ -1,4 +1,4 @@
-/* An association's color and logo, which the layout asks for.  See SPEC-registry.md, "Branding and language". */
+/* An association's color and logo, which the layout asks for. */
 
 #include "gateway.h"
 

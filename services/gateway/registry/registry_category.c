@@ -1,4 +1,4 @@
-/* A category in plain words, with the figures of the policy.  See SPEC-registry.md, "Pages for newcomers". */
+/* A category in plain words, with the figures of the policy. */
 
 #include "registry_model.h"
 #include "wf_category_names.h"

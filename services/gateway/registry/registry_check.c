@@ -1,5 +1,5 @@
 /* /check: whether a number, a link, or a file stands for an endorsement that is valid today.  A link is
- * only read, never fetched.  See SPEC-registry.md, "Check a credential". */
+ * only read, never fetched. */
 
 #include "registry_pages.h"
 #include "wf_jws.h"

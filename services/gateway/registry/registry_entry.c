@@ -1,7 +1,6 @@
 /* The public proof of one endorsement (an "entry" of the registry): its page with a QR code, its certificate as a
  * PDF, and its badge as a PNG.  Only an active endorsement has the two files.  serve_drawing() puts an order for one
- * into the draw queue and sleeps; on_drawn() stashes the file and runs the page again, which then sends it.
- * See SPEC-registry.md, "Proof". */
+ * into the draw queue and sleeps; on_drawn() stashes the file and runs the page again, which then sends it. */
 
 #include "draw_queue.h"
 #include "registry_pages.h"

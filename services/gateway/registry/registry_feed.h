@@ -1,5 +1,5 @@
 /* registry_feed.h - keeps the registry lists in sync with renewal's index and intake's names, in steps
- * small enough not to delay requests.  See SPEC-registry.md, "Data". */
+ * small enough not to delay requests. */
 #ifndef REGISTRY_FEED_H
 #define REGISTRY_FEED_H
 

@@ -1,8 +1,7 @@
 /* Two things that visitors ask about a registry entry and confirm by a mailed link.  With a "watch", anyone can hear
  * by email when the entry changes.  With a "listing", the endorsed person shows a location or number beside their
  * name, to be told apart from a namesake.  Each has one page that asks for the link and one that the link opens.
- * Opening a link changes nothing, because mail scanners open links too; a POST sends the act to intake.
- * See SPEC-registry.md, "Requests that are confirmed by email". */
+ * Opening a link changes nothing, because mail scanners open links too; a POST sends the act to intake. */
 
 #include "page_mail.h"
 #include "page_merge.h"

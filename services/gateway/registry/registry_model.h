@@ -1,4 +1,4 @@
-/* registry_model.h - the registry as a page and as JSON.  Pure.  See SPEC-registry.md, "Shown" and "JSON". */
+/* registry_model.h - the registry as a page and as JSON.  Pure. */
 #ifndef REGISTRY_MODEL_H
 #define REGISTRY_MODEL_H
 

@@ -1,4 +1,4 @@
-/* registry_pages.h - what the registry's pages share.  Models belong to the page.  See SPEC-registry.md. */
+/* registry_pages.h - what the registry's pages share.  Models belong to the page. */
 #ifndef REGISTRY_PAGES_H
 #define REGISTRY_PAGES_H
 

@@ -1,6 +1,5 @@
 /* registry_preferences.h - intake's indexes `listings` and `watches` in memory.  The gateway compares each watch
- * with what the registry shows and reports any difference, so a change during downtime is told afterward.
- * See SPEC-registry.md, "Requests that are confirmed by email". */
+ * with what the registry shows and reports any difference, so a change during downtime is told afterward. */
 #ifndef REGISTRY_PREFERENCES_H
 #define REGISTRY_PREFERENCES_H
 

@@ -1,4 +1,4 @@
-/* /registry/<association>, /v1/registry/<association>.  See SPEC-registry.md. */
+/* /registry/<association>, /v1/registry/<association>. */
 
 #include "api.h"
 #include "registry_pages.h"

@@ -1,4 +1,4 @@
-/* Rows of renewal's index.  See SPEC-registry.md, "Data". */
+/* Rows of renewal's index. */
 #include "registry_view.h"
 
 #include "wf_category_names.h"

@@ -1,4 +1,4 @@
-/* /registry: one search over all associations.  See SPEC-registry.md, "Shown". */
+/* /registry: one search over all associations. */
 
 #include "registry_pages.h"
 #include "wf_slice.h"

@@ -1,6 +1,6 @@
 /* registry_view.h - the public registry in memory: each partition's rows, and one list per association
  * sorted and indexed by name.  Reloading a partition touches only the entries that differ, so the cost
- * follows the number of changes.  See SPEC-registry.md. */
+ * follows the number of changes. */
 #ifndef REGISTRY_VIEW_H
 #define REGISTRY_VIEW_H
 

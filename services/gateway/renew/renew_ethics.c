@@ -1,5 +1,4 @@
-/* /ethics/<association> and /agreement/<association>: what applicants are asked to sign.
- * See SPEC-registry.md, "Code of ethics". */
+/* /ethics/<association> and /agreement/<association>: what applicants are asked to sign. */
 #include "renew_ethics.h"
 
 #include "wf_ethics_text.h"
