@@ -1,5 +1,5 @@
 /* wf_loading.h - the answer of a program that is still loading its data.  It travels as the text of a BUSY reply, so
- * that whoever asked can keep asking and show the progress.  See proto/SPEC-operations.md, "Loading". */
+ * that whoever asked can keep asking and show the progress. */
 #ifndef WF_LOADING_H
 #define WF_LOADING_H
 

@@ -243,8 +243,7 @@ struct wf_domain {
     /* Whether a paused program still takes this message from another one. NULL: it takes none. */
     bool (*passes_pause)(const char *type, struct wf_bytes payload, struct wf_arena *arena);
     /* Whether the act depends on facts from other aggregates. It then waits until this program's
-     * earlier messages to or from its aggregate have arrived. NULL: no act does.
-     * See proto/SPEC.md, "Acts that judge". */
+     * earlier messages to or from its aggregate have arrived. NULL: no act does. */
     bool (*judges)(enum wf_message message);
     /* Judges each act, dry run, and question of the workspace, also those about a case that another
      * program answers (intake only).  WF_DENIED refuses it; after any other failure it is asked again. */

@@ -1,5 +1,5 @@
 /* wf_loss.h - work that a program gave up because someone asked it to.  Its heartbeat row lists the latest losses, for
- * operations' history.  See proto/SPEC-operations.md, "History". */
+ * operations' history. */
 #ifndef WF_LOSS_H
 #define WF_LOSS_H
 

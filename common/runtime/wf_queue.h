@@ -1,4 +1,4 @@
-/* wf_queue.h - the queues that operations watch. See proto/SPEC-operations.md, "Queues". */
+/* wf_queue.h - the queues that operations watch. */
 #ifndef WF_QUEUE_H
 #define WF_QUEUE_H
 

@@ -122,7 +122,7 @@ int wf_worker_find_payload(struct wf_worker *worker, const struct wf_payload_sea
 /* Takes nothing new and finishes what is in hand. */
 bool wf_worker_is_draining(const struct wf_worker *worker);
 /* Whether an operator has paused the queue. The service then starts no work of its own.
- * See proto/SPEC-operations.md, "Pause and drain". */
+ * See proto/SPEC.md, "Pause and drain". */
 bool wf_worker_is_paused(const struct wf_worker *worker);
 /* A ZSET index of portals, by the business time of their last event in that partition, to the minute. */
 #define WF_HEARD_INDEX "heard"
@@ -135,7 +135,7 @@ bool wf_worker_is_busy(const struct wf_worker *worker); /* the doors answer BUSY
 bool wf_worker_has_store(const struct wf_worker *worker);
 wf_time wf_worker_now(const struct wf_worker *worker); /* business time of this turn */
 /* In a sandbox, an idle program rereads the clock offset before it takes work if its last reading
- * is this old. See proto/SPEC-operations.md, "The clock". */
+ * is this old. See proto/SPEC.md, "The clock". */
 enum { WF_OFFSET_FRESH_MS = 10 };
 /* One more of a counter of wf_metrics.def: in the heartbeat row, and so on /metrics. */
 void wf_worker_count(struct wf_worker *worker, enum wf_metric metric);

@@ -1,4 +1,4 @@
-/* wf_link.h - secure links without a stored secret. See proto/SPEC-doors.md, "Secure links". */
+/* wf_link.h - secure links without a stored secret. See proto/SPEC.md, "Secure links". */
 #ifndef WF_LINK_H
 #define WF_LINK_H
 

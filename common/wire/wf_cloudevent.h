@@ -7,7 +7,7 @@
 #include "wf_time.h"
 #include "wf_validate.h"
 
-/* Copies of an event's attributes. For their limits, see proto/SPEC-doors.md, "An event". */
+/* Copies of an event's attributes. For their limits, see proto/SPEC.md, "An event". */
 struct wf_cloudevent {
     char id[65];
     char source[257];

@@ -1,4 +1,4 @@
-/* Validates what a portal sent and turns it into a canonical payload. See proto/SPEC-doors.md, "An
+/* Validates what a portal sent and turns it into a canonical payload. See proto/SPEC.md, "An
  * event". */
 #include "wf_cloudevent.h"
 #include "wf_json.h"

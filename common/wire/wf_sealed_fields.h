@@ -1,5 +1,5 @@
 /* wf_sealed_fields.h - reaches the fields that fields.def calls SEALED, in any message. See
- * proto/SPEC-doors.md, "Personal data". */
+ * proto/SPEC.md, "Personal data". */
 #ifndef WF_SEALED_FIELDS_H
 #define WF_SEALED_FIELDS_H
 

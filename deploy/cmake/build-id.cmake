@@ -1,4 +1,4 @@
-# Writes OUT, which defines wf_build_id: a digest of the sources that the file LIST names.  proto/SPEC.md 4.10.
+# Writes OUT, which defines wf_build_id: a digest of the sources that the file LIST names.  proto/SPEC.md, "Checkpoints".
 file(STRINGS ${LIST} sources)
 foreach(source ${sources})
   file(SHA256 ${source} digest)

@@ -1,5 +1,5 @@
 #!lua name=endorse
--- The commit of proto/SPEC.md section 4 as a Redis Function library.  The store adapter
+-- The commit of proto/SPEC.md as a Redis Function library.  The store adapter
 -- (common/runtime/adapter/redis_commit.c) is its only caller and lays out what it is given: the layout's
 -- version, and one MessagePack array with the words of many commits.  The answer has a result for each.
 -- The words of one commit are:

@@ -1,6 +1,6 @@
 #!lua flags=allow-oom,no-cluster
 -- Lists every aggregate for its owner, which gives it a checkpoint under the build ARGV[1].  Only the administrator may
--- list keys, so this runs before the programs start.  proto/SPEC.md 4.10.
+-- list keys, so this runs before the programs start.  proto/SPEC.md, "Checkpoints".
 local places = {}
 for _, key in ipairs(redis.call('KEYS', '{*}:a:*')) do
     local partition, kind, id = key:match('^({%l+:%d+}):a:(%l+):(.+)$')

@@ -1,5 +1,5 @@
 /* ctl_replay.h - asks an owner to replay its journal, slice by slice.
- * See proto/SPEC-operations.md, "Deciding again". */
+ * See proto/SPEC.md, "Deciding again". */
 #ifndef CTL_REPLAY_H
 #define CTL_REPLAY_H
 

@@ -1,6 +1,6 @@
 /* ctl_rows.h - the heartbeat rows of all instances, as a JSON array; each has "name", "program",
  * "instance" and the members of a heartbeat. "state" is "silent" where an instance did not answer.
- * See proto/SPEC-operations.md, "Heartbeat rows". */
+ * See proto/SPEC.md, "Heartbeat rows". */
 #ifndef CTL_ROWS_H
 #define CTL_ROWS_H
 

@@ -55,7 +55,7 @@ def lane_counts(machine):
     senders = {field: name.split()[0] for name in names for field in (name, lane_field(name.encode()).decode())}
     for receiver, gate in gates.items():
         for lane, count in gate.items():
-            # Nobody counts what they send to a mail (proto/SPEC.md 3.5).
+            # Nobody counts what they send to a mail.
             if lane in senders and not receiver.startswith("courier/effect/"):
                 taken[senders[lane], receiver] = int(count)
     return {lane: (sent.get(lane, 0), taken.get(lane, 0)) for lane in sent | taken}
@@ -91,7 +91,7 @@ def find_lost(machine, traffic, outcomes):
 
 
 def find_doubled(traffic, outcomes):
-    """A receipt is "partition-version-hash" (proto/SPEC.md 5.3)."""
+    """A receipt is "partition-version-hash"."""
     results = collections.Counter(row["subject"] for row in outcomes if row["type"] == "org.endorse.exam.result.released.v1")
     return ([f"event {key} is number {version} of its record, but has the receipt {traffic.receipts[key]}"
              for key, version in traffic.versions.items() if int(traffic.receipts[key].split("-")[1]) > version] +

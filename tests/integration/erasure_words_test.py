@@ -2,7 +2,7 @@
 """A made-up word goes into every text field that fields.def does not call impersonal.  After the erasure none is left in
 a page, a download, a command, a webhook, or a readable byte of the state folder, and no key opens one.  Before it, each
 is found in one of those ways, so the search can see.  One association erases first, and takes only its own words.
-proto/SPEC.md 6."""
+See proto/SPEC.md, "Personal data"."""
 import base64
 import contextlib
 import hashlib

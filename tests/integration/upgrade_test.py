@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""Each released state gets its checkpoints, and then every record can be damaged and repaired.  proto/SPEC.md 4.10."""
+"""Each released state gets its checkpoints, and then every record can be damaged and repaired."""
 import contextlib
 import os
 import pathlib

@@ -1,4 +1,4 @@
-"""A portal on the stock ZeroMQ and protobuf libraries needs no HTTP and no polling.  See proto/SPEC-doors.md, "Waiting for outcomes"."""
+"""A portal on the stock ZeroMQ and protobuf libraries needs no HTTP and no polling."""
 import json
 
 from portals import HttpPortal, ZmqPortal, cloud_event, registration

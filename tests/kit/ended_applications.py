@@ -42,7 +42,7 @@ def is_of_copy(key):
 
 
 def lane_field(name):
-    """Where a receiver counts the lane "<from> <incarnation>".  proto/SPEC.md 3.4."""
+    """Where a receiver counts the lane "<from> <incarnation>".  See proto/SPEC.md, "Stored formats"."""
     return bytes(48 + byte % 64 for byte in hashlib.sha1(name).digest()[:12])
 
 

@@ -1,7 +1,7 @@
 #!/usr/bin/python3
 """Cores know only today's rules: nothing chooses between an old and a new rule by where an event came from.
 
-A repair starts from a checkpoint (proto/SPEC.md 4.10), so a corrected rule simply replaces the old one.  To spare open
+A repair starts from a checkpoint (proto/SPEC.md), so a corrected rule simply replaces the old one.  To spare open
 cases a new rule, keep a mark in the state, and name it for what it grants.  Run it from the top folder."""
 import re
 import sys
@@ -70,7 +70,7 @@ def main() -> int:
     found = findings({str(path): path.read_text() for top in ("services", "common", "proto") for path in sorted(Path(top).rglob("*"))
                       if path.suffix in (".c", ".h", ".proto") or path.suffix == ".def" and top != "proto"})
     if found:
-        print(*found, "Replace the old rule: a repair starts from a checkpoint (proto/SPEC.md 4.10).", sep="\n")
+        print(*found, "Replace the old rule: a repair starts from a checkpoint (proto/SPEC.md).", sep="\n")
     return bool(found)
 
 

@@ -1,5 +1,5 @@
 /* links: wf_health */
-/* Samples of health become incidents and series.  See proto/SPEC-operations.md, "History". */
+/* Samples of health become incidents and series. */
 #include "check_main.h"
 #include "wf_history.h"
 #include "wf_member.h"

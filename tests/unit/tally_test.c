@@ -1,5 +1,5 @@
 /* links: wf_courier */
-/* What the queues count.  See proto/SPEC-operations.md, "Queues". */
+/* What the queues count. */
 #include "check_main.h"
 #include "courier_pending.h"
 #include "wf_tally.h"

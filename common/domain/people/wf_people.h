@@ -1,6 +1,6 @@
 /* wf_people.h - names and addresses, opened from intake's person records.  Linked by intake,
  * gateway and courier only; their Redis users may read {intake:*}:a:person:* and
- * {intake:*}:s:person:*.  See proto/SPEC-doors.md, "Personal data".
+ * {intake:*}:s:person:*.  See proto/SPEC.md, "Personal data".
  *
  * Stored: the aggregate's fields "name" and "email", each wf_seal'ed with the person's key and the
  * scope

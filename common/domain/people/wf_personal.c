@@ -4,7 +4,7 @@
  * secret; the mark keeps it from being made again.
  *
  * `fresh` is random bytes from which missing secrets are made when sealing, and is NULL when opening.  A text whose key
- * is gone is no error: the output stays empty.  See proto/SPEC-doors.md, "Personal data". */
+ * is gone is no error: the output stays empty.  See proto/SPEC.md, "Personal data". */
 #include "wf_personal.h"
 
 #include "wf_keyring.h"

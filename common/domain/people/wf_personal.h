@@ -1,5 +1,5 @@
 /* wf_personal.h - free text about a person, sealed so that erasure destroys it.
- * See proto/SPEC-doors.md, "Personal data".
+ * See proto/SPEC.md, "Personal data".
  *
  * A text's key is derived from up to three secrets in intake's store, and is gone when any of them is:
  *

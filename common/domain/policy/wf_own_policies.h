@@ -2,7 +2,7 @@
  *
  * Intake notes in the store each own file that it has read, so the note is in every backup and on every machine.  If a
  * noted file is gone, each program leaves its association out of the book.  Without an own network.conf, it leaves out
- * all.  See proto/SPEC-operations.md, "Reloading". */
+ * all.  See proto/SPEC.md, "Reloading". */
 #ifndef WF_OWN_POLICIES_H
 #define WF_OWN_POLICIES_H
 

@@ -1,5 +1,5 @@
 /* zmq_portal.h - a portal's side of the ZeroMQ door: what `endorsectl publish` uses and what a portal in C
- * may take as its model.  See proto/SPEC-doors.md, "Sessions over ZeroMQ".
+ * may take as its model.  See proto/SPEC.md, "Sessions over ZeroMQ".
  *
  * The client keeps nothing: what has no receipt yet is the caller's to send again, with the same id. */
 #ifndef ZMQ_PORTAL_H

@@ -1,5 +1,5 @@
 /* Lists dead letters for staff. Of confidential ones, only a rough count leaves this program.
- * See proto/SPEC-operations.md, "Dead letters for staff". */
+ * See proto/SPEC.md, "What the exam hides". */
 #include "wf_letter.h"
 
 #include "wf_member.h"

@@ -4,7 +4,7 @@
  * A trial stores nothing.  A retry applies the message again, and a repair first rebuilds a damaged aggregate from its
  * journal.  A discard drops the message, and a restore brings a discarded letter back.  Every act but a trial is first
  * recorded in the aggregate's journal.  Once the head of the list is gone, the messages behind it are applied in order.
- * See proto/SPEC-operations.md, "Mending". */
+ * See proto/SPEC.md, "Mending". */
 #include "wf_letter.h"
 
 #include <string.h>

@@ -1,6 +1,6 @@
 /* Judges an act as the commit path would, and changes neither the store nor the cached aggregate.
  * No commit is drafted, the plan is made on a scratch entity, and the store keeps no key that
- * sealing makes. See proto/SPEC-doors.md, "Dry runs". */
+ * sealing makes. See proto/SPEC.md, "An event". */
 #include "wf_answers.h"
 
 #include "endorse/v1/door.pb-c.h"

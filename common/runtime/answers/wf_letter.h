@@ -1,5 +1,5 @@
 /* wf_letter.h - a dead letter, and the aggregate that it blocks. In this folder, "letter" means a
- * dead letter and never an email. See proto/SPEC-operations.md, "Mending". */
+ * dead letter and never an email. See proto/SPEC.md, "Mending". */
 #ifndef WF_LETTER_H
 #define WF_LETTER_H
 

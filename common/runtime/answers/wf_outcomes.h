@@ -1,5 +1,5 @@
 /* wf_outcomes.h - reads a portal's outcomes by number. The newest are in its log in Redis, and
- * older ones come from endorse-audit. See proto/SPEC-doors.md, "Outcomes". */
+ * older ones come from endorse-audit. See proto/SPEC.md, "Outcomes". */
 #ifndef WF_OUTCOMES_H
 #define WF_OUTCOMES_H
 

@@ -1,5 +1,5 @@
 /* Rebuilds a damaged aggregate from its newest checkpoint and the journal lines after it, and tries
- * a dead letter against the result. See proto/SPEC-operations.md, "Mending". */
+ * a dead letter against the result. See proto/SPEC.md, "Mending". */
 #include "wf_letter.h"
 
 #include <string.h>

@@ -1,5 +1,5 @@
 /* wf_replay.h - runs journal lines through the machines again, under the rules in force or proposed
- * ones, and writes nothing. Private to this folder. See proto/SPEC-operations.md, "Deciding
+ * ones, and writes nothing. Private to this folder. See proto/SPEC.md, "Deciding
  * again". */
 #ifndef WF_REPLAY_H
 #define WF_REPLAY_H

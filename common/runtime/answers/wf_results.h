@@ -1,5 +1,5 @@
-/* wf_results.h - what became of a portal's event, for both doors. See proto/SPEC-doors.md,
- * "Receipts". */
+/* wf_results.h - what became of a portal's event, for both doors. See proto/SPEC.md,
+ * "An event". */
 #ifndef WF_RESULTS_H
 #define WF_RESULTS_H
 

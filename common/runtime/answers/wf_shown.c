@@ -1,5 +1,5 @@
 /* Opens sealed texts in stored values for readers, with the service's `show` function.
- * See proto/SPEC-doors.md, "Personal data". */
+ * See proto/SPEC.md, "Personal data". */
 #include "wf_answers.h"
 #include "wf_sealed_fields.h"
 

@@ -32,7 +32,7 @@ int wf_timeline_admit(const struct wf_worker *worker, struct wf_error *error)
 }
 
 /* Notes the record of an accepted event that has the sought ID; of several, the newest wins. A member is "<subject>
- * <event id>". See proto/SPEC-doors.md, "The list of accepted events". */
+ * <event id>". See proto/SPEC.md, "Stored formats". */
 static void take_accepted(void *context, struct wf_bytes member, int64_t accepted)
 {
     struct timeline *timeline = context;

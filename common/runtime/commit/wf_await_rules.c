@@ -1,4 +1,4 @@
-/* Makes the work of an association wait while it has no rules.  See proto/SPEC-operations.md, "Reloading". */
+/* Makes the work of an association wait while it has no rules.  See proto/SPEC.md, "Reloading". */
 #include "wf_commit_path.h"
 #include "wf_format_text.h"
 #include "wf_named_field.h"

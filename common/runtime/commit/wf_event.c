@@ -83,7 +83,7 @@ static int seal_field(void *context, const ProtobufCMessage *message, const char
     return domain->seal_text(sealing->worker->service, sealing->meta, message, text, sealed, error);
 }
 
-/* Seals the fields that fields.def marks SEALED. See proto/SPEC-doors.md, "Personal data". */
+/* Seals the fields that fields.def marks SEALED. See proto/SPEC.md, "Personal data". */
 static int seal_fields(struct wf_worker *worker, const struct wf_work *work,
                        const uint8_t entropy[32], struct wf_bytes *kept, struct wf_error *error)
 {

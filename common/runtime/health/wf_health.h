@@ -1,7 +1,7 @@
 /* wf_health.h - judges the installation's health (programs, queues, pauses, and conditions) from
  * the heartbeat rows and the caller's own observations. The workspace, /ops, /metrics, /readyz, and
  * endorsectl only display the result. The sentences are in wf_conditions.def.
- * See proto/SPEC-operations.md, "Heartbeat rows". */
+ * See proto/SPEC.md, "Heartbeat rows". */
 #ifndef WF_HEALTH_H
 #define WF_HEALTH_H
 

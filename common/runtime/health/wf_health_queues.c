@@ -1,4 +1,4 @@
-/* The one table of queues. See proto/SPEC-operations.md, "Queues". */
+/* The one table of queues. */
 #include "wf_health.h"
 
 #include "wf_json_array.h"

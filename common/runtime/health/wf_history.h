@@ -1,5 +1,5 @@
 /* wf_history.h - turns samples of health into 30 days of incidents and series. It does no I/O and
- * reads no clock. See proto/SPEC-operations.md, "History".
+ * reads no clock.
  *
  * A history is a JSON object, empty at first, and stored as it is. Its "incidents" are
  * [{"kind", "from", "until", "who": {name: times}}]. "until" is 0 while one lasts, and a name may

@@ -5,7 +5,7 @@
  * In each sample, confirm() opens or continues an incident for everything that is wrong, and end_the_rest() closes the
  * others.  Restarts and crashes are entered afterward, from what a program reports once it is back, and take the
  * place of the silence that they explain.  Losses, such as a restore, are entered as their makers report them.  Nothing is
- * recorded that could reveal activity in the blind exam.  See proto/SPEC-operations.md, "History". */
+ * recorded that could reveal activity in the blind exam. */
 #include "wf_history.h"
 
 #include "wf_json_array.h"

@@ -81,8 +81,7 @@ bool wf_snapshot_is_starting(const char *run_dir, const char *name)
     return ANY_IN(each, names, g_strcmp0(json_string_value(each), name) == 0);
 }
 
-/* Notes when `name` was last restarted for a hang, from the file that the supervisor leaves.
- * See proto/SPEC-operations.md, "Signs of life". */
+/* Notes when `name` was last restarted for a hang, from the file that the supervisor leaves. */
 static void add_hang(json_t *hangs, const char *run_dir, const char *name)
 {
     char path[512];

@@ -51,7 +51,7 @@ static bool is_well_formed(const Endorse__V1__Request *request)
 }
 
 /* Whether the request is a portal's event. Those come only through a door: the gateway, or the
- * instance of intake that has the ZeroMQ socket. See proto/SPEC-doors.md, "An event". */
+ * instance of intake that has the ZeroMQ socket. See proto/SPEC.md, "An event". */
 static bool is_of_portal(const Endorse__V1__Request *request, const struct wf_message_row *row,
                          enum wf_service from)
 {
@@ -152,7 +152,7 @@ static const char *refusal(struct wf_worker *worker, const Endorse__V1__Request 
 }
 
 /* Finds the aggregate that a link's token leads to. Every invalid token gets the same answer.
- * See proto/SPEC-doors.md, "Secure links". */
+ * See proto/SPEC.md, "Secure links". */
 static bool resolve(struct wf_worker *worker, const struct wf_message_row *row,
                     int (*resolver)(void *, const ProtobufCMessage *, char *, struct wf_error *),
                     struct wf_bytes payload, char id[static WF_ID_MAX + 1])

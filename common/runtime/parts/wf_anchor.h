@@ -1,4 +1,4 @@
-/* wf_anchor.h - detects jumps of the machine's clock. Pure. See proto/SPEC-operations.md, "The
+/* wf_anchor.h - detects jumps of the machine's clock. Pure. See proto/SPEC.md, "The
  * clock".
  * The anchor is the last moment at which the clock was trusted. CLOCK_BOOTTIME, which cannot be set
  * and keeps counting during sleep, gives the time since then, and so what the clock should show. */

@@ -1,5 +1,5 @@
 /* wf_tally.h - one instance's share of the queues' figures, kept current by its commits so that a
- * heartbeat reads nothing. See proto/SPEC-operations.md, "Queues". */
+ * heartbeat reads nothing. */
 #ifndef WF_TALLY_H
 #define WF_TALLY_H
 

@@ -2,7 +2,6 @@
  * An act that depends on other aggregates waits until earlier events have reached its own. For
  * example, a portal sends a membership to the person and then a submission to the application. The
  * submission must not overtake the membership, which travels through the outbox.
- * See proto/SPEC.md, "Acts that judge".
  * Later acts on the same aggregate queue behind the waiting one, in the order of their tickets. */
 #include "wf_worker_state.h"
 

@@ -1,4 +1,4 @@
-/* Which work counts under which queue. See proto/SPEC-operations.md, "Queues". */
+/* Which work counts under which queue. */
 #include "wf_worker_state.h"
 
 #include "wf_timeline.h"

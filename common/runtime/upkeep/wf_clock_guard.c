@@ -1,5 +1,5 @@
 /* Business time, and holding deadlines when the machine's clock has jumped.
- * See proto/SPEC-operations.md, "The clock". */
+ * See proto/SPEC.md, "The clock". */
 #include "wf_upkeep.h"
 
 static const wf_time store_every = WF_MINUTE;

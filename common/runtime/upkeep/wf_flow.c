@@ -1,4 +1,4 @@
-/* Whether an operator has paused this program's queue. See proto/SPEC-operations.md, "Pause and
+/* Whether an operator has paused this program's queue. See proto/SPEC.md, "Pause and
  * drain". */
 #include "wf_upkeep.h"
 

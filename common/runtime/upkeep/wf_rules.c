@@ -1,4 +1,4 @@
-/* Loads and reloads the rules. See proto/SPEC-operations.md, "Reloading". */
+/* Loads and reloads the rules. See proto/SPEC.md, "Reloading". */
 #include "wf_upkeep.h"
 
 #include <stdio.h>

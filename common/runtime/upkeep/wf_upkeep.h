@@ -64,7 +64,7 @@ int wf_watch_turn(struct wf_worker *worker, struct wf_error *error) WF_MUST_CHEC
 /* ---- wf_beat.c ---- */
 void wf_beat_write(const struct wf_worker *worker, struct wf_buffer *json);
 /* Takes the ages of conditions from the last row of the previous process, once. See
- * proto/SPEC-operations.md, "Conditions". */
+ * proto/SPEC.md, "Heartbeat rows". */
 int wf_beat_recall(struct wf_worker *worker, struct wf_error *error) WF_MUST_CHECK;
 int wf_beat_turn(struct wf_worker *worker, struct wf_error *error) WF_MUST_CHECK;
 

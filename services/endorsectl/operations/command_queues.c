@@ -1,4 +1,4 @@
-/* endorsectl queues pause, drain, and resume. See proto/SPEC-operations.md, "Pause and drain". */
+/* endorsectl queues pause, drain, and resume. See proto/SPEC.md, "Pause and drain". */
 #include "ctl_installation.h"
 #include "ctl_record.h"
 #include "wf_queue.h"

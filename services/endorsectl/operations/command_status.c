@@ -2,7 +2,7 @@
  * worker reports its state.  `queues` and `workers` print tables of these rows.  `status` has wf_health.h judge
  * them, with the installation's files, and prints one screen: the verdict, each condition that needs attention with
  * its remedy, and a line for each part of the system.  It exits with CTL_NO if a condition counts as trouble.
- * See proto/SPEC-operations.md, "Heartbeat rows". */
+ * See proto/SPEC.md, "Heartbeat rows". */
 #include "ctl_installation.h"
 
 #include "ctl_materials.h"

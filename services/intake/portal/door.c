@@ -3,7 +3,7 @@
  * the request in serve().  An event is checked against the card and handed to the intake instance that owns its
  * subject.  on_event_answered() sends the receipt once that instance has answered, and a portal may have DOOR_CREDIT
  * events waiting for one.  "Held" events are all that were accepted from a portal, which it can list.  Outcomes and
- * records are read in door_outcomes.c and door_records.c.  See proto/SPEC-doors.md, "The portals' doors". */
+ * records are read in door_outcomes.c and door_records.c.  See proto/SPEC.md, "The portals' doors". */
 #include "door_inner.h"
 
 #include "hash/wf_fnv.h"
@@ -151,7 +151,7 @@ struct pending {
 };
 
 /* An event that a rule refused was still stored, so its receipt is ACCEPTED and an outcome gives
- * the reason.  See proto/SPEC-doors.md, "Receipts". */
+ * the reason.  See proto/SPEC.md, "An event". */
 static Endorse__V1__ReceiptStatus status_of(enum wf_reply reply)
 {
     switch (reply) {

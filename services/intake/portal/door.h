@@ -1,4 +1,4 @@
-/* door.h - the portals' ZeroMQ door.  See proto/SPEC-doors.md, "The portals' doors". */
+/* door.h - the portals' ZeroMQ door.  See proto/SPEC.md, "The portals' doors". */
 #ifndef DOOR_H
 #define DOOR_H
 

@@ -1,5 +1,5 @@
 /* Lets the door know which portals have changed, so that it need not poll for the requests that wait.  Another worker
- * than the door's sends one query a turn for each such portal.  See proto/SPEC-doors.md, "Waiting for outcomes". */
+ * than the door's sends one query a turn for each such portal. */
 #include "door.h"
 
 #include "portal_tier.h"

@@ -1,6 +1,5 @@
 /* Answers a portal's request for outcomes.  A request that finds none may wait.  It is only a row in a queue until
- * the portal changes or its time is up, and then the log is read again.  See proto/SPEC-doors.md, "Waiting for
- * outcomes". */
+ * the portal changes or its time is up, and then the log is read again. */
 #include "door_inner.h"
 
 #include "portal_codec.h"

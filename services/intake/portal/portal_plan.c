@@ -101,7 +101,7 @@ static void set_endpoint(struct planning *planning)
 }
 
 /* Sets where the log is trimmed.  It keeps the newest outcomes and any that an active webhook still
- * needs; endorse-audit has the rest.  See proto/SPEC-doors.md, "Outcomes". */
+ * needs; endorse-audit has the rest.  See proto/SPEC.md, "Outcomes". */
 static void min_of_log(const struct portal_state *after, char min[static 24])
 {
     min[0] = '\0';

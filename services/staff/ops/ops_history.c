@@ -1,6 +1,6 @@
 /* Operations' page History: the incidents of the last hour, day, or month, such as a crash or a paused queue, with when
  * each began and how long it lasted.  ops_snapshot.c records them, and ops_plot.c adds the plots of the queues.  An
- * incident without "until" is still going on.  See proto/SPEC-operations.md, "History". */
+ * incident without "until" is still going on. */
 #include "ops.h"
 
 /* The sentence for each kind of incident.  Any other kind gets the sentence of its condition. */

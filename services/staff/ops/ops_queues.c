@@ -1,4 +1,4 @@
-/* Queues: what waits, and stopping and starting them.  See proto/SPEC-operations.md, "Pause and drain". */
+/* Queues: what waits, and stopping and starting them.  See proto/SPEC.md, "Pause and drain". */
 #include "ops.h"
 
 #define MODE(name) ENDORSE__V1__FLOW_MODE__FLOW_##name

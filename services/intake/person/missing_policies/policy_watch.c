@@ -1,6 +1,6 @@
 /* Warns operators of policy files that are missing.  It collects the associations that are in use: those with an open
  * application, a standing, or a staff role.  If one of them has no policy, although no own file of it is known to be
- * gone, it raises a condition that names the missing file.  See proto/SPEC-operations.md, "Reloading". */
+ * gone, it raises a condition that names the missing file.  See proto/SPEC.md, "Reloading". */
 #include "policy_watch.h"
 
 #include "account.h"

@@ -1,5 +1,5 @@
 /* policy_watch.h - notices policy files that are gone.  See
- * proto/SPEC-operations.md, "Reloading". */
+ * proto/SPEC.md, "Reloading". */
 #ifndef POLICY_WATCH_H
 #define POLICY_WATCH_H
 
