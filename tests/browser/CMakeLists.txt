@@ -17,4 +17,4 @@ set_tests_properties(gateway_pages_test applicant_journey_test desk_way_test ope
                      PROPERTIES COST 100)
 # Its five variants take five minutes alone, and over thirty beside the deep analysis of `deploy/test --long`.
 set_tests_properties(staff_first_day_test PROPERTIES TIMEOUT 7200)
-wf_label_long_tests(browser)
+wf_label_listed_tests(browser)

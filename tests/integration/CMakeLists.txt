@@ -44,4 +44,4 @@ set_tests_properties(upgrade_test import_test access_test install_test status_te
                      released_format_7_test exam_canary_test sanctions_test rights_test restart_test webhooks_test PROPERTIES COST 100)
 set_tests_properties(thirty_seeds_test earlier_faults_test machines_repair_test all_damage_test package_test
                      PROPERTIES COST 100 TIMEOUT 7200)
-wf_label_long_tests(integration)
+wf_label_listed_tests(integration)

@@ -228,7 +228,7 @@ def main():
         revoked(system, token)
     print("the HTTP door: hostile requests, events, held, outcomes, operations, owner and store away: as it must be")
     if not PROMTOOL and not os.environ.get("ENDORSE_OFFLINE"):
-        skip("its check of /metrics needs promtool; deploy/test fetches it")
+        skip("its check of /metrics needs promtool; deploy/test --all fetches it")
 
 
 if __name__ == "__main__":

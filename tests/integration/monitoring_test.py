@@ -17,7 +17,7 @@ NOTES = ("mails-misaddressed", "raters-silent", "reviewer-missing")
 
 
 def tool(name):
-    return shutil.which(name, path=f"{BUILD}/tools/monitoring/usr/bin:{os.environ['PATH']}") or skip(f"deploy/test fetches {name}")
+    return shutil.which(name, path=f"{BUILD}/tools/monitoring/usr/bin:{os.environ['PATH']}") or skip(f"deploy/test --all fetches {name}")
 
 
 def made_by(script):

@@ -1,6 +1,6 @@
 #!/usr/bin/python3
 """Endorse runs where there are only Valkey's names, and data of a newer server is never taken for damage.  The real Valkey 9 and
-Redis 8 take part where deploy/test has fetched them.  Stand-ins take part always."""
+Redis 8 take part where deploy/test --all has fetched them.  Stand-ins take part always."""
 import contextlib
 import os
 import pathlib

@@ -47,6 +47,11 @@ def check_long_tests(build):
         assert not listed(build, *options)["keys_test"].get("DISABLED"), options
 
 
+def check_basic_tests(build):
+    rows = [row.split()[0] for row in pathlib.Path(ROOT, "tests/basic.txt").read_text().splitlines() if not row.startswith("#")]
+    assert set(listed(build, "-L", "^basic$")) == {row.split("/")[1] for row in rows}
+
+
 def check_no_test_builds(build):
     for name, test in listed(build).items():
         environment = test.get("ENVIRONMENT", [])
@@ -56,7 +61,7 @@ def check_no_test_builds(build):
 def check_summary(build):
     number = list(listed(build)).index("npm_clients_test") + 1
     code, said = run("ctest", "--test-dir", build, "-I", f"{number},{number}")
-    assert code == 0 and "deploy/test fetches them with npm): npm_clients_test" in said, said
+    assert code == 0 and "deploy/test --all fetches them with npm): npm_clients_test" in said, said
     assert "`deploy/test --long` runs them" in said, said
 
 
@@ -66,5 +71,6 @@ if __name__ == "__main__":
         check_without_check(folder / "build", folder / "pkg-config")
         check_with_check(folder / "build", folder / "pkg-config")
         check_long_tests(folder / "build")
+        check_basic_tests(folder / "build")
         check_no_test_builds(folder / "build")
         check_summary(folder / "build")

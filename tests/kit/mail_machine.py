@@ -1,6 +1,6 @@
 """A pretended machine on which Debian's Postfix and Dovecot are installed.  It needs root.
 
-deploy/test only unpacks their packages.  Here they are laid over /usr and /etc, in namespaces that only this test sees,
+deploy/test --all only unpacks their packages.  Here they are laid over /usr and /etc, in namespaces that only this test sees,
 so commands and paths are the real ones, no network is in reach, and nothing is left when the test ends."""
 import os
 import subprocess
@@ -18,7 +18,7 @@ def shell(script, *arguments):
 def enter():
     """Call this first: it starts the script again."""
     if os.geteuid() != 0 or not os.path.isdir(PACKAGES):
-        skip("it needs root, and deploy/test fetches Postfix and Dovecot")
+        skip("it needs root, and deploy/test --all fetches Postfix and Dovecot")
     network.enter()
     os.umask(0o022)
     os.environ["PATH"] += ":/usr/sbin"

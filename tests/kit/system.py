@@ -32,7 +32,7 @@ def skip(reason):
 
 def need_node_package(name):
     if not shutil.which("node") or not os.path.isdir(os.path.join(BUILD, "node", "node_modules", name)):
-        skip("node and the packages of tests/package.json are needed; deploy/test fetches them with npm")
+        skip("node and the packages of tests/package.json are needed; deploy/test --all fetches them with npm")
 
 
 def free_ports():

@@ -4,7 +4,7 @@ get_property(not_tried GLOBAL PROPERTY wf_not_tried)
 list(LENGTH long_tests long_count)
 file(CONFIGURE OUTPUT left_out.txt CONTENT "${not_tried}\
 Left out: ${long_count} long tests (Disabled), which take hours. `deploy/test --long` runs them, and `ctest -R NAME` runs one.
-Left out: the lint and the sanitizers. `deploy/test` runs them.
+Left out: the lint and the sanitizers. `deploy/test --all` runs them.
 ")
 
 # ctest reads the first file when it has read all tests, and takes its own settings from the second.

@@ -22,7 +22,7 @@ for tool, mistakes in CASES.items():
         code, said = (0, done.stdout) if words == "--help" else (2, done.stderr)
         assert done.returncode == code and "usage:" in said.lower(), done
 
-for words in "--only sim --only integraton", "--only unit,table", "--only sim --only long", "--only unti --quick", "--quick --long", "--only":
+for words in "--only sim --only integraton", "--only unit,table", "--only sim --only long", "--only unti --all", "--al", "--only":
     done = subprocess.run([TESTS.parent / "deploy/test", "--offline", *words.split()], env=os.environ | {"ENDORSE_BUILD": "/dev/null/none"},
                           capture_output=True, text=True, check=False)
     assert done.returncode == 78 and "see deploy/test --help" in done.stderr, done

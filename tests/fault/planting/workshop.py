@@ -66,7 +66,7 @@ class Workshop:
                 if path.is_file() and path.suffix != ".pyc" and not (ROOT / path.relative_to(self.source)).exists():
                     path.unlink()
         if not (USUAL_BUILD / "node/installed").exists():
-            print(f"plant: {USUAL_BUILD} lacks tools that some tests need; run deploy/test first", file=sys.stderr)
+            print(f"plant: {USUAL_BUILD} lacks tools that some tests need; run deploy/test --all first", file=sys.stderr)
         for name in ("node", "tools"):
             if (USUAL_BUILD / name).exists():
                 (self.build / name).mkdir(parents=True, exist_ok=True)
