@@ -1,7 +1,7 @@
 #!lua flags=allow-oom,no-cluster
 -- Earlier releases used the samples without asking, so an association that has an application or a standing at the
 -- upgrade counts as having chosen them.  This notes those associations, once; a new store has none.  Only the
--- administrator may list keys.  See common/domain/materials/SPEC.md, "Samples".
+-- administrator may list keys.
 local index = '{intake:0}:x:h:materials:change'
 if redis.call('HEXISTS', index, 'had-work') == 1 then
     return 0

@@ -1,4 +1,4 @@
-/* How long the emails of a bulk act will take.  See SPEC.md, "Writing a page". */
+/* How long the emails of a bulk act will take. */
 #include "staff_page.h"
 
 #include "wf_wait.h"

@@ -1,4 +1,4 @@
-"""What a treasurer, an employer, and a funder get.  See services/staff/book/SPEC.md."""
+"""What a treasurer, an employer, and a funder get."""
 import re
 
 from card_office import card_office, cards_test, checkout_of

@@ -1,4 +1,4 @@
-"""Random months of money, by a seed (the first argument).  See services/staff/book/SPEC.md."""
+"""Random months of money, by a seed (the first argument)."""
 import collections
 import datetime
 import random

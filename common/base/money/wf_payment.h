@@ -1,5 +1,5 @@
 /* wf_payment.h - what the payments of applications and of accounts share: the method, the refunds, and the lines that
- * a payment puts in the cash book.  Pure.  See services/staff/book/SPEC.md. */
+ * a payment puts in the cash book.  Pure. */
 #ifndef WF_PAYMENT_H
 #define WF_PAYMENT_H
 

@@ -1,5 +1,5 @@
 /* wf_material.h - the versions of the texts that an association brings, and which one new work gets.  Pure.
- * SPEC.md has the rules, and wf_materials.h fills a book. */
+ * wf_materials.h fills a book.  See services/staff/SPEC.md, "Materials". */
 #ifndef WF_MATERIAL_H
 #define WF_MATERIAL_H
 

@@ -13,7 +13,7 @@ void wf_materials_add(struct wf_materials *book, struct wf_material *material); 
 void wf_materials_mark_samples(struct wf_materials *book);                      /* from now on */
 
 /* Reads a text as the published version `id` will be read.  The ID replaces the text's own name, date, and association.
- * `spanish` may be empty.  NULL: the error says what is wrong. */
+ * `spanish` may be empty.  NULL: the error says what is wrong.  It must accept every published text forever. */
 struct wf_material *wf_material_parse(const char *id, const char *text, const char *spanish,
                                       struct wf_error *error);
 void wf_material_free(struct wf_material *material);

@@ -1,5 +1,5 @@
 /* Readers' agreement for the registrar's report, counted only over whole groups of papers.
- * See services/staff/exam_report/SPEC.md. */
+ * See services/staff/SPEC.md, "The exam's report". */
 #include "exam_service.h"
 
 #include "exam_stored_fields.h"

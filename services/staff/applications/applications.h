@@ -1,4 +1,4 @@
-/* applications.h - the pages of applications and reviews.  SPEC.md; what intake answers: intake/read/application_members.def. */
+/* applications.h - the pages of applications and reviews.  intake/read/application_members.def has what intake answers. */
 #ifndef APPLICATIONS_H
 #define APPLICATIONS_H
 

@@ -1,4 +1,4 @@
-/* book.h - the cash book, a check that came back, and the scholarships.  See SPEC.md. */
+/* book.h - the cash book, a check that came back, and the scholarships.  See SPEC.md, "The cash book". */
 #ifndef BOOK_H
 #define BOOK_H
 

@@ -1,6 +1,9 @@
 /* The scholarships of a period by fund, as a page or a spreadsheet: the coordinator's report to a funder.  A
  * scholarship ("award") is the waiver of an application's fees, with an amount and perhaps the name of the fund that
- * pays, or the waiver of a renewal's fee that names a fund.  Intake has the first kind, and renewal the second. */
+ * pays, or the waiver of a renewal's fee that names a fund.  Intake has the first kind, and renewal the second.
+ *
+ * Renewal matches a waived debt with its charge by the day.  If two such waivers share a day or a charge, one fund gets
+ * both amounts. */
 #include "book.h"
 
 #include "people/people.h"

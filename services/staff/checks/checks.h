@@ -1,4 +1,4 @@
-/* checks.h - what comes by mail: a stack of checks, and a paper renewal.  SPEC.md. */
+/* checks.h - what comes by mail: a stack of checks, and a paper renewal. */
 #ifndef CHECKS_H
 #define CHECKS_H
 

@@ -1,4 +1,4 @@
-/* sitting_import.h - the pages that import a sitting's scores and essays.  services/staff/exam_import/upload/SPEC.md. */
+/* sitting_import.h - the pages that import a sitting's scores and essays.  See SPEC.md, "Imports". */
 #ifndef SITTING_IMPORT_H
 #define SITTING_IMPORT_H
 

@@ -1,7 +1,7 @@
 /* The registrar's report to the board on one sitting of the exam, or one year: pass rates, the time to a result, and
  * how often readers agree.  Intake gives a row for each attempt, and the rates and times are counted here.  The exam
  * program counts the agreement, and the page does without it if that program is silent.  Part one of the exam is scored
- * by its correct answers, and part two is the essays.  See SPEC.md in this folder. */
+ * by its correct answers, and part two is the essays.  See SPEC.md, "The exam's report". */
 #include "staff_page.h"
 
 #include "wf_category_names.h"

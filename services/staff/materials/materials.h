@@ -1,4 +1,4 @@
-/* materials.h - what the pages of an association's materials share.  See SPEC.md. */
+/* materials.h - what the pages of an association's materials share.  See SPEC.md, "Materials". */
 #ifndef MATERIALS_H
 #define MATERIALS_H
 
@@ -44,7 +44,8 @@ bool materials_open_to_change(struct page *page, struct materials_version *versi
 bool materials_may_change(const struct page *page, enum wf_material_kind kind);
 /* A new material with its words; NULL if it has none, or still has problems. */
 struct wf_material *materials_parse(const struct materials_version *version);
-/* The editor's fields (wf_outline.h), as a copy that the page keeps. */
+/* The editor's fields (wf_outline.h), as a copy that the page keeps.  A draft stores three more: "leftOut" is what an
+ * upload did not read, "corrects" is the exam that it started from, and "startedFrom" is the same for other kinds. */
 json_t *materials_typed(struct page *page, const struct materials_version *version);
 
 /* The ID of the version that this form begins. */

@@ -1,4 +1,4 @@
-/* people.h - what the pages of renewals, people, imports, and lists share.  See SPEC.md.  Intake
+/* people.h - what the pages of renewals, people, imports, and lists share.  Intake
  * knows who people are, and renewal knows where their renewals stand.  For a list, renewal selects
  * the people and intake sorts them by name.  A function that asks an owner returns NULL until its
  * answers have come. */

@@ -1,4 +1,4 @@
-/* sittings.h - the registrar's pages of sittings and examinees.  SPEC.md. */
+/* sittings.h - the registrar's pages of sittings and examinees. */
 #ifndef SITTINGS_H
 #define SITTINGS_H
 

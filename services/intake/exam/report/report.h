@@ -1,5 +1,5 @@
 /* report.h - what the registrar's imports and report need to know of essays.  No reply contains a
- * paper's handle.  See services/staff/exam_report/SPEC.md. */
+ * paper's handle. */
 #ifndef REPORT_H
 #define REPORT_H
 

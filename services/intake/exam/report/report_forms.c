@@ -1,8 +1,7 @@
 /* Tells the workspace which exam forms a sitting can use: when a registrar schedules examinees, and when they import
  * the essays.  A sitting is the examinees of one day, in groups by association and category, and an offer is a form
  * that a group may be given.  An import gets a form's questions so that it can recognize them in a file, but not before
- * the sitting's day (`is_early`), and not if the asker could need to take that exam (`is_secret`).  See
- * services/staff/sittings/SPEC.md, "Forms". */
+ * the sitting's day (`is_early`), and not if the asker could need to take that exam (`is_secret`). */
 #include "report_forms.h"
 
 #include "application_briefs.h"

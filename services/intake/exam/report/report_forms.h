@@ -1,4 +1,4 @@
-/* report_forms.h - the exam forms as a registrar may know them.  See services/staff/sittings/SPEC.md, "Forms". */
+/* report_forms.h - the exam forms as a registrar may know them. */
 #ifndef REPORT_FORMS_H
 #define REPORT_FORMS_H
 

@@ -1,5 +1,5 @@
 /* material_core.h - intake/material/<ID>: one version of a code of ethics, an agreement, a list of competencies, a rating
- * form, or an exam.  Pure.  See common/domain/materials/SPEC.md. */
+ * form, or an exam.  Pure. */
 #ifndef MATERIAL_CORE_H
 #define MATERIAL_CORE_H
 

@@ -1,5 +1,5 @@
 /* exam_import.h - turns a testing vendor's files into the scores and essays of a sitting.  No I/O.
- * See SPEC.md. */
+ * See SPEC.md, "Imports". */
 #ifndef EXAM_IMPORT_H
 #define EXAM_IMPORT_H
 

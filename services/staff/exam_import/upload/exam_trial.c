@@ -3,7 +3,7 @@
  * one answer for each prompt, and compares them with what is on record.  The result has lists of what is ready, known
  * already, missing, left out, or a question for the registrar.
  *
- * A "mark" is a digest by which an essay is known without its text, except in `pass_mark`.  See SPEC.md. */
+ * A "mark" is a digest by which an essay is known without its text, except in `pass_mark`. */
 #include "exam_reading.h"
 
 #include "wf_exam_answer_mark.h"

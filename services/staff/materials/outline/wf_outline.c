@@ -1,7 +1,7 @@
 /* wf_outline_convert() turns an outline, the fields that someone typed for a material such as a rating form, into the
  * text that the material's parser reads.  It calls the converter for the kind, and the rest of this file is what the
  * converters share: checks of size, quoting for libconfuse, and "findings".  A finding names a line, and is a
- * problem, which withholds the text, a note that the line was not used, or a notice to check it.  See SPEC.md. */
+ * problem, which withholds the text, a note that the line was not used, or a notice to check it. */
 #include "outline.h"
 
 #include "wf_materials.h"

@@ -1,4 +1,4 @@
-/* wf_outline.h - turns what an association uploads or types into the text of a material.  Pure.  SPEC.md has the rules.
+/* wf_outline.h - turns what an association uploads or types into the text of a material.  Pure.
  *
  * `typed` is a JSON object of texts, one for each field of the page.  A missing one is empty.
  *
