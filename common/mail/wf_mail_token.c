@@ -93,6 +93,8 @@ static void keep(struct wf_mail_token *token, const char *text, wf_time lifetime
         token->expires_at - (lifetime / 2 < RENEWED_EARLY ? lifetime / 2 : RENEWED_EARLY);
 }
 
+/* A new refresh token in the answer is ignored: Google's old one stays valid, and Microsoft's grant has none.  So no
+ * secret is ever written, and instances and backups cannot fall out of step. */
 void wf_mail_token_take(struct wf_mail_token *token, long status, struct wf_bytes body, wf_time now)
 {
     json_t *answer = json_loadb((const char *)body.data, body.length, 0, NULL);

@@ -1,6 +1,6 @@
 /* wf_mail_facts.h - facts that an aggregate records so that its unsent letters can be checked. The
  * courier reads them just before it sends a delayed letter.
- * See services/courier/SPEC-delays.md, "Outdated letters". */
+ * See services/courier/SPEC.md, "Letters that leave late". */
 #ifndef WF_MAIL_FACTS_H
 #define WF_MAIL_FACTS_H
 

@@ -18,7 +18,8 @@
 
 enum { GATEWAY_ASK_MS = 10 * 1000, GATEWAY_OPS_MS = 1000, GATEWAY_READY_MS = 5 * 1000 };
 
-/* Each kind of visitor has its own share of connections, so that none can starve another. */
+/* Each kind of visitor has its own share of connections, so that none can starve another.  A page or a form
+ * holds its place for under a second, and the portals' share fits two portals with all their events unanswered. */
 enum gateway_share {
     GATEWAY_PUBLIC,
     GATEWAY_RATERS,

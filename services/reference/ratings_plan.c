@@ -128,8 +128,7 @@ static uint32_t first_good_link(const struct ratings_request *request)
     return request->generation > 1 ? request->generation : 0;
 }
 
-/* Tells the courier which links are dead, so that it does not retry a returned letter with one.
- * See courier/SPEC-delays.md, "Outdated letters". */
+/* Tells the courier which links are dead, so that it does not retry a returned letter with one. */
 static void note_links(const struct outgoing *out, const struct ratings_state *before)
 {
     for (int32_t i = 0; i < before->request_count; i++) {

@@ -1,6 +1,5 @@
 /* links: golden_kit wf_courier wf_courier_core */
-/* What endorse-courier makes of mails and webhooks, whole, up to what it gives to the mailer and the client.
- * services/courier/SPEC.md 2 and 3. */
+/* What endorse-courier makes of mails and webhooks, whole, up to what it gives to the mailer and the client. */
 #include "check_main.h"
 #include "courier.h"
 #include "endpoint_codec.h"

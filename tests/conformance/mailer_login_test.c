@@ -1,5 +1,5 @@
 /* links: wf_kit wf_curl_mailer wf_zmq_bus wf_port wf_base PkgConfig::GLIB */
-/* The mailer signs in at tests/kit/mail_provider.py, and names the step that fails.  services/courier/SPEC-mail.md, "Signing in". */
+/* The mailer signs in at tests/kit/mail_provider.py, and names the step that fails. */
 #include "check_main.h"
 #include "child_server.h"
 #include "curl_mailer.h"

@@ -1,5 +1,5 @@
 /* links: wf_kit wf_curl_mailer wf_maildir wf_zmq_bus wf_port wf_base jansson */
-/* The mailers alone, against a real SMTP server, driven by the real bus.  services/courier/SPEC.md 2.2 to 2.4, 2.9, 4, 5.
+/* The mailers alone, against a real SMTP server, driven by the real bus.
  * Here, and not with the other parts of the courier, so that the sanitizers see its threads. */
 #include "check_main.h"
 #include "child_server.h"

@@ -1,6 +1,6 @@
 /* links: wf_kit wf_curl_mailer wf_maildir wf_zmq_bus wf_port wf_base jansson */
 /* The mailer waits for a slow relay as long as RFC 5321 4.5.3.2 says, and no longer.  The minutes pass by a
- * clock of this test, which libcurl reads too.  Courier SPEC 4. */
+ * clock of this test, which libcurl reads too. */
 #include "check_main.h"
 #include "child_server.h"
 #include "curl_mailer.h"

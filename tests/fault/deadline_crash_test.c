@@ -73,7 +73,7 @@ static size_t mails(void)
     return count;
 }
 
-/* A mail that was being sent when the courier was killed goes again minutes later (courier's SPEC 2.4). */
+/* A mail that was being sent when the courier was killed goes again minutes later. */
 static bool has_mails(size_t wanted)
 {
     static size_t looks;

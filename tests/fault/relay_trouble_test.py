@@ -1,7 +1,7 @@
 #!/usr/bin/python3
 """Every program with a relay that is set up as Debian's Postfix is, and that has bad days: it refuses us, hangs, is mended.
 No one is told that their address is wrong, status says what is so, and every letter arrives.  Addresses as people have them,
-and letters that come back by mail.  services/courier/SPEC.md 2.2, 5."""
+and letters that come back by mail."""
 import json
 import os
 import subprocess

@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""People apply by themselves, and the coordinator only confirms.  GATEWAY 8, and intake SPEC 2.28 and 3.18."""
+"""People apply by themselves, and the coordinator only confirms."""
 import pathlib
 import re
 

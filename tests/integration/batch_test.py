@@ -1,6 +1,6 @@
 #!/usr/bin/python3
 """Batches of events over HTTP: one result for each, in order; a bad one harms no other; 500 usual events fit; the same
-batch again changes nothing; a batch that meets a closed intake says which events to send again.  GATEWAY 2.2."""
+batch again changes nothing; a batch that meets a closed intake says which events to send again."""
 import concurrent.futures
 import json
 import os

@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""A season in which people pay by card, against the stand-in for Stripe.  See services/courier/cards/SPEC.md."""
+"""A season in which people pay by card, against the stand-in for Stripe."""
 import base64
 import concurrent.futures
 import copy

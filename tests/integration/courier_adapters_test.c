@@ -1,5 +1,5 @@
 /* links: wf_kit wf_curl_mailer wf_zmq_bus wf_port wf_base jansson */
-/* The HTTP client alone, against a real receiver, driven by the real bus.  services/courier/SPEC.md 3.2, 3.3.  The mailers:
+/* The HTTP client alone, against a real receiver, driven by the real bus.  The mailers:
  * conformance/mailer_test.c. */
 #include "check_main.h"
 #include "child_server.h"

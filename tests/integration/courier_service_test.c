@@ -1,7 +1,7 @@
 /* links: courier_kit jansson */
 /* The courier's service over real parts: Redis with the shipped functions, the real bus, a real SMTP
  * server and a real HTTP receiver; programs that ask are played by the test.  Only the wall clock is
- * pushed forward, so that a day's retries fit into a second.  services/courier/SPEC.md 2 and 3. */
+ * pushed forward, so that a day's retries fit into a second. */
 #include "check_main.h"
 #include "courier_bench.h"
 #include "undelivered_list.h"

@@ -1,6 +1,5 @@
 #!/usr/bin/python3
-"""A sandbox that listens beyond loopback asks everyone for the token, because a port forwarder makes visitors look local.
-GATEWAY 5.1."""
+"""A sandbox that listens beyond loopback asks everyone for the token, because a port forwarder makes visitors look local."""
 import network
 from operations_token_test import PATHS, ask, check_closed
 from portals import fetch

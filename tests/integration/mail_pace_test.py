@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""Reminders keep to a provider's limits, across a kill and over two days, and say only what is still true.  Courier SPEC 5.5."""
+"""Reminders keep to a provider's limits, across a kill and over two days, and say only what is still true."""
 from paced_season import ASSOCIATION, event, open_season
 from renewal_office import sees
 from system import dump, wait_until

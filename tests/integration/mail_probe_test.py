@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""Test emails from the terminal and the workspace.  services/courier/SPEC-mail.md 6.
+"""Test emails from the terminal and the workspace.
 The same installation shows who hears of a failed backup.  services/staff/ops/SPEC.md."""
 import contextlib
 import pathlib

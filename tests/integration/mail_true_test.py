@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""However a confirmation is delayed, it calls no one renewed or listed who no longer is, and stays a receipt.  Courier SPEC 2.17."""
+"""However a confirmation is delayed, it calls no one renewed or listed who no longer is, and stays a receipt."""
 import contextlib
 import pathlib
 

@@ -1,6 +1,6 @@
 #!/usr/bin/python3
 """Who sees operations' pages.  A sandbox of this machine alone asks nobody here; an installation that the world reaches
-asks everybody for the token, also behind a plain proxy that says nothing of whom it speaks for.  GATEWAY 5.1."""
+asks everybody for the token, also behind a plain proxy that says nothing of whom it speaks for."""
 import base64
 import http.client
 import os

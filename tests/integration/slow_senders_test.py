@@ -1,6 +1,6 @@
 #!/usr/bin/python3
 """Clients that begin to send and never end, many more than there are places, from one address and from many: a portal,
-a rater and a visitor with addresses of their own are served as quickly as ever.  GATEWAY 1.3."""
+a rater and a visitor with addresses of their own are served as quickly as ever."""
 import http.client
 import json
 import socket

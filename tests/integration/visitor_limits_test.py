@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""No visitor uses up a free Gmail account's emails or the disk, and a full room gets through.  GATEWAY 8.9."""
+"""No visitor uses up a free Gmail account's emails or the disk, and a full room gets through."""
 import contextlib
 import urllib.parse
 

@@ -1,4 +1,4 @@
-"""Hours are typed as people say them, and count as people count them.  GATEWAY 8.3.  apply_golden_test.py runs this."""
+"""Hours are typed as people say them, and count as people count them.  apply_golden_test.py runs this."""
 from applicant import Applicant
 from apply_trainings import paste
 from renewal_office import sees

@@ -1,4 +1,4 @@
-"""Trainings are entered once, and one sign-in leads to everything.  GATEWAY 8.6 to 8.8.  apply_golden_test.py runs this."""
+"""Trainings are entered once, and one sign-in leads to everything.  apply_golden_test.py runs this."""
 import datetime
 import io
 import json

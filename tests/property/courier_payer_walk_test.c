@@ -1,6 +1,6 @@
 /* links: wf_courier */
 /* Random histories of one payer, against small models of Stripe and intake.  Tabs order and pay, calls fail, news is lost
- * or repeated, money goes back, and backups are restored.  See services/courier/cards/SPEC.md. */
+ * or repeated, money goes back, and backups are restored. */
 #include "cards.h"
 #include "check_main.h"
 

@@ -1,5 +1,5 @@
 /* links: wf_intake_core standing_core ratings_core wf_policy wf_base wf_materials */
-/* SPEC 2.11 of endorse-courier: the same life with a mail outage of n days in the middle ends as without it, n days
+/* The same life with a mail outage of n days in the middle ends as without it, n days
  * later.  The courier is a few lines here: while no mail leaves, a letter that announces a deadline is told late at
  * once, and as having left on the last day of the outage. */
 #include "application_core.h"

@@ -1,5 +1,5 @@
 /* links: wf_courier_core wf_base */
-/* services/courier/SPEC-mail.md 2.17: letters leave in any order, and their reader still ends up with the truth. */
+/* Letters leave in any order, and their reader still ends up with the truth. */
 #include "check_main.h"
 #include "news_core.h"
 

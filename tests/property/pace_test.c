@@ -1,5 +1,5 @@
 /* links: wf_courier_core wf_base */
-/* services/courier/SPEC-mail.md 5.5: random traffic under random limits, checked against a plain list of what left. */
+/* Random traffic under random limits, checked against a plain list of what left. */
 #include "check_main.h"
 #include "pace_core.h"
 

@@ -1,5 +1,5 @@
 /* links: courier_witness courier_cases wf_courier_core wf_base */
-/* services/courier/SPEC.md 2.1 to 2.7, case by case. */
+/* One letter, case by case. */
 #include "check_main.h"
 #include "courier_cases.h"
 #include "effect_core.h"

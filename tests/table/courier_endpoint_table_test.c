@@ -1,5 +1,5 @@
 /* links: courier_witness courier_cases wf_courier_core wf_base */
-/* services/courier/SPEC.md 3.1, 3.3 and 3.5, case by case. */
+/* One webhook, case by case. */
 #include "check_main.h"
 #include "courier_cases.h"
 #include "endpoint_core.h"

@@ -1,5 +1,5 @@
 /* links: courier_cases wf_courier_core wf_base */
-/* The payer's machine, case by case.  See services/courier/cards/SPEC.md, "An order". */
+/* The payer's machine, case by case. */
 #include "check_main.h"
 #include "courier_cases.h"
 #include "payer_core.h"

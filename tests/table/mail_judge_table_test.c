@@ -1,5 +1,5 @@
 /* links: courier_cases wf_courier wf_courier_core wf_mail wf_wire wf_base */
-/* services/courier/SPEC.md 5.1: what a refusal says about the recipient, and what only others' letters can tell. */
+/* What a refusal says about the recipient, and what only others' letters can tell. */
 #include "case_table.h"
 #include "check_main.h"
 #include "relay_refusals.h"

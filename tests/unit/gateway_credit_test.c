@@ -1,5 +1,5 @@
 /* links: wf_gateway wf_toy wf_kit wf_http */
-/* GATEWAY 2.3: a portal's credit.  Whatever becomes of an event, the place it took in the credit is given
+/* A portal's credit.  Whatever becomes of an event, the place it took in the credit is given
  * back, and once. */
 #include "check_main.h"
 #include "gateway.h"

@@ -1,5 +1,5 @@
 /* links: wf_gateway wf_http */
-/* GATEWAY 5, 6: heartbeat rows as queues and metrics, and the kept mails. */
+/* Heartbeat rows as queues and metrics, and the kept mails. */
 #include "check_main.h"
 #include "mail_view.h"
 #include "ops_metrics.h"

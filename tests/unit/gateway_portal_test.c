@@ -1,5 +1,5 @@
 /* links: wf_gateway wf_kit wf_http */
-/* GATEWAY 2.1, 2.3: who a portal is, how much it may send, and what is held of it. */
+/* Who a portal is, how much it may send, and what is held of it. */
 #include "accepted_page.h"
 #include "check_main.h"
 #include "portal_door.h"

@@ -1,5 +1,5 @@
 /* links: wf_gateway wf_http wf_materials */
-/* GATEWAY 3.3, 3.4: what a rater posts, what is found wrong, and the message that is made of it. */
+/* What a rater posts, what is found wrong, and the message that is made of it. */
 #include "check_main.h"
 #include "rate_input.h"
 #include "rate_model.h"

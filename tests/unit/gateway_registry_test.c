@@ -1,5 +1,5 @@
 /* links: wf_gateway wf_kit wf_http */
-/* GATEWAY 4: slices, order, search, pages, and the feed over a store. */
+/* Slices, order, search, pages, and the feed over a store. */
 #include "check_main.h"
 #include "draw_queue.h"
 #include "registry_feed.h"

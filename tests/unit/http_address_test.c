@@ -1,5 +1,5 @@
 /* links: wf_http */
-/* GATEWAY 1.3: whose request it is, by what trusted proxies say. */
+/* Whose request it is, by what trusted proxies say. */
 #include "check_main.h"
 #include "http_address.h"
 

@@ -1,5 +1,5 @@
 /* links: wf_http */
-/* GATEWAY 1.2: what the guard refuses and what it lets pass. */
+/* What the guard refuses and what it lets pass. */
 #include "check_main.h"
 #include "http_guard.h"
 

@@ -1,5 +1,5 @@
 /* links: wf_http */
-/* GATEWAY 1.1, 1.3, 1.4: the server on a real socket.  Client and server take turns in one thread.
+/* The server on a real socket.  Client and server take turns in one thread.
  */
 #include "check_main.h"
 #include "http_asset.h"

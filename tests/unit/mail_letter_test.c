@@ -1,5 +1,5 @@
 /* links: wf_courier wf_courier_core wf_wire wf_base PkgConfig::GLIB wf_materials */
-/* Courier SPEC 2.8: what an association's policy puts into its letters, and what is left out without it. */
+/* What an association's policy puts into its letters, and what is left out without it. */
 #include "check_main.h"
 #include "mail_letter.h"
 #include "mail_template.h"

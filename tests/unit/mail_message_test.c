@@ -1,5 +1,5 @@
 /* links: wf_courier wf_courier_core wf_port wf_wire wf_base */
-/* services/courier/SPEC.md 2.2: the bytes of a mail; addresses. */
+/* The bytes of a mail; addresses. */
 #include "check_main.h"
 #include "mail_message.h"
 #include "relay_settings.h"

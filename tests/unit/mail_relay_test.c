@@ -1,5 +1,5 @@
 /* links: wf_courier wf_courier_core wf_runtime wf_port wf_wire wf_base */
-/* services/courier/SPEC-mail.md 5.2, 5.4: what the settings of the relay mean.  Nothing connects. */
+/* What the settings of the relay mean.  Nothing connects. */
 #include "bounce_mailbox.h"
 #include "check_main.h"
 #include "courier.h"

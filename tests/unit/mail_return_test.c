@@ -1,5 +1,10 @@
 /* links: wf_mail wf_base */
-/* services/courier/SPEC.md 5.3: reports of mail servers about letters that came back. */
+/* Reports of mail servers about letters that came back.
+ *
+ * The invented reports follow the structure of real ones in github.com/sisimai/set-of-emails (18e585c).  Of its 92
+ * readable RFC 3464 reports of an unknown or moved user or an unknown host, by the labels of
+ * github.com/sisimai/p5-sisimai, 84 count as a dead address.  None that names a block list, a limit, or a passing
+ * fault does.  The tables were written with these reports at hand, so others may fare worse. */
 #include "check_main.h"
 #include "wf_mail_return.h"
 

@@ -1,5 +1,5 @@
 /* links: wf_courier wf_courier_core wf_wire wf_base */
-/* services/courier/SPEC.md 2.8: the shipped texts fit their table; mistakes are found with file and
+/* The shipped texts fit their table; mistakes are found with file and
  * line. */
 #include "check_main.h"
 #include "effect_core.h"

@@ -1,5 +1,5 @@
 /* links: wf_mail wf_base */
-/* services/courier/SPEC-mail.md, "Signing in": the token server's answers, and when it is asked again. */
+/* The token server's answers, and when it is asked again. */
 #include "check_main.h"
 #include "wf_mail_token.h"
 

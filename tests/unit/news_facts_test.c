@@ -1,5 +1,5 @@
 /* links: wf_courier PkgConfig::GLIB */
-/* services/courier/SPEC-mail.md 2.17: what an asker's facts make of a delayed letter. */
+/* What an asker's facts make of a delayed letter. */
 #include "check_main.h"
 #include "mail_template.h"
 #include "news_dates.h"

@@ -1,5 +1,5 @@
 /* links: wf_seal wf_base jansson */
-/* services/courier/SPEC.md 3.2: which addresses may be called, secrets and signatures, and the form of an outcome. */
+/* Which addresses may be called, secrets and signatures, and the form of an outcome. */
 #include "check_main.h"
 #include "wf_json.h"
 #include "wf_outcome.h"

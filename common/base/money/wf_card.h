@@ -1,4 +1,4 @@
-/* wf_card.h - what programs share about payments by card.  See services/courier/cards/SPEC.md. */
+/* wf_card.h - what programs share about payments by card. */
 #ifndef WF_CARD_H
 #define WF_CARD_H
 

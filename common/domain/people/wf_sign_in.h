@@ -1,6 +1,5 @@
 /* wf_sign_in.h - the link that signs a mailbox in to an association's pages for applicants.  The
- * courier makes its key, the gateway opens it, and the address's watcher lets it work once.  See
- * services/gateway/SPEC-applicants.md, "Signing in". */
+ * courier makes its key, the gateway opens it, and the address's watcher lets it work once. */
 #ifndef WF_SIGN_IN_H
 #define WF_SIGN_IN_H
 

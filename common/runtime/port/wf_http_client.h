@@ -1,5 +1,4 @@
-/* wf_http_client.h - posts to untrusted receivers. One adapter: curl_http_client. See
- * services/courier/SPEC-webhooks.md, "A request". */
+/* wf_http_client.h - posts to untrusted receivers. One adapter: curl_http_client. */
 #ifndef WF_HTTP_CLIENT_H
 #define WF_HTTP_CLIENT_H
 

@@ -3,7 +3,8 @@
  * The server has one descriptor, readable when there is work, and never blocks; one thread.  The
  * handler gets a complete request that the guard has passed.  It answers with wf_http_answer, at
  * once or in a later turn, by the request's ticket; a client that has gone meanwhile is not an error.
- * The next request of the connection is read when this one has been answered. */
+ * The next request of the connection is read when this one has been answered.
+ * See services/gateway/SPEC.md, "The HTTP server". */
 #ifndef WF_HTTP_H
 #define WF_HTTP_H
 

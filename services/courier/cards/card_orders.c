@@ -95,6 +95,7 @@ static void add_form_field(GString *form, const char *name, const char *value)
     g_string_append_uri_escaped(form, value, NULL, FALSE);
 }
 
+/* Creating a checkout needs no idempotency key.  If the answer is lost, no one has its address, so no one can pay it. */
 char *card_checkout_form(const struct courier *courier, const struct card_job *job)
 {
     const struct order *order = &job->order;

@@ -2,7 +2,11 @@
  * asker (the aggregate that requested them) to one person, by the time of writing.  Before an attempt, the mail sender
  * calls effect_news_judge, which loads those letters and the facts that the asker has noted since.  news_core.c then
  * gives the verdict, and news_facts.c updates the letter.  A fresh letter that corrects nothing skips this,
- * except that one which says "endorsed" is always checked against its recipient's standing. */
+ * except that one which says "endorsed" is always checked against its recipient's standing.
+ *
+ * Letters of the same millisecond have no order, and one that the relay is already taking is not stopped.  A follower
+ * of a registry entry is spared an outdated status only once the courier has the newer letter.  A status or listing
+ * that last changed under a release without these facts is not noted.  See SPEC.md, "Letters that leave late". */
 #include "news_other_letters.h"
 
 #include "effect_codec.h"

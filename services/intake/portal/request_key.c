@@ -1,6 +1,6 @@
 /* The Idempotency-Key of a portal's HTTP request.  The runtime remembers the key and content of
  * every act, and answers CONFLICT when the key comes with other content.  So this machine ignores
- * its one event and has no state.  See gateway/SPEC.md, "`POST /v1/events`". */
+ * its one event and has no state. */
 #include "portal_codec.h"
 
 int request_key_decode(void *service, const ProtobufCMessage *payload, void *event,

@@ -1,5 +1,4 @@
-/* applications_unsent.h - marks the emails of a person or a file that have not left.
- * See services/courier/SPEC-delays.md, "Letters that were not sent". */
+/* applications_unsent.h - marks the emails of a person or a file that have not left. */
 #ifndef APPLICATIONS_UNSENT_H
 #define APPLICATIONS_UNSENT_H
 

@@ -3,8 +3,7 @@
  * a payment that could not be recorded leaves a "task" on the order for the coordinator to settle.
  *
  * compare() sets what Stripe has kept beside what the application or the person's account holds.  If they differ, the
- * coordinator can have make_agree() enter payments and refunds until they match.  Amounts are in minor units.
- * See services/courier/cards/SPEC.md. */
+ * coordinator can have make_agree() enter payments and refunds until they match.  Amounts are in minor units. */
 #include "import_entries_on_record.h"
 #include "people/import_trial.h"
 #include "staff_page.h"

@@ -1,5 +1,4 @@
-/* A test email to oneself.  The courier finds the address and words the report.
- * See services/courier/SPEC-mail.md, "Test emails". */
+/* A test email to oneself.  The courier finds the address and words the report. */
 #include "ops.h"
 
 static const char *list_url(struct page *page)

@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""One blocked recipient is no outage, and a real outage leads Today.  services/courier/SPEC-mail.md 5.1."""
+"""One blocked recipient is no outage, and a real outage leads Today."""
 import json
 
 from applications_house import MASS, applications_house

@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""A letter that is sent again follows changes that wrote no letter, and names the deadline that holds.  Courier SPEC 2.17, 5.3."""
+"""A letter that is sent again follows changes that wrote no letter, and names the deadline that holds."""
 import re
 
 from mail_outdated_test import PEOPLE, act, send_back, subjects

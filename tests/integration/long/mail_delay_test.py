@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""Pages and commands that promise an email say when it will be late.  Courier SPEC 5.5."""
+"""Pages and commands that promise an email say when it will be late."""
 import contextlib
 import os
 import pathlib

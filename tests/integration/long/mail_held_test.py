@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""Pages and lists say what holds a letter, and an erasure ends its facts.  Courier SPEC 2.12, 2.17, 2.18."""
+"""Pages and lists say what holds a letter, and an erasure ends its facts."""
 from datetime import date
 
 from applications_house import MASS, applications_house

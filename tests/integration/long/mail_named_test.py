@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""After an outage under a sending limit, the day that a letter named is the day that holds.  Courier SPEC 2.11."""
+"""After an outage under a sending limit, the day that a letter named is the day that holds."""
 import contextlib
 import datetime
 import re

@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""A letter that has waited or come back leaves only if it is still true.  Courier SPEC 2.17."""
+"""A letter that has waited or come back leaves only if it is still true."""
 import pathlib
 
 from paced_season import open_season

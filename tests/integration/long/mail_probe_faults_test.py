@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""A test email with wrong settings, a relay that hangs, a long queue, and a stopped courier.  services/courier/SPEC-mail.md 6."""
+"""A test email with wrong settings, a relay that hangs, a long queue, and a stopped courier."""
 import contextlib
 import pathlib
 import subprocess

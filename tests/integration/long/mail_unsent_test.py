@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""Staff see which letters never left, and an operator can repeat one that did.  Courier SPEC 2.12, 2.18."""
+"""Staff see which letters never left, and an operator can repeat one that did."""
 import re
 import subprocess
 

@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""A relay's password leaves only over TLS, and the check before an upgrade knows.  services/courier/SPEC-mail.md 5.2, 5.4."""
+"""A relay's password leaves only over TLS, and the check before an upgrade knows."""
 import contextlib
 import pathlib
 import subprocess

@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""Each fault of signing in with OAuth is named, its remedy helps, and the letters wait.  services/courier/SPEC-mail.md, "Signing in"."""
+"""Each fault of signing in with OAuth is named, its remedy helps, and the letters wait."""
 import contextlib
 import itertools
 import pathlib

@@ -1,6 +1,6 @@
 #!/usr/bin/python3
 """Many reminders through a relay with Microsoft's limits: with its row, shared by two couriers, and with limits that the
-courier has to learn from refusals.  Courier SPEC 5.5."""
+courier has to learn from refusals."""
 import contextlib
 
 from paced_season import ASSOCIATION, Season, event, open_season

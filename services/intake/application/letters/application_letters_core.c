@@ -605,8 +605,7 @@ static bool extend_changed_deadline(struct application_work *work)
     bool is_older =
         is_first_letter || (after->extended_at != 0 && strcmp(name, "application-extended") != 0 &&
                             mail->days >= wf_days_lost(after->extended_at, work->now));
-    /* A letter from before an extension names no deadline, so it gives no days.
-     * See courier/SPEC-delays.md, "Outdated letters". */
+    /* A letter from before an extension names no deadline, so it gives no days. */
     if (mail->state == MAIL_IS_WITHDRAWN || (is_older && last == after->extension.until))
         return false;
     if (ends != 0) {

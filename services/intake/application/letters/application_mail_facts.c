@@ -1,7 +1,6 @@
 /* A letter can wait at the courier while its application changes.  So each step notes the changes that would make
  * such a letter outdated, with their time: a closing, the loss or change of an advisor, news of a rater, and a
- * new category.  An empty value removes a note.
- * See courier/SPEC-delays.md, "Outdated letters". */
+ * new category.  An empty value removes a note. */
 #include "application_mail_facts.h"
 
 #include "application_words.h"

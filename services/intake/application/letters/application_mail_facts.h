@@ -1,5 +1,4 @@
-/* application_mail_facts.h - notes what a step changes for letters that still wait.
- * See courier/SPEC-delays.md, "Outdated letters". */
+/* application_mail_facts.h - notes what a step changes for letters that still wait. */
 #ifndef APPLICATION_MAIL_FACTS_H
 #define APPLICATION_MAIL_FACTS_H
 
