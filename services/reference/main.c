@@ -1,5 +1,5 @@
 /* The entry point of endorse-reference, which asks raters for reference ratings and keeps their answers. This file only
- * connects the service to the runtime: its settings, its keys, and the three questions that it answers. See SPEC.md. */
+ * connects the service to the runtime: its settings, its keys, and the three questions that it answers. */
 #include "ratings_service.h"
 
 #include "wf_config.h"

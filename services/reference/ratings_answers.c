@@ -1,8 +1,7 @@
 /* Gives what raters wrote, as JSON, to those who review the application. ratings_send() answers with one page of
  * ratings, in the order of their request numbers. An earlier act must have recorded the reader, so that the journal
  * shows who read what. Each response (a "paper") is fetched, unsealed, and laid out by the sections of its form. One
- * that is damaged or lost is listed as not readable. See SPEC.md, "Who reads the answers" and
- * "What raters were promised". */
+ * that is damaged or lost is listed as not readable. */
 #include "ratings_service.h"
 
 #include "wf_member.h"

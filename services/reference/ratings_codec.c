@@ -132,7 +132,7 @@ static int decode_read(const Endorse__V1__RatingsRead *from, struct ratings_even
     return reader.bad ? -1 : 0;
 }
 
-/* Maps the courier's delivery reports to events.  See SPEC.md, "Letters". */
+/* Maps the courier's delivery reports to events. */
 static enum ratings_event_kind kind_of_report(Endorse__V1__MailState state)
 {
     switch (state) {

@@ -2,8 +2,7 @@
  * a rater a link to a form, reminds them, and judges whether their answer counts. ratings_step() finds the requests
  * that an event is about, and for each runs the rule_...() that the grid in ratings_transitions.def names for the event and
  * the request's state. A tick visits every request. A link works only while its `generation` is the request's. A
- * "paper" is a rater's sealed draft or answer, of which the state keeps only the length and the hash. See SPEC.md,
- * "States and events". */
+ * "paper" is a rater's sealed draft or answer, of which the state keeps only the length and the hash. */
 #include "ratings_core.h"
 
 #include "wf_days.h"
@@ -317,8 +316,7 @@ static void keep_language(const struct rater_step *step)
     }
 }
 
-/* Adds a request and pins its form and items.  All requests must describe the same application.
- * See SPEC.md, "A new request". */
+/* Adds a request and pins its form and items.  All requests must describe the same application. */
 static struct wf_verdict rule_ask(struct rater_step *step)
 {
     const struct ratings_event *event = step->event;
@@ -377,8 +375,7 @@ static struct wf_verdict rule_waive(struct rater_step *step)
     return wf_applied();
 }
 
-/* Tells an awaited rater of a withdrawal.  The courier drops that letter if the request never left.
- * See SPEC.md, "Letters". */
+/* Tells an awaited rater of a withdrawal.  The courier drops that letter if the request never left. */
 static struct wf_verdict rule_cancel(struct rater_step *step)
 {
     enum ratings_state_name state = request_of(step)->state;
@@ -396,8 +393,7 @@ static bool has_moved(const struct rater_step *step)
            step->event->addressed_at > request_of(step)->link_at;
 }
 
-/* Replaces the link.  A new address drops the draft, because someone else may have had the old one.
- * See SPEC.md, "A new address". */
+/* Replaces the link.  A new address drops the draft, because someone else may have had the old one. */
 static struct wf_verdict rule_new_link(struct rater_step *step)
 {
     if (!step->association)
@@ -497,7 +493,7 @@ static bool extend_by_lost_days(const struct rater_step *step)
     return true;
 }
 
-/* Resends a failed letter with the same link.  See SPEC.md, "Letters". */
+/* Resends a failed letter with the same link. */
 static struct wf_verdict rule_mail_again(struct rater_step *step)
 {
     const struct ratings_request *request = request_of(step);
@@ -604,7 +600,7 @@ static wf_time end_of_validity(const struct rater_step *step, int32_t valid_days
 }
 
 /* A valid answer counts unless too many items say "not enough information".  The recommendation
- * decides nothing.  See SPEC.md, "An answer". */
+ * decides nothing. */
 static struct wf_verdict rule_judge(struct rater_step *step)
 {
     if (!step->association)
@@ -643,8 +639,7 @@ static struct wf_verdict rule_erase_reason(struct rater_step *step)
     return wf_applied();
 }
 
-/* Lets an operator fetch the link for a few minutes.  The journal records who, when, and why.
- * See SPEC.md, "Copying a link". */
+/* Lets an operator fetch the link for a few minutes.  The journal records who, when, and why. */
 static struct wf_verdict rule_copy_link(struct rater_step *step)
 {
     struct ratings_request *request = request_of(step);
@@ -742,7 +737,7 @@ static struct wf_verdict step_all(struct rater_step *step, struct wf_verdict who
 }
 
 /* A new address or an erasure affects the latest request to that rater, and each that they
- * declined.  See SPEC.md, "A new address". */
+ * declined. */
 static struct wf_verdict step_rater(struct rater_step *step)
 {
     struct wf_verdict whole = wf_ignored();

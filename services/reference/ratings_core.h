@@ -1,5 +1,5 @@
 /* ratings_core.h - the machine `ratings`: the reference requests of one application.  Pure
- * (wf_step.h).  See SPEC.md. */
+ * (wf_step.h). */
 #ifndef RATINGS_CORE_H
 #define RATINGS_CORE_H
 
@@ -169,7 +169,7 @@ const struct wf_form *ratings_asked_form(const struct ratings_policy *policy,
 wf_time ratings_request_deadline(const struct ratings_policy *policy,
                                  const struct ratings_state *state,
                                  const struct ratings_request *request);
-/* The request that a link opens, or NULL if the link is not valid now.  See SPEC.md, "Links". */
+/* The request that a link opens, or NULL if the link is not valid now. */
 const struct ratings_request *ratings_by_link(const struct ratings_state *state, uint32_t number,
                                               uint32_t generation, wf_time now);
 /* NULL if there is no request of that number. */
@@ -183,15 +183,14 @@ const struct ratings_paper *ratings_newest_paper(const struct ratings_request *r
 enum ratings_reason ratings_renewal_refused(const struct ratings_request *request, wf_time now);
 /* Whether an operator who has said why may read the link of this request now. */
 bool ratings_may_read_link(const struct ratings_state *state, uint32_t number, wf_time now);
-/* Whether this reviewer ("" for an operator) was just recorded as the answer's reader.
- * See SPEC.md, "Who reads the answers". */
+/* Whether this reviewer ("" for an operator) was just recorded as the answer's reader. */
 bool ratings_may_read(const struct ratings_request *request, const char *reader, wf_time now);
 /* What the applicant may learn of an answer: never more than the rater was promised, nor than the
- * association's rule of today.  See SPEC.md, "What raters were promised". */
+ * association's rule of today. */
 enum wf_form_promise ratings_applicant_learns(const struct ratings_policy *policy,
                                               const struct ratings_state *state,
                                               const struct ratings_request *request, wf_time now);
-/* A link does not expire while its letter is still unsent.  See SPEC.md, "Delayed letters". */
+/* A link does not expire while its letter is still unsent. */
 bool ratings_link_is_over(const struct ratings_request *request, wf_time now);
 /* In the association's time zone, or in UTC if its policy is gone. */
 wf_date ratings_local_date(const struct ratings_policy *policy, const struct ratings_state *state,
@@ -206,7 +205,7 @@ int32_t ratings_uncounted_from(const struct ratings_policy *policy,
 
 /* ---- ratings_marks_core.c ---- */
 /* Stores an answer's mean in each section, then recomputes which answers are marked for the
- * reviewers.  See SPEC.md, "What reviewers should read first". */
+ * reviewers. */
 void ratings_mark(const struct ratings_policy *policy, struct ratings_state *state, int32_t index,
                   const struct wf_form_answers *answers, struct ratings_effects *effects);
 enum wf_form_promise ratings_promise_of(const struct wf_edition *edition,

@@ -1,8 +1,7 @@
 /* Two pure rules about a rater's answer. The first marks the answers that reviewers should read first: those that do
  * not recommend the applicant, and those whose mean in a section is far below that of the other ratings. Means are in
  * hundredths of a point, and 0 stands for no score. The second says what the applicant may learn of an answer: nothing
- * if they waived that right, and otherwise the lesser of what the rater was promised and what today's policy allows.
- * See SPEC.md, "What reviewers should read first" and "What raters were promised". */
+ * if they waived that right, and otherwise the lesser of what the rater was promised and what today's policy allows. */
 #include "ratings_core.h"
 
 #include <string.h>

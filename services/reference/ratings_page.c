@@ -1,7 +1,7 @@
 /* Answers the questions about a rater's link, and changes nothing. For a link that works, ratings_page() gives the data
  * of the rater's page, with their unsealed draft. For one that no longer works, ratings_dead_page() says why (its
  * `door`), and whether the rater can ask for another. ratings_link_text() makes the token for an operator who has just
- * recorded that they copy the link. See SPEC.md, "Links" and "Secrecy". */
+ * recorded that they copy the link. */
 #include "ratings_service.h"
 
 #include "wf_link.h"

@@ -2,7 +2,7 @@
  * sealed under the service's answers-key. Destroying that key erases all of the application's ratings, also in the
  * journal. ratings_seal(), at the end, runs before a rater's act is stored: it checks the link's token, and replaces
  * the payload with a RatingKept, which has the sealed words and no token. Such a sealed response is called a paper. A
- * draft is read from an index, and a final answer from its line of the journal. See SPEC.md, "Links" and "Secrecy". */
+ * draft is read from an index, and a final answer from its line of the journal. */
 #include "ratings_service.h"
 
 #include "wf_link.h"

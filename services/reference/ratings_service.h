@@ -1,4 +1,4 @@
-/* ratings_service.h - everything around the pure core of endorse-reference.  See SPEC.md. */
+/* ratings_service.h - everything around the pure core of endorse-reference. */
 #ifndef RATINGS_SERVICE_H
 #define RATINGS_SERVICE_H
 

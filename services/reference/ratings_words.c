@@ -1,5 +1,5 @@
 /* Rating requests in words and as JSON for operators.  Never shows what a rater wrote or how they
- * rated.  See SPEC.md, "Secrecy". */
+ * rated. */
 #include "ratings_service.h"
 
 #include "wf_format_text.h"

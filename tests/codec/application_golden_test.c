@@ -1,6 +1,6 @@
 /* links: golden_kit wf_intake wf_policy wf_materials */
 /* What endorse-intake makes of an application: from a portal's event to outcomes, letters, ratings, the standing, and
- * what operations see, whole.  intake SPEC 2, 6, 7. */
+ * what operations see, whole. */
 #include "../kit/shipped_policies.h"
 #include "check_main.h"
 #include "golden.h"

@@ -1,6 +1,6 @@
 /* links: intake_kit wf_intake wf_intake_core wf_policy wf_wire wf_port wf_base */
 /* Every message that can arrive before the registration, with every field set: it is stored whole, and if the
- * registration never comes, the refusal names the message's own type.  Intake SPEC 2.2. */
+ * registration never comes, the refusal names the message's own type. */
 #include "application_codec.h"
 #include "application_outcomes.h"
 #include "application_script.h"

@@ -1,6 +1,6 @@
 /* links: intake_kit wf_intake wf_intake_core wf_courier wf_language wf_policy wf_wire wf_port wf_base PkgConfig::GLIB */
 /* Every letter of an application as its reader gets it, with the story's sentences beside it, against
- * told/application_letters.txt.  GOLDEN_WRITE=1 writes that file: read the difference.  Intake SPEC 7. */
+ * told/application_letters.txt.  GOLDEN_WRITE=1 writes that file: read the difference. */
 #include "application_script.h"
 #include "application_words.h"
 #include "check_main.h"

@@ -1,4 +1,4 @@
-"""A scene for a house of applications_house.py: raters and providers under other addresses.  Intake SPEC 2.9 and 3.6."""
+"""A scene for a house of applications_house.py: raters and providers under other addresses."""
 import re
 
 from applicant import Applicant

@@ -1,6 +1,6 @@
 /* links: intake_kit wf_intake wf_intake_core wf_policy wf_wire wf_base wf_port */
 /* Random acts of a registrar on every attempt of one examinee.  A ledger of what was accepted says whether they have
- * passed, and the application must agree once the office has done what it is asked.  intake SPEC 2.10. */
+ * passed, and the application must agree once the office has done what it is asked. */
 #include "application_exam.h"
 #include "application_script.h"
 #include "application_words.h"

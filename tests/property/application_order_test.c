@@ -1,6 +1,6 @@
 /* links: intake_kit wf_intake_core wf_policy wf_base */
 /* The same facts give the same right decision: whatever their order and delay, a complete application is submitted
- * on the day of its form.  Where one event replaces another, the order of receipts decides.  intake SPEC 2.5. */
+ * on the day of its form.  Where one event replaces another, the order of receipts decides. */
 #include "application_trial.h"
 #include "check_main.h"
 

@@ -1,7 +1,7 @@
 /* links: intake_kit wf_intake wf_intake_core wf_policy wf_wire wf_base wf_port */
 /* Random lives of applications by the shipped rules of each association, from 2018 to 2027: what is stored is the
  * state, every waiting state has a deadline or says that it has none, a replay gives the same, and new rules alter
- * nothing that was decided.  intake SPEC 2. */
+ * nothing that was decided. */
 #include "application_codec.h"
 #include "application_file.h"
 #include "application_words.h"

@@ -1,6 +1,6 @@
 /* links: intake_kit wf_intake wf_intake_core wf_policy wf_wire wf_base wf_port */
 /* Random lives of applications: whatever comes in whatever order, the state holds, what is stored is the
- * state, numbers only grow, and nobody gets mail without a cause.  intake SPEC 2. */
+ * state, numbers only grow, and nobody gets mail without a cause. */
 #include "application_codec.h"
 #include "application_exam.h"
 #include "application_script.h"
@@ -138,7 +138,7 @@ static bool is_review(const char *trace)
            strchr(last, ';')[2] == '\0';
 }
 
-/* SPEC 2.21, 2.22 */
+/* Grants and sanctions. */
 static void assert_grants(const struct application_script *script,
                           const struct application_state *before, const char *trace)
 {

@@ -1,6 +1,6 @@
 /* links: intake_kit wf_intake_core wf_policy wf_base */
 /* The rules as of December 2026, case by case under their numbers: supervision received, review, and the way back
- * after a lapse, by the shipped policies.  intake SPEC 2.6, 2.14, 4.1. */
+ * after a lapse, by the shipped policies. */
 #include "application_trial.h"
 #include "check_main.h"
 

@@ -1,6 +1,6 @@
 /* links: intake_kit wf_intake_core wf_policy wf_base */
 /* All designations of all shipped associations, on both age lines and under old and new editions: a whole file is
- * enough, and every part of it is needed.  intake SPEC 4. */
+ * enough, and every part of it is needed. */
 #include "application_trial.h"
 #include "check_main.h"
 

@@ -1,6 +1,6 @@
 /* links: intake_kit wf_intake_core wf_policy wf_base */
 /* What the sources say of applications, by the shipped policies: each row of the dossier's acceptance scenarios and
- * of its contradictions that an application shows, under its own name.  intake SPEC 2 and 4. */
+ * of its contradictions that an application shows, under its own name. */
 #include "application_trial.h"
 #include "check_main.h"
 

@@ -1,6 +1,6 @@
 /* links: intake_witness case_table_kit intake_kit wf_intake_core wf_policy wf_base */
 /* application.cases and application_rules.cases, line by line: given | now | when | then.  Every cell of
- * application_transitions.def must have a line of its own.  intake SPEC 2. */
+ * application_transitions.def must have a line of its own. */
 #include "application_script.h"
 #include "case_table.h"
 #include "check_main.h"

@@ -1,5 +1,5 @@
 /* links: intake_kit wf_intake wf_intake_core wf_policy wf_port wf_base */
-/* Whom a file waits for, and who gets its reminder.  intake SPEC 15.5. */
+/* Whom a file waits for, and who gets its reminder. */
 #include "application_briefs.h"
 #include "application_script.h"
 #include "check_main.h"

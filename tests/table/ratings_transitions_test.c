@@ -1,5 +1,5 @@
 /* links: case_table_kit ratings_core ratings_kit */
-/* Plays ratings.cases, which must have a line for every cell.  services/reference/SPEC.md 2.2. */
+/* Plays ratings.cases, which must have a line for every cell. */
 #include "case_table.h"
 #include "check_main.h"
 #include "ratings_policy.h"

@@ -1,5 +1,5 @@
 /* links: intake_kit wf_intake wf_intake_core wf_policy wf_wire wf_base wf_port */
-/* What portals and applicants are told of a decision, and what not.  intake SPEC 2.4, 4.4. */
+/* What portals and applicants are told of a decision, and what not. */
 #include "application_outcomes.h"
 #include "application_plan.h"
 #include "application_trial.h"
@@ -189,7 +189,7 @@ START_TEST(the_largest_refusal_fits_its_message)
 }
 END_TEST
 
-/* ---- what the portal reads back: intake SPEC 15.1 ---- */
+/* ---- what the portal reads back ---- */
 
 /* Releases `before`. */
 static void assert_reads_as(json_t *before)
@@ -249,7 +249,7 @@ START_TEST(an_exam_is_being_scored_until_its_result)
 }
 END_TEST
 
-/* ---- outcomes from comparing states: intake SPEC 6 ---- */
+/* ---- outcomes from comparing states ---- */
 
 /* Plays one event and counts the outcomes that contain the text. */
 static int news_of(const char *event, const char *text)

@@ -1,5 +1,5 @@
 /* links: intake_kit wf_intake wf_intake_core wf_policy wf_wire wf_base wf_port */
-/* intake SPEC 4, requirement by requirement, and the acceptance scenarios of the endorsement's rules that
+/* The requirements, one by one, and the acceptance scenarios of the endorsement's rules that
  * intake can show: a missing rating, a rating with too little information, windows of supervision, a split
  * review, a category with an exam beside one without. */
 #include "application_judge.h"
@@ -270,7 +270,7 @@ static const char *doubt_of(const char *entry)
     return "";
 }
 
-/* SPEC 4.3, 4.4: what meets a requirement is named, and so is why the rest does not. */
+/* What meets a requirement is named, and so is why the rest does not. */
 START_TEST(what_counts_is_named_and_what_does_not_too)
 {
     again("register FS; rsc old s1 400 2020-01-01 2020-12-31; rsc a s1 1200 2023-01-01 2023-06-30; "
@@ -610,7 +610,7 @@ START_LOOP_TEST(a_fact_accepted_for_tomorrow_counts_at_once, 0,
 }
 END_TEST
 
-/* SPEC 2.28: staff have seen the transcript of the degree as it was. */
+/* Staff have seen the transcript of the degree as it was. */
 START_LOOP_TEST(an_applicant_s_change_of_a_degree_makes_its_transcript_unofficial, 0, 2)
 {
     static struct application_event edit;
@@ -643,7 +643,7 @@ START_LOOP_TEST(a_competency_leaves_a_transcript_official_unless_the_degree_was_
 }
 END_TEST
 
-/* SPEC 2.23: the ID of a payment may be a bank's reference. */
+/* The ID of a payment may be a bank's reference. */
 START_TEST(a_removed_file_keeps_amounts_without_their_references)
 {
     static struct application_event removal;
@@ -662,7 +662,7 @@ static const struct {
     enum requirement_id id;
     const char *told;
 } edges[] = {
-    /* Work, SPEC 4.6. */
+    /* Work. */
     {"work a 2020-01-01 2020-01-15; work b 2020-01-16 2020-01-31", REQUIREMENT_WORK, "1 a b"},
     {"work a 2020-01-01 2020-01-15; work b 2020-01-17 2020-01-31", REQUIREMENT_WORK, "0 a b"},
     {"work a 2020-01-01 2020-01-30; work b 2020-01-31 2020-01-31", REQUIREMENT_WORK, "1 a b"},
@@ -683,7 +683,7 @@ static const struct {
     {"work a 2020-01-01 2020-12-30 leading", REQUIREMENT_LEADERSHIP, "11 a"},
     {"work a 2026-03-02 - paid s1 10; work b", REQUIREMENT_FAMILIES, "10 met a"},
     {"work a 2020-01-01 - paid s1 9; work b 2020-01-01 - giving s1 1", REQUIREMENT_FAMILIES, "9 a"},
-    /* Supervision, SPEC 4.1. */
+    /* Supervision. */
     {"rsc a s1 100 2024-07-01; rsc b s1 100 2024-01-01 2024-01-01", REQUIREMENT_RSC_MONTHS,
      "12 met a b"},
     {"rsc a s1 200 2024-07-01; rsc b s2 100 2024-01-01 2024-01-01", REQUIREMENT_RSC_MONTHS,

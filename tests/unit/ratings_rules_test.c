@@ -1,5 +1,5 @@
 /* links: ratings_core ratings_kit */
-/* The rules of SPEC 2 and 3 of endorse-reference, and the domain's acceptance rows 2 and 3. */
+/* The rules for the states and times of a rating request, and the domain's acceptance rows 2 and 3. */
 #include "check_main.h"
 #include "ratings_policy.h"
 
@@ -301,7 +301,7 @@ START_TEST(spec_5_1_only_what_was_answered_is_read)
 }
 END_TEST
 
-/* SPEC 5.2: promised by the form, allowed by the rule, and only without a waiver. */
+/* Promised by the form, allowed by the rule, and only without a waiver. */
 START_TEST(spec_5_2_an_applicant_learns_no_more_than_was_promised)
 {
     static const enum wf_form_promise expected[3][4] = {

@@ -1,5 +1,5 @@
 /* links: wf_reference ratings_kit */
-/* SPEC 4 and 5 of endorse-reference: what a rater writes is read by nobody who is not told, and a link
+/* What a rater writes is read by nobody who is not told, and a link
  * that is no longer good has one answer. */
 #include "check_main.h"
 #include "kit/one_material.h"
@@ -190,7 +190,7 @@ static int copied_link(uint32_t number, wf_time now, struct wf_buffer *reply)
                              reply, &world->error);
 }
 
-/* SPEC 4.1: the act is what is kept; the token is answered for a short while after it, and kept nowhere. */
+/* The act is what is kept; the token is answered for a short while after it, and kept nowhere. */
 START_TEST(a_link_is_given_to_an_operator_who_says_why)
 {
     char token[WF_LINK_TEXT];

@@ -1,5 +1,5 @@
 /* links: intake_kit wf_intake wf_intake_core wf_policy wf_wire wf_base wf_port */
-/* Which exam form an attempt has, and which forms it can get.  See intake's SPEC-exam.md, "The form". */
+/* Which exam form an attempt has, and which forms it can get. */
 #include "application_script.h"
 #include "check_main.h"
 #include "wf_material.h"

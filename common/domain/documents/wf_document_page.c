@@ -4,7 +4,7 @@
  * An upload sends BEGIN to intake, asks for the key, writes the file, waits for a second machine's copy if the
  * installation requires one, and ends with KEEP or GIVE_UP.  A page function runs again each time that an answer
  * arrives, so the progress is stashed in `struct upload`.  A result of NULL or false may only mean "not yet"; a failure
- * is in `visit->failure`.  See services/intake/documents/SPEC.md. */
+ * is in `visit->failure`. */
 #include "wf_document_page.h"
 
 #include "page_site.h"

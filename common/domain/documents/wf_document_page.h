@@ -1,5 +1,4 @@
-/* wf_document_page.h - how any page (page.h) lists, takes, gives, and removes documents.  Intake decides who may.
- * services/intake/documents/SPEC.md. */
+/* wf_document_page.h - how any page (page.h) lists, takes, gives, and removes documents.  Intake decides who may. */
 #ifndef WF_DOCUMENT_PAGE_H
 #define WF_DOCUMENT_PAGE_H
 

@@ -1,4 +1,4 @@
-/* wf_documents.h - the sealed files of documents, in the state folder.  services/intake/documents/SPEC.md. */
+/* wf_documents.h - the sealed files of documents, in the state folder. */
 #ifndef WF_DOCUMENTS_H
 #define WF_DOCUMENTS_H
 

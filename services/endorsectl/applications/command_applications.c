@@ -1,6 +1,6 @@
 /* endorsectl applications: lists applications, or counts them by sector and state.  Both commands read every
  * partition from intake, slice by slice, and apply the options as a filter here.  They differ only in how they print
- * the rows.  See services/intake/application/SPEC.md, "Sectors and the list of applications". */
+ * the rows. */
 #include "ctl.h"
 
 #include "wf_category_names.h"

@@ -1,5 +1,4 @@
-/* endorsectl confirm: emails a proof of registration. See services/intake/application/SPEC.md,
- * "Proof of registration". */
+/* endorsectl confirm: emails a proof of registration. */
 #include "ctl.h"
 
 #include "endorse/v1/events.pb-c.h"

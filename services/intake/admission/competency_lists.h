@@ -1,5 +1,5 @@
 /* competency_lists.h - chooses an application's list of competencies.  The choice is journaled with the event, because a
- * replay may find other files.  See application/SPEC-evidence.md, "Competencies". */
+ * replay may find other files. */
 #ifndef COMPETENCY_LISTS_H
 #define COMPETENCY_LISTS_H
 

@@ -11,8 +11,7 @@
 
 /* Makes the check follow the handler's seal step, if its message needs one. */
 void person_check_add(struct wf_handler *handler);
-/* Sets the flags that say why the endorsement that application `id` granted cannot be withdrawn.
- * See application/SPEC-corrections.md, "Corrections". */
+/* Sets the flags that say why the endorsement that application `id` granted cannot be withdrawn. */
 void person_check_grant(const struct person_state *person, const char *id,
                         const struct application_state *file, bool *has_moved, bool *is_superseded);
 

@@ -1,4 +1,4 @@
-/* application_codec.h - the application's stored fields and events.  See SPEC.md.
+/* application_codec.h - the application's stored fields and events.
  *
  * Stored: "head", and one field for each entry, transcript, fee, rater, reviewer and held event. */
 #ifndef APPLICATION_CODEC_H

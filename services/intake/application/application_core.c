@@ -5,7 +5,8 @@
  * that a deadline brings.
  *
  * This file has the rules for the registration, for events that are held because they came before it, and for
- * withdrawal and expiry.  The other rules are in the *_core.c files of the subfolders.  See SPEC.md. */
+ * withdrawal and expiry.  The other rules are in the *_core.c files of the subfolders.
+ * deploy/manual/rulebook/applications.md gives the rules in plain words. */
 #include "application_rules.h"
 
 #include "application_judge.h"

@@ -1,4 +1,4 @@
-/* application_core.h - decides what happens to an application; pure.  See SPEC.md.
+/* application_core.h - decides what happens to an application; pure.
  *
  * A new field of an event that can be held is a row in application_fields.def.  Any other new member of the state
  * needs a row with a new number in application_codec.c. */
@@ -232,7 +232,7 @@ struct application_feedback {
     struct application_comment comments[EXAM_COMMENTS];
 };
 
-/* The chief reader's text about the paper that got one last.  See SPEC-exam.md, "Written feedback". */
+/* The chief reader's text about the paper that got one last. */
 struct application_written_feedback {
     char paper[EXAM_HANDLE + 1];
     bool is_sent;  /* to the examinee */
@@ -265,7 +265,7 @@ enum application_entry_kind { ENTRY_NONE, ENTRY_EDUCATION, ENTRY_WORK, ENTRY_TRA
 /* clang-format on */
 
 /* Whom a rater turned out to be after two records were joined, so that the rating cannot count.
- * Stored: never change a number.  See SPEC-evidence.md, "Raters". */
+ * Stored: never change a number. */
 enum application_repeat { REPEATS_NOBODY, REPEATS_APPLICANT, REPEATS_RATER };
 struct application_rater {
     uint32_t request; /* position + 1 */
@@ -322,7 +322,7 @@ struct application_reviewer {
     char words[APPLICATION_WORDS + 1]; /* the reviewer's sealed text for the applicant */
 };
 
-/* An advisor's comment on one section.  See SPEC-applicant.md, "An advisor's comments". */
+/* An advisor's comment on one section. */
 struct application_advice {
     int32_t digest; /* of the sealed words; 0: there is no comment */
     wf_date on;
@@ -331,7 +331,7 @@ struct application_advice {
     char words[APPLICATION_WORDS + 1]; /* sealed.  After the end, only the journal has them */
 };
 
-/* A decision recorded in the workspace.  See SPEC-review.md, "Decisions in the workspace". */
+/* A decision recorded in the workspace. */
 struct application_ruling {
     int32_t decision;                /* DECIDES_... */
     wf_date on, answer_by;           /* 0: none */
@@ -619,7 +619,7 @@ struct application_grant {
 };
 
 /* Whether `spans` is current enough to show that the applicant of a return is still endorsed.
- * Stored: never change a number.  See SPEC-reinstatement.md, "Reinstatement". */
+ * Stored: never change a number. */
 enum application_trust {
     SPANS_UNHEARD, /* the applicant's record has not reported yet */
     SPANS_TRUSTED,

@@ -2,7 +2,7 @@
  * The runtime calls application_plan() after the pure rules have decided.  A refused event yields a refusal for its
  * sender.  Otherwise each effect becomes a message, such as an outcome for the portal, a rating request, a grant to
  * the standing, or a letter.  Then comes what follows from comparing the two states, such as the log and the
- * indexes.  The file ends with application_machine, which declares applications to the runtime.  See SPEC.md. */
+ * indexes.  The file ends with application_machine, which declares applications to the runtime. */
 #include "application_plan.h"
 
 #include "account.h"
@@ -66,8 +66,7 @@ static bool awaits_submission(const struct application_state *state)
            state->state == APPLICATION_DEFERRED || state->state == APPLICATION_EMERGING;
 }
 
-/* Raters can change their answers until the application is submitted or ends.
- * See reference/SPEC.md, "Changing an answer". */
+/* Raters can change their answers until the application is submitted or ends. */
 static void close_ratings(struct planning *planning, const struct application_state *before)
 {
     Endorse__V1__RatingsClosed message = ENDORSE__V1__RATINGS_CLOSED__INIT;
@@ -282,8 +281,7 @@ static void request_fresh_findings(const struct planning *planning,
 }
 
 /* Whoever can read an application must not score its applicant's exam.  So a new application,
- * reviewer, or advisor has the conflicts of the applicant's papers checked again.
- * See exam/reader/SPEC.md, "Staff as readers". */
+ * reviewer, or advisor has the conflicts of the applicant's papers checked again. */
 static int recheck_paper_conflicts(const struct planning *planning,
                                    const struct application_state *before, struct wf_error *error)
 {

@@ -40,8 +40,7 @@ struct application_letter {
     const char *to, *about; /* persons */
     json_t *arguments;      /* an object of strings, which the caller owns */
 };
-/* The letter of an APPLICATION_MAIL effect, for the application `id` in its state after the step.
- * See SPEC-letters.md. */
+/* The letter of an APPLICATION_MAIL effect, for the application `id` in its state after the step. */
 struct application_letter application_letter(const struct intake_policy *policy, const char *id,
                                              const struct application_state *state,
                                              const struct application_effect *effect, wf_time now);

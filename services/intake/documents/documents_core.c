@@ -1,8 +1,10 @@
 /* The pure rules for a shelf: the uploaded documents of one application, or of one person at an association.  The
  * state describes the documents, whose contents are files on disk.  A document is COMING during its upload, then
  * KEPT.  A REMOVED one can be restored for a while.  A GOING one has lost its key, and leaves the list when its file
- * is deleted.  documents_transitions.def picks the rule by the event and the state of the document that it names.  See
- * SPEC.md. */
+ * is deleted.  documents_transitions.def picks the rule by the event and the state of the document that it names.
+ *
+ * Files never enter Redis or the bus: the page that takes or gives one reads and writes the disk itself
+ * (wf_document_page.h).  Each download is first a line in the shelf's journal. */
 #include "documents_core.h"
 
 #include "wf_applicant.h"

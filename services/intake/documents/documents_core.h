@@ -1,4 +1,4 @@
-/* documents_core.h - the documents of one application, or of one person at one association; pure.  SPEC.md. */
+/* documents_core.h - the documents of one application, or of one person at one association; pure. */
 #ifndef DOCUMENTS_CORE_H
 #define DOCUMENTS_CORE_H
 

@@ -1,6 +1,7 @@
 /* Deletes the files of documents from the disk.  When a step gives documents up, its plan asks for a job after the
  * commit.  That job, documents_perform(), deletes the file of each GOING document on the shelf and reports it back
- * as an event.  An erasure deletes all files of a shelf directly, and then sends the shelf a message. */
+ * as an event.  An erasure deletes all files of a shelf directly, and then sends the shelf a message.  It also
+ * destroys the key that seals the files' keys, so a copy that is left anywhere stays closed. */
 #include "documents.h"
 
 #include "wf_config.h"

@@ -1,5 +1,5 @@
 /* The list of all applications.  Each row is read from the stored application, so it cannot be out
- * of date.  See application/SPEC.md, "Sectors and the list of applications". */
+ * of date. */
 #include "application_codec.h"
 #include "read_view.h"
 #include "wf_json.h"

@@ -1,7 +1,6 @@
 /* An advisor helps an applicant with a draft, and decides nothing.  These are their pages: the list of their
  * applicants, and one draft, whose one form has a comment for each section and an answer.  applications_add_advice()
- * shows the comments and messages on the coordinator's page of the application (the "file").
- * See services/intake/application/SPEC-applicant.md, "An advisor's comments". */
+ * shows the comments and messages on the coordinator's page of the application (the "file"). */
 #include "applications.h"
 
 #include "page_merge.h"

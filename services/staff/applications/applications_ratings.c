@@ -13,7 +13,7 @@
 
 enum { DIFFERENCE = 2, BAR_STEPS = 5, ATTEMPTS = 3, QUOTE_WORDS = 6 };
 
-/* ---- reading (services/reference/SPEC.md, "Who reads the answers") ---- */
+/* ---- reading ---- */
 
 static bool has_answers(const json_t *file)
 {

@@ -1,4 +1,4 @@
-/* documents_area.h - the documents of an application or a person.  services/intake/documents/SPEC.md. */
+/* documents_area.h - the documents of an application or a person. */
 #ifndef DOCUMENTS_AREA_H
 #define DOCUMENTS_AREA_H
 

@@ -83,7 +83,7 @@ def restored(world, what, before, after, answer):
     if before.get("/application/state") == "expired" and "The earlier deadline has passed" in answer:
         return  # More time can be taken back only while that deadline is ahead.  The way back is then a withdrawal.
     if what.endswith("/resume") and after.get("/application/exam/status") == "canceled":
-        return  # An absence from both parts ends the sitting (intake SPEC 2.10).  The way back is to schedule it again.
+        return  # An absence from both parts ends the sitting.  The way back is to schedule it again.
     fair = world.days_ago(-30)
     lengthened = {key for key, value in after.items() if value == fair and (before.get(key) or "") < fair}
     # For someone who becomes active in the season, as by a transfer back, the renewal opens the next morning, and `waits` sees
@@ -95,7 +95,7 @@ def restored(world, what, before, after, answer):
     def kept(values):
         return {key: value for key, value in values.items() if key not in lengthened and not re.search("/waiting/since|/text$|/application/(raters|notCounted)/", key)}
     if what.endswith("/reopen"):
-        # Closing an application drops a submission that was refused as incomplete (intake SPEC 2.5), and the unanswered notices.
+        # Closing an application drops a submission that was refused as incomplete, and the unanswered notices.
         before = {key: value for key, value in before.items() if not key.startswith("/application/submission/")}
         notices = {row[0] for key in before if (row := re.match(r"/application/notices/\d+/", key))}
         if not all(before.get(notice + "answered") for notice in notices):

@@ -4,8 +4,7 @@
  *
  * After each step, application_update_notices() compares a struct draft_summary from before and after.
  * It ends the notices that are settled, and tells the applicant if someone else has changed what the draft lacks.
- * Changes by staff are gathered into one letter, which leaves ten minutes after the last of them.
- * See SPEC-applicant.md, "The applicant's own acts". */
+ * Changes by staff are gathered into one letter, which leaves ten minutes after the last of them. */
 #include "application_judge.h"
 #include "application_rules.h"
 

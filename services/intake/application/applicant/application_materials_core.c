@@ -1,6 +1,6 @@
 /* Lets an application wait for a material that its association has neither published nor chosen.  `awaited_materials`
  * has a bit for each such kind.  Nothing tells an application that one was published, so while a bit is set its timer
- * stays due, and the runtime repeats the ignored tick each minute.  See SPEC.md, "Waiting for materials". */
+ * stays due, and the runtime repeats the ignored tick each minute. */
 #include "application_materials.h"
 
 #include "application_exam.h"

@@ -1,5 +1,5 @@
-/* An applicant's questions and their answers.  The words are in the file's log; the state only knows who owes an answer.
- * See SPEC-applicant.md, "Questions". */
+/* An applicant's questions and their answers.  The words are in the file's log; the state only knows who owes an
+ * answer. */
 #include "application_judge.h"
 #include "application_rules.h"
 

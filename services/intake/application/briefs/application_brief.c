@@ -4,8 +4,7 @@
  *
  * read_progress_of() works out from a brief where the application stands today: its stage, what it waits for, who
  * can move it on, since when, and until when.  These are codes that the workspace puts into words, and the side "me"
- * is the coordinator.  A "file" is an application.
- * See read/SPEC.md, "What staff read". */
+ * is the coordinator.  A "file" is an application. */
 #include "application_briefs.h"
 
 #include "hash/wf_fnv.h"

@@ -1,8 +1,7 @@
 /* Keeps a brief (a summary) of every application in memory, so that lists need not load whole applications.  A shelf
  * is the table of one association's briefs, and a "file" is an application.  A step that changes a brief marks the
  * application in an index, and a wf_mirror reloads the marked ones before the shelves are read.  The first load goes
- * in steps, which read_files_turn() continues between other work.
- * See read/SPEC.md, "What staff read". */
+ * in steps, which read_files_turn() continues between other work. */
 #include "application_briefs.h"
 
 #include "application_codec.h"

@@ -1,5 +1,4 @@
-/* application_briefs.h - applications in brief, for lists, and a question of staff about them.
- * See read/SPEC.md, "What staff read". */
+/* application_briefs.h - applications in brief, for lists, and a question of staff about them. */
 #ifndef APPLICATION_BRIEFS_H
 #define APPLICATION_BRIEFS_H
 

@@ -1,8 +1,7 @@
 /* Makes an approved application an endorsement, in full or with emerging status, which lets some requirements be met
  * later.  It takes two steps.  application_endorse() changes the state and sends a grant to the person's standing,
  * which the renewal service keeps.  The portal and the applicant are told only when the standing has answered.  If
- * it refuses the grant, as for a sanction, the change of state is taken back.
- * See SPEC.md, "Emerging status". */
+ * it refuses the grant, as for a sanction, the change of state is taken back. */
 #include "application_rules.h"
 
 #include "application_judge.h"

@@ -2,7 +2,9 @@
  * rules of which edition, and what met them.  The plan calls application_record(), which goes through the step's
  * effects and writes one for each accepted or incomplete submission, result of a review, and correction.  A `mind`
  * is a decision, one of DECIDES_..., on which the reviewers agree.
- * See requirements/SPEC.md, "Judgements in the journal". */
+ *
+ * The words for `decision` ("submission", "review", "correction") and for `result` are stored, and
+ * `endorsectl decision explain` compares them when it judges again.  Never change one. */
 #include "application_plan.h"
 
 #include "application_judge.h"

@@ -2,8 +2,7 @@
  * review, and the recall of an earlier decision.  A ruling, a recall, or the review that would end the round does
  * not take effect at once.  It is held in `pending` for APPLICATION_UNDO_WINDOW, where only staff can see it, so
  * that an Undo leaves no trace outside.  application_release() carries it out when the time is over, and
- * application_check_pending() drops it if another event has made it void.
- * See SPEC-review.md, "Decisions in the workspace". */
+ * application_check_pending() drops it if another event has made it void. */
 #include "application_rules.h"
 
 #include "application_judge.h"

@@ -1,6 +1,5 @@
 /* application_details.h - an entry's title, employer, competencies, and the like: sealed in the
- * journal, with a working copy in an index.
- * See SPEC-evidence.md, "An entry's details, and edits". */
+ * journal, with a working copy in an index. */
 #ifndef APPLICATION_DETAILS_H
 #define APPLICATION_DETAILS_H
 

@@ -1,8 +1,7 @@
 /* The rules for the events that bring evidence to an application: entries (education, work, training, and reflective
  * supervision, or RSC), transcripts, payments, and signatures.  The assignment of an advisor is here too.  The rules
  * check that a fact is plausible and store it in work->after; whether it is enough is judged in requirements/.  A
- * fact that is sent again is answered as unchanged, and a doubt_ function returns the reason to refuse one.
- * See SPEC-evidence.md, "Evidence and facts". */
+ * fact that is sent again is answered as unchanged, and a doubt_ function returns the reason to refuse one. */
 #include "application_rules.h"
 
 #include "application_judge.h"

@@ -4,8 +4,7 @@
  *
  * A parameter `earlier` counts the summaries from 1, and 0 means the current attempt.  Sets of parts are bits
  * (EXAM_ONE, EXAM_TWO).  In a summary, `essays` is the handle of the essays written in that attempt, and `paper` is
- * the handle whose new results go to it.
- * See SPEC-exam.md. */
+ * the handle whose new results go to it. */
 #include "application_exam.h"
 
 #include <string.h>

@@ -1,5 +1,4 @@
-/* application_essay.h - the essays of part two on their way into a paper.
- * See exam/paper/SPEC.md, "Sealing". */
+/* application_essay.h - the essays of part two on their way into a paper. */
 #ifndef APPLICATION_ESSAY_H
 #define APPLICATION_ESSAY_H
 

@@ -1,5 +1,4 @@
-/* application_exam.h - what follows from the state of an application's exam; pure.
- * See SPEC-exam.md. */
+/* application_exam.h - what follows from the state of an application's exam; pure. */
 #ifndef APPLICATION_EXAM_H
 #define APPLICATION_EXAM_H
 

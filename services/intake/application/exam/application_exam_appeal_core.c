@@ -1,4 +1,4 @@
-/* The rules for an appeal against the result of an exam's essays.  See SPEC-exam.md. */
+/* The rules for an appeal against the result of an exam's essays. */
 #include "application_exam_rules.h"
 
 #include <string.h>

@@ -1,5 +1,5 @@
 /* An appeal or a correction can change an earlier attempt at the exam.  exam_settle() then carries its passes into
- * the current one, and calls off a retake that has nothing left to test.  See SPEC-exam.md. */
+ * the current one, and calls off a retake that has nothing left to test. */
 #include "application_exam_rules.h"
 
 #include <string.h>

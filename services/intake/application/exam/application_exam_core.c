@@ -2,7 +2,7 @@
  * EXAM_SCORING to EXAM_FAILED or, if passed, EXAM_OVER.  exam_decide() ends it when both parts have a result and
  * nothing, such as a hold on the results, is in the way.  A passed part carries over to the retake.
  *
- * application_exam_rules.h says where the other rules are.  See SPEC-exam.md. */
+ * application_exam_rules.h says where the other rules are. */
 #include "application_exam_rules.h"
 
 #include <string.h>

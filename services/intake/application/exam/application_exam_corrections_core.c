@@ -1,5 +1,5 @@
 /* Takes back or corrects a part of the exam, in the current attempt or an earlier one, with the passes and the
- * endorsement that rested on it.  See SPEC-exam.md. */
+ * endorsement that rested on it. */
 #include "application_exam_rules.h"
 
 #include <string.h>

@@ -1,4 +1,4 @@
-/* Records the result of an exam that was taken elsewhere, and takes it back.  See SPEC-exam.md. */
+/* Records the result of an exam that was taken elsewhere, and takes it back. */
 #include "application_exam_rules.h"
 
 #include <string.h>

@@ -1,5 +1,5 @@
 /* Takes the readers' results for the essays; each result of a paper is a numbered `resolution`.  It also resumes the
- * exam of a reopened application, whose paper is gone.  See SPEC-exam.md. */
+ * exam of a reopened application, whose paper is gone. */
 #include "application_exam_rules.h"
 
 #include <string.h>

@@ -1,5 +1,5 @@
 /* Takes the two parts of an exam.  Part one arrives as a count of correct answers.  Part two is essays, which become
- * a paper that readers score elsewhere.  See SPEC-exam.md. */
+ * a paper that readers score elsewhere. */
 #include "application_exam_rules.h"
 
 #include <string.h>

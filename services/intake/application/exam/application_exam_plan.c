@@ -1,7 +1,6 @@
 /* Builds what an application sends out about its exam.  The first half has the messages to its paper, the record in
  * which the essays are scored: the sealed essays with the people who must not read them, an appeal, and the paper's
- * end.  The second half makes the JSON data of the exam's outcomes for the portal.
- * See SPEC-exam.md. */
+ * end.  The second half makes the JSON data of the exam's outcomes for the portal. */
 #include "application_exam_plan.h"
 
 #include "application_exam.h"

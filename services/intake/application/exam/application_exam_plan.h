@@ -1,5 +1,4 @@
-/* application_exam_plan.h - the exam of an application in messages and outcomes.
- * See SPEC-exam.md. */
+/* application_exam_plan.h - the exam of an application in messages and outcomes. */
 #ifndef APPLICATION_EXAM_PLAN_H
 #define APPLICATION_EXAM_PLAN_H
 

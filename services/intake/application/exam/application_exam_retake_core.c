@@ -1,4 +1,4 @@
-/* The rules for requesting a retake of the exam, and for calling it off.  See SPEC-exam.md. */
+/* The rules for requesting a retake of the exam, and for calling it off. */
 #include "application_exam_rules.h"
 
 static enum application_reason_id may_retake(const struct application_work *work,

@@ -1,4 +1,4 @@
-/* The rules for an exam's sitting: its day and form, an absence, and a hold on its results.  See SPEC-exam.md. */
+/* The rules for an exam's sitting: its day and form, an absence, and a hold on its results. */
 #include "application_exam_rules.h"
 
 #include "application_judge.h"

@@ -1,5 +1,5 @@
 /* Runs after each step of an application.  It releases the changed results of earlier attempts at the exam, and
- * notes since when the exam waits for a part or for its release.  See SPEC-exam.md. */
+ * notes since when the exam waits for a part or for its release. */
 #include "application_exam_rules.h"
 
 #include <string.h>

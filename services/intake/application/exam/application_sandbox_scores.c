@@ -1,5 +1,4 @@
-/* In a sandbox, a portal scores its own applicants' essays.
- * See gateway/SPEC.md, "Sandbox mail, clock, and scores". */
+/* In a sandbox, a portal scores its own applicants' essays. */
 #include "application_essay.h"
 
 #include "application_codec.h"

@@ -1,4 +1,4 @@
-/* When the examinee gets the chief reader's text.  See SPEC-exam.md, "Written feedback". */
+/* When the examinee gets the chief reader's text. */
 #include "application_rules.h"
 
 #include "application_exam.h"

@@ -1,5 +1,5 @@
 /* application_statement.h - an application's money as people read it: its charges, scholarships, and payments, and what
- * is still owed.  Pages, invoices, and the workbook only show these figures.  Pure.  See SPEC-corrections.md. */
+ * is still owed.  Pages, invoices, and the workbook only show these figures.  Pure. */
 #ifndef APPLICATION_STATEMENT_H
 #define APPLICATION_STATEMENT_H
 

@@ -4,8 +4,7 @@
  * draft application: a longer argument is built in draft->text, and put_text() moves it into the arguments.
  *
  * The templates are in deploy/mail, and services/courier/letter/templates/templates_application.def lists the
- * arguments of each.
- * See SPEC-letters.md. */
+ * arguments of each. */
 #include "application_words.h"
 
 #include "application_details.h"

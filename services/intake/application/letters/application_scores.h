@@ -1,4 +1,7 @@
-/* application_scores.h - what explains the scores of an exam's essays to their writer.  See SPEC-exam.md. */
+/* application_scores.h - what explains the scores of an exam's essays to their writer.
+ *
+ * The criteria may not add up to the total, after a third reading or because of weights and rounding.  The note about
+ * that has the same words for every cause, so that it does not reveal how many readers there were. */
 #ifndef APPLICATION_SCORES_H
 #define APPLICATION_SCORES_H
 

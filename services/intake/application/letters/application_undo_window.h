@@ -1,5 +1,5 @@
 /* application_undo_window.h - the letters about a change to the applicant's standing.  They wait, since staff may undo
- * that change.  See SPEC-reinstatement.md, "Sanctions". */
+ * that change. */
 #ifndef APPLICATION_UNDO_WINDOW_H
 #define APPLICATION_UNDO_WINDOW_H
 

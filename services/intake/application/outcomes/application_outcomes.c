@@ -1,8 +1,7 @@
 /* Builds the JSON data of the outcomes that tell a portal what happened to its application.  The rules only name an
  * outcome in an effect.  application_outcome(), at the end, fills it in from the state after the step, mostly with
  * one function for each kind.  The first section answers an event that was refused or changed nothing, and names the
- * field at fault and a right value where it can.
- * See intake/SPEC.md, "Outcomes". */
+ * field at fault and a right value where it can. */
 #include "application_outcomes.h"
 
 #include "application_codec.h"

@@ -1,7 +1,6 @@
 /* Sends the outcomes that no rule asks for, because they follow from comparing an application's states before and
  * after a step (struct application_news).  They tell the portal that an event which had waited is applied, that a
- * waiting submission came to nothing, that a rater will not answer, or that a draft is complete.
- * See intake/SPEC.md, "Outcomes". */
+ * waiting submission came to nothing, that a rater will not answer, or that a draft is complete. */
 #include "application_plan.h"
 
 #include "application_codec.h"

@@ -4,8 +4,7 @@
  * own_open() fills a struct own for one request, from the accounts and the directory of people.  A record is tied to
  * the member if their account names it or they share an email address.  It is a namesake if it has or had their name
  * and is not confirmed as someone else's.  Both kinds are "closed" to the member.  Records are compared by the ID
- * under which they continue after a join.
- * See account/SPEC.md, "Own cases". */
+ * under which they continue after a join. */
 #include "own_case.h"
 
 #include "application_codec.h"

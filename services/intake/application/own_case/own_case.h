@@ -1,4 +1,4 @@
-/* own_case.h - which records are a staff member's own.  See account/SPEC.md, "Own cases". */
+/* own_case.h - which records are a staff member's own. */
 #ifndef OWN_CASE_H
 #define OWN_CASE_H
 

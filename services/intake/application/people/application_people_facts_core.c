@@ -2,8 +2,7 @@
  * people.  It links to the records of its applicant, raters, reviewers, and providers of supervision, which then
  * send PERSON_FACTS events.  application_rule_person_facts() takes these by role, and ignores one that has nothing
  * new.  A span is a period in which someone was endorsed or vetted; the first section answers questions about the
- * stored spans.  A span with category 0 is a vetting.
- * See SPEC-evidence.md, "Who counts as endorsed". */
+ * stored spans.  A span with category 0 is a vetting. */
 #include "application_rules.h"
 
 #include <string.h>

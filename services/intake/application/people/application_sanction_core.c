@@ -1,8 +1,7 @@
 /* Pauses an application while something bars its grant, and resumes it afterward.  A bar (requirements_bar) is a
  * sanction in force, a statement that is still owed after one, or a reinstatement that is not needed because the
  * applicant is still endorsed.  After each step, application_apply_sanction_change() compares the bar with the one
- * that was last announced, and acts on a change at once.  Only the letter waits, since the change may be a slip.
- * See SPEC-reinstatement.md, "Sanctions" and "Reinstatement". */
+ * that was last announced, and acts on a change at once.  Only the letter waits, since the change may be a slip. */
 #include "application_rules.h"
 
 #include "application_judge.h"

@@ -1,8 +1,7 @@
 /* Two portals or associations can use one person ID for different people.  These rules keep an application from
  * using a stranger's record.  If the applicant's ID is such a one, the application stops (`is_mistaken`): it forgets
  * the record's facts, and of what portals and people send, it takes only events that take something back.  If it is
- * a rater's ID, that rating is discounted.
- * See SPEC-corrections.md, "An ID that is someone else's". */
+ * a rater's ID, that rating is discounted. */
 #include "application_rules.h"
 
 #include <string.h>

@@ -2,15 +2,14 @@
  * numbered by its position.  Items are never removed: a canceled one is marked `replaced`, and asking again adds
  * another.  Naming a rater links their record, and the request goes to the reference service once that record has
  * answered.  That service keeps the answers, and reports how each request stands.  A rating with `kept_by` was given
- * elsewhere, as on paper.
- * See SPEC-evidence.md, "Raters". */
+ * elsewhere, as on paper. */
 #include "application_judge.h"
 #include "application_rules.h"
 
 #include <string.h>
 
 /* How long a rating request waits for the portal to describe a rater, who may prove to be someone
- * else.  See SPEC-corrections.md, "An ID that is someone else's". */
+ * else. */
 #define DESCRIBED_WITHIN (10 * WF_MINUTE)
 
 bool application_is_rated(const struct application_state *state)

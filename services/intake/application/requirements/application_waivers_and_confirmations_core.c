@@ -1,8 +1,7 @@
 /* The rules for granting and withdrawing exceptions.  One struct serves four purposes, and its fields say which: it
  * waives a requirement, makes an entry count, confirms the category that an entry claims for its supervisor, or is a
  * scholarship, which covers fees.  This file only keeps the list; the requirements take it into account when they
- * are judged.  `wish` is the exception that the event asks for.
- * See SPEC-corrections.md, "Exceptions and extensions". */
+ * are judged.  `wish` is the exception that the event asks for. */
 #include "application_judge.h"
 #include "application_rules.h"
 #include "application_statement.h"

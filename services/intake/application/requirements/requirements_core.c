@@ -4,7 +4,7 @@
  * count.  Each judge_ function adds the requirements that apply, and waivers come last.
  *
  * This file judges the applicant, signatures, fees, transcripts, and training, and has the judging_ helpers that the
- * folder shares.  See SPEC.md. */
+ * folder shares. */
 #include "requirements_rules.h"
 
 #include "application_judge.h"

@@ -1,4 +1,4 @@
-/* requirements_core.h - which requirements an application meets on a day; pure.  See SPEC.md. */
+/* requirements_core.h - which requirements an application meets on a day; pure. */
 #ifndef REQUIREMENTS_CORE_H
 #define REQUIREMENTS_CORE_H
 
@@ -124,7 +124,7 @@ bool requirement_set_has(const struct requirement_set *set, int32_t index);
 
 enum { BAR_NOT_NEEDED = 100 }; /* a return by someone who holds the endorsement.  Stored */
 /* What stands in the way of any grant: SANCTION_NONE, _IN_FORCE, _STATEMENT_OWED, or
- * BAR_NOT_NEEDED.  See SPEC.md, "Sanctions". */
+ * BAR_NOT_NEEDED. */
 int32_t requirements_bar(const struct application_state *state);
 /* Whether the applicant's record shows the endorsement that they apply for, without an end. */
 bool requirements_shows_endorsed(const struct application_state *state);

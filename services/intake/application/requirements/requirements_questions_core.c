@@ -2,8 +2,7 @@
  * them to be endorsed and their records do not show it.  The functions read a list of requirements that is already
  * judged.  QUESTION_OPEN is always asked, and QUESTION_IF_SUGGESTED only if the name suggests another record that
  * may be the same person's.  The stand of a rater or an entry sums this up for the applicant: it counts, waits for
- * the coordinator, was denied, or is lacking.
- * See SPEC-evidence.md, "Who counts as endorsed". */
+ * the coordinator, was denied, or is lacking. */
 #include "requirements_core.h"
 
 #include <string.h>

@@ -1,7 +1,6 @@
 /* Judges an application's reference ratings: whether enough of them count, whether each required role has a rater of
  * its own, and whether enough raters are endorsed.  doubt_rating() gives the reason why a rating does not count.  A
- * reinstatement needs only a number of new ratings (judge_new_ratings).
- * See SPEC.md, "Ratings". */
+ * reinstatement needs only a number of new ratings (judge_new_ratings). */
 #include "requirements_rules.h"
 
 #include <string.h>

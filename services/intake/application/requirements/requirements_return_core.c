@@ -1,8 +1,7 @@
 /* Judges a return, which is an application to be reinstated after a lapse.  It needs a lapsed endorsement and, as
  * the edition says, fees, recent training and supervision, and new ratings.  The applicant's spans, the periods in
  * which they were endorsed, show the lapse.  The last section is about any application: requirements_bar() says
- * whether a sanction, or a return that is not needed, keeps it from being granted.
- * See SPEC.md, "Reinstatement" and "Sanctions". */
+ * whether a sanction, or a return that is not needed, keeps it from being granted. */
 #include "requirements_rules.h"
 
 #include <string.h>

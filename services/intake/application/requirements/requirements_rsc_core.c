@@ -3,8 +3,7 @@
  * qualify, and records a doubt that says why.  Then, since a category can limit the months and the number of
  * providers, best_window() tries a window from each entry's first day and keeps the best.  An entry counts only if
  * all of it lies in the window.  If the hours fall short, the judgement also suggests a period that would have more
- * if entries were divided.
- * See SPEC.md, "Reflective supervision received". */
+ * if entries were divided. */
 #include "requirements_rules.h"
 #include "wf_pick.h"
 

@@ -1,7 +1,6 @@
 /* requirements_words.h - judged requirements become a Judgement message.  The journal keeps it, and
  * the JSON for portals and operators and the lists in letters are made from it.  Sentences are in
- * the language of the list's `locale`, which a caller may change after judging.
- * See SPEC.md, "Who is told". */
+ * the language of the list's `locale`, which a caller may change after judging. */
 #ifndef REQUIREMENTS_WORDS_H
 #define REQUIREMENTS_WORDS_H
 
@@ -12,8 +11,7 @@
 /* Bytes to spend on IDs.  An outcome must fit its message; `endorsectl show` names everything. */
 enum { REQUIREMENTS_OUTCOME_BYTES = 3000, REQUIREMENTS_ALL_BYTES = 1 << 20 };
 
-/* Rules and doubts are in the order of the list. lists decisions and results.  The caller frees it.
- * See SPEC.md, "Judgements in the journal". */
+/* Rules and doubts are in the order of the list. lists decisions and results.  The caller frees it. */
 Endorse__V1__Judgement *requirements_judgement(const struct application_state *state,
                                                const struct requirement_list *list,
                                                const char *decision, const char *result);

@@ -1,8 +1,7 @@
 /* Judges an applicant's education and work: a degree, months of practice, families served, and months of leadership
  * or of providing supervision.  judge_background(), at the end, adds those that the category asks for.  Months are
  * counted by walking the work entries in order of time and merging those that overlap, so two jobs at once count
- * once.  An entry's `level` is the degree for education, and the kind (WORK_IS_...) for work.
- * See SPEC.md, "Work". */
+ * once.  An entry's `level` is the degree for education, and the kind (WORK_IS_...) for work. */
 #include "requirements_rules.h"
 
 /* ---- education ---- */

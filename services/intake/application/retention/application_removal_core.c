@@ -1,5 +1,5 @@
 /* Deleting an ended application's ratings or contents, when their time is over or the applicant is
- * erased.  See SPEC.md, "Deleting ratings and contents". */
+ * erased. */
 #include "application_rules.h"
 
 #include "application_judge.h"

@@ -2,8 +2,7 @@
  * application_retention_turn() runs between other work.  After a start, on each new day, and after a change of the
  * rules, it searches the briefs (the summaries in memory) for this instance's applications that are due, and then
  * submits them in small batches.  After an association's limits change, nothing of it is deleted for seven days, and
- * a condition tells operators what will be.
- * See SPEC.md, "Deleting ratings and contents". */
+ * a condition tells operators what will be.  The first day of deleting is stored, so a restart does not move it. */
 #include "application_retention.h"
 
 #include "application_briefs.h"

@@ -1,6 +1,6 @@
 /* application_retention.h - finds the ended applications whose retention period is over, and
  * deletes their contents.  They store no deadline for this, because the rules may change long after
- * they ended.  See SPEC.md, "Deleting ratings and contents". */
+ * they ended. */
 #ifndef APPLICATION_RETENTION_H
 #define APPLICATION_RETENTION_H
 

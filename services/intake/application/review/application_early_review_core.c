@@ -1,8 +1,7 @@
 /* A portal can report steps of the review, such as a decision, while the submission still waits for a missing fact.
  * These rules keep such events in state->early instead of refusing them.  After each event,
  * application_settle_early() applies them in order if the submission no longer waits, and refuses those that have
- * waited for `held_days`.
- * See SPEC.md, "Submission". */
+ * waited for `held_days`. */
 #include "application_rules.h"
 
 #include <string.h>

@@ -2,8 +2,7 @@
  * reports, and ending the round.  The decisions that count make a tally, and application_advice() says what the
  * tally amounts to under the edition's rules.  The result of the round is the coordinator's ruling if
  * there is one, or else that advice where reviewers decide.  application_resolve() acts on it: it approves, asks for
- * more information, defers, or notes that the reviewers differ.
- * See SPEC-review.md, "Review". */
+ * more information, defers, or notes that the reviewers differ. */
 #include "application_rules.h"
 
 #include "application_judge.h"

@@ -1,5 +1,5 @@
 /* application_same_reviewer.h - finds a reviewer who is in an application already, under another
- * ID.  See SPEC-review.md, "Review". */
+ * ID. */
 #ifndef APPLICATION_SAME_REVIEWER_H
 #define APPLICATION_SAME_REVIEWER_H
 

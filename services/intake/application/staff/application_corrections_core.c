@@ -2,8 +2,7 @@
  * closed application, extending a deadline, and withdrawing a decision.  A correction undoes a mistake as if it had
  * never been reported, and so can revoke an endorsement.  An extension records what staff decided beyond the rules.
  * application_corrected() tells the portal of either, and application_require_recheck() has the requirements judged
- * again at the approval.
- * See SPEC-corrections.md, "Corrections" and "Exceptions and extensions". */
+ * again at the approval. */
 #include "application_rules.h"
 #include "wf_bulk_key.h"
 

@@ -1,8 +1,7 @@
 /* Writes the log of an application (a "file"), which its pages show.  A step adds at most one JSON entry,
  * with what the state does not keep: who on the staff did what and why, what the applicant typed, and which letters
  * went out.  Reasons and other free text arrive sealed and are stored that way.  The log is a ring (wf_activity.h), so
- * keep() stores some entries under names of their own, where ordinary steps do not overwrite them.
- * See SPEC-review.md, "Other acts of staff". */
+ * keep() stores some entries under names of their own, where ordinary steps do not overwrite them. */
 #include "application_staff.h"
 
 #include "application_judge.h"

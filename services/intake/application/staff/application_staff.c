@@ -1,8 +1,7 @@
 /* Connects the workspace to an application.  Many acts of staff arrive as one message, FileAct, whose fields mean
  * different things for each kind of act.  application_seal_act() encrypts its free text before it is journaled, and
  * application_decode_act() makes the event by the table `acts`.  After the step, application_notify_of_staff() tells
- * the portal what staff did, and tells reviewers when their turn begins or ends.
- * See SPEC-review.md, "Other acts of staff". */
+ * the portal what staff did, and tells reviewers when their turn begins or ends. */
 #include "application_staff.h"
 
 #include "application_codec.h"

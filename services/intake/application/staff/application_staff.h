@@ -1,5 +1,5 @@
 /* application_staff.h - the shell around staff's acts on an application, and the log that their
- * pages read.  See SPEC-review.md, "Other acts of staff". */
+ * pages read. */
 #ifndef APPLICATION_STAFF_H
 #define APPLICATION_STAFF_H
 

@@ -1,8 +1,7 @@
 /* The rules for what only staff do to an application, apart from deciding it: notes, discounting a rating, resending
  * a rater's link, a coordinator's reminder (a nudge), and an advisor's comments.  Reminders and the letter about
  * comments wait for APPLICATION_UNDO_WINDOW before they leave.  The last section keeps those timers and the
- * reviewers' due dates; a tick fires the timers that are due.
- * See SPEC-review.md, "Other acts of staff". */
+ * reviewers' due dates; a tick fires the timers that are due. */
 #include "application_rules.h"
 
 #include "application_judge.h"

@@ -1,11 +1,11 @@
 /* Judges a submission, and moves a complete one on to its review or, if it needs none, to its approval.  A portal's
  * submission waits in state->form, and application_judge_form() judges it again after each event, because a missing
  * fact may still arrive.  A submission by staff or the applicant is accepted or refused at once.
+ * So as long as no fact is withdrawn, a portal's events lead to the same state in any order and with any delay.
  *
  * The first section chooses the day and the edition by which the requirements are judged, also for pages and
  * letters.  A `partial` submission is enough only for emerging status, and `recheck` means that the approval must
- * judge it again.
- * See SPEC.md, "Submission". */
+ * judge it again. */
 #include "application_rules.h"
 
 #include "application_judge.h"
@@ -264,7 +264,7 @@ static void begin_round(struct application_work *work)
 }
 
 /* Requested information goes straight back to the reviewers, and a contested return straight to the
- * coordinator.  Other submissions wait for a window.  See SPEC-review.md, "Review". */
+ * coordinator.  Other submissions wait for a window. */
 static void await_review(struct application_work *work, wf_date on)
 {
     struct application_state *after = work->after;
