@@ -4,7 +4,8 @@
  *
  * The parts are separate acts, so a refusal can leave some of them saved, and the page then says which.  The IDs of the
  * hours and the check come from one key that the form carries from try to try, so sending it again enters nothing
- * twice.  Doubts, such as a likely duplicate, are collected and asked as one question. */
+ * twice.  Doubts, such as a likely duplicate, are collected and asked as one question.  The check is sent last, because
+ * it may take the form's date, which renewal must accept first. */
 #include "checks.h"
 
 #include "import_person_and_events.h"
