@@ -1,4 +1,4 @@
-/* wf_bulk_key.h - how an owner knows a step of a bulk act (services/intake/bulk/SPEC.md).  Pure.
+/* wf_bulk_key.h - how an owner knows a step of a bulk act.  Pure.
  *
  * Its idempotency key is "bulk:<bulk act>:<place>:<import>", where the import is empty unless the step brings in a row.
  * Journals keep the key, so a replay knows it too. */

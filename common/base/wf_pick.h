@@ -1,7 +1,6 @@
 /* wf_pick.h - the ID of a pick, which is one person's word that someone on the registry supervised them.  Pure.
  *
- * Hours name the pick as their provider, so its ID alone tells that they wait for the coordinator.  See
- * services/intake/person/SPEC.md, "A pick from the registry". */
+ * Hours name the pick as their provider, so its ID alone tells that they wait for the coordinator. */
 #ifndef WF_PICK_H
 #define WF_PICK_H
 

@@ -1,4 +1,4 @@
-/* wf_read.h - how an owner answers a PortalRead.  services/intake/read/SPEC.md. */
+/* wf_read.h - how an owner answers a PortalRead. */
 #ifndef WF_READ_H
 #define WF_READ_H
 

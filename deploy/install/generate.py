@@ -15,8 +15,11 @@ NOT_FOR_OPERATORS = re.compile(r"state_dir|run_dir|redis_socket|instances?|secre
 # The default of these is worked out at each start, as the manual page's introduction says.
 DERIVED = re.compile(r"(policy|forms|ethics|mail|rules|exam_forms)_dir|door_endpoint")
 LINK = re.compile(r"(?P<picture>!?)\[(?P<text>[^][]*)\]\((?P<path>[^):#]+)(?P<anchor>(#[^)]*)?)\)")  # to another file, in Markdown
-# An installed document keeps the path at which it was released.
-RELEASED_AS = {"common/import/SPEC.md": "common/domain/import/SPEC.md"}
+# A document that a release installed under reference/ keeps its path, as a pointer to the page that has its subject.
+MOVED = {
+    "services/intake/SPEC.md": ["common/domain/import/SPEC.md", "services/intake/account/SPEC.md", "services/intake/bulk/SPEC.md",
+                                "services/intake/person/SPEC-identity.md", "services/intake/staff/branding/SPEC.md"],
+}
 
 Files = Iterator[tuple[str, str | bytes]]  # path below the prefix, and content
 
@@ -150,8 +153,13 @@ def manual() -> Files:
     for page in list(places):
         for link in LINK.finditer(page.read_text(encoding="utf-8")):
             target = (page.parent / link["path"]).resolve()
-            source = str(target.relative_to(DEPLOY.parent))
-            places.setdefault(target, f"reference/{RELEASED_AS.get(source, source)}")
+            places.setdefault(target, f"reference/{target.relative_to(DEPLOY.parent)}")
+
+    for source, former_paths in MOVED.items():
+        goal = places.setdefault(DEPLOY.parent / source, f"reference/{source}")
+        for former in former_paths:
+            path = os.path.relpath(goal, os.path.dirname(f"reference/{former}"))
+            yield f"share/doc/endorse/reference/{former}", f"This subject is now part of [{source}]({path}).\n"
 
     for page, place in places.items():
         def installed(link: re.Match[str]) -> str:

@@ -32,7 +32,7 @@ const struct wf_branding *wf_brandings_of(struct wf_brandings *brandings, struct
 /* Appends the logo's file, or nothing if there is none. */
 int wf_branding_logo(struct wf_store *intake, const char *association, struct wf_buffer *picture,
                      struct wf_error *error) WF_MUST_CHECK;
-/* "image/png" or "image/jpeg"; NULL for anything else, which is never stored. */
+/* "image/png" or "image/jpeg"; NULL for anything else, which is never stored.  SVG could carry scripts. */
 const char *wf_branding_logo_type(struct wf_bytes picture);
 
 /* The page on privacy and accessibility is kept like a letter of this name.  privacy_texts.def has its standard text. */

@@ -3,7 +3,7 @@
  * that undo it.  "Shared" rows are only stored with it, for a later Undo to read.
  *
  * One message cannot hold it all, so wf_bulk_begin() sends it in numbered parts, followed by BulkBegun, which starts
- * the work.  wf_bulk_wait() polls for the end.  See services/intake/bulk/SPEC.md. */
+ * the work.  wf_bulk_wait() polls for the end. */
 #include "wf_bulk.h"
 
 #include "wf_arena.h"

@@ -1,5 +1,5 @@
 /* wf_bulk.h - builds a bulk act, hands it to intake, and waits for it. Every call blocks, so a page
- * uses it only on a thread of its own. See services/intake/bulk/SPEC.md. */
+ * uses it only on a thread of its own. */
 #ifndef WF_BULK_H
 #define WF_BULK_H
 

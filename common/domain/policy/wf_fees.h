@@ -1,8 +1,8 @@
 /* wf_fees.h - what a fee costs: the figure of the files, unless the workspace has changed it.  Pure.
  *
  * Whatever is set or withdrawn on a day counts from the next.  So an answer depends only on acts of earlier days,
- * which every program has had time to read, and a replay gets the answer of its own day.  The rules are in
- * services/intake/staff/branding/SPEC.md.
+ * which every program has had time to read, and a replay gets the answer of its own day.  See
+ * services/intake/SPEC.md, "Fees".
  *
  * A change that `covers_season` was set before anyone was charged for a renewal.  No answer depends on the old renewal
  * and late fees then, so its own count at once, and for renewals that are open already. */

@@ -1,6 +1,5 @@
 /* Finds the person of each row. The terminal matches as the workspace does, and then also among the
- * people of other associations, whom only an operator may see.
- * See services/intake/person/SPEC-identity.md, "Finding existing people". */
+ * people of other associations, whom only an operator may see. */
 #include "import.h"
 
 #include "wf_seal.h"

@@ -1,5 +1,5 @@
 /* endorsectl people mixed, confirm, and separate: one ID, and perhaps two people. See
- * services/intake/person/SPEC-identity.md, "One ID, two people". */
+ * intake/SPEC.md, "One ID, two people". */
 #include "ctl.h"
 #include "ctl_record.h"
 #include "wf_staff.h"

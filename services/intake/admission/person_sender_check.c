@@ -6,7 +6,7 @@
  *
  * A person's keeper is the portal that can change their record.  A portal's card has its settings, including the
  * associations that it serves.
- * See person/SPEC.md, "Whose person it is". */
+ * See SPEC.md, "Whose person it is". */
 #include "person_sender_check.h"
 
 #include "admission_tier.h"

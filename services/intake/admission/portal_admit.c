@@ -1,8 +1,7 @@
 /* Screens an act for a person or an application before anything of it is stored.  portal_admit(), at the end, goes
  * by the portals' cards, which hold what operators have set for each portal.  A testing vendor may send only exam
  * events, for its own associations.  A portal can be barred from enrolling exam readers.  A new ID, of the subject
- * or of anyone named, must begin with the sending portal's prefix and must not use one that is reserved for another.
- * See portal/SPEC.md, "ID prefixes". */
+ * or of anyone named, must begin with the sending portal's prefix and must not use one that is reserved for another. */
 #include "portal_admit.h"
 
 #include "application_codec.h"

@@ -1,6 +1,6 @@
 /* portal_admit.h - what an operator has reserved for a portal or withdrawn from it: its ID prefix,
  * and the right to enroll exam readers.  Acts are checked where they are decided, so both doors,
- * the workspace, and imports share one rule.  See portal/SPEC.md, "ID prefixes". */
+ * the workspace, and imports share one rule. */
 #ifndef PORTAL_ADMIT_H
 #define PORTAL_ADMIT_H
 

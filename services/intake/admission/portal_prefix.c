@@ -1,7 +1,6 @@
 /* Decides whether a portal can reserve a prefix of IDs, when its settings (its card) are stored or changed.  The
  * prefix must not overlap that of another portal that is not revoked, and no person or application of someone else's
- * may already have an ID that begins with it.  The second check walks the indexes of every partition.
- * See portal/SPEC.md, "ID prefixes". */
+ * may already have an ID that begins with it.  The second check walks the indexes of every partition. */
 #include "portal_admit.h"
 
 #include "application_codec.h"

@@ -2,7 +2,7 @@
  * professional.  That person is the "named" one.  applications_add_named() asks intake for the periods in which they count as
  * endorsed, and for people on a registry who may be the same person ("suggested").  The form's fields start with what
  * the application claims about them.
- * See services/intake/person/SPEC.md, "Endorsements of raters and providers". */
+ * See intake/SPEC.md, "Endorsements of raters and providers". */
 #include "applications.h"
 
 #include "people/people.h"

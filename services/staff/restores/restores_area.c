@@ -1,6 +1,6 @@
 /* A restore from a backup loses the work that was done after that backup.  Intake keeps a notice of each restore, whose
  * time is its ID.  Here it becomes a line on Today, the home page, and a page that lists the lost acts, so that staff
- * can do them again.  Each role marks the notice as settled for itself.  See services/intake/staff/restores/SPEC.md. */
+ * can do them again.  Each role marks the notice as settled for itself. */
 #include "restores_ops.h"
 #include "staff_subject.h"
 
