@@ -4,7 +4,7 @@
  * span rows.
  *
  * After each round of answers, the whole list is read again.  So import_choose() either returns the answer or adds the
- * question to the row, and a row with an open question is not imported.  See SPEC.md. */
+ * question to the row, and a row with an open question is not imported. */
 #include "import_reading.h"
 
 #include "wf_card.h"

@@ -1,7 +1,7 @@
 /* links: intake_witness intake_world_kit wf_intake wf_intake_core wf_people wf_kit wf_runtime wf_wire wf_policy wf_base */
 /* Message in, all that comes out: each input of person_golden.txt is played into the whole program, and every line that
  * it journals, every message for another program and every outcome must be what stands behind the input.  "? person/p"
- * shows a record and its index rows.  GOLDEN_WRITE=1 writes the file anew.  intake SPEC 3. */
+ * shows a record and its index rows.  GOLDEN_WRITE=1 writes the file anew. */
 #include "check_main.h"
 #include "golden_words.h"
 #include "intake_world.h"

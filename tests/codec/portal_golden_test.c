@@ -1,5 +1,5 @@
 /* links: golden_kit wf_intake */
-/* What intake makes of a portal's own settings and numbers, whole.  services/intake/portal/SPEC.md 5. */
+/* What intake makes of a portal's own settings and numbers, whole. */
 #include "../kit/shipped_policies.h"
 #include "check_main.h"
 #include "intake_service.h"

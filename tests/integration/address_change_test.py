@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""When an address changes, its links end and it is told.  Intake SPEC 3.14; reader_sign_in_test has the desk's links."""
+"""When an address changes, its links end and it is told.  reader_sign_in_test has the desk's links."""
 import pathlib
 import tempfile
 import shutil

@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""Operations sees what a restore left to do: services/intake/staff/restores/SPEC.md."""
+"""Operations sees what a restore left to do."""
 import json
 import re
 import subprocess

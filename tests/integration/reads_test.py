@@ -1,6 +1,6 @@
 #!/usr/bin/python3
 """A portal reads back its applications, its people, and the rules, and nothing of another portal's.
-Every outcome names its cause.  Intake SPEC 15 and 6."""
+Every outcome names its cause."""
 import datetime
 import itertools
 import json

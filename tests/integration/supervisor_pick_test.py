@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""Picking a supervisor from the registry.  See services/intake/person/SPEC.md, "A pick from the registry"."""
+"""Picking a supervisor from the registry."""
 import re
 import types
 

@@ -1,6 +1,6 @@
 /* links: intake_kit wf_intake wf_intake_core wf_policy wf_port wf_base */
 /* Imports and people change a record at random, and the imports are undone in any order.  Each part of the record must
- * then have the last value that was not undone.  intake SPEC 3.17.  ENDORSE_SEED gives other walks. */
+ * then have the last value that was not undone.  ENDORSE_SEED gives other walks. */
 #include "application_script.h"
 #include "check_main.h"
 #include "person_core.h"
@@ -188,7 +188,7 @@ START_TEST(a_portal_cannot_pass_its_event_off_as_an_import)
 }
 END_TEST
 
-/* Redaction and conflict tokens use a phone number and a mailing address, as they use the name.  SPEC 3.16. */
+/* Redaction and conflict tokens use a phone number and a mailing address, as they use the name. */
 START_TEST(a_paper_hears_of_each_restored_text)
 {
     state = (struct person_state){

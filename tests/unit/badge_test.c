@@ -1,5 +1,5 @@
 /* links: wf_intake wf_kit wf_gateway */
-/* services/intake/registry/badge/SPEC.md 9: places in the status lists, their bits; what the gateway keeps of it. */
+/* Credentials: places in the status lists, their bits; what the gateway keeps of it. */
 #include "../../services/intake/registry/private/registry_tier.h"
 #include "badge.h"
 #include "badge_cache.h"

@@ -1,6 +1,5 @@
 /* links: intake_world_kit wf_intake wf_intake_core wf_people wf_kit wf_runtime wf_wire wf_policy wf_base */
-/* The program from its door to its store: receipts, outcomes, what is held, keys and secrets.
- * intake SPEC 3.1, 5, 6 and 8; proto/SPEC.md 5. */
+/* The program from its door to its store: receipts, outcomes, what is held, keys and secrets. */
 #include "check_main.h"
 #include "heard_log.h"
 #include "intake_world.h"
@@ -374,7 +373,7 @@ static bool never_named(void *context, uint64_t ms, uint64_t n, struct wf_bytes 
     return true;
 }
 
-/* SPEC 3.1: who may reads them; neither journal nor stored state shows them. */
+/* Whoever has the key reads them, but neither journal nor stored state shows them. */
 START_TEST(names_and_addresses_are_sealed)
 {
     Endorse__V1__PersonNameChanged name = ENDORSE__V1__PERSON_NAME_CHANGED__INIT;

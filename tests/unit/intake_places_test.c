@@ -1,5 +1,5 @@
 /* links: intake_kit wf_intake wf_intake_core wf_runtime wf_policy wf_wire wf_port wf_base */
-/* What a file waits for and who can move it, on the day when that changes and beside it.  intake SPEC 15.5. */
+/* What a file waits for and who can move it, on the day when that changes and beside it. */
 #include "application_briefs.h"
 #include "application_policies.h"
 #include "check_main.h"

@@ -1,6 +1,6 @@
 /* links: intake_world_kit wf_intake wf_intake_core wf_people wf_kit wf_runtime wf_wire wf_policy wf_base */
 /* What intake answers about a few people: when a read of the store fails, when a list is full, and when an
- * operator wants a prefix.  person SPEC 3.11; portal SPEC 5.1. */
+ * operator wants a prefix. */
 #include "check_main.h"
 #include "intake_world.h"
 #include "wf_json.h"

@@ -1,6 +1,6 @@
 /* links: intake_world_kit wf_intake wf_intake_core wf_kit wf_runtime wf_wire wf_policy wf_base */
 /* A destroyed key is in the append-only file until its next rewrite, and a small installation's file might never grow
- * enough for one.  Intake SPEC 3.7. */
+ * enough for one. */
 #include "check_main.h"
 #include "intake_world.h"
 

@@ -1,5 +1,5 @@
 /* links: intake_kit wf_intake wf_intake_core wf_policy wf_port wf_base */
-/* A person's address, an exam reader's sign-in, and whose an imported record is.  intake SPEC 3.9, 3.14, 12.2. */
+/* A person's address, an exam reader's sign-in, and whose an imported record is. */
 #include "application_script.h"
 #include "check_main.h"
 #include "person_look_up.h"

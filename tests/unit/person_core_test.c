@@ -1,5 +1,5 @@
 /* links: intake_witness intake_kit wf_intake wf_intake_core wf_policy wf_port wf_base */
-/* Persons: who may say what, links and what goes out over them, standings.  intake SPEC 3. */
+/* Persons: who may say what, links and what goes out over them, standings. */
 #include "application_script.h"
 #include "check_main.h"
 #include "links_core.h"

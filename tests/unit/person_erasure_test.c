@@ -1,5 +1,5 @@
 /* links: intake_witness intake_kit wf_intake wf_intake_core wf_policy wf_port wf_base wf_import */
-/* Who may erase a person where, what the other associations keep, and when the name goes.  intake SPEC 3.7. */
+/* Who may erase a person where, what the other associations keep, and when the name goes. */
 #include "application_script.h"
 #include "check_main.h"
 #include "person_belonging_core.h"

@@ -1,5 +1,5 @@
 /* links: intake_witness intake_kit wf_intake wf_intake_core wf_policy wf_port wf_base */
-/* Hours for renewals, providers, transfers and erasure on the person.  intake SPEC 3.4 to 3.7. */
+/* Hours for renewals, providers, transfers and erasure on the person. */
 #include "application_script.h"
 #include "check_main.h"
 #include "person_belonging_core.h"

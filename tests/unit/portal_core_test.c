@@ -1,5 +1,5 @@
 /* links: intake_witness intake_kit wf_intake wf_intake_core wf_policy wf_port wf_base */
-/* Portals: every cell of their grid, keys that overlap while they change, numbers.  intake SPEC 5. */
+/* Portals: every cell of their grid, keys that overlap while they change, numbers. */
 #include "application_script.h"
 #include "check_main.h"
 #include "portal_codec.h"

@@ -1,5 +1,5 @@
 /* Asks intake and renewal for the payments or hours on record that resemble a new one.  The rule is the same for the
- * rows of lists and for forms.  See ../SPEC.md. */
+ * rows of lists and for forms. */
 #include "import_entry_comparison.h"
 
 #include "wf_member.h"

@@ -574,7 +574,7 @@ static void judge_addition(const struct import_source *source, const struct impo
 }
 
 /* The phrase for how an endorsement on record ended, if importing the row would bypass a
- * reinstatement; else NULL. See SPEC.md, "Deaths, sanctions, and other endings". */
+ * reinstatement; else NULL. */
 static const char *ending_of(const struct import_row *row, const json_t *one)
 {
     int64_t status = wf_number_in(one, "status"), cause = wf_number_in(one, "endedBy");

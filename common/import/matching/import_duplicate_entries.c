@@ -1,6 +1,6 @@
 /* Decides whether a row duplicates an entry on record.  A row whose ID is on record is left out, and one that only
  * resembles an entry is a question for the coordinator.  To "share" an entry is to note that a row relies on it, so
- * that the Undo of an earlier import leaves it in place.  See ../SPEC.md. */
+ * that the Undo of an earlier import leaves it in place. */
 #include "import_entry_comparison.h"
 
 #include "wf_member.h"

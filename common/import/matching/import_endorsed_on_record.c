@@ -1,5 +1,5 @@
 /* Compares a list of endorsed people with their records: the dates that a row replaces, sanctions and other endings,
- * and contact details.  See ../SPEC.md. */
+ * and contact details. */
 #include "import_entry_comparison.h"
 
 #include "wf_member.h"

@@ -2,7 +2,7 @@
  * nothing comes in twice.  import_judge_entries() runs once the rows have their people.  It gives each payment or
  * entry of hours its ID, looks for duplicates, and matches each payment with a fee.  For a list of endorsed people,
  * it compares memberships and contact details, and asks about sanctions and other endings.
- * import_entry_comparison.h says where each step is.  See ../SPEC.md. */
+ * import_entry_comparison.h says where each step is. */
 #include "import_entry_comparison.h"
 
 #include "wf_labels.h"

@@ -1,5 +1,5 @@
 /* Gives each imported payment or entry of hours an ID that is made from its facts, so that a second import finds it
- * on record.  See ../SPEC.md. */
+ * on record. */
 #include "import_entry_comparison.h"
 
 #include "wf_member.h"

@@ -1,5 +1,5 @@
 /* Compares the memberships of an imported list with those on record, and asks whether one began in time for a missed
- * renewal.  See ../SPEC.md. */
+ * renewal. */
 #include "import_entry_comparison.h"
 
 #include "wf_member.h"

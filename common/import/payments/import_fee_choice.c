@@ -1,5 +1,5 @@
 /* Matches an imported payment with the fee that it pays, and asks the coordinator if that is unclear or if the
- * amount or the day does not fit.  See ../SPEC.md. */
+ * amount or the day does not fit. */
 #include "import_entry_comparison.h"
 
 #include "wf_locale.h"

@@ -1,5 +1,5 @@
 /* Has renewal try a list's payments on the people's accounts, and notes what each would leave owed or over.
- * import_judge_fees() runs after import_judge_entries().  See ../SPEC.md. */
+ * import_judge_fees() runs after import_judge_entries(). */
 #include "import_entry_comparison.h"
 
 #include "wf_locale.h"

@@ -1,5 +1,5 @@
 /* person_sender_check.h - looks up which associations the sender of an event serves, and whether it
- * means the person whom the event names.  See person/SPEC.md, "Whose person it is".
+ * means the person whom the event names.  See SPEC.md, "Whose person it is".
  *
  * The cores cannot read portals or other records, and a journal line must always decide the same
  * way.  So the findings are journaled after the event's own fields, as a SenderChecked. */

@@ -1,4 +1,4 @@
-/* bulk.h - acts for many, which intake stores first and then carries out by itself.  SPEC.md. */
+/* bulk.h - acts for many, which intake stores first and then carries out by itself. */
 #ifndef BULK_H
 #define BULK_H
 

@@ -1,8 +1,7 @@
 /* The state machine of a bulk act, such as an import.  It is pure and only counts progress; bulk_run.c does the work
  * whenever a step sets the effect `goes_on`.  A bulk act is STORING while its parts arrive, RUNNING from its begin
  * until the parts have been reported in order, and then DONE.  bulk_transitions.def names the rule for each event and
- * state.  Each of these states has a deadline, which abandons, resumes, or finally deletes the bulk act.  See
- * SPEC.md. */
+ * state.  Each of these states has a deadline, which abandons, resumes, or finally deletes the bulk act. */
 #include "bulk_core.h"
 
 #include "wf_grid.h"

@@ -1,4 +1,4 @@
-/* bulk_core.h - how far a bulk act is; pure.  Its items are in indexes beside it.  SPEC.md. */
+/* bulk_core.h - how far a bulk act is; pure.  Its items are in indexes beside it. */
 #ifndef BULK_CORE_H
 #define BULK_CORE_H
 

@@ -2,7 +2,7 @@
  * Personal texts are sealed, so erasing them means destroying their keys.  destroy() does that for the person, their
  * applications, and the reasons that they share with others, and deletes their documents.  It then submits an order
  * to the erasure machine at the end of this file.  That machine decides nothing: its commit makes the messages to
- * the applications, the documents, the reference service, and the courier durable.  See SPEC.md. */
+ * the applications, the documents, the reference service, and the courier durable. */
 #include "erasure.h"
 
 #include "application_briefs.h"

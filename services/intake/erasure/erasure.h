@@ -1,4 +1,4 @@
-/* erasure.h - what an erasure destroys outside the person's own record.  SPEC.md. */
+/* erasure.h - what an erasure destroys outside the person's own record. */
 #ifndef ERASURE_H
 #define ERASURE_H
 

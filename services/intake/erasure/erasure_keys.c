@@ -74,7 +74,7 @@ void erasure_rewrite_soon(struct intake *intake)
 }
 
 /* Has Redis rewrite its log daily, and sooner after a paper's key was destroyed.  See
- * person/SPEC-erasure.md, "Erasure". */
+ * SPEC.md, "Erasure". */
 wf_time erasure_rewrite_turn(struct intake *intake, wf_time now)
 {
     struct erasure_tier *own = intake->erasure;

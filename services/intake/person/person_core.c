@@ -146,7 +146,7 @@ static void notify_keeper(struct person_work *work)
 }
 
 /* After an act of staff or an applicant: notifies the association's portals if the act took effect,
- * and gives a new record to that association.  See SPEC.md, "Acts of staff". */
+ * and gives a new record to that association. */
 static void finish_staff_act(struct person_work *work, const struct person_state *before,
                              bool is_unchanged)
 {

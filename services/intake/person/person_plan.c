@@ -810,8 +810,7 @@ static void list_person(const char *person, bool is_listed, struct wf_plan *plan
 
 /* Updates the indexes of credentials and people.  Increments `name-mark`, which makes the gateway
  * reload all names, when someone with a standing is renamed or gains a standing.  A standing from
- * an import is exempt, or a long list would cause a reload for each row.  See
- * SPEC.md, "Names on the registry". */
+ * an import is exempt, or a long list would cause a reload for each row. */
 static void person_registry_plan(const struct person_state *before,
                                  const struct person_state *after, const char *person,
                                  struct wf_plan *plan)

@@ -5,8 +5,7 @@
  * view.
  *
  * `at` is the struct application_showing of this answer, and a step is an entry of the application's log, which is
- * newest first.  A helper that fails sets at->has_failed, which voids the whole answer.
- * See SPEC.md, "Views". */
+ * newest first.  A helper that fails sets at->has_failed, which voids the whole answer. */
 #include "application_statement.h"
 #include "read_view.h"
 #include "wf_pick.h"

@@ -1,8 +1,7 @@
 /* Makes the JSON of a person's record, and of their hours of training and supervision, for one audience.
  * person_members.def lists each member with who may see it.  It is included in the middle, where it expands into
  * head_view, hours_view, and the like.  The functions above it compute values for its rows, and those below it
- * return a whole person or one slice of hours.  `at` is the struct person_showing of this answer.
- * See SPEC.md, "Views". */
+ * return a whole person or one slice of hours.  `at` is the struct person_showing of this answer. */
 #include "read_view.h"
 #include "wf_pick.h"
 

@@ -1,8 +1,7 @@
 /* Answers a portal's reads of applications: one application or a part of it, and the list.  A portal gets only those
  * that it owns; another's is answered like one that does not exist.  Before the registration, it sees only the
  * events that it sent and that are held.  The first section gives the public codes for what an application waits
- * for.
- * See SPEC.md, "`GET /v1/applications/<id>`". */
+ * for. */
 #include "read_view.h"
 
 #include "application_codec.h"

@@ -1,5 +1,5 @@
 /* What a coordinator needs to say whether a rater or a provider is endorsed.  See
- * person/SPEC.md, "Endorsements of raters and providers". */
+ * SPEC.md, "Endorsements of raters and providers". */
 #include "read.h"
 
 #include "person_belonging_core.h"

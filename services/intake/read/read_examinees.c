@@ -2,7 +2,7 @@
  * memory).  add_rows_of_application() makes a row of each application's current attempt, of each earlier one, and of
  * each absence, and gives it a stage such as "scheduled" or "scoring".  The view that was asked for picks among the
  * rows.  The answer is one slice of them, with the members that examinee_members.def lists, and counts over all of
- * them.  See SPEC.md, "What staff read". */
+ * them. */
 #include "read.h"
 
 #include "application_exam_plan.h"

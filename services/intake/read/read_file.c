@@ -1,8 +1,7 @@
 /* Answers the workspace's questions about one application (a "file"), in parts that each fit a frame.
  * read_one_file() checks that the asker may read it, chooses the audience by their role, and leaves the JSON to
  * application_view().  The part "trial" previews a decision: it runs the real rules on copies of the state, through
- * the time for Undo, and returns the resulting state and letter.
- * See SPEC.md, "What staff read". */
+ * the time for Undo, and returns the resulting state and letter. */
 #include "read_view.h"
 
 #include "application_staff.h"

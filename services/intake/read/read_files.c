@@ -4,8 +4,7 @@
  * whether it is a row.  A row's `side` says who must act next, where "me" is the coordinator, and `own` says whether
  * it is the asker's own case.
  *
- * The last section finds the person whom a typed name and address mean.
- * See SPEC.md, "What staff read". */
+ * The last section finds the person whom a typed name and address mean. */
 #include "read_view.h"
 
 #include "own_case.h"

@@ -1,5 +1,5 @@
 /* Finds the categories that fit a visitor's answers.  It builds an application from them in memory,
- * and judges it by the real rules.  Nothing is stored.  See SPEC.md, "Which categories fit". */
+ * and judges it by the real rules.  Nothing is stored. */
 #include "read.h"
 
 #include "application_judge.h"

@@ -1,5 +1,4 @@
-/* read_import_repeats.h - what a person has on record that a row of a list may repeat, or pay for.
- * See person/SPEC-identity.md, "Finding existing people". */
+/* read_import_repeats.h - what a person has on record that a row of a list may repeat, or pay for. */
 #ifndef READ_IMPORT_REPEATS_H
 #define READ_IMPORT_REPEATS_H
 

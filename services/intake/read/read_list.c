@@ -1,8 +1,7 @@
 /* Makes one slice of a portal's list of applications or people; a struct read_list says which.  It walks an index by
  * partition and then by ID, loads the records that the index marks as possibly the portal's, and keeps the rows that
  * pass the filters.  A slice ends at a limit of rows, loads, bytes, or partitions, so it can be empty although more
- * follow.  The answer says where to go on.
- * See SPEC.md, "Lists". */
+ * follow.  The answer says where to go on. */
 #include "read.h"
 
 #include "intake.h"

@@ -1,8 +1,7 @@
 /* Answers the gateway's questions for an applicant's own pages.  read_session() says which of the association's
  * people have the email address that signed in, with their applications and endorsements.  read_own_file() returns a
  * part of one application (a "file"), if it is the asker's.  A comment that begins with {names} lists the JSON
- * arguments of a question.
- * See SPEC.md, "What applicants read". */
+ * arguments of a question. */
 #include "read_view.h"
 
 #include "application_staff.h"

@@ -1,5 +1,4 @@
-/* The questions of wf_own_data.h, for a person who fetches their own copy.  See
- * SPEC.md, "What applicants read".
+/* The questions of wf_own_data.h, for a person who fetches their own copy.
  *
  * Each gets the answer that a coordinator would, so the two copies cannot differ.  It must be about
  * the asker, and a list keeps only the members that the copy uses. */

@@ -1,4 +1,4 @@
-/* What an applicant's copy has of their application's log.  See SPEC.md, "A person's copy". */
+/* What an applicant's copy has of their application's log. */
 #include "read_view.h"
 
 #include <glib.h>

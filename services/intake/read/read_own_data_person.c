@@ -1,8 +1,7 @@
 /* Makes the head of a person's copy, the data that an association holds about them and hands over on request.  The
  * record alone is not enough, so read_own_data_person() first gathers the rest into `opened`: the sealed profile and
  * contact details, the IDs of joined records, and the choices for the registry.  It also lists the ratings that the
- * person declined.
- * See SPEC.md, "A person's copy". */
+ * person declined. */
 #include "read_view.h"
 
 #include "listing_codec.h"

@@ -2,8 +2,7 @@
  * and then for the "rows" of those that it shows.  A record that the association has linked to another person, such
  * as a rater who proved to be someone endorsed, can be folded into that person's row.  Other views list possible
  * duplicates, joined records, and waiting erasures and joins.  The comment on each view gives its "name" and its
- * JSON {arguments}.
- * See person/SPEC.md, "Names for the staff". */
+ * JSON {arguments}. */
 #include "read_people_pages.h"
 
 #include "person_log.h"

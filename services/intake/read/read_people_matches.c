@@ -2,8 +2,7 @@
  * "match" takes the rows of an imported list, and gives for each the ID that it would get and up to MATCHES_MAX
  * people whom it may mean, ranked by the FITS_ bits.  The comment on each view gives its "name" and its JSON
  * {arguments}.  "Letters" are credentials after a name, as in "Ada Example, LCSW".
- * See person/SPEC.md, "Endorsements of raters and providers", and person/SPEC-identity.md, "Finding existing
- * people". */
+ * See SPEC.md, "Endorsements of raters and providers". */
 #include "read_people_pages.h"
 
 #include "person_import_ids.h"

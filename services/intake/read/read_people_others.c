@@ -1,5 +1,5 @@
 /* The records beside a person's that the check before an erasure lists.  See
- * person/SPEC-erasure.md, "Erasure". */
+ * SPEC.md, "Erasure". */
 #include "read_people_pages.h"
 
 static void add_other(GPtrArray *others, const struct person_entry *entry)

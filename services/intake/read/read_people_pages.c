@@ -4,8 +4,7 @@
  *
  * A struct person_entry is a person's summary in the directory, which is in memory.  viewing_load() reads a whole
  * record into viewing->state, which holds one at a time.  A join merges two records of one person: one ends, and the
- * other continues.
- * See person/SPEC.md, "Names for the staff". */
+ * other continues. */
 #include "read_people_pages.h"
 
 #include "person_codec.h"

@@ -1,5 +1,4 @@
-/* read_people_pages.h - the views that answer PEOPLE_READ, and what they share.  See
- * person/SPEC.md, "Names for the staff". */
+/* read_people_pages.h - the views that answer PEOPLE_READ, and what they share. */
 #ifndef READ_PEOPLE_PAGES_H
 #define READ_PEOPLE_PAGES_H
 

@@ -1,5 +1,4 @@
-/* A person as their portal reads them: references only.  The gateway adds their renewals.  See
- * SPEC.md, "`GET /v1/people/<id>`". */
+/* A person as their portal reads them: references only.  The gateway adds their renewals. */
 #include "read_view.h"
 
 #include "person_belonging_core.h"

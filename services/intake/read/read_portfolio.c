@@ -1,8 +1,7 @@
 /* Reads the parts of an application that need more than its state: a page of entries with their sealed details, the
  * list of competencies with the number of entries that name each, and an advisor's comments.  application_view()
  * calls most of it, with `at` describing the application and its reader.  A material is a text that the association
- * brings, here its list of competencies.
- * See SPEC.md, "Entries and competencies". */
+ * brings, here its list of competencies. */
 #include "read_view.h"
 
 #include "application_details.h"

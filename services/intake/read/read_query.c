@@ -1,4 +1,4 @@
-/* The parameters of a portal's query.  A filter works or is refused.  See SPEC.md, "Lists". */
+/* The parameters of a portal's query.  A filter works or is refused. */
 #include "read_view.h"
 
 #include "wf_arena.h"

@@ -1,8 +1,7 @@
 /* Tells a portal what an association requires on a given day, in the names and units of the portal's events.
  * rules_json() builds the answer: the association's general settings, and for each category on offer its fees,
  * requirements, exam, and hours for renewal.  Two editions of the rules can be involved: that of the day, and that
- * of the next renewal.
- * See SPEC.md, "`GET /v1/associations/<id>/requirements?on=<date>`". */
+ * of the next renewal. */
 #include "read.h"
 
 #include "application_judge.h"

@@ -1,4 +1,4 @@
-/* read_view.h - the showings of applications and persons (wf_show.h).  See SPEC.md, "Views". */
+/* read_view.h - the showings of applications and persons (wf_show.h). */
 #ifndef READ_VIEW_H
 #define READ_VIEW_H
 

@@ -200,7 +200,7 @@ def step_complete(world, act):
 
 
 def welcome_newcomers(world, association):
-    """A portal has someone who moved to its association only once it names them (intake SPEC 15.2), as with a membership."""
+    """A portal has someone who moved to its association only once it names them, as with a membership."""
     arrived = {row["Person ID"] for row in world.rows(association, "/lists/endorsed?format=csv")} & world.moved
     for person in sorted(arrived - {row["id"] for row in world.listed(association, "people")}):
         if home_of(person) != association:

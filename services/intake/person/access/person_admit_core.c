@@ -2,7 +2,7 @@
  * person_step() calls person_admit() before any rule runs.  The sender is a portal, staff, an applicant, an operator,
  * or another part of Endorse, and the table `needs` says what each event requires of portals and staff.  The keeper is
  * the one portal that may change who the person is.  A case is an application, a membership, or an endorsement at an
- * association.  See SPEC.md, "Whose person it is" and "Acts of staff". */
+ * association.  See SPEC.md, "Whose person it is". */
 #include "person_belonging_core.h"
 #include "person_rules.h"
 #include "wf_applicant.h"

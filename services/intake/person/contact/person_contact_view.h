@@ -1,6 +1,5 @@
 /* person_contact_view.h - what a person's page and copy show beside the record itself.  It needs a
- * fresh directory.  See SPEC-identity.md, "Two records of one person", and
- * SPEC.md, "Phone, mailing address, and notes". */
+ * fresh directory.  See SPEC.md, "Two records of one person". */
 #ifndef PERSON_CONTACT_VIEW_H
 #define PERSON_CONTACT_VIEW_H
 

@@ -2,7 +2,7 @@
  * each applied rule.  It clears a bounce, ends the mailed links to the person's listings, and has the former address
  * notified.  Most of this file picks the association in whose name that letter goes out, since the person may have
  * several and some may not write to them.  PERSON_EVENT_SAID is the event that brings the data of a record that was
- * joined into this one.  See SPEC.md, "A new email address". */
+ * joined into this one. */
 #include "person_belonging_core.h"
 #include "person_rules.h"
 #include "wf_applicant.h"

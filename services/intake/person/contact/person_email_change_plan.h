@@ -1,5 +1,4 @@
-/* person_email_change_plan.h - the messages that follow a change of a person's email address.  See
- * SPEC.md, "A new email address". */
+/* person_email_change_plan.h - the messages that follow a change of a person's email address. */
 #ifndef PERSON_EMAIL_CHANGE_PLAN_H
 #define PERSON_EMAIL_CHANGE_PLAN_H
 

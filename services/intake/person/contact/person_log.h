@@ -1,5 +1,4 @@
-/* person_log.h - notes, and the changes of a record that a person's page tells of (wf_activity.h).
- * See SPEC.md, "Phone, mailing address, and notes". */
+/* person_log.h - notes, and the changes of a record that a person's page tells of (wf_activity.h). */
 #ifndef PERSON_LOG_H
 #define PERSON_LOG_H
 

@@ -1,5 +1,4 @@
-/* What staff keep about a person beside their case: a phone number, a mailing address, and notes.
- * See SPEC.md, "Phone, mailing address, and notes". */
+/* What staff keep about a person beside their case: a phone number, a mailing address, and notes. */
 #include "person_rules.h"
 
 #include <string.h>

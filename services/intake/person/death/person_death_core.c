@@ -1,6 +1,6 @@
 /* The rules for recording a person's death, and for undoing that.  The record keeps one entry for each association that
  * recorded the death, and notifies that association's standing and applications.  The applications that end while the
- * death is on record are remembered in `closed`, so that an Undo can reopen them.  See SPEC-erasure.md, "A death". */
+ * death is on record are remembered in `closed`, so that an Undo can reopen them. */
 #include "person_rules.h"
 
 #include <string.h>

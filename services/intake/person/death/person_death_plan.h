@@ -1,5 +1,4 @@
-/* person_death_plan.h - the messages that follow from a death, and from its Undo.  See
- * SPEC-erasure.md, "A death". */
+/* person_death_plan.h - the messages that follow from a death, and from its Undo. */
 #ifndef PERSON_DEATH_PLAN_H
 #define PERSON_DEATH_PLAN_H
 

@@ -3,7 +3,7 @@
  * it into a struct person_entry and files that by ID, name, and email address.  person_directory_plan() is the writing
  * side: it marks a record for the mirror in the commit that changes it.  An entry's sets of associations are strings of
  * codes, each followed by a space, which has_word() tests.  A record has "ended" if it was joined into another, which
- * "continues".  See SPEC.md, "Names for the staff". */
+ * "continues". */
 #include "person_directory.h"
 
 #include "intake.h"

@@ -1,5 +1,4 @@
-/* person_directory.h - everyone's name, opened in memory for the staff's lists and searches.  See
- * SPEC.md, "Names for the staff".
+/* person_directory.h - everyone's name, opened in memory for the staff's lists and searches.
  *
  * It is read at the first refresh, and covers all partitions.  Entries live until the next
  * refresh. */

@@ -1,7 +1,7 @@
 /* Hides the names and email addresses that an association's staff may not read.  Staff can name any ID, as a rater for
  * example, and must not learn from that who another association's person is.  person_cards_limit() takes rows of {id,
  * name, email}, reads each person's record, and blanks or replaces what is withheld.  A name that is "in doubt",
- * because the ID may be mistyped or mean someone else, is replaced by the ID.  See SPEC.md, "Names for the staff". */
+ * because the ID may be mistyped or mean someone else, is replaced by the ID. */
 #include "person_visible_names.h"
 
 #include "intake.h"

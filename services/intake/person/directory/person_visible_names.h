@@ -1,5 +1,5 @@
 /* person_visible_names.h - what an association's staff may read of the people whom their pages
- * name.  See SPEC.md, "Names for the staff". */
+ * name. */
 #ifndef PERSON_VISIBLE_NAMES_H
 #define PERSON_VISIBLE_NAMES_H
 

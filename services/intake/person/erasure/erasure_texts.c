@@ -1,7 +1,7 @@
 /* Seals free texts about a person, such as reasons and notes, so that erasing the person destroys them.  The key
  * depends on whom a text is about (struct wf_about), so sealing first finds the person and the association behind an
  * event.  The rest of the file opens such texts for showing, and keeps sealed working copies in indexes named
- * "<index>:<id>".  See erasure/SPEC.md. */
+ * "<index>:<id>". */
 #include "erasure_texts.h"
 
 #include "intake_part.h"

@@ -1,4 +1,4 @@
-/* erasure_texts.h - seals free text about a person so that their erasure destroys it.  erasure/SPEC.md. */
+/* erasure_texts.h - seals free text about a person so that their erasure destroys it. */
 #ifndef ERASURE_TEXTS_H
 #define ERASURE_TEXTS_H
 

@@ -3,7 +3,7 @@
  * the record, notifies those who follow the record, and has the key of the sealed texts destroyed.  Portals hear of it
  * only after the key is gone.  In a struct person_erasure, `due` is the time at which it will be carried out, or 0 once
  * it has been; `key_due` is the time to try destroying the key again, or 0; and `is_owed` means that the portals have
- * yet to be told.  See SPEC-erasure.md, "Erasure". */
+ * yet to be told.  See SPEC.md, "Erasure". */
 #include "person_belonging_core.h"
 #include "person_rules.h"
 #include "wf_staff.h"

@@ -1,7 +1,7 @@
 /* Seals names, addresses, and profiles under the person's key before an event is journaled.  Each message's function
  * takes the payload as it arrived and writes the form to be journaled into `kept`, with a sealed name or address in
  * hexadecimal.  Every record has its own key, so what comes from a joined record is opened with that record's key and
- * sealed again with this one's.  See SPEC.md, "Sealing". */
+ * sealed again with this one's. */
 #include "person_seal.h"
 
 #include "intake.h"

@@ -1,5 +1,4 @@
-/* person_seal.h - seals personal data in messages.  Sealed text fields are hexadecimal.  See
- * SPEC.md, "Sealing". */
+/* person_seal.h - seals personal data in messages.  Sealed text fields are hexadecimal. */
 #ifndef PERSON_SEAL_H
 #define PERSON_SEAL_H
 

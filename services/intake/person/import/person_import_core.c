@@ -1,5 +1,4 @@
-/* An import's claim on a person's record, and whether the import is released.  See
- * SPEC-identity.md, "Finding existing people". */
+/* An import's claim on a person's record, and whether the import is released. */
 #include "person_belonging_core.h"
 #include "person_rules.h"
 

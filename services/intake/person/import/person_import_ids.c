@@ -1,8 +1,7 @@
 /* Chooses the record ID for a row of an imported list.  All associations share one space of IDs, so the number on a
  * list may already be someone else's.  person_number_of() uses that number if its record can be this row's person, and
  * otherwise makes an ID from a keyed hash of the number, or of the name and address, so that a later list finds the
- * same record.  The last section answers the terminal's questions about whose an ID is.  See SPEC-identity.md, "Finding
- * existing people". */
+ * same record.  The last section answers the terminal's questions about whose an ID is. */
 #include "person_import_ids.h"
 
 #include "person_belonging_core.h"

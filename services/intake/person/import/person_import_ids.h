@@ -1,6 +1,6 @@
 /* person_import_ids.h - the ID that a row of an association's list gets, in the workspace and in
  * the terminal.  The number on a list is the association's own, so it never leads to someone else's
- * record.  See SPEC-identity.md, "Finding existing people". */
+ * record. */
 #ifndef PERSON_IMPORT_IDS_H
 #define PERSON_IMPORT_IDS_H
 

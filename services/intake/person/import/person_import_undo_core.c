@@ -2,7 +2,7 @@
  * person_track_import_changes() runs after each applied rule.  For an import's event, it saves the former value of each
  * changed part (membership, phone number, mailing address, email address, or name) as a struct person_change.  When
  * another event changes or confirms a part, the saved value is forgotten, so that an Undo never overwrites newer data.
- * PERSON_PART_RECORD marks a record that the import itself created.  See SPEC-identity.md, "What imports replaced". */
+ * PERSON_PART_RECORD marks a record that the import itself created. */
 #include "person_rules.h"
 #include "wf_bulk_key.h"
 

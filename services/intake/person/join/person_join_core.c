@@ -6,7 +6,7 @@
  *
  * A join by staff takes the first two steps twice.  The first time, the other record only keeps the order, which can
  * be undone there.  When that is due, the record sends it to the first one again (person_rule_join_due).  See
- * SPEC-identity.md, "Two records of one person". */
+ * SPEC.md, "Two records of one person". */
 #include "person_belonging_core.h"
 #include "person_rules.h"
 #include "wf_staff.h"

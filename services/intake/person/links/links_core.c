@@ -1,7 +1,6 @@
 /* The machine of a page of links.  A link subscribes an application, a paper, or another person to a person's record,
  * and the links that do not fit that record are kept on pages.  An event either adds or ends one link, or is a change
- * of the person that goes to the matching links.  A page that has overflowed passes events on to the next.  See
- * SPEC.md, "Links". */
+ * of the person that goes to the matching links.  A page that has overflowed passes events on to the next. */
 #include "links_core.h"
 
 #include <string.h>

@@ -1,5 +1,5 @@
 /* links_core.h - a page of a busy person's links, which forwards the person's changes to each link.
- * A full page overflows into another.  Pure.  See SPEC.md, "Links". */
+ * A full page overflows into another.  Pure. */
 #ifndef LINKS_CORE_H
 #define LINKS_CORE_H
 

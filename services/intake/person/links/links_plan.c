@@ -1,7 +1,6 @@
 /* Connects the machine in links_core.c to the runtime: its stored fields, its one message (LinksTold), and what it
  * sends.  A page of links holds the subscriptions that do not fit a person's record.  The event keeps its message
- * packed, so that the plan can pass the person's facts to each link, and the whole message to the next page.  See
- * SPEC.md, "Links". */
+ * packed, so that the plan can pass the person's facts to each link, and the whole message to the next page. */
 
 #include "links_core.h"
 #include "outcome_plan.h"

@@ -2,8 +2,7 @@
  * a role, such as applicant or rater.  The record answers a new link with the person's facts, and other rules call
  * person_notify_links() when those change.  Links beyond PERSON_OWN_LINKS go to separate pages, except the person's own
  * applications; `pages` has a bit for each page in use.  Two further lists are kept here: `opposed`, the applications
- * with a rating against the person, and `joint`, the open applications of all records that were joined.  See SPEC.md,
- * "Links". */
+ * with a rating against the person, and `joint`, the open applications of all records that were joined. */
 #include "person_rules.h"
 
 #include "hash/wf_fnv.h"

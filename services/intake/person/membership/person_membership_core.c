@@ -1,7 +1,7 @@
 /* The rules for a person's memberships in associations, and for their enrollments as a reviewer.  The record keeps
  * one end date of membership for each association.  A change goes to the person's standing and applications there,
  * and to those at any association whose policy accepts a membership elsewhere.  apply_end_date() decides between
- * dates that conflict or arrive late.  See SPEC.md, "Standing". */
+ * dates that conflict or arrive late. */
 #include "person_rules.h"
 
 #include <string.h>

@@ -2,7 +2,7 @@
  * for different people.  A claim holds the finding for one of them: open, same, or different.  The evidence is the name
  * and address that a portal sends, which intake compares with the stored ones before the core runs (`sender.is_alike`).
  * A match proves the same person, though a name alone does so only if the record has no address.  If both differ, the
- * portal means someone else.  An operator can also rule either way.  See SPEC-identity.md, "One ID, two people". */
+ * portal means someone else.  An operator can also rule either way.  See SPEC.md, "One ID, two people". */
 #include "person_belonging_core.h"
 #include "person_rules.h"
 

@@ -1,7 +1,7 @@
 /* Holds an association's letters while its portal may mean someone else by the person's ID, so that they do not reach a
  * stranger.  A hold names the association, and the portal that raised the doubt.  When it ends, rating requests that it
  * may have stopped are sent again.  `noticed_at` is the time from which a hold may have stopped one.  See
- * SPEC-identity.md, "One ID, two people". */
+ * SPEC.md, "One ID, two people". */
 #include "person_belonging_core.h"
 #include "person_rules.h"
 

@@ -2,7 +2,7 @@
  * it with `endorsectl people mixed`, and it raises the condition `people-mixed`.  The list is in memory and is
  * refreshed every few seconds.  A row's finding is "unproven" (nothing shows yet that the association means this
  * person), "left" (it means someone else, but still has an open case here), or "refused" (a portal was found to mean
- * someone else).  See SPEC-identity.md, "One ID, two people". */
+ * someone else).  See SPEC.md, "One ID, two people". */
 #include "person_mixed_records.h"
 
 #include "intake.h"

@@ -1,5 +1,5 @@
 /* person_mixed_records.h - the records that may mix two people, for `status` and `endorsectl people
- * mixed`.  See SPEC-identity.md, "One ID, two people". */
+ * mixed`.  See SPEC.md, "One ID, two people". */
 #ifndef PERSON_MIXED_RECORDS_H
 #define PERSON_MIXED_RECORDS_H
 

@@ -1,7 +1,6 @@
 /* Keeps the indexes behind the status lists, from which a verifier learns whether a credential still holds.  When a
  * standing changes, badge_index() gives an active endorsement its number in the association's lists, and sets or clears
- * its bits for "suspended" and "revoked".  A standing's `ended` counts how often its credential has been revoked.  See
- * registry/badge/SPEC.md, "What is kept". */
+ * its bits for "suspended" and "revoked".  A standing's `ended` counts how often its credential has been revoked. */
 #include "badge_index.h"
 
 #include <stdio.h>

@@ -1,5 +1,4 @@
-/* badge_index.h - what the commit of a standing's change notes for the status lists of credentials.
- * See registry/badge/SPEC.md, "What is kept". */
+/* badge_index.h - what the commit of a standing's change notes for the status lists of credentials. */
 #ifndef BADGE_INDEX_H
 #define BADGE_INDEX_H
 

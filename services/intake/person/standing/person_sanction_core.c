@@ -1,4 +1,4 @@
-/* What the person's applications must know of a sanction.  See SPEC.md, "Standing". */
+/* What the person's applications must know of a sanction. */
 #include "person_rules.h"
 
 #include <string.h>

@@ -1,5 +1,4 @@
-/* person_sanction_notices.h - which associations are told that another has sanctioned a person.  See SPEC.md,
- * "Standing". */
+/* person_sanction_notices.h - which associations are told that another has sanctioned a person. */
 #ifndef PERSON_SANCTION_NOTICES_H
 #define PERSON_SANCTION_NOTICES_H
 

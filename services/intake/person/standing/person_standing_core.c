@@ -2,7 +2,7 @@
  * endorsements at one association.  The record passes payments, renewals, and other such facts on to it, and renewal
  * reports each change back.  From those reports the record keeps a struct person_standing for each endorsement,
  * notifies the portals, and maintains the spans: the periods in which the person was endorsed, which decide whether
- * their ratings and supervision count.  See SPEC.md, "Standing" and "Endorsements of raters and providers". */
+ * their ratings and supervision count.  See SPEC.md, "Endorsements of raters and providers". */
 #include "person_belonging_core.h"
 #include "person_rules.h"
 #include "person_transfer_core.h"

@@ -1,5 +1,4 @@
-/* person_transfer_core.h - takes back the access that a transfer gave, once it is undone.  Pure.  See SPEC.md,
- * "Standing". */
+/* person_transfer_core.h - takes back the access that a transfer gave, once it is undone.  Pure. */
 #ifndef PERSON_TRANSFER_CORE_H
 #define PERSON_TRANSFER_CORE_H
 

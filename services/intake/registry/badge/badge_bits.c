@@ -1,7 +1,6 @@
 /* Builds the bitstring of a status list, in which a verifier looks up whether a credential is revoked or suspended.
  * There is a list for each association and partition.  One index gives each credential its number in the list, and
- * another names those whose bit is set.  The bits are compressed with gzip and encoded as base64url.  See SPEC.md, "The
- * status list".  The one place that knows zlib. */
+ * another names those whose bit is set.  The bits are compressed with gzip and encoded as base64url.  The one place that knows zlib. */
 #include "badge.h"
 
 #include "wf_error.h"

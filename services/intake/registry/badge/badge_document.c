@@ -1,6 +1,5 @@
 /* Builds the unsigned JSON of a credential, its issuer's profile, the public keys, and a status list.  The members are
- * those of Open Badges 3.0 and Bitstring Status List 1.0.  badge_answers.c signs the credentials and the lists as JWTs.
- * See SPEC.md, "The credential" and "The status list". */
+ * those of Open Badges 3.0 and Bitstring Status List 1.0.  badge_answers.c signs the credentials and the lists as JWTs. */
 #include "badge.h"
 
 #include "wf_category_names.h"

@@ -1,4 +1,4 @@
-/* listing_core.h - what a person lets the registry show beside their name; pure.  SPEC.md. */
+/* listing_core.h - what a person lets the registry show beside their name; pure. */
 #ifndef LISTING_CORE_H
 #define LISTING_CORE_H
 

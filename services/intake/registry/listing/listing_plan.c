@@ -23,6 +23,7 @@ static void send_link(struct wf_plan *plan, const struct listing_event *event,
     wf_plan_mail(plan, 0, mail, NULL, 0);
 }
 
+/* The index "listings" maps the entry's handle to "<person> <shows the number: 0 or 1> <sealed location>". */
 static void index_choice(struct wf_plan *plan, const struct listing_event *event)
 {
     g_autofree char *value = g_strdup_printf("%s %d %s", event->person, event->choice.shows_number,

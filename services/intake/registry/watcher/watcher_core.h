@@ -1,4 +1,4 @@
-/* watcher_core.h - one email address that asked to hear when registry entries change; pure.  SPEC.md. */
+/* watcher_core.h - one email address that asked to hear when registry entries change; pure. */
 #ifndef WATCHER_CORE_H
 #define WATCHER_CORE_H
 

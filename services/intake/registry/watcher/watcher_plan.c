@@ -64,7 +64,8 @@ static void send_link(struct wf_plan *plan, const struct watcher_event *event, u
     wf_plan_mail(plan, 0, mail, NULL, 0);
 }
 
-/* Puts the watch into the index "watches" if it `stays`, and otherwise drops it from there. */
+/* Puts the watch into the index "watches" if it `stays`, and otherwise drops it from there.  The index maps
+ * "<watcher> <number>" to "<association> <handle> <status last seen>", where 0 means an unconfirmed watch. */
 static void index_watch(struct wf_plan *plan, const char *id, const struct watch *watch, bool stays)
 {
     g_autofree char *member = g_strdup_printf("%s %u", id, watch->number);

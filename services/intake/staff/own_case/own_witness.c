@@ -1,7 +1,7 @@
 /* Brings in a second person where a staff member could clear the way to their own case.  A record with the member's
  * name stays closed to them until someone else confirms that it is not theirs.  This file finds who may confirm that,
  * and whom to email when the member denies a record, or gives a role while they have a case of their own.  If no
- * colleague can confirm, own_turn() raises a condition for operators.  See account/SPEC.md, "Own cases". */
+ * colleague can confirm, own_turn() raises a condition for operators.  See SPEC.md, "Own cases". */
 #include "own_witness.h"
 
 #include "person_directory.h"

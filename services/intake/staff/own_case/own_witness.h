@@ -1,5 +1,5 @@
 /* own_witness.h - who vouches for a staff member's word on their own case, and the gate that keeps them
- * off it.  account/SPEC.md, "Own cases". */
+ * off it.  SPEC.md, "Own cases". */
 #ifndef OWN_WITNESS_H
 #define OWN_WITNESS_H
 

@@ -1,4 +1,4 @@
-/* restores.h - what staff are told after a restore.  SPEC.md. */
+/* restores.h - what staff are told after a restore. */
 #ifndef RESTORES_H
 #define RESTORES_H
 

@@ -1,4 +1,4 @@
-/* restores_core.h - the restores of which a scope was told, and who has dealt with each; pure.  SPEC.md.
+/* restores_core.h - the restores of which a scope was told, and who has dealt with each; pure.
  *
  * It has one state, so it has no grid. */
 #ifndef RESTORES_CORE_H
