@@ -2,7 +2,13 @@
 # secrets.sh - the secrets of an installation: one file for each program, with only what that program needs.
 # shellcheck disable=SC2154 # state.sh says what is set
 
-random_hex() { od -An -tx1 -N"$1" /dev/urandom | tr -d ' \n'; }
+# Leaves 32 random bytes in $secret, in hex.  A first start needs dozens, so they are read in bulk.  Never call this in a
+# subshell, which would leave its digits for the next secret too.
+new_secret() {
+    [ -n "$unused_digits" ] || unused_digits=$(od -An -v -tx1 -N1024 /dev/urandom | tr -d ' \n')
+    secret=${unused_digits:0:64} unused_digits=${unused_digits:64}
+    [ ${#secret} = 64 ] || fail 75 "cannot read random bytes from /dev/urandom"
+}
 
 # Which programs hold each secret.  The values are created at the first start and never change.
 # A rotation adds lines beside them (common/seal/wf_keyring.h).
@@ -66,11 +72,13 @@ take_pending_keys() {
 drop_checksum() { ! has_secret '#sha256' "$1" || sed -i '/^#sha256 /d' "$1"; }
 
 make_secrets() {
-    local folder=$state_dir/secrets name program holders has_rings=yes
+    local folder=$state_dir/secrets name program holders has_rings=yes unused_digits=""
     umask 077
     [ ! -f "$folder/pending-keys" ] || take_pending_keys 7<"$state_dir"
     for name in $spokes endorsectl admin; do
-        [ -f "$folder/$name.secrets" ] || printf 'redis-password %s\n' "$(random_hex 32)" >"$folder/$name.secrets"
+        [ ! -f "$folder/$name.secrets" ] || continue
+        new_secret
+        printf 'redis-password %s\n' "$secret" >"$folder/$name.secrets"
     done
     grep -qE '^[[:space:]]*[^[:space:]]+\.' "$folder"/*.secrets || [ $? != 1 ] || has_rings=""
     while read -r name holders; do
@@ -79,7 +87,7 @@ make_secrets() {
             [ -f "$folder/$program.secrets" ] || continue # not part of this installation
             has_secret "$name" "$folder/$program.secrets" || {
                 # shellcheck disable=SC2086 # a list of programs
-                value=${value:-$(known_value "$name" $holders)}
+                [ -n "$value" ] || { find_or_make_secret "$name" $holders; value=$secret; }
                 [ -z "$has_rings" ] ||
                     rings=$(awk -v ring="$name." 'index($1, ring) == 1 && !seen[$1]++' "$folder"/*.secrets)
                 drop_checksum "$folder/$program.secrets"
@@ -139,16 +147,13 @@ add_pretend_checkout() {
     has_secret stripe-key-example "$file" || echo "stripe-key-example pretend" >>"$file"
 }
 
-known_value() { # the value that a holder has already, or a new one
-    local name=$1 program
-    shift
-    for program in "$@"; do
-        if has_secret "$name" "$state_dir/secrets/$program.secrets" 2>/dev/null; then
-            printf '%s\n' "$secret"
-            return
-        fi
+# Leaves in $secret the value that a holder has already, or a new one.
+find_or_make_secret() { # find_or_make_secret NAME HOLDER...
+    local program
+    for program in "${@:2}"; do
+        ! has_secret "$1" "$state_dir/secrets/$program.secrets" 2>/dev/null || return 0
     done
-    random_hex 32
+    new_secret
 }
 
 # New secrets would make the existing data unreadable, and new folders would hide that data is missing.

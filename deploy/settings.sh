@@ -87,7 +87,7 @@ check_settings() { # check_settings SECRETS-FOLDER
     local -A answers
     for name in "${!derived[@]}"; do environment+=("ENDORSE_${name^^}=${derived[$name]}"); done
     for name in $spokes; do # all at once, since each reads the policies
-        exec {each}< <(env "${environment[@]}" "$bin/endorse-$name" --config "$config_file" --state-dir "$state_dir" \
+        exec {each}< <(export "${environment[@]}" && "$bin/endorse-$name" --config "$config_file" --state-dir "$state_dir" \
             --secrets-file "$1/$name.secrets" --check-config yes 2>&1 && echo passed)
         answers[$name]=$each
     done
@@ -117,10 +117,10 @@ write_settings() {
 # Prints every setting commented out, with its description and default.  A wrong value in the environment would cut
 # the list short.
 print_settings() {
-    local name
-    env -i "$bin/endorse-intake" --print-config | sed '/^# ---- endorse-/,$d'
+    local name text shared="" own_part='# ---- endorse-'
     for name in $spokes; do
-        echo
-        env -i "$bin/endorse-$name" --print-config | sed -n '/^# ---- endorse-/,$p'
+        text=$(exec -c "$bin/endorse-$name" --print-config)
+        [ -n "$shared" ] || printf '%s' "${shared:=${text%%"$own_part"*}}"
+        printf '\n%s\n' "$own_part${text#*"$own_part"}"
     done
 }

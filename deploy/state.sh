@@ -146,17 +146,18 @@ admin_redis() {
 # An inactive registry that a new store has from its first day needs no coordinator's confirmation
 # (common/domain/branding/wf_branding.h).  An own policy file hides the shipped one of its name.
 note_inactive_registries() {
-    local folders folder file
+    local folders folder file files=()
     local -A seen
     IFS=: read -ra folders <<<"$(folder_list policy_dir)"
     for folder in "${folders[@]}"; do
         for file in "$folder"/*.conf; do
-            [ -z "${seen[${file##*/}]:-}" ] || continue
+            [ -n "${seen[${file##*/}]:-}" ] || files+=("$file")
             seen[${file##*/}]=1
-            ! grep -qsE '^[^#]*shows_inactive *= *"?true' "$file" ||
-                admin_redis HSET '{intake:0}:x:h:face:inactive-from-start' "$(basename "$file" .conf)" 1 >/dev/null
         done
     done
+    while IFS= read -rd "" file; do
+        admin_redis HSET '{intake:0}:x:h:face:inactive-from-start' "$(basename "$file" .conf)" 1 >/dev/null </dev/null
+    done < <(grep -lsZE '^[^#]*shows_inactive *= *"?true' "${files[@]}")
 }
 
 # Only a new installation marks samples on public pages, since an upgrade must not change those
@@ -168,22 +169,23 @@ mark_new_store() {
 
 # Makes a store that has loaded its data ready for the programs of this release.
 open_store() {
-    local limit build_id
-    refuse_newer "$(admin_redis GET wf:format)"
+    local limit build_id stored_format is_listed="" stored_build=""
+    { read -r stored_format && read -r is_listed && read -r stored_build; } < <(admin_redis MGET wf:format wf:listed wf:build) || true
+    refuse_newer "$stored_format"
     # A full store would refuse the functions, and then accepted work could not finish.
     limit=$(admin_redis CONFIG GET maxmemory | tail -n 1)
     admin_redis CONFIG SET maxmemory 0 >/dev/null
-    admin_redis -e FUNCTION LOAD REPLACE "$(cat "$share/redis/endorse.lua")" >/dev/null ||
+    admin_redis -e FUNCTION LOAD REPLACE "$(<"$share/redis/endorse.lua")" >/dev/null ||
         { stop_all; fail 78 "Redis refused $share/redis/endorse.lua"; }
-    [ -n "$(admin_redis GET wf:listed)" ] || [ -n "$(admin_redis KEYS '{*')" ] || mark_new_store
-    [ -n "$(admin_redis GET wf:listed)" ] ||
-        admin_redis -e EVAL "$(cat "$share/redis/list-applications.lua")" 0 >/dev/null ||
+    [ -n "$is_listed" ] || [ -n "$(admin_redis KEYS '{*')" ] || mark_new_store
+    [ -n "$is_listed" ] ||
+        admin_redis -e EVAL "$(<"$share/redis/list-applications.lua")" 0 >/dev/null ||
         { stop_all; fail 78 "Redis refused $share/redis/list-applications.lua"; }
-    admin_redis -e EVAL "$(cat "$share/redis/list-had-work.lua")" 0 >/dev/null ||
+    admin_redis -e EVAL "$(<"$share/redis/list-had-work.lua")" 0 >/dev/null ||
         { stop_all; fail 78 "Redis refused $share/redis/list-had-work.lua"; }
     build_id=$("$bin/endorse-intake" --build-id)
-    [ "$(admin_redis GET wf:build)" = "$build_id" ] ||
-        admin_redis -e EVAL "$(cat "$share/redis/list-upgrade.lua")" 0 "$build_id" >/dev/null ||
+    [ "$stored_build" = "$build_id" ] ||
+        admin_redis -e EVAL "$(<"$share/redis/list-upgrade.lua")" 0 "$build_id" >/dev/null ||
         { stop_all; fail 78 "Redis refused $share/redis/list-upgrade.lua"; }
     mark_format
     admin_redis CONFIG SET maxmemory "$limit" >/dev/null

@@ -130,21 +130,20 @@ port_is_free() { ! (exec 7<>"/dev/tcp/127.0.0.1/$1") 2>/dev/null; }
 
 # Separate OS users need root, and binaries and state that those users can reach.
 choose_users() {
-    local name
+    local name users=()
     if [ "$(id -u)" != 0 ]; then
         is_container || say "note: not started as root, so all programs share your user; Redis still keeps their keys apart"
         return
     fi
+    for name in $spokes redis; do users+=("endorse-$name"); done
     # Another start may be adding them at the same moment.
     getent group endorse >/dev/null || groupadd --system endorse || getent group endorse >/dev/null
-    for name in $spokes redis; do
-        getent passwd "endorse-$name" >/dev/null || useradd --system --gid endorse --no-create-home \
-            --home-dir /nonexistent --shell /usr/sbin/nologin "endorse-$name" || getent passwd "endorse-$name" >/dev/null
+    getent passwd "${users[@]}" >/dev/null || for name in "${users[@]}"; do
+        getent passwd "$name" >/dev/null || useradd --system --gid endorse --no-create-home \
+            --home-dir /nonexistent --shell /usr/sbin/nologin "$name" || getent passwd "$name" >/dev/null
     done
     chmod 0711 "$state_dir"
-    if s6-setuidgid endorse-intake test -x "$bin/endorse-intake" &&
-        s6-setuidgid endorse-intake test -x "$state_dir" &&
-        s6-setuidgid endorse-intake test -r "$share/programs"; then
+    if s6-setuidgid endorse-intake test -x "$bin/endorse-intake" -a -x "$state_dir" -a -r "$share/programs"; then
         separate_users=yes
     else
         say "note: $share or $state_dir is closed to other users, so all programs run as root;" \
@@ -156,27 +155,8 @@ choose_users() {
 
 quoted() { printf "'%s' " "${@//\'/\'\\\'\'}"; } # for sh
 
-write_service() { # write_service NAME USER NOTIFY-FD COMMAND: only the programs have a NOTIFY-FD
-    local folder=$services_dir/$1 as=""
-    mkdir -p "$folder/log"
-    [ -z "$separate_users" ] || [ -z "$2" ] || as="s6-setuidgid $2"
-    [ -z "$3" ] || echo "$3" >"$folder/notification-fd"
-    echo 40000 >"$folder/timeout-finish"
-    : >"$folder/down" # brought up in order, by us
-    [ -z "$3" ] || [ -p "$folder/pulse" ] || mkfifo "$folder/pulse"
-    # The files started, pid and backoff are overwritten in place, which also works on a full disk.
-    echo 1 >"$folder/backoff"
-    cat >"$folder/run" <<RUN
-#!/bin/sh
-exec 2>&1
-date +%s 1<>started
-printf '%-10s\n' \$\$ 1<>pid
-$([ -z "$3" ] || echo "exec 5<>pulse 3<$(quoted "$state_dir/secrets/${1%.*}.secrets"); set -a; . ../../environment")
-$(if [ "$1" = redis ]; then echo "exec 9>>$(quoted "$state_dir/redis/lock"); flock -w 20 9 || exit 75"; fi)
-exec $as $4
-RUN
-    # Waits 1, 2, 4, ... 30 s while a program keeps dying within ten seconds of its start.  Exit code 78 needs a person.
-    cat >"$folder/finish" <<'FINISH'
+# Waits 1, 2, 4, ... 30 s while a program keeps dying within ten seconds of its start.  Exit code 78 needs a person.
+IFS= read -rd "" finish_script <<'FINISH' || true
 #!/bin/sh
 # Arguments: exit code (256: by a signal), signal.
 log() {
@@ -199,12 +179,28 @@ read -r wait 2>/dev/null <backoff || wait=1
 echo $((wait * 2 > 30 ? 30 : wait * 2)) 1<>backoff
 [ "$1" = 0 ] || sleep "$wait"
 FINISH
-    mkdir -p "$state_dir/log/$1"
-    local outputs=("$state_dir/log/$1")
+
+# Starting processes is most of what a start costs, so write_services does for all services at once what needs one.
+write_service() { # write_service NAME USER NOTIFY-FD COMMAND: only the programs have a NOTIFY-FD
+    local folder=$services_dir/$1 as="" descriptors="" outputs=("$state_dir/log/$1")
+    mkdir -p "$folder/log" "$state_dir/log/$1"
+    [ -z "$separate_users" ] || [ -z "$2" ] || as="s6-setuidgid $2"
+    if [ -n "$3" ]; then
+        echo "$3" >"$folder/notification-fd"
+        descriptors="exec 5<>pulse 3<$(quoted "$state_dir/secrets/${1%.*}.secrets"); set -a; . ../../environment"
+    elif [ "$1" = redis ]; then
+        descriptors="exec 9>>$(quoted "$state_dir/redis/lock"); flock -w 20 9 || exit 75"
+    fi
+    echo 40000 >"$folder/timeout-finish"
+    : >"$folder/down" # brought up in order, by us
+    # The files started, pid and backoff are overwritten in place, which also works on a full disk.
+    echo 1 >"$folder/backoff"
+    printf '%s\n' '#!/bin/sh' 'exec 2>&1' 'date +%s 1<>started' "printf '%-10s\\n' \$\$ 1<>pid" "$descriptors" \
+        "exec $as $4" >"$folder/run"
+    printf '%s' "$finish_script" >"$folder/finish"
     # With 1, s6-log copies to standard output.  The many warnings of Redis about its ACL stay in the file only.
     ! is_container || outputs+=("-Allowing a first arg" 1)
-    printf '#!/bin/sh\nexec s6-log -b n10 s1000000 %s\n' "$(quoted "${outputs[@]}")" >"$folder/log/run"
-    chmod +x "$folder/run" "$folder/finish" "$folder/log/run"
+    { printf '#!/bin/sh\nexec s6-log -b n10 s1000000 ' && quoted "${outputs[@]}" && echo; } >"$folder/log/run"
 }
 
 program_command() { # program_command NAME INSTANCE
@@ -225,9 +221,8 @@ write_member_services() {
 }
 
 write_services() {
-    local name i
+    local name i pulses=()
     rm -rf "$services_dir"
-    mkdir -p "$services_dir"
     if is_member; then
         write_member_services
     else
@@ -236,8 +231,11 @@ write_services() {
     for name in $spokes; do
         for ((i = 0; i < instances[$name]; i++)); do
             write_service "$name.$i" "endorse-$name" 4 "$(program_command "$name" "$i")"
+            pulses+=("$services_dir/$name.$i/pulse")
         done
     done
+    mkfifo "${pulses[@]}"
+    chmod +x "$services_dir"/*/{run,finish,log/run}
 }
 
 # ---- life ----
@@ -253,10 +251,10 @@ start_all() {
     echo $$ >"$run_dir/starter"
     tell_starting
     wait_for "the supervisor" test -p "$services_dir/.s6-svscan/control"
-    wait_for "its services" all_supervised
     log_before=$(wc -c 2>/dev/null <"$state_dir/log/redis/current" || echo 0)
     wait_for "the supervisor of Redis" bring_up "$services_dir/redis"
     if is_member; then # the agent starts the rest, when it is this machine's turn
+        wait_for "the supervisors of the services" all_supervised
         for name in sentinel machine; do wait_for "the supervisor of $name" bring_up "$services_dir/$name"; done
         wait_for_data
     else
@@ -308,7 +306,7 @@ damage() {
 # Waits as long as Redis is loading, and shows its progress.  Names damaged data at once.
 wait_for_data() {
     local log=$state_dir/log/redis/current said since=$SECONDS told=$SECONDS
-    until said=$(admin_redis PING 2>/dev/null) && [ "$said" = PONG ]; do
+    until said="" && [ -S "$run_dir/redis.sock" ] && said=$(admin_redis PING 2>/dev/null) && [ "$said" = PONG ]; do
         if damage >&2; then
             stop_all
             fail 78 "the data in $state_dir/redis is damaged. To mend it, run: endorsectl --state '$state_dir' repair"
@@ -359,12 +357,24 @@ stop_all() {
     say "Stopped."
 }
 
-end_services() {
-    local name folder
-    for name in machine $(awk '/^[a-z]/ { print $4, $1 }' "$share/programs" | sort -sn | cut -d ' ' -f 2) proxy sentinel redis; do
+end_together() { # end_together NAME...
+    local name folder ending=()
+    for name in "$@"; do
         for folder in "$services_dir/$name" "$services_dir/$name".*; do
-            [ -d "$folder" ] && s6-svc -wD -T 10000 -d "$folder" 2>/dev/null || true
+            if [ -d "$folder" ] && s6-svc -d "$folder"; then ending+=("$folder"); fi
         done
+    done
+    [ ${#ending[@]} = 0 ] || s6-svwait -D -t 10000 "${ending[@]}" || true
+} 2>/dev/null
+
+end_services() {
+    local name stop groups=()
+    while read -r name _ _ stop _; do
+        [[ $name != [a-z]* ]] || groups[stop]+=" $name"
+    done <"$share/programs" || true
+    for name in machine "${groups[@]}" proxy sentinel redis; do
+        # shellcheck disable=SC2086 # a list of programs
+        end_together $name
     done
     # If the state folder was deleted, the control pipe is gone too, but a signal still works.
     s6-svscanctl -t "$services_dir" 2>/dev/null || kill -TERM "${svscan_pid:-}" 2>/dev/null || true
