@@ -1,5 +1,5 @@
 /* Answers to `endorsectl exam`.  They never link a reader to a paper, and only a request for a
- * correction reveals that a sheet is locked.  See SPEC.md, "What operations see". */
+ * correction reveals that a sheet is locked. */
 #include "office_board.h"
 
 #include "office_scales.h"

@@ -1,5 +1,4 @@
-/* exam_parts.h - what the machines of endorse-exam share: sizes, sheets, tokens, settings.  Pure.
- * See SPEC.md, "Machines". */
+/* exam_parts.h - what the machines of endorse-exam share: sizes, sheets, tokens, settings.  Pure. */
 #ifndef EXAM_PARTS_H
 #define EXAM_PARTS_H
 
@@ -81,7 +80,7 @@ struct exam_text {
     uint8_t sealed[EXAM_TEXT_MAX];
 };
 
-/* An email to a reader did not leave on time.  See seat/SPEC.md, "A late email". */
+/* An email to a reader did not leave on time. */
 struct exam_delay {
     char reader[EXAM_ID_MAX + 1];
     wf_date due;  /* the deadline that the email names */
@@ -92,7 +91,7 @@ struct exam_delay {
 /* Bits of the wire's OperatorRole. */
 enum { EXAM_COORDINATOR = 1 << 1, EXAM_CHIEF_READER = 1 << 5, EXAM_COMMITTEE = 1 << 6 };
 
-/* Who signed an act, as verified by the shell.  See SPEC.md, "Operators' acts". */
+/* Who signed an act, as verified by the shell. */
 struct exam_operator {
     char id[WF_ID_MAX + 1];
     uint32_t roles; /* bit per proto enum OperatorRole */
@@ -110,8 +109,7 @@ struct exam_policy {
 
 /* Midnight UTC at the end of the day that is `days` after `now`. */
 wf_time exam_end_of_day(wf_time now, int32_t days);
-/* Makes a seat's code: 12 characters from 60 random bits, and a check character.
- * See SPEC.md, "Names". */
+/* Makes a seat's code: 12 characters from 60 random bits, and a check character. */
 void exam_code(const uint8_t random[static 8], char code[static EXAM_CODE + 1]);
 
 #endif

@@ -29,8 +29,7 @@ struct exam_service {
         wf_date on;
         bool repair;
     } last_plan;
-    /* The second implementation; NULL: there is none, and nothing is released.
-     * See recheck/SPEC.md, "The interface". */
+    /* The second implementation; NULL: there is none, and nothing is released. */
     char *(*recheck)(const char *json);
 };
 /* Reads the rule packs and makes the arena; worker, store and policy are set by the caller. */
@@ -60,8 +59,7 @@ int pool_decode(void *service, const ProtobufCMessage *payload, void *event,
                 struct wf_error *error);
 int exam_operator_decode(void *service, const ProtobufCMessage *payload, void *event,
                          struct wf_error *error);
-/* wf_handler.seal of operators' acts: checks the signature and keeps whose it is.
- * See SPEC.md, "Operators' acts". */
+/* wf_handler.seal of operators' acts: checks the signature and keeps whose it is. */
 int exam_seal_act(void *service, const struct wf_event_meta *meta, struct wf_bytes payload,
                   struct wf_buffer *kept, struct wf_error *error);
 
@@ -130,13 +128,11 @@ void exam_perform(void *service, struct wf_worker *worker, const struct wf_addre
 /* At startup: logs the current seed's hash, in case a crash lost the job that announces it, and tells the pool if
  * calibration was turned off. */
 void exam_start_pool(struct exam_service *service, struct wf_worker *worker);
-/* Chooses readers for the pool's empty places, as rows in `planned`.  It is deterministic.
- * See pool/SPEC.md, "The pool". */
+/* Chooses readers for the pool's empty places, as rows in `planned`.  It is deterministic. */
 void pool_choose(const struct pool *pool, wf_date today, bool repair, struct pool_event *planned);
 /* Appends the packed PoolPlanned. */
 void exam_pack_plan(struct pool_event *planned, struct wf_buffer *packed);
-/* Appends the raw events of a paper and its seats as JSON.  WF_NOT_FOUND: no such paper.
- * See recheck/SPEC.md, "Input". */
+/* Appends the raw events of a paper and its seats as JSON.  WF_NOT_FOUND: no such paper. */
 int exam_gate_input(struct exam_service *service, const char *handle, const struct paper *paper,
                     struct wf_buffer *json, struct wf_error *error) WF_MUST_CHECK;
 json_t *exam_gate_pack(const struct adjudicate_pack *pack); /* the "pack" of that JSON */
@@ -147,8 +143,7 @@ bool exam_gate_compare(const struct paper *paper, const char *answer, struct wf_
 bool exam_gate_agrees(struct exam_service *service, const char *handle, const struct paper *paper,
                       char why[static EXAM_CERTIFICATE_MAX + 1]);
 
-/* Statistics of released papers, one row per form; NULL if the store did not answer.
- * See SPEC.md, "What operations see". */
+/* Statistics of released papers, one row per form; NULL if the store did not answer. */
 json_t *exam_stats(struct exam_service *service, struct wf_worker *worker, struct wf_error *error);
 /* exam_agreement.c */
 int exam_answer_agreement(void *service, struct wf_worker *worker, const ProtobufCMessage *payload,

@@ -1,4 +1,4 @@
-/* Assignment of exams to reviewers with heavy-tailed conflicts (services/exam/SPEC.md 4).
+/* Assignment of exams to reviewers with heavy-tailed conflicts.
  *
  * Three sizes, twice: with the same work a reviewer, and with the same hall of reviewers.  What one exam
  * costs is the median of several runs, in processor time; beside it stand two things it cannot do

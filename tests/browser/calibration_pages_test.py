@@ -1,6 +1,6 @@
 #!/usr/bin/python3
 """A calibration in a real browser: among five seats with the same text one is a paper that is released already.  Mail, list, offer, text
-and locked sheet are the same for each, in DOM, bytes and accessible names: the reader cannot tell which it is (exam SPEC 6.9)."""
+and locked sheet are the same for each, in DOM, bytes and accessible names: the reader cannot tell which it is."""
 import re
 
 from browser import Browser

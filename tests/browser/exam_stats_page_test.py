@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""The coordinator's page of agreement (services/exam/SPEC.md 3) in a real browser: the figures of the JSON stand on it, axe-core
+"""The coordinator's page of agreement in a real browser: the figures of the JSON stand on it, axe-core
 finds nothing, nothing is wider than a phone, and it asks nobody for anything."""
 import json
 import os

@@ -1,5 +1,5 @@
 /* links: exam_witness golden_kit wf_exam_service */
-/* What endorse-exam makes of what it is told: papers, their seats and the pool, whole.  services/exam/SPEC.md 6. */
+/* What endorse-exam makes of what it is told: papers, their seats and the pool, whole. */
 #include "check_main.h"
 #include "exam_service.h"
 #include "golden.h"

@@ -1,5 +1,5 @@
 /* links: intake_witness golden_kit intake_world_kit wf_intake wf_intake_core wf_runtime wf_wire wf_policy wf_base wf_materials */
-/* What intake's paper, reader and operator make of what they are told, whole.  intake SPEC 11, 12, 14. */
+/* What intake's paper, reader and operator make of what they are told, whole. */
 #include "check_main.h"
 #include "golden.h"
 #include "intake_paper_gather.h"

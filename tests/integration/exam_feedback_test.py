@@ -1,6 +1,6 @@
 #!/usr/bin/python3
 """Readers who are late get more time, disagree, and give their reasons.  Each text reaches only those whom its form names, the
-examinee gets only what the chief reader approved, and an erasure leaves none of it (exam SPEC 6.15 and 6.16)."""
+examinee gets only what the chief reader approved, and an erasure leaves none of it."""
 import base64
 import datetime
 import re

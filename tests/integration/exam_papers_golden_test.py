@@ -1,6 +1,5 @@
 #!/usr/bin/python3
-"""One paper meets every wait that a chief reader or a committee ends, and passes the release gate after each kind of answer
-(exam SPEC 6.11 to 6.14)."""
+"""One paper meets every wait that a chief reader or a committee ends, and passes the release gate after each kind of answer."""
 import re
 
 from exam_installation import ASSOCIATION

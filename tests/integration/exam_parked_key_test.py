@@ -1,6 +1,6 @@
 #!/usr/bin/python3
 """A paper whose message was parked is read all the same once it is retried: the key of its text waited beside it, and is in no
-journal, neither then nor later (proto SPEC 4.5, exam SPEC 5.4)."""
+journal, neither then nor later (proto SPEC 4.5)."""
 import os
 import secrets
 import shutil

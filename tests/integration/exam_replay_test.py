@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""`endorsectl exam replay` (exam SPEC 6.8): papers come and go through endorse-exam as it runs, a night's repair among them; then an
+"""`endorsectl exam replay`: papers come and go through endorse-exam as it runs, a night's repair among them; then an
 outside auditor has the lines, and the hashes that the log announced meanwhile.  A forger who has the store and makes every
 hash of the journal anew is named by line, paper and reader."""
 import importlib

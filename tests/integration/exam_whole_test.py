@@ -45,7 +45,7 @@ def asked(system, numbers):
 
 
 def check_only_a_coordinator_holds(doors, handle):
-    """An integrity question: readers go on, nothing is released (SPEC 11.2)."""
+    """An integrity question: readers go on, nothing is released."""
     assert doors.run("exam", "hold", handle, "--reason", "two papers are alike", "--as", "rob") != 0
     assert doors.run("exam", "hold", handle, "--reason", "two papers are alike", "--as", "ann") == 0
 

@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""What people are told of practice papers (exam SPEC 6.9): readers, that there are some; the chief reader, how often each reader
+"""What people are told of practice papers: readers, that there are some; the chief reader, how often each reader
 was close, but nothing that gives a paper's verdict."""
 import re
 

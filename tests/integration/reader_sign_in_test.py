@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""No coordinator gets a reader's sign-in, and only their portal or exam staff change an enrollment.  Intake SPEC 12.2."""
+"""No coordinator gets a reader's sign-in, and only their portal or exam staff change an enrollment."""
 import urllib.error
 import uuid
 

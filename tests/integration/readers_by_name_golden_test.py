@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""A chief reader invites readers and looks after them, and readers set their own details.  Intake SPEC 12.4 and 12.5."""
+"""A chief reader invites readers and looks after them, and readers set their own details."""
 import pathlib
 import types
 

@@ -1,6 +1,6 @@
 #!/usr/bin/python3
 """Staff get no papers that their role rules out, whether the role or the enrollment came first, and no one gets the paper of
-someone whose portfolio they could read.  Intake SPEC 12.1."""
+someone whose portfolio they could read."""
 import functools
 
 from exam_installation import ASSOCIATION, PORTAL, Examiner, ExamInstallation

@@ -1,5 +1,5 @@
 """Whoever has every secret of an installation and all that its Redis and its audit copy hold: which sealed texts of exams can
-they read?  Searched byte by byte, whatever field a key may stand in (services/exam/SPEC.md 5.4)."""
+they read?  Searched byte by byte, whatever field a key may stand in."""
 import ctypes
 import hashlib
 import hmac

@@ -1,5 +1,5 @@
 /* links: wf_adjudicate_core exam_recheck jansson */
-/* Two implementations of one SPEC (services/exam/SPEC.md 7) say the same of any pack and any sheets.
+/* Two implementations of the rulebook's exact rules say the same of any pack and any sheets.
  * tests/fault/planted_faults.py builds this file with faults planted in either one: it must notice. */
 #include "adjudicate_core.h"
 #include "check_main.h"

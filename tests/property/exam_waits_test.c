@@ -1,5 +1,5 @@
 /* links: exam_kit */
-/* No paper waits unseen (exam SPEC 6.14).  After a random history everyone falls silent, and each paper must then have
+/* No paper waits unseen.  After a random history everyone falls silent, and each paper must then have
  * ended, or name what it waits for.  Then people do only what those waits ask of them, and every paper must end.
  * The second implementation agrees throughout, whatever comes late. */
 #include "check_main.h"

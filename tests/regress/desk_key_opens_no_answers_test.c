@@ -1,6 +1,6 @@
 /* links: intake_world_kit wf_intake wf_intake_core wf_kit wf_runtime wf_seal wf_policy wf_base */
 /* The desk got the very key under which the answers lie sealed in the journal; wrapped with desk-key it stood in journals too,
- * so that the answers outlived the destruction of the paper's key.  Intake SPEC 11.1. */
+ * so that the answers outlived the destruction of the paper's key. */
 #include "check_main.h"
 #include "intake_world.h"
 #include "paper_key.h"

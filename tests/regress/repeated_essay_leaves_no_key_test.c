@@ -1,6 +1,6 @@
 /* links: intake_world_kit wf_intake wf_intake_core wf_kit wf_runtime wf_wire wf_policy wf_base */
 /* An essay's key is made before the commit can know that the event is a repetition or is refused; such a key
- * stayed for ever, and that of a refused essay could open the answers in the journal.  Intake SPEC 11.1. */
+ * stayed for ever, and that of a refused essay could open the answers in the journal. */
 #include "check_main.h"
 #include "intake_world.h"
 

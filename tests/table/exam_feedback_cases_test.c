@@ -1,6 +1,5 @@
 /* links: wf_exam_service */
-/* Whose words the chief reader gets, and what becomes of their text.
- * See services/exam/office/SPEC.md, "Written feedback". */
+/* Whose words the chief reader gets, and what becomes of their text. */
 #include "check_main.h"
 #include "paper_core.h"
 

@@ -1,5 +1,5 @@
 /* links: wf_exam_service */
-/* When a reader's time ends, and how they get more.  See services/exam/seat/SPEC.md, "More time". */
+/* When a reader's time ends, and how they get more. */
 #include "check_main.h"
 #include "seat_core.h"
 

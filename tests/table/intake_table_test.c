@@ -1,5 +1,5 @@
 /* links: intake_witness case_table_kit wf_intake wf_intake_core wf_policy wf_record wf_port wf_base */
-/* Plays intake_paper.cases, intake_reader.cases, and intake_operator.cases.  intake SPEC 11, 12, 14.
+/* Plays intake_paper.cases, intake_reader.cases, and intake_operator.cases.
  *
  *   given   "in <state>", or "then" to continue from the row above
  *   when    events, separated by ";"; the make_*() functions read their words

@@ -1,5 +1,5 @@
 /* links: wf_runtime wf_kit */
-/* What crosses the border of the blind exam brings no trace of where it came from.  exam SPEC 5.1. */
+/* What crosses the border of the blind exam brings no trace of where it came from. */
 #include "check_main.h"
 #include "wf_plan.h"
 

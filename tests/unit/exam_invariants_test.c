@@ -1,5 +1,5 @@
 /* links: wf_exam_service */
-/* The random histories rely on the invariants of exam SPEC 5.5, so each of them must be able to fail. */
+/* The random histories rely on exam's invariants, so each of them must be able to fail. */
 #include "check_main.h"
 #include "exam_service.h"
 

@@ -1,5 +1,5 @@
 /* links: exam_recheck jansson */
-/* What the second implementation refuses as unsound, clause by clause of services/exam/SPEC.md 7.2.
+/* What the second implementation refuses as unsound, clause by clause of the rulebook's list.
  * Every case changes one thing in an input that is sound, so that nothing else can be the reason. */
 #include "check_main.h"
 #include "recheck.h"

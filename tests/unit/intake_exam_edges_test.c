@@ -1,5 +1,5 @@
 /* links: wf_intake wf_intake_core wf_base wf_port */
-/* Intake's papers and readers at their limits, which no short history reaches.  Intake SPEC 11 and 12. */
+/* Intake's papers and readers at their limits, which no short history reaches. */
 #include "check_main.h"
 #include "reader_core.h"
 

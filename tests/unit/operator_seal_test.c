@@ -1,5 +1,5 @@
 /* links: wf_seal wf_base */
-/* The signature under a human act.  exam SPEC 5.6. */
+/* The signature under a human act. */
 #include "check_main.h"
 #include "wf_operator_seal.h"
 

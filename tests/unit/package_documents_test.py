@@ -8,7 +8,7 @@ RELEASED = """README.md container/README.md exam/README.md keys/README.md mail/R
     manual/mixed-records.md manual/personal-data.md manual/portals.md manual/public.md manual/repair.md manual/restore.md
     manual/rules.md manual/settings.md manual/space.md manual/staff.md manual/status.md manual/upgrade.md
     reference/common/base/wf_log_ids.def reference/common/domain/import/SPEC.md reference/services/admin/canary/SPEC.md
-    reference/services/courier/SPEC-mail.md reference/services/exam/SPEC-files.md reference/services/exam/SPEC.md
+    reference/services/courier/SPEC-mail.md manual/rulebook/exams.md reference/services/exam/SPEC.md
     reference/services/intake/account/SPEC.md reference/services/intake/bulk/SPEC.md
     reference/services/intake/person/SPEC-identity.md reference/services/intake/staff/branding/SPEC.md
     reference/services/renewal/SPEC.md reference/services/renewal/docs/account.md reference/services/renewal/docs/delays.md

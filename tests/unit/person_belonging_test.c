@@ -669,7 +669,6 @@ static const char *invite(const char *actor, bool is_first, uint8_t name, uint8_
     return step();
 }
 
-/* SPEC 12.4. */
 START_TEST(an_invited_reader_belongs_to_the_office_that_invited_them)
 {
     ck_assert_str_eq(invite(STAFF_ONE, true, ALICE, ALICE), "none");

@@ -1,6 +1,5 @@
 /* wf_exam_feedback.h - what readers and the chief reader write about a paper.  Each text is sealed
- * under the key of the paper's text, which the writer's erasure destroys, and which exam lacks.
- * See services/exam/office/SPEC.md, "Written feedback". */
+ * under the key of the paper's text, which the writer's erasure destroys, and which exam lacks. */
 #ifndef WF_EXAM_FEEDBACK_H
 #define WF_EXAM_FEEDBACK_H
 

@@ -14,7 +14,7 @@ FORM, LANGUAGE = "canary-1", "qaa"  # deploy/exam/forms/canary-1.conf; "qaa" is 
 FAILS = {f"trait{i}": 1 for i in range(1, 5)}  # the canary must never be endorsed
 FAILS_LESS = dict.fromkeys(FAILS, 3)  # beside FAILS, it takes a third reader
 READERS = 2
-REDACTOR = "canary-redactor"  # intake SPEC 14.3
+REDACTOR = "canary-redactor"
 
 
 class Stopped(Exception):

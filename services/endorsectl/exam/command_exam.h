@@ -10,8 +10,7 @@ int ctl_exam_stats_running(struct ctl *ctl, struct wf_error *error);
 int ctl_exam_reader(struct ctl *ctl, const char *reader, struct wf_error *error) WF_MUST_CHECK;
 
 /* A new array of the readers and redactors at the exam desk: the rows of one person or, with "", of
- * all redactors and of readers with an unconfirmed address. NULL on error.
- * See services/intake/exam/reader/SPEC.md, "Who cannot sign in". */
+ * all redactors and of readers with an unconfirmed address. NULL on error. */
 json_t *ctl_desk_people(struct ctl *ctl, const char *person, struct wf_error *error);
 /* Says on standard error what the person's erasure means for the exam desk, if anything. */
 int ctl_desk_warn_of_erasure(struct ctl *ctl, const char *person,

@@ -124,7 +124,7 @@ int ctl_exam_correct(struct ctl *ctl, struct wf_error *error)
             : "The reader may now correct their scores, unless the result is already released.");
 }
 
-/* ---- hold and resume; see services/intake/exam/paper/SPEC.md, "States" ---- */
+/* ---- hold and resume ---- */
 
 static int set_hold(struct ctl *ctl, bool is_on_hold, struct wf_error *error)
 {
@@ -155,8 +155,7 @@ int ctl_exam_resume(struct ctl *ctl, struct wf_error *error)
     return set_hold(ctl, false, error);
 }
 
-/* ---- unblind: two operators, one paper, one hour ----
- * See services/intake/exam/paper/SPEC.md, "Unblinding". */
+/* ---- unblind: two operators, one paper, one hour ---- */
 
 static int request(struct ctl *ctl, const struct ctl_operator *who, const char *handle,
                    struct wf_error *error)

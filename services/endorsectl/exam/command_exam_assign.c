@@ -133,8 +133,7 @@ static json_t *assignment_json(const struct assignment_plan *plan,
     return lines;
 }
 
-/* The mean absolute severity of a pair, in points, before and after balancing. See
- * services/exam/SPEC-files.md, "Assignment". */
+/* The mean absolute severity of a pair, in points, before and after balancing. */
 struct lottery {
     double before, after;
     uint64_t swaps;

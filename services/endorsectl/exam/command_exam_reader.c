@@ -1,5 +1,4 @@
-/* endorsectl exam reader and exam addresses: the people who work at the exam desk. See
- * services/intake/exam/reader/SPEC.md, "Whose reader it is" and "Who cannot sign in". */
+/* endorsectl exam reader and exam addresses: the people who work at the exam desk. */
 #include "command_exam.h"
 #include "ctl_operator.h"
 #include "ctl_portals.h"

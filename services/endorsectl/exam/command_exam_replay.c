@@ -2,8 +2,7 @@
  * drawn with a secret seed whose hash is announced.  The command feeds exam's journal lines to pool_replay, which
  * makes every plan of assignments again and reports the faults, and a "period" for each seed.  This file compares
  * the seeds with the hashes from --announced, and prints the result.  The draws "repeat" if there is no fault, no
- * mismatch of hashes, and no break in the copy.  The command itself is at the end of the file.
- * See services/exam/pool/SPEC.md, "The auditor's replay". */
+ * mismatch of hashes, and no break in the copy.  The command itself is at the end of the file. */
 #include "ctl.h"
 
 #include "audit_verify.h"

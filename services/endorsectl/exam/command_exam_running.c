@@ -1,6 +1,5 @@
 /* endorsectl exam list, show, workload, seed and stats: questions to endorse-exam. Its answers
- * never link a reader to a paper or say how many sheets are in. See services/exam/SPEC.md, "What
- * operations see". */
+ * never link a reader to a paper or say how many sheets are in. */
 #include "command_exam.h"
 #include "ctl_installation.h"
 #include "ctl_judged.h"

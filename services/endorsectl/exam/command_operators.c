@@ -1,5 +1,5 @@
 /* endorsectl operators: who may act on exams. Each has a signing key, whose public half and roles
- * intake keeps. See services/intake/exam/operator/SPEC.md, "Operators". */
+ * intake keeps. */
 #include "command_exam.h"
 #include "ctl_installation.h"
 #include "ctl_operator.h"

@@ -1,4 +1,4 @@
-/* assignment.h - who reads which exam.  See SPEC-files.md, "Assignment".
+/* assignment.h - who reads which exam.
  *
  * A plan is filled exam by exam from a keyed sample, repaired to the least possible maximum load,
  * and improved by swapping pairs.  The same problem and seed give the same plan. */

@@ -1,4 +1,4 @@
-/* Moves readings along alternating paths.  See SPEC-files.md, "Assignment".
+/* Moves readings along alternating paths.
  *
  * A path leads from a reviewer to an exam that they have but have not opened, and from an exam to
  * another reviewer who may read it.  A search visits each exam and reviewer once, and each category

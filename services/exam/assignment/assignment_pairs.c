@@ -1,5 +1,4 @@
 /* Counts how often two reviewers read together, and swaps readers to make that rarer.
- * See SPEC-files.md, "Assignment".
  *
  * A slot of the hash table holds the pair in its high bits and the count in its low bits; 0 is
  * free.  A pair whose count drops to 0 keeps its slot until the table grows, which is cheap because

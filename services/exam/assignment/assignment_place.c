@@ -1,7 +1,7 @@
 /* Gives one exam its readers greedily, without moving any other reading.  The candidates are all eligible reviewers
  * with room or, in a large pool, a random sample of them.  The least loaded is preferred, and then one who has seldom
  * read with the exam's other readers.  The random numbers come from the plan's seed and the exam's handle, so the
- * choice can be replayed.  The entry point is assignment_slot_exam, at the end.  See SPEC-files.md, "Assignment". */
+ * choice can be replayed.  The entry point is assignment_slot_exam, at the end. */
 #include "assignment_inner.h"
 
 #include <sodium.h>

@@ -2,7 +2,7 @@
  * row, starting at first[exam], and reader[slot] is the slot's reviewer or NONE.  Each reviewer's slots form a linked
  * list from head[reviewer]. A reading that is opened cannot move.  A shared token is a conflict of interest, and a
  * "signature" is a 32-bit filter that rules most conflicts out quickly.  An exam is filled greedily first
- * (assignment_place.c), and then by moving other readings (assignment_flow.c).  See SPEC-files.md, "Assignment". */
+ * (assignment_place.c), and then by moving other readings (assignment_flow.c). */
 #include "assignment.h"
 
 #include "assignment_inner.h"

@@ -1,7 +1,6 @@
 /* Reads the JSON file of reviewers and exams that `exam assign` takes, and checks every key and value.  The solver
  * works with numbers, so IDs, categories, and conflict tokens are numbered in the order in which they appear; JSON
- * objects serve as the maps.  All lists share one array, `problem->lists`.  An error says where in the file it is.
- * See SPEC-files.md, "Assignment". */
+ * objects serve as the maps.  All lists share one array, `problem->lists`.  An error says where in the file it is. */
 #include "assignment_problem.h"
 
 #include "wf_table.h"

@@ -1,4 +1,4 @@
-/* assignment_problem.h - an assignment problem as a JSON file.  See SPEC-files.md, "Assignment". */
+/* assignment_problem.h - an assignment problem as a JSON file. */
 #ifndef ASSIGNMENT_PROBLEM_H
 #define ASSIGNMENT_PROBLEM_H
 

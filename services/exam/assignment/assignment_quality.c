@@ -1,4 +1,4 @@
-/* Recounts the quality of a plan, and explains shortages.  See SPEC-files.md, "Assignment". */
+/* Recounts the quality of a plan, and explains shortages. */
 #include "assignment_inner.h"
 
 #include <glib.h>

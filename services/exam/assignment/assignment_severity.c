@@ -1,4 +1,4 @@
-/* Pairs severe readers with lenient ones.  See SPEC-files.md, "Assignment". */
+/* Pairs severe readers with lenient ones. */
 #include "assignment_inner.h"
 
 #include <stdlib.h>

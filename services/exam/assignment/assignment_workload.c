@@ -1,4 +1,4 @@
-/* Lowers the highest utilization.  See SPEC-files.md, "Assignment".
+/* Lowers the highest utilization.
  *
  * Reviewers are kept in a heap with the fullest on top, ties in list order, so a move needs no scan
  * of all reviewers. */

@@ -2,8 +2,7 @@
  * sheets, and its feedback.  Each view_ function takes a JSON question and answers from the board (office_board.c).  A
  * paper's "kinds" are bits for the filters that it matches, such as late or waiting for a vote.  Exam knows no names,
  * so intake adds to each question the token of the asker's "office" (absent for the network), marks for their "own"
- * papers, the "seated" committee accounts, and the marks of all "members".  See SPEC.md, "The chief reader's
- * papers". */
+ * papers, the "seated" committee accounts, and the marks of all "members". */
 #include "office_board.h"
 
 #include "wf_slice.h"

@@ -1,7 +1,6 @@
 /* Keeps the "board": a summary of every paper and its seats in memory, sorted by handle.  The plan of each paper and
  * seat marks it as changed (office_plan_paper and office_plan_seat), and office_board reloads what has changed before
- * it returns the tree.  The same two functions set the times at which a long wait becomes a condition for operators.
- * See SPEC.md, "The chief reader's papers". */
+ * it returns the tree.  The same two functions set the times at which a long wait becomes a condition for operators. */
 #include "office_board.h"
 
 #include "wf_mirror.h"

@@ -1,5 +1,5 @@
 /* office_board.h - all papers and their seats in memory, for the chief reader, the committee, and
- * `exam list`.  See SPEC.md, "The chief reader's papers". */
+ * `exam list`. */
 #ifndef OFFICE_BOARD_H
 #define OFFICE_BOARD_H
 

@@ -1,5 +1,5 @@
 /* Operators' cards from intake, and the check of signed acts against them before they are
- * journaled.  See SPEC.md, "Operators' acts". */
+ * journaled. */
 #include "exam_service.h"
 
 #include "wf_named_field.h"

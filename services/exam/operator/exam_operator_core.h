@@ -1,5 +1,5 @@
 /* exam_operator_core.h - the machine `operator`: the public key and roles of someone who may sign acts.
- * Pure (wf_step.h).  See SPEC.md, "Operators" and "Operators' acts". */
+ * Pure (wf_step.h). */
 #ifndef EXAM_OPERATOR_CORE_H
 #define EXAM_OPERATOR_CORE_H
 

@@ -1,4 +1,4 @@
-/* Who may sit on a paper's committee, and their votes.  See office/SPEC.md, "The committee". */
+/* Who may sit on a paper's committee, and their votes. */
 #include "paper_core.h"
 
 bool paper_is_marked(const char *word, const char *marks)

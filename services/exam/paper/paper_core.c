@@ -5,7 +5,7 @@
  *
  * paper_step runs the rule_ function that paper_transitions.def names for the event and the state.  A rule changes
  * `turn->after` and notes in `turn->effects` what paper_plan.c must send: "orders" go to seats, and `needs` sends the
- * pool the paper's current places.  See SPEC.md, "The paper". */
+ * pool the paper's current places. */
 #include "paper_core.h"
 
 #include "wf_grid.h"
@@ -538,7 +538,7 @@ static struct wf_verdict rule_unseat(const struct paper_turn *turn)
 
 /* Notes whether a reader knows the writer, when it is too late to set their sheet aside.  After a
  * "yes", a committee must vote again, and a released result is in doubt until the chief reader
- * answers.  See office/SPEC.md, "Corrections". */
+ * answers. */
 static struct wf_verdict rule_note(const struct paper_turn *turn)
 {
     struct paper_seat *seat = sender_of(turn);
@@ -673,7 +673,7 @@ static struct wf_verdict rule_keep(const struct paper_turn *turn)
     return wf_applied();
 }
 
-/* ---- operators' acts.  See exam/SPEC.md, "Operators' acts" ---- */
+/* ---- operators' acts ---- */
 
 static bool is_excluded(const struct paper *paper, const char *id)
 {
@@ -1033,8 +1033,7 @@ static struct wf_verdict rule_rescore(const struct paper_turn *turn)
     return appeal(turn, true);
 }
 
-/* Passes a late email's delay on to the reader's seat; they have at most one.
- * See seat/SPEC.md, "A late email". */
+/* Passes a late email's delay on to the reader's seat; they have at most one. */
 static struct wf_verdict rule_pass_delay(const struct paper_turn *turn)
 {
     const struct paper *paper = turn->after;

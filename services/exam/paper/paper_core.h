@@ -1,5 +1,5 @@
 /* paper_core.h - the machine `paper`: one sealed paper from its handle to its result.  Pure
- * (wf_step.h).  See SPEC.md, "The paper". */
+ * (wf_step.h). */
 #ifndef PAPER_CORE_H
 #define PAPER_CORE_H
 
@@ -88,8 +88,7 @@ struct paper_pin {
     bool settled;
 };
 
-/* What a paper can wait for without a deadline that ends the wait.
- * See office/SPEC.md, "What a paper waits for". */
+/* What a paper can wait for without a deadline that ends the wait. */
 enum paper_wait {
 #define PAPER_WAIT(symbol, ...) PAPER_WAITS_##symbol,
 #include "paper_waits.def"
@@ -104,7 +103,7 @@ struct paper_proposal {
     char reason[PAPER_REASON_MAX + 1];
 };
 
-/* The chief reader's text for the examinee.  See office/SPEC.md, "Written feedback". */
+/* The chief reader's text for the examinee. */
 struct paper_feedback {
     uint32_t round;   /* the latest whose result it is about; 0: there is none */
     uint32_t version; /* changes with the text, and with the round */
@@ -262,8 +261,7 @@ bool paper_leaves_out(const struct paper_seat *seat);
 int32_t paper_seat_at(const struct paper *paper, int32_t place);
 /* Whether the reader ever held a seat of it, including a calibration. */
 bool paper_ever_seated(const struct paper *paper, const char *reader);
-/* Whether the paper's result can be used to calibrate other readers.
- * See pool/SPEC.md, "Calibration". */
+/* Whether the paper's result can be used to calibrate other readers. */
 bool paper_calibrates(const struct paper *paper);
 /* The score that a calibration is compared with: the result in hundredths, scaled to one sheet. */
 int64_t paper_key_total(const struct paper *paper);
@@ -276,13 +274,11 @@ bool paper_lacks(const struct paper *paper);
 bool paper_is_reading(const struct paper *paper);
 /* Whether a clerical appeal is recomputing the result.  The pool then chooses no readers. */
 bool paper_is_in_recount(const struct paper *paper);
-/* Whether a committee may decide in place of a reader who cannot be found.
- * See office/SPEC.md, "The committee". */
+/* Whether a committee may decide in place of a reader who cannot be found. */
 bool paper_may_call(const struct paper *paper);
 
 /* ---- paper_waits_core.c ---- */
-/* Whether an unanswered request for a correction holds the paper up.
- * See office/SPEC.md, "Corrections". */
+/* Whether an unanswered request for a correction holds the paper up. */
 bool paper_is_asked(const struct paper *paper);
 /* Whether a reader's request can still change a result that intake already has. */
 bool paper_is_doubted(const struct paper *paper);
@@ -325,10 +321,9 @@ bool paper_rests_on(const struct paper *paper, const struct paper_seat *seat);
 /* Adjudicates this round's locked sheets and marks the seats that count.
  * See exam/SPEC.md, "Rule packs". */
 void paper_compare(struct paper *paper, struct adjudicate_result *result);
-/* Makes the committee's scores the result.  See recheck/SPEC.md, "The result of a round". */
+/* Makes the committee's scores the result. */
 void paper_split(struct paper *paper);
-/* Keeps the earlier result if an appeal would lower it and the pack forbids that.
- * See recheck/SPEC.md, "The result of the paper, and the output". */
+/* Keeps the earlier result if an appeal would lower it and the pack forbids that. */
 void paper_settle(struct paper *paper);
 
 #endif

@@ -1,4 +1,4 @@
-/* The chief reader's text for the examinee.  See office/SPEC.md, "Written feedback". */
+/* The chief reader's text for the examinee. */
 #include "paper_core.h"
 
 /* A reader who turns out to know the writer may have named them. */

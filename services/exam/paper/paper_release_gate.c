@@ -1,7 +1,7 @@
 /* The release gate: before a result is released, a second implementation of the scoring rules (recheck/) must arrive at
  * the same one.  This file reads the journals of the paper and its seats, writes their raw events and the rule pack as
  * JSON, and compares the answer with the paper's own result.  exam_gate_agrees, at the end, is the entry point.  A
- * journal that cannot be read counts as disagreement.  See SPEC.md, "The release gate". */
+ * journal that cannot be read counts as disagreement. */
 #include "exam_service.h"
 
 #include "wf_journal.h"

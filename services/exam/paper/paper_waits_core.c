@@ -1,5 +1,4 @@
-/* What a paper waits for, as the Today page, `exam list`, and the conditions show it.
- * See office/SPEC.md, "What a paper waits for". */
+/* What a paper waits for, as the Today page, `exam list`, and the conditions show it. */
 #include "paper_core.h"
 
 enum { MISSED_TOLD = 2 };

@@ -1,5 +1,5 @@
 /* Measures readers.  Released papers stay on a "shelf", and are "lent" to readers as calibrations that look like
- * real work.  See SPEC.md, "Calibration". */
+ * real work. */
 #include "pool_turn.h"
 
 #include <string.h>

@@ -1,4 +1,4 @@
-/* Takes a reader's new or changed card, and frees the places that they may no longer hold.  See SPEC.md, "The pool". */
+/* Takes a reader's new or changed card, and frees the places that they may no longer hold. */
 #include "pool_turn.h"
 
 #include <string.h>

@@ -2,8 +2,7 @@
  * library, in which a paper is an "exam" and a reader a "reviewer".  If places stay empty, it solves again with more
  * readers: first the "silent" ones, who let an offer expire, and then those whom a paper had passed over.  The result
  * is an event with a row for each choice, and a "certificate" that explains each shortage.  The core checks every row
- * again, and the auditor's replay must get the same result from the same pool.  See SPEC-files.md, "Assignment", and
- * SPEC.md, "The pool". */
+ * again, and the auditor's replay must get the same result from the same pool. */
 #include "assignment.h"
 #include "exam_service.h"
 

@@ -3,7 +3,7 @@
  * which a job computes (pool_choose_readers.c).
  *
  * pool_step runs the pool_rule_ function that pool_transitions.def names for the event.  This file has the step, the
- * deadlines, and the invariants; pool_turn.h says where the other rules are.  See SPEC.md, "The pool". */
+ * deadlines, and the invariants; pool_turn.h says where the other rules are. */
 #include "pool_turn.h"
 
 #include "wf_grid.h"

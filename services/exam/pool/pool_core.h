@@ -1,6 +1,5 @@
 /* pool_core.h - the machine `pool`: who may read, who has capacity, and who reads what.  Pure
- * (wf_step.h).  A job (pool_choose_readers.c) chooses the readers, and the core checks each row.
- * See SPEC.md, "The pool". */
+ * (wf_step.h).  A job (pool_choose_readers.c) chooses the readers, and the core checks each row. */
 #ifndef POOL_CORE_H
 #define POOL_CORE_H
 
@@ -36,10 +35,10 @@ enum {
  * only as long as every version stays as it is.  See SPEC.md, "The auditor's replay". */
 enum {
     POOL_RULES_FIRST,
-    POOL_RULES_FREEING,
-    POOL_RULES_SILENT_LAST,
-    POOL_RULES_SILENT_UNTIL_ANSWER,
-    POOL_RULES_CALIBRATION_ENDS,
+    POOL_RULES_FREEING,             /* An offer that ends unopened no longer bars its reader. */
+    POOL_RULES_SILENT_LAST,         /* Who lets an offer expire comes last, for 30 days. */
+    POOL_RULES_SILENT_UNTIL_ANSWER, /* They come last until they answer. */
+    POOL_RULES_CALIBRATION_ENDS,    /* Turning calibration off frees recalibrating readers. */
     POOL_RULES_NEWEST = POOL_RULES_CALIBRATION_ENDS
 };
 struct pool_rules {

@@ -1,5 +1,5 @@
 /* Takes a paper's report of the readers that it has and needs.  A paper that needs none goes to the shelf or leaves
- * the pool.  See SPEC.md, "The pool". */
+ * the pool. */
 #include "pool_turn.h"
 
 #include <string.h>

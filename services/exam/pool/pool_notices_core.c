@@ -1,5 +1,4 @@
-/* Decides which notices to a reader share one email, and tells the reader's papers when an email is late.  See
- * SPEC.md, "The pool". */
+/* Decides which notices to a reader share one email, and tells the reader's papers when an email is late. */
 #include "pool_turn.h"
 
 #include <string.h>

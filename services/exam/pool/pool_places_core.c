@@ -1,6 +1,5 @@
 /* Gives the places of a paper to readers and takes them back, with what that means for a reader's capacity and for
- * the writers whom they have read.  It also has the rules for readers who are late or decline.  See SPEC.md, "The
- * pool". */
+ * the writers whom they have read.  It also has the rules for readers who are late or decline. */
 #include "pool_turn.h"
 
 #include <string.h>

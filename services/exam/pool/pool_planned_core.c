@@ -1,5 +1,5 @@
 /* Takes a plan that the job computed (pool_choose_readers.c).  The plan comes back as an event, and is used only if
- * the pool has not changed meanwhile.  Every row is checked again.  See SPEC.md, "The pool". */
+ * the pool has not changed meanwhile.  Every row is checked again. */
 #include "pool_turn.h"
 
 static struct pool_slot *slot_of(struct pool *pool, const struct pool_row *row, int32_t *at)

@@ -1,7 +1,7 @@
 /* The pool's tests of who may read a paper and who has room, shared by the pool's machine and the job that chooses
  * readers.  A reader must be qualified, available, new to the writer, and free of conflicts.  Tokens stand for such
  * things as a person or an employer, and one that reader and paper share is a conflict unless operators have "pinned"
- * the reader.  `rules.version` keeps the older rules, so that old plans can be replayed.  See SPEC.md, "The pool". */
+ * the reader.  `rules.version` keeps the older rules, so that old plans can be replayed. */
 #include "pool_core.h"
 
 struct pool_token pool_token_of(const struct exam_token *token)

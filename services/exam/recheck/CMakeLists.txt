@@ -1,2 +1,2 @@
-# The second implementation of an exam's result (SPEC.md): jansson, the limit of criteria, and nothing of services/exam.
+# The second implementation of an exam's result: jansson, the limit of criteria, and nothing of services/exam.
 wf_library(exam_recheck PRIVATE wf_base PkgConfig::JANSSON)

@@ -1,4 +1,4 @@
-/* The entry point: JSON in, JSON out.  See SPEC.md, "The interface". */
+/* The entry point: JSON in, JSON out. */
 #include "recheck.h"
 
 #include "recheck_inner.h"

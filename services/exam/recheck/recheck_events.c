@@ -1,7 +1,7 @@
 /* The input side of the release gate's second implementation.  It reads the JSON events of a paper, which give its
  * rounds and any committee's points, and those of each seat, which give its sheet.  recheck_settle then finds the one
  * sheet that counts in each place of each round.  On input that cannot be right, a function records why with
- * recheck_unsound, and returns false.  See SPEC.md, "Input" and "Which sheets count". */
+ * recheck_unsound, and returns false. */
 #include "recheck_inner.h"
 
 #include <string.h>

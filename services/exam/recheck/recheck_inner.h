@@ -1,5 +1,4 @@
-/* recheck_inner.h - what the parser hands to the rules.  See SPEC.md, "Input" and
- * "Which sheets count". */
+/* recheck_inner.h - what the parser hands to the rules. */
 #ifndef RECHECK_INNER_H
 #define RECHECK_INNER_H
 
@@ -64,8 +63,7 @@ struct recheck_exam {
     char why[256]; /* empty while everything is sound */
 };
 
-/* The result of one round, or of the paper after all rounds.  See SPEC.md, "The result of a round"
- * and "The result of the paper, and the output". */
+/* The result of one round, or of the paper after all rounds. */
 struct recheck_result {
     const char *path;
     bool exists, passed, kept;

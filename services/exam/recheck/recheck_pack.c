@@ -1,4 +1,4 @@
-/* Reads the rule pack.  See SPEC.md, "Input". */
+/* Reads the rule pack. */
 #include "recheck_inner.h"
 
 #include <stdio.h>

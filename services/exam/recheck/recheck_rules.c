@@ -1,6 +1,6 @@
-/* Computes the result, in the SPEC's numbered steps.  An "amount" is a total, or the points of one
- * criterion, of the sheets a, b, and c.  See SPEC.md, "The result of a round" and
- * "The result of the paper, and the output". */
+/* Computes the result, in the rulebook's numbered steps.  An "amount" is a total, or the points of one
+ * criterion, of the sheets a, b, and c.
+ * See deploy/manual/rulebook/exams.md, "The result of a round". */
 #include "recheck_inner.h"
 
 #include <stdlib.h>

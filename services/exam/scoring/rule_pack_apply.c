@@ -1,6 +1,6 @@
 /* Tries a rule pack, the rules that turn readers' scores into a result, on a file of recorded readings.  Each row
  * becomes up to three sheets for adjudicate().  The counts say how often a third reading was wanted and why, and how
- * often the result matches the score that the file recorded.  See SPEC-files.md, "Score files". */
+ * often the result matches the score that the file recorded. */
 #include "rule_pack_apply.h"
 
 #include <stdlib.h>

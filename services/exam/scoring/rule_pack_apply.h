@@ -1,5 +1,4 @@
-/* rule_pack_apply.h - a rule pack over a file of recorded readings.
- * See SPEC-files.md, "Score files". */
+/* rule_pack_apply.h - a rule pack over a file of recorded readings. */
 #ifndef RULE_PACK_APPLY_H
 #define RULE_PACK_APPLY_H
 

@@ -1,8 +1,7 @@
 /* Reads a table of readers' scores for the exam's statistics and for trying rule packs.  The header decides the shape:
  * recorded readings, with up to three readers for each essay, or a "crossed" table, in which every reader scored every
  * exam.  The files come from spreadsheets, so headings match regardless of case and punctuation, and title and summary
- * rows are skipped.  A bad cell is an error with its line; a doubtful row gets a warning.  See SPEC-files.md, "Score
- * files". */
+ * rows are skipped.  A bad cell is an error with its line; a doubtful row gets a warning. */
 #include "scores_file.h"
 
 #include "wf_table.h"

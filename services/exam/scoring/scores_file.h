@@ -1,4 +1,4 @@
-/* scores_file.h - files of readers' scores, row by row.  See SPEC-files.md, "Score files".
+/* scores_file.h - files of readers' scores, row by row.
  *
  * Two shapes: recorded readings (essay_id, essay_set, rater<1-3>_domain<1-2>,
  * rater<1-3>_trait<1-12>, domain<1-2>_score) and fully crossed tables (a name, then rater_1 to

@@ -4,7 +4,7 @@
  * calibration is a seat on a released paper: it looks the same to the reader, but its result goes to the pool.
  *
  * seat_step runs the rule_ function that seat_transitions.def names for the event and the state.  A rule changes
- * `step->after`, and notes in `step->effects` what seat_plan.c must send.  See SPEC.md, "The seat". */
+ * `step->after`, and notes in `step->effects` what seat_plan.c must send. */
 #include "seat_core.h"
 
 #include "wf_grid.h"
@@ -208,8 +208,7 @@ static struct wf_verdict rule_offer(const struct step *step)
     return wf_applied();
 }
 
-/* A paper that was begun stays with its reader until the pool has another for it.
- * See SPEC.md, "More time". */
+/* A paper that was begun stays with its reader until the pool has another for it. */
 static struct wf_verdict run_out(const struct step *step)
 {
     struct seat *seat = step->after;
@@ -270,8 +269,7 @@ static struct wf_verdict close_at_desk(const struct step *step, enum seat_state_
     return enter(step, state);
 }
 
-/* A calibration is good if its total is within the pack's tolerance of the released result.
- * See pool/SPEC.md, "Calibration". */
+/* A calibration is good if its total is within the pack's tolerance of the released result. */
 static struct wf_verdict judge(const struct step *step)
 {
     const struct seat *seat = step->after;
@@ -388,8 +386,7 @@ static struct wf_verdict rule_resume(const struct step *step)
 
 /* Deadlines stop while an email is late, and are then extended: if an offer of March 1 leaves on
  * March 3, a deadline of March 6 becomes March 8.  Counting from the deadline at the time of the
- * notice gives those days only once if two emails were late together.
- * See SPEC.md, "A late email". */
+ * notice gives those days only once if two emails were late together. */
 static struct wf_verdict rule_delay(const struct step *step)
 {
     const struct exam_delay *delay = &step->event->delay;
@@ -440,7 +437,7 @@ static struct wf_verdict rule_count(const struct step *step)
     return enter(step, SEAT_COUNTED);
 }
 
-/* ---- corrections.  See office/SPEC.md, "Corrections" ---- */
+/* ---- corrections ---- */
 
 static struct wf_verdict rule_ask(const struct step *step)
 {
@@ -556,7 +553,7 @@ static struct wf_verdict rule_rescored(const struct step *step)
     return answer_request(step, SEAT_NOTICE_NOTHING, "rescored");
 }
 
-/* ---- a late reader.  See office/SPEC.md, "The chief reader's papers" ---- */
+/* ---- a late reader ---- */
 
 static struct wf_verdict rule_remind(const struct step *step)
 {
@@ -582,7 +579,7 @@ static struct wf_verdict rule_take_back(const struct step *step)
     return vacate(step, SEAT_TAKEN_OVER, "taken-back");
 }
 
-/* ---- more time.  See SPEC.md, "More time" ---- */
+/* ---- more time ---- */
 
 static void extend(struct seat *seat, wf_time longer)
 {

@@ -1,5 +1,5 @@
 /* seat_core.h - the machine `seat`: one reader's place at one paper, under a random code.  Pure
- * (wf_step.h).  See SPEC.md, "The seat". */
+ * (wf_step.h). */
 #ifndef SEAT_CORE_H
 #define SEAT_CORE_H
 
@@ -139,7 +139,7 @@ bool seat_is_valid(const void *state, const char **broken);
 /* Offered, accepted, or opened. */
 bool seat_is_live(const struct seat *seat);
 /* Its reader has asked for a correction, or knows the writer of a released paper, and no one has
- * answered.  See office/SPEC.md, "Corrections". */
+ * answered. */
 bool seat_is_asking(const struct seat *seat);
 /* Its sheet can no longer be unlocked. */
 bool seat_is_final(const struct seat *seat);

@@ -1,4 +1,4 @@
-/* Counts how many writers of a cohort each reader may read.  See SPEC-files.md, "Statistics". */
+/* Counts how many writers of a cohort each reader may read. */
 #include "exam_anonymity.h"
 
 #include "wf_error.h"

@@ -1,5 +1,5 @@
 /* exam_anonymity.h - among how many writers a reader would have to guess.  Counted from readers'
- * cards and conflict tokens, without names.  See SPEC-files.md, "Statistics". */
+ * cards and conflict tokens, without names. */
 #ifndef EXAM_ANONYMITY_H
 #define EXAM_ANONYMITY_H
 

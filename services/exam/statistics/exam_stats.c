@@ -1,8 +1,7 @@
 /* Computes the exam's statistics for operators: readers' agreement and severity, how often they knew the writer, and
  * how anonymous writers are.  exam_stats loads each paper, groups them by form, category, language, and scale, and
  * returns a JSON row for each group.  Most figures are left out below STATS_FEW readings.  Only released papers count,
- * so no figure reveals that one sheet has come in.  See SPEC-files.md, "Statistics", and SPEC.md, "What operations
- * see". */
+ * so no figure reveals that one sheet has come in. */
 #include "exam_service.h"
 
 #include "exam_anonymity.h"

@@ -1,4 +1,4 @@
-/* The blindness index and the anonymity gauge.  See SPEC-files.md, "Statistics". */
+/* The blindness index and the anonymity gauge. */
 #include "stats_blind.h"
 
 #include <math.h>

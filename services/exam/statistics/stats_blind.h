@@ -1,5 +1,4 @@
-/* stats_blind.h - whether readers recognized writers, and how easily they could.
- * See SPEC-files.md, "Statistics". */
+/* stats_blind.h - whether readers recognized writers, and how easily they could. */
 #ifndef STATS_BLIND_H
 #define STATS_BLIND_H
 

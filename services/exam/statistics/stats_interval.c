@@ -1,5 +1,4 @@
-/* Confidence intervals of 95 %, and the two quantiles they need.
- * See SPEC-files.md, "Statistics". */
+/* Confidence intervals of 95 %, and the two quantiles they need. */
 #include "stats_blind.h"
 #include "stats_pairs.h"
 

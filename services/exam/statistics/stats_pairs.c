@@ -1,7 +1,7 @@
 /* Measures how well readers agree.  stats_agreement takes two scores for each exam, and gives exact and adjacent
  * agreement, weighted kappas, one-way intraclass correlations (ICC), and the standardized mean difference.  stats_icc
  * takes a full table of n exams by k readers, and gives the six usual forms of the ICC.  A figure that is undefined is
- * NaN.  See SPEC-files.md, "Statistics". */
+ * NaN. */
 #include "stats_pairs.h"
 
 #include "wf_error.h"

@@ -1,5 +1,4 @@
-/* stats_pairs.h - how well two readers agree, and how severe each reader is.
- * See SPEC-files.md, "Statistics". */
+/* stats_pairs.h - how well two readers agree, and how severe each reader is. */
 #ifndef STATS_PAIRS_H
 #define STATS_PAIRS_H
 

@@ -1,5 +1,4 @@
-/* Readers' severity, and how much passing depends on the pair of readers.
- * See SPEC-files.md, "Statistics". */
+/* Readers' severity, and how much passing depends on the pair of readers. */
 #include "stats_pairs.h"
 
 #include "wf_error.h"

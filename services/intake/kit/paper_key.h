@@ -1,4 +1,4 @@
-/* paper_key.h - names and keys of papers.  See exam/paper/SPEC.md, "Sealing". */
+/* paper_key.h - names and keys of papers. */
 #ifndef PAPER_KEY_H
 #define PAPER_KEY_H
 

@@ -592,7 +592,7 @@ bool person_edits_hours(const struct person_state *state, const struct person_ev
 /* True if an operator imported the person for any association. */
 bool person_is_imported(const struct person_state *state);
 /* True for the record of an exam reader whom a chief reader invited.  It is on no list, since that
- * would reveal who reads.  See exam/reader/SPEC.md, "The chief reader's readers". */
+ * would reveal who reads. */
 bool person_only_reads(const struct person_state *state);
 /* True if an exam reader's links and sessions end, because one of their addresses has changed. */
 bool person_ends_sign_ins(const struct person_state *before, const struct person_state *after);

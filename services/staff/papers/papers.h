@@ -1,4 +1,4 @@
-/* papers.h - the chief reader's papers, and the committee's.  See services/exam/office/SPEC.md. */
+/* papers.h - the chief reader's papers, and the committee's. */
 #ifndef PAPERS_H
 #define PAPERS_H
 

@@ -1,5 +1,4 @@
-/* The page on which the chief reader edits the readers' feedback into one text.
- * See services/exam/office/SPEC.md, "Written feedback". */
+/* The page on which the chief reader edits the readers' feedback into one text. */
 #include "papers.h"
 
 #include "wf_exam_feedback.h"

@@ -1,5 +1,4 @@
-/* readers.h - the chief reader's pages of readers.  None of their acts goes into the Record.
- * See services/intake/exam/reader/SPEC.md, "The chief reader's readers". */
+/* readers.h - the chief reader's pages of readers.  None of their acts goes into the Record. */
 #ifndef READERS_H
 #define READERS_H
 

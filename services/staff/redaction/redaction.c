@@ -1,8 +1,7 @@
 /* The registrar checks exam papers for details that identify their writers, before readers get them.  This file has the
  * list of papers that wait, the page that checks one, a page that explains delays, and the lines on Today, the home
  * page.  Intake finds the suspect passages ("hits").  check_choose() reads from the form which of them to remove, and
- * whether to preview or release the paper.
- * See services/intake/exam/paper/SPEC.md, "The registrar's check, and who is told". */
+ * whether to preview or release the paper. */
 #include "staff_page.h"
 #include "wf_check.h"
 #include "wf_format_text.h"

@@ -1,4 +1,4 @@
-/* The real second implementation, on the world's journal.  The events are as paper_release_gate.c words them (exam SPEC 7.1). */
+/* The real second implementation, on the world's journal.  The events are as paper_release_gate.c words them. */
 #include "exam_world.h"
 
 #include "recheck.h"

@@ -1,4 +1,4 @@
-/* office.h - what the exam office's accounts may send, and their signatures.  See SPEC.md. */
+/* office.h - what the exam office's accounts may send, and their signatures. */
 #ifndef OFFICE_H
 #define OFFICE_H
 
@@ -14,7 +14,7 @@ int office_pass_on(const struct own *own, struct wf_staff_request *request,
 
 /* office_marks.c.  Marks are the conflict tokens and random names by which exam can tell that a
  * paper belongs to an office, was written by a member, or is barred to them.  This sets "office",
- * "own", and "members" in the question.  See services/exam/office/SPEC.md, "The committee". */
+ * "own", and "members" in the question. */
 int office_mark_question(const struct own *own, json_t *asked,
                          struct wf_error *error) WF_MUST_CHECK;
 /* For an asker who knows the writers, such as a registrar: sets "office", and "chiefs", which has

@@ -1,7 +1,6 @@
 /* Opens and seals what is written about a paper, which exam keeps but cannot read.  The writer's
  * details are removed from readers' words.  They stay in the chief reader's own text, because a
- * chief reader could otherwise type names until one vanished.
- * See services/exam/office/SPEC.md, "Written feedback". */
+ * chief reader could otherwise type names until one vanished. */
 #include "office.h"
 
 #include "erasure_texts.h"

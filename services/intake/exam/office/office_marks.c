@@ -2,8 +2,7 @@
  * conflict.  Exam knows no association or person, so all of this is sent as marks: words in a space-separated list,
  * each a conflict token in hexadecimal, a reader's random name, or an operator's ID.  The question gets the office's
  * own token, the marks of each chief reader and committee member, and the tokens that the asker's own papers would
- * have.  A struct own is a staff account with the records that are its holder's.  See services/exam/office/SPEC.md,
- * "The committee". */
+ * have.  A struct own is a staff account with the records that are its holder's. */
 #include "office.h"
 
 #include "exam_tier.h"

@@ -1,7 +1,6 @@
 /* Answers the exam office's questions for a paper's redacted text, the form with its rubric, and what readers wrote.
  * The exam program decides who may read a paper, and gives them the text's wrapped key as a ticket, which this file
- * unwraps.  A form is secret from a staff member who could need to take that exam, and so are the papers written on it.
- * See services/exam/office/SPEC.md, "The committee". */
+ * unwraps.  A form is secret from a staff member who could need to take that exam, and so are the papers written on it. */
 #include "office.h"
 
 #include "exam_tier.h"

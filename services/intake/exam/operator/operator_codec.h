@@ -1,5 +1,4 @@
-/* operator_codec.h - the operator's stored fields, events, messages and the list.
- * See SPEC.md, "Operators". */
+/* operator_codec.h - the operator's stored fields, events, messages and the list. */
 #ifndef OPERATOR_CODEC_H
 #define OPERATOR_CODEC_H
 

@@ -1,7 +1,7 @@
 /* The pure machine that adds, confirms, and revokes exam operators, who sign their acts with a key.  operator_seal.c
  * has verified the signature before an event gets here, so the rules only ask whether the signer's roles allow the act.
  * No one can change their own entry.  To confirm a redactor is to vouch for the email address to which their sign-in
- * links go.  operator_transitions.def names the rule for each event and state.  See SPEC.md, "Operators". */
+ * links go.  operator_transitions.def names the rule for each event and state. */
 #include "operator_core.h"
 
 #include "wf_grid.h"

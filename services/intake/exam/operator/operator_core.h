@@ -1,4 +1,4 @@
-/* operator_core.h - who may act on exams: keys and roles; pure.  See SPEC.md, "Operators". */
+/* operator_core.h - who may act on exams: keys and roles; pure. */
 #ifndef OPERATOR_CORE_H
 #define OPERATOR_CORE_H
 
@@ -50,8 +50,7 @@ struct wf_verdict operator_step(const void *policy, const void *before, const vo
 bool operator_is_valid(const void *state, const char **broken);
 /* Whether their roles let them check papers. */
 bool operator_redacts(const struct operator_state *state);
-/* Whether they are a redactor who can be sent a sign-in link.
- * See SPEC.md, "Redactors at the desk". */
+/* Whether they are a redactor who can be sent a sign-in link. */
 bool operator_checks_at_desk(const struct operator_state *state);
 const char *operator_state_name(int state);
 extern const struct wf_reason operator_reasons[OPERATOR_REASON_COUNT];

@@ -2,7 +2,9 @@
  * with a pass: their desk account, an expiration day, and a keyed hash of both.  The desk sends the pass with each
  * request, and this file finds the operator behind it and checks that they may still work.  A finished check, also one
  * from a registrar, is journaled as if that person had signed it.  The last section calls the redactors by email when a
- * paper waits.  See SPEC.md, "Redactors at the desk". */
+ * paper waits.
+ *
+ * The desk takes a pass only together with a session, because the courier's stored letter has the pass too. */
 #include "operator_desk.h"
 
 #include "intake_paper_registrar.h"

@@ -1,5 +1,4 @@
-/* operator_desk.h - redactors at the exam desk: their accounts, passes, and emails.
- * See SPEC.md, "Redactors at the desk". */
+/* operator_desk.h - redactors at the exam desk: their accounts, passes, and emails. */
 #ifndef OPERATOR_DESK_H
 #define OPERATOR_DESK_H
 

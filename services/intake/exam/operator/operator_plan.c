@@ -1,6 +1,6 @@
 /* Carries out a decision about an exam operator: sends their public key and roles to the exam program, welcomes a
  * redactor who works at the desk, and updates the index from which operators are listed.  The list's query and the
- * machine's table for the runtime are here too.  See SPEC.md, "Operators". */
+ * machine's table for the runtime are here too. */
 
 #include "operator_codec.h"
 #include "operator_desk.h"

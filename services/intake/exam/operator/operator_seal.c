@@ -1,7 +1,7 @@
 /* Verifies the signatures ("seals") on exam operators' acts.  A pure core cannot look up the signer, so
  * operator_seal_act() does that before the act is journaled, and writes the signer's roles into the act's member
  * `checked`.  It also refuses what takes other records to see: an act on the signer's own paper, and a key that another
- * operator has had.  Queries are not journaled, and call operator_check() directly.  See SPEC.md, "Operators". */
+ * operator has had.  Queries are not journaled, and call operator_check() directly. */
 #include "operator_seal.h"
 
 #include "intake_paper_gather.h"
@@ -91,8 +91,7 @@ static bool is_canary(const char *id)
     return strcmp(id, INTAKE_PAPER_CANARY_REDACTOR) == 0;
 }
 
-/* The canary's redactor is added without a signature, so it may sign only for redaction.
- * See SPEC.md, "The canary's redactor". */
+/* The canary's redactor is added without a signature, so it may sign only for redaction. */
 static bool may_sign(const char *id, const ProtobufCMessage *act)
 {
     return !is_canary(id) || act->descriptor == &endorse__v1__redaction_view__descriptor ||

@@ -1,5 +1,4 @@
-/* operator_seal.h - checking operators' seals where an act is taken in.
- * See SPEC.md, "Operators". */
+/* operator_seal.h - checking operators' seals where an act is taken in. */
 #ifndef OPERATOR_SEAL_H
 #define OPERATOR_SEAL_H
 

@@ -1,5 +1,5 @@
 /* intake_paper_codec.h - the paper's stored fields and events.  Stored: "head", one field for each
- * collection item, and the sealed "answers" and "text".  See SPEC.md, "Paper". */
+ * collection item, and the sealed "answers" and "text". */
 #ifndef INTAKE_PAPER_CODEC_H
 #define INTAKE_PAPER_CODEC_H
 

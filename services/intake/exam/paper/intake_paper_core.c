@@ -4,7 +4,7 @@
  * conflict tokens.  If a hit is uncertain or the policy asks for a check, the paper waits for a redactor; otherwise the
  * text goes to the exam program.  A change in one of the records starts the job again, and each run has a number, so
  * that a late report is ignored.  Results from exam are passed to the application.  intake_paper_transitions.def names the rule for
- * each event and state.  See SPEC.md, "Paper". */
+ * each event and state. */
 #include "intake_paper_core.h"
 
 #include "wf_grid.h"
@@ -518,7 +518,7 @@ static struct wf_verdict rule_hold_ordered(struct work *work)
     return wf_applied();
 }
 
-/* ---- unblinding.  See SPEC.md, "Unblinding" ---- */
+/* ---- unblinding ---- */
 
 static struct wf_verdict rule_unblind_requested(struct work *work)
 {

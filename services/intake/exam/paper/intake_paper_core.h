@@ -1,4 +1,4 @@
-/* intake_paper_core.h - the essays of one attempt, from receipt to release; pure.  See SPEC.md, "Paper".
+/* intake_paper_core.h - the essays of one attempt, from receipt to release; pure.
  *
  * Texts are sealed bytes here.  Add any new member of the state to the tables in intake_paper_codec.c. */
 #ifndef INTAKE_PAPER_CORE_H
@@ -23,8 +23,7 @@ enum {
     INTAKE_PAPER_EFFECTS = 2 * INTAKE_PAPER_PEOPLE + INTAKE_PAPER_OPERATORS + 8
 };
 #define INTAKE_PAPER_JOB_TIMEOUT WF_MINUTE
-#define INTAKE_PAPER_CANARY_REDACTOR                                                               \
-    "canary-redactor" /* See operator/SPEC.md, "The canary's redactor". */
+#define INTAKE_PAPER_CANARY_REDACTOR "canary-redactor"
 #define INTAKE_PAPER_UNBLIND_LIFE WF_HOUR
 
 enum intake_paper_state_id {
@@ -231,7 +230,7 @@ enum wf_redaction_check intake_paper_check_policy(const struct wf_policy_book *b
 bool intake_paper_hit_lasts(const struct intake_paper_hit *hit);
 bool intake_paper_is_canary(const struct intake_paper_state *state);
 
-/* Whether an operator may see the writer now.  See SPEC.md, "Unblinding". */
+/* Whether an operator may see the writer now. */
 bool intake_paper_is_unblinded_for(const struct intake_paper_state *state, const char *operator_id,
                                    wf_time now);
 /* Returns why this signer may not redact the paper, or NONE. */

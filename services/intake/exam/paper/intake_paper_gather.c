@@ -257,8 +257,7 @@ static int gather_people(struct gathering *gathering, struct wf_error *error)
     const struct intake_paper_state *state = gathering->state;
     gathering->tokens.key = gathering->intake->exam->conflict_key;
     conflict_of_staff(&gathering->tokens, STAFF_OPS);
-    /* Exam knows a paper's office by the second token.
-     * See services/exam/office/SPEC.md, "The chief reader's papers". */
+    /* Exam knows a paper's office by the second token. */
     conflict_of_staff(&gathering->tokens, state->association);
     examinee_form_tokens(wf_exam_form_named(gathering->intake->materials, state->form),
                          &gathering->tokens);

@@ -1,8 +1,7 @@
 /* Turns the effects of a decision about a paper into messages, jobs, and index rows.  paper_plan() hands each effect to
  * carry_out(), and the functions above it are grouped by receiver.  The exam program gets the redacted text and the
  * conflict tokens under the paper's random handle, and never the writer or the application.  The application gets the
- * result.  The sentences for `endorsectl show` and the machine's table for the runtime are at the end.  See SPEC.md,
- * "Paper". */
+ * result.  The sentences for `endorsectl show` and the machine's table for the runtime are at the end. */
 #include "intake_paper_codec.h"
 #include "intake_paper_gather.h"
 #include "intake_paper_queue.h"
@@ -48,8 +47,7 @@ static void link_person(struct planning *planning, int32_t index, bool ended)
 
 /* ---- exam ---- */
 
-/* The key of the new text is passed through and never stored in the paper.
- * See SPEC.md, "Sealing". */
+/* The key of the new text is passed through and never stored in the paper. */
 static ProtobufCBinaryData gathered_key(const struct planning *planning)
 {
     struct wf_bytes key = wf_plan_aside(planning->plan);

@@ -1,7 +1,7 @@
 /* Answers the workspace's questions about papers that wait for a check of their redaction, and authorizes a registrar's
  * check.  The waiting papers of the asker's scope are split into those that they may check (`theirs`) and the rest
  * (`others`), of which they learn at most the number and the age.  A registrar may not check their own paper, or one
- * whose exam they could need to take.  See SPEC.md, "The registrar's check, and who is told". */
+ * whose exam they could need to take. */
 #include "intake_paper_registrar.h"
 
 #include "intake_paper_gather.h"

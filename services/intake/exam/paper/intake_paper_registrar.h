@@ -1,5 +1,4 @@
-/* intake_paper_registrar.h - what the workspace asks about papers that wait for a check.
- * See SPEC.md, "The registrar's check, and who is told". */
+/* intake_paper_registrar.h - what the workspace asks about papers that wait for a check. */
 #ifndef INTAKE_PAPER_REGISTRAR_H
 #define INTAKE_PAPER_REGISTRAR_H
 

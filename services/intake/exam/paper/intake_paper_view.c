@@ -1,7 +1,7 @@
 /* Answers operators' read-only queries about papers: which ones wait for a redactor, a paper's unredacted answers with
  * the passages found in them, and who wrote a paper once two operators have agreed to unblind it.  A query from the
  * terminal about one paper carries the operator's signature (`seal`).  A query from the desk carries the pass from a
- * redactor's emailed link.  See redact/SPEC.md, "Redaction", and SPEC.md, "Unblinding". */
+ * redactor's emailed link.  See redact/SPEC.md, "Redaction". */
 #include "intake_paper_view.h"
 
 #include "intake_paper_codec.h"
@@ -159,7 +159,7 @@ int intake_paper_view_unblinded(void *service, struct wf_worker *worker,
     return 0;
 }
 
-/* ---- at the desk.  See operator/SPEC.md, "Redactors at the desk" ---- */
+/* ---- at the desk ---- */
 
 /* 1 if the paper waits for this redactor, 0 if not, and -1 if the store fails. */
 static int waits_for(struct intake *intake, const char *handle,

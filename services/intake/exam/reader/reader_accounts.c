@@ -1,4 +1,4 @@
-/* Finds who signs in at the desk with an email address.  See SPEC.md, "Reader". */
+/* Finds who signs in at the desk with an email address. */
 #include "reader_codec.h"
 #include "reader_roll.h"
 #include "wf_arena.h"

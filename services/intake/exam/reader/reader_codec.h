@@ -1,4 +1,4 @@
-/* reader_codec.h - the reader's stored fields, events, messages and job.  See SPEC.md, "Reader". */
+/* reader_codec.h - the reader's stored fields, events, messages and job. */
 #ifndef READER_CODEC_H
 #define READER_CODEC_H
 

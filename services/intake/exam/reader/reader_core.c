@@ -3,7 +3,7 @@
  * computes the reader's conflict tokens, the keyed hashes that keep them from the papers of people they know.  The
  * job's report sends exam the reader's card, and a deadline repeats a job that does not report.  A redactor's desk
  * account is a reader with `redacts` set, which only sends emails.  reader_transitions.def names the rule for each event and
- * state.  See SPEC.md, "Reader". */
+ * state. */
 #include "reader_core.h"
 
 #include "wf_grid.h"

@@ -1,5 +1,4 @@
 /* reader_core.h - an exam reader under a random name: what exam may know, and the mails; pure.
- * See SPEC.md, "Reader".
  *
  * When a struct of the state changes: add the member to the table of reader_codec.c. */
 #ifndef READER_CORE_H
@@ -94,7 +93,7 @@ struct reader_enrolment {
 #define COUNT_OF_spans span_count
 #define COUNT_OF_qualifications qualification_count
 
-/* Sealed lines, which only the reader enters and reads.  See SPEC.md, "People they know". */
+/* Sealed lines, which only the reader enters and reads. */
 struct reader_knows {
     char people[WF_SEALED_MAX(2000) + 1], workplaces[WF_SEALED_MAX(2000) + 1];
 };

@@ -1,7 +1,7 @@
 /* Keeps a secret exam from readers and redactors who may have to take it.  A paper gets a conflict token for each
  * category that its form examines, and a person gets one for the category of each open application, so a shared token
  * means that they must not see the paper.  The exam program compares the tokens for readers, and this file does so for
- * redactors.  See SPEC.md, "Examinees at the desk". */
+ * redactors. */
 #include "reader_examinees.h"
 
 #include "application_briefs.h"

@@ -1,5 +1,4 @@
-/* reader_examinees.h - keeps an exam from readers and redactors who may have to take it.
- * See SPEC.md, "Examinees at the desk". */
+/* reader_examinees.h - keeps an exam from readers and redactors who may have to take it. */
 #ifndef READER_EXAMINEES_H
 #define READER_EXAMINEES_H
 

@@ -1,6 +1,6 @@
 /* Handles the two lists that an exam reader enters at the desk: the people they know and their workplaces, one to a
  * line.  The lists are sealed before they are journaled, opened for showing, and turned into conflict tokens, which
- * keep the reader from those people's papers.  See SPEC.md, "People they know". */
+ * keep the reader from those people's papers. */
 #include "reader_knows.h"
 
 #include "erasure.h"

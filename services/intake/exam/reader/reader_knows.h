@@ -1,5 +1,4 @@
-/* reader_knows.h - whom a reader knows and where they work: sealed, opened, and as tokens.
- * See SPEC.md, "People they know". */
+/* reader_knows.h - whom a reader knows and where they work: sealed, opened, and as tokens. */
 #ifndef READER_KNOWS_H
 #define READER_KNOWS_H
 

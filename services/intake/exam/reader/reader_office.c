@@ -1,7 +1,6 @@
 /* Answers a chief reader's questions about their exam readers, and a reader's own at the desk.  The views work on the
  * roll, the list of all readers in memory, and is_theirs() limits it to the asker's association.  reader_admit()
- * applies the same limit before an act invites, changes, or erases a reader.  See SPEC.md, "The chief reader's
- * readers". */
+ * applies the same limit before an act invites, changes, or erases a reader. */
 #include "reader_office.h"
 
 #include "person_belonging_core.h"

@@ -1,5 +1,4 @@
-/* reader_office.h - what a chief reader, and a reader at the desk, may see and change of readers.
- * See SPEC.md, "The chief reader's readers". */
+/* reader_office.h - what a chief reader, and a reader at the desk, may see and change of readers. */
 #ifndef READER_OFFICE_H
 #define READER_OFFICE_H
 

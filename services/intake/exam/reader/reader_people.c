@@ -1,7 +1,7 @@
 /* Tells operators who works at the exam desk, and who cannot sign in there.  A reader's or a redactor's changed email
  * address can need an operator's confirmation before sign-in links go to it.  reader_people_answer() gives endorsectl
  * those people, or one person's roles.  reader_people_turn() runs the same search periodically to raise a condition,
- * and with it the desk's other periodic checks.  See SPEC.md, "Who cannot sign in". */
+ * and with it the desk's other periodic checks. */
 #include "reader_people.h"
 
 #include "application_briefs.h"

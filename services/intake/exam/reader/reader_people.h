@@ -1,5 +1,4 @@
-/* reader_people.h - who works at the exam desk and who cannot sign in, for endorsectl only.
- * See SPEC.md, "Who cannot sign in". */
+/* reader_people.h - who works at the exam desk and who cannot sign in, for endorsectl only. */
 #ifndef READER_PEOPLE_H
 #define READER_PEOPLE_H
 

@@ -1,7 +1,6 @@
 /* Turns the effects of a decision about an exam reader into messages: emails with a sign-in link, and the card from
  * which the exam program learns the reader's terms and conflict tokens under their random name.  reader_perform() is
- * the job that computes those tokens after the commit, and reports them to the reader as an event.  See SPEC.md,
- * "Reader". */
+ * the job that computes those tokens after the commit, and reports them to the reader as an event. */
 #include "conflict_tokens.h"
 #include "exam_tier.h"
 #include "intake_paper_codec.h"

@@ -1,7 +1,7 @@
 /* The roll: every account of the exam desk, readers and redactors, in memory with the decrypted name and address of its
  * person.  The store has those only sealed, so searches by name or address use the roll.  A mirror (wf_mirror.h)
  * reloads the entries that changed.  The last section finds out whether two entries, or an entry and a staff account,
- * are the same person.  See SPEC.md, "The chief reader's readers". */
+ * are the same person. */
 #include "reader_roll.h"
 
 #include "exam_tier.h"

@@ -1,5 +1,4 @@
-/* reader_roll.h - everyone who works at the desk, in memory and by name.
- * See SPEC.md, "The chief reader's readers". */
+/* reader_roll.h - everyone who works at the desk, in memory and by name. */
 #ifndef READER_ROLL_H
 #define READER_ROLL_H
 

@@ -1,8 +1,7 @@
 /* Works out what bars an exam reader from papers (struct reader_bars), above all if they are also staff.  Someone who
  * could see applications by name must not read those applicants' papers, so the reader gets conflict tokens for the
  * scopes and IDs of their staff accounts.  A registrar sees every text under its writer's name, and can never be a
- * reader.  reader_recheck() compares the bars with the stored ones, and has a reader update them if they differ.  See
- * SPEC.md, "Staff as readers". */
+ * reader.  reader_recheck() compares the bars with the stored ones, and has a reader update them if they differ. */
 #include "reader_staff.h"
 
 #include "account.h"

@@ -1,5 +1,4 @@
-/* reader_staff.h - keeps staff from reading the papers that their role rules out.
- * See SPEC.md, "Staff as readers". */
+/* reader_staff.h - keeps staff from reading the papers that their role rules out. */
 #ifndef READER_STAFF_H
 #define READER_STAFF_H
 

@@ -1,8 +1,7 @@
 /* The rules for a person who reads exams.  The reader is a separate aggregate under a random name, which the person's
  * record keeps in `reader`.  A portal enrolls the reader, or a chief reader invites them.  If someone other than a
  * portal changes the person's email address, `sign_in` keeps the former one for sign-in links until the change is
- * confirmed, so that changing an address does not take over the reader's account.  See exam/reader/SPEC.md, "Whose
- * reader it is". */
+ * confirmed, so that changing an address does not take over the reader's account. */
 #include "person_belonging_core.h"
 #include "person_rules.h"
 #include "wf_staff.h"
