@@ -58,7 +58,7 @@ FORBIDDEN = [
     (r"services/(?!intake/.*/person_mixed_records).*\.c", r"\bg_tree_upper_bound\(|strcmp\([^;]*->after\) > 0", "a list in the store: wf_store_after.h"),
     (r"services/endorsectl/.*\.c", r"\bwhile \([\w.]*\b(after|cursor)\[0\]\)", "the terminal follows a cursor with ctl_query_slices"),
     (r"services/.*\.c", r'(?<!wf_slice_page\()\b(page_field|text_of)\(\w+, "page"\)', "?page= is read by wf_slice_page"),
-    (r"services/intake/(?!main\.c|intake_service\.)[^/]*", r"\A", "a file of intake belongs to a tier: services/README.md"),
+    (r"services/intake/(?!main\.c|intake_service\.)[^/]*", r"\A", "a file of intake belongs to a tier: services/intake/SPEC.md"),
     (r"tests/table/.*_(table|transitions)_test\.c", r"\A(?![\s\S]*\.cases)", "the cells of a machine are tested by a .cases file"),
     (r"tests/(.*_test\.c|.*(?<!check_main)\.h)", r"\bmain\s*\(|\b(suite|srunner)_create\(", "a C test ends with TEST_MAIN: check_main.h"),
     (r"deploy/(backup|keys|machines|canary)/.*\.py", r"^(def|class) ", "an entry script only starts a part of services/admin"),

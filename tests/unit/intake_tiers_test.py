@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""A tier of intake can include and call only the tiers below it.  services/README.md has the order."""
+"""A tier of intake can include and call only the tiers below it.  intake_tiers.def has the order."""
 import json
 import pathlib
 import re

@@ -1,5 +1,5 @@
 # The guide and the pages that it links to become templates, which are embedded with the guide's pictures.
-set(help_pages deploy/manual/coordinators.md)
+set(help_pages deploy/manual/coordinators.md deploy/manual/glossary.md)
 foreach(page account books leaving switching transfers undo)
   list(APPEND help_pages deploy/manual/help/${page}.md)
 endforeach()
