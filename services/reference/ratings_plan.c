@@ -1,7 +1,7 @@
 /* Turns an applied step of the machine `ratings` into what the runtime commits with it. The core's effects have a slot
  * for each request. From those, ratings_plan() makes reports to intake, letters to raters, withdrawals of unsent
  * letters, and changes to the index of sealed drafts ("papers"). A letter carries only the application, request, and
- * generation of its link, and never the token. See SPEC.md, "Events", "Secrecy", and "Letters". */
+ * generation of its link, and never the token. */
 #include "ratings_service.h"
 
 #include "wf_category_names.h"

@@ -3,8 +3,7 @@
  * the letters that follow from what changed, such as receipts, and sets the reminders.
  *
  * The last section takes the courier's reports.  While a letter that names a deadline is late, that deadline cannot
- * pass (`late_letter`), and afterward it moves by the days that were lost.
- * See SPEC-letters.md, "Letters" and "Letters that leave late". */
+ * pass (`late_letter`), and afterward it moves by the days that were lost. */
 #include "application_rules.h"
 
 #include "application_exam.h"
