@@ -7,6 +7,7 @@ RELEASED = """README.md container/README.md exam/README.md keys/README.md mail/R
     manual/cards.md manual/coordinators.md manual/exams.md manual/import.md manual/install.md manual/machines.md
     manual/mixed-records.md manual/personal-data.md manual/portals.md manual/public.md manual/repair.md manual/restore.md
     manual/rules.md manual/settings.md manual/space.md manual/staff.md manual/status.md manual/upgrade.md
+    manual/rulebook/applications.md manual/rulebook/ratings.md
     reference/common/base/wf_log_ids.def reference/common/domain/import/SPEC.md reference/services/admin/canary/SPEC.md
     reference/services/courier/SPEC-mail.md manual/rulebook/exams.md reference/services/exam/SPEC.md
     reference/services/intake/account/SPEC.md reference/services/intake/bulk/SPEC.md
