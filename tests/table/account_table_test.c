@@ -129,6 +129,15 @@ START_TEST(full_lists_revive_no_link_and_lose_no_line)
 }
 END_TEST
 
+START_TEST(a_session_too_many_ends_the_oldest)
+{
+    begin("in active");
+    ck_assert_str_eq(play_many("sign-in", ACCOUNT_SESSIONS), "applied; signed in");
+    ck_assert_str_eq(play("sign-in 98", 0), "applied");
+    ck_assert(account_has_session(&state, (const uint8_t[32]){2}, start));
+}
+END_TEST
+
 static void load(void)
 {
     (void)shipped_policies();
