@@ -1,6 +1,6 @@
 #!/usr/bin/python3
 """An erased person's essays are gone for good: with every secret of the installation, all of Redis, its journals and the audit
-copy nobody reads a word of them.  The same search finds the keys before the erasure, so it can see (intake SPEC 3.7)."""
+copy nobody reads a word of them.  The same search finds the keys before the erasure, so it can see."""
 import datetime
 import types
 

@@ -1,5 +1,5 @@
 /* links: intake_witness intake_kit wf_intake wf_intake_core wf_policy wf_port wf_base */
-/* Whose person it is, and who means them by their ID.  intake SPEC 3.2, 3.12, and 3.13. */
+/* Whose person it is, and who means them by their ID. */
 #include "application_script.h"
 #include "check_main.h"
 #include "person_belonging_core.h"
@@ -505,7 +505,7 @@ START_TEST(many_mistaken_portals_do_not_overflow_the_record)
 }
 END_TEST
 
-/* What Two may know of someone.  SPEC 3.11. */
+/* What Two may know of someone. */
 enum {
     MEMBER_ONE = 1,
     MEMBER_TWO = 2,
@@ -592,7 +592,7 @@ START_TEST(only_a_portal_that_has_nothing_but_the_id_has_not_described_them)
 }
 END_TEST
 
-/* SPEC 3.8: only these associations find the person by the name that the record had. */
+/* Only these associations find the person by the name that the record had. */
 START_TEST(a_joined_record_was_known_where_it_had_a_case_or_was_named)
 {
     struct person_associations east = served_by(EAST), both = served_by(BOTH);
