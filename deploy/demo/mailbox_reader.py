@@ -1,10 +1,24 @@
 """Reads the sandbox mailbox, or any other maildir."""
 import contextlib
 import email
+import email.headerregistry
+import email.message
 import email.policy
 import functools
 import os
 import re
+
+
+class KeptHeaders(email.headerregistry.HeaderRegistry):
+    """The library parses a header anew at each look, and looks at Content-Type many times for each message."""
+    __call__ = functools.lru_cache(maxsize=10000)(email.headerregistry.HeaderRegistry.__call__)
+
+
+POLICY = email.policy.default.clone(header_factory=KeptHeaders())
+
+
+def message_of(data: bytes) -> email.message.Message:
+    return email.message_from_bytes(data, policy=POLICY)
 
 
 class Letter:
@@ -35,7 +49,7 @@ def files(maildir):
 @functools.lru_cache(maxsize=10000)
 def letter_of(data: bytes) -> Letter:
     """Parsing is slow, and those who wait for a letter read the whole mailbox again and again."""
-    return Letter(email.message_from_bytes(data.replace(b"\r\n", b"\n"), policy=email.policy.default))
+    return Letter(message_of(data.replace(b"\r\n", b"\n")))
 
 
 def letters_in(maildir):

@@ -327,7 +327,7 @@ def park(system, case, ops):
 
 def found_in(texts):
     whole = "\n".join(text.decode(errors="replace") if isinstance(text, bytes) else text for text in texts).lower()
-    return {made for made in words if made in whole}
+    return words.keys() & re.findall("qz[a-j]+vex", whole)
 
 
 def state_files(system):

@@ -4,7 +4,6 @@ import contextlib
 import collections
 import datetime
 import email
-import email.policy
 import email.utils
 import glob
 import itertools
@@ -94,7 +93,7 @@ class Association:
         for path in mailbox_reader.files(mailbox_reader.sandbox(self.system.state)):
             if path not in self.read:
                 with contextlib.suppress(FileNotFoundError), open(path, "rb") as file:
-                    self.read[path] = self.letter(email.message_from_binary_file(file, policy=email.policy.default))
+                    self.read[path] = self.letter(email.message_from_binary_file(file, policy=mailbox_reader.POLICY))
         return list(self.read.values())
 
     def letter(self, message):

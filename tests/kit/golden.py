@@ -11,9 +11,6 @@ something shown before stands as the lines that differ.  GOLDEN_WRITE=1 writes t
 import collections
 import datetime
 import difflib
-import email
-import email.policy
-import html.parser
 import json
 import os
 import pathlib
@@ -21,10 +18,13 @@ import re
 import shlex
 import subprocess
 
+import markup
 import raw_codes
 from owners import Owners
 from portals import HttpPortal, fetch
 from system import PATIENCE, ROOT, wait_until
+
+import mailbox_reader
 
 GOLDEN = pathlib.Path(ROOT, "tests", "integration", "golden")
 # The programs draw IDs and tokens, and a sandbox's clock keeps running.
@@ -34,18 +34,16 @@ VARYING = [(r"https?://127\.0\.0\.1:\d+", ""),
            (r"(?<=\d:)\d\d(:\d\d(\.\d+)?)?", "xx")]
 
 
-class Lines(html.parser.HTMLParser):
+class Lines(markup.Parser):
     """One part of a page, with a line for each block or row.  Links and controls show their targets and values."""
     BLOCKS = set("p div li tr dt h1 h2 h3 h4 form fieldset legend summary caption section table ul ol dl pre nav".split())
 
     def __init__(self, text, part):
-        super().__init__()
         self.part, self.is_inside, self.lines, self.target = part, False, [""], ""
         self.feed(text)
         self.lines = [" ".join(line.split()).strip("| ") for line in self.lines]
 
-    def handle_starttag(self, tag, attrs):
-        has = dict(attrs)
+    def handle_starttag(self, tag, has):
         self.is_inside |= tag == self.part
         if tag in self.BLOCKS:
             self.lines.append("")
@@ -175,7 +173,7 @@ class Golden:
         if self.relay:
             found = dict(enumerate(self.relay.messages()))
         else:
-            found = {path: email.message_from_bytes(path.read_bytes(), policy=email.policy.default)
+            found = {path: mailbox_reader.message_of(path.read_bytes())
                      for path in set(pathlib.Path(self.system.state).glob("mail/new/*")) - self.letters_seen}
         for key in found.keys() - self.letters_seen:
             self.letters_seen.add(key)

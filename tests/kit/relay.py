@@ -1,7 +1,6 @@
 """The mail server of a test, as a process of its own, and what it has received."""
 import collections
 import email
-import email.policy
 import functools
 import mailbox
 import os
@@ -21,7 +20,7 @@ import mailbox_reader  # noqa: E402
 
 @functools.cache
 def message_of(data):
-    return email.message_from_string(data, policy=email.policy.default)
+    return email.message_from_string(data, policy=mailbox_reader.POLICY)
 
 
 @functools.cache

@@ -6,12 +6,12 @@
     assert page.status == 422 and "Please give a reason." in page.text
 """
 import dataclasses
-import html.parser
 import http.client
 import re
 import urllib.parse
 import uuid
 
+import markup
 from system import PATIENCE
 
 
@@ -39,11 +39,10 @@ class Element:
         return [] if self.attributes.get("type") == "file" else [self.attributes.get("value", "")]
 
 
-class Page(html.parser.HTMLParser):
+class Page(markup.Parser):
     INLINE = ("a", "b", "i", "em", "strong", "mark", "code", "time")
 
     def __init__(self, member, path, response, body):
-        super().__init__()
         self.member, self.path, self.body = member, path, body
         self.status, self.headers = response.status, response.headers
         self.html = body.decode(errors="replace")
@@ -56,7 +55,7 @@ class Page(html.parser.HTMLParser):
         return f"<{self.status} {self.path}: {self.text[:1500]}>"
 
     def handle_starttag(self, tag, attrs):
-        element = Element(tag, dict(attrs), self.inside.get("form"))
+        element = Element(tag, attrs, self.inside.get("form"))
         self.elements.append(element)
         self.words.append("" if tag in self.INLINE else " ")
         if tag == "option" and "select" in self.inside:
