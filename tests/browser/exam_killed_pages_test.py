@@ -29,17 +29,9 @@ def wait_back(exams, before):
     wait_until("the desk answers", lambda: is_ready(exams))
 
 
-def be_patient(exams, program):
-    """The supervisor waits longer with each early death; that is not what is tried here."""
-    path = os.path.join(exams.state, "run", "service", program, "backoff")
-    if os.path.exists(path):
-        os.unlink(path)
-
-
 def kill(exams, *programs):
     before = {program: exams.pid(program) for program in programs or PROGRAMS}
     for program in before:
-        be_patient(exams, program)
         assert exams.kill(program), program
     wait_back(exams, before)
 
@@ -60,7 +52,7 @@ def supervise(exams, program, how):
 def check_typing(exams, reader, code):
     """The desk is away while one types: the page says so, and saves when it is back."""
     before = {"desk.0": exams.pid("desk.0")}
-    be_patient(exams, "desk.0")
+    exams.forget_deaths("desk.0")
     supervise(exams, "desk.0", "-dk")
     reader.find("#remarks").send_keys("Typed while ")
     wait_until("it is said that nothing was saved", lambda: "no connection" in reader.find("#saved").text)

@@ -347,7 +347,7 @@ def run(options):
     here = os.path.dirname(os.path.abspath(__file__))
     relay = Relay(MAIL_PAUSE)
     system = kit.System(path_first=os.path.join(here, "bin"), environment=environment, state=state,
-                        settings=relay.settings())
+                        settings=relay.settings() + "audit_cycle_seconds = 1\n")
     mails = {}
     with contextlib.closing(relay), system:
         system.add_portal(PORTAL, ASSOCIATION)

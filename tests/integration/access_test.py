@@ -24,6 +24,7 @@ import yaml
 
 from applicant import Applicant
 from owners import MESSAGES, Owners, packed, word_of
+from key_watch import KeyWatch
 from portals import HttpPortal, ZmqPortal, cloud_event
 from system import ROOT, System, wait_until
 from uploads import pdf
@@ -60,27 +61,26 @@ REFUSED = {"401", "403", "404", "410", "422", "sent-away", "refused", "denied", 
 # begin with "_", its entry in the Record, its outcome for the sender, and the note that the sender may mean someone else.
 STORED = """
 local all = {}
-for _, key in ipairs(redis.call('KEYS', '{*}:a:*')) do
-  if key:find('^{courier') and not key:find(':a:payer:') then
-    all[key] = ''
+for _, key in ipairs(KEYS) do
+  local kept = {}
+  if key:find(':x:h:steps:') then -- Only this log keeps a note on a person.
+    kept = redis.call('HVALS', key)
+  elseif key:find('^{courier') and not key:find(':a:payer:') then
+    kept = redis.call('EXISTS', key) == 1 and {''} or {}
   elseif not key:find(':a:deeds:') and not key:find(':a:portal:other$') then
-    local fields, kept = redis.call('HGETALL', key), {}
+    local fields = redis.call('HGETALL', key)
     for i = 1, #fields, 2 do
       local name = fields[i]
       if not (name:find('^_') or name:find('^claim:') or name:find('^hold:') or name == 'withheld') then
         table.insert(kept, redis.sha1hex(name .. fields[i + 1]))
       end
     end
-    table.sort(kept) -- Reading a hash can change the order of its fields.
-    all[key] = kept[1] and redis.sha1hex(table.concat(kept))
   end
-end
-for _, key in ipairs(redis.call('KEYS', '{intake:*}:x:h:steps:*')) do -- Only this log keeps a note on a person.
-  local steps = redis.call('HVALS', key)
-  table.sort(steps)
-  all[key:gsub(':x:h:', ':a:')] = redis.sha1hex(table.concat(steps))
+  table.sort(kept) -- Reading a hash can change the order of its fields.
+  all[key:gsub(':x:h:', ':a:')] = kept[1] and redis.sha1hex(table.concat(kept)) or false
 end
 return cjson.encode(all)"""
+STORED_KEYS = "{*}:a:*", "{intake:*}:x:h:steps:*"
 
 Row = collections.namedtuple("Row", "line what who how")
 Answer = collections.namedtuple("Answer", "status text")
@@ -157,6 +157,8 @@ class House:
         with pathlib.Path(system.state, "secrets", "courier.secrets").open("a", encoding="utf-8") as secrets:
             secrets.write(f"stripe-key-{HOME.lower()} pretend\n")
         system.start()
+        system.skip_syncing()
+        self.watch, self.digests = KeyWatch(system, *STORED_KEYS), {}
         morning = datetime.datetime(YEAR, 11, 2, 15, tzinfo=datetime.UTC)
         self.step_clock(f"{(morning - datetime.datetime.now(datetime.UTC)) // datetime.timedelta(hours=1)}h")
         for portal, *associations in ("home", HOME, "CT-AIMH"), ("other", OTHER):
@@ -180,10 +182,13 @@ class House:
     def close(self):
         self.owners.close()
         self.zmq.close()
+        self.watch.close()
 
     def stored(self):
         self.owners.wait_quiet()
-        return json.loads(self.system.redis("EVAL_RO", STORED, "0"))
+        if keys := self.watch.written():
+            self.digests |= json.loads(self.watch.store.eval_ro(STORED, len(keys), *keys))
+        return {key: digest for key, digest in self.digests.items() if digest}
 
     def browser(self, door):
         return Member(types.SimpleNamespace(port=self.system.port + PORTS[door]))
@@ -364,7 +369,7 @@ class House:
         if path.endswith(("/people", "/applications")) and page.headers.get("Location", "").startswith(path + "/") and \
                 (opened := visitor.get(page.headers["Location"])).status == 200:
             page = opened  # A search with one match shows what it found there.
-        text = f"{page.text} {page.headers} {page.html}"
+        text = "\n".join([page.text, *map(": ".join, page.headers.items()), page.html])
         if page.body.startswith(b"PK"):
             with zipfile.ZipFile(io.BytesIO(page.body)) as sheet:
                 text = b"".join(map(sheet.read, sheet.namelist())).decode()

@@ -282,7 +282,7 @@ def fill(system, model, done, size, journals):
     redis = Redis(system)
     if done:  # a journal is trimmed from its front, so the lines of the last measurement must be old too
         system.doors.ctl("clock", "advance", "2d")
-    system.redis("CONFIG", "SET", "appendfsync", "no")  # until the restart, which comes before any timing
+    system.skip_syncing()  # until the restart, which comes before any timing
     batch = BATCH_BYTES // sum(len(line) for _, _, line in model.lines)
     for first in range(done, size, batch):
         redis.open()

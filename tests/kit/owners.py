@@ -1,6 +1,7 @@
 """The owners of an installation, asked as the workspace asks them, so that a test can tell what an owner refuses from
 what a page only leaves out."""
 import collections
+import functools
 import importlib
 import json
 import pathlib
@@ -45,6 +46,7 @@ MESSAGES = _messages()
 _compile()
 
 
+@functools.cache
 def proto(name):
     return symbol_database.Default().GetSymbol(f"endorse.v1.{name}")
 
@@ -66,11 +68,14 @@ class Owners:
     def exchange(self, service, request):
         if service not in self.sockets:
             self.sockets[service] = zmq.Context.instance().socket(zmq.DEALER)
+            self.sockets[service].rcvtimeo = PATIENCE * 1000
             self.sockets[service].connect(f"ipc://{self.system.state}/run/{service}.0.sock")
         socket = self.sockets[service]
         socket.send(REQUEST + request.SerializeToString())
-        assert socket.poll(PATIENCE * 1000), f"{service} does not answer"
-        reply = proto("Reply").FromString(socket.recv()[len(REQUEST):])
+        try:
+            reply = proto("Reply").FromString(socket.recv()[len(REQUEST):])
+        except zmq.Again:
+            raise AssertionError(f"{service} does not answer") from None
         return reply if word_of(reply, "status") != "busy" else None
 
     def wait_quiet(self):

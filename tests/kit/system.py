@@ -194,8 +194,14 @@ class System:
         pid = self.pid(service)
         if pid <= 0:
             return False
+        self.forget_deaths(service)
         os.kill(pid, signal.SIGKILL)
         return True
+
+    def forget_deaths(self, service):
+        """The supervisor then waits one second before the next start, where it would double that with each early death."""
+        with open(os.path.join(self.state, "run", "service", service, "backoff"), "r+", encoding="ascii") as file:
+            file.write("1\n")  # in place, which also works on a full disk
 
     def row(self, service):
         return next(row for row in self.doors.ctl("workers", may_fail=True) if row["name"] == service)
@@ -233,6 +239,10 @@ class System:
                                "--user", "admin", *arguments], env=dict(os.environ, REDISCLI_AUTH=password),
                               input=stdin, capture_output=True, check=True, timeout=PATIENCE)
         return done.stdout if raw else done.stdout.decode().strip()
+
+    def skip_syncing(self):
+        """Until Redis starts again, its commits do not wait for the disk.  For a long story without a power cut."""
+        assert self.redis("CONFIG", "SET", "appendfsync", "no") == "OK"
 
     def journal_lines(self, service):
         """How many lines of a program's journals are in Redis."""
