@@ -2,11 +2,15 @@
 """endorsectl status tells the truth within 15 seconds: trouble ends it with 1, what somebody should only know with 0; /ops,
 /metrics and the alert rules say the same."""
 import concurrent.futures
+import contextlib
 import json
 import os
+import pathlib
+import shutil
 import signal
 import subprocess
 import sys
+import tempfile
 
 from portals import fetch
 from remedy import remedy
@@ -37,16 +41,29 @@ def over(system, condition, seconds=60):
     wait_until(f"{condition} is over", lambda: condition not in status(system)[1], seconds)
 
 
+@contextlib.contextmanager
+def installation():
+    """Its supervisor counts rounds of `sleep 1`.  They are four times as short while the state folder has a file `hurry`."""
+    with tempfile.TemporaryDirectory() as folder:
+        system, sleep = System(path_first=folder), pathlib.Path(folder, "sleep")
+        sleep.write_text(f'#!/bin/sh\n[ "$1" = 1 ] && [ -e "{system.state}/hurry" ] && set -- 0.25\nexec {shutil.which("sleep")} "$@"\n')
+        sleep.chmod(0o755)
+        with system:
+            yield system
+
+
 def check_hung(system):
     """A program whose loop does not turn is named, then restarted, and that is told for a day."""
-    pid = system.running_pid("renewal.0")
+    pid, hurry = system.running_pid("renewal.0"), pathlib.Path(system.state, "hurry")
     os.kill(pid, signal.SIGSTOP)
     try:
         named(system, "program-silent", 1, "renewal.0")
         named(system, "program-hung", 1, "renewal.0", 30)
         wait_until("/metrics says so", lambda: system.metric("endorse_condition", id="program-hung") == 1, 30)
         with remedy("program-hung", system):
+            hurry.touch()
             wait_until("it is restarted", lambda: system.pid("renewal.0") not in (-1, pid), 200)
+            hurry.unlink()
     finally:
         if system.pid("renewal.0") == pid:
             os.kill(pid, signal.SIGCONT)
@@ -108,7 +125,7 @@ def check_dead_webhook(system):
 
 def side_by_side(*checks):
     """Runs checks that mostly wait, at the same time, on one installation."""
-    with System() as system, concurrent.futures.ThreadPoolExecutor() as pool:
+    with installation() as system, concurrent.futures.ThreadPoolExecutor() as pool:
         system.add_portal(PORTAL, ASSOCIATION)
         code, found = status(system)
         assert code == 0 and not [row for row in found.values() if row["kind"] == "trouble"], dump(found)
