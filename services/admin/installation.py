@@ -1,6 +1,7 @@
 """Where the parts of an installation are, and the tools that reach them."""
 import contextlib
 import fcntl
+import functools
 import json
 import os
 import re
@@ -37,6 +38,12 @@ def redis_program(name: str) -> str:
     """Redis's "cli", "check-rdb", or "check-aof", or Valkey's where there is no Redis.  For the shell, deploy/redis/programs.sh
     does the same."""
     return next(filter(shutil.which, (f"redis-{name}", f"valkey-{name}")), f"redis-{name}")
+
+
+@functools.lru_cache(maxsize=64)
+def setting_in(config: Path, name: str, default: str, _sources: object) -> str:
+    """Each question starts a shell, and one backup asks twenty times.  An answer is kept while its sources are the same."""
+    return call(SHARE / "service", "setting", name, default, env=os.environ | {"ENDORSE_CONFIG": str(config)})
 
 
 def release() -> str:
@@ -92,8 +99,10 @@ class Installation:
                 "ENDORSE_OWN_DIR": str(self.own), "ENDORSE_BUILD": str(self.endorsectl.parent.parent)}
 
     def setting(self, name: str, default: str | Path = "") -> str:
-        config = str(self.config) if self.config.exists() else os.devnull
-        return call(SHARE / "service", "setting", name, default, env=os.environ | {"ENDORSE_CONFIG": config})
+        config, content = self.config if self.config.exists() else Path(os.devnull), None
+        with contextlib.suppress(OSError):  # deploy/service says what is wrong
+            content = config.read_bytes()
+        return setting_in(config, name, str(default), (content, os.environ.get(f"ENDORSE_{name.upper()}")))
 
     def backups(self) -> Path:
         return Path(self.setting("backup_dir", "/var/backups/endorse" if self.is_service else self.state / "backups"))

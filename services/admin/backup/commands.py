@@ -14,7 +14,7 @@ from typing import Iterator
 from ..command_line import Parser, Result, moment, note
 from ..installation import SHARE, Installation, Refused, call
 from ..repair import newer_server, notes, slow_pass
-from . import archive, catalog, erasures, far_copy, lost, marks, proof, restore, retention, standing, trial
+from . import archive, catalog, erasures, far_copy, marks, proof, retention, standing, trial
 
 FOLDER_SETTINGS = ("policy_dir", "forms_dir", "ethics_dir", "mail_dir", "rules_dir", "exam_forms_dir")
 
@@ -341,6 +341,8 @@ def go_back(here: Installation, file: Path, key: Path | None, force: bool, keep_
     if settings and (keep_settings or not (settings / "endorse.conf").is_file()):
         raise Refused("--settings takes a folder with endorse.conf and own/, and cannot be combined with --keep-settings.")
     here.state.mkdir(mode=0o711, parents=True, exist_ok=True)
+    from . import lost, restore  # They load the client of Redis, which would double the start of every other command.
+
     restore.refuse_other_folder(here)
     if here.is_member():
         raise Refused("This machine is one of several, and the others would undo the restore. First run: endorsectl machines leave")
