@@ -9,10 +9,10 @@ foreach(script ${scripts})
   get_filename_component(name ${script} NAME_WE)
   add_test(NAME ${name} COMMAND /usr/bin/python3 ${script})
   set_tests_properties(
-    ${name} PROPERTIES LABELS browser TIMEOUT 1800 SKIP_RETURN_CODE 77 ENVIRONMENT
+    ${name} PROPERTIES LABELS browser COST 30 TIMEOUT 1800 SKIP_RETURN_CODE 77 ENVIRONMENT
                        "${script_environment};PYTHONPATH=${CMAKE_SOURCE_DIR}/tests/kit")
 endforeach()
-# The longest start first, so that none runs alone at the end.
+# The longest start first, so that none runs alone at the end.  The others still go before most of integration/.
 set_tests_properties(gateway_pages_test applicant_journey_test desk_way_test operations_test staff_first_day_test
                      PROPERTIES COST 100)
 # Its five variants take five minutes alone, and over thirty beside the deep analysis of `deploy/test --long`.

@@ -32,11 +32,11 @@ if(NOT WF_SANITIZE)
     wf_not_tried("because this user cannot make network namespaces: machines_*")
     list(FILTER scripts EXCLUDE REGEX "/machines_[^/]*$")
   endif()
-  foreach(script ${scripts})
+  foreach(script ${scripts}) # They wait long, so they start before most of integration/.
     get_filename_component(name ${script} NAME_WE)
     add_test(NAME ${name} COMMAND /usr/bin/python3 ${script})
     set_tests_properties(
-      ${name} PROPERTIES LABELS fault TIMEOUT 1500 SKIP_RETURN_CODE 77 ENVIRONMENT
+      ${name} PROPERTIES LABELS fault COST 30 TIMEOUT 1500 SKIP_RETURN_CODE 77 ENVIRONMENT
                          "${script_environment};PYTHONPATH=${CMAKE_SOURCE_DIR}/tests/kit")
   endforeach()
   if(NOT cannot_make_network) # These two mostly wait, so they go first, beside others.
