@@ -96,7 +96,7 @@ def check_shipped_by_choice(system, file):
 
 
 def main():
-    with System() as system:
+    with System(settings="sandbox = true\naudit_cycle_seconds = 1\n") as system:
         own = pathlib.Path(system.state, "own/policy")
         ours, unshipped = own / f"{OURS}.conf", own / f"{UNSHIPPED}.conf"
         text = (SHIPPED / ours.name).read_text()

@@ -39,15 +39,13 @@ def facts_with_the_pause(house, cast, names):
     return found
 
 
-def check_readers_get_short_names():
+def check_readers_get_short_names(system):
     """The demo's readers had five tokens each, one of them for an employer.  No one has to do anything for the sixth."""
-    with released.opened(COMMIT) as system:
-        readers = [key for key in system.redis("KEYS", "{intake:*}:a:reader:*").split() if ":check-" not in key]
-        assert len(readers) == 4, readers
-        wait_until("a sixth token", lambda: all(system.redis("HEXISTS", key, "token:005") == "1" for key in readers))
+    readers = [key for key in system.redis("KEYS", "{intake:*}:a:reader:*").split() if ":check-" not in key]
+    assert len(readers) == 4, readers
+    wait_until("a sixth token", lambda: all(system.redis("HEXISTS", key, "token:005") == "1" for key in readers))
 
 
 if __name__ == "__main__":
-    check_readers_get_short_names()
     check_opening(COMMIT, facts_with_the_pause, CORRECTED, [*SANCTIONED, *VISITORS])
-    check_work_goes_on(COMMIT, afterwards, CORRECTED)
+    check_work_goes_on(COMMIT, afterwards, CORRECTED, check_readers_get_short_names)

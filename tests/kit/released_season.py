@@ -36,7 +36,7 @@ def check_facts(expected, facts, corrected):
 
 def check_afterwards(system, expected, steps, corrected):
     """`steps` plays each step when it is asked for it.  Only `deploy/test --long` goes on through the year."""
-    system.redis("CONFIG", "SET", "appendfsync", "no")  # The year has 700 stops, and nothing crashes here.
+    system.skip_syncing()
     has_year = os.environ.get("ENDORSE_VARIANTS") == "all"
     wanted = {name: said for name, said in expected["afterwards"].items() if has_year or name <= LAST_STEP_BEFORE_THE_YEAR}
     found = differences(wanted, dict(next(steps) for _ in wanted), "afterwards")
@@ -107,10 +107,12 @@ def check_opening(commit, facts, corrected, recipients):
         assert found == sorted(recipients), found
 
 
-def check_work_goes_on(commit, afterwards, corrected):
-    """The first step needs the letters that wait, so it starts from the stored state again."""
+def check_work_goes_on(commit, afterwards, corrected, check_untouched=lambda system: None):
+    """The first step needs the letters that wait, so it starts from the stored state again.  `check_untouched` sees that state
+    before anyone has asked or done anything."""
     expected = released.expected(commit)
     with released.opened(commit) as system:
+        check_untouched(system)
         house = House(pathlib.Path(system.state), system.port)
         house.settle()
         check_afterwards(system, expected, afterwards(house, expected["cast"], expected["names"]), corrected)
