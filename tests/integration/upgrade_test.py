@@ -136,6 +136,7 @@ def main():
         with redis_alone(system) as store:
             assert not store.info("keyspace")["db0"]["expires"], f"keys of {commit} would expire by the machine's clock"
         with system:
+            system.skip_syncing()
             records.wait_for_checkpoints(system)
             check_each_has_a_checkpoint(system)
             assert system.doors.run("exam", "replay") == 0
