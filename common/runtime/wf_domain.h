@@ -255,7 +255,7 @@ struct wf_domain {
     /* Appends further members of the heartbeat row, each with a comma before it.  NULL: none. */
     void (*report)(const void *service, struct wf_buffer *json);
     /* Once a turn of the loop, with the monotonic time; returns when it wants the next turn at the
-     * latest.  NULL: never. */
+     * latest.  Its jobs use wf_worker_is_time and wf_worker_still_working.  NULL: never. */
     wf_time (*turn)(void *service, struct wf_worker *worker, wf_time now);
 };
 

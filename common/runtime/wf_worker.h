@@ -134,9 +134,11 @@ void wf_worker_condition(struct wf_worker *worker, enum wf_condition condition, 
 bool wf_worker_is_busy(const struct wf_worker *worker); /* the doors answer BUSY */
 bool wf_worker_has_store(const struct wf_worker *worker);
 wf_time wf_worker_now(const struct wf_worker *worker); /* business time of this turn */
-/* In a sandbox, an idle program rereads the clock offset before it takes work if its last reading
- * is this old. See proto/SPEC.md, "The clock". */
-enum { WF_OFFSET_FRESH_MS = 10 };
+/* For the background jobs of wf_domain.turn, so that a wait until all has caught up (wf_barrier.h) includes them.
+ * A job that runs at intervals asks whether its monotonic time `at` has come: such a wait makes it come at once.
+ * A job that takes several turns says in each whether it has more to do. */
+bool wf_worker_is_time(const struct wf_worker *worker, wf_time at);
+void wf_worker_still_working(struct wf_worker *worker, bool has_more);
 /* One more of a counter of wf_metrics.def: in the heartbeat row, and so on /metrics. */
 void wf_worker_count(struct wf_worker *worker, enum wf_metric metric);
 /* For wf_domain.find_pending: as wf_plan_pending, of a stored aggregate. */

@@ -78,13 +78,9 @@ class Doors:
         with urllib.request.urlopen(request, timeout=20) as answer:
             return answer.read()
 
-    def is_quiet(self):
-        """Whether all queues are empty.  Checked twice, because a message may be between two programs."""
-        for _ in range(2):
-            status = self.ctl("status", may_fail=True)
-            if status is None or status["waiting"]:
-                return False
-        return True
+    def catch_up(self) -> bool:
+        """Waits until everything that is due has been done.  False if that takes too long, or cannot happen."""
+        return self.run("queues", "wait") == 0
 
     def registry_names(self, association):
         names = set()

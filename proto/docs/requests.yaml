@@ -381,7 +381,7 @@ groups:
         200: Clock Everything that fell due has happened.
         202: Clock The clock is still moving. Read it until `movingTo` is null.
         409: Problem The clock is already moving.
-        422: Problem The clock cannot move that far.
+        422: Problem The clock cannot move that far, or it stopped early because work is blocked, as in a paused queue.
     POST /v1/sandbox/applications/{id}/score:
       id: scoreEssays
       title: Score an applicant's essays
@@ -982,6 +982,7 @@ shapes:
   Clock: |
     now      time      The time in the sandbox.
     movingTo time|null Where the clock is moving.
+    stoppedBecause? string Why the last move ended early, such as a paused queue.
 
   RegistryPage: |
     association string          The association's ID.

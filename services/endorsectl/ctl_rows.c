@@ -4,21 +4,28 @@
 #include "ctl_rows.h"
 
 #include "ctl_installation.h"
-#include "endorse/v1/internal.pb-c.h"
+#include "wf_barrier.h"
 
 #include <glib.h>
 #include <stdio.h>
-
-static const enum wf_service services[] = {WF_INTAKE,  WF_REFERENCE, WF_EXAM,
-                                           WF_RENEWAL, WF_COURIER,   WF_DESK,
-                                           WF_GATEWAY, WF_STAFF,     WF_AUDIT};
 
 wf_time ctl_wall_clock(void)
 {
     return g_get_real_time() / 1000;
 }
 
-enum { INSTANCES_MAX = 16 * WF_SERVICE_COUNT };
+size_t ctl_list_instances(struct ctl *ctl, unsigned except,
+                          struct ctl_instance instances[static CTL_INSTANCES_MAX])
+{
+    size_t count = 0;
+    for (size_t i = 0; i < WF_BARRIER_PROGRAMS; i++) {
+        enum wf_service service = wf_barrier_programs[i];
+        unsigned own = except & 1U << service ? 0 : ctl_instances(ctl, service);
+        for (unsigned instance = 0; instance < own && count < CTL_INSTANCES_MAX; instance++)
+            instances[count++] = (struct ctl_instance){service, instance};
+    }
+    return count;
+}
 
 json_t *ctl_row_in(const struct ctl_answer *answer)
 {
@@ -44,19 +51,15 @@ static void take_row(void *rows, size_t index, const struct ctl_answer *answer)
 int ctl_rows_collect(struct ctl *ctl, json_t *rows, struct wf_error *error)
 {
     Endorse__V1__Empty question = ENDORSE__V1__EMPTY__INIT;
-    struct ctl_instance instances[INSTANCES_MAX];
-    size_t count = 0;
+    struct ctl_instance instances[CTL_INSTANCES_MAX];
     if (ctl_installation_reach(ctl, error) < 0)
         return -1;
-    for (size_t i = 0; i < sizeof services / sizeof *services; i++) {
-        const char *program = wf_service_name(services[i]);
-        for (unsigned instance = 0;
-             instance < ctl_instances(ctl, services[i]) && count < INSTANCES_MAX; instance++) {
-            instances[count++] = (struct ctl_instance){services[i], instance};
-            wf_append(rows, json_pack("{s:s,s:o,s:s,s:I}", "state", "silent", "name",
-                                      json_sprintf("%s.%u", program, instance), "program", program,
-                                      "instance", (json_int_t)instance));
-        }
+    size_t count = ctl_list_instances(ctl, 0, instances);
+    for (size_t i = 0; i < count; i++) {
+        const char *program = wf_service_name(instances[i].service);
+        wf_append(rows, json_pack("{s:s,s:o,s:s,s:I}", "state", "silent", "name",
+                                  json_sprintf("%s.%u", program, instances[i].instance), "program",
+                                  program, "instance", (json_int_t)instances[i].instance));
     }
     return ctl_ask_everybody(ctl, WF_MESSAGE_STATUS, instances, count, &question.base, take_row,
                              rows, error);

@@ -7,6 +7,11 @@
 #include "ctl.h"
 #include "wf_time.h"
 
+enum { CTL_INSTANCES_MAX = 16 * WF_SERVICE_COUNT };
+
+/* Lists the instances of all programs but those in `except` (the bit 1 << service), and returns their number. */
+size_t ctl_list_instances(struct ctl *ctl, unsigned except,
+                          struct ctl_instance instances[static CTL_INSTANCES_MAX]);
 int ctl_rows_collect(struct ctl *ctl, json_t *rows, struct wf_error *error) WF_MUST_CHECK;
 /* One row, without waiting for the other programs.  The caller owns it; NULL: it cannot be asked. */
 json_t *ctl_row_of(struct ctl *ctl, enum wf_service service, unsigned instance);

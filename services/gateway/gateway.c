@@ -370,7 +370,7 @@ static wf_time feed_registry(struct gateway *gateway)
                                        .intake = gateway->intake.store,
                                        .person_key = gateway->person_key,
                                        .policies = gateway->policies,
-                                       .business = wf_worker_now(gateway->worker)};
+                                       .is_awaited = wf_worker_is_time(gateway->worker, WF_NEVER)};
     if (gateway->renewal.lost || gateway->intake.lost)
         return gateway->monotonic + RECONNECT_MS;
     int result = registry_feed_turn(&gateway->registry, &sources, gateway->monotonic, &error);
@@ -399,7 +399,9 @@ wf_time gateway_turn(struct gateway *gateway, wf_time now)
     next = earlier(next, page_site_turn_pages(&gateway->renew_site, now));
     if (draw_queue_turn(gateway->drawings))
         next = earlier(next, now + DRAWING_LOOK_MS);
-    if (registry_preferences_turn(gateway))
+    bool reads_preferences = registry_preferences_turn(gateway);
+    if (reads_preferences)
         next = now;
+    wf_worker_still_working(gateway->worker, reads_preferences || gateway->registry.behind);
     return gateway_mail_turn(gateway) ? now : next;
 }

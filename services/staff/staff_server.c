@@ -182,7 +182,7 @@ wf_time staff_turn(void *service, struct wf_worker *worker, wf_time now)
 {
     struct staff_server *server = service;
     if (!wf_worker_is_draining(worker))
-        staff_daily_turn(server);
+        staff_daily_turn(server, now);
     wf_time next = page_site_turn(&server->site, now);
     for (const struct staff_area *const *area = staff_areas; *area; area++) {
         wf_time wanted = (*area)->turn ? (*area)->turn(worker, now) : WF_NEVER;

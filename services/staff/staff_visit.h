@@ -22,7 +22,7 @@ struct staff_server {
     json_t *to_notify;  /* members whose email is still to be considered */
     wf_time notified_at,
         notified_before; /* when the last two hourly rounds of the daily email began */
-    wf_time retell_at;   /* when the last is repeated; 0: never */
+    wf_time round_at;    /* monotonic: when the next one begins; 0: none is due */
     wf_time alerted_at;  /* when the last round of the email to operations began */
 };
 
@@ -100,7 +100,7 @@ void staff_show_again(struct page *page, unsigned status, const char *title, con
 void staff_show_failure(struct page *page, enum page_failure failure);
 
 /* ---- today/ ---- */
-void staff_daily_turn(struct staff_server *server);
+void staff_daily_turn(struct staff_server *server, wf_time monotonic);
 bool staff_was_signed_in(const struct staff_server *server, const struct wf_http_request *request);
 
 #endif

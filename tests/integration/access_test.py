@@ -185,7 +185,7 @@ class House:
         self.watch.close()
 
     def stored(self):
-        self.owners.wait_quiet()
+        self.system.wait_quiet()
         if keys := self.watch.written():
             self.digests |= json.loads(self.watch.store.eval_ro(STORED, len(keys), *keys))
         return {key: digest for key, digest in self.digests.items() if digest}
@@ -314,7 +314,7 @@ class House:
         for name, data in ("CARD_ORDERED", order), ("CARD_CHECK_WANTED", {"pretendsToPay": True}):
             reply = self.owners.send_as_program("gateway", "", name, f"courier/payer/{self.value('payer')}", data | {"orderId": CARD_ORDER})
             assert reply.word == "ok", reply
-            self.owners.wait_quiet()
+            self.system.wait_quiet()
 
     def step_sign_in(self, who):
         self.staff[who].sign_in()
@@ -516,7 +516,7 @@ def changed(before, after):
 def play(house, row, before):
     """Returns the row's faults, and what is stored afterward if it has looked."""
     if row.what.startswith("+"):
-        house.owners.wait_quiet()
+        house.system.wait_quiet()
         if not row.who:
             getattr(house, "step_" + row.what[2:].replace("-", "_"))(*shlex.split(row.how))
             return [], None

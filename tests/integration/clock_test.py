@@ -15,9 +15,7 @@ PORTAL = "clock"
 def advance(system, by):
     began = time.monotonic()
     assert system.doors.run("clock", "advance", by) == 0, f"clock advance {by}"
-    took = time.monotonic() - began
-    system.wait_quiet()
-    return took
+    return time.monotonic() - began
 
 
 def rating_states(portal, subject):
@@ -78,7 +76,7 @@ def check_renewal(system, portal):
         if states and "LAPSED" in states[-1][0].upper():
             break
     assert seen and seen[-1][0] and "LAPSED" in seen[-1][0][0].upper(), f"it never lapsed: {seen[-3:]}"
-    wait_until("the name leaves the registry", lambda: leaving.name not in system.doors.registry_names(ASSOCIATION))
+    assert not seen[-1][1], "the name has left the registry when the clock arrives"
     mails = list((collections.Counter(subjects(system, leaving)) - collections.Counter(before)).elements())
     for words in ("You can now renew", "Renew your endorsement by", "renewal is late", "lapsed"):
         assert any(words in mail for mail in mails), f"no mail '{words}': {mails}"

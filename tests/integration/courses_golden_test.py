@@ -68,7 +68,7 @@ class Player:
         # The answer does not wait for a result that another record gives.
         (self.door.tell if person else self.door.post)(self.case.event(kind, data, person and f"person/{person}"))
         if kind.startswith("exam."):
-            self.golden.owners.wait_quiet()
+            self.golden.settle()
         self.house.read(self.case)
 
     def person(self, *names):
@@ -86,7 +86,7 @@ class Player:
 
     def score(self, **result):
         self.door.send(f"/v1/sandbox/applications/{self.case.id}/score", result)
-        self.golden.owners.wait_quiet()
+        self.golden.settle()
 
     def staff(self, path, *buttons, **fields):
         path = f"/staff/{self.case.association}{path}" if path.startswith("/") else f"{self.case.url}/{path}".rstrip("/")

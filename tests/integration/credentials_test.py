@@ -89,7 +89,6 @@ def name_changes_promptly(system, person, entry):
 
 def lapses(system, folder, token, entry):
     system.doors.run("clock", "advance", "800d")
-    system.wait_quiet()
     wait_until("the entry to leave", lambda: not entries(system), seconds=20)
     assert status_of(system, entry["credential"]) == 404
     earlier = get(system, claims_of(token)["credentialStatus"]["statusListCredential"].replace("/revoked/", "/status/"))[0]

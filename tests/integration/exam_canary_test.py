@@ -48,7 +48,7 @@ def without_redactor(system):
     assert system.kill("intake.0")
     wait_until("the other intake", lambda: system.pid("intake.0") not in (-1, before) and os.readlink(
         f"/proc/{system.pid('intake.0')}/exe") == os.path.realpath(WITHOUT_REDACTOR))
-    wait_until("its heartbeat", lambda: system.doors.is_quiet())
+    system.wait_quiet()
 
 
 class Eyes:

@@ -43,7 +43,6 @@ def let_someone_lapse(system, robin):
     trial = robin.get(BASE + "/import").submit("Start the trial run", kind="endorsed", file=("list.csv", rows))
     trial.submit("Import").follow("Release").submit("Release the import")
     system.doors.ctl("clock", "advance", "32d")
-    system.wait_quiet()
     robin.sign_in()
 
 

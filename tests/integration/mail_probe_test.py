@@ -110,7 +110,7 @@ def check_owner(system, relay, operator):
     with contextlib.closing(Owners(system)) as owners:
         assert ask("MAIL_TEST", "operations") == ask("MAIL_TEST_OWN", "auditor") == "denied"
         assert ask("MAIL_TEST_OWN", "operations") == ask("MAIL_TEST_OWN", "operations") == "ok"
-        owners.wait_quiet()
+        system.wait_quiet()
     assert len(relay.accepted(operator.email)) == 2 and not relay.accepted("other@mail.example")
 
 

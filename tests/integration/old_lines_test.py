@@ -129,7 +129,6 @@ def main():
         early = all_outcomes(system, 500)
         tell_much(system)
         system.doors.ctl("clock", "advance", "3d")
-        system.wait_quiet()
         followed(system)
         outcomes = all_outcomes(system, 500)
         assert outcomes[:len(early)] == early, "the first ones are as the log had them"

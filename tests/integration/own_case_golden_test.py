@@ -230,7 +230,6 @@ def an_endorsement_is_a_case_too(house, robin):
     sees(robin.post(f"{BASE}/people/{double}/join", other=own, stays=double, reason="One person"), "E. Doubled")
     sees(erin.post(f"{BASE}/people/{own}/undo-join", into=double), OWN, status=422)
     house.system.doors.ctl("clock", "advance", "31m")
-    house.system.wait_quiet()
     sees(erin.post(f"{BASE}/people/{double}/undo-sanction", reason="I disagree"), OWN, status=403)
     sees(erin.post(f"{BASE}/people/{double}/erase", reason="Start afresh"), OWN, status=403)
     sees(erin.get(f"{BASE}/people/{double}/download/file"), OWN, status=403)

@@ -262,8 +262,9 @@ def the_exam_leaves_no_trace():
         ctl, mark = exams.doors.ctl, exams.mark()
         ctl("queues", "pause", "exams", "--reason", "A trial")
         exams.sit(exams.cases[0])
-        wait_until("the paper alone", lambda: list(exams.row("intake.0")["queues"]) == ["exam"] and all(
-            row["quiet"] for row in ctl("workers")[1:]) and not any(figures[0] for figures in table(exams).values()))
+        wait_until("the paper alone", lambda: list(exams.row("intake.0")["queues"]) == ["exam"]
+                   and set(ctl("queues", "wait", may_fail=True)["busy"]) <= {"intake", "exam"}
+                   and not any(figures[0] for figures in table(exams).values()))
         before = table(exams)
         ctl("queues", "pause", "courier", "--reason", "A trial")
         ctl("queues", "resume", "exam", "desk")

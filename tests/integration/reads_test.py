@@ -187,7 +187,6 @@ def advance(system, portal, date):
     days = (datetime.date.fromisoformat(date) - datetime.date.fromisoformat(today(portal))).days
     if days > 0:
         system.doors.ctl("clock", "advance", f"{days}d")
-    system.wait_quiet()
 
 
 def check_time(system, portal, case):

@@ -367,7 +367,6 @@ def a_restore_repeats_completed_erasures_and_drops_waiting_ones():
         system.start()
         robin.sign_in()
         ctl(system, "clock", "advance", "31m")
-        system.wait_quiet()
         is_erased_at_one()
         assert [mass.door.get(f"/v1/people/{person}").json["hasName"] for person in ("kept", "gone")] == [True, False]
         assert system.redis("KEYS", f"*:s:account:{former.account}") and not system.redis("KEYS", f"*:s:account:{leaver.account}")
@@ -655,7 +654,6 @@ def hours_and_their_portal_follow_a_join(system, mass, virginia, robin, vera):
                                  fromOn=virginia.day(), untilOn=virginia.day()))
     sees(vera.post(f"/staff/{VIRGINIA}/people/705/join", other="802", stays="705", reason="One person."))
     ctl(system, "clock", "advance", "31m")
-    system.wait_quiet()
     assert "undo-hours" not in sees(robin.get(f"/staff/{MASS}/people/705"), "Entered by another association").html
     assert "undo-hours" in vera.get(f"/staff/{VIRGINIA}/people/705").html
     assert virginia.door.get("/v1/people/705").status == 200

@@ -109,7 +109,6 @@ def main():
     with system:
         today = system.doors.today()
         system.doors.ctl("clock", "advance", f"{(today.replace(today.year + 1, 6, 15) - today).days}d")
-        system.wait_quiet()
         for association in {path.stem for path in folder.glob("*.conf")} - {"network"}:
             check_no_codes(sees(Workspace(system).add("coordinator", association).get(f"/staff/{association}/more/rules")))
         trial = Trial(system, folder)

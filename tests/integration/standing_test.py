@@ -216,7 +216,6 @@ def check_erasure(story):
 def advance_to(story, year, month, day):
     days = (datetime.date(year, month, day) - story.today()).days
     assert story.system.doors.run("clock", "advance", f"{days}d") == 0
-    story.system.wait_quiet()
 
 
 def check_audit(story):

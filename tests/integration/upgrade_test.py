@@ -59,7 +59,7 @@ def check_kills_lose_nothing():
                 for victim in victims:
                     system.kill(victim)
                 wait_until("Redis", lambda: answers(store.client_unpause) and answers(store.dbsize))
-            wait_until("all programs", system.doors.is_quiet)
+            system.wait_quiet()
             records.wait_for_checkpoints(system)
             check_each_has_a_checkpoint(system)
         after = records.read_all(system)
@@ -106,7 +106,6 @@ def check_erased_account_loses_its_checkpoint(system):
     system.doors.ctl("staff", "end", "remy@staff.example", "--reason", "Left")
     system.doors.ctl("staff", "erase", "remy@staff.example", "--reason", "They asked")
     system.doors.ctl("clock", "advance", "2d")
-    system.wait_quiet()
     after = records.read_all(system)
     assert len([key for key in before if records.kind_of(key) == "intake/account" and after[key][b"_k"] != before[key][b"_k"]]) == 1
 

@@ -69,7 +69,6 @@ class House:
 
     def pass_time(self, span="31m"):
         assert self.system.doors.run("clock", "advance", span) == 0
-        self.system.wait_quiet()
 
 
 @contextlib.contextmanager

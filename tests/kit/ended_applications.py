@@ -271,7 +271,6 @@ def live_one(system, association="MassAIMH", region="US-MA", is_full=False):
     model = Model(system, association)
     model.take_lines()
     system.doors.ctl("clock", "advance", "40d")
-    system.wait_quiet()
     model.take_rest()
     model.prepare()
     model.note_chains()

@@ -172,7 +172,6 @@ class ExamInstallation(System):
 
     def advance(self, span):
         self.doors.ctl("clock", "advance", span)
-        self.wait_quiet()
 
 
 def without_secrets(text):

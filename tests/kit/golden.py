@@ -167,7 +167,7 @@ class Golden:
         return done.stdout
 
     def settle(self):
-        self.owners.wait_quiet()
+        self.system.wait_quiet()
 
     def new_letters(self):
         if self.relay:
@@ -213,4 +213,3 @@ class Golden:
                        self.clock.headers("application/json"), timeout=PATIENCE)
         assert answer.status in (200, 202), answer
         wait_until("the clock", lambda: not self.clock.get("/v1/sandbox/clock").json["movingTo"], PATIENCE)
-        self.settle()

@@ -6,8 +6,7 @@
 These pages are long and much alike.  So the golden file has a checksum of each, and only those of its lines that it has not
 had before, dates and links aside.  GOLDEN_WHOLE=FILE writes them whole, to compare before and after a change.
 
-The programs come to rest after each act, also before its redirect is followed.  A story has to wait only for mirrors,
-such as the registry."""
+The programs come to rest after each act, also before its redirect is followed."""
 import contextlib
 import functools
 import itertools
@@ -19,13 +18,11 @@ import zlib
 import raw_codes
 import today_buttons
 from applications_house import applications_house
-from owners import MESSAGES, proto
 from portals import HttpPortal
 from system import wait_until
 from golden import Lines, Golden, lines_of
 from workspace import Member
 
-SERVICES = ("intake", "reference", "renewal", "courier")
 VARYING = [(r"\b\d\d?:\d\d(:\d\d(\.\d+)?)?(\s([ap]\.\s?m|[AP]M)\b)?|(?<=\dT)[\d:.]+|\b2\d{12}\b", "<time>"),
            (r"(?<=-)[0-9a-fA-F]{8}\b|\b[0-9a-f]{12}\b|(?<=/today/)\d+|(?<=\"receipt\": \")[^\"]+", "<id>"),
            (r"(?<=operator/)[\w.-]+|[\w.-]+(?= In the terminal|\",\"In the terminal)", "<user>"), (r"release \d[\d.]+", "<release>"),
@@ -47,22 +44,6 @@ class Witness(Golden):
         self.masks[-1:-1] = VARYING
         self.masked = functools.cache(self.masked)
         self.whole, self.known, self.last, self.is_looking = whole, set(), {}, True
-        self.commits = None
-
-    def settle(self):
-        """Until the programs are idle twice with no commit between.  This takes a third of the questions of
-        Owners.wait_quiet, but leaves out the exam's programs, which keep their counts to themselves."""
-        def row_of(service):
-            request = proto("Request")(request=1, type=MESSAGES["STATUS"].type, to=service, **{"from": "endorsectl"})
-            reply = self.owners.exchange(service, request)
-            return json.loads(proto("WorkerStatus").FromString(reply.payload).row_json) if reply else {}
-
-        def is_unchanged():
-            rows = itertools.takewhile(lambda row: row.get("quiet"), map(row_of, SERVICES))
-            before, self.commits = self.commits, [row["metrics"]["commits_total"] for row in rows]
-            return self.commits == before and len(before) == len(SERVICES)
-
-        wait_until("rest", lambda: is_unchanged() or is_unchanged(), pause=0.002)
 
     def show(self, title, lines, any_order=False):
         if not self.is_looking or DIGEST in lines:

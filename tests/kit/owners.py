@@ -78,19 +78,6 @@ class Owners:
             raise AssertionError(f"{service} does not answer") from None
         return reply if word_of(reply, "status") != "busy" else None
 
-    def wait_quiet(self):
-        """Until no message, job, or deadline is under way.  Each program is asked three times, because work may pass from
-        one to another meanwhile.  This makes no pause, so it is much quicker than System.wait_quiet."""
-        request = proto("Request")(request=1, type=MESSAGES["STATUS"].type, **{"from": "endorsectl"})
-
-        def is_idle(service):
-            request.to = service
-            reply = self.exchange(service, request)
-            return reply and json.loads(proto("WorkerStatus").FromString(reply.payload).row_json)["quiet"]
-
-        services = ("intake", "reference", "renewal", "exam", "desk", "courier")
-        wait_until("quiet", lambda: all(map(is_idle, 3 * services)), pause=0.002)
-
     def ask(self, member, name, to, data, key="", is_dry=False):
         """A question, or with a key an act.  `member` has an association, an account, and a role.  What is about one
         record goes through intake, unless the courier owns it."""

@@ -67,14 +67,6 @@ def programs_down(system, wait=True):
             subprocess.run(["s6-svc", *flags, folder], check=True)
 
 
-def settle(system):
-    """Leaves no message on its way, since one would move its record after the repair.  Empty queues are not enough: renewal's
-    daily round begins up to a second after the clock has moved.  A program that has just started makes no round."""
-    with programs_down(system):
-        pass
-    system.wait_quiet()
-
-
 def dead_letters(system):
     with connect(system) as store:
         return sum(map(store.hlen, store.keys("{*}:d")))
@@ -82,7 +74,7 @@ def dead_letters(system):
 
 def damage_and_repair(system, kinds=None):
     """Spoils every field of every record, or of those kinds, and sees each come back as it was.  Returns the kinds."""
-    settle(system)
+    system.wait_quiet()  # A message on its way would move its record after the repair.
     with programs_down(system), connect(system) as store:
         whole = {key: fields for key, fields in read_all(system).items() if own(fields) and (not kinds or kind_of(key) in kinds)}
         together = store.pipeline()

@@ -84,7 +84,8 @@ class House:
         path = self.save("list.csv", "\n".join(["Name\tEmail\tEndorsement\tEndorsed on\tRenewed until", *rows]).encode())
         count = len(self.entries(association))
         told = self.system.doors.ctl("import", "endorsed", path, "--association", association)
-        wait_until("the registry", lambda: len(self.entries(association)) == count + len(names))
+        self.system.wait_quiet()
+        assert len(self.entries(association)) == count + len(names)
         self.system.doors.ctl("import", "release", told["import"])
         handles = {(entry["name"], entry["since"]): entry["credential"][-32:] for entry in self.entries(association)}
         return [Person(row["person"], association, email, handles[name, day])

@@ -62,7 +62,6 @@ def check_no_letter(system, before):
     """`before` is `letter_files` before the start.  A letter about missing items would wait 15 minutes."""
     system.wait_quiet()
     system.doors.ctl("clock", "advance", "20m")
-    system.wait_quiet()
     sent = [pathlib.Path(system.state, "mail", "new", name).read_text()[:800] for name in letter_files(system) - before]
     assert before and not sent, f"{len(sent)} letters went out:\n" + "\n".join(sent[:5])
 

@@ -97,7 +97,6 @@ class Office:
 
     def advance(self, span):
         self.system.doors.ctl("clock", "advance", span)
-        self.system.wait_quiet()
 
     def join(self, comparison, **fields):
         """Orders the join, and waits out its time for Undo."""

@@ -271,20 +271,16 @@ class System:
     def story(self, aggregate):
         return self.doors.ctl("show", aggregate)
 
-    def wait_quiet(self, seconds=60):
-        """Until all queues are empty twice, because a message may be between two programs."""
-        from queues import Queues  # loads ZeroMQ, which many tests do without
+    def wait_quiet(self, seconds=60, without=()):
+        """Until the installation has caught up, by `endorsectl queues wait`.  `without` names programs that the test has stopped."""
+        def has_caught_up():
+            if os.environ.get("ENDORSE_CHECKOUT"):  # A benchmark measures another commit, which may lack that command.
+                return all(self.doors.ctl("status", may_fail=True)["waiting"] == 0 for _ in range(2))
+            said = self.doors.ctl("queues", "wait", may_fail=True)
+            assert not (said and said["blocked"]), f"work is blocked: {said}"
+            return said and not said["busy"] and set(said["silent"]) <= set(without)
 
-        def is_quiet():
-            for _ in range(2):
-                time.sleep(0.02 * slowdown())  # for such a message to arrive
-                waiting = queues.waiting()
-                if waiting != 0:
-                    return waiting is None and self.doors.is_quiet()
-            return True
-
-        with contextlib.closing(Queues(self.state)) as queues:
-            wait_until("quiet", is_quiet, seconds)
+        wait_until("catching up", has_caught_up, seconds)
 
 
 def dump(value):

@@ -556,16 +556,14 @@ START_TEST(the_feed_follows_the_marks)
 }
 END_TEST
 
-START_TEST(the_feed_hurries_for_a_second_after_the_clock_moved)
+START_TEST(the_feed_looks_at_once_only_for_someone_who_waits)
 {
     feed_all(&feed, &sources, 10000);
-    sources.business += WF_DAY;
-    feed_all(&feed, &sources, 10010);
     commit_row(renewal, "p1", "active|2025-01-01|2026-12-31", 1);
+    feed_all(&feed, &sources, 10010);
+    ck_assert_uint_eq(registry_feed_count(&feed), 0);
+    sources.is_awaited = true;
     feed_all(&feed, &sources, 10020);
-    ck_assert_uint_eq(registry_feed_count(&feed), 1);
-    commit_row(renewal, "p1", NULL, 2);
-    feed_all(&feed, &sources, 11010);
     ck_assert_uint_eq(registry_feed_count(&feed), 1);
 }
 END_TEST

@@ -7,7 +7,7 @@
 #include "http_head.h"
 #include "http_multipart.h"
 #include "http_text.h"
-#include "wf_advance.h"
+#include "wf_barrier.h"
 #include "wf_cloudevent.h"
 #include "wf_condition.h"
 #include "wf_format_text.h"

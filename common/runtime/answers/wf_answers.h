@@ -64,6 +64,11 @@ int wf_repair_plainly(struct wf_worker *worker, const struct wf_ask_in *ask,
 /* Resumes retries of parked messages that were interrupted, as by a crash or a full store. */
 int wf_repair_turn(struct wf_worker *worker, struct wf_error *error) WF_MUST_CHECK;
 
+/* ---- wf_catch_up.c: the other two surround the service's turn ---- */
+void wf_catch_up_take(struct wf_worker *worker, const struct wf_ask_in *ask);
+void wf_catch_up_begin_jobs(struct wf_worker *worker);
+void wf_catch_up_end_jobs(struct wf_worker *worker);
+
 /* ---- wf_dry_run.c ---- */
 void wf_dry_run(struct wf_worker *worker, const struct wf_ask_in *ask);
 

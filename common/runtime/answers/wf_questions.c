@@ -187,7 +187,8 @@ bool wf_operator_answers(enum wf_message message)
            message == WF_MESSAGE_DEAD_DISCARD || message == WF_MESSAGE_CLOCK_SET ||
            message == WF_MESSAGE_RELOAD || message == WF_MESSAGE_REPLAY ||
            message == WF_MESSAGE_DEAD_CARDS || message == WF_MESSAGE_DEAD_MEND ||
-           message == WF_MESSAGE_FLOW_SET || message == WF_MESSAGE_TIMELINE_EVENTS;
+           message == WF_MESSAGE_FLOW_SET || message == WF_MESSAGE_TIMELINE_EVENTS ||
+           message == WF_MESSAGE_CATCH_UP;
 }
 
 void wf_questions_run(struct wf_worker *worker)

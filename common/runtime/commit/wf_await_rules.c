@@ -42,6 +42,8 @@ bool wf_await_rules(struct wf_worker *worker, struct wf_work *work, struct wf_by
         return false;
     if (work->source == WF_WORK_TICK)
         wf_work_hold_tick(worker, work);
+    /* A request is not ours yet, and its sender may never repeat it. */
+    worker->catch_up.has_turned_away |= work->source != WF_WORK_ACT || work->slot;
     wf_work_busy(worker, work, WF_BUSY_MS);
     work->reason = WF_REASON_NO_RULES;
     work->text = TEXT_RESULT_NO_RULES;

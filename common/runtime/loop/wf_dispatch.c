@@ -259,7 +259,9 @@ static void take_envelope(struct wf_worker *worker, const struct wf_frame *frame
     bool is_ours = wf_owns(worker, wf_partition(work->self.id));
     if (!is_ours)
         wf_count(&worker->metrics, WF_METRIC_MISROUTED);
-    if (!is_ours || waits_for_resume(worker, work) || !takes_work(worker)) {
+    bool is_held = is_ours && waits_for_resume(worker, work);
+    worker->catch_up.has_turned_away |= is_held;
+    if (!is_ours || is_held || !takes_work(worker)) {
         worker->work_count--;
         add_ack(worker, &frame->peer, envelope->delivery, ENDORSE__V1__ACK_STATUS__ACK_STATUS_BUSY,
                 WF_BUSY_MS);

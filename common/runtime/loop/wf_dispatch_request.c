@@ -269,6 +269,10 @@ static void take_question(struct wf_worker *worker, const struct wf_frame *frame
         wf_operator_run(worker, &ask);
         return;
     }
+    if (message == WF_MESSAGE_CATCH_UP) { /* likewise */
+        wf_catch_up_take(worker, &ask);
+        return;
+    }
     if (worker->is_store_lost || worker->is_draining) {
         reply_busy(worker, frame, request->request, "");
         return;

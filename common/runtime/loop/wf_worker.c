@@ -10,7 +10,7 @@
 
 #include <stdlib.h>
 
-static const wf_time offset_every = 200;
+static const wf_time offset_every = 200, offset_fresh = 10;
 static const wf_time pulse_every = WF_SECOND;
 static const wf_time longest_wait = 10 * WF_SECOND;
 static const wf_time door_paused_ms = 5; /* how often a paused door is checked again */
@@ -229,12 +229,9 @@ static wf_time wait_time(const struct wf_worker *worker, wf_time timeout)
     return sooner(sooner(wait, timeout), longest_wait);
 }
 
-/* Rereads a sandbox's clock offset. Advancing the clock waits for every program, so an idle one
- * rereads it whenever it wakes. With commits in flight it does so less often, because the read
- * would wait for them. */
-static int read_offset(struct wf_worker *worker, struct wf_error *error)
+/* Rereads a sandbox's clock offset, unless the last reading is younger than `good_for`. */
+static int read_offset(struct wf_worker *worker, wf_time good_for, struct wf_error *error)
 {
-    wf_time good_for = worker->flight_count ? offset_every : WF_OFFSET_FRESH_MS;
     if (!worker->is_sandbox || worker->is_store_lost ||
         worker->monotonic < worker->offset_read_at + good_for)
         return 0;
@@ -286,6 +283,19 @@ static void pulse(struct wf_worker *worker)
     wf_ready_notify_alive((int)wf_config_number(worker->config, "pulse_fd"));
 }
 
+/* Gives the service its turn.  Whoever asks whether we have caught up may just have moved the clock. */
+static void run_jobs(struct wf_worker *worker)
+{
+    struct wf_error error = {0};
+    if (worker->catch_up.is_asked && !worker->flight_count && read_offset(worker, 0, &error))
+        wf_resume_lost(worker, &error);
+    wf_catch_up_begin_jobs(worker);
+    worker->domain_wake = worker->domain->turn
+                              ? worker->domain->turn(worker->service, worker, worker->monotonic)
+                              : WF_NEVER;
+    wf_catch_up_end_jobs(worker);
+}
+
 int wf_worker_turn(struct wf_worker *worker, wf_time timeout, struct wf_error *error)
 {
     struct wf_error store_error = {0};
@@ -300,7 +310,9 @@ int wf_worker_turn(struct wf_worker *worker, wf_time timeout, struct wf_error *e
     wf_clock_guard_read(worker);
     if (wf_resume_try(worker, error))
         return -1;
-    if (settle_commits(worker, &store_error) || read_offset(worker, &store_error))
+    /* With commits in flight, the offset is read less often, because the read would wait for them. */
+    if (settle_commits(worker, &store_error) ||
+        read_offset(worker, worker->flight_count ? offset_every : offset_fresh, &store_error))
         wf_resume_lost(worker, &store_error);
     wf_pool_clear(&worker->pool);
     wf_arena_clear(&worker->frames);
@@ -311,9 +323,7 @@ int wf_worker_turn(struct wf_worker *worker, wf_time timeout, struct wf_error *e
         wf_resume_lost(worker, &store_error);
     wf_settle_acks(worker);
     wf_requests_turn(worker);
-    worker->domain_wake = worker->domain->turn
-                              ? worker->domain->turn(worker->service, worker, worker->monotonic)
-                              : WF_NEVER;
+    run_jobs(worker);
     if (!worker->flight_count)
         wf_cache_trim(&worker->cache);
     return 0;

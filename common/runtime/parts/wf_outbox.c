@@ -334,6 +334,11 @@ static void count_by_queue(const struct wf_lane *lane, wf_time now, struct wf_ou
     }
 }
 
+bool wf_outbox_is_empty(const struct wf_outbox *outbox)
+{
+    return g_hash_table_size(outbox->lanes) == 0;
+}
+
 void wf_outbox_write(const struct wf_outbox *outbox, wf_time now, struct wf_buffer *json,
                      struct wf_outbox_totals *totals)
 {

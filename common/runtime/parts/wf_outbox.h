@@ -122,6 +122,7 @@ struct wf_outbox_totals {
         wf_time oldest_ms;
     } queues[WF_QUEUE_COUNT]; /* by who has to do them */
 };
+bool wf_outbox_is_empty(const struct wf_outbox *outbox);
 void wf_outbox_write(const struct wf_outbox *outbox, wf_time now, struct wf_buffer *json,
                      struct wf_outbox_totals *totals);
 void wf_outbox_fini(struct wf_outbox *outbox);

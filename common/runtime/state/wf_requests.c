@@ -10,6 +10,7 @@ static const wf_time blocked_for = 50;
 
 struct wf_asked {
     gint64 request;
+    enum wf_message message;
     enum wf_service service;
     unsigned instance;
     wf_time deadline, send_at;
@@ -57,6 +58,17 @@ void wf_requests_destroy(struct wf_requests **requests)
 size_t wf_requests_count(const struct wf_worker *worker)
 {
     return g_hash_table_size(worker->requests->table);
+}
+
+static gboolean is_work(gpointer request, gpointer asked, gpointer context)
+{
+    (void)request, (void)context;
+    return ((const struct wf_asked *)asked)->message != WF_MESSAGE_CATCH_UP;
+}
+
+bool wf_requests_have_work(const struct wf_worker *worker)
+{
+    return g_hash_table_find(worker->requests->table, is_work, NULL);
 }
 
 static void try_send(struct wf_worker *worker, struct wf_asked *asked)
@@ -116,6 +128,7 @@ void wf_worker_ask(struct wf_worker *worker, const struct wf_ask *ask)
     struct wf_asked *asked = calloc(1, sizeof *asked);
     WF_ASSERT(asked);
     asked->request = ++worker->requests->latest;
+    asked->message = ask->message;
     asked->service = address.service;
     asked->instance =
         (is_address ? wf_partition(address.id) : ask->partition) % (count ? count : 1);

@@ -11,6 +11,16 @@ bool wf_worker_is_busy(const struct wf_worker *worker)
            worker->act_bytes >= WF_ACT_BYTES_MAX / 4 * 3;
 }
 
+bool wf_worker_is_time(const struct wf_worker *worker, wf_time at)
+{
+    return worker->monotonic >= at || worker->catch_up.hurries;
+}
+
+void wf_worker_still_working(struct wf_worker *worker, bool has_more)
+{
+    worker->catch_up.is_working |= has_more;
+}
+
 bool wf_worker_has_store(const struct wf_worker *worker)
 {
     return !worker->is_store_lost;

@@ -88,6 +88,19 @@ struct wf_flight {
     wf_time since; /* monotonic */
 };
 
+/* What the program needs to answer whether it has caught up (wf_catch_up.c). */
+struct wf_catch_up {
+    bool is_asked, confirms, is_same_wait; /* the question of this turn */
+    struct wf_peer peer;
+    uint64_t request;
+    uint32_t wait;    /* the one that asked last without confirming */
+    uint64_t batches; /* begun by then */
+    bool hurries;     /* the background jobs run now, whatever their schedule */
+    bool is_working;  /* one of them has said in this turn that it has more to do */
+    bool
+        has_turned_away; /* work, because of a pause or missing rules that have not changed since */
+};
+
 struct wf_requests;
 struct wf_archive_kept;
 
@@ -191,6 +204,7 @@ struct wf_worker {
         int64_t index; /* in each partition's list */
         bool waits_for_room;
     } upgrade;
+    struct wf_catch_up catch_up;
 
     /* what operators have ordered */
     Endorse__V1__Flow *halt; /* owned; NULL: the queue runs */
@@ -276,5 +290,7 @@ void wf_requests_reply(struct wf_worker *worker, const Endorse__V1__Reply *reply
 void wf_requests_turn(struct wf_worker *worker);
 wf_time wf_requests_wake(const struct wf_worker *worker);
 size_t wf_requests_count(const struct wf_worker *worker);
+/* Whether a request is open, other than the question whether a program has caught up. */
+bool wf_requests_have_work(const struct wf_worker *worker);
 
 #endif

@@ -78,15 +78,13 @@ static void write_earlier(const struct wf_worker *worker, struct wf_buffer *json
 }
 
 /* The number of deadlines and the next one.  A discreet program leaves them out, because they reveal its
- * progress; a sandbox's clock still needs to know where to stop. */
-static void write_deadlines(const struct wf_worker *worker, wf_time next_due,
-                            struct wf_buffer *json)
+ * progress. */
+static void write_deadlines(const struct wf_worker *worker, struct wf_buffer *json)
 {
-    bool discreet = worker->domain->is_discreet;
-    if (!discreet)
-        wf_buffer_format(json, ",\"timers\":%zu", worker->timers.count);
-    if (!discreet || worker->is_sandbox)
-        wf_buffer_format(json, ",\"next_due_ms\":%" PRId64, next_due == WF_NEVER ? 0 : next_due);
+    wf_time next_due = wf_timers_next(&worker->timers);
+    if (!worker->domain->is_discreet)
+        wf_buffer_format(json, ",\"timers\":%zu,\"next_due_ms\":%" PRId64, worker->timers.count,
+                         next_due == WF_NEVER ? 0 : next_due);
 }
 
 static void add_owed_if_failing(void *entry_at, void *owed)
@@ -197,28 +195,21 @@ void wf_beat_write(const struct wf_worker *worker, struct wf_buffer *json)
 {
     struct wf_outbox_totals totals;
     struct wf_buffer queues = {0};
-    wf_time next_due = wf_timers_next(&worker->timers);
     wf_outbox_write(&worker->outbox, worker->monotonic, &queues, &totals);
-    bool is_engaged = worker->domain->is_engaged && worker->service &&
-                      worker->domain->is_engaged(worker->service);
-    bool is_quiet = !totals.ready && !totals.in_flight && !worker->act_count &&
-                    !worker->flight_count && !is_engaged && !wf_requests_count(worker) &&
-                    next_due > worker->business &&
-                    (worker->upgrade.next == WF_NEVER || worker->upgrade.waits_for_room);
     wf_buffer_format(json,
                      "{\"pid\":%ld,\"started\":%" PRId64 ",\"at\":%" PRId64
                      ",\"business_ms\":%" PRId64 ",\"clock_offset_ms\":%" PRId64
-                     ",\"state\":\"%s\",\"healthy\":%s,\"quiet\":%s",
+                     ",\"state\":\"%s\",\"healthy\":%s",
                      (long)getpid(), worker->started_wall, worker->clock->wall(worker->clock),
                      worker->business, worker->offset, worker->is_draining ? "draining" : "running",
-                     worker->is_store_lost ? "false" : "true", is_quiet ? "true" : "false");
+                     worker->is_store_lost ? "false" : "true");
     wf_buffer_format(json,
                      ",\"ready\":%" PRIu64 ",\"in_flight\":%" PRIu64 ",\"oldest_ms\":%" PRId64
                      ",\"acts\":%zu,\"parked\":%" PRIu64 ",\"dead\":%" PRIu64
                      ",\"stuck_ms\":%" PRId64,
                      totals.ready, totals.in_flight, totals.oldest_ms, worker->act_count,
                      worker->parked_count, worker->dead_count, worker->stuck_since);
-    write_deadlines(worker, next_due, json);
+    write_deadlines(worker, json);
     wf_buffer_format(json, ",\"progress_ms\":%" PRId64 ",\"version\":\"%s\",\"queues\":",
                      worker->clock->wall(worker->clock) - (worker->monotonic - worker->progress_at),
                      WF_VERSION);

@@ -17,8 +17,11 @@ static void follow(struct wf_worker *worker, Endorse__V1__Flow *flow)
         worker->deadlines_from = flow ? WF_NEVER : worker->monotonic + head_start;
     if (worker->config && wf_config_flag(worker->config, "hold_deadlines"))
         worker->deadlines_from = WF_NEVER;
+    bool was_paused = wf_worker_is_paused(worker);
     endorse__v1__flow__free_unpacked(worker->halt, NULL);
     worker->halt = flow;
+    if (was_paused && !wf_worker_is_paused(worker))
+        worker->catch_up.has_turned_away = false;
     wf_worker_condition(worker, WF_CONDITION_PAUSED,
                         flow ? wf_service_name(worker->domain->service) : NULL);
     if (flow)

@@ -53,8 +53,12 @@ static int read_files(struct wf_worker *worker, bool with_others, struct wf_erro
         status = wf_rules_amend(worker, rules, error);
     if (!status && with_others)
         status = domain->reload(worker->service, error);
-    if (!status && rules)
+    if (!status && rules) {
         wf_rules_swap(worker, &rules);
+        /* What waited for rules tries again. */
+        worker->catch_up.has_turned_away = false;
+        wf_timers_release(&worker->timers, WF_NEVER);
+    }
     if (!status && has_store && rules && domain->rules->gone)
         wf_worker_condition(worker, WF_CONDITION_RULES_GONE, domain->rules->gone(worker->rules));
     free(rules);

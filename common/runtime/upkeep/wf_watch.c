@@ -109,7 +109,8 @@ static uint64_t recount_bit(enum wf_condition condition)
  * could reveal whose case it is. */
 static int recount(struct wf_worker *worker, struct wf_error *error)
 {
-    if (!worker->recount || worker->monotonic < worker->next_recount)
+    if (!worker->recount ||
+        (worker->monotonic < worker->next_recount && !worker->catch_up.is_asked))
         return 0;
     worker->next_recount = worker->monotonic + WF_SECOND;
     for (size_t i = 0; i < worker->domain->watched_count; i++) {

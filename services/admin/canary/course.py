@@ -197,7 +197,7 @@ class Course:
         decisions = [line for line in lines if line["type"].endswith(".decision.recorded.v1")]
         self.publish([line for line in lines if line not in decisions])
         for decision in decisions:
-            wait_until("the reviewers' facts", lambda: self.told("application.exam.eligible") or self.doors.is_quiet(), self.seconds)
+            wait_until("the reviewers' facts", lambda: self.told("application.exam.eligible") or self.doors.catch_up(), self.seconds)
             if not self.told("application.exam.eligible"):
                 self.publish([decision])
 

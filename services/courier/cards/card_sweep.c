@@ -106,7 +106,8 @@ wf_time cards_turn(struct courier *courier, wf_time monotonic)
 {
     struct wf_clock *clock = wf_worker_clock(courier->worker);
     wf_time now = wf_worker_now(courier->worker);
-    if (monotonic >= courier->cards_look_at && !wf_worker_is_paused(courier->worker)) {
+    if (wf_worker_is_time(courier->worker, courier->cards_look_at) &&
+        !wf_worker_is_paused(courier->worker)) {
         courier->cards_look_at = monotonic + WF_SECOND;
         for (int32_t i = 0; i < courier->policies->count; i++) {
             struct stripe_account *account =
@@ -121,5 +122,7 @@ wf_time cards_turn(struct courier *courier, wf_time monotonic)
         }
         stripe_report(courier);
     }
-    return wf_http_client_turn(courier->stripe, monotonic);
+    wf_time next = wf_http_client_turn(courier->stripe, monotonic);
+    wf_worker_still_working(courier->worker, g_hash_table_size(courier->stripe_calls) > 0);
+    return next;
 }

@@ -325,6 +325,7 @@ static wf_time turn_kept(struct mail_erasure *erasure, wf_time now)
 wf_time mail_erasure_turn(struct mail_erasure *erasure, wf_time now)
 {
     wf_time unsent = turn_unsent(erasure, now), kept = turn_kept(erasure, now);
+    wf_worker_still_working(erasure->courier->worker, MIN(unsent, kept) == now);
     return MIN(unsent, kept);
 }
 

@@ -1,10 +1,11 @@
-/* endorsectl clock: the business clock.  Advancing stops at each deadline until all programs are idle, so
- * things happen in the same order as in real time. */
+/* endorsectl clock and queues wait.  Advancing stops at each deadline until all programs have caught up, so things
+ * happen in the same order as in real time. */
 
+#include "ctl_installation.h"
 #include "ctl_record.h"
 #include "ctl_rows.h"
 #include "endorse/v1/internal.pb-c.h"
-#include "wf_advance.h"
+#include "wf_barrier.h"
 #include "wf_condition.h"
 
 #include <glib.h>
@@ -15,46 +16,125 @@
 
 #include "ctl_staff_texts.def"
 
-enum { QUIET_POLL_MS = 25, QUIET_MS_MAX = 60000, JUMP_TEXT = 200 };
+enum { ACCEPT_POLL_MS = 25, JUMP_TEXT = 200 };
 
-/* Sums up all programs' heartbeat rows in `quiet`. Its offset stays WF_NEVER if no program answers. */
-static int read_quiet(struct ctl *ctl, struct wf_quiet *quiet, struct wf_error *error)
+struct asking {
+    struct wf_round round;
+    struct ctl_instance instances[CTL_INSTANCES_MAX];
+    bool has_answered[CTL_INSTANCES_MAX];
+};
+
+static void take_answer(void *context, size_t index, const struct ctl_answer *answer)
 {
-    json_auto_t *rows = json_array();
-    *quiet = WF_QUIET_START;
-    if (ctl_rows_collect(ctl, rows, error) < 0)
-        return -1;
-    for (size_t i = 0; i < json_array_size(rows); i++)
-        wf_quiet_add(quiet, json_array_get(rows, i));
-    return 0;
+    struct asking *asking = context;
+    Endorse__V1__CaughtUp *said =
+        answer->ok
+            ? endorse__v1__caught_up__unpack(NULL, answer->payload.length, answer->payload.data)
+            : NULL;
+    wf_round_add(&asking->round, asking->instances[index].service, said);
+    asking->has_answered[index] = true;
+    endorse__v1__caught_up__free_unpacked(said, NULL);
 }
 
-static int read_quiet_or_fail(struct ctl *ctl, struct wf_quiet *quiet, struct wf_error *error)
+/* Asks for one round.  Programs that `round` already has as silent stay so, since each silence costs seconds. */
+static int ask_programs(struct ctl *ctl, const Endorse__V1__CatchUp *question,
+                        struct wf_round *round, struct wf_error *error)
 {
-    if (read_quiet(ctl, quiet, error) < 0)
+    struct asking asking = {.round = WF_ROUND_START};
+    if (ctl_installation_reach(ctl, error) < 0)
         return -1;
-    return quiet->offset == WF_NEVER
+    size_t count = ctl_list_instances(ctl, round->silent, asking.instances);
+    if (ctl_ask_everybody(ctl, WF_MESSAGE_CATCH_UP, asking.instances, count, &question->base,
+                          take_answer, &asking, error) < 0)
+        return -1;
+    for (size_t i = 0; i < count; i++) {
+        if (!asking.has_answered[i])
+            wf_round_add(&asking.round, asking.instances[i].service, NULL);
+    }
+    asking.round.silent |= round->silent;
+    *round = asking.round;
+    return round->offset == WF_NEVER
                ? wf_fail(error, WF_AGAIN, "No program answers. Is Endorse running?")
                : 0;
 }
 
-/* Waits until all programs use `offset` and are idle. */
-static int settle(struct ctl *ctl, wf_time offset, struct wf_quiet *quiet, struct wf_error *error)
+/* Reads the clock's offset and the next deadline into `round`. */
+static int read_clock(struct ctl *ctl, struct wf_round *round, struct wf_error *error)
 {
-    int quiet_rounds = 0;
-    for (wf_time began = ctl_monotonic_ms(), waited = 0; waited < QUIET_MS_MAX;
-         waited = ctl_monotonic_ms() - began) {
-        (void)poll(NULL, 0, (int)wf_quiet_pause(waited));
-        if (read_quiet(ctl, quiet, error) < 0)
+    Endorse__V1__CatchUp question = wf_barrier_question();
+    *round = WF_ROUND_START;
+    return ask_programs(ctl, &question, round, error);
+}
+
+/* Waits until the programs that answer have caught up, work is blocked, or WF_BARRIER_PATIENCE has passed since
+ * `began`.  `round` is the last one. */
+static int wait_for_programs(struct ctl *ctl, wf_time began, struct wf_round *round,
+                             struct wf_error *error)
+{
+    Endorse__V1__CatchUp question = wf_barrier_question();
+    *round = WF_ROUND_START;
+    for (;;) {
+        if (ask_programs(ctl, &question, round, error) < 0)
             return -1;
-        quiet_rounds = wf_is_all_quiet(quiet, offset, ctl_wall_clock()) ? quiet_rounds + 1 : 0;
-        if (quiet_rounds == WF_QUIET_ROUNDS)
+        wf_time waited = ctl_monotonic_ms() - began;
+        if (wf_barrier_is_passed(&question, !round->busy) || round->blocked ||
+            (round->busy && waited >= WF_BARRIER_PATIENCE))
             return 0;
+        (void)poll(NULL, 0, (int)wf_barrier_pause(&question, waited));
     }
-    return wf_fail(error, WF_AGAIN,
-                   "The programs are still busy after a minute, so the clock stopped at %s. "
-                   "`endorsectl status` says why, such as a paused queue.",
-                   ctl_moment(ctl_wall_clock() + offset));
+}
+
+/* `consequence` follows the cause, and ends with a space unless it is empty. */
+static int fail_with_cause(const struct wf_round *round, const char *consequence,
+                           struct wf_error *error)
+{
+    struct wf_buffer cause = {0};
+    wf_round_explain(round, &cause);
+    (void)wf_fail(error, WF_AGAIN, "%s %sSee `endorsectl status`.", wf_buffer_string(&cause),
+                  consequence);
+    wf_buffer_fini(&cause);
+    return -1;
+}
+
+static json_t *programs_in(unsigned set)
+{
+    json_t *names = json_array();
+    for (size_t i = 0; i < WF_BARRIER_PROGRAMS; i++) {
+        if (set & 1U << wf_barrier_programs[i])
+            wf_append(names, json_string(wf_service_name(wf_barrier_programs[i])));
+    }
+    return names;
+}
+
+int ctl_queues_wait(struct ctl *ctl, struct wf_error *error)
+{
+    struct wf_round round;
+    if (wait_for_programs(ctl, ctl_monotonic_ms(), &round, error) < 0)
+        return -1;
+    if (ctl->json)
+        ctl_json_new(json_pack("{s:o s:o s:o}", "busy", programs_in(round.busy), "blocked",
+                               programs_in(round.blocked), "silent", programs_in(round.silent)));
+    if (round.busy || round.silent)
+        return fail_with_cause(&round, "", error);
+    if (!ctl->json)
+        (void)puts("Endorse has caught up: everything that was due is done.");
+    return CTL_OK;
+}
+
+/* The clock needs every program, because a silent one may have a deadline on the way. */
+static int wait_at_stop(struct ctl *ctl, struct wf_round *round, struct wf_error *error)
+{
+    wf_time began = ctl_monotonic_ms();
+    do {
+        if (wait_for_programs(ctl, began, round, error) < 0)
+            return -1;
+    } while (round->silent && !round->blocked && ctl_monotonic_ms() - began < WF_BARRIER_PATIENCE);
+    if (!round->busy && !round->silent)
+        return 0;
+    return fail_with_cause(
+        round,
+        ctl_format("The clock stopped at %s. ", ctl_moment(ctl_wall_clock() + round->offset)),
+        error);
 }
 
 static int send_clock(struct ctl *ctl, const Endorse__V1__ClockSet *set, struct wf_error *error)
@@ -80,32 +160,28 @@ static int set_offset(struct ctl *ctl, wf_time offset, bool only_asks, struct wf
 
 int ctl_clock_advance(struct ctl *ctl, struct wf_error *error)
 {
-    struct wf_quiet quiet;
+    struct wf_round round;
     unsigned stops = 0;
     wf_time by = wf_advance_duration(ctl->words[0]);
     if (by <= 0)
         return ctl_usage(ctl);
-    if (read_quiet_or_fail(ctl, &quiet, error) < 0)
+    if (read_clock(ctl, &round, error) < 0)
         return -1;
-    wf_time offset = quiet.offset;
-    wf_time target = ctl_wall_clock() + offset + by;
+    wf_time target = ctl_wall_clock() + round.offset + by;
     /* Ask about the whole distance first, so that a refusal leaves the clock where it was. */
-    if (set_offset(ctl, offset + by, true, error) < 0 || settle(ctl, offset, &quiet, error) < 0)
+    if (set_offset(ctl, round.offset + by, true, error) < 0 || wait_at_stop(ctl, &round, error) < 0)
         return -1;
-    for (;;) {
-        wf_time now = ctl_wall_clock() + offset;
-        if (now >= target)
-            break;
-        offset += wf_advance_step(&quiet, now, target);
-        if (set_offset(ctl, offset, false, error) < 0 || settle(ctl, offset, &quiet, error) < 0)
+    for (wf_time now; (now = ctl_wall_clock() + round.offset) < target; stops++) {
+        wf_time offset = round.offset + wf_advance_step(round.next_due, now, target);
+        if (set_offset(ctl, offset, false, error) < 0 || wait_at_stop(ctl, &round, error) < 0)
             return -1;
-        stops++;
         if (!ctl->json && isatty(STDERR_FILENO))
             (void)fprintf(stderr, "%s\r", ctl_moment(ctl_wall_clock() + offset));
     }
     if (!ctl->json)
         (void)printf("It is now %s. The clock moved in %s.\n",
-                     ctl_moment(ctl_wall_clock() + offset), wf_counted(stops, "step", "steps"));
+                     ctl_moment(ctl_wall_clock() + round.offset),
+                     wf_counted(stops, "step", "steps"));
     return 0;
 }
 
@@ -130,13 +206,13 @@ int ctl_clock_accept(struct ctl *ctl, struct wf_error *error)
 {
     char detail[JUMP_TEXT];
     Endorse__V1__ClockSet set = ENDORSE__V1__CLOCK_SET__INIT;
-    struct wf_quiet quiet;
+    struct wf_round round;
     set.accepts = true;
-    if (read_quiet_or_fail(ctl, &quiet, error) < 0 || look_for_jump(ctl, detail, error) < 0)
+    if (read_clock(ctl, &round, error) < 0 || look_for_jump(ctl, detail, error) < 0)
         return -1;
     if (!*detail)
         return ctl_done(ctl, "The machine's clock has not jumped; there is nothing to accept.");
-    for (int waited = 0; waited < QUIET_MS_MAX; waited += QUIET_POLL_MS) {
+    for (int waited = 0; waited < WF_BARRIER_PATIENCE; waited += ACCEPT_POLL_MS) {
         /* Repeat every second, because intake may notice the jump later than the others. */
         if ((waited % 1000 == 0 && send_clock(ctl, &set, error) < 0) ||
             look_for_jump(ctl, detail, error) < 0)
@@ -146,7 +222,7 @@ int ctl_clock_accept(struct ctl *ctl, struct wf_error *error)
             return ctl_done(ctl, "Accepted. All programs now follow the machine's clock, and "
                                  "anything due will happen now.");
         }
-        (void)poll(NULL, 0, QUIET_POLL_MS);
+        (void)poll(NULL, 0, ACCEPT_POLL_MS);
     }
     return wf_fail(
         error, WF_AGAIN,
@@ -155,15 +231,15 @@ int ctl_clock_accept(struct ctl *ctl, struct wf_error *error)
 
 int ctl_clock_show(struct ctl *ctl, struct wf_error *error)
 {
-    struct wf_quiet quiet;
-    if (read_quiet_or_fail(ctl, &quiet, error) < 0)
+    struct wf_round round;
+    if (read_clock(ctl, &round, error) < 0)
         return -1;
     json_auto_t *value =
-        json_pack("{s:s,s:I,s:s}", "now", ctl_moment(ctl_wall_clock() + quiet.offset), "offset_ms",
-                  (json_int_t)quiet.offset, "next_deadline", ctl_moment(quiet.next_due));
+        json_pack("{s:s,s:I,s:s}", "now", ctl_moment(ctl_wall_clock() + round.offset), "offset_ms",
+                  (json_int_t)round.offset, "next_deadline", ctl_moment(round.next_due));
     if (ctl->json)
         ctl_json(value);
-    else if (quiet.next_due == WF_NEVER)
+    else if (round.next_due == WF_NEVER)
         (void)printf("It is %s. No deadline is ahead.\n", wf_text_in(value, "now"));
     else
         (void)printf("It is %s. The next deadline is %s.\n", wf_text_in(value, "now"),

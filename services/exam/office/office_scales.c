@@ -100,7 +100,7 @@ wf_time office_scales_turn(void *service, struct wf_worker *worker, wf_time now)
 {
     struct exam_service *exam = service;
     struct exam_scales *scales = exam->scales;
-    if (now < scales->check_at)
+    if (scales->check_at == WF_NEVER || !wf_worker_is_time(worker, scales->check_at))
         return scales->check_at;
     g_autoptr(GString) detail = g_string_new(NULL);
     scales->check_at = WF_NEVER;

@@ -242,21 +242,11 @@ static void sweep(struct registry_feed *feed, const struct registry_sources *sou
     reload_names(feed, sources, stale);
 }
 
-/* True if it is time to read the marks.  When business time jumps ahead, as when a sandbox's clock is moved, they
- * are read more often for a moment: whoever moved it reads the registry next, and expects what fell due on the way. */
-static bool is_look_due(struct registry_feed *feed, wf_time business, wf_time now)
-{
-    if (feed->ready && business - now > feed->lead + WF_SECOND)
-        feed->hurries_until = now + REGISTRY_LOOK_MS;
-    feed->lead = business - now;
-    return now - feed->looked_at >=
-           (now < feed->hurries_until ? WF_OFFSET_FRESH_MS : REGISTRY_LOOK_MS);
-}
-
 int registry_feed_turn(struct registry_feed *feed, const struct registry_sources *sources,
                        wf_time now, struct wf_error *error)
 {
-    if (is_look_due(feed, sources->business, now) && look(feed, sources, now, error) != 0)
+    if ((sources->is_awaited || now - feed->looked_at >= REGISTRY_LOOK_MS) &&
+        look(feed, sources, now, error) != 0)
         return -1;
     if (feed->behind)
         return catch_up(feed, sources, error);

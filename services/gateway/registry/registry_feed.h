@@ -22,8 +22,6 @@ struct registry_feed {
     uint64_t names[WF_PARTITIONS]; /* intake's marks, as far as names were asked for */
     bool knows_names;
     wf_time looked_at, renamed_at; /* monotonic */
-    wf_time lead;                  /* of business time over monotonic time, at the last turn */
-    wf_time hurries_until;         /* monotonic */
     unsigned next, rename_next;
     bool behind; /* a slice is still to be read, or a name */
     bool ready;  /* everything was read once */
@@ -34,7 +32,7 @@ struct registry_sources {
     struct wf_store *intake;
     const uint8_t *person_key; /* 32 bytes */
     const struct wf_policy_book *policies;
-    wf_time business;
+    bool is_awaited; /* someone waits for the registry to catch up, so the marks are read at once */
 };
 
 void registry_feed_open(struct registry_feed *feed, const struct wf_policy_book *policies);

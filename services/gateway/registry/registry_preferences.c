@@ -228,8 +228,8 @@ bool registry_preferences_turn(struct gateway *gateway)
     struct registry_preferences *preferences = gateway->preferences;
     if (gateway->intake.lost || gateway->renewal.lost)
         return false;
-    if (gateway->monotonic >= preferences->look_at)
-        return look(gateway);
+    if (wf_worker_is_time(gateway->worker, preferences->look_at) && !look(gateway))
+        return false;
     if (preferences->is_compared)
         return false;
     for (unsigned partition = 0; partition < WF_PARTITIONS; partition++) {

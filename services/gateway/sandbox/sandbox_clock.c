@@ -1,11 +1,10 @@
-/* /v1/sandbox/clock: a portal reads or advances a sandbox's clock.  A move goes one deadline at a time
- * (wf_advance.h), so that things happen in the same order as in real time.  continue_move() runs as a page without a
- * request: it polls the programs until all have been idle for some rounds ("calm"), has intake set the next offset,
- * and repeats.  The portal's request only watches the move, and gets 202 if that outlasts it.
- * See SPEC.md, "Sandbox mail, clock, and scores". */
+/* /v1/sandbox/clock: a portal reads or advances a sandbox's clock.  A move goes one deadline at a time, so that things
+ * happen in the same order as in real time.  continue_move() runs as a page without a request: it waits until all
+ * programs have caught up (wf_barrier.h), has intake set the next offset, and repeats.  The portal's request only
+ * watches the move, and gets 202 if that outlasts it. */
 
 #include "api.h"
-#include "wf_advance.h"
+#include "wf_barrier.h"
 #include "wf_fields.h"
 
 #include "endorse/v1/internal.pb-c.h"
@@ -15,11 +14,6 @@
 #include "developer_texts.def"
 
 enum { WATCH_MS = 10, MOVE_COST = 25 };
-#define STUCK_AFTER WF_MINUTE
-
-/* The programs that have deadlines.  The gateway is never idle while it asks them. */
-static const enum wf_service services[] = {WF_INTAKE,  WF_REFERENCE, WF_EXAM,
-                                           WF_RENEWAL, WF_COURIER,   WF_DESK};
 
 /* The latest move.  It is the gateway's own work, since it goes on after its request is answered with 202. */
 struct clock_move {
@@ -27,9 +21,9 @@ struct clock_move {
     bool is_watched;    /* its request still waits */
     bool is_setting;    /* the next stop is chosen, and intake must be told */
     wf_time target;     /* business time */
-    wf_time offset;     /* that all programs must reach */
+    wf_time offset;     /* of the next stop */
     wf_time stopped_at; /* monotonic */
-    unsigned calm;
+    Endorse__V1__CatchUp question;
     char actor[WF_ID_MAX + 8], refusal[256];
 };
 
@@ -39,12 +33,14 @@ static bool is_moving(const struct gateway *gateway)
 }
 
 /* The next deadline is not shown, because it may be an exam reader's. */
-static json_t *clock_json(const struct gateway *gateway, bool shows_target)
+static json_t *clock_json(const struct gateway *gateway)
 {
     char now[WF_TIME_TEXT], target[WF_TIME_TEXT];
+    const struct clock_move *move = gateway->move;
     wf_time_format(wf_worker_now(gateway->worker), now);
-    wf_time_format(shows_target ? gateway->move->target : 0, target);
-    return json_pack("{s:s s:s?}", "now", now, "movingTo", shows_target ? target : NULL);
+    wf_time_format(move ? move->target : 0, target);
+    return json_pack("{s:s s:s? s:s*}", "now", now, "movingTo", is_moving(gateway) ? target : NULL,
+                     "stoppedBecause", move && move->refusal[0] ? move->refusal : NULL);
 }
 
 /* ---- moving ---- */
@@ -68,49 +64,50 @@ static void set_clock(struct page *page, struct clock_move *move)
         (void)g_strlcpy(move->refusal, answer->text, sizeof move->refusal);
 }
 
-/* A program that does not answer is not idle. */
-static struct wf_quiet ask_programs(struct page *page)
+static struct wf_round ask_programs(struct page *page, const Endorse__V1__CatchUp *question)
 {
-    Endorse__V1__Empty empty = ENDORSE__V1__EMPTY__INIT;
-    struct wf_quiet quiet = WF_QUIET_START;
-    for (size_t i = 0; i < G_N_ELEMENTS(services); i++) {
-        for (unsigned instance = 0; instance < page_instances(page, services[i]); instance++) {
-            const Endorse__V1__WorkerStatus *status =
-                page_unpack(page_query(page, &(struct page_call){.message = WF_MESSAGE_STATUS,
-                                                                 .to = wf_service_name(services[i]),
-                                                                 .instance = instance,
-                                                                 .payload = &empty.base,
-                                                                 .is_optional = true}),
-                            &endorse__v1__worker_status__descriptor);
-            wf_quiet_add(&quiet,
-                         status ? page_keep(page, json_loads(status->row_json, 0, NULL)) : NULL);
+    struct wf_round round = WF_ROUND_START;
+    for (size_t i = 0; i < WF_BARRIER_PROGRAMS; i++) {
+        enum wf_service service = wf_barrier_programs[i];
+        for (unsigned instance = 0; instance < page_instances(page, service); instance++) {
+            const struct page_answer *answer =
+                page_query(page, &(struct page_call){.message = WF_MESSAGE_CATCH_UP,
+                                                     .to = wf_service_name(service),
+                                                     .instance = instance,
+                                                     .payload = &question->base,
+                                                     .is_optional = true});
+            wf_round_add(&round, service, page_unpack(answer, &endorse__v1__caught_up__descriptor));
         }
     }
-    return quiet;
+    return round;
 }
 
-/* Asks the programs for one round, and counts the idle rounds in `calm`.  After enough of them, it ends the move at
- * its target or chooses the next stop.  A move that makes no step for STUCK_AFTER ends too. */
+static void give_up(struct clock_move *move, const struct wf_round *round)
+{
+    struct wf_buffer text = {0};
+    wf_round_explain(round, &text);
+    (void)g_strlcpy(move->refusal, wf_buffer_string(&text), sizeof move->refusal);
+    wf_buffer_fini(&text);
+    move->is_moving = false;
+}
+
+/* Asks the programs for one round.  Once they have caught up, it ends the move at its target or chooses the next
+ * stop. */
 static void choose_next_stop(struct page *page, struct clock_move *move)
 {
     const struct gateway *gateway = page->gateway;
-    struct wf_quiet quiet = ask_programs(page);
+    struct wf_round round = ask_programs(page, &move->question);
     if (page_is_waiting(page))
         return;
-    if (quiet.offset != WF_NEVER) /* an operator may be advancing the clock too */
-        move->offset = MAX(move->offset, quiet.offset);
-    move->calm = wf_is_all_quiet(&quiet, move->offset, gateway_wall(gateway)) ? move->calm + 1 : 0;
-    wf_time now = gateway_wall(gateway) + move->offset;
-    bool is_calm = move->calm >= WF_QUIET_ROUNDS;
-    if ((is_calm && wf_worker_now(gateway->worker) >= move->target) ||
-        gateway->monotonic - move->stopped_at >= STUCK_AFTER) {
-        move->is_moving = false;
-    } else if (is_calm && now < move->target) {
-        move->offset += wf_advance_step(&quiet, now, move->target);
-        move->stopped_at = gateway->monotonic;
-        move->calm = 0;
-        move->is_setting = true;
+    if (!wf_barrier_is_passed(&move->question, !round.busy && !round.silent)) {
+        if (round.blocked || gateway->monotonic - move->stopped_at >= WF_BARRIER_PATIENCE)
+            give_up(move, &round);
+        return;
     }
+    wf_time now = gateway_wall(gateway) + round.offset;
+    move->is_moving = move->is_setting = now < move->target;
+    move->offset = round.offset + wf_advance_step(round.next_due, now, move->target);
+    move->stopped_at = gateway->monotonic;
 }
 
 static void continue_move(struct page *page)
@@ -123,7 +120,8 @@ static void continue_move(struct page *page)
         set_clock(page, move);
     if (move->is_moving && !page_is_waiting(page)) {
         page_forget(page);
-        page_pause(page, wf_quiet_pause(page->gateway->monotonic - move->stopped_at));
+        page_pause(page,
+                   wf_barrier_pause(&move->question, page->gateway->monotonic - move->stopped_at));
     }
 }
 
@@ -132,7 +130,7 @@ static void continue_move(struct page *page)
 void serve_clock(struct page *page)
 {
     if (api_in_sandbox(page) && api_query_only(page, ""))
-        api_send(page, 200, clock_json(page->gateway, is_moving(page->gateway)));
+        api_send(page, 200, clock_json(page->gateway));
 }
 
 static bool is_duration(const json_t *value)
@@ -171,8 +169,11 @@ static bool begin_move(struct page *page)
     if (!api_admit(page, MOVE_COST, PORTAL_CREDIT, NULL))
         return false;
     gateway->move = g_renew(struct clock_move, gateway->move, 1);
-    *gateway->move = (struct clock_move){
-        .is_moving = true, .is_watched = true, .target = target, .stopped_at = gateway->monotonic};
+    *gateway->move = (struct clock_move){.is_moving = true,
+                                         .is_watched = true,
+                                         .target = target,
+                                         .stopped_at = gateway->monotonic,
+                                         .question = wf_barrier_question()};
     (void)g_snprintf(gateway->move->actor, sizeof gateway->move->actor, "portal/%s",
                      page->portal_slot->id);
     struct page *work = page_create(&gateway->site, continue_move);
@@ -193,5 +194,5 @@ void serve_clock_move(struct page *page)
     else if (move->refusal[0])
         (void)api_refuse(page, 422, move->refusal, NULL, "clock-refused");
     else
-        api_send(page, move->is_moving ? 202 : 200, clock_json(page->gateway, move->is_moving));
+        api_send(page, move->is_moving ? 202 : 200, clock_json(page->gateway));
 }

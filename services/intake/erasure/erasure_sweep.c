@@ -137,6 +137,7 @@ wf_time erasure_sweep_turn(struct intake *intake, wf_time now)
     }
     if (left)
         (void)g_ptr_array_remove_index(left, left->len - 1);
+    wf_worker_still_working(intake->worker, true);
     return now;
 }
 

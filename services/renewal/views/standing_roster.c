@@ -245,7 +245,7 @@ wf_time roster_turn(void *context, struct wf_worker *worker, wf_time now)
     struct standing_round *round = &service->round;
     struct wf_error error = {0};
     struct roster roster;
-    if (now < round->at)
+    if (!wf_worker_is_time(worker, round->at))
         return round->at;
     round->at = now + WF_SECOND;
     if (wf_worker_is_busy(worker) || wf_worker_is_draining(worker))
@@ -262,6 +262,7 @@ wf_time roster_turn(void *context, struct wf_worker *worker, wf_time now)
         round->at = now + WF_MINUTE;
     else if (failed && wf_loading_percent(error.text) >= 0)
         round->at = now;
+    wf_worker_still_working(worker, round->left > 0 && (!failed || error.code == WF_AGAIN));
     return round->at;
 }
 

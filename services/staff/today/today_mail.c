@@ -14,6 +14,7 @@ enum {
 };
 
 static const wf_time alert_every = 10 * WF_MINUTE;
+static const wf_time head_start = 10 * WF_SECOND; /* for the owners' deadlines of that hour */
 
 static wf_time hour_of(const struct page *page, wf_date day, int hour)
 {
@@ -130,9 +131,10 @@ static void begin(struct staff_server *server, page_f *work, const char *associa
 }
 
 /* Gathers one account's email at a time, so that pages stay fast for people at work. */
-void staff_daily_turn(struct staff_server *server)
+void staff_daily_turn(struct staff_server *server, wf_time monotonic)
 {
-    wf_time now = wf_worker_now(server->site.worker);
+    struct wf_worker *worker = server->site.worker;
+    wf_time now = wf_worker_now(worker);
     while (json_array_size(server->to_notify) && !is_round_running(server)) {
         const json_t *next = json_array_get(server->to_notify, 0);
         const char *scope = wf_text_in(next, "association");
@@ -146,16 +148,15 @@ void staff_daily_turn(struct staff_server *server)
         server->alerted_at = now;
         begin(server, list_operations, STAFF_OPS, "");
     }
-    /* A round for members begins when the hour has changed, or when a repeat is due (`retell_at`; 0: none is). */
-    wf_time hours = now / WF_HOUR - server->notified_at / WF_HOUR;
-    if ((!hours && (!server->retell_at || now < server->retell_at)) || is_round_running(server))
-        return;
-    if (hours) {
-        server->notified_before = server->retell_at ? server->notified_before : server->notified_at;
+    if (now / WF_HOUR != server->notified_at / WF_HOUR && !is_round_running(server)) {
+        server->notified_before = server->round_at ? server->notified_before : server->notified_at;
         server->notified_at = now;
+        server->round_at = monotonic + head_start;
     }
-    /* After a gap of more than an hour, the round is repeated soon, since the owners' timers may still be catching
-     * up. */
-    server->retell_at = hours > 1 ? now + 10 * WF_SECOND : 0;
-    begin(server, list_members, STAFF_OPS, "");
+    if (server->round_at && wf_worker_is_time(worker, server->round_at) &&
+        !is_round_running(server)) {
+        server->round_at = 0;
+        begin(server, list_members, STAFF_OPS, "");
+    }
+    wf_worker_still_working(worker, is_round_running(server) || json_array_size(server->to_notify));
 }

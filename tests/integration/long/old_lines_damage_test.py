@@ -125,7 +125,6 @@ def main():
         followed(system)
         shutil.copy(file, saved)
         system.doors.ctl("clock", "advance", "3d")
-        system.wait_quiet()
         followed(system)
         stories, outcomes = [system.story(case.id) for case in cases], all_outcomes(system, 500)
 

@@ -49,7 +49,6 @@ def restart_program(system, program):
 def advance(system, span):
     system.wait_quiet()
     system.doors.ctl("clock", "advance", span)
-    system.wait_quiet()
 
 
 def since(system, condition):

@@ -2,7 +2,6 @@
 it says in another.  A failure begins with the name of its check."""
 import base64
 import collections
-import contextlib
 import gzip
 import json
 import re
@@ -15,7 +14,6 @@ from . import office, waits, words, workbook
 from .acts import welcome_newcomers
 from .plan import ASSOCIATIONS, home_of, owner_of, people_in
 
-CATCH_UP = 4  # seconds for the registry and the lists to follow a change
 SAYS_LISTED = {"application-endorsed", "renewal-accepted", "renewal-opened", "renewal-reminder", "renewal-overdue",
                "standing-reinstated", "standing-restored"}
 SAYS_UNLISTED = {"standing-lapsed", "standing-ended", "standing-inactive", "standing-emeritus", "renewal-late", "sanction-lifted",
@@ -25,19 +23,10 @@ TAKES_BACK = {"application-corrected", "exam-corrected"}
 
 
 def hold(name, faults_of, world, *arguments):
-    faults = []
-
-    def is_right():
-        try:
-            faults[:] = faults_of(world, *arguments)
-        except AssertionError as error:
-            faults[:] = [str(error)]
-        if faults and world.answers:
-            world.answers.clear()
-        return not faults
-
-    with contextlib.suppress(AssertionError):
-        wait_until(name, is_right, CATCH_UP, pause=0.2)
+    try:
+        faults = list(faults_of(world, *arguments))
+    except AssertionError as error:
+        faults = [str(error)]
     assert not faults, "\n".join(f"{name}: {fault}" for fault in faults)
 
 
@@ -137,20 +126,9 @@ def dead_links(world, letters):
                     yield f"{link} answers {answer.status}, in {letter}"
 
 
-def wait_for_registry(world, person):
-    """The registry is up to a second behind the act that ends an entry, and the old entry would make a wrong letter look true."""
-    standings = world.portals[home_of(person)].get(f"/v1/people/{person}").json.get("standings")
-    if standings and all(standing["status"] != "STANDING_ACTIVE" for standing in standings):
-        with contextlib.suppress(AssertionError):
-            wait_until("the entry to go", lambda: all(person not in people_in(entry["name"]) for entry in world.registry(home_of(person))),
-                       CATCH_UP, pause=0.2)
-
-
-def new_letters(world, acted_on=None):
+def new_letters(world):
     world.settle()
     letters, world.mail_checked = world.mail[world.mail_checked:], len(world.mail)
-    if acted_on and any(letter.template in SAYS_LISTED and owner_of(letter) == acted_on for letter in letters):
-        wait_for_registry(world, acted_on)
     hold("letters", untrue_letters, world, letters)
     hold("links", dead_links, world, letters)
     hold("words", words.misdirected_letters, world, letters)

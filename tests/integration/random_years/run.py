@@ -90,7 +90,7 @@ class Player:
             result = self.do_and_compare(act)
         world.used[tables.use_of(act)] += result.is_done
         if result.is_done and not EVIDENCE.search(act.what):
-            checks.new_letters(world, None if act.what in STEPS else act.person)
+            checks.new_letters(world)
         return result
 
     def do_and_compare(self, act):

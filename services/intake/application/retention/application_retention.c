@@ -9,6 +9,7 @@
 #include "application_exam_plan.h"
 #include "application_tier.h"
 #include "wf_config.h"
+#include "wf_loading.h"
 #include "wf_log.h"
 
 #include "endorse/v1/internal.pb-c.h"
@@ -182,6 +183,7 @@ static bool search_if_outdated(struct intake *intake, int64_t days)
     if (find_due(intake, &error)) {
         if (error.code != WF_AGAIN)
             wf_log(WF_LOG_STORE_LOST, "cause=%s", error.text);
+        wf_worker_still_working(intake->worker, wf_loading_percent(error.text) >= 0);
         return false;
     }
     retention->days = days;
@@ -196,7 +198,7 @@ wf_time application_retention_turn(struct intake *intake, wf_time now)
         intake->application->retention->due = g_array_new(false, false, sizeof(struct due));
     }
     struct application_retention *retention = intake->application->retention;
-    if (now < retention->next)
+    if (!wf_worker_is_time(intake->worker, retention->next))
         return retention->next;
     retention->next = now + WF_SECOND;
     if (wf_worker_is_paused(intake->worker) || wf_worker_is_busy(intake->worker) ||

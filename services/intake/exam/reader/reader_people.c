@@ -220,7 +220,7 @@ static int list_and_check(struct intake *intake, json_t *rows, struct wf_error *
 /* A failed check changes no condition: a lost store and a damaged record raise their own. */
 wf_time reader_people_turn(struct intake *intake, wf_time now)
 {
-    if (now < intake->exam->desk_look_at)
+    if (!wf_worker_is_time(intake->worker, intake->exam->desk_look_at))
         return intake->exam->desk_look_at;
     json_auto_t *rows = json_array();
     intake->exam->desk_look_at = now + look_every;

@@ -173,7 +173,7 @@ wf_time person_doubts_turn(struct intake *intake, wf_time now)
 {
     struct person_doubts *doubts = doubts_of(intake);
     struct wf_error error = {0};
-    if (now < doubts->look_at)
+    if (!wf_worker_is_time(intake->worker, doubts->look_at))
         return doubts->look_at;
     doubts->look_at = now + look_every;
     if (wf_worker_is_busy(intake->worker) ||

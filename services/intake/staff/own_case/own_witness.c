@@ -196,7 +196,7 @@ wf_time own_turn(struct intake *intake, wf_time now)
     struct wf_error error = {0};
     if (!intake->owns_door && !person_earlier_names_are_read(intake))
         return WF_NEVER;
-    if (now < intake->staff->own_look_at)
+    if (!wf_worker_is_time(intake->worker, intake->staff->own_look_at))
         return intake->staff->own_look_at;
     intake->staff->own_look_at = now + look_every;
     if (!wf_worker_is_busy(intake->worker) &&

@@ -1,0 +1,94 @@
+/* A program's side of the barrier (wf_barrier.h): it answers whether it has caught up.  The answer leaves at the end of
+ * the turn, when the service's background jobs have had their say. */
+#include "wf_answers.h"
+
+/* Whether the runtime itself has nothing to do.  A message stays in its sender's outbox until its receiver has
+ * committed it, so nothing can hide between two programs. */
+static bool is_idle(const struct wf_worker *worker)
+{
+    for (unsigned p = 0; p < WF_PARTITIONS && worker->domain->handler_count; p++) {
+        if (wf_owns(worker, p) && wf_timers_needs_load(&worker->timers, p))
+            return false;
+    }
+    return !worker->is_store_lost && !worker->is_draining && !worker->act_count &&
+           !worker->flight_count && wf_outbox_is_empty(&worker->outbox) &&
+           !wf_requests_have_work(worker) && !worker->next_repair &&
+           wf_timers_next(&worker->timers) > worker->business &&
+           (worker->upgrade.next == WF_NEVER || worker->upgrade.waits_for_room) &&
+           !(worker->domain->is_engaged && worker->domain->is_engaged(worker->service));
+}
+
+/* Whether work waits here for something that only a person can change. */
+static bool is_blocked(const struct wf_worker *worker)
+{
+    bool holds_deadlines = worker->deadlines_from == WF_NEVER || worker->is_clock_stopped;
+    return worker->catch_up.has_turned_away || worker->full_until > worker->monotonic ||
+           (holds_deadlines && wf_timers_next(&worker->timers) <= worker->business) ||
+           (wf_worker_is_paused(worker) && worker->catch_up.is_working);
+}
+
+static void answer(struct wf_worker *worker, const struct wf_peer *peer, uint64_t request,
+                   bool is_caught_up)
+{
+    Endorse__V1__CaughtUp said = ENDORSE__V1__CAUGHT_UP__INIT;
+    struct wf_buffer packed = {0};
+    wf_time next_due = wf_timers_next(&worker->timers);
+    said.is_blocked = is_blocked(worker);
+    said.is_caught_up = is_caught_up && !said.is_blocked;
+    said.offset_ms = worker->offset;
+    /* Only a sandbox's clock needs to know where to stop.  Elsewhere, an exam's deadline would tell of its scores. */
+    said.next_due_ms =
+        next_due != WF_NEVER && (worker->is_sandbox || !worker->domain->is_discreet) ? next_due : 0;
+    wf_pack(&said.base, &packed);
+    wf_settle_reply(worker, peer, request,
+                    &(struct wf_outcome){.reply = WF_REPLY_OK,
+                                         .reason = "",
+                                         .text = "",
+                                         .payload = wf_buffer_bytes(&packed),
+                                         .receipt = ""});
+    wf_buffer_fini(&packed);
+}
+
+void wf_catch_up_take(struct wf_worker *worker, const struct wf_ask_in *ask)
+{
+    struct wf_catch_up *own = &worker->catch_up;
+    const Endorse__V1__CatchUp *asked =
+        (const void *)wf_unpack(&endorse__v1__catch_up__descriptor, ask->payload, &worker->frames);
+    if (!asked || own->is_asked) { /* The second asker in one turn will ask again. */
+        answer(worker, &ask->peer, ask->request, false);
+        return;
+    }
+    own->is_asked = true;
+    own->peer = ask->peer;
+    own->request = ask->request;
+    own->confirms = asked->confirms;
+    if (!asked->confirms) {
+        own->wait = asked->wait;
+        own->batches = worker->batches;
+    }
+    own->is_same_wait = own->wait == asked->wait;
+}
+
+/* Whether the program has been idle ever since the first question of this wait. */
+static bool has_stayed_idle(const struct wf_worker *worker)
+{
+    const struct wf_catch_up *own = &worker->catch_up;
+    return own->is_same_wait && own->batches == worker->batches && is_idle(worker);
+}
+
+void wf_catch_up_begin_jobs(struct wf_worker *worker)
+{
+    struct wf_catch_up *own = &worker->catch_up;
+    own->is_working = false;
+    own->hurries = own->is_asked && own->confirms && has_stayed_idle(worker);
+    if (own->hurries)
+        worker->amended_at = 0; /* What staff have set is read again before its next use. */
+}
+
+void wf_catch_up_end_jobs(struct wf_worker *worker)
+{
+    struct wf_catch_up *own = &worker->catch_up;
+    if (own->is_asked)
+        answer(worker, &own->peer, own->request, !own->is_working && has_stayed_idle(worker));
+    own->is_asked = own->hurries = false;
+}
