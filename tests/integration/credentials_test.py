@@ -89,13 +89,12 @@ def name_changes_promptly(system, person, entry):
 
 def lapses(system, folder, token, entry):
     system.doors.run("clock", "advance", "800d")
-    wait_until("the entry to leave", lambda: not entries(system), seconds=20)
+    assert not entries(system)
     assert status_of(system, entry["credential"]) == 404
     earlier = get(system, claims_of(token)["credentialStatus"]["statusListCredential"].replace("/revoked/", "/status/"))[0]
     assert claims_of(earlier)["credentialSubject"]["statusPurpose"] == "suspension", "the list of credentials of earlier releases"
     assert verify(system, folder, token) is None, "a verifier of today finds it expired"
-    # The gateway keeps a list for half a minute: until then a verifier finds the old list expired.
-    found = wait_until("a new list", lambda: verify(system, folder, token, at_issue=True), seconds=50, pause=2)
+    found = verify(system, folder, token, at_issue=True)
     assert found["suspended"] is True, found
     print("the old credential is suspended by its list, and a new one is not given")
 

@@ -46,7 +46,8 @@ def check_file_comes_back(system, portal, file, case, association):
     code, said = run(system, "policy", "reload")
     assert code == 1 and file.name in said and "use-shipped" in said, said
     check_waits(system, portal, case, association)
-    system.doors.ctl("clock", "advance", "8d")
+    code, said = run(system, "clock", "advance", "8d")
+    assert code == 75 and "blocked in: Ratings" in said, "the clock stops at the reminder that has to wait"
     system.stop()
     system.start()
     with remedy("rules-gone", system) as shown:
@@ -57,8 +58,9 @@ def check_file_comes_back(system, portal, file, case, association):
         assert len(letters_to(system, rater.email)) == asked and not letters_to(system, address)
         file.write_text(text)
         assert reload(system) == 0
-    wait_until("the reminder that was due", lambda: len(letters_to(system, rater.email)) == asked + 1, 20)
-    wait_until("a link for the new address", lambda: [each for each in letters_to(system, address) if each.link])
+    system.wait_quiet()
+    assert len(letters_to(system, rater.email)) == asked + 1, "the reminder that was due"
+    assert [each for each in letters_to(system, address) if each.link], "a link for the new address"
     assert portal.post(training("waits", case.id)).status == 202
     assert not system.doors.ctl("dead", "list")
 

@@ -4,7 +4,6 @@ on which day, and what is right: the days on the registry, and every letter.  Al
 import datetime
 import os
 import re
-import time
 
 from association import Association
 from system import ROOT, System, wait_until
@@ -58,11 +57,10 @@ def answer_ratings(portal, people):
 
 
 def registry_faults(portal, people):
-    """Who is there and should not be, or the other way round; names follow a change within two seconds."""
+    """Who is there and should not be, or the other way round."""
     right = {(person.name, line) for person in people for line, first, last in person.listed if first <= portal.on <= last}
-    end = time.monotonic() + 5
-    while (listed := {(row["name"], row["ageLine"]) for row in portal.registry()}) != right and time.monotonic() < end:
-        time.sleep(0.1)
+    portal.system.wait_quiet()
+    listed = {(row["name"], row["ageLine"]) for row in portal.registry()}
     return [f"{portal.on}: {name} ({line}) {what}" for what, rows in
             (("is on the registry", listed - right), ("is not on the registry", right - listed)) for name, line in sorted(rows)]
 

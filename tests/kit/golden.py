@@ -20,7 +20,6 @@ import subprocess
 
 import markup
 import raw_codes
-from owners import Owners
 from portals import HttpPortal, fetch
 from system import PATIENCE, ROOT, wait_until
 
@@ -86,7 +85,7 @@ def changes(old, new):
 
 class Golden:
     def __init__(self, system, name, relay=None):
-        self.system, self.relay, self.path, self.owners = system, relay, GOLDEN / f"{name}.txt", Owners(system)
+        self.system, self.relay, self.path = system, relay, GOLDEN / f"{name}.txt"
         self.is_writing = bool(os.environ.get("GOLDEN_WRITE"))
         self.expected = [] if self.is_writing else self.path.read_text().splitlines()
         self.lines, self.views, self.portals = [], [], []
@@ -100,7 +99,6 @@ class Golden:
     def __exit__(self, kind, value, trace):
         if kind is None:
             self.end_step()
-        self.owners.close()
         if self.is_writing:
             self.path.write_text("\n".join(self.lines) + "\n")
         elif found := list(self.differences(is_complete=kind is None)):

@@ -28,9 +28,6 @@ class GoldenExams(ExamInstallation):
     def sitting_day(self):
         return FIRST_DAY
 
-    def wait_quiet(self, seconds=None):
-        self.seen.settle()
-
     def at_desk(self, reader):
         member = self.seen.visitor(self.port + 1)
         member.sign_in(self.fresh_link(reader))

@@ -127,7 +127,7 @@ class GoldenPortal(HttpPortal):
 def golden_house(name, **options):
     with open(os.environ.get("GOLDEN_WHOLE", os.devnull), "w", encoding="utf-8") as whole, applications_house(**options) as house, \
             Witness(house.system, name, house.relay, whole) as golden:
-        house.golden, house.play, house.until, house.system.wait_quiet = golden, golden.play, golden.until, golden.settle
+        house.golden, house.play, house.until = golden, golden.play, golden.until
         house.office.door, Member.witness = GoldenPortal(golden, "portal"), golden
         house.office.tell = house.office.door.tell
         golden.go_to("2035-03-05")

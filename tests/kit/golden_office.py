@@ -82,7 +82,6 @@ class ShortGolden(Golden):
 class GoldenOffice(Office):
     def __init__(self, system, relay, golden):
         self.golden = golden
-        system.wait_quiet = golden.settle
         super().__init__(system, relay, YEAR)
 
     def go_to(self, year, month, day):
