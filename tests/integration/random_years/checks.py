@@ -8,7 +8,7 @@ import re
 import urllib.parse
 
 from portals import fetch
-from system import PATIENCE, wait_until
+from system import PATIENCE
 
 from . import office, waits, words, workbook
 from .acts import welcome_newcomers
