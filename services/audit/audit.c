@@ -526,7 +526,6 @@ wf_time audit_turn(struct audit *audit, wf_time now)
     if (now >= audit->next_memory)
         watch_backup(audit);
     wf_time copy = copy_turn(audit, now), memory = audit_memory_turn(audit, now);
-    wf_worker_still_working(audit->worker, audit->is_in_cycle && !audit->error[0]);
     return copy < memory ? copy : memory;
 }
 
