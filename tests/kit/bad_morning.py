@@ -79,7 +79,7 @@ def break_things(system, relay):
     files = [f"2026-{100 + number}" for number in range(DAMAGED)]
     rated = [f"2026-{200 + number}" for number in range(RATERS)]
     register(system, files + rated)
-    wait_until("the applicants' emails", lambda: system.row("courier.0")["quiet"])
+    system.wait_quiet()
     raters = give_up_invitations(system, relay, rated)
     damage(system, "application:2026-1*")
     system.doors.publish(PORTAL, [training("second", file, "T-2") for file in files]

@@ -12,10 +12,10 @@ KEPT = ["one", "two", "three", "four", "five", "six"]
 
 
 def report(lines, error=None):
-    with tempfile.TemporaryDirectory() as folder, mock.patch.multiple(golden, GOLDEN=pathlib.Path(folder), Owners=mock.DEFAULT):
+    with tempfile.TemporaryDirectory() as folder, mock.patch.object(golden, "GOLDEN", pathlib.Path(folder)):
         pathlib.Path(folder, "story.txt").write_text("\n".join(KEPT) + "\n")
         try:
-            with golden.Golden(types.SimpleNamespace(state=folder), "story") as story:
+            with golden.Golden(types.SimpleNamespace(state=folder, wait_quiet=lambda: None), "story") as story:
                 for line in lines:
                     story.add(line)
                 if error:
