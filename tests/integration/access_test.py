@@ -185,7 +185,7 @@ class House:
         self.watch.close()
 
     def stored(self):
-        self.system.wait_quiet()
+        self.owners.wait_quiet()
         if keys := self.watch.written():
             self.digests |= json.loads(self.watch.store.eval_ro(STORED, len(keys), *keys))
         return {key: digest for key, digest in self.digests.items() if digest}

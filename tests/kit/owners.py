@@ -4,6 +4,7 @@ import collections
 import functools
 import importlib
 import json
+import os
 import pathlib
 import re
 import subprocess
@@ -77,6 +78,19 @@ class Owners:
         except zmq.Again:
             raise AssertionError(f"{service} does not answer") from None
         return reply if word_of(reply, "status") != "busy" else None
+
+    def wait_quiet(self):
+        """Asks the barrier's two rounds itself.  Starting endorsectl for System.wait_quiet costs more than they do, which counts
+        in a test that waits thousands of times."""
+        def says_yes(service, confirms):
+            request = proto("Request")(request=1, type=MESSAGES["CATCH_UP"].type, to=service, **{"from": "endorsectl"},
+                                       payload=proto("CatchUp")(wait=os.getpid(), confirms=confirms).SerializeToString())
+            reply = self.exchange(service, request)
+            return reply and proto("CaughtUp").FromString(reply.payload).is_caught_up
+
+        programs = [name.removesuffix(".0") for name in self.system.services() if name.endswith(".0")]
+        wait_until("catching up", lambda: all(says_yes(program, confirms) for confirms in (False, True) for program in programs),
+                   pause=0.002)
 
     def ask(self, member, name, to, data, key="", is_dry=False):
         """A question, or with a key an act.  `member` has an association, an account, and a role.  What is about one

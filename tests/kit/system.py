@@ -2,6 +2,7 @@
 import contextlib
 import json
 import os
+import pathlib
 import random
 import shutil
 import signal
@@ -271,14 +272,24 @@ class System:
     def story(self, aggregate):
         return self.doors.ctl("show", aggregate)
 
-    def wait_quiet(self, seconds=60, without=()):
-        """Until the installation has caught up, by `endorsectl queues wait`.  `without` names programs that the test has stopped."""
+    def is_stopped(self, program):
+        """Whether the test has taken down or frozen an instance of it."""
+        for service in (name for name in self.services() if name.startswith(program + ".")):
+            is_wanted, pid = subprocess.run(["s6-svstat", "-o", "wantedup,pid", os.path.join(self.state, "run", "service", service)],
+                                            capture_output=True, text=True, check=True).stdout.split()
+            with contextlib.suppress(OSError):
+                if is_wanted == "false" or ") T " in pathlib.Path("/proc", pid, "stat").read_text():
+                    return True
+        return False
+
+    def wait_quiet(self, seconds=60):
+        """Until the installation has caught up, by `endorsectl queues wait`, apart from programs that the test has stopped."""
         def has_caught_up():
             if os.environ.get("ENDORSE_CHECKOUT"):  # A benchmark measures another commit, which may lack that command.
                 return all(self.doors.ctl("status", may_fail=True)["waiting"] == 0 for _ in range(2))
             said = self.doors.ctl("queues", "wait", may_fail=True)
             assert not (said and said["blocked"]), f"work is blocked: {said}"
-            return said and not said["busy"] and set(said["silent"]) <= set(without)
+            return said and not said["busy"] and all(map(self.is_stopped, said["silent"]))
 
         wait_until("catching up", has_caught_up, seconds)
 

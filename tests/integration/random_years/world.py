@@ -117,7 +117,7 @@ class World:
 
     def settle(self):
         """Waits until all is quiet, and takes in the new letters."""
-        self.system.wait_quiet()
+        self.owners.wait_quiet()
         with contextlib.suppress(FileNotFoundError), open(pathlib.Path(self.relay.folder, "accepted.jsonl"), "rb") as file:
             file.seek(self.mail_bytes)
             for line in file.read().split(b"\n")[:-1]:
