@@ -275,6 +275,17 @@ static void file_entry(struct person_directory *directory, const struct person_e
         file_under(directory->endorsed, *pair, entry, change);
 }
 
+static gint compare_ids(const void *one, const void *other)
+{
+    return strcmp(((const struct person_entry *)one)->id, ((const struct person_entry *)other)->id);
+}
+
+/* The list is kept by ID, so that its order does not depend on when each record was read. */
+static GSList *with(GSList *list, void *entry)
+{
+    return g_slist_insert_sorted(list, entry, compare_ids);
+}
+
 static GSList *without(GSList *list, void *entry)
 {
     return g_slist_remove(list, entry);
@@ -702,7 +713,7 @@ static void put_entry(const struct intake *intake, const struct wf_person_card *
                             g_array_index(old->former, struct person_former, i).name_id);
         file_entry(directory, old, without);
     }
-    file_entry(directory, entry, g_slist_prepend);
+    file_entry(directory, entry, with);
     entry->name_id = wf_names_add(directory->names, entry->name, entry);
     keep_sorted(directory->sorted, old, entry);
     (void)g_hash_table_replace(directory->entries, (char *)entry->id, entry);
