@@ -379,7 +379,7 @@ groups:
       example: {by: 45m}
       answers:
         200: Clock Everything that fell due has happened.
-        202: Clock The clock is still moving. Read it until `movingTo` is null.
+        202: Clock The clock is still moving. Read it until `movingTo` is null, and then check `now`, since a restart of Endorse ends the move.
         409: Problem The clock is already moving.
         422: Problem The clock cannot move that far, or it stopped early because work is blocked, as in a paused queue.
     POST /v1/sandbox/applications/{id}/score:

@@ -8,6 +8,7 @@ from renewal_office import ASSOCIATION, open_office, sees
 from system import PATIENCE, free_ports
 
 WHY = "The board decided."
+PAUSED = "Email and Webhooks: work waits until someone resumes the queue."
 
 
 def command(office, *words):
@@ -78,10 +79,10 @@ def a_paused_queue_is_named(office, name):
     office.person(name).follow("Send a renewal link").submit("Send the link")
     for words in ("queues", "wait"), ("clock", "advance", "1d"):
         done = command(office, *words)
-        assert done.returncode == 75 and "blocked in: Email and Webhooks" in done.stderr, done
+        assert done.returncode == 75 and PAUSED in done.stderr, done
     refused = post_clock(office, "1d")
-    assert refused.status == 422 and b"blocked in: Email and Webhooks" in refused.body, refused
-    assert "Email and Webhooks" in office.portal.get("/v1/sandbox/clock").json["stoppedBecause"]
+    assert refused.status == 422 and PAUSED in refused.json["detail"], refused
+    assert PAUSED in office.portal.get("/v1/sandbox/clock").json["stoppedBecause"]
     office.system.doors.ctl("queues", "resume", "email")
     assert command(office, "queues", "wait").returncode == 0
     assert office.letters(name, "link")

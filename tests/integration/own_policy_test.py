@@ -47,7 +47,7 @@ def check_file_comes_back(system, portal, file, case, association):
     assert code == 1 and file.name in said and "use-shipped" in said, said
     check_waits(system, portal, case, association)
     code, said = run(system, "clock", "advance", "8d")
-    assert code == 75 and "blocked in: Ratings" in said, "the clock stops at the reminder that has to wait"
+    assert code == 75 and "The clock stopped at" in said and "Ratings: work waits because an association's policy file" in said, said
     system.stop()
     system.start()
     with remedy("rules-gone", system) as shown:

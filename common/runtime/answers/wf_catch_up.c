@@ -18,13 +18,20 @@ static bool is_idle(const struct wf_worker *worker)
            !(worker->domain->is_engaged && worker->domain->is_engaged(worker->service));
 }
 
-/* Whether work waits here for something that only a person can change. */
-static bool is_blocked(const struct wf_worker *worker)
+/* Why work waits here for a person, if any does. */
+static Endorse__V1__Block find_block(const struct wf_worker *worker)
 {
-    bool holds_deadlines = worker->deadlines_from == WF_NEVER || worker->is_clock_stopped;
-    return worker->catch_up.has_turned_away || worker->full_until > worker->monotonic ||
-           (holds_deadlines && wf_timers_next(&worker->timers) <= worker->business) ||
-           (wf_worker_is_paused(worker) && worker->catch_up.is_working);
+    const struct wf_catch_up *own = &worker->catch_up;
+    bool is_due = wf_timers_next(&worker->timers) <= worker->business;
+    if ((wf_worker_is_paused(worker) && (own->has_turned_away || own->is_working)) ||
+        (is_due && worker->deadlines_from == WF_NEVER))
+        return ENDORSE__V1__BLOCK__BLOCK_PAUSE;
+    if (own->has_turned_away)
+        return ENDORSE__V1__BLOCK__BLOCK_RULES;
+    if (worker->full_until > worker->monotonic)
+        return ENDORSE__V1__BLOCK__BLOCK_STORE;
+    return is_due && worker->is_clock_stopped ? ENDORSE__V1__BLOCK__BLOCK_CLOCK
+                                              : ENDORSE__V1__BLOCK__BLOCK_NONE;
 }
 
 static void answer(struct wf_worker *worker, const struct wf_peer *peer, uint64_t request,
@@ -33,8 +40,8 @@ static void answer(struct wf_worker *worker, const struct wf_peer *peer, uint64_
     Endorse__V1__CaughtUp said = ENDORSE__V1__CAUGHT_UP__INIT;
     struct wf_buffer packed = {0};
     wf_time next_due = wf_timers_next(&worker->timers);
-    said.is_blocked = is_blocked(worker);
-    said.is_caught_up = is_caught_up && !said.is_blocked;
+    said.block = find_block(worker);
+    said.is_caught_up = is_caught_up && !said.block;
     said.offset_ms = worker->offset;
     /* Only a sandbox's clock needs to know where to stop.  Elsewhere, an exam's deadline would tell of its scores. */
     said.next_due_ms =

@@ -97,7 +97,8 @@ static int set_clock(struct wf_worker *worker, const struct wf_ask_in *ask, stru
         return wf_fail(error, WF_DENIED,
                        "deadlines wait while the queue is paused: say endorsectl queues resume");
     if (set->offset_ms < worker->offset)
-        return wf_fail(error, WF_INVALID, "the clock only goes forward");
+        return wf_fail(error, WF_INVALID,
+                       "the clock only goes forward, and someone else has just moved it further");
     if (set->offset_ms > 100 * 366 * WF_DAY)
         return wf_fail(error, WF_INVALID, "the clock goes forward by a hundred years at most");
     if (set->only_asks)

@@ -21,7 +21,10 @@ void wf_round_add(struct wf_round *round, enum wf_service service,
         return;
     }
     round->busy |= (unsigned)!answer->is_caught_up << service;
-    round->blocked |= (unsigned)(answer->is_blocked != 0) << service;
+    if (answer->block && (!round->block || round->block == answer->block)) {
+        round->block = answer->block;
+        round->blocked |= 1U << service;
+    }
     round->offset = MIN(round->offset, answer->offset_ms);
     if (answer->next_due_ms > 0)
         round->next_due = MIN(round->next_due, answer->next_due_ms);
@@ -37,8 +40,15 @@ void wf_round_explain(const struct wf_round *round, struct wf_buffer *text)
             names[count++] = wf_service_name(wf_barrier_programs[i]);
     }
     wf_format_list(&list, names, count);
-    if (round->blocked)
-        wf_format_text(text, TEXT_BARRIER_BLOCKED, {"queues", wf_queue_names(round->blocked)});
+    const char *queues = wf_queue_names(round->blocked);
+    if (round->block == ENDORSE__V1__BLOCK__BLOCK_PAUSE)
+        wf_format_text(text, TEXT_BARRIER_PAUSE, {"queues", queues});
+    else if (round->block == ENDORSE__V1__BLOCK__BLOCK_RULES)
+        wf_format_text(text, TEXT_BARRIER_RULES, {"queues", queues});
+    else if (round->block == ENDORSE__V1__BLOCK__BLOCK_STORE)
+        wf_format_text(text, TEXT_BARRIER_STORE, {"queues", queues});
+    else if (round->block)
+        wf_format_text(text, TEXT_BARRIER_CLOCK, {"queues", queues});
     else if (round->silent)
         wf_format_text(text, TEXT_BARRIER_SILENT, {"programs", wf_buffer_string(&list)});
     else

@@ -23,7 +23,9 @@ extern const enum wf_service wf_barrier_programs[WF_BARRIER_PROGRAMS];
 
 /* What the programs said in one round.  The sets have the bit 1 << service. */
 struct wf_round {
-    unsigned busy, blocked, silent;
+    unsigned busy, silent;
+    unsigned blocked; /* by `block`, which is the first cause that a program named */
+    Endorse__V1__Block block;
     wf_time next_due; /* the earliest of all programs; WF_NEVER: none */
     wf_time offset;   /* of the business clock; WF_NEVER: no one answered */
 };

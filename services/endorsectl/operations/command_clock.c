@@ -84,14 +84,11 @@ static int wait_for_programs(struct ctl *ctl, wf_time began, struct wf_round *ro
     }
 }
 
-/* `consequence` follows the cause, and ends with a space unless it is empty. */
-static int fail_with_cause(const struct wf_round *round, const char *consequence,
-                           struct wf_error *error)
+static int fail_with_cause(const struct wf_round *round, struct wf_error *error)
 {
     struct wf_buffer cause = {0};
     wf_round_explain(round, &cause);
-    (void)wf_fail(error, WF_AGAIN, "%s %sSee `endorsectl status`.", wf_buffer_string(&cause),
-                  consequence);
+    (void)wf_fail(error, WF_AGAIN, "%s See `endorsectl status`.", wf_buffer_string(&cause));
     wf_buffer_fini(&cause);
     return -1;
 }
@@ -115,7 +112,7 @@ int ctl_queues_wait(struct ctl *ctl, struct wf_error *error)
         ctl_json_new(json_pack("{s:o s:o s:o}", "busy", programs_in(round.busy), "blocked",
                                programs_in(round.blocked), "silent", programs_in(round.silent)));
     if (round.busy || round.silent)
-        return fail_with_cause(&round, "", error);
+        return fail_with_cause(&round, error);
     if (!ctl->json)
         (void)puts("Endorse has caught up: everything that was due is done.");
     return CTL_OK;
@@ -129,12 +126,7 @@ static int wait_at_stop(struct ctl *ctl, struct wf_round *round, struct wf_error
         if (wait_for_programs(ctl, began, round, error) < 0)
             return -1;
     } while (round->silent && !round->blocked && ctl_monotonic_ms() - began < WF_BARRIER_PATIENCE);
-    if (!round->busy && !round->silent)
-        return 0;
-    return fail_with_cause(
-        round,
-        ctl_format("The clock stopped at %s. ", ctl_moment(ctl_wall_clock() + round->offset)),
-        error);
+    return round->busy || round->silent ? fail_with_cause(round, error) : 0;
 }
 
 static int send_clock(struct ctl *ctl, const Endorse__V1__ClockSet *set, struct wf_error *error)
@@ -158,6 +150,14 @@ static int set_offset(struct ctl *ctl, wf_time offset, bool only_asks, struct wf
     return send_clock(ctl, &set, error);
 }
 
+/* Adds to an error where the clock stands. */
+static int fail_at(wf_time offset, struct wf_error *error)
+{
+    struct wf_error cause = *error;
+    return wf_fail(error, cause.code, "The clock stopped at %s. %s",
+                   ctl_moment(ctl_wall_clock() + offset), cause.text);
+}
+
 int ctl_clock_advance(struct ctl *ctl, struct wf_error *error)
 {
     struct wf_round round;
@@ -173,8 +173,10 @@ int ctl_clock_advance(struct ctl *ctl, struct wf_error *error)
         return -1;
     for (wf_time now; (now = ctl_wall_clock() + round.offset) < target; stops++) {
         wf_time offset = round.offset + wf_advance_step(round.next_due, now, target);
-        if (set_offset(ctl, offset, false, error) < 0 || wait_at_stop(ctl, &round, error) < 0)
-            return -1;
+        if (set_offset(ctl, offset, false, error) < 0)
+            return fail_at(round.offset, error);
+        if (wait_at_stop(ctl, &round, error) < 0)
+            return fail_at(offset, error);
         if (!ctl->json && isatty(STDERR_FILENO))
             (void)fprintf(stderr, "%s\r", ctl_moment(ctl_wall_clock() + offset));
     }

@@ -82,10 +82,14 @@ static struct wf_round ask_programs(struct page *page, const Endorse__V1__CatchU
     return round;
 }
 
-static void give_up(struct clock_move *move, const struct wf_round *round)
+static void give_up(struct clock_move *move, const struct wf_round *round, wf_time now)
 {
+    char time[WF_TIME_TEXT];
     struct wf_buffer text = {0};
+    wf_time_format(now, time);
     wf_round_explain(round, &text);
+    wf_buffer_text(&text, " ");
+    wf_format_text(&text, TEXT_CLOCK_STOPPED, {"time", time});
     (void)g_strlcpy(move->refusal, wf_buffer_string(&text), sizeof move->refusal);
     wf_buffer_fini(&text);
     move->is_moving = false;
@@ -101,7 +105,7 @@ static void choose_next_stop(struct page *page, struct clock_move *move)
         return;
     if (!wf_barrier_is_passed(&move->question, !round.busy && !round.silent)) {
         if (round.blocked || gateway->monotonic - move->stopped_at >= WF_BARRIER_PATIENCE)
-            give_up(move, &round);
+            give_up(move, &round, wf_worker_now(gateway->worker));
         return;
     }
     wf_time now = gateway_wall(gateway) + round.offset;
