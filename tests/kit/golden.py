@@ -160,6 +160,8 @@ class Golden:
         done = subprocess.run([self.system.doors.endorsectl, "--state", self.system.state, *words], input=text, text=True,
                               capture_output=True, timeout=PATIENCE, check=False)
         lines = lines_of(json.loads(done.stdout)) if "--json" in words and done.stdout else done.stdout.splitlines()
+        # For two seconds after a restart, `status` says that the program is starting.
+        lines = [line for line in lines if not re.fullmatch(r"\s*starting +\w+\.\d", line)]
         ending = f" ends with {done.returncode}" if done.returncode else ""
         self.show(f"endorsectl {shlex.join(words)}{ending}", lines + done.stderr.splitlines(), any_order)
         return done.stdout
