@@ -28,7 +28,8 @@ static Endorse__V1__Block find_block(const struct wf_worker *worker)
         return ENDORSE__V1__BLOCK__BLOCK_PAUSE;
     if (own->has_turned_away)
         return ENDORSE__V1__BLOCK__BLOCK_RULES;
-    if (worker->full_until > worker->monotonic)
+    /* Someone may have made room since a refusal that is older than this wait. */
+    if (worker->full_until > MAX(worker->monotonic, own->full_until))
         return ENDORSE__V1__BLOCK__BLOCK_STORE;
     return is_due && worker->is_clock_stopped ? ENDORSE__V1__BLOCK__BLOCK_CLOCK
                                               : ENDORSE__V1__BLOCK__BLOCK_NONE;
@@ -69,6 +70,8 @@ void wf_catch_up_take(struct wf_worker *worker, const struct wf_ask_in *ask)
     own->peer = ask->peer;
     own->request = ask->request;
     own->confirms = asked->confirms;
+    if (own->wait != asked->wait)
+        own->full_until = worker->full_until;
     if (!asked->confirms) {
         own->wait = asked->wait;
         own->batches = worker->batches;

@@ -93,10 +93,11 @@ struct wf_catch_up {
     bool is_asked, confirms, is_same_wait; /* the question of this turn */
     struct wf_peer peer;
     uint64_t request;
-    uint32_t wait;    /* the one that asked last without confirming */
-    uint64_t batches; /* begun by then */
-    bool hurries;     /* the background jobs run now, whatever their schedule */
-    bool is_working;  /* one of them has said in this turn that it has more to do */
+    uint32_t wait;      /* the one that asked last without confirming */
+    uint64_t batches;   /* begun by then */
+    wf_time full_until; /* the worker's, when that wait began */
+    bool hurries;       /* the background jobs run now, whatever their schedule */
+    bool is_working;    /* one of them has said in this turn that it has more to do */
     bool
         has_turned_away; /* work, because of a pause or missing rules that have not changed since */
 };
