@@ -101,6 +101,14 @@ int64_t standing_owed_for(const struct standing_case *at, wf_date due)
     return max;
 }
 
+int64_t standing_paid_since(const struct standing *standing, wf_date day)
+{
+    int64_t paid = 0;
+    FOR_EACH (one, payments, standing)
+        paid += one->heard_on >= day ? standing_payment_net(one) : 0;
+    return paid;
+}
+
 wf_date standing_next_paid_due(const struct standing_case *at)
 {
     wf_date missed = standing_missed_due(at), due = missed != 0 ? missed : at->standing->cycle.due;

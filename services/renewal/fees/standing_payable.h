@@ -35,6 +35,8 @@ enum { STANDING_LATE_CHECK_DAYS = 60 };
 
 /* What is still owed for the renewal that is due on a day, with any late fee. */
 int64_t standing_owed_for(const struct standing_case *at, wf_date due);
+/* What the association still holds of the payments that were entered on or after a day. */
+int64_t standing_paid_since(const struct standing *standing, wf_date day);
 
 /* What would follow if a payment or an exception were taken back now. */
 struct standing_removal {

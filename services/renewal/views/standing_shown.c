@@ -275,16 +275,6 @@ static bool supervision_waits(const SHOWING *at)
                     !standing_supervision_waits(&at->work, one));
 }
 
-static int64_t paid_since(const struct standing *standing, wf_date day)
-{
-    int64_t paid = 0;
-    FOR_EACH (one, payments, standing) {
-        if (one->heard_on >= day)
-            paid += standing_payment_net(one);
-    }
-    return paid;
-}
-
 /* What the renewal due on `due` lacks if it is paid on `day`, which decides the late fee. */
 static int64_t owed_on(const SHOWING *at, wf_date due, wf_date day)
 {
