@@ -8,6 +8,7 @@
 #include "endorse/v1/internal.pb-c.h"
 #include "endorse/v1/ops.pb-c.h"
 
+#include <glib.h>
 #include <stdio.h>
 #include <string.h>
 
