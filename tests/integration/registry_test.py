@@ -91,6 +91,8 @@ def papers_show_any_name(house, person):
     assert code == house.system.http + person.path
     for file in (certificate, house.get(person.path + "/badge.png").body):
         upload(house, file).says(VALID, WORLDLY, "make sure that the name")
+    dates = re.search(r"Acreditación desde el (.+?)\. Debe renovarse a más tardar el (.+?)\.", text).groups()
+    house.get(f"/check?credential={person.number}&lang=es").says(*dates)
 
 
 def a_page_that_fails_reaches_operations(house, unprintable):
@@ -232,7 +234,8 @@ def grace_hides_every_date(house, late, punctual):
     house.system.doors.ctl("clock", "advance", f"{days}d")
     wait_until("the dates to go", lambda: not any("renewalDue" in entry for entry in house.entries(BY_NUMBER)))
     for person in (late, punctual):
-        assert "renewal" not in house.get(person.path).says(VALID).text
+        for page in (house.get(person.path), check(house, person.number)):
+            assert "renewal" not in page.says(VALID, "March 1, 2020").text
     assert all("renewalDue" in entry for entry in house.entries(BY_PLACE))
     wait_until("the file to expire", lambda: "out of date, but the person is endorsed" in upload(house, token).text)
 
