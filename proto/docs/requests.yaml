@@ -418,7 +418,7 @@ groups:
         public: true
         media: application/vc+jwt
         answers: {200: string A signed JWT., 404: *none, 503: *busy}
-      does: Gives the verifiable credential of an active endorsement.
+      does: Gives the verifiable credential of an active endorsement. After a renewal, it has the same `id` and `awardedDate`, and a later `validFrom`, so it replaces the old one in a wallet.
       path: |
         association string The association's ID.
         handle      string From the registry entry's `credential`.

@@ -1,7 +1,9 @@
 #!/usr/bin/python3
 """A registry entry as a credential: verified by public libraries that know nothing of us, refused when altered, and
-suspended by its status list when the endorsement lapses.  A changed name reaches registry and credential promptly."""
+suspended by its status list when the endorsement lapses.  A changed name reaches registry and credential promptly,
+and the credential after a renewal replaces the one before it in a wallet."""
 import base64
+import datetime
 import json
 import os
 import shutil
@@ -87,6 +89,36 @@ def name_changes_promptly(system, person, entry):
     print("a changed name was on the registry within seconds, under the same address")
 
 
+def renew(system, person, entry):
+    """In October, for the term that begins on January 1."""
+    due = datetime.date.fromisoformat(entry["renewalDue"])
+    system.doors.run("clock", "advance", f"{(due.replace(month=10, day=15) - system.doors.today()).days}d")
+    day, at = str(due.replace(month=10, day=10)), {"association": "MassAIMH"}
+    facts = {
+        "membership.verified": at | {"untilOn": f"{due.year + 1}-12-31"},
+        "renewal.activity.added": {"activityId": "h1", "topic": "TRAINING_DEI", "trainingHundredths": 1500, "fromOn": day, "untilOn": day},
+        "renewal.fee.paid": at | {"paymentId": "fee", "kind": "FEE_RENEWAL", "amountMinor": 10000, "currency": "USD", "paidOn": day},
+        "renewal.no-sanction.attested": at | {"attestedOn": day},
+        "renewal.ethics.attested": at | {"version": "2026-12", "signedOn": day},
+        "renewal.submitted": at | {"category": entry["category"], "ageLine": entry["ageLine"], "submittedOn": day}}
+    system.doors.publish(PORTAL, [{"specversion": "1.0", "id": kind, "source": "urn:portal:credentials", "subject": f"person/{person}",
+                                   "type": f"org.endorse.{kind}.v1", "data": data} for kind, data in facts.items()])
+    system.wait_quiet()
+    return due
+
+
+def renewed_one_is_newer(system, folder, person, entry, token):
+    due = renew(system, person, entry)
+    renewed = get(system, entry["credential"])[0]
+    old, new = claims_of(token), verify(system, folder, renewed)["claims"]
+    assert (new["id"], new["issuer"]["id"]) == (old["id"], old["issuer"]["id"]) and new["validUntil"] > old["validUntil"], new
+    assert new["awardedDate"] == old["awardedDate"] == old["validFrom"] < new["validFrom"], (old, new)
+    assert new["validFrom"].startswith(f"{due.year}-10-01"), new
+    assert verify(system, folder, token)["suspended"] is False, "the old one holds until it expires"
+    print("the renewed credential is newer, and both verify")
+    return renewed
+
+
 def lapses(system, folder, token, entry):
     system.doors.run("clock", "advance", "800d")
     assert not entries(system)
@@ -110,14 +142,15 @@ def main():
     need_node_package("jose")
     folder = tempfile.mkdtemp(prefix="endorse-credential-")
     with System() as system:
+        story.go_to_renewal_season(system)
         system.add_portal(PORTAL, "MassAIMH")
-        one = story.application(7, PORTAL)
+        one = story.application(8, PORTAL)
         story.endorse(system, one)
         entry = entries(system)[0]
         strangers_get_nothing(system)
         token = holds_while_active(system, folder, one.person, entry)
         name_changes_promptly(system, one.person, entry)
-        lapses(system, folder, token, entry)
+        lapses(system, folder, renewed_one_is_newer(system, folder, one.person, entry, token), entry)
     shutil.rmtree(folder)
 
 

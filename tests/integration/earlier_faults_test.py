@@ -33,7 +33,7 @@ FAULTS = [
           "one->status == one->imported_into &&", "false &&"),
     Fault("after a join, a letter links to no entry", "links", "joined-while-applying", 1, "courier/delivery/mail_sender.c",
           "joined.id[0] ? joined.id : NULL", "NULL"),
-    Fault("a listed import has an expired credential", "credentials", "never-released", 5, "intake/registry/badge/badge_answers.c",
+    Fault("a listed import has an expired credential", "credentials", "never-released", 5, "intake/person/standing/badge_dates_core.c",
           "today <= listed ? listed : today", "listed"),
     # The rest are made up, for the checks that no earlier fault reaches.
     Fault("a sanctioned person is asked to renew", "letters", "moves-in-vain", 1, "renewal/status/standing_sanction_core.c",

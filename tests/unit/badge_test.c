@@ -192,6 +192,7 @@ static const struct {
     {"8.2.4.1 iss", "iss", "=issuer.id"},
     {"8.2.4.1 jti", "jti", "=id"},
     {"8.2.4.1 sub", "sub", "=credentialSubject.id"},
+    {"AchievementCredential", "awardedDate", "2025-01-02T05:00:00.000Z"},
     {"8.2.4.1 nbf", "validFrom", "2026-01-02T05:00:00.000Z"},
     {"8.2.4.1 exp", "validUntil", "2027-01-02T05:00:00.000Z"},
 };
@@ -219,8 +220,9 @@ START_TEST(spec_9_4_the_credential_keeps_the_rules_of_others)
                                       .label = "Family Associate",
                                       .category = 1,
                                       .age_line = 1,
-                                      .from = INT64_C(1767330000000),
-                                      .until = INT64_C(1798866000000),
+                                      .dates = {.awarded = INT64_C(1735794000000),
+                                                .from = INT64_C(1767330000000),
+                                                .until = INT64_C(1798866000000)},
                                       .partition = 7,
                                       .number = 42};
     json_t *credential = badge_credential(&signer, &entry);
@@ -232,8 +234,10 @@ START_TEST(spec_9_4_the_credential_keeps_the_rules_of_others)
         ck_assert_msg(found && *found && (!value || strcmp(found, value) == 0), "%s: %s is %s",
                       rules[i].rule, rules[i].member, found ? found : "missing");
     }
-    ck_assert_int_eq(json_integer_value(json_object_get(credential, "nbf")), entry.from / 1000);
-    ck_assert_int_eq(json_integer_value(json_object_get(credential, "exp")), entry.until / 1000);
+    ck_assert_int_eq(json_integer_value(json_object_get(credential, "nbf")),
+                     entry.dates.from / 1000);
+    ck_assert_int_eq(json_integer_value(json_object_get(credential, "exp")),
+                     entry.dates.until / 1000);
     json_decref(credential);
 }
 END_TEST

@@ -113,6 +113,7 @@ struct person_standing {
     int32_t status; /* the protocol's StandingStatus */
     wf_date since, renewal_due;
     wf_date listed_until; /* its last day on the registry; 0: the policy gives it */
+    wf_time valid_from;   /* of its credential, as of the last report; 0: none is stored yet */
     char application[WF_ID_MAX + 1];
     int32_t ended;    /* how often it stopped being active; each time revokes a credential */
     int32_t ended_by; /* the protocol's EndingCause */

@@ -174,10 +174,13 @@ def claims_of(world, url):
 
 
 def wrong_credentials(world):
-    """Each entry has a good credential, and last month's of an entry that is gone is revoked."""
+    """Each entry has a good credential, which replaces last month's in a wallet.  That of an entry that is gone is revoked."""
     entries = {entry["credential"]: entry for association in ASSOCIATIONS for entry in world.registry(association)}
     for url, entry in entries.items():
-        claims = world.credentials[url] = claims_of(world, url)
+        claims = claims_of(world, url)
+        held, world.credentials[url] = world.credentials.get(url, claims), claims
+        if claims["validUntil"] != held["validUntil"] and claims["validFrom"] <= held["validFrom"]:
+            yield f"a wallet keeps {held} instead of {claims}"
         if claims["validUntil"][:10] <= world.on or entry["name"] not in str(claims) or entry["label"] not in str(claims):
             yield f"the credential of {entry} is valid until {claims['validUntil']}, for {claims['credentialSubject']}"
     hidden = people_in(str([unlisted(world, association) for association in ASSOCIATIONS]))

@@ -3,6 +3,7 @@
  * reports each change back.  From those reports the record keeps a struct person_standing for each endorsement,
  * notifies the portals, and maintains the spans: the periods in which the person was endorsed, which decide whether
  * their ratings and supervision count.  See SPEC.md, "Endorsements of raters and providers". */
+#include "badge_dates_core.h"
 #include "person_belonging_core.h"
 #include "person_rules.h"
 #include "person_transfer_core.h"
@@ -337,8 +338,9 @@ static void make_room(struct person_state *state)
 /* Stores the standing, or removes it if it was withdrawn.  Returns NONE on success.  A credential with a date that was
  * corrected is revoked like one that ended. */
 static enum person_reason_id
-keep_standing(struct person_state *after, const struct person_standing *standing, bool is_corrected)
+keep_standing(struct person_work *work, const struct person_standing *standing, bool is_corrected)
 {
+    struct person_state *after = work->after;
     int32_t index = find_standing(after, standing);
     if (standing->status == STANDING_WITHDRAWN) {
         if (index < after->standing_count)
@@ -355,6 +357,8 @@ keep_standing(struct person_state *after, const struct person_standing *standing
         after->standing_count++;
     struct person_standing was = after->standings[index];
     after->standings[index] = *standing;
+    after->standings[index].valid_from =
+        badge_next_valid_from(work->policy->book, &was, standing, work->now);
     /* `ended` goes up, which revokes the credential, if an active standing ends or its `since` is corrected. */
     after->standings[index].ended = was.ended + (was.status == STANDING_ACTIVE &&
                                                  (standing->status != STANDING_ACTIVE ||
@@ -383,7 +387,7 @@ struct wf_verdict person_rule_standing_changed(struct person_work *work)
         !person_has_standing_at(after, standing->association, after->standing_count);
     bool has_new_cause = changes_only_cause(after, standing) && work->event->endorsed_from == 0;
     enum person_reason_id reason =
-        keep_standing(after, standing, work->event->mistake.category != 0);
+        keep_standing(work, standing, work->event->mistake.category != 0);
     if (reason != PERSON_REASON_NONE)
         return person_refuse(reason);
     if (after->state == PERSON_NONE)
@@ -410,7 +414,7 @@ struct wf_verdict person_rule_standing_changed(struct person_work *work)
 struct wf_verdict person_rule_standing_handed(struct person_work *work)
 {
     const struct person_standing *standing = &work->event->is.standing;
-    (void)keep_standing(work->after, standing, false);
+    (void)keep_standing(work, standing, false);
     if (standing->status == STANDING_ACTIVE)
         memcpy(person_push(work, PERSON_HAND_STANDING, 0)->association, standing->association,
                sizeof standing->association);

@@ -3,6 +3,7 @@
 #ifndef BADGE_H
 #define BADGE_H
 
+#include "badge_dates_core.h"
 #include "badge_index.h"
 #include "intake.h"
 #include "wf_jws.h"
@@ -33,7 +34,7 @@ struct badge_entry {
     const char *handle; /* the entry's public name */
     const char *label;  /* what the association calls the category */
     int category, age_line;
-    wf_time from, until;
+    struct badge_dates dates;
     unsigned partition, number; /* place in the status lists */
 };
 json_t *badge_credential(const struct badge_signer *signer, const struct badge_entry *entry);

@@ -81,40 +81,6 @@ static const struct person_standing *active_standing(const struct person_state *
                      standing->status == (int32_t)ENDORSE__V1__STANDING_STATUS__STANDING_ACTIVE);
 }
 
-/* The last day on the registry: as renewal reported it after moving a date, or else by policy. */
-static wf_date listed_until(const struct wf_association *association,
-                            const struct person_standing *standing)
-{
-    if (standing->listed_until != 0)
-        return standing->listed_until;
-    wf_date due = standing->renewal_due;
-    const struct wf_edition *edition = wf_policy_edition_of_due(association, due);
-    return wf_policy_listed_until(edition ? edition : wf_policy_edition(association, due), due);
-}
-
-/* A credential expires at the end of this day in the association's time zone:
- *   the due date                  until that has passed
- *   the last day on the registry  until that has passed too
- *   today                         after both
- * Whoever is still active after both waits for staff, as an import does for its release.  That can end on any day. */
-static wf_time valid_until(const struct intake *intake, const struct wf_association *association,
-                           const struct person_standing *standing, wf_time now)
-{
-    wf_date today = wf_policy_local_date(intake->policy.book, association, now);
-    wf_date due = standing->renewal_due, listed = listed_until(association, standing);
-    wf_date last = today <= due ? due : today <= listed ? listed : today;
-    return wf_policy_midnight(intake->policy.book, association, last + 1);
-}
-
-/* Local midnight of the start date.  A portal on UTC may name a day that has not begun locally; the
- * day before is used then, so a new credential is valid at once. */
-static wf_time valid_from(const struct intake *intake, const struct wf_association *association,
-                          wf_date since, wf_time now)
-{
-    wf_time from = wf_policy_midnight(intake->policy.book, association, since);
-    return from <= now ? from : wf_policy_midnight(intake->policy.book, association, since - 1);
-}
-
 /* True if the credential has not expired, and the endorsement has not ended since it was issued. */
 static bool is_current(const char *credential, unsigned number, wf_time now)
 {
@@ -186,8 +152,7 @@ int badge_answer(void *service, struct wf_worker *worker, const ProtobufCMessage
                                    standing->category, standing->age_line),
         .category = standing->category,
         .age_line = standing->age_line,
-        .from = valid_from(intake, association, standing->since, wf_worker_now(worker)),
-        .until = valid_until(intake, association, standing, wf_worker_now(worker)),
+        .dates = badge_dates(intake->policy.book, association, standing, wf_worker_now(worker)),
         .partition = partition,
         .number = number};
     bool is_whole =

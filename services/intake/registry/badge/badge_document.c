@@ -93,7 +93,7 @@ static json_t *status(const struct badge_signer *signer, const struct badge_entr
 
 json_t *badge_credential(const struct badge_signer *signer, const struct badge_entry *entry)
 {
-    json_t *document = begin(signer, entry->association, entry->from, entry->until);
+    json_t *document = begin(signer, entry->association, entry->dates.from, entry->dates.until);
     json_t *id = json_sprintf("%s/v1/registry/%s/credentials/%s", signer->public_url,
                               entry->association->id, entry->handle);
     wf_put(document, "@context",
@@ -103,6 +103,7 @@ json_t *badge_credential(const struct badge_signer *signer, const struct badge_e
     wf_put(document, "id", id);
     (void)json_object_set(document, "jti", id);
     wf_put(document, "sub", holder(signer, entry));
+    wf_put(document, "awardedDate", instant(entry->dates.awarded));
     wf_put(document, "name",
            json_sprintf("%s (%s-E)", entry->label, wf_age_line_code(entry->age_line)));
     wf_put(document, "issuer", profile(signer, entry->association));

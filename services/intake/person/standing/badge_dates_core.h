@@ -1,0 +1,19 @@
+/* badge_dates_core.h - the dates in the credential of an active endorsement.  Pure.  See SPEC.md, "Credentials". */
+#ifndef BADGE_DATES_CORE_H
+#define BADGE_DATES_CORE_H
+
+#include "person_core.h"
+#include "wf_policy.h"
+
+struct badge_dates {
+    wf_time awarded, from, until; /* awardedDate, validFrom, and validUntil */
+};
+struct badge_dates badge_dates(const struct wf_policy_book *book,
+                               const struct wf_association *association,
+                               const struct person_standing *standing, wf_time now);
+
+/* The `valid_from` to store when a report turns `was` into `reported`.  `was` is all zeros for a new standing. */
+wf_time badge_next_valid_from(const struct wf_policy_book *book, const struct person_standing *was,
+                              const struct person_standing *reported, wf_time now);
+
+#endif
