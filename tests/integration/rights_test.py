@@ -106,7 +106,7 @@ def an_overpaid_application_is_on_today(house, robin):
     def listed():
         return robin.get(f"/staff/{MASS}/today").follow("applications are overpaid")
 
-    page = sees(listed().follow(case.name), "More was paid than the fees").follow("record the refund")
+    page = sees(listed().follow(case.name), "More was paid than a fee costs").follow("record the refund")
     for link in page.all("a"):
         if "Record a refund" in link.text:
             form = robin.get(link.attributes["href"])

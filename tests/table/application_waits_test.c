@@ -104,6 +104,35 @@ START_LOOP_TEST(a_reviewer_who_left_hides_no_successor, 0, 2)
 }
 END_TEST
 
+#define SPECIALIST "register FS; fee r1 registration 1500; "
+
+/* The registration costs $15, and the processing $100. */
+static const struct {
+    const char *events;
+    int64_t overpaid;
+} payments[] = {
+    {SPECIALIST "fee p1 processing 10000", 0},
+    {"register FS; fee r1 registration 1650; fee p1 processing 11000", 0},
+    {SPECIALIST "fee p1 processing 11001", 1001},
+    /* Another fee hides nothing, whether it is unpaid or large. */
+    {SPECIALIST "fee r2 registration 1500", 1500},
+    {"register FS; fee r1 registration 11500", 10000},
+    {SPECIALIST "fee r2 registration 1000; fee p1 processing 10000", 1000},
+    {SPECIALIST "fee r2 registration 1500; refund r2 1500", 0},
+    {SPECIALIST "fee r2 registration 1500; S: repay r2 1000", 500},
+};
+
+START_LOOP_TEST(today_has_what_was_paid_beyond_each_fee, 0, G_N_ELEMENTS(payments))
+{
+    static struct application_script script;
+    application_script_open(&script);
+    application_script_play(&script, payments[_i].events);
+    g_autofree struct read_brief *brief = read_brief_new(&script.policy, &script.state, script.now);
+    ck_assert_int_eq(-brief->owed, payments[_i].overpaid);
+    application_script_close(&script);
+}
+END_TEST
+
 START_TEST(an_exam_says_what_it_waits_for)
 {
     static const char *const cases[][2] = {

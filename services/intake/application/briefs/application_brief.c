@@ -7,6 +7,7 @@
  * is the coordinator.  A "file" is an application. */
 #include "application_briefs.h"
 
+#include "application_statement.h"
 #include "hash/wf_fnv.h"
 #include "person_directory.h"
 
@@ -136,29 +137,21 @@ static void add_payments(struct read_brief *brief, const struct application_stat
         brief->scholarship_count += application_is_scholarship(one);
 }
 
-/* The amount paid beyond all fees, or 0 if it is at most a tenth of them (a card's surcharge) or
- * the last payment is over a year old. */
+/* The surplus that belongs on Today, where it stays for a year after the last payment. */
 static int64_t overpaid(const struct read_brief *brief, const struct intake_policy *policy,
                         const struct application_state *state, wf_time now)
 {
-    enum { NEWS_DAYS = 365, SURCHARGE_PART = 10 };
+    enum { NEWS_DAYS = 365 };
     struct requirement_list list;
-    int64_t paid = 0, needed = 0;
     wf_date last = 0;
-    for (int32_t i = 0; i < state->fee_count; i++) {
-        paid += brief->payments[i].minor;
+    for (int32_t i = 0; i < state->fee_count; i++)
         last = MAX(last, brief->payments[i].on);
-    }
     wf_date on = application_is_draft(state->state) ? WF_NO_DATE : state->submitted_on;
-    if (paid == 0 || brief->is_removed || brief->bar != SANCTION_NONE ||
+    if (state->fee_count == 0 || brief->is_removed || brief->bar != SANCTION_NONE ||
         application_day(policy, state, now) > last + NEWS_DAYS ||
         !application_judge_on(policy, state, on, now, &list))
         return 0;
-    for (int32_t i = 0; i < list.count; i++) {
-        if (requirement_row(list.results[i].id)->of == REQUIREMENT_OF_FEES)
-            needed += list.results[i].needed;
-    }
-    return paid - needed > needed / SURCHARGE_PART ? paid - needed : 0;
+    return application_is_overpaid(state, &list) ? application_surplus(state, &list) : 0;
 }
 
 static size_t size_with(int32_t reviewers, bool has_exam)

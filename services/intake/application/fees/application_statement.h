@@ -44,8 +44,11 @@ int64_t application_carried(const struct application_state *state,
 int64_t application_paid_for(const struct application_state *state,
                              const struct requirement_list *list,
                              const struct requirement_result *result);
-/* What was paid for some fees beyond their cost.  It pays no other fee. */
+/* What is held for some fees beyond their cost.  It pays no other fee. */
 int64_t application_surplus(const struct application_state *state,
                             const struct requirement_list *list);
+/* Whether that is more than a card's surcharge, which is up to a tenth of the fee that it came with. */
+bool application_is_overpaid(const struct application_state *state,
+                             const struct requirement_list *list);
 
 #endif

@@ -60,16 +60,39 @@ int64_t application_paid_for(const struct application_state *state,
            (result->id == REQUIREMENT_RETURN_FEE ? application_carried(state, list) : 0);
 }
 
+/* It is below 0 after a refund that leaves its fee met (application_fee_counted). */
+static int64_t held_beyond_fees(const struct application_state *state,
+                                const struct requirement_list *list)
+{
+    int64_t held = 0;
+    for (int32_t i = 0; i < state->fee_count; i++) {
+        struct wf_payment money = application_fee_money(&state->fees[i]);
+        held += wf_payment_net(&money);
+    }
+    for (int32_t i = 0; i < list->count; i++) {
+        const struct requirement_result *result = &list->results[i];
+        held -= is_fee(result) ? lesser(result->have, result->needed) : 0;
+    }
+    return held;
+}
+
 int64_t application_surplus(const struct application_state *state,
                             const struct requirement_list *list)
 {
-    int64_t surplus = 0;
+    return wf_max(held_beyond_fees(state, list), 0);
+}
+
+bool application_is_overpaid(const struct application_state *state,
+                             const struct requirement_list *list)
+{
+    int64_t surcharges = 0;
     for (int32_t i = 0; i < list->count; i++) {
         const struct requirement_result *result = &list->results[i];
-        if (is_fee(result))
-            surplus += wf_max(application_paid_for(state, list, result) - result->needed, 0);
+        int64_t excess = application_paid_for(state, list, result) - result->needed;
+        if (is_fee(result) && excess > 0)
+            surcharges += lesser(excess, result->needed / 10);
     }
-    return surplus;
+    return application_surplus(state, list) > surcharges;
 }
 
 /* ---- the statement ---- */
@@ -137,7 +160,7 @@ void application_statement_of(const struct intake_policy *policy,
                               const struct requirement_list *list,
                               struct application_statement *statement)
 {
-    int64_t unpaid = 0, unused = 0;
+    int64_t unpaid = 0, unused = held_beyond_fees(state, list);
     wf_date last_on = state->registration.on;
     statement->count = 0;
     statement->owed = 0;
@@ -147,14 +170,11 @@ void application_statement_of(const struct intake_policy *policy,
             continue;
         add_charge(statement, state, list, result);
         unpaid += application_unpaid(result);
-        unused -= lesser(result->have, result->needed);
     }
     for (int32_t i = 0; i < state->fee_count; i++) {
         struct wf_payment money = application_fee_money(&state->fees[i]);
         last_on = (wf_date)wf_max(last_on, add_payment(statement, &state->fees[i], &money));
-        unused += wf_payment_net(&money);
     }
-    /* `unused` is below 0 after a refund that leaves its fee met (application_fee_counted). */
     add(statement, (struct application_row){unused > 0 ? "overpaid" : "given-back", last_on,
                                             .charged = unused});
     if (!is_collected(state))
