@@ -83,7 +83,7 @@ def a_stack_is_previewed_and_saved_once(office):
                   ("Pia Paper", "40", "926"), ("Iris Standin", "70", "4402"), ("Gia Mockup", "25"), ("Ray Rater", "30"))
     page = sees(office.get("/renewals").follow("Enter checks").submit(PREVIEW, **stack), "Save 7 checks, $215")
     for line, words in enumerate(("Completes the renewal", "Leaves $15 owed", "For Ben Placeholder Pays the renewal fee The form",
-                                  "Leaves a $40 credit They owe nothing", "Pays the application fee", "No receipt", "not endorsed"), 1):
+                                  "a second time Today will list the extra $40", "Pays the application fee", "No receipt", "not endorsed"), 1):
         assert words in does(page, line), (line, does(page, line))
     assert paid(office, "Ana Sample") == []
     sees(page.submit("Save", **{"amount-2": "11"}), "changed since the preview", "Leaves $14 owed", status=422)
@@ -119,6 +119,21 @@ def a_line_asks_or_is_kept(office):
     sees(page.submit("Save"), "Already saved", status=422)
     assert paid(office, "Eli Example") == [2500, 3000] and paid(office, "Ana Sample") == [2500]
     sees(office.get("/renewals/checks").submit(PREVIEW, **lines(("Eli Example", "7", "55"))), "the same check number", status=422)
+
+
+def a_check_that_another_payment_overtook_pays_twice(office):
+    """The check has the earlier date, so it is the other payment that is left over."""
+    name, early = "Tia Twice", f"{office.year}-10-01"
+    sees(office.person(name).follow("Enter a payment").submit("Save", amount="25", method="METHOD_CARD"), "The payment is saved")
+    sees(office.trial(["Name", "Amount", "Date"], [name, "45", early], kind="payments"), "is already paid")
+    page = sees(office.get("/renewals/checks").submit(PREVIEW, **lines((name, "25", "61", early))), "pay the fee a second time", status=422)
+    page = page.submit(PREVIEW, **choice(page, "sure-1", "Yes"))
+    assert "Pays the fee a second time Today will list the extra $25" in does(page, 1), page
+    sees(page.submit("Save"), "We saved 1 check")
+    office.system.wait_quiet()
+    sees(office.get("/today").follow("money that no renewal uses"), name)
+    sees(office.person(name), "They paid a fee twice. You hold $25").follow("Use it as a credit").submit("Use it")
+    assert name not in office.get("/renewals?list=money-left").text
 
 
 def an_owner_refuses_one_line(office):
@@ -211,7 +226,7 @@ def an_application_number_says_what_a_check_is_for(office):
 
 
 def fill(office):
-    names = "Ana Sample", "Ben Placeholder", "Pia Paper", "Ola Short", "Eli Example", "Cy Coordinator", "Bo Both", "Sam Twin", "Lee Late"
+    names = "Ana Sample", "Ben Placeholder", "Pia Paper", "Ola Short", "Eli Example", "Cy Coordinator", "Bo Both", "Sam Twin", "Lee Late", "Tia Twice"
     office.endorse(*map(office.row, names), office.row("Gia Mockup", email=""))
     office.get("/my-records").submit("This record is mine", record=email_of("Cy Coordinator"))
     office.system.add_portal("office", ASSOCIATION)
@@ -238,8 +253,8 @@ def filled_office():
 
 
 SCENES = (a_paper_renewal_is_one_form, a_form_is_corrected_or_says_how, a_stack_is_previewed_and_saved_once, a_line_asks_or_is_kept,
-          an_owner_refuses_one_line, a_check_is_late_by_its_date, a_new_check_pays_an_approved_application,
-          an_application_number_says_what_a_check_is_for)
+          a_check_that_another_payment_overtook_pays_twice, an_owner_refuses_one_line, a_check_is_late_by_its_date,
+          a_new_check_pays_an_approved_application, an_application_number_says_what_a_check_is_for)
 
 if __name__ == "__main__":
     with filled_office() as opened:

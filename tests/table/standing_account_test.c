@@ -39,7 +39,7 @@ static const struct {
 } lives[] = {
     /* What is left is a credit, and pays the next renewal. */
     {VA PAY("2026-11-02", 40, a) PAY("2026-11-09", 40, b), "2026-12-01", "current due 2027-12-31",
-     "renewal 40, payment 0, payment -40", 0},
+     "renewal 40, payment 0, payment -40", 40},
     {VA PAY("2026-11-02", 80, a) NEEDS(2027), "2027-11-02", "current due 2028-12-31",
      "renewal 40, payment -40, renewal 0", 0},
     {VA PAY("2026-11-02", 25, a), "2026-12-01", "open due 2026-12-31", "renewal 40, payment 15", 0},
@@ -49,9 +49,9 @@ static const struct {
      "current due 2027-12-31", "renewal 40, payment -5, gift 0", 0},
     /* Of two payments on one day, neither the IDs nor the order of entry decide what is left. */
     {VA PAY("2026-11-02", 44, a) PAY("2026-11-02", 40, b), "2026-12-01", "current due 2027-12-31",
-     "renewal 40, payment 0, payment -44", 0},
+     "renewal 40, payment 0, payment -44", 44},
     {VA PAY("2026-11-02", 40, b) PAY("2026-11-02", 44, a), "2026-12-01", "current due 2027-12-31",
-     "renewal 40, payment 0, payment -44", 0},
+     "renewal 40, payment 0, payment -44", 44},
     /* Two alike stay in the order of their entry. */
     {VA PAY("2026-11-02", 40, b)
          PAY("2026-11-02", 40, a) "; 2026-11-02 refund b renewal 5 by-staff",
@@ -180,6 +180,65 @@ START_LOOP_TEST(a_life_leads_to_its_statement, 0, G_N_ELEMENTS(lives))
     g_autofree char *rows = rows_on(lives[_i].today);
     ck_assert_str_eq(rows, lives[_i].rows);
     ck_assert_int_eq(summary_on(lives[_i].today).left_minor, lives[_i].on_today * 100);
+}
+END_TEST
+
+#define CARD PAY("2026-11-09", 40, card)
+#define CHECK(amount, on) "fee renewal " #amount " check on " on " by-staff"
+
+/* A life, and one more payment that is entered on `today`. */
+static const struct {
+    const char *life, *today, *payment;
+    int64_t excess, on_today; /* in dollars */
+    bool pays_twice;
+} extras[] = {
+    {VA, "2026-11-20", CHECK(40, "2026-11-15"), 0, 0, false},
+    /* The answer is the same whichever payment has the earlier date. */
+    {VA CARD, "2026-11-20", CHECK(40, "2026-11-15"), 40, 40, true},
+    {VA CARD, "2026-11-20", CHECK(40, "2026-11-02"), 40, 40, true},
+    {VA "; 2026-11-09 fee renewal 40", "2026-11-20", CHECK(40, "2026-11-02"), 40, 40, true},
+    {VA PAY("2026-11-09", 25, card), "2026-11-20", CHECK(20, "2026-11-15"), 5, 0, false},
+    {VA PAY("2026-11-09", 25, card), "2026-11-20", CHECK(20, "2026-11-02"), 5, 0, false},
+    /* It does not matter who enters it, or whether the renewal is complete. */
+    {"at VAIMH; " MEMBER CARD, "2026-11-20", CHECK(40, "2026-11-15"), 40, 40, true},
+    {"at VAIMH; " MEMBER CARD, "2026-11-20", "fee renewal 40 check by-portal", 40, 40, true},
+    /* A surcharge, a late fee, and a fee that was paid in parts hide nothing. */
+    {VA PAY("2026-11-09", 44, card), "2026-11-20", CHECK(40, "2026-11-15"), 40, 40, true},
+    {SC PAY("2027-01-05", 50, card), "2027-01-10", CHECK(25, "2027-01-08"), 25, 25, true},
+    {VA PAY("2026-11-02", 25, a) PAY("2026-11-09", 15, b), "2026-11-20", CHECK(15, "2026-11-15"),
+     15, 15, true},
+    {RETURNED, "2026-05-10", CHECK(30, "2026-05-01"), 30, 30, true},
+    /* Money that comes much later is for the next renewal. */
+    {VA CARD, "2027-03-01", CHECK(40, "2027-03-01"), 40, 40, true},
+    {VA CARD, "2027-03-02", CHECK(40, "2027-03-02"), 40, 0, false},
+    /* Nor is a small extra a second payment, or the replacement of a check, or a late fee that is owed. */
+    {VA CARD, "2026-11-20", CHECK(5, "2026-11-15"), 5, 0, false},
+    {VA CARD "; 2026-11-12 bounce card by-staff", "2026-11-20", CHECK(40, "2026-11-15"), 0, 0,
+     false},
+    {SC PAY("2027-01-05", 25, card), "2027-01-10", CHECK(25, "2027-01-08"), 0, 0, false},
+};
+
+static struct standing_account account_on(const char *today)
+{
+    struct standing_work view = standing_view(&policy, &state, day(today));
+    return standing_account(&view);
+}
+
+START_LOOP_TEST(a_second_payment_is_told_at_its_entry_and_is_on_today, 0, G_N_ELEMENTS(extras))
+{
+    const char *today = extras[_i].today;
+    script_play(extras[_i].life);
+    ticks_until(today);
+    struct standing_account was = account_on(today);
+    script_act(extras[_i].payment, today);
+    struct standing_account is = account_on(today);
+    struct standing_excess excess =
+        standing_excess(&was, &is, INDEX_OF(WITH_ID(payments, &state, "check"), payments, &state));
+    ck_assert_int_eq(excess.minor, extras[_i].excess * 100);
+    ck_assert_int_eq(excess.pays_twice, extras[_i].pays_twice);
+    ck_assert_int_eq(summary_on(today).left_minor, extras[_i].on_today * 100);
+    script_act("keep by-staff", today);
+    ck_assert_int_eq(summary_on(today).left_minor, 0);
 }
 END_TEST
 

@@ -41,7 +41,7 @@ enum { TODAY = 20805 }; /* 2026-12-18 */
 #define MEMBER(headings, cells)                                                                    \
     IMPORT_MEMBERSHIPS, "Name,Member through," headings "\nAna Sample,2027-05-19," cells
 #define APPLIED(on) "{'fees':[{'application':'A1','kind':2,'owed':2500,'registeredOn':" #on "}]}"
-#define PAID_BEFORE "{'isTaken':true,'paidBefore':2500,'credit':2500}"
+#define PAID_BEFORE "{'isTaken':true,'paysTwice':true,'credit':2500}"
 #define TIMED(first, second)                                                                       \
     IMPORT_HOURS, "Name,Kind,Date,Time in,Time out,Hours\nAna Sample,Training,2026-12-10," first   \
                   "\nAna Sample,Training,2026-12-10," second
@@ -321,7 +321,7 @@ static const struct test {
     {"and its answer", PAYMENT, "p1 renewal.fee.paid 3 (credit)", .fees = PAID_BEFORE,
      .reading = "row 2 paid twice=import"},
     {"a little more for it", PAYMENTS("Ana Sample,,5,2026-12-10"), "p1 renewal.fee.paid 3 (credit)",
-     .fees = PAID_BEFORE},
+     .fees = "{'isTaken':true,'paysTwice':false,'credit':500}"},
 };
 
 static json_t *lent;

@@ -39,8 +39,7 @@ static void ask_earlier(const struct import_reading *reading)
 static bool is_no_repeat(const struct import_reading *reading, GHashTable *on_record,
                          struct import_row *row, const json_t *tried)
 {
-    int64_t before = wf_number_in(tried, "paidBefore");
-    return before == 0 || row->hundredths < before || row->whose.renewal_doubt ||
+    return !wf_flag_in(tried, "paysTwice") || row->whose.renewal_doubt ||
            import_indexed_answer(on_record, row->number) ||
            import_confirm(reading, row, "paid-twice",
                           import_format_text(reading->list, "row {{row}} paid twice",

@@ -9,13 +9,17 @@
  * renewal which this account never charged. */
 enum { STANDING_LINES_MAX = STANDING_CHARGES_MAX + 3 + STANDING_PAYMENTS_MAX };
 
+/* A check that arrives this long after a renewal's last day was probably still written for it. */
+enum { STANDING_LATE_CHECK_DAYS = 60 };
+
 /* How a charge was settled. fee_minor + late = waived + paid + given_back + owed. */
 struct standing_line {
     struct standing_charge charge;
     bool is_open; /* its renewal or return is not complete */
     int64_t late, waived, paid, given_back, owed;
-    int64_t unmet;   /* still unpaid after the money dated by `last_day` */
-    wf_date paid_on; /* the date of the last payment that it took; 0: it took none */
+    int64_t unmet;     /* still unpaid after the money dated by `last_day` */
+    wf_date paid_on;   /* the date of the last payment that it took; 0: it took none */
+    int64_t last_part; /* what it took of that payment */
 };
 
 /* How a payment was spent. */
@@ -24,6 +28,7 @@ struct standing_use {
     int64_t earlier;    /* paid a renewal from before the import */
     int64_t given_back; /* was refunded, and still counts for a renewal that stands */
     bool is_undecided;  /* what is left pays nothing until the coordinator says so */
+    bool is_second;     /* all of it is left, since other money has paid its fee */
     int32_t debt_line;  /* the index + 1 of the line that its return left owed; 0: none */
     wf_date due;        /* of the first renewal that it paid; 0: it paid none */
 };
@@ -37,6 +42,7 @@ struct standing_account {
     int64_t owed;                                    /* for all charges */
     int64_t debt;                                    /* the part of that for complete ones */
     int64_t credit, undecided;                       /* left over: usable, and not */
+    int64_t paid_twice; /* the part of those that second payments left */
 };
 
 /* Applies the standing's payments to the charges. The caller fills `charge` and `is_open` of each
@@ -45,6 +51,16 @@ struct standing_account {
  * dated on or after `out_since`, and never if that is 0. */
 void standing_settle(const struct standing *standing, wf_date out_since,
                      struct standing_account *account);
+
+/* What a new payment has too much. */
+struct standing_excess {
+    int64_t minor;
+    bool pays_twice;
+};
+/* Compares the accounts before and after the payment at `index`. Money is spent by its date, so a check that was long in
+ * the mail pays the fee, and what is left over is the card payment that overtook it. */
+struct standing_excess standing_excess(const struct standing_account *was,
+                                       const struct standing_account *is, int32_t index);
 
 struct wf_payment standing_money(const struct standing_payment *payment);
 enum wf_method standing_method(const struct standing_payment *payment);

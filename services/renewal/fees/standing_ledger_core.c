@@ -150,6 +150,7 @@ static void take_from(struct lot *lot, struct standing_line *line)
     use->left -= taken;
     line->owed -= taken;
     line->paid += taken;
+    line->last_part = taken;
     line->paid_on = (wf_date)wf_max(line->paid_on, lot->payment->paid_on);
     use->due = use->due != 0 ? use->due : line->charge.due;
     /* Up to a tenth too much on the one payment of a charge is a card's surcharge. */
@@ -245,12 +246,22 @@ static void mark_surplus(struct settling *all, const struct standing_line *line)
     }
 }
 
+/* Whether an unused payment was sent for this charge, which other money has paid. A small extra repeats nothing. */
+static bool repeats(const struct standing_payment *payment, const struct standing_line *line)
+{
+    const struct standing_charge *charge = &line->charge;
+    return line->paid > 0 && line->owed == 0 &&
+           standing_brought(payment) >= min(charge->fee_minor, line->last_part) &&
+           payment->paid_on >= min(charge->opens, line->paid_on) &&
+           payment->paid_on - STANDING_LATE_CHECK_DAYS <= charge->last_day;
+}
+
 /* Computes the account's totals. A portal's reinstatement fee becomes undecided, and not a credit, if the person
  * is not inactive (`out_since` is 0) or paid it before becoming inactive. */
 static void add_up(struct settling *all, wf_date out_since)
 {
     struct standing_account *account = all->account;
-    account->owed = account->debt = account->credit = account->undecided = 0;
+    account->owed = account->debt = account->credit = account->undecided = account->paid_twice = 0;
     FOR_EACH (line, lines, account) {
         account->owed += line->owed;
         if (!line->is_open)
@@ -261,6 +272,9 @@ static void add_up(struct settling *all, wf_date out_since)
         lot->use->is_undecided |= !is_unrestricted(payment) && is_for_return(payment) &&
                                   (out_since == 0 || payment->paid_on < out_since);
         *(lot->use->is_undecided ? &account->undecided : &account->credit) += lot->use->left;
+        lot->use->is_second = lot->use->left == standing_brought(payment) &&
+                              ANY(line, lines, account, repeats(payment, line));
+        account->paid_twice += lot->use->is_second ? lot->use->left : 0;
     }
 }
 
@@ -328,4 +342,12 @@ void standing_settle(const struct standing *standing, wf_date out_since,
     }
     pay_debts(&all, NULL, INT32_MAX);
     add_up(&all, out_since);
+}
+
+struct standing_excess standing_excess(const struct standing_account *was,
+                                       const struct standing_account *is, int32_t index)
+{
+    int64_t gained = is->credit + is->undecided - was->credit - was->undecided;
+    return (struct standing_excess){wf_max(gained, is->uses[index].left),
+                                    is->paid_twice > was->paid_twice};
 }

@@ -30,9 +30,6 @@ struct standing_unjoined {
 };
 struct standing_unjoined standing_unjoined(const struct standing_case *at);
 
-/* A check that arrives this long after a renewal's last day was probably still written for it. */
-enum { STANDING_LATE_CHECK_DAYS = 60 };
-
 /* What is still owed for the renewal that is due on a day, with any late fee. */
 int64_t standing_owed_for(const struct standing_case *at, wf_date due);
 /* What the association still holds of the payments that were entered on or after a day. */

@@ -441,29 +441,10 @@ static json_t *view_payers(void *context, const json_t *asked, struct wf_error *
     return json_pack("{s:o}", "rows", answers);
 }
 
-/* If the renewal needs none of this payment, the amount of its last other payment; else 0. */
-static int64_t paid_before(const struct standing_case *at, const struct standing_account *account,
-                           int32_t index)
-{
-    const struct standing_payment *payments = at->standing->payments;
-    wf_date due = standing_payment_due(at, account, index);
-    int64_t amount = 0;
-    if (due == 0 || account->uses[index].left < standing_brought(&payments[index]))
-        return 0;
-    for (int32_t i = 0; i < at->standing->payment_count; i++) {
-        if (i != index && standing_payment_net(&payments[i]) > 0 &&
-            standing_payment_due(at, account, i) == due)
-            amount = standing_brought(&payments[i]);
-    }
-    g_autofree struct standing *without = g_memdup2(at->standing, sizeof *without);
-    struct standing_case before = {at->policy, at->association, without, at->today};
-    DROP(&without->payments[index], payments, without);
-    return standing_owed_for(&before, due) == 0 ? amount : 0;
-}
-
 /* What a new fee has done to a copy of the standing. */
 static void put_effect(json_t *answer, const struct roster *roster, const struct standing *after,
-                       const struct standing_event *fee, const struct standing_effects *effects)
+                       const struct standing_account *was, const struct standing_event *fee,
+                       const struct standing_effects *effects)
 {
     struct standing_case at = {roster->at.policy, roster->at.association, after, roster->at.today};
     struct standing_account account = standing_account(VIEW_OF(&at));
@@ -471,9 +452,10 @@ static void put_effect(json_t *answer, const struct roster *roster, const struct
     const struct standing_payment *kept = WITH_ID(payments, after, fee->payment.id);
     if (kept != NULL) {
         int32_t i = INDEX_OF(kept, payments, after);
+        struct standing_excess excess = standing_excess(was, &account, i);
         wf_put_number(answer, "due", standing_payment_due(&at, &account, i));
-        wf_put_number(answer, "left", account.uses[i].left);
-        wf_put_number(answer, "paidBefore", paid_before(&at, &account, i));
+        wf_put_number(answer, "left", excess.minor);
+        wf_put_flag(answer, "paysTwice", excess.pays_twice);
     }
     wf_put_number(answer, "credit", account.credit);
     bool completes =
@@ -485,9 +467,9 @@ static void put_effect(json_t *answer, const struct roster *roster, const struct
 }
 
 /* "fees" {rows: [{person, id, kind, amount, setAside, on, isForEarlier}]}: {rows}, with {isTaken, text} for each fee, as renewal
- * would answer staff.  One that is taken has the {due} date that it is for, what is {left} of it, whether it {completes} a
- * renewal or return, and what is then {owed}, {missing}, and their {credit}.  {paidBefore} is the amount of a payment that
- * it may repeat.  A dry run cannot tell, since it ends at the person's record. */
+ * would answer staff.  One that is taken has the {due} date that it is for, what it has {left} over, whether it {completes} a
+ * renewal or return or {paysTwice}, and what is then {owed}, {missing}, and their {credit}.
+ * A dry run cannot tell, since it ends at the person's record. */
 static json_t *view_fees(void *context, const json_t *asked, struct wf_error *error)
 {
     const struct roster *roster = context;
@@ -516,9 +498,11 @@ static json_t *view_fees(void *context, const json_t *asked, struct wf_error *er
             /* A person's rows are adjacent, and each is judged after those before it. */
             if (g_strcmp0(previous_person, person) != 0)
                 *after = *roster->at.standing;
+            struct standing_work view = standing_view(roster->at.policy, after, roster->at.today);
+            struct standing_account was = standing_account(&view);
             verdict = standing_step(roster->at.policy, after, &fee, roster->now, after, effects);
             if (verdict.step == WF_APPLIED)
-                put_effect(answer, roster, after, &fee, effects);
+                put_effect(answer, roster, after, &was, &fee, effects);
             previous_person = person;
         }
         wf_put_flag(answer, "isTaken", verdict.step == WF_APPLIED);

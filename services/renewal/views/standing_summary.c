@@ -144,7 +144,7 @@ static bool is_missed_paid(const struct standing_case *at)
 }
 
 /* Fills in the money that is left over and needs the coordinator's decision, and the flags for debts and charges. A
- * credit needs a decision only if no renewal or return is about to use it (`is_idle`). */
+ * credit needs a decision only if it is a second payment, or no renewal or return is about to use it (`is_idle`). */
 static void note_money(const struct standing_case *at, struct standing_summary *summary)
 {
     enum { NOTE_DAYS = 30 };
@@ -158,7 +158,7 @@ static void note_money(const struct standing_case *at, struct standing_summary *
         const struct standing_payment *one = &standing->payments[i];
         /* During a sanction, only what staff entered is spare. A portal's payment is for a renewal that may still go
          * on. */
-        bool is_spare = is_idle && !one->is_freed &&
+        bool is_spare = (is_idle || account.uses[i].is_second) && !one->is_freed &&
                         (one->is_by_staff || standing->phase != STANDING_SANCTIONED);
         if (account.uses[i].left == 0 || !(account.uses[i].is_undecided || is_spare))
             continue;

@@ -295,10 +295,16 @@ static void describe_effect(const struct check *check, const json_t *effect)
         page_format_text(page, TEXT_LEAVES_CREDIT, {"amount", staff_money(page, left)});
     bool is_return = is_for_return(check);
     wf_put_flag(check->line, "is_owed", left == 0);
+    wf_put_flag(check->line, "pays_twice", wf_flag_in(effect, "paysTwice"));
     if (wf_flag_in(effect, "completes")) {
         wf_put_text(check->line, "does",
                     is_return ? TEXT_COMPLETES_RETURN : TEXT_COMPLETES_RENEWAL);
         note(check, left > 0 ? page_format(page, "%s.", credit) : "");
+        note(check, wf_flag_in(effect, "paysTwice") ? TEXT_DOUBT_PAID : "");
+    } else if (wf_flag_in(effect, "paysTwice")) {
+        warn_of_result(check, TEXT_PAYS_TWICE);
+        note(check,
+             page_format_text(page, TEXT_EXTRA_ON_TODAY, {"amount", staff_money(page, left)}));
     } else if (left > 0) {
         warn_of_result(check, credit);
         if (people_int(check->person, "due") == 0)
@@ -407,6 +413,9 @@ static bool is_meant(const struct check *check, int64_t owed)
     checks_doubt_slip(page, &check->row, owed, doubts);
     if (json_array_size(doubts) == 0)
         return true;
+    /* A line that asks does not show yet what it will do, and the answer may depend on this. */
+    if (wf_flag_in(check->line, "pays_twice"))
+        wf_append(doubts, json_string(TEXT_DOUBT_PAID));
     FOR_EACH_IN (doubt, doubts)
         g_string_append_printf(question, "%s ", json_string_value(doubt));
     const char *yes = checks_mark(page, page_keep(page, json_pack("[s O]", check->row.id, doubts)));
@@ -448,7 +457,7 @@ static void judge(struct check *check)
     }
     const char *purpose = open_fees(check) ? find_purpose(check) : NULL;
     json_t *payments = page_keep(page, json_array());
-    int64_t owed = payment_sum(check->person, "owedMinor");
+    int64_t owed = payment_max_owed(page, check->row.id);
     if (purpose && strcmp(purpose, FOR_ACCOUNT) != 0)
         owed = pay_application(check, purpose, payments);
     else if (!purpose || !pay_account(check, payments))

@@ -141,7 +141,7 @@ static void add_check(struct staff_form *form, json_t *doubts)
     (void)g_strlcpy(row.id, wf_text_in(form->facts, "id"), sizeof row.id);
     (void)g_strlcpy(row.whose.entry, key, sizeof row.whose.entry);
     checks_doubt_repeat(page, &row, key, doubts);
-    checks_doubt_slip(page, &row, payment_sum(person_of(form), "owedMinor"), doubts);
+    checks_doubt_slip(page, &row, payment_max_owed(page, row.id), doubts);
     wf_put_text(form->data, "paymentId", key);
     wf_put_number(form->data, "amountMinor", row.hundredths);
     wf_put_text(form->data, "paidOn", staff_iso(page, row.on));

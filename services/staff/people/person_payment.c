@@ -40,6 +40,14 @@ const char *payment_money(struct page *page, int64_t minor)
     return minor > 0 ? staff_money(page, minor) : "";
 }
 
+int64_t payment_max_owed(struct page *page, const char *person)
+{
+    json_t *asked = json_pack("{s:[{s:s s:i s:i s:i}]}", "rows", "person", person, "amount", 0,
+                              "on", 0, "until", 0);
+    const json_t *answer = people_view(page, WF_MESSAGE_RENEWALS_READ, "payments", asked);
+    return wf_number_in(json_array_get(json_object_get(answer, "rows"), 0), "owed");
+}
+
 bool payment_is_other_check(const json_t *person, const char *id, const char *number,
                             int64_t amount)
 {
@@ -301,10 +309,11 @@ static void ask_meant(struct staff_form *form, const json_t *person, wf_date on)
                                       {"until", people_day(page, person, "earlierUntil")}));
 }
 
-static void ask_amount(struct staff_form *form, int64_t owed)
+static void ask_amount(struct staff_form *form)
 {
     struct page *page = form->page;
-    int64_t amount = wf_number_in(form->data, "amountMinor");
+    int64_t amount = wf_number_in(form->data, "amountMinor"),
+            owed = payment_max_owed(page, wf_text_in(form->facts, "id"));
     if (!import_is_far_above(amount - wf_number_in(form->data, "setAsideMinor"), owed))
         return;
     people_ask_sure(form, "much", "much", wf_hundredths(amount, "", ""),
@@ -329,7 +338,7 @@ static void read_purpose(struct staff_form *form, const struct staff_row *field)
     if (is_return && returns_on_file(person))
         page_problem(page, field->field,
                      payment_return_file(person)[0] ? TEXT_PAY_ON_FILE : TEXT_ONLY_BY_FILE);
-    ask_amount(form, expected_amount(page, person, is_return));
+    ask_amount(form);
     if (!is_return && wf_date_parse(wf_text_in(form->data, "paidOn"), &on) &&
         on <= people_int(person, "earlierUntil"))
         ask_meant(form, person, on);

@@ -8,6 +8,8 @@ json_t *payment_model(struct page *page, const json_t *person, const json_t *pay
 /* A member of the person's account, such as "owedMinor". */
 int64_t payment_sum(const json_t *person, const char *name);
 const char *payment_money(struct page *page, int64_t minor); /* "" unless it is above 0 */
+/* The most that a payment to the account could be meant to cover.  An import gets the same figure from renewal. */
+int64_t payment_max_owed(struct page *page, const char *person);
 /* A check that is owed is no repeat of the payment `id`, if that has another number. */
 bool payment_is_other_check(const json_t *person, const char *id, const char *number,
                             int64_t amount);

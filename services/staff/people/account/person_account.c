@@ -150,6 +150,7 @@ static void add_notes(struct page *page, json_t *model, const json_t *person)
                  *note = json_object_get(person, "feeNote");
     int64_t of_return = wf_number_in(person, "returnFeeRemoved");
     wf_put_text(model, "money_left", signed_money(page, wf_number_in(person, "moneyLeft")));
+    wf_put_flag(model, "is_paid_twice", wf_flag_in(person, "isPaidTwice"));
     wf_put_text(model, "late_payment", late_payment(page, person));
     wf_put_text(model, "return_fee", signed_money(page, of_return));
     wf_put_text(model, "old_debt",
