@@ -75,6 +75,8 @@ void standing_letter(const struct standing_case *at, const struct standing_event
                      const struct standing_effects *effects, int32_t ordinal, struct wf_plan *plan);
 /* The MailRequested of a letter about an open renewal, for a preview. */
 json_t *standing_letter_json(const struct standing_case *at, const struct standing_mail *mail);
+/* What letters written now would say of the account, the renewals, and a return: the parts of WF_FACT_PRESENT. */
+json_t *standing_present_values(const struct standing_case *at);
 
 /* ---- standing_missing_items.c: lists of what is missing ---- */
 enum { STANDING_ITEMS_MAX = STANDING_DESIGNATIONS_MAX };

@@ -237,7 +237,7 @@ START_TEST(spec_5_lapse_drops_the_entry_in_the_same_plan)
     const Endorse__V1__MailRequested *mail = sent(1, WF_MESSAGE_MAIL_REQUESTED, NULL);
     ck_assert_str_eq(mail->template_name, "standing-lapsed");
     ck_assert_str_eq(mail->to_person_id, "p1");
-    ck_assert_uint_eq(mail->n_arguments, 10);
+    ck_assert_uint_eq(mail->n_arguments, 11);
     ck_assert_str_eq(mail->arguments[0]->value, "Infant Family Specialist (IFS)");
     ck_assert_str_eq(mail->arguments[1]->name, "lapsed_on");
     ck_assert_str_eq(mail->arguments[1]->value, "2026-02-01");
@@ -271,15 +271,15 @@ START_TEST(spec_6_mails_say_what_is_missing)
     ck_assert_str_eq(note->about, "opened");
     const Endorse__V1__MailRequested *mail = sent(1, WF_MESSAGE_MAIL_REQUESTED, NULL);
     ck_assert_str_eq(mail->template_name, "renewal-opened");
-    ck_assert_uint_eq(mail->n_arguments, 9);
-    ck_assert_str_eq(mail->arguments[4]->name, "owes-fee");
+    ck_assert_uint_eq(mail->n_arguments, 10);
+    ck_assert_str_eq(mail->arguments[5]->name, "owes-fee");
     ck_assert_str_eq(mail->arguments[1]->name, "due_on");
     ck_assert_str_eq(mail->arguments[1]->value, "2025-12-31");
-    ck_assert_str_eq(mail->arguments[2]->name, "needs");
-    ck_assert_str_eq(mail->arguments[2]->value,
+    ck_assert_str_eq(mail->arguments[3]->name, "needs");
+    ck_assert_str_eq(mail->arguments[3]->value,
                      "the renewal form, a new signature on the Code of Ethics, a signed statement "
                      "on sanctions, the $25 renewal fee, and membership through December 31, 2025");
-    ck_assert_uint_eq(plan.index_count, 3); /* the stamp and the log: the entry did not change */
+    ck_assert_uint_eq(plan.index_count, 4); /* stamp, log, and a mail fact: the entry is the same */
 }
 END_TEST
 

@@ -316,6 +316,42 @@ def a_date_that_a_reminder_named_is_corrected(office):
     assert f"Renew your endorsement by December 31, {office.year}" in new_letters(office, "2h", known)[one], one.letters()
 
 
+def a_held_letter_has_the_present_amounts(office):
+    """A confirmation waits for its Undo, and two receipts wait for the relay."""
+    refunded, short, removed = (Renewer(office, lacks=("fee",)) for _ in range(3))
+    office.advance("1h")
+    refunded.do("payment", amount="40")
+    save(refunded.page().follow("Record a refund"), amount="15")
+    office.advance("31m")
+    confirmation, = office.letters(refunded.name, "renewed")
+    assert "$25" in confirmation.text and "credit" not in confirmation.text, confirmation.text
+    office.relay.refuse_all("550 5.7.1 Not from you")
+    for one in short, removed:
+        one.do("payment", amount="10")
+    office.advance("31m")
+    short.send("renewal.fee.paid", paymentId="card", kind="FEE_RENEWAL", amountMinor=600, currency="USD", paidOn=f"{office.year}-10-05")
+    save(removed.page().follow("Remove the payment"))
+    office.system.wait_quiet()
+    office.relay.mend()
+    for _ in range(3):
+        office.advance("1h")
+    receipt = " ".join(office.letters(short.name, "receipt")[0].text.split())
+    assert "still $9 to pay" in receipt and "the remaining $9" in receipt and "$15" not in receipt, receipt
+    assert not office.letters(removed.name, "receipt"), removed.letters()
+
+
+def a_slip_does_not_swallow_a_held_confirmation(office):
+    """The confirmation is dropped, since the check is marked as returned by mistake just then."""
+    one = Renewer(office, lacks=("fee",))
+    known = count_letters(office, [one])
+    one.do("payment")
+    office.advance("20m")
+    save(one.page().follow("The check was returned"))
+    assert not new_letters(office, "15m", known)[one], one.letters()
+    one.undo()
+    assert "Your endorsement is renewed" in new_letters(office, "2h", known)[one], one.letters()
+
+
 def a_slip_does_not_swallow_the_opening(office):
     """Whoever arrives in the season hears of the renewal the next morning, also if a slip has opened it meanwhile."""
     slips = [slip for slip in slips_in_season(office.year) if slip.name in ("more time", "a sanction", "a leave", "a payment")]
@@ -372,6 +408,7 @@ def main():
             office.vera = office.workspace.add("coordinator", OTHER, "Vera Sample")
             for check in (a_slip_emails_no_one, a_later_undo_is_corrected, an_undo_cancels_only_its_own_letters,
                           a_letter_that_left_meanwhile_is_corrected, a_date_that_a_reminder_named_is_corrected,
+                          a_held_letter_has_the_present_amounts, a_slip_does_not_swallow_a_held_confirmation,
                           a_paused_courier_sends_no_slip, a_paper_is_undone_whole, a_slip_does_not_swallow_the_opening,
                           nor_after_the_due_date):
                 office.robin.sign_in()

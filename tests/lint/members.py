@@ -43,6 +43,7 @@ DECLARED = [
     Declared("exam_report.c sittings_*", r'WF_LABEL\("examinee", "([\w-]+)"', "labels.def"),  # the counts of stages
     Declared("renew_* person_*", r'STANDING_NEED\(\w+, "([\w-]+)"', "standing_needs.def"),  # a standing's "needs"
     Declared("people_* renewals_*", r'\bX\(\w+, "([\w-]+)"\)', "standing_*.h"),  # the counts of stages, and the board's figures
+    Declared("news_present.c", r'([\w-]+)\?', "templates_standing.def"),  # the arguments of a standing's letters
     Declared("person_story.c", "has_sanctions in_emeritus in_returning"),  # add_items and add_offers in person_page.c
     Declared("intake_paper_gather.c", r'APPLICATION_DETAIL\("(\w+)", true', "application_details.def"),  # an application's identifiers
     # Cells of tables that are looked up like the others, and are meant to be absent

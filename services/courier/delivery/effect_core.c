@@ -27,6 +27,34 @@ char *effect_value(const struct effect_mail *mail, const char *name)
     return NULL;
 }
 
+static void copy_text(char *to, size_t size, const char *from)
+{
+    size_t length = strlen(from) < size ? strlen(from) : size - 1;
+    memcpy(to, from, length);
+    to[length] = '\0';
+}
+
+void effect_set_value(struct effect_mail *mail, const char *name, const char *value)
+{
+    struct effect_argument *one = mail->arguments, *end = one + mail->argument_count;
+    while (one < end && strcmp(one->name, name) != 0)
+        one++;
+    if (one < end && !value[0]) {
+        memmove(one, one + 1, (size_t)(end - one - 1) * sizeof *one);
+        mail->argument_count--;
+    } else if (value[0] && one < mail->arguments + EFFECT_ARGUMENTS_MAX) {
+        mail->argument_count += one == end;
+        copy_text(one->name, sizeof one->name, name);
+        copy_text(one->value, sizeof one->value, value);
+    }
+}
+
+bool effect_has_value(const struct effect_mail *mail, const char *name)
+{
+    const char *value = effect_value(mail, name);
+    return value && value[0];
+}
+
 const char *effect_deadline(const char *template_name, unsigned n)
 {
     static const char *const names[][2] = {

@@ -116,6 +116,9 @@ wf_time effect_next_deadline(const void *policy, const void *state);
 bool effect_is_valid(const void *state, const char **broken);
 /* The value of an argument, or NULL.  As with strchr(), the result is not const. */
 char *effect_value(const struct effect_mail *mail, const char *name);
+bool effect_has_value(const struct effect_mail *mail, const char *name);
+/* Sets or adds an argument.  An empty value removes it, since some arguments count by being there. */
+void effect_set_value(struct effect_mail *mail, const char *name, const char *value);
 /* The argument that names the template's n-th deadline in effect_deadlines.def; NULL past the last. */
 const char *effect_deadline(const char *template_name, unsigned n);
 bool effect_ended(enum effect_state state);

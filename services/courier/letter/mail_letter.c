@@ -284,8 +284,7 @@ static void write_code(const struct courier *courier, const struct mail_letter *
 
 static bool is_unlisted(const struct effect_mail *mail)
 {
-    const char *value = effect_value(mail, "unlisted");
-    return value && value[0];
+    return effect_has_value(mail, "unlisted");
 }
 
 static void write_values(const struct courier *courier, const struct mail_letter *letter,

@@ -70,18 +70,13 @@ bool news_facts_rename(const struct news_facts *facts, wf_time written, struct e
     return is_changed;
 }
 
-static bool has_value(const struct effect_mail *mail, const char *name)
-{
-    const char *value = effect_value(mail, name);
-    return value && value[0];
-}
-
 /* Makes a mere receipt of a confirmation that names money.  That takes another template, because the subject and an
  * association's own wording would still say "renewed". */
 static bool become_receipt(struct effect_mail *mail)
 {
     if (strcmp(mail->template_name, "renewal-accepted") != 0 ||
-        !(has_value(mail, "paid") || has_value(mail, "paid-in-all") || has_value(mail, "credit")))
+        !(effect_has_value(mail, "paid") || effect_has_value(mail, "paid-in-all") ||
+          effect_has_value(mail, "credit")))
         return false;
     (void)g_strlcpy(mail->template_name, "renewal-paid", sizeof mail->template_name);
     clear(mail, "unlisted");
@@ -119,21 +114,12 @@ static char *endorsements_of(struct effect_mail *mail)
     return space ? space + 1 : effect_value(mail, "categories");
 }
 
-static void set_unlisted(struct effect_mail *mail, bool is_unlisted)
-{
-    if (!effect_value(mail, "unlisted") && mail->argument_count < EFFECT_ARGUMENTS_MAX)
-        (void)g_strlcpy(mail->arguments[mail->argument_count++].name, "unlisted", EFFECT_NAME_MAX);
-    char *value = effect_value(mail, "unlisted");
-    if (value)
-        (void)g_strlcpy(value, is_unlisted ? "yes" : "", EFFECT_VALUE_MAX);
-}
-
 void news_facts_follow_standing(GHashTable *noted, wf_time written, bool names_registry,
                                 struct effect_mail *mail, struct news_verdict *verdict)
 {
     const char *listing = g_hash_table_lookup(noted, WF_FACT_LISTING);
     if (listing && names_registry)
-        set_unlisted(mail, strcmp(listing, "unlisted") == 0);
+        effect_set_value(mail, "unlisted", strcmp(listing, "unlisted") == 0 ? "yes" : "");
     /* "Endorsed" is untrue whenever the endorsement stopped, even if the asker heard of that too late.  But a letter
      * about renewing may be meant for someone who had lapsed already. */
     verdict->is_changed |=
@@ -141,6 +127,13 @@ void news_facts_follow_standing(GHashTable *noted, wf_time written, bool names_r
     if (news_says_endorsed(mail) || news_is_about_renewing(mail))
         remove_categories(noted, WF_FACT_INACTIVE, news_says_endorsed(mail) ? 0 : written,
                           endorsements_of(mail), mail, verdict);
+    /* The letter that corrects this one is not written at once.  The renewal may have reopened for want of the money,
+     * so this one goes on only as the receipt of one payment, which news_present.c can check. */
+    if (strcmp(mail->template_name, "renewal-accepted") != 0)
+        return;
+    remove_categories(noted, WF_FACT_REOPENED, written, endorsements_of(mail), mail, verdict);
+    verdict->is_dropped |=
+        strcmp(mail->template_name, "renewal-paid") == 0 && !effect_has_value(mail, "paid-on");
 }
 
 /* ---- deadlines ---- */

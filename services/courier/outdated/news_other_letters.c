@@ -1,8 +1,8 @@
 /* Gathers from the store what is needed to judge whether a letter is outdated.  An index lists the letters from one
  * asker (the aggregate that requested them) to one person, by the time of writing.  Before an attempt, the mail sender
  * calls effect_news_judge, which loads those letters and the facts that the asker has noted since.  news_core.c then
- * gives the verdict, and news_facts.c updates the letter.  A fresh letter that corrects nothing skips this,
- * except that one which says "endorsed" is always checked against its recipient's standing.
+ * gives the verdict, and news_facts.c and news_present.c update the letter.  A fresh letter that corrects nothing skips
+ * this, except that one which says "endorsed" is always checked against its recipient's standing.
  *
  * Letters of the same millisecond have no order, and one that the relay is already taking is not stopped.  A follower
  * of a registry entry is spared an outdated status only once the courier has the newer letter.  A status or listing
@@ -13,6 +13,7 @@
 #include "mail_template.h"
 #include "news_dates.h"
 #include "news_facts.h"
+#include "news_present.h"
 #include "record.h"
 #include "wf_mail_facts.h"
 
@@ -228,20 +229,28 @@ static int read_others(struct wf_store *store, struct search *search, const stru
     return result;
 }
 
-int effect_news_judge(struct courier *courier, const char *id, struct effect *effect,
-                      struct news_verdict *verdict, struct wf_error *error)
+/* No other letter outdates a receipt, but what it says of the account and the renewal can change. */
+static int follow_present(struct courier *courier, const char *id, wf_time written,
+                          struct effect *effect, struct news_verdict *verdict,
+                          struct wf_error *error)
+{
+    g_autoptr(GHashTable) noted = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free);
+    if (effect->mail.asker.service != WF_RENEWAL)
+        return 0;
+    if (read_facts(courier, id, effect, &(struct news_facts){.noted = noted}, error))
+        return -1;
+    news_present_apply(noted, written, &effect->mail, verdict);
+    return 0;
+}
+
+static int judge(struct courier *courier, const char *id, struct effect *effect, wf_time written,
+                 struct news_verdict *verdict, struct wf_error *error)
 {
     struct wf_worker *worker = courier->worker;
     struct news letter = news_of(&effect->mail);
     bool is_fresh = !has_waited(effect) && wf_worker_now(worker) - effect->asked < WF_MINUTE;
-    wf_time written = MIN(effect->asked ? effect->asked : WF_NEVER, effect->requested);
-    wf_date written_on = day_of(courier, effect, written);
-    wf_date today = day_of(courier, effect, wf_worker_now(worker));
-    bool is_old = wf_worker_now(worker) - written >= WF_DAY;
-    *verdict = (struct news_verdict){
-        .is_old = is_old, .missed_on = news_date_missed(&effect->mail, written_on, today)};
     if (!letter.row.announces)
-        return 0;
+        return is_fresh ? 0 : follow_present(courier, id, written, effect, verdict, error);
     /* Even a pause of seconds is long enough for a sanction. */
     if (is_fresh && !letter.row.corrects)
         return news_says_endorsed(&effect->mail)
@@ -266,12 +275,24 @@ int effect_news_judge(struct courier *courier, const char *id, struct effect *ef
     }
     bool is_renamed = news_facts_rename(&search.facts, search.letter.written, &effect->mail);
     *verdict = news_judge(&search.letter, (const void *)others->data, others->len);
-    verdict->is_old = is_old;
     verdict->is_changed = is_renamed;
     const char *canceled = g_hash_table_lookup(noted, WF_FACT_CANCELED);
     verdict->is_dropped |= canceled != NULL && strstr(canceled, id) != NULL;
     news_facts_apply(&search.facts, search.letter.written, &effect->mail, verdict);
     int result = follow_standing(courier, search.letter.written, &effect->mail, verdict, error);
-    verdict->missed_on = news_date_missed(&effect->mail, written_on, today);
+    news_present_apply(noted, search.letter.written, &effect->mail, verdict);
+    return result;
+}
+
+int effect_news_judge(struct courier *courier, const char *id, struct effect *effect,
+                      struct news_verdict *verdict, struct wf_error *error)
+{
+    wf_time now = wf_worker_now(courier->worker);
+    wf_time written = MIN(effect->asked ? effect->asked : WF_NEVER, effect->requested);
+    *verdict = (struct news_verdict){0};
+    int result = judge(courier, id, effect, written, verdict, error);
+    verdict->is_old = now - written >= WF_DAY;
+    verdict->missed_on = news_date_missed(&effect->mail, day_of(courier, effect, written),
+                                          day_of(courier, effect, now));
     return result;
 }

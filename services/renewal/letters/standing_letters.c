@@ -2,15 +2,19 @@
  * that fill its template in deploy/mail. standing_letters.def says which fill_...() function serves each letter, and
  * each put_...() adds values. Many sentences of a template appear only if their value is set, so leaving a value out is
  * how this file chooses the wording. The names are in the courier's templates_standing.def. Dates travel as YYYY-MM-DD,
- * so that the courier can move a deadline when a letter is late. See docs/letters.md. */
+ * so that the courier can move a deadline when a letter is late. The same functions give the present values, which the
+ * courier puts into a letter that has waited. See docs/letters.md. */
 #include "standing_service.h"
 
+#include "standing_owing.h"
 #include "standing_payable.h"
 #include "standing_rules.h"
 #include "wf_category_names.h"
 #include "wf_format_text.h"
 #include "wf_json.h"
 #include "wf_locale.h"
+#include "wf_mail_facts.h"
+#include "wf_member.h"
 #include "wf_renewal_hours.h"
 
 #include <glib.h>
@@ -91,6 +95,7 @@ static bool put_lines(struct letter *letter, const char *name, const struct stan
  * for a return.  True: a fee is among them. */
 static bool put_items(struct letter *letter, const struct standing_mail *renewal)
 {
+    put_text(letter, "list-of", renewal != NULL ? DATE_TEXT(renewal->cycle_due) : WF_PART_RETURN);
     struct wf_buffer *needs = argument(letter, "needs");
     bool has_fee = put_lines(letter, "missing-items", renewal, NULL, needs);
     if (needs->length == 0)
@@ -150,47 +155,40 @@ static void put_credit_used(struct letter *letter)
                   line.paid);
 }
 
-static void put_late_fee(struct letter *letter)
+/* The late fee is not owed once form and fee are in. After the due date, letters call it a part of the listed fee. */
+static void put_late_fee(struct letter *letter, bool lists_fee)
 {
     const struct standing_case *at = letter->at;
-    wf_date due = letter->mail->cycle_due;
-    put_money(letter, "late-fee", standing_edition(at->association, due),
-              standing_late_fee(VIEW_OF(at), due));
-}
-
-/* The due date, then the last late day, and then 0: no letter asks for anything by a day that has passed. */
-static wf_date deadline_of(const struct standing_mail *renewal, wf_date today)
-{
-    return today <= renewal->due ? renewal->due : today <= renewal->until ? renewal->until : 0;
+    const struct standing_mail *mail = letter->mail;
+    if (lists_fee || (at->today <= mail->due && (mail->missing & WF_NEED_SUBMISSION) != 0))
+        put_money(letter, "late-fee", standing_edition(at->association, mail->cycle_due),
+                  standing_late_fee(VIEW_OF(at), mail->cycle_due));
 }
 
 static void fill_unconfirmed(struct letter *letter)
 {
-    const struct standing_mail *mail = letter->mail;
-    wf_date deadline = deadline_of(mail, letter->at->today);
-    put_date(letter, "finish-by", deadline);
-    if (put_items(letter, mail) && deadline != 0 && deadline < mail->until)
-        put_late_fee(letter);
+    wf_date finish_by = standing_owing_for(letter->at, letter->mail->cycle_due).finish_by;
+    put_date(letter, "finish-by", finish_by);
+    put_late_fee(letter, put_items(letter, letter->mail) && finish_by != 0 &&
+                             finish_by < letter->mail->until);
 }
 
 static void fill_open(struct letter *letter)
 {
     const struct standing_mail *mail = letter->mail;
-    wf_date today = letter->at->today;
-    wf_date deadline = deadline_of(mail, today);
-    put_date(letter, "due_on", deadline);
+    struct standing_owing owing = standing_owing_for(letter->at, mail->cycle_due);
+    put_date(letter, "due_on", owing.finish_by);
     bool has_fee = put_items(letter, mail);
     if (mail->template == STANDING_MAIL_OPENED || mail->template == STANDING_MAIL_REMINDER)
         put_credit_used(letter);
-    if (today <= mail->listed_until)
+    if (!owing.has_lapsed && letter->at->today <= mail->listed_until)
         put_date(letter, "listed-until", mail->listed_until);
-    if (deadline == 0 && mail->template == STANDING_MAIL_RECEIVED)
+    if (letter->at->today > mail->until && mail->template == STANDING_MAIL_RECEIVED)
         put_date(letter, "closed-on", mail->until);
-    if (deadline == 0 || deadline == mail->until)
+    if (owing.late_until <= owing.finish_by)
         return;
-    put_date(letter, "late-until", mail->until);
-    if (has_fee || (mail->missing & WF_NEED_SUBMISSION) != 0)
-        put_late_fee(letter); /* not owed once form and fee are in */
+    put_date(letter, "late-until", owing.late_until);
+    put_late_fee(letter, has_fee);
 }
 
 /* Fills the letter as for an open renewal, and adds why it reopened. Hours count at every association, so the
@@ -214,8 +212,7 @@ static void fill_late(struct letter *letter)
     const struct standing_mail *mail = letter->mail;
     put_date(letter, mail->template == STANDING_MAIL_LATE ? "lapsed_on" : "due_on", mail->due);
     put_date(letter, "until_on", mail->until);
-    if (put_items(letter, mail))
-        put_late_fee(letter);
+    put_late_fee(letter, put_items(letter, mail));
     if ((mail->missing & (WF_NEED_SUBMISSION | WF_NEED_TRAINING | WF_NEED_RSC)) != 0)
         put_date(letter, "hours-until",
                  standing_valid_until(letter->at->standing, __builtin_ctz(mail->designations)));
@@ -324,19 +321,23 @@ static void put_returned_check(struct letter *letter)
         put_text(letter, "sealed-check-writer", payment->writer);
 }
 
-static void fill_payment(struct letter *letter)
+/* Adds what is left over, and what is to pay.  False: nothing is. */
+static bool put_account(struct letter *letter)
 {
     const struct standing_case *at = letter->at;
-    const struct standing_payment *payment = payment_of(letter);
     const struct wf_edition *edition = wf_policy_edition(at->association, at->today);
-    struct standing_account account = standing_account(VIEW_OF(at));
-    put_credit(letter, account.credit);
-    put_money(letter, "owed", edition, account.owed);
-    wf_date due = at->standing->cycle.due;
-    if (due == 0 && at->standing->leave_until == 0) /* the coordinator sees it on Today */
-        put_money(letter, "undecided", edition, account.credit);
-    if (payment->returned_on != 0 && account.owed == 0 && due >= at->today)
-        put_date(letter, "next_due_on", due);
+    int64_t credit = standing_account(VIEW_OF(at)).credit, owed = standing_owing(at).amount_minor;
+    put_credit(letter, credit);
+    put_money(letter, "owed", edition, owed);
+    if (at->standing->cycle.due == 0 && at->standing->leave_until == 0) /* it is on Today */
+        put_money(letter, "undecided", edition, credit);
+    return owed > 0;
+}
+
+static void fill_returned(struct letter *letter)
+{
+    if (!put_account(letter) && letter->at->standing->cycle.due >= letter->at->today)
+        put_date(letter, "next_due_on", letter->at->standing->cycle.due);
 }
 
 /* Says what a payment was for, and how it was made. An employer who reimburses it needs to read that. */
@@ -357,6 +358,35 @@ static void put_purpose(struct letter *letter)
     put_method(letter, payment);
 }
 
+static void put_notice(struct letter *letter)
+{
+    const struct standing_cycle *noticed =
+        standing_noticed_cycle(VIEW_OF(letter->at), STANDING_NOTICE_FEE, STANDING_NOTICE_GIVEN);
+    if (noticed != NULL)
+        put_date(letter, "noticed-on", noticed->notices[STANDING_NOTICE_FEE].on);
+}
+
+/* Says how a renewal stands today, and what it lacks.  True: it lacks a fee. */
+static bool put_progress(struct letter *letter, struct standing_owing owing)
+{
+    const struct standing_mail *needs = &owing.renewal;
+    wf_date today = letter->at->today;
+    if (owing.is_waiting)
+        put_date(letter, "waiting-on", today);
+    if (needs->missing == 0 && (owing.lacks & (WF_NEED_FEE | WF_NEED_MEMBERSHIP)) == 0) {
+        put_date(letter, "list-of", needs->cycle_due);
+        return false;
+    }
+    if (owing.finish_by != 0 || owing.kind == OWED_RENEWAL)
+        put_date(letter, "unfinished-on", today);
+    else
+        put_date(letter, "closed-on", needs->until);
+    put_date(letter, "finish-by", owing.finish_by);
+    if (needs->missing != 0 && !owing.has_lapsed && today <= needs->listed_until)
+        put_date(letter, "listed-until", needs->listed_until);
+    return put_items(letter, needs);
+}
+
 /* Fills a receipt, and lists what the renewal still lacks, because someone who has paid may take the receipt for
  * their renewal. */
 static void fill_receipt(struct letter *letter)
@@ -364,27 +394,11 @@ static void fill_receipt(struct letter *letter)
     const struct standing_case *at = letter->at;
     wf_date due = standing_receipt_due(VIEW_OF(at), payment_of(letter));
     put_payment(letter, payment_of(letter)->amount_minor);
-    fill_payment(letter);
+    (void)put_account(letter);
     put_purpose(letter);
-    const struct standing_cycle *noticed =
-        standing_noticed_cycle(VIEW_OF(at), STANDING_NOTICE_FEE, STANDING_NOTICE_GIVEN);
-    if (noticed != NULL)
-        put_date(letter, "noticed-on", noticed->notices[STANDING_NOTICE_FEE].on);
-    if (due == 0)
-        return;
-    struct standing_mail needs = standing_needs_by(at->policy, at->standing, due, at->today);
-    if (standing_is_paused(at->policy, at->standing))
-        put_date(letter, "waiting-on", at->today);
-    if (needs.missing == 0 && standing_noticed_since(VIEW_OF(at)) == 0)
-        return;
-    if (due == standing_owed_due(VIEW_OF(at)))
-        put_date(letter, "unfinished-on", at->today);
-    else
-        put_date(letter, "closed-on", needs.until);
-    put_date(letter, "finish-by", deadline_of(&needs, at->today));
-    if (needs.missing != 0 && at->today <= needs.listed_until)
-        put_date(letter, "listed-until", needs.listed_until);
-    (void)put_items(letter, &needs);
+    put_notice(letter);
+    if (due != 0)
+        (void)put_progress(letter, standing_owing_for(at, due));
 }
 
 /* Names the first day of the audited hours. Older audits did not store it, so it is computed. */
@@ -668,4 +682,54 @@ json_t *standing_letter_json(const struct standing_case *at, const struct standi
     json_t *json = wf_json_write(&message.base);
     letter_fini(&letter);
     return json;
+}
+
+/* ---- the present values, for letters that wait (wf_mail_facts.h) ---- */
+
+/* Moves the letter's values into a part of `parts`. */
+static void end_part(struct letter *letter, json_t *parts, const char *name)
+{
+    json_t *part = json_object();
+    for (size_t i = 0; i < letter->count; i++)
+        wf_put_optional(part, letter->names[i], wf_buffer_string(&letter->values[i]));
+    wf_put(parts, name, part);
+    letter_fini(letter);
+}
+
+static void add_renewal_part(const struct standing_case *at, wf_date due, json_t *parts)
+{
+    struct standing_owing owing = standing_owing_for(at, due);
+    struct letter letter = {.at = at, .mail = &owing.renewal};
+    if (owing.renewal.designations != 0) {
+        letter.first = &at->standing->designations[__builtin_ctz(owing.renewal.designations)];
+        put_late_fee(&letter, put_progress(&letter, owing));
+        put_credit_used(&letter);
+    }
+    end_part(&letter, parts, DATE_TEXT(due));
+}
+
+json_t *standing_present_values(const struct standing_case *at)
+{
+    const struct standing *standing = at->standing;
+    const struct wf_edition *edition = wf_policy_edition(at->association, at->today);
+    struct letter letter = {.at = at, .mail = &(struct standing_mail){0}};
+    json_t *parts = json_object();
+    (void)put_account(&letter);
+    put_notice(&letter);
+    struct wf_buffer *payments = argument(&letter, "payments");
+    FOR_EACH (one, payments, standing) {
+        const char *amount =
+            wf_money(at->association->locale, edition->currency, one->amount_minor);
+        wf_buffer_format(payments, WF_PAYMENT, DATE_TEXT(one->paid_on),
+                         one->returned_on != 0 ? WF_PAYMENT_RETURNED : amount);
+    }
+    end_part(&letter, parts, WF_PART_ACCOUNT);
+    if (ANY(one, designations, standing, standing_can_return(one)))
+        (void)put_items(&letter, NULL);
+    end_part(&letter, parts, WF_PART_RETURN);
+    if (standing->last.due != 0)
+        add_renewal_part(at, standing->last.due, parts);
+    if (standing->cycle.due != 0 && standing->phase != STANDING_CURRENT)
+        add_renewal_part(at, standing->cycle.due, parts);
+    return parts;
 }

@@ -104,6 +104,16 @@ static bool can_cancel(const struct standing_recent_act *act, wf_time now)
     return now < act->letters_at - MARGIN;
 }
 
+/* A held letter leaves with the present amounts and items, so it may name what a later act changed.  Such an act is
+ * then kept only if it has letters to cancel. */
+static bool is_recent(const struct standing *standing, const struct standing_recent_act *act,
+                      wf_time now)
+{
+    return can_cancel(act, now) &&
+           (act->letter_count > 0 ||
+            !ANY(one, recent_acts, standing, one->letter_count > 0 && !can_cancel(one, now)));
+}
+
 wf_time standing_letters_wait_until(const struct standing *standing, wf_time now)
 {
     wf_time until = 0;
@@ -253,7 +263,7 @@ static bool cancel_undone(struct standing_work *work, const struct standing_rece
     for (int32_t first = after->recent_act_count; first-- > 0;) {
         const struct standing_recent_act *undone = &after->recent_acts[first];
         unsigned restored = same_topics(undone->digests, now);
-        if (!can_cancel(undone, work->now) || !covers(restored, undone))
+        if (!is_recent(after, undone, work->now) || !covers(restored, undone))
             continue;
         for (int32_t i = first; i < after->recent_act_count; i++) {
             if (!covers(restored, &after->recent_acts[i]))
@@ -325,7 +335,8 @@ void standing_delay_or_cancel_letters(struct standing_work *work)
                                                            mail->template != STANDING_MAIL_FORMER);
     unsigned dropped = sends_letter_now ? ~0u : work->effects->canceled;
     FOR_EACH (one, recent_acts, after)
-        dropped |= (can_cancel(one, work->now) ? 0u : 1u) << INDEX_OF(one, recent_acts, after);
+        dropped |= (is_recent(after, one, work->now) ? 0u : 1u)
+                   << INDEX_OF(one, recent_acts, after);
     drop_acts(after, dropped);
     if (act.letters_at != 0 && !is_silent && !standing_is_unreleased(after) &&
         after->phase != STANDING_ERASED)

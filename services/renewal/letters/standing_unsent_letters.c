@@ -1,9 +1,12 @@
 /* Tells the courier what changed, so that it can correct or drop letters that are still unsent. A letter can wait long
  * after its values were filled in. For each applied step, standing_mail_facts() compares the standing before and after,
  * and writes "mail facts" that the courier reads before it sends: the deadlines that moved, the letters that an Undo
- * canceled, the endorsements that came, went, were renamed, or are not active, and whether the person is listed. */
+ * canceled, the endorsements that came, went, were renamed, reopened, or are not active, whether the person is listed,
+ * and the present amounts and missing items. */
 #include "standing_service.h"
 
+#include "standing_rules.h"
+#include "wf_json.h"
 #include "wf_mail_facts.h"
 
 #include <glib.h>
@@ -131,6 +134,10 @@ static void note_status(const struct standing_case *was, const struct standing_c
                         struct wf_plan *plan)
 {
     const struct standing *before = was->standing, *after = at->standing;
+    g_autofree char *since = g_strdup_printf("%" PRId64 " ", wf_plan_now(plan));
+    note_titles(was, WF_FACT_REOPENED, only_in(before, after, standing_is_reopened), "", id, plan);
+    note_titles(at, WF_FACT_REOPENED, only_in(after, before, standing_is_reopened), since, id,
+                plan);
     if (after->phase == STANDING_ERASED) {
         note_titles(was, WF_FACT_INACTIVE, (1u << before->designation_count) - 1, "", id, plan);
         wf_plan_mail_fact(plan, id, WF_FACT_LISTING, "");
@@ -138,7 +145,6 @@ static void note_status(const struct standing_case *was, const struct standing_c
     }
     if (before->is_unlisted != after->is_unlisted)
         wf_plan_mail_fact(plan, id, WF_FACT_LISTING, after->is_unlisted ? "unlisted" : "listed");
-    g_autofree char *since = g_strdup_printf("%" PRId64 " ", wf_plan_now(plan));
     unsigned active = THOSE(one, after, is_active(one));
     unsigned stopped = effects->hands_on ? 0 : only_in(before, after, is_active);
     unsigned came_inactive = only_in(after, before, is_there) & ~active;
@@ -149,6 +155,20 @@ static void note_status(const struct standing_case *was, const struct standing_c
         note_titles(at, WF_FACT_INACTIVE, active, "", id, plan);
     else if (before->association[0] != '\0') /* a new standing has no facts */
         note_titles(at, WF_FACT_INACTIVE, only_in(after, before, is_active), "", id, plan);
+}
+
+/* Compares the values themselves, so that no rule has to know which letters it outdates. */
+static void note_present(const struct standing_case *was, const struct standing_case *at,
+                         const char *id, struct wf_plan *plan)
+{
+    json_auto_t *old = standing_present_values(was), *new = standing_present_values(at);
+    if (json_equal(old, new))
+        return;
+    struct wf_buffer value = {0};
+    wf_buffer_format(&value, "%" PRId64 " ", wf_plan_now(plan));
+    wf_json_dump(new, &value);
+    wf_plan_mail_fact(plan, id, WF_FACT_PRESENT, wf_buffer_string(&value));
+    wf_buffer_fini(&value);
 }
 
 void standing_mail_facts(const struct standing_case *at, const struct standing *before,
@@ -167,8 +187,12 @@ void standing_mail_facts(const struct standing_case *at, const struct standing *
     if (at->standing->phase == STANDING_ERASED) {
         note_titles(&was, WF_FACT_TITLE, (1u << before->designation_count) - 1, "", id, plan);
         wf_plan_mail_fact(plan, id, WF_FACT_CANCELED, "");
+        wf_plan_mail_fact(plan, id, WF_FACT_PRESENT, "");
         return;
     }
+    /* A record that is joined to another hands its payments on, and their receipts stay true. */
+    if (!effects->hands_on && !standing_is_unreleased(at->standing))
+        note_present(&was, at, id, plan);
     unsigned gone = only_in(before, at->standing, is_there);
     unsigned arrived = only_in(at->standing, before, is_there);
     note_titles(at, WF_FACT_TITLE, arrived, "", id, plan);

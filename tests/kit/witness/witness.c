@@ -6,6 +6,7 @@
 #include "record.h"
 #include "wf_arena.h"
 #include "wf_json.h"
+#include "wf_mail_facts.h"
 #include "wf_plan.h"
 #include "wf_show.h"
 
@@ -160,6 +161,9 @@ static void tell_index(const struct wf_index *index)
         g_strdup_printf("%s %.*s", drops ? "drops" : "lists", (int)strcspn(name, ":"), name);
     json_t *row =
         json_pack("{s:o* s:o*}", "key", text_of(index->member), "", text_of(index->value));
+    /* This fact repeats the letters' arguments, and standing_held_letters_test.c reads it. */
+    if (strcmp(wf_text_in(row, "key"), WF_FACT_PRESENT) == 0)
+        (void)json_object_del(row, "");
     wf_put_when(row, "score", index->score);
     witness_result(topic, row);
 }
