@@ -191,7 +191,7 @@ struct standing_designation {
     /* The last renewal counted hours through this day, which lies in an extension; 0: none. */
     wf_date last_hours_until;
     bool is_last_redated; /* its last renewal was judged by a corrected date */
-    /* The first day of a lapse that the last renewal ended after the late period; 0: none. */
+    /* The first day of a lapse that the last renewal ended; 0: none. */
     wf_date last_lapsed_on;
     /* Hours that end after its form count.  A form or a lapse sets this, so only a lapse that was stored up to format 6
      * lacks it. */
@@ -228,7 +228,9 @@ struct standing_designation {
         wf_date applied_on;
         char application[WF_ID_MAX + 1];
     } also;
-    struct standing_released released;
+    struct standing_released { /* the time that its import's release gave */
+        wf_date due, until;    /* the cycle, and its new last day; 0: an Undo takes none back */
+    } released;
 };
 
 /* Money that arrived. See docs/account.md. */
@@ -428,8 +430,9 @@ enum standing_end {
 struct standing_late {
     char letter[WF_ID_MAX + 1]; /* "": none */
     wf_date since;
-    wf_date due;      /* RENEWAL: of its cycle */
-    wf_date given_on; /* when lost days were last given back; 0: never */
+    wf_date due;          /* RENEWAL: of its cycle */
+    wf_date given_on;     /* when lost days were last given back; 0: never */
+    wf_date withdrawn_on; /* when an unsent letter was last withdrawn; 0: never */
 };
 
 /* Digests of what letters tell: the statuses and their dates, the audit, and the facts of a renewal. */
@@ -929,6 +932,8 @@ bool standing_has_same_figures(const struct standing_activity *a,
 const char *standing_excepted_entry(const struct standing_exception *exception);
 /* The facts of the cycle that ends on `due`. They are empty if that cycle is no longer kept. */
 const struct standing_cycle *standing_cycle_of(const struct standing *standing, wf_date due);
+/* What the time that was given for the cycle ending on `due` comes to. */
+struct standing_dates standing_dates_of(const struct standing *standing, wf_date due);
 /* How far the renewal form of a designation has come. */
 enum standing_form { STANDING_FORM_NONE, STANDING_FORM_SHORT, STANDING_FORM_RECEIVED };
 enum standing_form standing_form_of(const struct standing_policy *policy,

@@ -1,6 +1,6 @@
 /* Writes a standing to its stored fields, and reads it back. The field "head" holds the single members, and each list,
  * such as the payments, is a collection. A RECORD row gives one member its stored number and type. Never change a
- * number or a name. A missing date is 0, as in the state. Reading also converts the formats of earlier releases. */
+ * number or a name, and reuse none that a file in migrations/ reads. A missing date is 0, as in the state. */
 #include "standing_service.h"
 
 #include "record_words.h"
@@ -9,15 +9,6 @@
 #define CYCLE(type, member, in_cycle, in_last, in_aside_last)                                      \
     RECORD(in_cycle, type, standing, cycle.member), RECORD(in_last, type, standing, last.member),  \
         RECORD(in_aside_last, type, standing, aside.last.member)
-/* A member of a cycle's deadline is labeled as one of the cycle. */
-#define IN_DEADLINE(number, type, cycle, member)                                                   \
-    {                                                                                              \
-        number, RECORD_##type, offsetof(struct standing, cycle.deadline.member),                   \
-            sizeof(((struct standing_deadline *)0)->member), NULL, 0, #cycle "." #member           \
-    }
-#define DEADLINE(type, member, in_cycle, in_last, in_aside_last)                                   \
-    IN_DEADLINE(in_cycle, type, cycle, member), IN_DEADLINE(in_last, type, last, member),          \
-        IN_DEADLINE(in_aside_last, type, aside.last, member)
 #define TERM(type, member, in_term, in_last, in_left, in_left_last, in_reopened_next)              \
     RECORD(in_term, type, standing_designation, term.member),                                      \
         RECORD(in_last, type, standing_designation, last.member),                                  \
@@ -129,28 +120,21 @@ static const struct record_member head[] = {
     RECORD(291, BOOL, standing, is_unlisted),
     RECORD(292, BOOL, standing, is_unlisted_by_import),
     RECORD(310, INT, standing, code_awaited_on),
+    RECORD(311, INT, standing, late[STANDING_END_RENEWAL].withdrawn_on),
+    RECORD(312, INT, standing, late[STANDING_END_AUDIT].withdrawn_on),
+    RECORD(313, INT, standing, late[STANDING_END_LEAVE].withdrawn_on),
     CYCLE(INT, due, 4, 20, 71),
     CYCLE(INT, ethics_on, 6, 21, 72),
     CYCLE(INT, reminders, 7, 27, 78),
     CYCLE(INT, no_sanction_on, 11, 22, 73),
-    DEADLINE(INT, extended_until, 16, 23, 74),
-    DEADLINE(BOOL, extended_late, 17, 24, 75),
     CYCLE(INT, paid_from, 18, 25, 76),
     CYCLE(INT, paid_until, 19, 26, 77),
-    DEADLINE(INT, given, 30, 31, 79),
-    DEADLINE(BOOL, undo.is_possible, 48, 52, 80),
-    DEADLINE(BOOL, undo.extended_late, 49, 53, 81),
-    DEADLINE(INT, undo.extended_until, 50, 54, 82),
-    DEADLINE(INT, undo.given, 51, 55, 83),
     CYCLE(INT, doubted.state, 56, 60, 84),
     CYCLE(INT, doubted.on, 57, 61, 85),
     CYCLE(INT, doubted.heard_on, 58, 62, 86),
     CYCLE(TEXT, doubted.version, 59, 63, 87),
-    DEADLINE(INT, on_time_until, 138, 139, 140),
     CYCLE(INT, member_from, 150, 151, 152),
-    DEADLINE(INT, late_given, 197, 198, 199),
-    DEADLINE(INT, undo.on_time_until, 200, 201, 202),
-    DEADLINE(LONG, undo.watched_at, 203, 204, 205),
+    CYCLE(LONG, deadline.watched_at, 203, 204, 205),
     CYCLE(BOOL, had_check_time, 206, 207, 208),
     CYCLE(BOOL, had_notice_time, 240, 241, 242),
     CYCLE(INT, notices[STANDING_NOTICE_FEE].state, 243, 244, 245),
@@ -213,10 +197,6 @@ static const struct record_member designation[] = {
     RECORD(98, INT, standing_designation, lapsed_since),
     RECORD(100, INT, standing_designation, released.due),
     RECORD(101, INT, standing_designation, released.until),
-    RECORD(102, INT, standing_designation, released.extended_until),
-    RECORD(103, BOOL, standing_designation, released.extended_late),
-    RECORD(104, BOOL, standing_designation, released.could_undo),
-    RECORD(105, INT, standing_designation, released.given),
     RECORD(107, INT, standing_designation, time_brought),
     RECORD(108, BOOL, standing_designation, reopened.precedes_failure),
     RECORD(112, INT, standing_designation, joined_form_due),
@@ -342,6 +322,15 @@ static const struct record_member recent_act[] = {
     RECORD(15, BOOL, standing_recent_act, is_wait_notified),
     RECORD(16, BOOL, standing_recent_act, was_current),
 };
+static const struct record_member given_time[] = {
+    RECORD(1, INT, standing_time, cause),         RECORD(2, INT, standing_time, days),
+    RECORD(3, INT, standing_time, lost_until),    RECORD(4, INT, standing_time, late_days),
+    RECORD(5, INT, standing_time, on_time_until), RECORD(6, INT, standing_time, held_until),
+    RECORD(7, INT, standing_time, last_day),
+};
+#define TIMES(name, cycle)                                                                         \
+    RECORD_COLLECTION(name, standing, cycle.deadline.time_count, cycle.deadline.times,             \
+                      STANDING_TIMES_MAX, given_time, NULL)
 static const struct record_member removed[] = {WF_REMOVED_RECORD};
 
 static const struct record_collection collections[] = {
@@ -367,6 +356,9 @@ static const struct record_collection collections[] = {
                       NULL),
     RECORD_COLLECTION("recent", standing, recent_act_count, recent_acts, STANDING_RECENT_ACTS_MAX,
                       recent_act, NULL),
+    TIMES("time", cycle),
+    TIMES("last-time", last),
+    TIMES("aside-time", aside.last),
 };
 enum { COLLECTIONS = sizeof collections / sizeof collections[0] };
 
@@ -433,9 +425,10 @@ static int read_fields(const struct wf_fields *fields, void *state, struct wf_er
     }
     if (field == NULL)
         return record_read_headless(fields, error);
-    if (record_read(RECORD_TABLE(head), field->value, state, error) != 0)
+    if (record_read(RECORD_TABLE(head), field->value, state, error) != 0 ||
+        record_read_collections(collections, COLLECTIONS, fields, state, error) != 0)
         return -1;
-    return record_read_collections(collections, COLLECTIONS, fields, state, error);
+    return standing_convert_deadlines(fields, state, error);
 }
 
 int standing_read(const struct wf_fields *fields, void *state, struct wf_error *error)

@@ -22,7 +22,7 @@ static wf_date listed_until(const struct standing_case *at, int32_t index)
     wf_date endorsed_until = standing_valid_until(at->standing, index);
     if (at->association == NULL || one->status != STANDING_IS_ACTIVE ||
         (endorsed_until == one->term.due &&
-         standing_cycle_of(at->standing, one->term.due)->deadline.late_given == 0))
+         standing_dates_of(at->standing, one->term.due).late_days == 0))
         return 0;
     return standing_later(standing_listed_until(VIEW_OF(at), one->term.due), endorsed_until);
 }
@@ -292,7 +292,7 @@ static void send_grants(const struct standing_case *at, const struct standing *b
             message.is_audited = before->audit >= STANDING_AUDIT_ASKED && after->cycle.due == 0;
         }
         if (is_joined && before->cycle.due == due)
-            extended_until = before->cycle.deadline.extended_until;
+            extended_until = standing_dates_of(before, due).extended_until;
         message.extended_until_on = DATE_TEXT(extended_until);
         if (is_named_by_event) {
             message.asked = grant->asked;

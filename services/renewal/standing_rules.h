@@ -134,6 +134,8 @@ void standing_renew_again(struct standing_work *work, struct standing_designatio
                           const struct standing_designation *was);
 /* Completes the renewal or the return if it can.  Called after each fact. */
 void standing_try(struct standing_work *work);
+/* Reports the new dates of the cycle that ends on `due`, and tries the renewal by them. */
+void standing_follow_dates(struct standing_work *work, wf_date due);
 /* Tries the renewal, and returns true if that ended the cycle. Called before each letter and each
  * deadline, because no event announces that a new rule or release asks for less. */
 bool standing_renews_now(struct standing_work *work);
@@ -161,6 +163,12 @@ wf_date standing_in_time_until(const struct standing_work *work, wf_date due);
 wf_date standing_listed_until(const struct standing_work *work, wf_date due);
 /* The last day whose facts count for the renewal, with the late fee where there is one. */
 wf_date standing_last_day(const struct standing_work *work, wf_date due);
+/* The last day whose payments, memberships, and signatures count: that day, or today while the renewal waits for the
+ * office. */
+wf_date standing_counts_until(const struct standing_work *work, wf_date due);
+/* The end of a late period that the policy ends on `end`, with the time in `dates`.  It is `least`, or later. */
+wf_date standing_late_end(const struct standing_dates *dates, wf_date due, wf_date end,
+                          wf_date least);
 /* The policy's calendar day that ends late periods, on or after `due`, however far away. */
 wf_date standing_calendar_grace_end(const struct wf_edition *edition, wf_date due);
 /* The last late day by the policy.  After an import, the next due date can come before it. */
@@ -191,8 +199,15 @@ wf_date standing_overdue_due(const struct standing *standing);
 bool standing_is_imported_lapse(const struct standing_designation *one);
 
 /* ---- cycle/standing_lost_time_core.c ---- */
-/* Extends the renewal after a mistake that cost the person time. They get the days that were left
- * on `from`, and at least STANDING_FAIR_DAYS. See docs/undo.md, "Lost time". */
+/* Adds an item to the deadline of the cycle that ends on `due`, if that cycle is kept. */
+void standing_add_time(struct standing_work *work, wf_date due, struct standing_time time);
+/* Moves every date of that cycle by those of the last `days` that have not been made up for yet. */
+void standing_make_up_days(struct standing_work *work, wf_date due, enum standing_cause cause,
+                           int32_t days);
+/* The last day on time for someone who could not renew since `from`: they get the days that were left then, and at
+ * least STANDING_FAIR_DAYS.  0: the running renewal has not opened.  See docs/undo.md, "Lost time". */
+wf_date standing_fair_end(const struct standing_work *work, wf_date from);
+/* Keeps the running renewal on time through that day. */
 void standing_give_time(struct standing_work *work, wf_date from);
 /* Adopts another standing's extension for the running cycle. False if it adds no day. */
 bool standing_adopt_extension(struct standing_work *work, wf_date until);
@@ -200,9 +215,6 @@ bool standing_adopt_extension(struct standing_work *work, wf_date until);
 void standing_give_late_time(struct standing_work *work, wf_date from);
 /* Calls standing_give_late_time() if the renewal was late on `from`, else standing_give_time(). */
 void standing_give_time_as_of(struct standing_work *work, wf_date from);
-/* Moves the running deadline by `days` after an outage. If an extension is undone later, at least
- * STANDING_OUTAGE_DAYS from today remain. See docs/delays.md, "Outages of Endorse itself". */
-void standing_give_outage_days(struct standing_work *work, int32_t days);
 /* Sets `is_slip`. An Undo calls it with the day on which the undone act was entered. */
 void standing_note_slip(struct standing_work *work, wf_date entered_on);
 /* Returns `left`, raised to STANDING_FAIR_DAYS unless the step undoes a slip. */
@@ -371,14 +383,11 @@ void standing_find_awaited(struct standing *standing);
 /* ---- letters/standing_delayed_letter_core.c ---- */
 /* Whether this deadline is paused for an unsent letter. */
 bool standing_waits(const struct standing *standing, enum standing_end end);
-/* Adds the letter delays of a cycle to one of its dates, including a delay that is still
- * running. */
-wf_date standing_add_delay_days(const struct standing_work *work, wf_date due, wf_date day);
+/* Adds a letter's delay that is still running to one of the cycle's dates. */
+wf_date standing_add_running_delay(const struct standing_work *work, wf_date due, wf_date day);
 /* Restarts the count of a letter's delay, so that a new last day moves only by the delay from today
  * on. Returns the days waited so far. */
 int32_t standing_restart_wait(struct standing_work *work, enum standing_end end);
-/* Postpones every deadline of the cycle. */
-void standing_give_renewal(struct standing_work *work, wf_date due, int32_t days);
 standing_rule_f standing_hear_mail;
 void standing_withdraw_outdated_letters(struct standing_work *work);
 
@@ -481,6 +490,15 @@ struct standing_cycle *standing_doubted_cycle(const struct standing_work *work);
 unsigned standing_owes(const struct standing_work *work, const struct standing_designation *one);
 bool standing_lacks_only_decision(const struct standing_work *work,
                                   const struct standing_designation *one);
+/* Whether the running or the missed renewal that is due on `due` lacks only the office's answer. */
+bool standing_awaits_office(const struct standing_work *work, wf_date due);
+/* Whether it did before this step. */
+bool standing_awaited_office(const struct standing_work *work, wf_date due);
+/* The due date of the renewal that does now; 0: none. */
+wf_date standing_awaited_due(const struct standing_work *work);
+/* Whether a lapsed designation would be waiting on the registry, but for a portal's delay or a mistake of the office. */
+bool standing_lapsed_by_accident(const struct standing_work *work,
+                                 const struct standing_designation *one);
 /* Gives back the days that a signature or a provider has waited, or only keeps today open. */
 void standing_give_time_after_wait(struct standing_work *work, bool is_only_today);
 /* Gives time back if the step ended a pause during which the deadline passed. */

@@ -265,7 +265,7 @@ static wf_date edge(wf_date first, wf_date last)
                             one->leave_on,
                             one->leave_until,
                             one->sanctioned_on,
-                            state.cycle.deadline.extended_until,
+                            standing_dates_of(&state, state.cycle.due).extended_until,
                             state.charge_count,
                             state.member_until,
                             state.audit_until,

@@ -2,7 +2,7 @@
 /* Two acts of staff, of which the first is a mistake.  "A, B, undo A" and "A, undo A, B" must come to the same as
  * "B alone", but for the time that SPEC 2.15 gives back.  Each story then goes on for over a year, once with nobody
  * acting and once with a person who does what is asked.  An act of staff with its Undo on the same day, in any
- * state of a random life, gives no time at all.  A failure prints the story in the words of the tables. */
+ * state of a random life, gives no time at all, even if a letter is delayed or an outage ends between them.  A failure prints the story in the words of the tables. */
 #include "check_main.h"
 #include "standing_history.h"
 #include "standing_rules.h"
@@ -146,19 +146,22 @@ static void keep_books(const struct standing_event *event, wf_time now)
     }
     books.is_behind |=
         books.has_lapsed || state.phase == STANDING_GRACE || state.audit == STANDING_AUDIT_FAILED;
-    books.got_time |= state.cycle.deadline.extended_until > before.cycle.deadline.extended_until ||
-                      state.cycle.deadline.given > 0 || state.audit_until > before.audit_until ||
-                      (event->kind != STANDING_ON_TICK && state.cycle.due != before.cycle.due);
+    struct standing_dates dates = standing_dates_of(&state, state.cycle.due);
+    books.got_time |=
+        dates.extended_until > standing_dates_of(&before, before.cycle.due).extended_until ||
+        dates.given > 0 || state.audit_until > before.audit_until ||
+        (event->kind != STANDING_ON_TICK && state.cycle.due != before.cycle.due);
     books.now = now;
     before = state;
 }
 
 static void wait_until(wf_date date)
 {
-    const struct standing_event tick = {.kind = STANDING_ON_TICK};
-    for (wf_time at; (at = standing_next_deadline(&policy, &state)) <= noon(text_of(date));)
+    for (wf_time at; (at = standing_next_deadline(&policy, &state)) <= noon(text_of(date));) {
+        const struct standing_event tick = {.kind = STANDING_ON_TICK, .meta.happened = at};
         HOLDS(step(&tick, at > books.now ? at : books.now).step == WF_APPLIED,
               "a tick does nothing");
+    }
     books.today = date;
 }
 
@@ -500,13 +503,14 @@ static struct seen seen_today(void)
     struct standing_work view = standing_view(&policy, &state, books.today);
     const struct standing_account *account = account_today();
     /* An Undo opens a renewal at once whose opening letter was due the next morning. */
-    struct seen is = {.phase = state.phase == STANDING_OPEN ? STANDING_CURRENT : state.phase,
-                      .leave_until = state.leave_until,
-                      .return_on = state.return_on,
-                      .audit = state.audit >= STANDING_AUDIT_ASKED ? state.audit : 0,
-                      .audit_until = state.audit_until,
-                      .given = state.leave_until != 0 ? state.last.deadline.given : 0,
-                      .balance = account->owed - account->credit - account->undecided};
+    struct seen is = {
+        .phase = state.phase == STANDING_OPEN ? STANDING_CURRENT : state.phase,
+        .leave_until = state.leave_until,
+        .return_on = state.return_on,
+        .audit = state.audit >= STANDING_AUDIT_ASKED ? state.audit : 0,
+        .audit_until = state.audit_until,
+        .given = state.leave_until != 0 ? standing_dates_of(&state, state.last.due).given : 0,
+        .balance = account->owed - account->credit - account->undecided};
     if (standing_is_out(state.phase) && standing_out_since(&state) != 0)
         is.return_needs = standing_return_needs(&policy, &state, books.today).missing;
     EACH(i)
@@ -542,10 +546,60 @@ static bool act_today(const char *words, uint32_t chance)
     return is_done;
 }
 
-static bool try_slip(const struct life *start, size_t which, uint32_t chance)
+/* What can give time, whatever staff do. */
+enum delay { NO_DELAY, LETTER_STUCK, LETTER_SENT_LATE, OUTAGE, DELAY_COUNT };
+
+/* Endorse is back at noon, and has not looked at its deadlines yet. */
+static void begin_delay(enum delay delay)
+{
+    if (delay != OUTAGE)
+        return;
+    size_t used = strlen(books.story);
+    (void)snprintf(books.story + used, sizeof books.story - used, "; %s stops; %s starts",
+                   text_of(books.today), text_of(books.today + 12));
+    books.today += 12;
+    books.now = noon(text_of(books.today));
+}
+
+static void end_delay(const struct life *start, enum delay delay)
+{
+    wf_date since = start->state.late[STANDING_END_RENEWAL].since;
+    if (delay == LETTER_STUCK && start->state.phase != STANDING_CURRENT)
+        (void)say("letter renewal-reminder late");
+    if (delay == LETTER_SENT_LATE)
+        (void)say("letter renewal-reminder sent %d",
+                  since != 0 ? (int)(books.today - since) + 1 : 9);
+    wait_until(books.today);
+}
+
+/* No date of an open renewal is earlier than in `least`, nor later than in `most`, unless that is NULL. */
+static void is_between(const struct seen *least, const struct seen *most)
+{
+    const struct seen is = seen_today();
+    for (size_t i = 0; i < PLACES; i++) {
+        const struct seen *all[] = {least, &is, most != NULL ? most : &is};
+        for (size_t n = 1; n < COUNT(all) && all[0]->of[i].last_day != 0; n++) {
+            const struct seen *early = all[n - 1], *late = all[n];
+            HOLDS(late->of[i].last_day == 0 ||
+                      (early->of[i].in_time_until <= late->of[i].in_time_until &&
+                       early->of[i].listed_until <= late->of[i].listed_until &&
+                       early->of[i].last_day <= late->of[i].last_day),
+                  n == 1 ? "a slip and its Undo take time" : "a slip and its Undo give time");
+        }
+    }
+}
+
+static bool try_slip(const struct life *start, size_t which, uint32_t chance, enum delay delay)
 {
     load(start);
+    begin_delay(delay);
+    const struct seen undelayed = seen_today();
+    end_delay(start, delay);
     const struct seen was = seen_today();
+    load(start);
+    begin_delay(delay);
+    bool has_stuck_letter = standing_waits(&state, STANDING_END_RENEWAL);
+    wf_date cycle_due = state.cycle.due;
     wf_date due = state.designations[0].term.due;
     bool is_correction = strncmp(slips[which].words, "correct", 7) == 0;
     books.is_by_staff = true;
@@ -557,11 +611,26 @@ static bool try_slip(const struct life *start, size_t which, uint32_t chance)
     /* More time for an audit or a leave has no Undo, and neither it nor a due date has one after a renewal. */
     if (strcmp(slips[which].undo, "no-extend") == 0 &&
         (state.audit_until != was.audit_until || state.leave_until != 0 ||
-         !state.cycle.deadline.undo.is_possible || state.designations[0].term.due != due))
+         !standing_dates_of(&state, state.cycle.due).has_extension ||
+         state.designations[0].term.due != due))
         return false;
     if (is_correction && state.designations[0].granted.due == 0)
         return false;
-    HOLDS(act_today(slips[which].undo, 0), slips[which].undo);
+    bool is_extension = strcmp(slips[which].undo, "no-extend") == 0;
+    bool has_left_cycle = state.cycle.due != cycle_due;
+    end_delay(start, delay);
+    bool is_undone = act_today(slips[which].undo, 0);
+    /* An act that cancels a delayed letter is no slip (docs/undo.md), and an extension may leave someone better off after
+     * an outage (docs/delays.md).  A delay gives nothing while the slip has put the deadline out of its reach. */
+    bool may_gain = (has_left_cycle && has_stuck_letter) || (is_extension && delay == OUTAGE) ||
+                    (cycle_due == 0 && delay != NO_DELAY);
+    bool may_miss_delay = has_left_cycle ? delay != NO_DELAY : is_extension && delay == OUTAGE;
+    /* After an outage only the renewal's dates compare, since the slip came before an audit could run out. */
+    if (may_gain || may_miss_delay || delay == OUTAGE) {
+        is_between(may_miss_delay ? &undelayed : &was, may_gain ? NULL : &was);
+        return true;
+    }
+    HOLDS(is_undone, slips[which].undo);
     const struct seen is = seen_today();
     for (size_t i = 0; i < sizeof is / sizeof(int64_t); i++) {
         char what[100];
@@ -595,8 +664,13 @@ START_LOOP_TEST(a_slip_and_its_undo_on_one_day_are_no_slip, 0, (int)COUNT(associ
         begin(starts[n % COUNT(starts)], &life);
         for (int i = 0; i < STEPS; i++) {
             for (size_t which = 0; which < COUNT(slips); which++)
-                tried += try_slip(&life, which, draw(&seed, 2));
+                tried += try_slip(&life, which, draw(&seed, 2),
+                                  draw(&seed, 2) ? NO_DELAY
+                                                 : (enum delay)(1 + draw(&seed, DELAY_COUNT - 1)));
             load(&life);
+            enum delay delay = draw(&seed, 2) ? NO_DELAY : (enum delay)draw(&seed, DELAY_COUNT);
+            begin_delay(delay);
+            end_delay(&life, delay);
             books.is_by_staff = draw(&seed, 2);
             uint32_t what = draw(&seed, COUNT(slips) + 2 * COUNT(others));
             if (what >= COUNT(slips))

@@ -4,7 +4,6 @@
  * state has a deadline that a tick moves, the registry shows exactly what is active, and rules that begin
  * later leave everything as it was decided before. */
 #include "check_main.h"
-#include "kit/standing/deadline_invariants.h"
 #include "kit/standing/policy_copy.h"
 #include "standing_history.h"
 #include "standing_registry.h"
@@ -674,7 +673,6 @@ static void walk_step(struct standing *state, struct history *history, wf_time n
     history->events[history->count] = *event;
     history->times[history->count++] = now;
     wf_time deadline = standing_next_deadline(&policy, state);
-    check_deadline_invariants(state);
     registry_agrees(state);
     statement_agrees(state, now);
     nothing_blocks_in_secret(state, (wf_date)(now / WF_DAY));

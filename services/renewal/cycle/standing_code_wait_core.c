@@ -33,17 +33,16 @@ void standing_follow_code(struct standing_work *work)
     if (since == 0 || work->association == NULL || due != work->before->cycle.due ||
         (due == 0 && !is_leave))
         return;
-    after->gives_all_days = true;
     if (is_leave)
         standing_end_leave_on(after, after->leave_until + work->today - since);
     else
-        standing_deadline_give_days(&after->cycle.deadline, work->today - since);
+        standing_make_up_days(work, due, STANDING_FOR_CODE, work->today - since);
     if (after->code_awaited_on != 0)
         return;
     /* The wait may have begun on the last day.  A renewal that has not opened yet gets its letter when it does. */
     if (after->phase != STANDING_GRACE)
         standing_give_time(work, work->today);
-    standing_give_renewal(work, due, 0);
+    standing_follow_dates(work, due);
     if (after->phase != STANDING_CURRENT)
         standing_schedule_missing_letter(work);
 }

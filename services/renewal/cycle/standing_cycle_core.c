@@ -149,8 +149,7 @@ static void renew(struct standing_work *work, struct standing_designation *one)
     one->last_hours_until = hours_until > due ? hours_until : 0;
     one->last = one->term;
     one->last_done_on = work->today;
-    one->last_lapsed_on =
-        one->overdue && work->today > standing_last_day(work, due) ? one->since : 0;
+    one->last_lapsed_on = one->overdue ? one->since : 0;
     one->is_last_redated =
         one->granted.category != 0 && one->granted.endorsed_on != one->endorsed_on;
     standing_settle_due(one);
@@ -206,13 +205,16 @@ static void try_cycle(struct standing_work *work, wf_date due)
             continue;
         if (standing_lacks(work, one, NULL) == 0)
             complete |= standing_bit(work->after, one);
-        else if (one->overdue && standing_lacks_only_decision(work, one))
-            /* It would not have lapsed, had the facts come in time. */
+        else if (one->overdue && standing_lapsed_by_accident(work, one))
             standing_undo_lapse(work, one);
     }
+    /* Up to format 7, what was paid after the last late day of a wait became a credit.  The daily round completes such a
+     * renewal, which still looks like a wait by its dates, and an upgrade writes no letter. */
+    bool is_silent = complete != 0 && work->event->kind == STANDING_ON_INDEXED &&
+                     standing_awaits_office(work, due);
     FOR_EACH_OF (one, work->after, complete)
         renew(work, one);
-    if (complete != 0)
+    if (complete != 0 && !is_silent)
         notify_renewed(work, complete, due);
 }
 
@@ -247,6 +249,12 @@ void standing_cycle_try(struct standing_work *work)
     if (after->phase == STANDING_CURRENT && after->cycle.due == last &&
         standing_is_paused(work->policy, after))
         standing_cycle_open(work);
+}
+
+void standing_follow_dates(struct standing_work *work, wf_date due)
+{
+    work->effects->reports |= (uint16_t)THOSE(one, work->after, standing_is_due(one, due));
+    standing_try(work);
 }
 
 bool standing_renews_now(struct standing_work *work)

@@ -1,7 +1,7 @@
 /* Derives the dates of a renewal from its due date, which also identifies its cycle. In order, they are the opening,
  * the last day on time (standing_in_time_until), the last day on the registry (standing_listed_until), and the last day
- * for a late renewal (standing_last_day). The last three start from the policy, and add the cycle's extension and its
- * days `given` for delayed letters and outages. This file also switches between the two cycles that a standing keeps,
+ * for a late renewal (standing_last_day). The last three start from the policy, and add the time that the
+ * cycle was given. This file also switches between the two cycles that a standing keeps,
  * and moves due dates when the policy has changed them. See docs/deadlines.md. */
 #include "standing_rules.h"
 
@@ -37,18 +37,20 @@ wf_date standing_opens(const struct standing_work *work, wf_date due)
     return opens == WF_NO_DATE ? 0 : opens;
 }
 
-wf_date standing_in_time_until(const struct standing_work *work, wf_date due)
+struct standing_dates standing_dates_of(const struct standing *standing, wf_date due)
 {
-    return standing_add_delay_days(
-        work, due, standing_chosen_due(&standing_cycle_of(work->after, due)->deadline, due));
+    return standing_deadline_dates(&standing_cycle_of(standing, due)->deadline, due);
 }
 
-/* Adds the extension and any delays to `end`: the policy's last late day, or else the due date. */
-static wf_date late_end(const struct standing_work *work, wf_date due, wf_date end)
+wf_date standing_in_time_until(const struct standing_work *work, wf_date due)
 {
-    const struct standing_cycle *cycle = standing_cycle_of(work->after, due);
-    end += end > due ? cycle->deadline.late_given : 0;
-    return standing_add_delay_days(work, due, standing_later(end, cycle->deadline.extended_until));
+    return standing_add_running_delay(work, due, standing_dates_of(work->after, due).on_time_until);
+}
+
+wf_date standing_late_end(const struct standing_dates *dates, wf_date due, wf_date end,
+                          wf_date least)
+{
+    return standing_later(end > due ? end + dates->late_days : 0, least);
 }
 
 wf_date standing_calendar_grace_end(const struct wf_edition *edition, wf_date due)
@@ -68,23 +70,34 @@ wf_date standing_grace_end(const struct standing_work *work, wf_date due)
 wf_date standing_listed_until(const struct standing_work *work, wf_date due)
 {
     bool is_listed = standing_edition(work->association, due)->grace_listed;
-    return late_end(work, due, is_listed ? standing_grace_end(work, due) : due);
+    struct standing_dates dates = standing_dates_of(work->after, due);
+    wf_date end = is_listed ? standing_grace_end(work, due) : due;
+    return standing_add_running_delay(work, due,
+                                      standing_late_end(&dates, due, end, dates.held_until));
 }
 
 /* Someone who was imported as still renewing gets their deadline from the release, so until then no day is too late. */
 wf_date standing_last_day(const struct standing_work *work, wf_date due)
 {
-    wf_date end = late_end(work, due, standing_grace_end(work, due));
+    struct standing_dates dates = standing_dates_of(work->after, due);
+    wf_date end = standing_add_running_delay(
+        work, due, standing_late_end(&dates, due, standing_grace_end(work, due), dates.last_day));
     bool awaits_release = ANY(one, designations, work->after,
                               one->unreleased && one->status == STANDING_IS_ACTIVE &&
                                   one->term.due == due && one->imported_on > end);
     return awaits_release ? standing_later(end, work->today) : end;
 }
 
+wf_date standing_counts_until(const struct standing_work *work, wf_date due)
+{
+    wf_date last_day = standing_last_day(work, due);
+    return work->today > last_day && standing_awaits_office(work, due) ? work->today : last_day;
+}
+
 bool standing_is_late(const struct standing_work *work, wf_date due)
 {
     wf_date in_time_until = standing_in_time_until(work, due);
-    return work->today > in_time_until && standing_last_day(work, due) > in_time_until;
+    return work->today > in_time_until && standing_counts_until(work, due) > in_time_until;
 }
 
 wf_date standing_renew_by(const struct standing_work *work)
@@ -156,7 +169,5 @@ struct standing_term standing_first_term(const struct standing_work *work, wf_da
 wf_date standing_valid_until(const struct standing *standing, int32_t designation)
 {
     const struct standing_designation *one = &standing->designations[designation];
-    wf_date until =
-        standing_moved_due(&standing_cycle_of(standing, one->term.due)->deadline, one->term.due);
-    return standing_later(one->time_brought, until);
+    return standing_later(one->time_brought, standing_dates_of(standing, one->term.due).held_until);
 }

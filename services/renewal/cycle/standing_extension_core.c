@@ -96,10 +96,13 @@ struct wf_verdict standing_extend(struct standing_work *work)
         return standing_refuse(STANDING_BECAUSE_STATEMENT_OWED);
     resume_missed_renewal(work, due);
     standing_restore_aside(work);
-    wf_date on_time_until = standing_in_time_until(work, due);
-    standing_deadline_give_days(&after->cycle.deadline,
-                                standing_restart_wait(work, STANDING_END_RENEWAL));
-    standing_deadline_extend(&after->cycle.deadline, until, is_late, on_time_until, work->now);
+    standing_make_up_days(work, due, STANDING_FOR_LETTER,
+                          standing_restart_wait(work, STANDING_END_RENEWAL));
+    standing_add_time(work, after->cycle.due,
+                      (struct standing_time){.cause = STANDING_FOR_EXTENSION,
+                                             .on_time_until = is_late ? 0 : until,
+                                             .held_until = until});
+    after->cycle.deadline.watched_at = work->now;
     if (is_late)
         after->phase = STANDING_GRACE;
     else if (work->today >= standing_opens(work, due))
@@ -117,13 +120,13 @@ struct wf_verdict standing_withdraw_extension(struct standing_work *work)
 {
     struct standing *after = work->after;
     struct standing_cycle *cycle = &after->cycle;
-    if (cycle->due == 0 || !cycle->deadline.undo.is_possible)
+    struct standing_dates was = standing_dates_of(after, cycle->due);
+    if (!was.has_extension)
         return standing_refuse(STANDING_BECAUSE_EXTENSION_UNKNOWN);
-    after->withdrawn_until = cycle->deadline.extended_until + cycle->deadline.given;
-    standing_deadline_undo_extension(&cycle->deadline);
+    (void)standing_deadline_remove(&cycle->deadline, STANDING_FOR_EXTENSION, 0);
     /* If the last day is unchanged, as after an outage, the letter must not withdraw it. */
-    if (after->withdrawn_until == standing_moved_due(&cycle->deadline, cycle->due))
-        after->withdrawn_until = 0;
+    after->withdrawn_until =
+        was.held_until > standing_dates_of(after, cycle->due).held_until ? was.held_until : 0;
     standing_report_open(work, cycle->due);
     if (after->phase == STANDING_OPEN)
         standing_cycle_open(work);

@@ -1,51 +1,71 @@
-/* Gives back the time to renew that a mistake or an outage took. After a mistake, the person gets the days that they
+/* Gives back the time to renew that a mistake or a delay took. After a mistake, the person gets the days that they
  * had left, and at least STANDING_FAIR_DAYS. A slip, which staff undo on the day of its entry, gives none.
  * See docs/undo.md, "Lost time". */
 #include "standing_rules.h"
 
 #include "wf_fees.h"
 
+void standing_add_time(struct standing_work *work, wf_date due, struct standing_time time)
+{
+    struct standing *after = work->after;
+    struct standing_cycle *cycle = due == after->cycle.due ? &after->cycle : &after->last;
+    if (due == 0 || cycle->due != due)
+        return;
+    after->gives_all_days |= time.days != 0;
+    standing_deadline_add(&cycle->deadline, due, time);
+}
+
+void standing_make_up_days(struct standing_work *work, wf_date due, enum standing_cause cause,
+                           int32_t days)
+{
+    days = standing_deadline_unmade_days(&standing_cycle_of(work->after, due)->deadline, days,
+                                         work->today);
+    standing_add_time(
+        work, due, (struct standing_time){.cause = cause, .days = days, .lost_until = work->today});
+}
+
+/* Whoever still has enough days is given no more.  The fair days are noted all the same, in case those that they have
+ * are undone. */
+static wf_date fair_end(const struct standing_work *work, wf_date until, wf_date from)
+{
+    bool has_enough = until - work->today >= STANDING_FAIR_DAYS;
+    return work->today + standing_later(has_enough ? 0 : until - from, STANDING_FAIR_DAYS);
+}
+
+wf_date standing_fair_end(const struct standing_work *work, wf_date from)
+{
+    wf_date due = work->after->cycle.due;
+    if (due == 0 || work->today < standing_opens(work, due))
+        return 0;
+    return fair_end(work, standing_in_time_until(work, due),
+                    standing_later(from, standing_opens(work, due)));
+}
+
 void standing_give_time(struct standing_work *work, wf_date from)
 {
-    struct standing_cycle *cycle = &work->after->cycle;
-    if (cycle->due == 0)
-        return;
-    wf_date opens = standing_opens(work, cycle->due);
-    wf_date until = standing_in_time_until(work, cycle->due);
-    if (work->today < opens)
-        return;
-    if (until - work->today >= STANDING_FAIR_DAYS) {
-        standing_deadline_promise(&cycle->deadline, cycle->due, work->today + STANDING_FAIR_DAYS,
-                                  false);
-        return;
-    }
-    wf_date left = until - standing_later(from, opens);
-    standing_deadline_restart(&cycle->deadline,
-                              work->today + standing_later(left, STANDING_FAIR_DAYS));
+    standing_add_time(work, work->after->cycle.due,
+                      (struct standing_time){.cause = STANDING_FOR_LOST_TIME,
+                                             .on_time_until = standing_fair_end(work, from)});
 }
 
 bool standing_adopt_extension(struct standing_work *work, wf_date until)
 {
-    struct standing_cycle *cycle = &work->after->cycle;
-    if (until == 0 || until <= standing_in_time_until(work, cycle->due))
+    wf_date due = work->after->cycle.due;
+    if (until == 0 || until <= standing_in_time_until(work, due))
         return false;
-    standing_deadline_adopt(&cycle->deadline, until);
+    standing_add_time(
+        work, due,
+        (struct standing_time){.cause = STANDING_FOR_OTHER_RECORD, .on_time_until = until});
     return true;
 }
 
 void standing_give_late_time(struct standing_work *work, wf_date from)
 {
-    struct standing_cycle *cycle = &work->after->cycle;
-    wf_date until = standing_listed_until(work, cycle->due);
+    wf_date due = work->after->cycle.due, until = standing_listed_until(work, due);
     work->after->phase = STANDING_GRACE;
-    if (until - work->today >= STANDING_FAIR_DAYS) {
-        standing_deadline_promise(&cycle->deadline, cycle->due, work->today + STANDING_FAIR_DAYS,
-                                  true);
-        return;
-    }
-    standing_deadline_restart_late(&cycle->deadline,
-                                   work->today + standing_later(until - from, STANDING_FAIR_DAYS),
-                                   standing_in_time_until(work, cycle->due));
+    standing_add_time(work, due,
+                      (struct standing_time){.cause = STANDING_FOR_LOST_TIME,
+                                             .held_until = fair_end(work, until, from)});
 }
 
 void standing_give_time_as_of(struct standing_work *work, wf_date from)
@@ -54,60 +74,13 @@ void standing_give_time_as_of(struct standing_work *work, wf_date from)
     (was_late ? standing_give_late_time : standing_give_time)(work, from);
 }
 
-/* The days that an outage gives if it swallows a reminder: the longest reminder lead time that is
- * at most `max` days, and at least STANDING_OUTAGE_DAYS. */
-static int32_t days_at_reminder(const struct standing_work *work, int32_t max)
-{
-    const struct wf_edition *edition = standing_cycle_edition(work);
-    int32_t days = STANDING_OUTAGE_DAYS;
-    for (int32_t i = 0; i < edition->renewal_reminders; i++) {
-        if (edition->renewal_reminder_days[i] <= max)
-            days = standing_later(days, edition->renewal_reminder_days[i]);
-    }
-    return days;
-}
-
-/* An extension must not leave someone worse off after an outage. Without it, their deadline would
- * have been earlier, and the outage would have moved it by more days. Adds that difference to the
- * late period and to the date that an Undo of the extension restores. The outage is assumed to have
- * begun right after our last letter, which favors the person. */
-static void add_outage_days_lost_to_extension(struct standing_work *work, int32_t days)
-{
-    struct standing_cycle *cycle = &work->after->cycle;
-    wf_date unextended_last_day = standing_on_time_if_undone(&cycle->deadline, cycle->due);
-    int32_t days_after_letter = unextended_last_day - days -
-                                standing_later(work->after->asked_on, work->after->reminded_on);
-    int32_t days_left = standing_in_time_until(work, cycle->due) - work->today;
-    int32_t extra_days =
-        work->today +
-        days_at_reminder(work, days_after_letter < days_left ? days_after_letter : days_left) -
-        unextended_last_day;
-    if (days_after_letter >= 0 && extra_days > 0)
-        standing_deadline_make_up_days(&cycle->deadline, extra_days);
-}
-
-void standing_give_outage_days(struct standing_work *work, int32_t days)
-{
-    struct standing_cycle *cycle = &work->after->cycle;
-    wf_date promised = work->today + STANDING_OUTAGE_DAYS;
-    if (work->after->phase == STANDING_GRACE) {
-        standing_deadline_restart_after_outage(&cycle->deadline, cycle->due,
-                                               standing_listed_until(work, cycle->due) + days,
-                                               standing_in_time_until(work, cycle->due), promised);
-        return;
-    }
-    standing_deadline_give_days(&cycle->deadline, days);
-    add_outage_days_lost_to_extension(work, days);
-    standing_deadline_promise_after_outage(&cycle->deadline, cycle->due, promised);
-}
-
-/* If today's act withdrew a delayed letter, the days of that delay were lost with it. Its Undo must
+/* If today's act withdrew a delayed letter, the person never learned of their deadline. Its Undo must
  * give time back, so it does not count as a slip. */
 void standing_note_slip(struct standing_work *work, wf_date entered_on)
 {
     work->is_slip = standing_is_slip(work, entered_on);
     for (int i = 0; i < STANDING_END_COUNT; i++)
-        work->is_slip &= work->after->late[i].given_on != work->today;
+        work->is_slip &= work->after->late[i].withdrawn_on != work->today;
 }
 
 int32_t standing_fair_days(const struct standing_work *work, int32_t left)
@@ -126,9 +99,9 @@ void standing_give_leave_time(const struct standing_work *work, struct standing_
 static void give_time_back(struct standing_work *work, wf_date from)
 {
     struct standing *after = work->after;
-    wf_date had = after->cycle.deadline.extended_until;
+    wf_date had = standing_dates_of(after, after->cycle.due).extended_until;
     standing_give_time_as_of(work, from);
-    wf_date until = after->cycle.deadline.extended_until;
+    wf_date until = standing_dates_of(after, after->cycle.due).extended_until;
     FOR_EACH (one, designations, after) {
         if (until != had && one->status == STANDING_IS_ACTIVE && one->term.due < until)
             one->term.back_until = until;

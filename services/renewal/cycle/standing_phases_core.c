@@ -171,16 +171,18 @@ static struct deadline unextended_deadline(const struct standing_work *work)
 {
     const struct standing_cycle *cycle = &work->after->cycle;
     const struct wf_edition *edition = standing_cycle_edition(work);
-    wf_time since = cycle->deadline.undo.watched_at;
-    int32_t given = cycle->deadline.given + cycle->deadline.late_given;
-    wf_date end = cycle->due + given, opens = standing_opens(work, cycle->due);
+    wf_time since = cycle->deadline.watched_at;
     if (since == 0 || work->after->code_awaited_on != 0 ||
         standing_waits(work->after, STANDING_END_RENEWAL) ||
         standing_is_paused(work->policy, work->after))
         return (struct deadline){.at = WF_NEVER};
+    const struct standing_deadline unextended = standing_deadline_unextended(&cycle->deadline);
+    struct standing_dates dates = standing_deadline_dates(&unextended, cycle->due);
+    wf_date end = dates.on_time_until, opens = standing_opens(work, cycle->due);
     if (work->after->phase == STANDING_GRACE || standing_midnight(work, end + 1) <= since) {
-        end = wf_policy_listed_until(edition, cycle->due) + given;
-        bool is_ahead = end > cycle->due + given && standing_midnight(work, end + 1) > since;
+        end = standing_late_end(&dates, cycle->due, wf_policy_listed_until(edition, cycle->due),
+                                dates.held_until);
+        bool is_ahead = end > dates.on_time_until && standing_midnight(work, end + 1) > since;
         return (struct deadline){is_ahead ? standing_midnight(work, end + 1) : WF_NEVER, end, true};
     }
     if (work->after->phase == STANDING_CURRENT && opens != 0)
@@ -215,20 +217,31 @@ static int32_t days_of_outage(const struct standing_work *work, wf_time at, wf_d
            days_left;
 }
 
-/* An outage gave `days` to people without an extension. Makes sure that this person, who has one,
- * ends up with no earlier date than they do. */
-static void match_unextended_deadline(struct standing_work *work, struct deadline theirs,
-                                      int32_t days)
+/* Gives the `days` by which an outage moves the person's deadline, and at least the dates that it gives without their
+ * extension, which would be `unextended_days` later than `unextended`.  Those dates stay after an Undo.  In the late
+ * period only its end moves. */
+static void give_outage_time(struct standing_work *work, int32_t days, struct deadline unextended,
+                             int32_t unextended_days)
 {
-    struct standing_cycle *cycle = &work->after->cycle;
-    work->after->gives_all_days = true;
-    standing_deadline_match_outage(&cycle->deadline, cycle->due, days,
-                                   theirs.is_late ? 0 : theirs.end + days);
-    standing_give_renewal(work, cycle->due, 0);
+    struct standing_time time = {.cause = STANDING_FOR_OUTAGE};
+    wf_date week_ends = work->today + STANDING_OUTAGE_DAYS;
+    if (days > 0 && work->after->phase == STANDING_GRACE) {
+        time.held_until = standing_renew_by(work) + days;
+    } else if (days > 0) {
+        time.days = days;
+        time.lost_until = work->today;
+        time.on_time_until = week_ends;
+    }
+    if (unextended_days > 0) {
+        wf_date *end = unextended.is_late ? &time.held_until : &time.on_time_until;
+        *end = standing_later(*end, unextended.end + unextended_days);
+        time.late_days = unextended.is_late ? 0 : standing_later(0, unextended_days - time.days);
+    }
+    standing_add_time(work, work->after->cycle.due, time);
 }
 
-/* Handles a deadline that an outage made late. `days` is 0 if it has been moved already. */
-static struct wf_verdict time_after_outage(struct standing_work *work, int32_t days)
+/* Tells the person of the later deadline that an outage gave them, unless they lack nothing. */
+static struct wf_verdict time_after_outage(struct standing_work *work)
 {
     struct standing *after = work->after;
     wf_date due = after->cycle.due;
@@ -236,12 +249,6 @@ static struct wf_verdict time_after_outage(struct standing_work *work, int32_t d
     if (after->phase == STANDING_CURRENT)
         standing_cycle_open(work);
     if (standing_renews_now(work))
-        return wf_applied();
-    after->gives_all_days = true;
-    if (days > 0)
-        standing_give_outage_days(work, days);
-    standing_give_renewal(work, due, 0); /* This reports the new dates, and tries the renewal. */
-    if (after->cycle.due != due)
         return wf_applied();
     after->cycle.reminders = standing_reminders_past(work);
     work->effects->outage_until = standing_renew_by(work);
@@ -271,16 +278,15 @@ struct wf_verdict standing_cycle_time(struct standing_work *work)
     wf_date due = cycle->due, end = standing_renew_by(work);
     int32_t outage_days = days_of_outage(work, cycle_deadline(work), end);
     int32_t unextended_outage_days = days_of_outage(work, unextended.at, unextended.end);
-    if (unextended.at <= work->now || outage_days > 0)
-        standing_deadline_note_outage_check(&cycle->deadline, work->now);
-    if (outage_days > 0)
-        return time_after_outage(work, outage_days);
-    if (unextended_outage_days > 0) {
-        match_unextended_deadline(work, unextended, unextended_outage_days);
+    if (cycle->deadline.watched_at != 0 && (unextended.at <= work->now || outage_days > 0))
+        cycle->deadline.watched_at = work->now;
+    if (outage_days > 0 || unextended_outage_days > 0) {
+        give_outage_time(work, outage_days, unextended, unextended_outage_days);
+        standing_follow_dates(work, due);
         if (cycle->due != due)
             return wf_applied();
         if (standing_renew_by(work) > end)
-            return time_after_outage(work, 0);
+            return time_after_outage(work);
     }
     struct wf_verdict verdict = time_in_phase(work);
     return unextended.at <= work->now ? wf_applied() : verdict;

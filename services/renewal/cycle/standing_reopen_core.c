@@ -86,21 +86,23 @@ static void lapse_again(struct standing_work *work, unsigned designations)
     standing_cycle_settle(work);
 }
 
-/* Whether the last renewal ended a lapse, and the event takes back what was entered after that lapse.  A payment
+/* Whether the last renewal ended a lapse after the late period, and the event takes back what was entered after that lapse.  A payment
  * counts if it was entered after the last day to renew.  Without one, an undone import, a paper form's event, or a
  * lost membership counts. */
 static bool undoes_late_entry(const struct standing_work *work,
                               const struct standing_designation *one, enum standing_loss lost)
 {
     wf_date heard_on = lost_payment_heard_on(work);
-    return one->last_lapsed_on != 0 &&
-           (heard_on != 0 ? heard_on > standing_last_day(work, one->last.due)
+    wf_date last_day = standing_last_day(work, one->last.due);
+    return one->last_lapsed_on != 0 && (one->last_done_on == 0 || one->last_done_on > last_day) &&
+           (heard_on != 0 ? heard_on > last_day
                           : work->event->undoes_import || work->event->kind == STANDING_ON_PAPER ||
                                 lost == STANDING_LOST_MEMBERSHIP);
 }
 
 /* Reopens the last renewal of these designations.  The first case that fits applies:
  *   each loses what had ended its lapse         they lapse again
+ *   it had ended a lapse, and waits for staff   they lapse again, and wait off the registry
  *   a slip, and the renewal waits for staff     it is open again
  *   a slip, after the last day on the registry  they lapse again
  *   any other slip                              the phase follows the dates, and no deadline moves
@@ -117,10 +119,11 @@ void standing_reopen(struct standing_work *work, unsigned designations, enum sta
         standing_report(work, one);
     }
     standing_cycle_settle(work);
-    /* A slip may put the renewal back into its wait for the office, in which no deadline passes. */
-    bool waits = is_slip && !was_lapsed && standing_is_paused(work->policy, after);
+    /* The renewal may be back in its wait for the office, in which no deadline passes. */
+    bool waits = standing_is_paused(work->policy, after);
     if (was_lapsed ||
-        (is_slip && !waits && work->today > standing_listed_until(work, after->cycle.due))) {
+        (waits ? (designations & THOSE(one, after, one->last_lapsed_on == 0)) == 0
+               : is_slip && work->today > standing_listed_until(work, after->cycle.due))) {
         lapse_again(work, designations);
         return;
     }
@@ -128,7 +131,7 @@ void standing_reopen(struct standing_work *work, unsigned designations, enum sta
      * leaves any audit open, since the correction's Undo could not bring the audit back. */
     if (!after->ordered.is_so && (lost != STANDING_LOST_DATE || work->event->is_undone))
         standing_audit_postpone(work);
-    if (waits)
+    if (is_slip && waits)
         standing_cycle_open(work);
     else if (is_slip)
         standing_go_by_dates(work);

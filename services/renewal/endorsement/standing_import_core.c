@@ -136,9 +136,10 @@ static uint32_t hash_of_shared_facts(const struct standing *standing)
                              : 0;
     bool has_paid = standing->payment_count > 0 &&
                     standing->payments[standing->payment_count - 1].paid_on > used_until;
-    const int32_t facts[] = {standing->return_on,       cycle->ethics_on,
-                             cycle->no_sanction_on,     cycle->deadline.undo.is_possible,
-                             standing->exception_count, has_paid ? standing->payment_count : 0};
+    const int32_t facts[] = {
+        standing->return_on,       cycle->ethics_on,
+        cycle->no_sanction_on,     standing_dates_of(standing, cycle->due).has_extension,
+        standing->exception_count, has_paid ? standing->payment_count : 0};
     uint32_t hash = 0;
     for (size_t i = 0; i < sizeof facts / sizeof facts[0]; i++)
         hash = hash * 65599 + (uint32_t)facts[i];
@@ -240,49 +241,30 @@ static bool is_of_import(const struct standing_work *work, const struct standing
 static void give_release_time(struct standing_work *work)
 {
     struct standing *after = work->after;
-    const struct standing_cycle was = after->cycle;
+    wf_date due = after->cycle.due;
     bool always_gets_time =
         after->phase == STANDING_CURRENT ||
-        ANY(one, designations, after, is_of_import(work, one) && standing_is_open(one, was.due));
-    if (was.due == 0 || (!always_gets_time && work->today <= standing_renew_by(work)))
+        ANY(one, designations, after, is_of_import(work, one) && standing_is_open(one, due));
+    if (due == 0 || (!always_gets_time && work->today <= standing_renew_by(work)))
         return;
-    standing_give_time(work, work->today);
-    const struct standing_released gave = {.due = was.due,
-                                           .until = after->cycle.deadline.extended_until,
-                                           .extended_until = was.deadline.extended_until,
-                                           .extended_late = was.deadline.extended_late,
-                                           .could_undo = was.deadline.undo.is_possible,
-                                           .given = was.deadline.given};
+    wf_date until = standing_fair_end(work, work->today);
+    standing_add_time(
+        work, due, (struct standing_time){.cause = STANDING_FOR_RELEASE, .on_time_until = until});
     FOR_EACH (one, designations, after) {
-        if (gave.until != 0 && is_of_import(work, one))
-            one->released = gave;
+        if (until > due && is_of_import(work, one))
+            one->released = (struct standing_released){due, until};
     }
 }
 
-/* Takes back the time that an import's release gave, unless the earlier deadline has passed. If
- * another import's release relies on that time, the Undo of that import takes it back instead. */
+/* Takes back the time that an import's release gave, unless the earlier deadline has passed. */
 static void take_release_time(struct standing_work *work, const struct standing_released *gave)
 {
-    struct standing *after = work->after;
-    struct standing_cycle *cycle = &after->cycle;
-    if (gave->due == 0 || gave->due != cycle->due)
-        return;
-    FOR_EACH (one, designations, after) {
-        struct standing_released *other = &one->released;
-        if (is_of_import(work, one) || other->due != gave->due ||
-            other->extended_until != gave->until)
-            continue;
-        wf_date until = other->until;
-        *other = *gave;
-        other->until = until;
-        return;
-    }
-    if (cycle->deadline.extended_until != gave->until)
-        return;
-    const struct standing_cycle longer = *cycle;
-    standing_deadline_undo_release(&cycle->deadline, gave);
-    if (work->today > standing_renew_by(work))
-        *cycle = longer;
+    struct standing_cycle *cycle = &work->after->cycle;
+    const struct standing_deadline longer = cycle->deadline;
+    if (gave->due != 0 && gave->due == cycle->due &&
+        standing_deadline_remove(&cycle->deadline, STANDING_FOR_RELEASE, gave->until) &&
+        work->today > standing_renew_by(work))
+        cycle->deadline = longer;
 }
 
 /* A leave that ends soon after the release gets as much time as a renewal, and its reminder at once. */

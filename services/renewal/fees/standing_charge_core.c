@@ -79,7 +79,7 @@ static struct standing_charge charge_of(const struct standing_work *work,
                                      .due = due,
                                      .opens = fees.began,
                                      .in_time_until = standing_in_time_until(work, due),
-                                     .last_day = standing_last_day(work, due),
+                                     .last_day = standing_counts_until(work, due),
                                      .done_on = work->today};
     if ((standing_first_exemptions(one, fees.edition) & WF_NEED_FEE) != 0)
         return charge;
@@ -188,7 +188,7 @@ static void add_missed(const struct standing_work *work, struct standing_account
     wf_date due = standing->last.due;
     if (due != 0 && standing_overdue_due(standing) == due &&
         (standing->phase == STANDING_LAPSED || standing->cycle.due > due) &&
-        work->today <= standing_last_day(work, due))
+        work->today <= standing_counts_until(work, due))
         add_renewal(work, account, due);
 }
 

@@ -29,8 +29,7 @@ static int64_t paid_between(const struct standing *standing, bool is_for_return,
 /* Adds a cycle's charge, at the amount paid. standing_price_stored() applies the policy later. */
 static void add_renewal(struct standing *standing, const struct standing_cycle *cycle)
 {
-    wf_date in_time_until =
-        cycle->deadline.given + standing_chosen_due(&cycle->deadline, cycle->due);
+    wf_date in_time_until = standing_deadline_dates(&cycle->deadline, cycle->due).on_time_until;
     struct standing_charge *charge = &standing->charges[standing->charge_count++];
     charge->kind = STANDING_CHARGE_RENEWAL;
     charge->due = cycle->due;

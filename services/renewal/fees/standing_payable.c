@@ -31,7 +31,7 @@ wf_date standing_missed_due(const struct standing_case *at)
 wf_date standing_missed_until(const struct standing_case *at)
 {
     wf_date due = standing_missed_due(at),
-            until = due != 0 ? standing_last_day(VIEW_OF(at), due) : 0;
+            until = due != 0 ? standing_counts_until(VIEW_OF(at), due) : 0;
     return until < at->today ? until : 0;
 }
 
@@ -82,9 +82,10 @@ wf_date standing_payment_due(const struct standing_case *at, const struct standi
         return 0;
     /* The payment has paid no charge, so its date decides between the last renewal and the
      * running one. */
-    bool is_of_last = standing_missed_due(at) != 0 || standing->cycle.due == 0
-                          ? last != 0 && payment->paid_on <= standing_last_day(VIEW_OF(at), last)
-                          : payment->paid_on < meant_from(VIEW_OF(at), standing->cycle.due);
+    bool is_of_last =
+        standing_missed_due(at) != 0 || standing->cycle.due == 0
+            ? last != 0 && payment->paid_on <= standing_counts_until(VIEW_OF(at), last)
+            : payment->paid_on < meant_from(VIEW_OF(at), standing->cycle.due);
     if (!is_of_last)
         return standing->cycle.due;
     return payment->paid_on >= meant_from(VIEW_OF(at), last) ? last : 0;

@@ -55,13 +55,13 @@ static enum standing_reason portal_refusal(const struct standing_work *work)
     if (after->phase == STANDING_RETURNING)
         return STANDING_BECAUSE_FEE_KIND;
     if (after->phase == STANDING_LAPSED)
-        return standing_has_overdue(after) && on <= standing_last_day(work, after->last.due)
+        return standing_has_overdue(after) && on <= standing_counts_until(work, after->last.due)
                    ? STANDING_BECAUSE_NONE
                    : STANDING_BECAUSE_LAPSED;
     if (standing_is_out(after->phase))
         return STANDING_BECAUSE_INACTIVE;
-    return on > standing_last_day(work, after->cycle.due) ? STANDING_BECAUSE_LAPSED
-                                                          : STANDING_BECAUSE_NONE;
+    return on > standing_counts_until(work, after->cycle.due) ? STANDING_BECAUSE_LAPSED
+                                                              : STANDING_BECAUSE_NONE;
 }
 
 /* In a full list, the oldest payment goes into the opening line if complete charges have used it up. */
@@ -116,7 +116,7 @@ static void ask_for_unpaid_fee(struct standing_work *work)
 {
     FOR_EACH (one, designations, work->after) {
         if (one->term.renewal_on != 0 && standing_is_open(one, one->term.due) &&
-            work->today <= standing_last_day(work, one->term.due) &&
+            work->today <= standing_counts_until(work, one->term.due) &&
             (standing_lacks(work, one, NULL) & WF_NEED_FEE) != 0)
             standing_schedule_missing_letter(work);
     }
@@ -283,7 +283,7 @@ wf_date standing_receipt_due(const struct standing_work *work,
     const struct standing_designation *missed =
         FIRST(one, designations, work->after,
               one->overdue && one->term.renewal_on != 0 &&
-                  payment->paid_on <= standing_last_day(work, one->term.due));
+                  payment->paid_on <= standing_counts_until(work, one->term.due));
     return missed != NULL && work->after->phase != STANDING_SANCTIONED &&
                    work->after->phase != STANDING_RETURNING
                ? missed->term.due

@@ -263,7 +263,7 @@ static wf_date last_return_attempt_on(const struct standing_work *work,
                                       const struct standing_designation *one)
 {
     struct standing_work view = standing_view(work->policy, record, work->today);
-    bool can_renew = one->overdue && work->today <= standing_last_day(&view, one->term.due);
+    bool can_renew = one->overdue && work->today <= standing_counts_until(&view, one->term.due);
     wf_date paid_on = 0;
     FOR_EACH (payment, payments, record) {
         bool is_for_return = can_renew || payment->kind == STANDING_FEE_REINSTATEMENT;
@@ -359,7 +359,7 @@ static void add_facts(struct standing_cycle *sum, const struct standing_cycle *o
     }
     sum->ethics_on = keep(sum->ethics_on, one->ethics_on);
     sum->no_sanction_on = keep(sum->no_sanction_on, one->no_sanction_on);
-    standing_deadline_merge(&sum->deadline, &one->deadline);
+    standing_deadline_join(&sum->deadline, &one->deadline, sum->due);
     sum->reminders = standing_later(sum->reminders, one->reminders);
 }
 
@@ -376,24 +376,6 @@ static void gather(const struct standing_cycle *const all[static CYCLES], wf_dat
         if (all[i]->due == due)
             add_facts(sum, all[i]);
     }
-}
-
-static bool runs_longer(const struct standing_cycle *one, const struct standing_cycle *other)
-{
-    return standing_moved_due(&one->deadline, one->due) >
-           standing_moved_due(&other->deadline, other->due);
-}
-
-static void keep_later_days(const struct standing_cycle *const all[static CYCLES],
-                            struct standing_cycle *sum)
-{
-    const struct standing_deadline *deadlines[CYCLES];
-    int count = 0;
-    for (int i = 0; i < CYCLES && sum->due != 0; i++) {
-        if (all[i]->due == sum->due)
-            deadlines[count++] = &all[i]->deadline;
-    }
-    standing_deadline_keep_later_days(&sum->deadline, sum->due, deadlines, count);
 }
 
 /* A record with nothing active keeps the cycle of its last renewal aside. */
@@ -428,9 +410,8 @@ static void take_cycles(struct standing_work *work, const struct standing *their
     gather(all, due, &after->cycle);
     if (last_due != 0)
         gather(all, last_due, &after->last);
-    keep_later_days(all, &after->cycle);
-    keep_later_days(all, &after->last);
-    bool has_longer = runs_longer(&theirs->cycle, &own->cycle);
+    bool has_longer = standing_dates_of(theirs, theirs->cycle.due).held_until >
+                      standing_dates_of(own, own->cycle.due).held_until;
     if (due == 0 && due_before(all, last_due) != 0 &&
         (own->aside.due == last_due || theirs->aside.due == last_due)) {
         after->aside.due = last_due;

@@ -32,39 +32,28 @@ bool standing_waits(const struct standing *standing, enum standing_end end)
 
 /* ---- the days of a renewal ---- */
 
-wf_date standing_add_delay_days(const struct standing_work *work, wf_date due, wf_date day)
+wf_date standing_add_running_delay(const struct standing_work *work, wf_date due, wf_date day)
 {
     const struct standing_late *late = &work->after->late[STANDING_END_RENEWAL];
-    int32_t days = standing_cycle_of(work->after, due)->deadline.given;
-    if (late->letter[0] != '\0' && late->due == due && work->today > late->since)
-        days += work->today - late->since;
-    if (days == 0 || work->after->gives_all_days)
-        return day + days;
+    const struct standing_deadline *deadline = &standing_cycle_of(work->after, due)->deadline;
+    if (late->letter[0] != '\0' && late->due == due)
+        day += standing_deadline_unmade_days(deadline, work->today - late->since, work->today);
+    if (work->after->gives_all_days || deadline->time_count == 0)
+        return day;
     wf_date next = standing_due_after(work->association, due);
-    if (day + days < next)
-        return day + days;
-    return day < next ? next - 1 : day;
+    wf_date undelayed = day - standing_deadline_dates(deadline, due).given;
+    return day < next ? day : standing_later(undelayed, next - 1);
 }
 
 /* ---- reports of the courier ---- */
-
-void standing_give_renewal(struct standing_work *work, wf_date due, int32_t days)
-{
-    struct standing *after = work->after;
-    struct standing_cycle *cycle = due == after->cycle.due ? &after->cycle : &after->last;
-    if (due == 0 || cycle->due != due)
-        return;
-    standing_deadline_give_days(&cycle->deadline, days);
-    work->effects->reports |= (uint16_t)THOSE(one, after, standing_is_due(one, due));
-    standing_try(work);
-}
 
 static void give_days(struct standing_work *work, const struct standing_late *was, int32_t days)
 {
     struct standing *after = work->after;
     enum standing_end end = letters[work->event->mail.letter].end;
     if (end == STANDING_END_RENEWAL) {
-        standing_give_renewal(work, was->due, days);
+        standing_make_up_days(work, was->due, STANDING_FOR_LETTER, days);
+        standing_follow_dates(work, was->due);
     } else if (end == STANDING_END_AUDIT && after->audit == STANDING_AUDIT_ASKED) {
         after->audit_until += days;
         work->effects->audit_changed = true;
@@ -120,7 +109,8 @@ static struct wf_verdict wait_for_letter(struct standing_work *work)
  *   the awaited letter                 ends the wait, and gives its days
  *   another letter, during a wait      gives its days or those waited so far, whichever is more; the wait goes on
  *   another letter, and nothing waits  gives its days
- * A letter's days are capped at those since `given_on`, so two letters that were delayed together count once. */
+ * A letter's days are capped at those since `given_on`, so two letters that were delayed together count once.
+ * The renewal's deadline knows more exactly which days it has made up for. */
 static struct wf_verdict hear_delay(struct standing_work *work)
 {
     const struct standing_event *event = work->event;
@@ -136,7 +126,8 @@ static struct wf_verdict hear_delay(struct standing_work *work)
     if (!is_awaited && event->mail.is_dropped)
         return wf_ignored();
     int32_t days = event->mail.days;
-    if (late->given_on != 0 && work->today - late->given_on < days)
+    bool is_checked_by_deadline = is_awaited && late == &work->after->late[STANDING_END_RENEWAL];
+    if (!is_checked_by_deadline && late->given_on != 0 && work->today - late->given_on < days)
         days = work->today - late->given_on;
     if (!is_awaited && days > 0 && was.letter[0] != '\0') {
         int32_t waited = work->today - was.since;
@@ -148,7 +139,8 @@ static struct wf_verdict hear_delay(struct standing_work *work)
     if (!is_awaited)
         was.due =
             letters[event->mail.letter].is_missed ? work->after->last.due : work->after->cycle.due;
-    *late = (struct standing_late){.given_on = days > 0 ? work->today : late->given_on};
+    *late = (struct standing_late){.given_on = days > 0 ? work->today : late->given_on,
+                                   .withdrawn_on = late->withdrawn_on};
     if (days > 0)
         give_days(work, &was, days);
     return wf_applied();
@@ -200,7 +192,11 @@ static bool honor_dates_in_letter(struct standing_work *work)
     if (days == 0)
         return has_running_delay;
     late->given_on = work->today;
-    give_days(work, &(struct standing_late){.due = due}, days);
+    /* These days keep the letter's word, so they count even if they overlap others. */
+    if (end == STANDING_END_RENEWAL)
+        standing_add_time(work, due,
+                          (struct standing_time){.cause = STANDING_FOR_LETTER, .days = days});
+    give_days(work, &(struct standing_late){.due = due}, end == STANDING_END_RENEWAL ? 0 : days);
     return true;
 }
 
@@ -258,8 +254,11 @@ void standing_withdraw_outdated_letters(struct standing_work *work)
         if (late[i].letter[0] == '\0' || !ended[i])
             continue;
         memcpy(work->effects->recall[i], late[i].letter, sizeof late[i].letter);
+        if (i == STANDING_END_RENEWAL) /* An Undo may bring that cycle back. */
+            standing_make_up_days(work, renewal->due, STANDING_FOR_LETTER,
+                                  work->today - renewal->since);
         /* The courier's report is still to come. `given_on` keeps its days from the next
          * deadline. */
-        late[i] = (struct standing_late){.given_on = work->today};
+        late[i] = (struct standing_late){.given_on = work->today, .withdrawn_on = work->today};
     }
 }

@@ -83,15 +83,16 @@ bool standing_notify_reopened(struct standing_work *work, wf_date due)
  * letter names it, since the person may have yet to pay or join. */
 struct standing_mail *standing_waiting_mail(struct standing_work *work)
 {
+    wf_date due = standing_awaited_due(work);
     bool is_noticed = standing_noticed_since(work) != 0;
     struct standing_mail *mail =
         standing_mail_add(work, is_noticed ? STANDING_MAIL_UNCONFIRMED : STANDING_MAIL_WAITING);
     if (is_noticed) {
-        *mail = needs_of(work, work->after->cycle.due);
+        *mail = needs_of(work, due);
         mail->template = STANDING_MAIL_UNCONFIRMED;
     }
-    mail->designations =
-        (uint16_t)THOSE(one, work->after, standing_is_due(one, work->after->cycle.due));
+    mail->designations = (uint16_t)THOSE(
+        one, work->after, standing_is_open(one, due) && standing_lacks_only_decision(work, one));
     return mail;
 }
 
@@ -108,13 +109,13 @@ static bool has_receipt_about(const struct standing_work *work, wf_date due)
 static void notify_waiting(struct standing_work *work)
 {
     struct standing *after = work->after;
-    if (after->cycle.due == 0 || after->is_wait_notified ||
-        !standing_is_paused(work->policy, after))
+    wf_date due = standing_awaited_due(work);
+    if (due == 0 || after->is_wait_notified)
         return;
-    unsigned unnotified = THOSE(one, after,
-                                standing_is_due(one, after->cycle.due) &&
-                                    standing_is_reopened(one) && !one->reopened.is_notified);
-    if (unnotified == 0 && has_receipt_about(work, after->cycle.due))
+    unsigned unnotified =
+        THOSE(one, after,
+              standing_is_due(one, due) && standing_is_reopened(one) && !one->reopened.is_notified);
+    if (unnotified == 0 && has_receipt_about(work, due))
         return;
     struct standing_mail *mail = standing_waiting_mail(work);
     FOR_EACH_OF (one, after, unnotified) {
@@ -149,7 +150,7 @@ struct wf_verdict standing_ask(struct standing_work *work)
     is_replaced |= due != 0 && ANY(one, payments, after,
                                    one->is_notice_unsent &&
                                        (one->returned_on != 0 ? work->today : one->paid_on) >
-                                           standing_last_day(work, due));
+                                           standing_counts_until(work, due));
     is_replaced |= has_receipt_about(work, due);
     if (due != 0 && after->phase != STANDING_SANCTIONED && !standing_notify_reopened(work, due) &&
         !is_replaced)
@@ -176,7 +177,7 @@ struct wf_verdict standing_notify_former(struct standing_work *work)
         (void)standing_mail_add(work, STANDING_MAIL_FORMER);
     work->after->bounced_at = work->after->had_bounced_at = 0;
     if (due != 0 && standing_cycle_mail(work, STANDING_MAIL_REMINDER, due) == NULL &&
-        standing_is_paused(work->policy, work->after))
+        standing_awaits_office(work, due))
         (void)standing_waiting_mail(work);
     return wf_applied();
 }
@@ -210,7 +211,7 @@ void standing_note_letters(struct standing_work *work)
         if (mail->missing != 0 || letter == STANDING_MAIL_ACCEPTED || says_waiting)
             work->after->is_wait_notified = says_waiting;
         if (letter == STANDING_MAIL_RECEIPT)
-            work->after->is_wait_notified = standing_is_paused(work->policy, work->after);
+            work->after->is_wait_notified = standing_awaited_due(work) != 0;
         if (letter == STANDING_MAIL_REMINDER || letter == STANDING_MAIL_OVERDUE ||
             letter == STANDING_MAIL_LATE)
             work->after->reminded_on = work->today;

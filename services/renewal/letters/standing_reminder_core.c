@@ -55,8 +55,8 @@ static wf_time late_reminder_time(const struct standing_work *work)
         return 0;
     wf_date due = standing_owed_due(work);
     bool is_listed = due == after->cycle.due;
-    if (due == 0 ||
-        (is_listed && (after->phase != STANDING_GRACE || standing_is_paused(work->policy, after))))
+    if (due == 0 || (is_listed && after->phase != STANDING_GRACE) ||
+        standing_awaits_office(work, due))
         return 0;
     const struct wf_edition *edition = standing_edition(work->association, due);
     if (edition->renewal_reminders == 0 || after->late[STANDING_END_RENEWAL].letter[0] != '\0')
@@ -93,7 +93,7 @@ wf_date standing_owed_due(const struct standing_work *work)
     const struct standing_designation *late =
         FIRST(one, designations, standing,
               one->overdue && !standing_is_imported_lapse(one) &&
-                  work->today <= standing_last_day(work, one->term.due));
+                  work->today <= standing_counts_until(work, one->term.due));
     if (late != NULL && standing->phase != STANDING_RETURNING &&
         standing->phase != STANDING_SANCTIONED)
         return late->term.due;
@@ -106,10 +106,10 @@ wf_date standing_owed_due(const struct standing_work *work)
 enum standing_reason standing_remind_refusal(const struct standing_work *work)
 {
     wf_date due = standing_owed_due(work);
-    if (standing_is_paused(work->policy, work->after) &&
-        standing_signature_waits(work->after, work->after->cycle.due))
+    bool waits = standing_is_paused(work->policy, work->after) || standing_awaits_office(work, due);
+    if (waits && standing_signature_waits(work->after, due))
         return STANDING_BECAUSE_SIGNATURE_WAITS;
-    if (standing_is_paused(work->policy, work->after) && standing_noticed_since(work) != 0)
+    if (waits && standing_noticed_since(work) != 0)
         return STANDING_BECAUSE_NOTICE_WAITS;
     if (due == 0 || standing_needs_by(work->policy, work->after, due, work->today).missing == 0)
         return STANDING_BECAUSE_NOTHING_OWED;

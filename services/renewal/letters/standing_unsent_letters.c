@@ -72,8 +72,9 @@ static struct days days_of(const struct standing_case *at, bool is_last)
     struct days days = {0};
     if (standing->phase == STANDING_ERASED)
         return days;
-    wf_date given_on = standing->late[STANDING_END_RENEWAL].given_on;
-    if (cycle->due != 0 && (given_on != 0 || cycle->deadline.extended_until != 0)) {
+    struct standing_dates dates = standing_dates_of(standing, cycle->due);
+    wf_date given_on = MAX(standing->late[STANDING_END_RENEWAL].given_on, dates.lost_until);
+    if (cycle->due != 0 && (given_on != 0 || dates.last_day > cycle->due)) {
         g_autofree struct standing *settled = g_memdup2(standing, sizeof *standing);
         settled->late[STANDING_END_RENEWAL].letter[0] = '\0';
         struct standing_mail needs = standing_needs_by(at->policy, settled, cycle->due, at->today);

@@ -85,6 +85,8 @@ static void ask_for_another(struct standing_work *work, const struct standing_cy
         return;
     if (cycle == &work->after->cycle)
         standing_give_time_after_wait(work, false);
+    else if (standing_awaited_office(work, cycle->due))
+        return; /* The end of that wait gives time, and brings its own letter. */
     if (work->after->phase == STANDING_RETURNING)
         standing_return_mail(work);
     else if (cycle->due != 0 && work->today <= standing_last_day(work, cycle->due))

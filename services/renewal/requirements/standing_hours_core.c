@@ -427,8 +427,7 @@ struct standing_hours standing_hours_for(const struct standing_policy *policy,
                                          const struct standing_designation *one, bool gives_rsc)
 {
     /* Hours count through the due date or its extension. */
-    wf_date last =
-        standing_moved_due(&standing_cycle_of(standing, one->term.due)->deadline, one->term.due);
+    wf_date last = standing_dates_of(standing, one->term.due).held_until;
     return count_days(policy, standing, one, gives_rsc, first_day(policy, standing, one), last);
 }
 

@@ -24,7 +24,7 @@ static bool record_purchase_date(struct standing_work *work)
     if (event->fact_portal[0] == '\0' || work->association == NULL ||
         !standing_has_overdue(work->after))
         return false;
-    if (event->membership.bought_on <= standing_last_day(work, missed->due))
+    if (event->membership.bought_on <= standing_counts_until(work, missed->due))
         missed->member_from = 0;
     else if (work->after->member_until < missed->due)
         missed->member_from = event->membership.bought_on;

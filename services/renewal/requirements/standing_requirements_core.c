@@ -79,7 +79,7 @@ uint16_t standing_lacks(const struct standing_work *work, const struct standing_
         needs |= WF_NEED_AUDIT;
     if (edition->membership_required &&
         (work->after->member_until < standing_member_through(work, one) ||
-         standing_cycle_of(work->after, due)->member_from > standing_last_day(work, due)))
+         standing_cycle_of(work->after, due)->member_from > standing_counts_until(work, due)))
         needs |= WF_NEED_MEMBERSHIP;
     needs &= ~(exemptions | waived);
     int64_t owed =

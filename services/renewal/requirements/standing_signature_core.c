@@ -18,14 +18,14 @@ struct standing_cycle *standing_cycle_on(const struct standing_work *work, wf_da
     if (earlier->due == 0)
         return later;
     wf_date opens = later->due != 0 ? standing_opens(work, later->due) : 0;
-    bool is_in_later = later->due != 0 && (day > standing_last_day(work, earlier->due) ||
+    bool is_in_later = later->due != 0 && (day > standing_counts_until(work, earlier->due) ||
                                            (opens != 0 && day >= opens));
     return is_in_later ? later : earlier;
 }
 
 /* Checks a signature's date. A return needs one from after the endorsement became inactive. A
- * renewal needs one from its opening through its last day, or later while the deadline is
- * paused. */
+ * renewal needs one from its opening through its last day, or later while it waits for the
+ * office. */
 static enum standing_reason day_refusal(const struct standing_work *work,
                                         const struct standing_cycle *cycle, bool is_return)
 {
@@ -33,8 +33,7 @@ static enum standing_reason day_refusal(const struct standing_work *work,
     if (is_return)
         return on < standing_out_since(work->after) ? STANDING_BECAUSE_BEFORE_INACTIVE
                                                     : STANDING_BECAUSE_NONE;
-    bool is_paused = cycle == &work->after->cycle && standing_is_paused(work->policy, work->before);
-    if (cycle->due == 0 || (on > standing_last_day(work, cycle->due) && !is_paused))
+    if (cycle->due == 0 || on > standing_counts_until(work, cycle->due))
         return STANDING_BECAUSE_LAPSED;
     return on < standing_opens(work, cycle->due) ? STANDING_BECAUSE_WINDOW_NOT_OPEN
                                                  : STANDING_BECAUSE_NONE;
@@ -59,7 +58,7 @@ static bool is_for_return(const struct standing_work *work, const struct standin
 {
     const struct standing *after = work->after;
     bool is_for_renewal = after->phase == STANDING_LAPSED && standing_has_overdue(after) &&
-                          work->event->dated_on <= standing_last_day(work, cycle->due);
+                          work->event->dated_on <= standing_counts_until(work, cycle->due);
     return standing_is_out(after->phase) && !is_for_renewal;
 }
 

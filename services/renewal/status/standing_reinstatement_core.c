@@ -274,7 +274,10 @@ static void resume_renewal(struct standing_work *work, wf_date left_on, wf_date 
         memcpy(&after->last, &after->aside.last, sizeof after->last);
     if (lost > 0 && lacking > 0)
         after->before_return.given = lost < lacking ? lost : lacking;
-    standing_deadline_give_days(&after->cycle.deadline, after->before_return.given);
+    standing_add_time(work, due,
+                      (struct standing_time){.cause = STANDING_FOR_LEAVE,
+                                             .days = after->before_return.given,
+                                             .lost_until = work->today});
     if (after->cycle.ethics_on == 0 && opens != 0 && signed_on >= opens)
         after->cycle.ethics_on = signed_on;
 }

@@ -261,8 +261,8 @@ static void take_back_return(struct standing_work *work, wf_date asked_on)
     const struct standing_before_return kept = after->before_return;
     unsigned undone = standing_with_status(after, STANDING_BIT(ACTIVE));
     standing_note_slip(work, return_entered_on(after));
-    if (work->is_slip)
-        standing_deadline_take_days_back(&after->cycle.deadline, kept.given);
+    if (work->is_slip && kept.given != 0)
+        (void)standing_deadline_remove(&after->cycle.deadline, STANDING_FOR_LEAVE, 0);
     FOR_EACH (was, returned, after) {
         struct standing_designation *one = STANDING_LIKE(after, was);
         was->unreleased = one->unreleased;

@@ -43,8 +43,8 @@ static enum standing_stage stage_of(const struct standing_case *at,
                                     const struct standing_mail *needs)
 {
     const struct standing *standing = at->standing;
-    if (needs->missing != 0 && standing->cycle.deadline.undo.is_possible &&
-        standing->cycle.deadline.extended_until >= at->today)
+    struct standing_dates dates = standing_dates_of(standing, standing->cycle.due);
+    if (needs->missing != 0 && dates.has_extension && dates.extended_until >= at->today)
         return STANDING_STAGE_MORE_TIME;
     if (needs->missing != 0 && at->today > needs->due)
         return STANDING_STAGE_LATE;

@@ -52,7 +52,8 @@ void standing_note_deadlines(const struct standing_case *at, struct standing_sum
         return;
     note(summary, at->today, STANDING_DEADLINE_LISTING, summary->listed_until);
     /* After an extension of a late renewal, the passed due date is no longer worth showing. */
-    if (summary->in_time_until < summary->listed_until && !standing->cycle.deadline.extended_late)
+    struct standing_dates dates = standing_dates_of(standing, summary->due);
+    if (summary->in_time_until < summary->listed_until && dates.held_until == dates.on_time_until)
         note(summary, at->today,
              summary->in_time_until > summary->due ? STANDING_DEADLINE_MORE_TIME
                                                    : STANDING_DEADLINE_DUE,

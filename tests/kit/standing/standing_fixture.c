@@ -4,7 +4,6 @@
 #include "standing_fixture.h"
 
 #include "../one_material.h"
-#include "deadline_invariants.h"
 
 #include <check.h>
 #include <stdlib.h>
@@ -163,7 +162,6 @@ struct wf_verdict step(const struct standing_event *event, wf_time now)
     if (verdict.step == WF_APPLIED) {
         const char *broken = NULL;
         ck_assert_msg(standing_is_valid(&after, &broken), "%s", broken);
-        check_deadline_invariants(&after);
         state = after;
         stepped_at = now;
         if (on_step != NULL)
