@@ -40,10 +40,9 @@ FORBIDDEN = [
      "a standing is shown by a row in standing_members.def"),
     (r"services/renewal/reports/standing_outcome_json\.c", r'^(?!char \*standing_\w+_note\()\w.*\((?:(?!^}).|\n(?!}))*?\b(wf_put\w*\(\w+, "\w+",|json_pack\()[^;]*\b(standing|cycle|designation)->',
      "only an outcome's note is made by hand; a standing is shown by a row in standing_members.def"),
-    (r"services/renewal/(?!cycle/standing_deadline).*\.(c|h|def)",
-     r"(\.|->)deadline\.[\w.]+\s*([-+*/%|&^]?=(?!=)|\+\+|--)|(\+\+|--|&(?<!&&))[\w.>-]+deadline\.|\b(cycle|last|sum)(\.|->)deadline\s*=(?!=)"
-     r"|\bmem(set|cpy)\([^,]*deadline\b|(?<!const )struct standing_deadline \*(?!\))",
-     "a cycle's deadline is changed by a function of standing_deadline.h"),
+    (r"services/renewal/(?!cycle/standing_deadline|standing_fields).*\.(c|h|def)",
+     r"deadline(\.|->)(times\b|time_count\s*([-+]?=(?!=)|\+\+|--))",
+     "the list of a deadline is read and changed by a function of standing_deadline.h"),
     (r"services/staff/applications/.*\.c", r'g_str_has_suffix\(\w+, "_', "application_members.def names the words beside a member"),
     (r"services/.*\.c", r'\bwf_store_beats\(|wf_number_in\(\w+, "in_flight"\)|<polyline|"%lld min"',
      "heartbeats, their sums, durations, and plots: wf_health.h"),

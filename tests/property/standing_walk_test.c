@@ -97,10 +97,7 @@ static struct drawn event_draw(const struct wf_association *association, wf_date
     drawn.on = today + 1 - (wf_date)draw(40);
     drawn.applied_on = today - (wf_date)draw(400);
     /* Ends of the life are rare, so that lives are long. */
-    enum standing_kind kind = (enum standing_kind)draw(STANDING_EVENT_COUNT - 1);
-    /* The last row, the end of emerging status, takes a share of the archiving. */
-    if (kind == STANDING_ON_ARCHIVED && today % 2 == 0)
-        kind = STANDING_ON_EMERGING_ENDED;
+    enum standing_kind kind = (enum standing_kind)draw(STANDING_EVENT_COUNT);
     bool ends = kind == STANDING_ON_ERASED || kind == STANDING_ON_SANCTIONED ||
                 kind == STANDING_ON_RETIRED || kind == STANDING_ON_JOINED;
     ends |= kind == STANDING_ON_ENDED || kind == STANDING_ON_AUDIT_ORDERED;
@@ -361,7 +358,10 @@ static void tick_moves(const struct standing *state, wf_time deadline)
     ck_assert(memcmp(&after, state, sizeof after) != 0);
     wf_time next = standing_next_deadline(&policy, &after);
     /* The letter about missing items can be due in the same moment as another deadline. */
-    ck_assert_msg(next > deadline ||
+    /* An audit that runs out ends a wait for the office, and a reminder that the wait held back is then overdue. */
+    bool ends_wait = standing_is_paused(&policy, state) && !standing_is_paused(&policy, &after) &&
+                     state->audit != after.audit;
+    ck_assert_msg(next > deadline || ends_wait ||
                       (next == deadline && state->asks_at == deadline && after.asks_at != deadline),
                   "%s at %lld: %s, next %lld", standing_phase_name(state->phase),
                   (long long)deadline, standing_phase_name(after.phase), (long long)next);
