@@ -323,12 +323,19 @@ void standing_apply_waivers(const struct standing *standing, wf_date due,
 void standing_price_stored(struct standing_work *work);
 /* The last stored charge for the renewal due on `due` (0: for a return), or NULL. */
 struct standing_charge *standing_find_charge(const struct standing *standing, wf_date due);
-struct standing_charge *standing_opening_line(struct standing *standing);
 void standing_keep_charge(struct standing_work *work, const struct standing_charge *charge);
 /* Stores the charge of a term that is about to be renewed. */
 void standing_charge_renewal(struct standing_work *work, const struct standing_designation *one);
 /* Drops the charge of a reopened renewal, or lowers it to the fee of those that stay renewed. */
 void standing_uncharge(struct standing_work *work, wf_date due);
+
+/* ---- fees/standing_opening_core.c ---- */
+struct standing_charge *standing_opening_line(struct standing *standing);
+void standing_sum_line(struct standing_charge *opening, const struct standing_line *line);
+/* Sums the oldest charge with its payments into the opening line, or else the oldest payment alone. */
+void standing_sum_oldest(struct standing_work *work, bool is_charge);
+/* Makes room for a payment. False: the oldest is not used up. */
+bool standing_make_room(struct standing_work *work);
 
 /* ---- fees/standing_payment_core.c ---- */
 standing_rule_f standing_pay;

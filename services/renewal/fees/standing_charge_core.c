@@ -268,32 +268,6 @@ void standing_price_stored(struct standing_work *work)
     }
 }
 
-struct standing_charge *standing_opening_line(struct standing *standing)
-{
-    struct standing_charge *charges = standing->charges;
-    if (standing->charge_count == 0 || charges[0].kind != STANDING_CHARGE_EARLIER) {
-        memmove(charges + 1, charges, (size_t)standing->charge_count++ * sizeof *charges);
-        memset(charges, 0, sizeof *charges);
-        charges[0].kind = STANDING_CHARGE_EARLIER;
-    }
-    return charges;
-}
-
-/* Makes room by merging the oldest charge, with any debt on it, into the opening line. One slot
- * stays free for that line. */
-static void make_room(struct standing_work *work)
-{
-    while (work->after->charge_count >= STANDING_CHARGES_MAX - 1) {
-        struct standing_charge *opening = standing_opening_line(work->after);
-        struct standing_account account = standing_account(work);
-        const struct standing_line *oldest = &account.lines[1];
-        opening->fee_minor += oldest->paid + oldest->owed;
-        opening->last_day = standing_later(opening->last_day, oldest->charge.last_day);
-        opening->in_time_until = opening->last_day;
-        DROP(opening + 1, charges, work->after);
-    }
-}
-
 static wf_date day_of(const struct standing_charge *charge)
 {
     return charge->kind == STANDING_CHARGE_RENEWAL ? charge->due : charge->last_day;
@@ -302,7 +276,8 @@ static wf_date day_of(const struct standing_charge *charge)
 void standing_keep_charge(struct standing_work *work, const struct standing_charge *charge)
 {
     struct standing *after = work->after;
-    make_room(work);
+    while (after->charge_count >= STANDING_CHARGES_MAX - 1) /* one slot is for the opening line */
+        standing_sum_oldest(work, /* is_charge */ true);
     int32_t index = after->charge_count++;
     for (; index > 0 && after->charges[index - 1].kind != STANDING_CHARGE_EARLIER &&
            day_of(&after->charges[index - 1]) > day_of(charge);

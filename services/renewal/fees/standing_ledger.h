@@ -25,7 +25,8 @@ struct standing_line {
 /* How a payment was spent. */
 struct standing_use {
     int64_t left, surcharge, gift;
-    int64_t earlier;    /* paid a renewal from before the import */
+    int64_t earlier; /* paid a renewal from before the import */
+    int64_t debt; /* what its return left for other money to pay, if it had paid such a renewal */
     int64_t given_back; /* was refunded, and still counts for a renewal that stands */
     bool is_undecided;  /* what is left pays nothing until the coordinator says so */
     bool is_second;     /* all of it is left, since other money has paid its fee */

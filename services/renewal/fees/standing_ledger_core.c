@@ -302,6 +302,7 @@ static void add_bounced(struct settling *all, const struct standing *standing, i
         line->owed -= taken;
         line->paid += taken;
     }
+    account->uses[index].debt = line->owed;
 }
 
 void standing_settle(const struct standing *standing, wf_date out_since,

@@ -64,28 +64,6 @@ static enum standing_reason portal_refusal(const struct standing_work *work)
                                                               : STANDING_BECAUSE_NONE;
 }
 
-/* In a full list, the oldest payment goes into the opening line if complete charges have used it up. */
-static bool make_room(struct standing_work *work)
-{
-    struct standing *after = work->after;
-    if (after->payment_count < STANDING_PAYMENTS_MAX)
-        return true;
-    struct standing_account account = standing_account(work);
-    const struct standing_use *use = &account.uses[0];
-    const struct standing_line *line = standing_line_of(&account, use->due);
-    if (use->left > 0 || (line != NULL && line->is_open))
-        return false;
-    standing_opening_line(after)->fee_minor -= standing_payment_net(&after->payments[0]) +
-                                               use->given_back - use->surcharge - use->gift -
-                                               use->earlier;
-    if (use->debt_line != 0) {
-        const struct standing_line *debt = &account.lines[use->debt_line - 1];
-        standing_opening_line(after)->fee_minor += debt->paid + debt->owed;
-    }
-    DROP(&after->payments[0], payments, after);
-    return true;
-}
-
 /* Orders payments by date. On one day, staff payments go by amount, since their IDs are random. The
  * smaller is spent first, or the remainder of the larger could pass for a card's surcharge. */
 static bool goes_after(const struct standing_payment *kept, const struct standing_payment *new)
@@ -101,7 +79,7 @@ static bool goes_after(const struct standing_payment *kept, const struct standin
 int32_t standing_keep_payment(struct standing_work *work, const struct standing_payment *payment)
 {
     struct standing_payment *payments = work->after->payments;
-    if (!make_room(work))
+    if (!standing_make_room(work))
         return -1;
     int32_t index = work->after->payment_count++;
     for (; index > 0 && goes_after(&payments[index - 1], payment); index--)

@@ -27,12 +27,12 @@ static char *index_of(const char *association)
     return g_strconcat("funded:", association, NULL);
 }
 
-/* Whether a full list has summed this stored charge into the opening line. An Undo removes a charge too, but leaves
- * the list shorter than that. */
+/* Whether a full list has summed this stored charge into the opening line. An Undo removes a charge too, but only
+ * a newer one. */
 static bool is_folded(const struct standing *after, const struct standing_line *line)
 {
     const struct standing_charge *charge = &line->charge;
-    return !line->is_open && after->charge_count >= STANDING_CHARGES_MAX - 1 &&
+    return !line->is_open && after->charges[0].kind == STANDING_CHARGE_EARLIER &&
            charge->last_day <= after->charges[0].last_day &&
            !ANY(one, charges, after,
                 one->kind == charge->kind && one->due == charge->due &&
@@ -48,8 +48,8 @@ bool standing_drops_scholarship(enum standing_kind kind, const struct standing *
         return true;
     if (line->charge.kind != STANDING_CHARGE_BOUNCED)
         return is_folded(after, line);
-    /* The debt of a check from before the switch leaves with that check, when a payment needs its room. */
-    return (kind == STANDING_ON_FEE || kind == STANDING_ON_JOINED) &&
+    /* The debt of a check from before the switch leaves with that check, when the account needs its room. */
+    return kind != STANDING_ON_FEE_WITHDRAWN &&
            !ANY(one, payments, after, one->is_for_earlier && one->paid_on == line->charge.opens);
 }
 

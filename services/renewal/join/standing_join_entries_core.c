@@ -106,50 +106,59 @@ static void find_twins(struct standing_work *work, const struct standing *theirs
     }
 }
 
-/* The opening line sums old payments. Subtracts those that both records had summed into it. */
-static void dedupe_opening_line(struct standing_work *work, const struct standing *theirs,
-                                const struct twins *twins)
+/* The entries of both records, without those that count once. */
+struct entries {
+    int32_t charge_count, payment_count;
+    struct standing_charge charges[2 * STANDING_CHARGES_MAX];
+    struct standing_payment payments[2 * STANDING_PAYMENTS_MAX];
+};
+
+/* Adds up the opening lines. They sum old payments, so it subtracts those that both records had summed into theirs. */
+static void take_opening_line(struct standing_work *work, const struct standing *theirs,
+                              const struct twins *twins)
 {
-    struct standing_charge *opening = &work->after->charges[0];
     const struct standing *const records[] = {work->before, theirs};
+    const struct standing_charge *own = work->before->charges, *other = theirs->charges;
+    struct standing_charge sum = own->kind == STANDING_CHARGE_EARLIER ? *own : *other;
+    bool has_two = own->kind == other->kind;
+    wf_date last_day = has_two ? standing_later(own->last_day, other->last_day) : sum.last_day;
     int64_t used[2] = {0};
-    if (opening->kind != STANDING_CHARGE_EARLIER)
+    if (sum.kind != STANDING_CHARGE_EARLIER)
         return;
+    if (has_two)
+        sum = (struct standing_charge){.kind = STANDING_CHARGE_EARLIER};
     for (int side = 0; side < 2; side++) {
         struct standing_work view = standing_view(work->policy, records[side], work->today);
         struct standing_account account = standing_account(&view);
+        if (has_two)
+            standing_sum_line(&sum, &account.lines[0]);
         for (int32_t i = 0; i < records[side]->payment_count; i++) {
             const struct standing_payment *one = &records[side]->payments[i];
-            if ((side ? twins->theirs : twins->own)[i] && one->paid_on <= opening->last_day)
+            if ((side ? twins->theirs : twins->own)[i] && one->paid_on <= last_day)
                 used[side] +=
                     standing_payment_net(one) - account.uses[i].left - account.uses[i].earlier;
         }
     }
-    opening->fee_minor -= used[0] < used[1] ? used[0] : used[1];
+    sum.fee_minor -= used[0] < used[1] ? used[0] : used[1];
+    *standing_opening_line(work->after) = sum;
 }
 
-/* Adds the other record's payments. Two with the same date and amount are duplicates only if they
- * also share an ID, or if whoever joins the records says so. */
-static void take_payments(struct standing_work *work, const struct standing *theirs)
+/* Lists the payments of both records, with a free ID for each that comes over. */
+static void list_payments(struct standing_work *work, const struct standing *theirs,
+                          const struct twins *twins, struct entries *all)
 {
-    struct standing *after = work->after;
-    struct twins twins = {0};
-    find_twins(work, theirs, /* needs_same_id */ true, &twins);
-    if (work->event->join.same_payments)
-        find_twins(work, theirs, /* needs_same_id */ false, &twins);
-    dedupe_opening_line(work, theirs, &twins);
+    FOR_EACH (own, payments, work->after)
+        all->payments[all->payment_count++] = *own;
     for (int32_t i = 0; i < theirs->payment_count; i++) {
         struct standing_payment payment = theirs->payments[i];
         note_former(work, &payment.former, payment.id, &theirs->payments[i].former);
         /* Avoid the ID of a removed payment: a retry of that removal would hit this one. */
-        if (wf_removed_has(&after->removed_payments, payment.id))
+        if (wf_removed_has(&work->after->removed_payments, payment.id))
             wf_id_numbered(theirs->payments[i].id, 2, payment.id);
-        for (unsigned number = 2; find_payment(after, NULL, payment.id); number++)
+        for (unsigned number = 2; WITH_ID(payments, all, payment.id) != NULL; number++)
             wf_id_numbered(theirs->payments[i].id, number, payment.id);
-        /* A join cannot be refused, so a payment that finds no room goes into the opening line. */
-        if (!twins.theirs[i] && standing_keep_payment(work, &payment) < 0 &&
-            !payment.is_for_earlier)
-            standing_opening_line(after)->fee_minor -= standing_payment_net(&payment);
+        if (!twins->theirs[i])
+            all->payments[all->payment_count++] = payment;
     }
 }
 
@@ -186,41 +195,74 @@ static void take_exceptions(struct standing_work *work, const struct standing *t
     standing_find_awaited(after);
 }
 
-/* The charge for the same renewal, or for a return from the same inactive period; or NULL. */
-static struct standing_charge *find_same(struct standing *standing,
-                                         const struct standing_charge *charge)
+/* Whether two charges are for the same renewal, or for a return from the same inactive period. */
+static bool is_same_charge(const struct standing_charge *one, const struct standing_charge *other)
 {
-    if (charge->kind != STANDING_CHARGE_RETURN)
-        return standing_find_charge(standing, charge->due);
-    return FIRST(own, charges, standing,
-                 own->kind == charge->kind && own->opens <= charge->last_day &&
-                     charge->opens <= own->last_day);
+    return one->kind == other->kind && one->due == other->due &&
+           (one->kind != STANDING_CHARGE_RETURN ||
+            (one->opens <= other->last_day && other->opens <= one->last_day));
 }
 
 /* A renewal or a return that both records made is charged once, at the higher fee. */
-static void take_charges(struct standing_work *work, const struct standing *theirs)
+static void list_charges(const struct standing *record, struct entries *all)
+{
+    int32_t listed = all->charge_count;
+    FOR_EACH (charge, charges, record) {
+        struct standing_charge *same = FIRST(
+            one, charges, all, INDEX_OF(one, charges, all) < listed && is_same_charge(one, charge));
+        if (same == NULL && charge->kind != STANDING_CHARGE_EARLIER)
+            all->charges[all->charge_count++] = *charge;
+        else if (same != NULL && charge->fee_minor > same->fee_minor)
+            *same = *charge;
+    }
+}
+
+/* Stores the entries of one day, and returns the next day that has any, or INT32_MAX. */
+static wf_date store_day(struct standing_work *work, const struct entries *all, wf_date day)
+{
+    wf_date next = INT32_MAX;
+    FOR_EACH (charge, charges, all) {
+        if (charge->opens == day)
+            standing_keep_charge(work, charge);
+        next = charge->opens > day && charge->opens < next ? charge->opens : next;
+    }
+    FOR_EACH (payment, payments, all) {
+        /* A join cannot be refused, so even a payment that is not used up makes room. */
+        if (payment->paid_on == day && !standing_make_room(work))
+            standing_sum_oldest(work, /* is_charge */ false);
+        if (payment->paid_on == day)
+            (void)standing_keep_payment(work, payment);
+        next = payment->paid_on > day && payment->paid_on < next ? payment->paid_on : next;
+    }
+    return next;
+}
+
+/* The account is built anew in the order of its dates, so that whatever must go into the opening line has by then met
+ * the other record's part of its year. Two payments with the same date and amount are duplicates only if they also
+ * share an ID, or if whoever joins the records says so. */
+static void take_account(struct standing_work *work, const struct standing *theirs)
 {
     struct standing *after = work->after;
-    FOR_EACH (charge, charges, theirs) {
-        struct standing_charge *same = find_same(after, charge);
-        if (charge->kind == STANDING_CHARGE_EARLIER) {
-            struct standing_charge *opening = standing_opening_line(after);
-            opening->fee_minor += charge->fee_minor;
-            opening->in_time_until = opening->last_day =
-                standing_later(opening->last_day, charge->last_day);
-        } else if (same == NULL) {
-            standing_keep_charge(work, charge);
-        } else if (charge->fee_minor > same->fee_minor) {
-            memcpy(same, charge, sizeof *charge);
-        }
-    }
+    struct twins twins = {0};
+    struct entries all = {0};
+    find_twins(work, theirs, /* needs_same_id */ true, &twins);
+    if (work->event->join.same_payments)
+        find_twins(work, theirs, /* needs_same_id */ false, &twins);
+    list_payments(work, theirs, &twins, &all);
+    list_charges(after, &all);
+    list_charges(theirs, &all);
+    memset(after->charges, 0, sizeof after->charges);
+    memset(after->payments, 0, sizeof after->payments);
+    after->charge_count = after->payment_count = 0;
+    take_opening_line(work, theirs, &twins);
+    for (wf_date day = INT32_MIN; day != INT32_MAX;)
+        day = store_day(work, &all, day);
     standing_price_stored(work);
 }
 
 void standing_take_entries(struct standing_work *work, const struct standing *theirs)
 {
-    take_charges(work, theirs);
-    take_payments(work, theirs);
+    take_account(work, theirs);
     wf_removed_take(&work->after->removed_payments, &theirs->removed_payments);
     take_exceptions(work, theirs);
 }
