@@ -622,9 +622,12 @@ static const struct {
         "by-staff",
      "2028-03-01", "b", NULL},
     {"at VAIMH; " MEMBER "; 2026-10-02 fee renewal 40 a; 2026-10-03 fee renewal 40 b" NEEDS(2026),
-     "2028-03-01", "b", NULL},
+     "2028-03-01", "b", "2026-12-31"},
+    {VA "; 2026-11-02 fee renewal 40 a; 2026-11-03 fee renewal 5 b", "2028-03-01", "b", NULL},
     /* Money that is still unused was probably meant for the renewal of its season. */
     {VA PAY("2026-11-02", 40, a) PAY("2026-11-09", 40, b), "2026-12-01", "b", "2026-12-31"},
+    {VA PAY("2026-11-02", 40, a) PAY("2027-01-05", 40, b), "2027-02-01", "b", "2026-12-31"},
+    {VA PAY("2026-11-02", 40, a) PAY("2027-09-01", 40, b), "2027-09-02", "b", "2027-12-31"},
     {VA PAY("2026-11-02", 25, a), "2027-03-01", "a", "2026-12-31"},
 };
 

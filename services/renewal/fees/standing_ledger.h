@@ -29,7 +29,7 @@ struct standing_use {
     int64_t debt; /* what its return left for other money to pay, if it had paid such a renewal */
     int64_t given_back; /* was refunded, and still counts for a renewal that stands */
     bool is_undecided;  /* what is left pays nothing until the coordinator says so */
-    bool is_second;     /* all of it is left, since other money has paid its fee */
+    int32_t repeats;    /* the index + 1 of the line that it would pay a second time; 0: none */
     int32_t debt_line;  /* the index + 1 of the line that its return left owed; 0: none */
     wf_date due;        /* of the first renewal that it paid; 0: it paid none */
 };

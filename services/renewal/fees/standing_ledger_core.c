@@ -272,9 +272,11 @@ static void add_up(struct settling *all, wf_date out_since)
         lot->use->is_undecided |= !is_unrestricted(payment) && is_for_return(payment) &&
                                   (out_since == 0 || payment->paid_on < out_since);
         *(lot->use->is_undecided ? &account->undecided : &account->credit) += lot->use->left;
-        lot->use->is_second = lot->use->left == standing_brought(payment) &&
-                              ANY(line, lines, account, repeats(payment, line));
-        account->paid_twice += lot->use->is_second ? lot->use->left : 0;
+        FOR_EACH (line, lines, account) {
+            if (lot->use->left == standing_brought(payment) && repeats(payment, line))
+                lot->use->repeats = INDEX_OF(line, lines, account) + 1;
+        }
+        account->paid_twice += lot->use->repeats != 0 ? lot->use->left : 0;
     }
 }
 

@@ -54,41 +54,25 @@ struct standing_unjoined standing_unjoined(const struct standing_case *at)
     return found;
 }
 
-/* The first day of the payments that are probably meant for the renewal due on `due`. */
-static wf_date meant_from(const struct standing_work *view, wf_date due)
-{
-    const struct standing *standing = view->after;
-    wf_date from = 0;
-    FOR_EACH (charge, charges, standing) {
-        if (charge->kind != STANDING_CHARGE_RETURN && charge->due < due)
-            from = (charge->is_late ? charge->last_day : charge->in_time_until) + 1;
-    }
-    return from != 0 ? MIN(from, wf_fee_cycle_begins(standing_edition(view->association, due), due))
-                     : 0;
-}
-
 wf_date standing_payment_due(const struct standing_case *at, const struct standing_account *account,
                              int32_t index)
 {
     const struct standing *standing = at->standing;
     const struct standing_payment *payment = &standing->payments[index];
+    const struct standing_use *use = &account->uses[index];
     wf_date last = standing->last.due;
-    if (account->uses[index].due != 0 || payment->is_for_earlier ||
-        payment->kind == STANDING_FEE_REINSTATEMENT)
-        return account->uses[index].due;
-    /* Money that went back, became a gift, or paid a charge without a due date is for no renewal that we know. */
-    int64_t left = account->uses[index].left;
-    if (left == 0 || left < standing_payment_net(payment))
+    if (use->due != 0 || payment->is_for_earlier || payment->kind == STANDING_FEE_REINSTATEMENT)
+        return use->due;
+    if (use->repeats != 0)
+        return account->lines[use->repeats - 1].charge.due;
+    /* Money that went back, became a gift, waits for a decision, or paid a charge without a due date is for no renewal
+     * that we know. */
+    if (use->left == 0 || use->left < standing_payment_net(payment) || use->is_undecided)
         return 0;
-    /* The payment has paid no charge, so its date decides between the last renewal and the
-     * running one. */
-    bool is_of_last =
-        standing_missed_due(at) != 0 || standing->cycle.due == 0
-            ? last != 0 && payment->paid_on <= standing_counts_until(VIEW_OF(at), last)
-            : payment->paid_on < meant_from(VIEW_OF(at), standing->cycle.due);
-    if (!is_of_last)
-        return standing->cycle.due;
-    return payment->paid_on >= meant_from(VIEW_OF(at), last) ? last : 0;
+    /* A missed renewal is no longer charged, so only the date says that a credit would pay it. */
+    bool is_of_last = (standing_missed_due(at) != 0 || standing->cycle.due == 0) && last != 0 &&
+                      payment->paid_on <= standing_counts_until(VIEW_OF(at), last);
+    return is_of_last ? last : standing->cycle.due;
 }
 
 int64_t standing_owed_for(const struct standing_case *at, wf_date due)

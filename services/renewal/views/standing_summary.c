@@ -158,7 +158,7 @@ static void note_money(const struct standing_case *at, struct standing_summary *
         const struct standing_payment *one = &standing->payments[i];
         /* During a sanction, only what staff entered is spare. A portal's payment is for a renewal that may still go
          * on. */
-        bool is_spare = (is_idle || account.uses[i].is_second) && !one->is_freed &&
+        bool is_spare = (is_idle || account.uses[i].repeats != 0) && !one->is_freed &&
                         (one->is_by_staff || standing->phase != STANDING_SANCTIONED);
         if (account.uses[i].left == 0 || !(account.uses[i].is_undecided || is_spare))
             continue;
