@@ -331,7 +331,7 @@ groups:
       example: {association: MassAIMH, change: CHANGE_SANCTION, reason: Reported for the wrong person}
     standing.transferred:
       sender: association
-      does: Moves the person's active endorsements to another association, with their original dates. A completed renewal still counts there. The portal must serve both associations. It is refused if a due date has passed when it arrives. To undo a transfer within 30 days, swap the two associations and add `isMistake`. Without that, a transfer back in those days also counts as an Undo, but takes all that is active.
+      does: Moves the person's active endorsements to another association, with their original dates. A completed renewal still counts there, and an open one keeps its due date, with at least 30 days. The portal must serve both associations. It is refused if a renewal is overdue when it arrives. To undo a transfer within 30 days, swap the two associations and add `isMistake`. Without that, a transfer back in those days also counts as an Undo, but takes all that is active.
       brings: *judged
       example: {fromAssociation: MassAIMH, toAssociation: VAIMH, "on": 2026-11-02}
     standing.leave.started:

@@ -226,7 +226,9 @@ static void read_granted(struct wf_payload_reader *reader,
     PAYLOAD_TEXT(reader, event->grant.from_association, from, transferred_from);
     PAYLOAD_TEXT(reader, event->grant.mover, from, transferred_by);
     DAY(grant.active_since, active_since_on);
-    DAY(grant.due_before, due_before_on);
+    DAY(grant.kept.due, due_before_on);
+    DAY(grant.kept.hours_from, hours_from_on);
+    event->grant.kept.exemptions = (int32_t)from->exemptions;
     event->is_undone = from->undoes_transfer;
     event->is_by_coordinator = wf_is_staff(event->grant.mover);
     event->is_by_staff = event->is_undone && event->is_by_coordinator;

@@ -162,7 +162,6 @@ static struct wf_verdict standing_pass_time(struct standing_work *work)
     X(refuse_not_sanctioned, wf_refused(STANDING_BECAUSE_NOT_SANCTIONED))                          \
     X(refuse_is_active, wf_refused(STANDING_BECAUSE_IS_ACTIVE))                                    \
     X(refuse_needs_application, wf_refused(STANDING_BECAUSE_NEEDS_APPLICATION))                    \
-    X(refuse_overdue, wf_refused(STANDING_BECAUSE_OVERDUE))                                        \
     X(refuse_no_active, wf_refused(STANDING_BECAUSE_NO_ACTIVE))                                    \
     X(refuse_erased, wf_refused(STANDING_BECAUSE_ERASED))
 

@@ -139,6 +139,7 @@ struct standing_term {
     bool gives_rsc;     /* as that form says */
     wf_date brought;    /* its due date at the standing it came from; 0: none */
     wf_date first_on;   /* date of the first form, if it was resent; else 0 */
+    int32_t exemptions; /* WF_NEED_... bits that a transfer brought for a first renewal */
     wf_date back_until; /* last day of the time that an Undo gave back; 0: none */
 };
 
@@ -605,7 +606,7 @@ struct standing_grant {
     wf_date moved_on;
     wf_date active_since; /* the first day without a break */
     wf_date renewed_until, extended_until;
-    wf_date due_before; /* what was due before the transfer that this one undoes */
+    struct standing_term kept; /* an open renewal, or the one before an undone transfer */
     bool began_earlier, gives_rsc;
     bool is_audited; /* the transfer left an open or failed audit behind */
 };
@@ -865,9 +866,6 @@ wf_date standing_due_after(const struct wf_association *association, wf_date due
  * year of the import or later, or people could still be imported as renewing. */
 bool standing_is_of_season(const struct wf_association *association, wf_date due,
                            wf_date imported_on);
-/* The due date that a designation takes along to another association; 0: none. */
-wf_date standing_due_taken_along(const struct wf_association *association,
-                                 const struct standing_designation *one);
 /* The dates of the cycle that ends on `due`, and what is missing on a day, as a letter would state them.  The association
  * must have a policy. */
 struct standing_mail standing_needs_by(const struct standing_policy *policy,

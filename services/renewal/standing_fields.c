@@ -213,6 +213,7 @@ static const struct record_member designation[] = {
     TERM(INT, brought, 28, 29, 34, 39, 82),
     TERM(INT, first_on, 70, 71, 72, 73, 83),
     TERM(INT, back_until, 74, 75, 76, 77, 84),
+    TERM(INT, exemptions, 140, 141, 142, 143, 144),
     MOVE(TEXT, association, 62, 113),
     MOVE(INT, on, 63, 114),
     MOVE(INT, found, 109, 115),

@@ -7,6 +7,7 @@
 #include "standing_rules.h"
 
 #include "wf_bulk_key.h"
+#include "wf_fees.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -225,9 +226,26 @@ static void report_opening(const struct standing_case *at, const struct standing
     }
 }
 
+/* What a transfer takes along of a term. Only an open renewal has `due`. The date in `brought` is the earliest on
+ * which it may be due there, or 0 for a first renewal with exemptions. If the term came with a transfer, that is
+ * still the date that it brought. Otherwise a move to a longer cycle and back would skip renewals. */
+static struct standing_term term_taken_along(const struct standing_case *at,
+                                             const struct standing *before, int32_t index)
+{
+    const struct standing_designation *one = &before->designations[index];
+    const struct wf_edition *edition = standing_edition(at->association, one->term.due);
+    int32_t exemptions = (int32_t)standing_first_exemptions(one, edition);
+    wf_date brought = one->term.brought != 0 || exemptions != 0 ? one->term.brought : one->term.due;
+    if (one->term.renewal_on == 0 && at->today < wf_fee_cycle_begins(edition, one->term.due))
+        return (struct standing_term){.brought = brought};
+    wf_date hours_from = standing_hours_of(at->policy, before, index, false).first;
+    return (struct standing_term){one->term.due, hours_from, .brought = brought,
+                                  .exemptions = exemptions};
+}
+
 /* Sends each designation in `moves` to another standing as a grant, with its original dates. There are three
  * cases:
- *   is_joined  this record has ended, and forwards a grant to the record that continues
+ *   is_joined  this record has ended, and forwards the grant that has just reached it to the one that continues
  *   is_undo    a transfer goes back; with `keeps_own`, this association's own designation stays active here
  *   neither    an ordinary transfer to another association */
 static void send_grants(const struct standing_case *at, const struct standing *before,
@@ -236,7 +254,6 @@ static void send_grants(const struct standing_case *at, const struct standing *b
     static const struct standing_grant no_grant;
     const struct standing *after = at->standing;
     bool is_joined = after->joined_to[0] != '\0';
-    /* A joined record passes on the grant that has just reached it. */
     const struct standing_grant *grant =
         event->kind == STANDING_ON_GRANTED ? &event->grant : &no_grant;
     const char *association = is_joined ? after->association : standing_other_association(event);
@@ -249,10 +266,13 @@ static void send_grants(const struct standing_case *at, const struct standing *b
         const struct standing_designation *one = is_undo ? was : &after->designations[i];
         if ((moves >> i & 1) == 0)
             continue;
-        wf_date due = is_joined ? one->term.due : standing_due_taken_along(at->association, was);
+        struct standing_term kept = is_joined ? grant->kept : term_taken_along(at, before, i);
+        wf_date due = is_joined ? one->term.due : kept.brought;
         /* The first association still has its due date. Only a renewal made here replaces it. */
-        if (is_undo && (keeps_own || was->last.renewal_on == 0))
+        if (is_undo && (keeps_own || was->last.renewal_on == 0)) {
+            kept = (struct standing_term){.due = was->term.brought};
             due = 0;
+        }
         Endorse__V1__EndorsementGranted message = ENDORSE__V1__ENDORSEMENT_GRANTED__INIT;
         message.association = association;
         message.person_id = person;
@@ -266,20 +286,19 @@ static void send_grants(const struct standing_case *at, const struct standing *b
         message.renewed_until_on = DATE_TEXT(due);
         message.undoes_transfer = is_undo;
         message.is_unlisted = before->is_unlisted || grant->is_unlisted;
-        message.due_before_on = DATE_TEXT(is_undo && due == 0 ? was->term.brought : 0);
-        wf_date transferred_on = 0, extended_until = 0;
+        message.due_before_on = DATE_TEXT(kept.due);
+        message.hours_from_on = DATE_TEXT(kept.hours_from);
+        message.exemptions = (uint32_t)kept.exemptions;
+        wf_date transferred_on = 0, extended_until = grant->extended_until;
         if (!is_joined && !is_undo && one->moved.on != 0) {
             message.transferred_from = after->association;
             transferred_on = MAX(one->since, one->active_since);
-            extended_until = standing_valid_until(before, i) > one->left.due
-                                 ? standing_valid_until(before, i)
-                                 : 0;
+            if (standing_valid_until(before, i) > one->left.due)
+                extended_until = standing_valid_until(before, i);
         }
         /* A joined record forwards what a transfer brought. The receiver tells that from an
          * approval by `transferred_on` or `active_since_on`, so one of them must be set. */
-        bool is_named_by_event = IS_SAME_KIND(one, event);
-        if (is_joined && grant->active_since == 0 &&
-            !(is_named_by_event && standing_is_approval(event)))
+        if (is_joined && grant->active_since == 0 && !standing_is_approval(event))
             transferred_on = at->today;
         message.transferred_on = DATE_TEXT(transferred_on);
         message.active_since_on = DATE_TEXT(is_joined   ? grant->active_since
@@ -291,14 +310,10 @@ static void send_grants(const struct standing_case *at, const struct standing *b
             message.transferred_by = mover_of(event);
             message.is_audited = before->audit >= STANDING_AUDIT_ASKED && after->cycle.due == 0;
         }
-        if (is_joined && before->cycle.due == due)
-            extended_until = standing_dates_of(before, due).extended_until;
         message.extended_until_on = DATE_TEXT(extended_until);
-        if (is_named_by_event) {
-            message.asked = grant->asked;
-            message.needs_statement = grant->needs_statement;
-            message.is_return = grant->is_return;
-        }
+        message.asked = grant->asked;
+        message.needs_statement = grant->needs_statement;
+        message.is_return = grant->is_return;
         wf_plan_send(plan, WF_MESSAGE_ENDORSEMENT_GRANTED, target, &message.base);
     }
 }

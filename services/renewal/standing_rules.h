@@ -181,6 +181,8 @@ wf_date standing_renew_by(const struct standing_work *work);
 /* The next due date.  Skips any that passed during an extension or the late period, so it is never before a day
  * that standing_last_day() allows. */
 wf_date standing_next_due(const struct standing_work *work, wf_date due);
+/* standing_due_after(), but at least six months after a due date that a transfer brought. */
+wf_date standing_following_due(const struct standing_work *work, wf_date due);
 /* Switches to the cycle ending on `due` (0: none) and keeps the current one as `last`. */
 void standing_switch_cycle(struct standing *standing, wf_date due);
 /* Moves due dates that came from a policy file that has since been corrected.  True if any

@@ -428,6 +428,150 @@ START_TEST(spec_2_14_extra_time_waits_behind_an_earlier_renewal)
 }
 END_TEST
 
+#define HELD(AT) "at " AT "; 2026-03-01 grant FA endorsed 2019-08-01"
+#define NEW_IN(AT) "at " AT "; 2026-03-01 grant FA"
+
+/* Enters all that the running renewal needs, and returns the due date that follows. */
+static wf_date renew_on(const char *today)
+{
+    char steps[600];
+    (void)snprintf(steps, sizeof steps,
+                   "%s member 2035-12-31; %s ethics; %s attest; %s hours h1 training 45 dei "
+                   "%s..%s; %s submit FA; %s except x1 waive renewal-fee",
+                   today, today, today, today, today, today, today, today);
+    wf_date due = state.designations[0].term.due;
+    script_play(steps);
+    ck_assert_int_eq(state.designations[0].last.due, due);
+    return state.designations[0].term.due;
+}
+
+/* Arizona is due on December 15, Western Australia on June 30, and the others on December 31: Nebraska in every third
+ * year, as in 2027.  `hours` is the training that the renewal then needs, and `next` follows once it is made. */
+static const struct {
+    const char *life, *to, *on, *due, *last_day, *hours_from;
+    int hours;
+    const char *next;
+} moves[] = {
+    /* An open renewal keeps its date, whether the new association's is past, soon, or far. */
+    {HELD("VAIMH"), "AzAIMH", "2026-12-28", "2026-12-31", "2027-01-27", "2026-01-01", 15,
+     "2027-12-15"},
+    {HELD("VAIMH"), "AzAIMH", "2026-10-01", "2026-12-31", "2026-12-31", "2026-01-01", 15,
+     "2027-12-15"},
+    {HELD("AzAIMH"), "VAIMH", "2026-11-01", "2026-12-15", "2026-12-15", "2025-12-16", 15,
+     "2027-12-31"},
+    {HELD("AzAIMH"), "VAIMH", "2026-12-15", "2026-12-15", "2027-01-14", "2025-12-16", 15,
+     "2027-12-31"},
+    {HELD("VAIMH"), "AAIMH-WA", "2026-11-01", "2026-12-31", "2026-12-31", "2026-01-01", 15,
+     "2027-06-30"},
+    {HELD("AAIMH-WA"), "VAIMH", "2026-06-20", "2026-06-30", "2026-07-20", "2025-07-01", 15,
+     "2026-12-31"},
+    /* Her hours' period goes along, and a longer cycle asks for its share. */
+    {HELD("VAIMH"), "NAIMH", "2026-11-01", "2026-12-31", "2026-12-31", "2026-01-01", 15,
+     "2027-12-31"},
+    {HELD("NAIMH"), "VAIMH", "2027-11-01", "2027-12-31", "2027-12-31", "2025-01-01", 15,
+     "2028-12-31"},
+    {"at AzAIMH; 2027-03-01 grant FA endorsed 2019-08-01", "NAIMH", "2027-11-01", "2027-12-15",
+     "2027-12-15", "2026-12-16", 15, "2030-12-31"},
+    /* So does an extension, even after the due date. */
+    {HELD("VAIMH") "; 2026-12-01 extend 2027-03-31", "AzAIMH", "2027-01-10", "2026-12-31",
+     "2027-03-31", "2026-01-01", 15, "2027-12-15"},
+    {HELD("VAIMH") "; 2026-12-01 extend 2027-01-15", "AzAIMH", "2027-01-10", "2026-12-31",
+     "2027-02-09", "2026-01-01", 15, "2027-12-15"},
+    /* South Carolina spares a first renewal only the training. */
+    {NEW_IN("SCIMHA"), "AzAIMH", "2026-12-28", "2026-12-31", "2027-01-27", "2026-01-01", 0,
+     "2027-12-15"},
+    /* A renewal that has not opened is due on the later date. */
+    {HELD("VAIMH"), "NAIMH", "2026-09-30", "2027-12-31", "2027-12-31", "2025-01-01", 45, NULL},
+    {HELD("AzAIMH"), "VAIMH", "2026-09-30", "2026-12-31", "2026-12-31", "2026-01-01", 15, NULL},
+    {NEW_IN("VAIMH"), "AzAIMH", "2026-09-30", "2026-12-15", "2026-12-15", "2025-12-16", 0, NULL}};
+
+START_LOOP_TEST(spec_2_14_a_transfer_skips_no_renewal, 0, sizeof moves / sizeof moves[0])
+{
+    begin_with_other(NULL);
+    script_play(moves[_i].life);
+    transfer_to(moves[_i].to, moves[_i].on);
+    struct standing_hours hours = standing_hours_of(&policy, &state, 0, false);
+    ck_assert_int_eq(state.cycle.due, day(moves[_i].due));
+    ck_assert_int_eq(standing_valid_until(&state, 0), day(moves[_i].last_day));
+    ck_assert_int_eq(hours.first, day(moves[_i].hours_from));
+    ck_assert_int_eq(hours.needed.training, moves[_i].hours * 100);
+    if (moves[_i].next == NULL)
+        return;
+    static struct standing arrived;
+    arrived = state;
+    ck_assert_int_eq(renew_on(moves[_i].on), day(moves[_i].next));
+    /* Had she sent nothing, she would be off the registry after the longest late period. */
+    state = arrived;
+    ticks_until(DATE_TEXT(day(moves[_i].last_day) + 32));
+    ck_assert_int_eq(state.designations[0].status, STANDING_IS_LAPSED);
+}
+END_TEST
+
+/* She comes back by the Undo or after its time, and has or has not renewed meanwhile. */
+START_LOOP_TEST(spec_2_14_nor_does_a_move_there_and_back, 0, 12)
+{
+    const char *const there[] = {"AzAIMH", "NAIMH", "MassAIMH"};
+    bool renews = _i / 3 % 2 == 1;
+    begin_with_other(NULL);
+    script_play(HELD("VAIMH"));
+    transfer_to(there[_i % 3], "2026-11-10");
+    wf_date due = renews ? renew_on("2026-11-11") : day("2026-12-31");
+    transfer_to("VAIMH", _i < 6 ? "2026-11-20" : "2026-12-12");
+    ck_assert_int_eq(state.cycle.due, due);
+    if (state.audit == STANDING_AUDIT_ASKED) /* Nebraska drew one, and it moved along */
+        script_play("2026-12-12 audit yes");
+    ck_assert_int_eq(renew_on(renews ? "2027-12-01" : "2026-12-13"),
+                     day(renews ? "2028-12-31" : "2027-12-31"));
+}
+END_TEST
+
+START_TEST(spec_2_14_a_first_renewal_keeps_its_exemptions)
+{
+    int64_t fee = 0;
+    begin_with_other(NULL);
+    script_play(NEW_IN("VAIMH"));
+    transfer_to("AzAIMH", "2026-12-28");
+    ck_assert_uint_eq(standing_missing(&policy, &state, 0, day("2026-12-28"), &fee),
+                      WF_NEED_MEMBERSHIP);
+    script_play("2026-12-29 correct FA 2019-08-01");
+    ck_assert_uint_ne(standing_missing(&policy, &state, 0, day("2026-12-29"), &fee) & WF_NEED_FEE,
+                      0);
+}
+END_TEST
+
+START_TEST(spec_2_14_the_date_that_she_brought_can_be_extended)
+{
+    begin_with_other(NULL);
+    script_play(HELD("AzAIMH"));
+    transfer_to("VAIMH", "2026-12-10");
+    script_play("2026-12-20 extend 2027-02-28");
+    ck_assert_int_eq(standing_valid_until(&state, 0), day("2027-02-28"));
+}
+END_TEST
+
+START_TEST(spec_2_14_one_renewal_serves_an_endorsement_that_is_due_soon_after)
+{
+    begin_with_other("at VAIMH; 2026-03-01 grant FS endorsed 2019-08-01; 2026-10-05 ethics");
+    script_play(HELD("AzAIMH"));
+    transfer_to("VAIMH", "2026-11-01");
+    ck_assert_int_eq(state.designations[1].term.due, day("2026-12-31"));
+    ck_assert_int_eq(state.cycle.ethics_on, day("2026-10-05"));
+}
+END_TEST
+
+/* Western Australia opens on April 1, and her renewal there waits behind that of another endorsement. */
+START_LOOP_TEST(spec_2_14_she_has_30_days_in_which_she_can_renew, 0, 2)
+{
+    begin_with_other(_i == 0 ? NULL
+                             : "at AAIMH-WA; 2026-03-01 import FS i1 endorsed 2019-05-20 until "
+                               "2026-03-31; 2026-03-01 release i1");
+    script_play("at VAIMH; 2026-03-01 import FA i1 endorsed 2019-05-20 until 2026-04-05; "
+                "2026-03-01 release i1");
+    transfer_to("AAIMH-WA", "2026-03-25");
+    ck_assert_int_eq(standing_valid_until(&state, _i), day("2026-05-01"));
+}
+END_TEST
+
 START_TEST(spec_2_14_an_open_audit_moves_along)
 {
     begin_with_other(NULL);

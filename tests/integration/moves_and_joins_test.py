@@ -15,6 +15,7 @@ from system import System
 
 HOME, OTHER = "MI-AIMH", "VAIMH"  # Both are due on December 31.
 FEES, FA, WHY, KEYS = {HOME: 3000, OTHER: 4000}, {"category": "FA", "ageLine": "IMH"}, "As agreed.", itertools.count()
+FAR = "AAIMH-WA"  # It is due on June 30, and its fee is 30 Australian dollars.
 FIRST_ON, LISTS = "2019-05-20", ("unsettled", "money-left")
 # How the second record differs from the first.
 SECOND = {"alike": {}, "older": {"endorsedOn": "2017-03-01"},
@@ -83,7 +84,7 @@ class Season:
     def __init__(self, office, lives):
         self.office, self.lives, self.day = office, lives, None
         self.go_to(datetime.date(office.year, 11, 10))
-        office.system.add_portal("both", HOME, OTHER)
+        office.system.add_portal("both", HOME, OTHER, FAR)
         self.portal = HttpPortal(office.system, "both")
         self.staff = {at: office.workspace.add("coordinator", at, name=f"Coordinator {at}") for at in FEES}
         self.ethics = self.portal.get(f"/v1/associations/{HOME}/requirements").json["ethics"]["version"]
@@ -93,6 +94,7 @@ class Season:
             sees(self.staff[at].get(f"/staff/{at}/people/{name}-{record}/end").submit("End", cause="ENDING_RESIGNATION", reason=WHY))
             return []
         year, today, here = self.office.year, str(self.day), {"association": at}
+        fee, currency, there = (3000, "AUD", FAR) if at == FAR else (FEES[at], "USD", OTHER)
         listed = {"endorsedOn": FIRST_ON, "renewedUntilOn": self.office.due} | SECOND[self.lives[name].second_is if record else "alike"]
         events = {
             "begin": [("standing.imported", here | FA | listed | {"importId": "old"}),
@@ -100,22 +102,22 @@ class Season:
             "renew": [("membership.verified", here | {"untilOn": f"{year + 1}-12-31"}),
                       ("renewal.activity.added", {"activityId": "a", "topic": "TRAINING_DEI", "trainingHundredths": 1500,
                                                   "fromOn": f"{year}-05-01", "untilOn": f"{year}-05-05"}),
-                      ("renewal.fee.paid", here | {"paymentId": "p", "kind": "FEE_RENEWAL", "amountMinor": FEES[at], "currency": "USD",
+                      ("renewal.fee.paid", here | {"paymentId": "p", "kind": "FEE_RENEWAL", "amountMinor": fee, "currency": currency,
                                                    "paidOn": today}),
                       ("renewal.ethics.attested", here | {"signedOn": today, "version": self.ethics}),
                       ("renewal.no-sanction.attested", here | {"attestedOn": today}),
                       ("renewal.submitted", here | FA | {"submittedOn": today})],
             "extend": [("standing.extended", here | {"untilOn": f"{year + 1}-01-31", "decidedBy": "board", "reason": WHY})],
             "bounce": [("renewal.fee.withdrawn", here | {"paymentId": "p", "reason": WHY})],
-            "refund": [("renewal.fee.refunded", here | {"paymentId": "p", "amountMinor": FEES[at], "refundedOn": today, "reason": WHY})],
-            "move": [("standing.transferred", {"fromAssociation": HOME, "toAssociation": OTHER, "on": today})],
-            "undo": [("standing.transferred", {"fromAssociation": OTHER, "toAssociation": HOME, "on": today, "isMistake": True})],
+            "refund": [("renewal.fee.refunded", here | {"paymentId": "p", "amountMinor": fee, "refundedOn": today, "reason": WHY})],
+            "move": [("standing.transferred", {"fromAssociation": HOME, "toAssociation": there, "on": today})],
+            "undo": [("standing.transferred", {"fromAssociation": there, "toAssociation": HOME, "on": today, "isMistake": True})],
             "join": [("person.joined", {"otherPersonId": f"{name}-{1 - record}", "reason": WHY})],
             "erase": [("person.erasure.requested", {"requestedOn": today})]}
         events["pay"] = [event for event in events["renew"] if event[0] == "renewal.fee.paid"]
         for again in "pay", "bounce":
             events["re" + again] = [(kind, data | {"paymentId": "q"}) for kind, data in events[again]]
-        for name_of_fee, amount in ("double", 2 * FEES[at]), ("card", FEES[at] + 120), ("part", 1100):
+        for name_of_fee, amount in ("double", 2 * fee), ("card", fee + 120), ("part", 1100):
             events[name_of_fee] = [(kind, data | {"amountMinor": amount}) for kind, data in events["pay"]]
         events["submit"] = [event for event in events["renew"] if event not in events["pay"]]
         return [cloud_event(f"e{next(KEYS)}", kind, f"person/{name}-{record}", **data) for kind, data in events[verb]]
@@ -213,9 +215,9 @@ def a_renewal_that_an_undo_completes_can_reopen(season):
 def money_that_no_renewal_uses_is_told(season):
     staff = season.staff[HOME]
     # A verb with a + is done to the second record.
-    told = ["pay move", "move pay", "repay renew", "renew repay", "repay renew move", "renew begin+ repay+ join",
+    told = ["pay repay", "pay move", "move pay", "repay renew", "renew repay", "repay renew move", "renew begin+ repay+ join",
             "renew begin+ repay+ move move+ join", "repay begin+ renew+ move move+ join", "double submit", "double repay submit refund", "pay resign"]
-    untold = ["renew move bounce", "pay move refund", "pay move undo", "renew move", "repay renew refund", "repay renew bounce", "pay repay",
+    untold = ["renew move bounce", "pay move refund", "pay move undo", "renew move", "repay renew refund", "repay renew bounce",
               "card submit", "renew resign", "repay renew refund move rebounce"]
     lives = {f"life{number}": verbs for number, verbs in enumerate(untold + told, 70000)}
     season.lives |= dict.fromkeys(lives, Life(HOME, "alike"))
@@ -224,7 +226,8 @@ def money_that_no_renewal_uses_is_told(season):
     listed = [lives[name] for name in sorted(re.findall(r'/people/(life\d+)-0"', staff.get(f"/staff/{HOME}/renewals?list=money-left").html))]
     noted = [verbs for name, verbs in lives.items() if "You hold $30 of theirs" in staff.get(f"/staff/{HOME}/people/{name}-0").text]
     assert listed == noted == told, (listed, noted)
-    sees(staff.get(f"/staff/{HOME}/today"), f"{len(told)} people have paid money that no renewal uses", "2 people have moved away")
+    # The first has yet to renew and has no email address, so Today counts them under that.
+    sees(staff.get(f"/staff/{HOME}/today"), f"{len(told) - 1} people have paid money that no renewal uses", "2 people have moved away")
     sees(staff.get(f"/staff/{HOME}/people/{max(lives)}-0/erase"), "You hold $30 of theirs")
     assert "owe nothing" not in sees(staff.get(f"/staff/{HOME}/people/life70000-0/payment"), "$30").text
     for verb, owed in ("part", "$19"), ("bounce", "$30"):
@@ -265,6 +268,22 @@ def a_lapse_after_the_join_counts_on_its_due_date(season):
     assert [counted[name] for name in stays] == [["start", "lapsed"]] * 2, [counted[name] for name in stays]
 
 
+def move_to_other_dates(season):
+    """Plays each order of a renewal, a move to FAR, and its Undo.  Returns where each person must be active in March."""
+    orders = [order for count in (1, 2, 3) for order in itertools.permutations(("move", "undo", "renew"), count)
+              if [verb for verb in order if verb != "renew"] in (["move"], ["move", "undo"])]
+    right = {}
+    for number, order in enumerate(orders, 40000):
+        name, at = f"life{number}", HOME
+        season.lives[name] = Life(HOME, "alike")
+        season.play([(name, "begin", 0, HOME)])
+        for verb in order:
+            season.play([(name, verb, 0, at if verb == "renew" else FAR)])
+            at = {"move": FAR, "undo": HOME}.get(verb, at)
+        right[name] = [at] * ("renew" in order)
+    return right
+
+
 def main(office):
     lives = [life for second in itertools.product(FEES, SECOND) for life in lives_from(Life(*second))]
     stride = 1 if os.environ.get("ENDORSE_VARIANTS") == "all" else 11
@@ -289,7 +308,10 @@ def main(office):
     money_that_no_renewal_uses_is_told(season)
     money_for_a_renewal_that_was_made_elsewhere_is_told(season)
     a_renewal_that_a_join_completes_is_news_of_that_day(season)
+    right = move_to_other_dates(season)
     a_lapse_after_the_join_counts_on_its_due_date(season)
+    active = season.active()
+    assert {name: [at for at, _ in active[name]] for name in right} == right, ("a renewal was skipped or lost", active, right)
     assert "moved away" not in sees(season.staff[HOME].get(f"/staff/{HOME}/today"), "no renewal uses").text, "that task ends after 90 days"
 
 

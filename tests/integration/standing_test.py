@@ -259,11 +259,12 @@ def main():
         cases = [application(number, PORTAL, "plain", HOME, REGION) for number in (7101, 7103, 7105, 7107, 7109)]
         endorse(system, *cases)
         renewing, sanctioned, leaving, audited, mistaken = (Story(system, portal, case) for case in cases)
-        audited.applied("standing.transferred", association=None, fromAssociation=HOME, toAssociation=ATTESTED,
-                        on=audited.day())
         portal.post(cloud_event("supervisor", "person.endorsement.verified", "person/p-9999", association=HOME,
                                 category="MHS", ageLine="IMH", fromOn="2020-01-01"))
         check_free_first_renewal(renewing)
+        check_free_first_renewal(audited)
+        audited.applied("standing.transferred", association=None, fromAssociation=HOME, toAssociation=ATTESTED,
+                        on=audited.day())
         check_sanction(sanctioned)
         check_corrections(mistaken)
         check_archive(leaving)

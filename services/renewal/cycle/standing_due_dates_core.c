@@ -109,7 +109,7 @@ wf_date standing_renew_by(const struct standing_work *work)
 
 wf_date standing_next_due(const struct standing_work *work, wf_date due)
 {
-    wf_date next = standing_due_after(work->association, due);
+    wf_date next = standing_following_due(work, due);
     /* An extension, or the late period of an imported due date, can pass the next regular one. */
     wf_date until = standing_last_day(work, due);
     while (next <= until && next < work->today)

@@ -88,7 +88,7 @@ struct wf_verdict standing_extend(struct standing_work *work)
     if (until <= (is_late ? standing_last_day : standing_in_time_until)(work, due))
         return standing_refuse(STANDING_BECAUSE_EXTENSION_SHORT);
     wf_date next = standing_due_after(work->association, due);
-    if (next <= standing_grace_end(work, due))
+    if (next <= standing_grace_end(work, due) || next < standing_following_due(work, due))
         next = wf_policy_next_due(standing_edition(work->association, due), next);
     if (until >= next)
         return standing_refuse(STANDING_BECAUSE_EXTENSION_LONG);

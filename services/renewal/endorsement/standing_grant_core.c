@@ -7,14 +7,14 @@
 
 #include <string.h>
 
-/* The first due date of a new endorsement. Skips any that is before today. */
-static wf_date first_due(const struct wf_association *association, wf_date applied_on,
-                         wf_date endorsed_on, wf_date today)
+/* The first due date that the rules give the grant. Skips any that is before today. */
+static wf_date first_due(const struct standing_work *work)
 {
-    wf_date due =
-        wf_policy_first_due(wf_policy_edition(association, endorsed_on), applied_on, endorsed_on);
-    while (due < today)
-        due = standing_due_after(association, due);
+    const struct standing_grant *grant = &work->event->grant;
+    const struct wf_edition *edition = wf_policy_edition(work->association, grant->endorsed_on);
+    wf_date due = wf_policy_first_due(edition, grant->applied_on, grant->endorsed_on);
+    while (due < work->today)
+        due = standing_due_after(work->association, due);
     return due;
 }
 
@@ -57,20 +57,30 @@ static void apply_return(struct standing_work *work, struct standing_designation
     mail->due = due;
 }
 
-static void reset_to_grant(struct standing_designation *one, const struct standing_event *event,
-                           wf_date since)
+/* Begins the term of a grant. It is due on the policy's first date, or on `renewed_until` if that is later. But an
+ * open renewal keeps its date, and the Undo of a transfer restores one, even if the transfer is not on record. */
+static void begin_term(const struct standing_work *work, struct standing_designation *one)
 {
-    *one = (struct standing_designation){.category = event->category, .age_line = event->age_line};
-    one->status = STANDING_IS_ACTIVE;
-    one->since = one->active_since = since;
-    one->applied_on = event->grant.applied_on;
-    one->endorsed_on = event->grant.endorsed_on;
-    one->assumed_start = event->grant.is_start_assumed ? event->grant.endorsed_on : 0;
+    const struct standing_grant *grant = &work->event->grant;
+    wf_date regular = first_due(work), kept = grant->kept.due;
+    one->term.brought = kept != 0 ? kept : grant->renewed_until;
+    /* If another endorsement here is due soon after, one renewal serves both. */
+    if (!work->event->is_undone && regular == work->after->cycle.due && kept != 0 &&
+        kept < regular && regular < standing_following_due(work, kept))
+        kept = regular;
+    one->term.due = kept != 0 ? kept : standing_later(regular, grant->renewed_until);
+    one->is_due_given = one->term.due != regular;
+    one->term.exemptions = one->is_due_given ? grant->kept.exemptions : 0;
+    one->term.hours_from = grant->kept.hours_from != 0 ? grant->kept.hours_from
+                                                       : standing_hours_begin(work, one->term.due);
+    /* An open renewal has its fair days even if it opens later here, or waits behind another. */
+    wf_date until = standing_later(work->today, standing_opens(work, kept)) + STANDING_FAIR_DAYS;
+    if (grant->kept.hours_from != 0 && until > kept && kept != work->after->cycle.due)
+        one->time_brought = until;
 }
 
 /* Overwrites the designation with the dates of the grant, and makes it active, or sanctioned if a sanction is in
- * force. The due date is the policy's first one, or `renewed_until` if that is later. `due_before`, a transfer
- * that comes back, and a return can each replace that date, in this order. */
+ * force. A transfer that comes back, and a return, replace the new term. */
 static void activate(struct standing_work *work, struct standing_designation *one)
 {
     const struct standing_event *event = work->event;
@@ -78,23 +88,15 @@ static void activate(struct standing_work *work, struct standing_designation *on
     bool is_sanctioned = work->after->phase == STANDING_SANCTIONED;
     wf_date since =
         event->grant.active_since != 0 ? event->grant.active_since : event->grant.endorsed_on;
-    reset_to_grant(one, event, since);
+    *one = (struct standing_designation){.category = event->category, .age_line = event->age_line};
+    one->status = STANDING_IS_ACTIVE;
+    one->since = one->active_since = since;
+    one->applied_on = event->grant.applied_on;
+    one->endorsed_on = event->grant.endorsed_on;
+    one->assumed_start = event->grant.is_start_assumed ? event->grant.endorsed_on : 0;
     one->status_over = was.status;
     one->since_over = was.since;
-    one->term.due = first_due(work->association, event->grant.applied_on, event->grant.endorsed_on,
-                              work->today);
-    if (event->grant.renewed_until > one->term.due) {
-        one->term.due = event->grant.renewed_until;
-        one->is_due_given = true;
-    }
-    one->term.brought = event->grant.renewed_until;
-    /* The Undo of a transfer restores the earlier due date, even if the transfer is not on
-     * record. */
-    if (event->grant.due_before != 0) {
-        one->term.due = one->term.brought = event->grant.due_before;
-        one->is_due_given = true;
-    }
-    one->term.hours_from = standing_hours_begin(work, one->term.due);
+    begin_term(work, one);
     if (event->grant.from_association[0] != '\0')
         note_arrival(work, one);
     /* Keep what the designation was here, so that the Undo of a transfer can restore it. */
@@ -159,20 +161,16 @@ static struct wf_verdict take_due(struct standing_work *work, struct standing_de
 static struct wf_verdict keep_older(struct standing_work *work, struct standing_designation *one)
 {
     const struct standing_event *event = work->event;
-    bool is_older = event->grant.endorsed_on < one->endorsed_on;
-    bool is_longer = event->grant.renewed_until > one->term.due;
-    if (!is_older && !is_longer)
-        return wf_ignored();
-    if (is_older) {
-        /* A transfer sets `grant.active_since`, and does not change how long it was active here. */
-        if (event->grant.active_since == 0)
-            one->since = one->active_since = event->grant.endorsed_on;
-        one->endorsed_on = event->grant.endorsed_on;
-        one->applied_on = event->grant.applied_on;
-        one->began_earlier = event->grant.began_earlier;
-        note_application(one, event);
-    }
-    (void)take_due(work, one, event->grant.renewed_until);
+    struct wf_verdict verdict = take_due(work, one, event->grant.renewed_until);
+    if (event->grant.endorsed_on >= one->endorsed_on)
+        return verdict;
+    /* A transfer sets `grant.active_since`, and does not change how long it was active here. */
+    if (event->grant.active_since == 0)
+        one->since = one->active_since = event->grant.endorsed_on;
+    one->endorsed_on = event->grant.endorsed_on;
+    one->applied_on = event->grant.applied_on;
+    one->began_earlier = event->grant.began_earlier;
+    note_application(one, event);
     standing_report(work, one);
     return wf_applied();
 }
@@ -211,7 +209,7 @@ static struct wf_verdict undo_transfer_when_active(struct standing_work *work,
 {
     wf_date due = work->event->grant.renewed_until != 0 ? renewed_meanwhile(work, one->term.due)
                   : standing_is_reopened(one)           ? 0
-                                                        : work->event->grant.due_before;
+                                                        : work->event->grant.kept.due;
     struct wf_verdict verdict = standing_take_start(work, one);
     return take_due(work, one, due).step == WF_APPLIED ? wf_applied() : verdict;
 }
@@ -226,7 +224,7 @@ static bool take_extension(struct standing_work *work, struct standing_designati
         return standing_adopt_extension(work, event->grant.extended_until);
     if (event->grant.active_since == 0 || event->grant.extended_until <= one->term.due)
         return false;
-    one->time_brought = event->grant.extended_until;
+    one->time_brought = standing_later(one->time_brought, event->grant.extended_until);
     standing_report(work, one);
     return true;
 }
@@ -246,8 +244,7 @@ static void approve_again(struct standing_work *work, struct standing_designatio
     own.applied_on = event->grant.applied_on;
     own.began_earlier = own.is_due_given = false;
     memset(&own.moved, 0, sizeof own.moved);
-    own.term = standing_first_term(work, first_due(work->association, event->grant.applied_on,
-                                                   event->grant.endorsed_on, work->today));
+    own.term = standing_first_term(work, first_due(work));
     note_application(&own, event);
     standing_keep_own(work, one, &own);
     one->also.on = event->grant.endorsed_on;

@@ -9,16 +9,13 @@
 
 #include <string.h>
 
-/* The due date that a transfer sends along, or 0 if the new association is to set its own, as for a first
- * renewal with exemptions. If the term came with a transfer, this is the date that it brought, and not a later
- * one that it got here. Otherwise a move to a longer cycle and back would skip renewals. */
-wf_date standing_due_taken_along(const struct wf_association *association,
-                                 const struct standing_designation *one)
+wf_date standing_following_due(const struct standing_work *work, wf_date due)
 {
-    const struct wf_edition *edition = standing_edition(association, one->term.due);
-    if (one->term.brought != 0)
-        return one->term.brought;
-    return standing_first_exemptions(one, edition) != 0 ? 0 : one->term.due;
+    enum { MONTHS_APART = 6 };
+    wf_date next = standing_due_after(work->association, due);
+    bool is_too_soon = next < wf_date_add_months(due, MONTHS_APART) &&
+                       ANY(one, designations, work->after, one->term.brought == due);
+    return is_too_soon ? standing_due_after(work->association, next) : next;
 }
 
 bool standing_has_just_moved(const struct standing_designation *one, wf_date today)
@@ -54,20 +51,16 @@ int32_t standing_sent_back(const struct standing *standing)
                : STANDING_SENT_BACK;
 }
 
-static bool is_renamed(const struct standing_designation *one)
-{
-    return one->moved.category != 0 && !IS_SAME_KIND(&one->moved, one);
-}
-
-/* Whether this transfer undoes the designation's recent arrival, by sending it back where it came from. If this
- * association had the same endorsement active itself, only a transfer that is marked as a mistake is an Undo.
- * Any other is a real move, and takes that endorsement along. */
+/* Whether this transfer undoes the designation's recent arrival, by sending it back where it came from, in the
+ * category that it came in. If this association had the same endorsement active itself, only a transfer that is
+ * marked as a mistake is an Undo. Any other is a real move, and takes that endorsement along. */
 bool standing_goes_back(const struct standing_event *event, const struct standing_designation *one,
                         wf_date today)
 {
     return event->kind == STANDING_ON_TRANSFERRED && has_just_arrived(one, today) &&
            strcmp(one->moved.association, event->transfer.to_association) == 0 &&
-           !is_renamed(one) && (event->is_undone || one->moved.found != STANDING_IS_ACTIVE);
+           (one->moved.category == 0 || IS_SAME_KIND(&one->moved, one)) &&
+           (event->is_undone || one->moved.found != STANDING_IS_ACTIVE);
 }
 
 /* Whether this grant undoes the designation's recent transfer away. The limit is one day longer than the
@@ -194,14 +187,6 @@ static bool send_away(struct standing_work *work, struct standing_designation *o
     return false;
 }
 
-/* Whether any active designation would really move, and not just go back by an Undo. */
-static bool has_real_move(const struct standing_work *work)
-{
-    return !work->event->is_undone && ANY(one, designations, work->after,
-                                          one->status == STANDING_IS_ACTIVE &&
-                                              !standing_goes_back(work->event, one, work->today));
-}
-
 /* Whether an Undo would leave behind something that came with the transfer. */
 static bool would_strand(const struct standing_work *work)
 {
@@ -224,9 +209,7 @@ struct wf_verdict standing_move_away(struct standing_work *work)
         return standing_refuse(STANDING_BECAUSE_SAME_ASSOCIATION);
     if (standing_is_future(work))
         return standing_refuse(STANDING_BECAUSE_DATE_IMPLAUSIBLE);
-    /* After the due date, only an Undo is allowed: any other move would skip that renewal. */
-    if (work->today > standing_in_time_until(work, after->cycle.due) ||
-        (work->today > after->cycle.due && has_real_move(work)))
+    if (work->today > standing_in_time_until(work, after->cycle.due))
         return standing_refuse(STANDING_BECAUSE_OVERDUE);
     /* Staff must settle an audit first. A portal need not, and the audit then moves along. */
     if (after->audit >= STANDING_AUDIT_ASKED && wf_is_staff(event->transfer.mover))

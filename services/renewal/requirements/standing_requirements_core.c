@@ -12,9 +12,10 @@ bool standing_is_open(const struct standing_designation *one, wf_date due)
 unsigned standing_first_exemptions(const struct standing_designation *one,
                                    const struct wf_edition *edition)
 {
-    return one->began_earlier
-               ? 0
-               : wf_policy_first_free(edition, one->applied_on, one->endorsed_on, one->term.due);
+    unsigned own = wf_policy_first_free(edition, one->applied_on, one->endorsed_on, one->term.due);
+    /* A corrected date or a join can show that what a transfer brought is no first renewal. */
+    int32_t brought = one->endorsed_on >= one->term.hours_from ? one->term.exemptions : 0;
+    return one->began_earlier ? 0 : own | (unsigned)brought;
 }
 
 /* WF_NEED_... bits for a missing form, or for the hours that a submitted form is short. */

@@ -166,7 +166,7 @@ static bool read_date(struct reading *reading, const char *word)
     else if (strcmp(word, "moved") == 0)
         event->grant.moved_on = day(follow(reading));
     else if (strcmp(word, "was-due") == 0)
-        event->grant.due_before = day(follow(reading));
+        event->grant.kept.due = day(follow(reading));
     else if (strcmp(word, "never") == 0)
         event->membership.until = event->membership.bought_on = 0;
     else
