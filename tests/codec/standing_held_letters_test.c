@@ -82,6 +82,7 @@ static char *as_it_leaves(bool is_spanish)
     mail = held;
     news_facts_follow_standing(noted, written, false, &mail, &verdict);
     news_present_apply(noted, written, &mail, &verdict);
+    news_present_choose_template(&mail);
     if (verdict.is_dropped || is_spanish)
         return g_strdup(verdict.is_dropped ? "" : effect_value(&mail, "missing-items-es"));
     for (int32_t i = 0; i < mail.argument_count; i++)
@@ -112,6 +113,11 @@ static bool says(const char *text, const char *words)
 #define NEXT_DAY "2026-11-03 comes"
 #define RENEWED UNPAID "2026-11-02 fee renewal 40 p0; "
 #define ON_LEAVE VIRGINIAN "2026-05-01 leave 2026-12-01"
+/* Lapses, and then sends the page in the late period, which ends on January 31. */
+#define LATE_SENDER                                                                                \
+    MICHIGANDER MEMBER "2027-01-05 hours h1 training 15 dei 2026-02-01..2026-09-01; 2027-01-05 "   \
+                       "attest; 2027-01-05 submit FA; "
+#define LAPSED_WAITS LATE_SENDER "2027-01-05 ethics; 2027-01-05 say paid; "
 #define DROPPED "^$"
 
 /* `was` is in the letter as it was written, and no longer when it leaves.  `is` is in it then. */
@@ -177,7 +183,11 @@ static const struct {
     {"standing-lapsed", VIRGINIAN SENT "2027-01-02 comes",
      "2027-01-02 fee renewal 40 on 2026-12-30", "lacks only:\n[^\n]*fee",
      "lacks only:\n- membership"},
+    {"payment-receipt", UNPAID "2026-12-30 fee renewal 25 p1 by-staff; 2026-12-31 comes",
+     "2027-01-01 comes", "not finished|There is still|Please finish", "time to renew ended"},
     /* a wait that is over */
+    {"renewal-unconfirmed", LAPSED_WAITS "2027-01-06 comes", "2027-01-06 deny paid",
+     "does not run out", DROPPED},
     {"renewal-unconfirmed", VIRGINIAN SENT "2026-11-01 say paid member; " NEXT_DAY,
      "2026-11-03 deny paid", "does not lapse", DROPPED},
     {"renewal-unconfirmed", VIRGINIAN SENT "2026-11-01 say paid member; " NEXT_DAY,
@@ -198,6 +208,43 @@ START_LOOP_TEST(a_letter_says_what_is_so_when_it_leaves, 0, G_N_ELEMENTS(rows))
     script_play(rows[_i].meanwhile);
     g_autofree char *is = as_it_leaves(false);
     ck_assert_msg(!says(is, rows[_i].was) && says(is, rows[_i].is), "%s", is);
+}
+END_TEST
+
+/* The letters to someone who has come off the registry, while they wait for the office and after its "no". */
+static const char *const to_the_lapsed[][3] = {
+    {"renewal-unconfirmed", LAPSED_WAITS "2027-01-06 comes",
+     "lapsed on 2027-01-01.*stays inactive.*do so now.*.55 fee.*does not run out.*how to pay"},
+    {"renewal-unconfirmed", LAPSED_WAITS "2027-03-01 readdress",
+     "stays inactive.*do so now.*.55 fee"},
+    {"renewal-waiting",
+     LATE_SENDER "2027-01-05 ethics unknown; 2027-01-05 fee renewal 55; 2027-01-06 comes",
+     "stays inactive[^:]*does not run out"},
+    {"payment-receipt", LAPSED_WAITS "2027-03-01 fee renewal 30 p1 by-staff; 2027-03-02 comes",
+     "due 2026-12-31.*still .25 to pay.*not finished.*remaining .25.*stays inactive"},
+    {"renewal-accepted", LAPSED_WAITS "2027-03-01 fee renewal 55 p1 by-staff", "We received .55"},
+    {"renewal-received", LAPSED_WAITS "2027-01-10 deny paid; 2027-01-11 comes",
+     "add them by 2027-02-09"},
+    {"renewal-received", LAPSED_WAITS "2027-03-01 deny paid; 2027-03-02 comes",
+     "add them by 2027-03-31.*.55 fee"},
+    {"renewal-reminder", LAPSED_WAITS "2027-03-01 deny paid; 2027-03-31 comes",
+     "renewed by 2027-03-31"},
+    {"sanction-withdrawn", LAPSED_WAITS "2027-03-01 sanction; 2027-03-01 no-change sanction",
+     "waits for the coordinator.*.55 fee"},
+    {"sanction-lifted",
+     LATE_SENDER "2027-01-05 ethics; 2027-01-05 say paid; 2027-01-06 sanction; 2027-01-07 lift",
+     "renew late, through"},
+};
+
+START_LOOP_TEST(no_letter_lists_someone_who_has_lapsed_or_turns_their_payment_away, 0,
+                G_N_ELEMENTS(to_the_lapsed))
+{
+    play(to_the_lapsed[_i][1], to_the_lapsed[_i][0]);
+    g_autofree char *text = as_it_leaves(false);
+    ck_assert_msg(says(text, to_the_lapsed[_i][2]) &&
+                      !says(text, "does not lapse|endorsement lapses|comes off|credit|We hold|time "
+                                  "to renew ended|be reinstated|dated by"),
+                  "%s", text);
 }
 END_TEST
 

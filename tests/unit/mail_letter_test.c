@@ -44,6 +44,7 @@ static const struct {
 static const char *mail_from = "office@endorse.example";
 static const char *recipient = "";
 static bool has_own_pages;
+static struct wf_paying paying;
 static struct news_verdict news;
 static struct wf_materials ethics;
 static struct mail_templates *shipped;
@@ -92,6 +93,7 @@ static char *message_of(const struct effect *effect, const char *keys, const cha
                                  .news = news};
     mail_look_standard(&courier, &effect->mail, &look);
     look.branding.has_own_pages = has_own_pages;
+    look.branding.paying = paying;
     ck_assert(mail_letter_write(&courier, &letter, &message));
     GString *unwrapped = g_string_new(wf_buffer_string(&message));
     (void)g_string_replace(unwrapped, "=\r\n", "", 0);
@@ -264,6 +266,25 @@ START_LOOP_TEST(every_letter_leads_somewhere, 0, 2 * G_N_ELEMENTS(rows))
                   has_link ? "is no exception any more" : "has no link");
     ck_assert_msg(g_regex_match_simple("https://|Pat Example[^\r]+555-0100", without, 0, 0),
                   "%s (%s) leads nowhere without a portal", name, language);
+}
+END_TEST
+
+START_LOOP_TEST(no_letter_says_how_to_pay_or_join_once_that_cannot_count, 0, 4)
+{
+    static struct effect effect;
+    bool is_closed = _i % 2;
+    effect = thanks;
+    strcpy(effect.mail.template_name, _i / 2 ? "payment-receipt" : "renewal-received");
+    add_argument(&effect, "missing-items", "- the $40 renewal fee\n- current membership");
+    add_argument(&effect, "owes-fee", "yes");
+    add_argument(&effect, "unsent", "yes");
+    add_argument(&effect, "closed-on", is_closed ? "2026-12-31" : "");
+    paying = (struct wf_paying){.text = "Mail a check.", .join_link = "https://w.example/join"};
+    g_autofree char *message = message_of(&effect, "", NULL);
+    paying = (struct wf_paying){0};
+    ck_assert_int_eq(!strstr(message, "How to pay"), is_closed);
+    ck_assert_int_eq(!strstr(message, "How to join"), is_closed);
+    ck_assert_int_eq(!strstr(message, "one click"), is_closed);
 }
 END_TEST
 

@@ -423,12 +423,19 @@ static void write_how_to_pay(const char *before, const struct mail_look *look, c
         wf_buffer_format(out, "\n%s", paying->link);
 }
 
+/* Whether the argument lists what the reader can still do.  Once the time to renew has ended, a payment or a membership
+ * of today would not count. */
+static bool is_open_list(const struct mail_filled *filled, const char *argument)
+{
+    return g_str_has_prefix(argument, "missing") && !effect_has_value(&filled->mail, "closed-on");
+}
+
 /* Appends how to pay to the list of what is missing, so that an association's own texts have it
  * too. */
 static void add_how_to_pay(const struct courier *courier, const struct mail_look *look,
                            struct mail_filled *filled, const char *argument)
 {
-    if (effect_value(&filled->mail, "owes-fee") && g_str_has_prefix(argument, "missing"))
+    if (effect_value(&filled->mail, "owes-fee") && is_open_list(filled, argument))
         write_how_to_pay("\n\n", look, page_with_cards(courier, look, filled),
                          &filled->texts[filled->count]);
 }
@@ -437,7 +444,7 @@ static void add_how_to_pay(const struct courier *courier, const struct mail_look
 static void add_sending(const struct mail_look *look, struct mail_filled *filled,
                         const char *argument)
 {
-    if (effect_value(&filled->mail, "unsent") && g_str_has_prefix(argument, "missing") &&
+    if (effect_value(&filled->mail, "unsent") && is_open_list(filled, argument) &&
         !look->branding.contact.renewal_url[0])
         wf_buffer_format(&filled->texts[filled->count], "- %s\n",
                          wf_in(look->locale, TEXT_SEND_RENEWAL));
@@ -448,8 +455,7 @@ static void add_how_to_join(const struct mail_look *look, struct mail_filled *fi
                             const struct effect_argument *argument)
 {
     const char *link = look->branding.paying.join_link;
-    if (link[0] && g_str_has_prefix(argument->name, "missing") &&
-        strstr(argument->value, "membership"))
+    if (link[0] && is_open_list(filled, argument->name) && strstr(argument->value, "membership"))
         wf_buffer_format(&filled->texts[filled->count], "\n\n%s\n%s",
                          wf_in(look->locale, TEXT_HOW_TO_JOIN), link);
 }
@@ -576,7 +582,8 @@ struct mail_filled *mail_letter_fill(const struct courier *courier,
 #undef MAIL_VALUE
     write_values(courier, letter, filled->texts);
     write_returned_check(letter, &filled->texts[VALUE_RETURNED_CHECK]);
-    if (effect_value(&filled->mail, "owes-fee") || effect_value(&filled->mail, "owed"))
+    if ((effect_value(&filled->mail, "owes-fee") && is_open_list(filled, "missing")) ||
+        effect_value(&filled->mail, "owed"))
         write_how_to_pay("", look, "", &filled->texts[VALUE_HOW_TO_PAY]);
     add_arguments(courier, letter, filled);
     for (size_t i = 0; i < filled->count; i++)

@@ -291,6 +291,7 @@ int effect_news_judge(struct courier *courier, const char *id, struct effect *ef
     wf_time written = MIN(effect->asked ? effect->asked : WF_NEVER, effect->requested);
     *verdict = (struct news_verdict){0};
     int result = judge(courier, id, effect, written, verdict, error);
+    news_present_choose_template(&effect->mail);
     verdict->is_old = now - written >= WF_DAY;
     verdict->missed_on = news_date_missed(&effect->mail, day_of(courier, effect, written),
                                           day_of(courier, effect, now));

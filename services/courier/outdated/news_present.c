@@ -12,13 +12,26 @@
 
 static const char *const of_account[] = {"credit", "unused",     "undecided",
                                          "owed",   "noticed-on", NULL};
-static const char *const of_list[] = {
-    "needs",      "missing-items", "missing-items-es", "late-fee",  "credit-used", "unfinished-on",
-    "waiting-on", "finish-by",     "listed-until",     "closed-on", NULL};
+static const char *const of_list[] = {"needs",        "missing-items",   "missing-items-es",
+                                      "late-fee",     "credit-used",     "unfinished-on",
+                                      "waiting-on",   "late-waiting-on", "finish-by",
+                                      "listed-until", "closed-on",       NULL};
 
 static bool is_letter(const struct effect_mail *mail, const char *name)
 {
     return strcmp(mail->template_name, name) == 0;
+}
+
+static bool announces_wait(const struct effect_mail *mail)
+{
+    return is_letter(mail, "renewal-waiting") || is_letter(mail, "renewal-unconfirmed");
+}
+
+/* That takes another template, because an association's own wording would still say "does not lapse". */
+void news_present_choose_template(struct effect_mail *mail)
+{
+    if (announces_wait(mail) && effect_has_value(mail, "lapsed_on"))
+        (void)g_strlcpy(mail->template_name, "renewal-late-waiting", sizeof mail->template_name);
 }
 
 /* A deadline that waits for the letter is left to news_facts.c. */
@@ -62,13 +75,17 @@ static void follow_account(struct effect_mail *mail, const json_t *account)
 /* A letter is dropped if all that it asks for is in, or if the wait that it announces is over. */
 static void follow_list(struct effect_mail *mail, const json_t *part, struct news_verdict *verdict)
 {
-    if (is_letter(mail, "renewal-waiting") || is_letter(mail, "renewal-unconfirmed"))
-        verdict->is_dropped |= !json_object_get(part, "waiting-on");
+    if (announces_wait(mail))
+        verdict->is_dropped |= !json_object_get(
+            part, effect_has_value(mail, "lapsed_on") ? "late-waiting-on" : "waiting-on");
     if (effect_has_value(mail, "missing-items")) {
         verdict->is_dropped |= !json_object_get(part, "missing-items") && news_only_asks(mail);
         effect_set_value(mail, "owes-fee", wf_text_in(part, "owes-fee"));
         effect_set_value(mail, "unsent", wf_text_in(part, "unsent"));
     }
+    /* A receipt must not go on asking once the time to renew has ended. */
+    if (effect_has_value(mail, "unfinished-on"))
+        effect_set_value(mail, "closed-on", wf_text_in(part, "closed-on"));
     follow(mail, of_list, part);
 }
 

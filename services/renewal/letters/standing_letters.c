@@ -165,12 +165,19 @@ static void put_late_fee(struct letter *letter, bool lists_fee)
                   standing_late_fee(VIEW_OF(at), mail->cycle_due));
 }
 
-static void fill_unconfirmed(struct letter *letter)
+/* With `lapsed_on`, the courier takes a text that does not say "does not lapse". */
+static void fill_waiting(struct letter *letter)
 {
-    wf_date finish_by = standing_owing_for(letter->at, letter->mail->cycle_due).finish_by;
-    put_date(letter, "finish-by", finish_by);
-    put_late_fee(letter, put_items(letter, letter->mail) && finish_by != 0 &&
-                             finish_by < letter->mail->until);
+    struct standing_owing owing = standing_owing_for(letter->at, letter->first->term.due);
+    if (letter->first->overdue)
+        put_date(letter, "lapsed_on", letter->first->since);
+    if (letter->mail->template == STANDING_MAIL_WAITING) {
+        put_date(letter, "list-of", letter->first->term.due);
+        return;
+    }
+    put_date(letter, "finish-by", owing.finish_by);
+    put_late_fee(letter, put_items(letter, letter->mail) && owing.finish_by != 0 &&
+                             owing.finish_by < letter->mail->until);
 }
 
 static void fill_open(struct letter *letter)
@@ -371,8 +378,8 @@ static bool put_progress(struct letter *letter, struct standing_owing owing)
 {
     const struct standing_mail *needs = &owing.renewal;
     wf_date today = letter->at->today;
-    if (owing.is_waiting)
-        put_date(letter, "waiting-on", today);
+    if (standing_awaits_office(VIEW_OF(letter->at), needs->cycle_due))
+        put_date(letter, owing.has_lapsed ? "late-waiting-on" : "waiting-on", today);
     if (needs->missing == 0 && (owing.lacks & (WF_NEED_FEE | WF_NEED_MEMBERSHIP)) == 0) {
         put_date(letter, "list-of", needs->cycle_due);
         return false;
@@ -482,9 +489,11 @@ static bool put_missed(struct letter *letter)
     if (due == 0)
         return false;
     struct standing_mail missed = standing_needs_by(at->policy, at->standing, due, at->today);
-    if ((missed.designations & letter->mail->designations) == 0 || missed.missing == 0)
+    bool is_waiting = standing_awaits_office(VIEW_OF(at), due);
+    if ((missed.designations & letter->mail->designations) == 0 ||
+        (missed.missing == 0 && !is_waiting))
         return false;
-    if (at->today > missed.until) {
+    if (at->today > missed.until && !is_waiting) {
         put_date(letter, "missed-until", missed.until);
         if ((missed.missing & WF_NEED_SUBMISSION) == 0) {
             (void)put_lines(letter, "missed-items", &missed, NULL, NULL);
@@ -494,7 +503,8 @@ static bool put_missed(struct letter *letter)
     }
     put_categories(letter, "not-covered",
                    letter->mail->designations & ~(unsigned)missed.designations);
-    put_date(letter, "late-until", missed.until);
+    put_date(letter, is_waiting ? "late-waiting-on" : "late-until",
+             is_waiting ? at->today : missed.until);
     put_items(letter, &missed);
     return true;
 }
