@@ -35,11 +35,19 @@ def check_command_waits(system):
         assert command.wait() == 0, command.stderr.read()
 
 
-def check_many_people(system):
-    system.add_portal("MA", ASSOCIATION)
+def search_after_many(system, first):
+    """wait_quiet() would make intake load the people, so this waits only until they are stored."""
     system.doors.publish("MA", [cloud_event("name", "person.name.changed", f"person/P-{number}", displayName="Avery Invented")
-                                for number in range(PEOPLE)])
-    assert re.fullmatch(f"({PROGRESS.format('people')}\n)+", find_someone(system))
+                                for number in range(first, first + PEOPLE)])
+    wait_until("the people", lambda: system.doors.ctl("status", may_fail=True)["waiting"] == 0)
+    return find_someone(system)
+
+
+def check_many_people(system):
+    """Intake also loads new people by itself, once a minute, so a search may come too late to see it."""
+    system.add_portal("MA", ASSOCIATION)
+    said = search_after_many(system, 0) or search_after_many(system, PEOPLE) or search_after_many(system, 2 * PEOPLE)
+    assert re.fullmatch(f"({PROGRESS.format('people')}\n)+", said), said
     assert find_someone(system) == ""
 
 
