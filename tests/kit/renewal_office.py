@@ -88,12 +88,13 @@ def figures_of(member, path):
 
 
 class Office:
-    def __init__(self, system, relay, year=None):
+    def __init__(self, system, relay, year=None, association=ASSOCIATION):
         self.system, self.relay, self.workspace = system, relay, Workspace(system)
+        self.base = f"/staff/{association}"
         self.year = year or system.doors.today().year + 1
         self.due = f"{self.year}-12-31"
         self.go_to(self.year, 10, 10)
-        self.robin = self.workspace.add("coordinator", ASSOCIATION)
+        self.robin = self.workspace.add("coordinator", association)
 
     def advance(self, span):
         self.system.doors.ctl("clock", "advance", span)
@@ -114,7 +115,7 @@ class Office:
         self.advance(f"{span.seconds // 60 + 1}m")
 
     def get(self, path):
-        return self.robin.get(BASE + path)
+        return self.robin.get(self.base + path)
 
     def row(self, name, endorsement="IFA", email=None):
         return [name, email_of(name) if email is None else email, endorsement, "2019-05-20", self.due]
@@ -135,7 +136,7 @@ class Office:
         return self.robin.get(progress.path)
 
     def search(self, words):
-        return self.robin.send(BASE + "/people", {"find": words})
+        return self.robin.send(self.base + "/people", {"find": words})
 
     def person(self, name):
         return self.search(name).found(name)
@@ -152,6 +153,6 @@ class Office:
 
 
 @contextlib.contextmanager
-def open_office():
+def open_office(association=ASSOCIATION):
     with contextlib.closing(Relay()) as relay, System(settings=relay.settings()) as system:
-        yield Office(system, relay)
+        yield Office(system, relay, association=association)

@@ -69,6 +69,7 @@ static bool is_of_renewal(const json_t *renewal, const json_t *row)
 
 /* Marks how an endorsement that is not active can become active again.  Only the first way that applies is shown,
  * because each has its own fee:
+ *   is_with_office  Its late renewal waits only for the office.
  *   lateOn          It can still be renewed late, which leaves no break and costs the least.
  *   is_requested    A return has been requested.
  *   has_applied     An application for it is open.
@@ -87,13 +88,14 @@ static void add_way_back(struct visit *visit, const json_t *renewal, json_t *row
     }
     if (status == STATUS(ACTIVE) || status >= STATUS(ARCHIVED))
         return;
-    wf_date last = (wf_date)wf_number_in(renewal, "lastDay");
+    wf_date last = (wf_date)wf_number_in(renewal, "finishBy");
     bool may_return = status == STATUS(LAPSED) || is_marked(renewal, row, "isLifted");
     bool is_offered = wf_policy_offers(visit->edition, (int)wf_number_in(row, "category"),
                                        (int)wf_number_in(row, "age_line"));
     wf_put_flag(row, "has_way_back", true);
-    if (may_return && !wf_flag_in(renewal, "isReturn") && last >= visit->today &&
-        is_of_renewal(renewal, row))
+    if (is_of_renewal(renewal, row) && wf_flag_in(renewal, "isWaiting"))
+        wf_put_flag(row, "is_with_office", true);
+    else if (is_of_renewal(renewal, row) && may_return && last != 0)
         wf_put_text(row, "lateOn", apply_iso(visit, last));
     else if (wf_flag_in(renewal, "isReturn") && !wf_flag_in(renewal, "lacksForm"))
         wf_put_flag(row, "is_requested", true);

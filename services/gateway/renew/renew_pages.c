@@ -1,6 +1,7 @@
 /* Draws the overview that a renewal link opens, and the form that asks for such a link.  renew_routes.c has already
  * read the person and their "standing": renewal's JSON about their endorsements at one association.  Its "needs"
- * give, for each requirement, what is needed and what the person has.  Each put_ function turns one part of that
+ * give, for each requirement, what is needed and what the person has.  The amount, the last day, and the next step
+ * are renewal's too (standing_owing.h).  Each put_ function turns one part of that
  * into members of the template's model.  A "return" makes a lapsed endorsement active again, and a "notice" makes
  * the deadline wait until the office has confirmed a fee or a membership. */
 #include "renew.h"
@@ -36,14 +37,10 @@ bool renew_can_sign_code(const struct renewal *renewal)
            gateway_text_to_sign(renewal->page, WF_MATERIAL_ETHICS);
 }
 
-/* Whether the renewal cannot go on until the page is sent.  A signature that the office is checking may be replaced,
- * but need not be. */
-static bool must_send(const struct renewal *renewal)
+static bool has_boxes(const struct renewal *renewal)
 {
-    const json_t *standing = renewal->standing;
-    return wf_flag_in(standing, "lacksForm") || wf_flag_in(standing, "needsNotice") ||
-           renew_lacks(renewal, "no-sanction") ||
-           (renew_can_sign_code(renewal) && wf_number_in(standing, "doubtedSince") == 0);
+    return wf_flag_in(renewal->standing, "lacksForm") || renew_can_sign_code(renewal) ||
+           renew_lacks(renewal, "no-sanction");
 }
 
 /* After the office's "no", the deadline waits for no new notice, but the office hears of one at once. */
@@ -55,8 +52,7 @@ static bool takes_notice(const struct renewal *renewal)
 
 bool renew_can_send(const struct renewal *renewal)
 {
-    return is_open(renewal) &&
-           (must_send(renewal) || takes_notice(renewal) || renew_can_sign_code(renewal));
+    return is_open(renewal) && (has_boxes(renewal) || takes_notice(renewal));
 }
 
 bool renew_can_correct(const struct renewal *renewal)
@@ -96,40 +92,38 @@ static void show(struct renewal *renewal, const char *name, json_t *model)
 
 /* ---- what is owed ---- */
 
+/* "" for nothing. */
+static void put_money(const struct renewal *renewal, json_t *model, const char *name, int64_t minor)
+{
+    const char *currency = gateway_edition(renewal->page->gateway, renewal->association)->currency;
+    wf_put_text(model, name, minor > 0 ? wf_money(renewal->page->web.locale, currency, minor) : "");
+}
+
 static void put_need(const struct renewal *renewal, json_t *model, const char *name,
                      const char *requirement)
 {
-    const json_t *need = need_of(renewal, requirement);
-    int64_t missing = wf_number_in(need, "needed") - wf_number_in(need, "have");
-    const char *currency = gateway_edition(renewal->page->gateway, renewal->association)->currency;
-    if (need)
-        wf_put(
-            model, name,
-            json_pack("{s:b s:s}", "is_met", missing <= 0, "amount",
-                      missing > 0 ? wf_money(renewal->page->web.locale, currency, missing) : ""));
+    if (need_of(renewal, requirement))
+        wf_put(model, name, json_pack("{s:b}", "is_met", !renew_lacks(renewal, requirement)));
 }
 
-static void put_account_amount(const struct renewal *renewal, json_t *model, const char *name,
-                               const char *member)
+static void put_account(const struct renewal *renewal, json_t *model)
 {
-    int64_t minor = wf_number_in(json_object_get(renewal->standing, "account"), member);
-    const char *currency = gateway_edition(renewal->page->gateway, renewal->association)->currency;
-    wf_put_text(model, name, minor > 0 ? wf_money(renewal->page->web.locale, currency, minor) : "");
+    const json_t *account = json_object_get(renewal->standing, "account"),
+                 *check = json_object_get(renewal->standing, "returnedCheck");
+    put_money(renewal, model, "amount", wf_number_in(renewal->standing, "feeMinor"));
+    put_money(renewal, model, "credit", wf_number_in(account, "creditMinor"));
+    put_money(renewal, model, "debt", wf_number_in(account, "debtMinor"));
+    put_money(renewal, model, "check_amount", wf_number_in(check, "amount"));
+    put_day(renewal, model, "check_day", wf_number_in(check, "on"));
 }
 
 /* Returns a list of one fee: what an open renewal or return still lacks, plus any debt.  It goes to the account as
  * one payment, and the account divides it among its charges. */
 json_t *renew_fees_owed(const struct renewal *renewal)
 {
-    const json_t *need = need_of(renewal, "renewal-fee");
-    /* While a notice waits past the last day, the account would refuse a card payment dated today. */
-    bool is_too_late = wf_flag_in(json_object_get(renewal->standing, "feeNotice"), "holds") &&
-                       wf_number_in(renewal->standing, "lastDay") < renewal->today;
-    int64_t fee = is_open(renewal) && !is_too_late
-                      ? MAX(wf_number_in(need, "needed") - wf_number_in(need, "have"), 0)
-                      : 0,
+    int64_t total = wf_number_in(renewal->standing, "toPayMinor"),
             debt = wf_required_number(json_object_get(renewal->standing, "account"), "debtMinor");
-    bool is_return = fee > 0 && wf_flag_in(renewal->standing, "isReturn");
+    bool is_return = total > debt && wf_flag_in(renewal->standing, "isReturn");
     const char *name = debt > 0    ? TEXT_RENEW_FEE_WITH_DEBT
                        : is_return ? TEXT_RENEW_FEE_RETURN
                        : wf_number_in(renewal->standing, "due") < renewal->today
@@ -137,7 +131,7 @@ json_t *renew_fees_owed(const struct renewal *renewal)
                            : TEXT_RENEW_FEE;
     return page_keep(renewal->page,
                      json_pack("[o]", pay_fee(is_return ? "FEE_REINSTATEMENT" : "FEE_RENEWAL",
-                                              wf_in(renewal->page->web.locale, name), fee + debt)));
+                                              wf_in(renewal->page->web.locale, name), total)));
 }
 
 json_t *renew_card_fees(const struct renewal *renewal)
@@ -152,11 +146,9 @@ static void put_paying(const struct renewal *renewal, json_t *model)
         &gateway_branding(renewal->page->gateway, renewal->association)->paying;
     g_auto(GStrv) texts = g_strsplit(paying->text, "\n", 0);
     const json_t *by_card = renew_card_fees(renewal);
-    const char *currency = gateway_edition(renewal->page->gateway, renewal->association)->currency;
     bool has_other_way =
         renew_lacks(renewal, "renewal-fee") && (paying->text[0] || paying->link[0]);
-    wf_put_text(model, "by_card",
-                by_card ? wf_money(renewal->page->web.locale, currency, pay_total(by_card)) : "");
+    put_money(renewal, model, "by_card", by_card ? pay_total(by_card) : 0);
     wf_put(model, "invoice",
            invoice_offer(renewal->page, renew_person(renewal), wf_text_in(renewal->person, "name"),
                          "", renew_fees_owed(renewal)));
@@ -193,14 +185,14 @@ static void put_notices(const struct renewal *renewal, json_t *model)
              put_notice(renewal, model, "membership", json_object_get(standing, "memberNotice"));
     wf_put_flag(model, "notice_waits", fee_waits || member_waits);
     wf_put_flag(model, "takes_notice", takes_notice(renewal));
+    wf_put_flag(model, "needs_notice", wf_flag_in(standing, "needsNotice"));
     wf_put_text(model, "join_link",
                 gateway_branding(renewal->page->gateway, renewal->association)->paying.join_link);
 }
 
-/* Adds a row for each requirement of hours that applies, and "lacks_training" if that is among what is short.  Figures in other units than hundredths of an hour are
- * scaled by 100 for wf_hundredths().  "is_short" ignores missing supervision while the standing has
- * "supervisionWaits", and is never set if it has "isAttested".  Returns it. */
-static bool put_hours_needed(const struct renewal *renewal, json_t *model)
+/* Adds a row for each requirement of hours that applies, and "lacks_training" if that is among what is short.  Figures
+ * in other units than hundredths of an hour are scaled by 100 for wf_hundredths(). */
+static void put_hours_needed(const struct renewal *renewal, json_t *model)
 {
     const struct wf_value rules[] = {{"training", TEXT_RENEW_ALL_TRAINING},
                                      {"training-diversity", import_topic_name(IMPORT_DIVERSITY)},
@@ -208,7 +200,7 @@ static bool put_hours_needed(const struct renewal *renewal, json_t *model)
                                      {"rsc", import_topic_name(IMPORT_SUPERVISION)},
                                      {"rsc-months", TEXT_RENEW_MONTHS}};
     json_t *rows = json_array();
-    bool is_short = false, lacks_training = false;
+    bool lacks_training = false, provider_waits = false;
     for (size_t i = 0; i < G_N_ELEMENTS(rules); i++) {
         const json_t *need = need_of(renewal, rules[i].name);
         bool is_hours = strcmp(wf_text_in(need, "unit"), "hour-hundredths") == 0;
@@ -216,9 +208,8 @@ static bool put_hours_needed(const struct renewal *renewal, json_t *model)
         int64_t have = MIN(wf_number_in(need, "have"), wf_number_in(need, "needed"));
         bool is_provider = strcmp(wf_text_in(need, "unit"), "yes") == 0;
         bool is_rsc = g_str_has_prefix(rules[i].name, "rsc"),
-             lacks = renew_lacks(renewal, rules[i].name),
-             waits = lacks && is_rsc && wf_flag_in(renewal->standing, "supervisionWaits");
-        is_short |= lacks && !waits;
+             lacks = renew_lacks(renewal, rules[i].name), waits = wf_flag_in(need, "waits");
+        provider_waits |= waits;
         lacks_training |= lacks && !is_rsc;
         if (need)
             wf_append(rows, json_pack("{s:s s:s s:s s:b s:b}", "label",
@@ -230,9 +221,7 @@ static bool put_hours_needed(const struct renewal *renewal, json_t *model)
     }
     wf_put(model, "hours_needed", rows);
     wf_put_flag(model, "lacks_training", lacks_training);
-    is_short &= !wf_flag_in(renewal->standing, "isAttested");
-    wf_put_flag(model, "is_short", is_short);
-    return is_short;
+    wf_put_flag(model, "provider_waits", provider_waits);
 }
 
 static void put_endorsements(const struct renewal *renewal, json_t *model)
@@ -262,9 +251,7 @@ static void put_signing(const struct renewal *renewal, json_t *model)
     wf_put_flag(model, "awaits_code", !code && renew_lacks(renewal, "code-of-ethics"));
     wf_put_flag(model, "can_send", renew_can_send(renewal));
     wf_put_flag(model, "can_correct", renew_can_correct(renewal));
-    wf_put_flag(model, "has_boxes",
-                wf_flag_in(renewal->standing, "lacksForm") || renew_can_sign_code(renewal) ||
-                    renew_lacks(renewal, "no-sanction"));
+    wf_put_flag(model, "has_boxes", has_boxes(renewal));
     wf_put_flag(model, "lacks_form", wf_flag_in(renewal->standing, "lacksForm"));
     wf_put_flag(model, "lacks_ethics", renew_can_sign_code(renewal));
     wf_put_flag(model, "lacks_statement", renew_lacks(renewal, "no-sanction"));
@@ -278,11 +265,8 @@ static void put_dates(const struct renewal *renewal, json_t *model)
     int64_t due = wf_number_in(renewal->standing, "due"),
             opens = wf_number_in(renewal->standing, "opensOn");
     put_day(renewal, model, "due", due);
-    put_day(renewal, model, "late_until",
-            due < renewal->today ? wf_number_in(renewal->standing, "lastDay") : 0);
-    /* A renewal can stay open past its last day, as while an import waits for its release. */
-    int64_t last_day = wf_number_in(renewal->standing, "lastDay");
-    wf_put_flag(model, "has_no_deadline", last_day != 0 && last_day < renewal->today);
+    put_day(renewal, model, due < renewal->today ? "late_until" : "finish_by",
+            wf_number_in(renewal->standing, "finishBy"));
     put_day(renewal, model, "missed_until", wf_number_in(renewal->standing, "missedUntil"));
     put_day(renewal, model, "opens", opens > renewal->today ? opens : 0);
     put_day(renewal, model, "hours_from", wf_number_in(renewal->standing, "hoursFrom"));
@@ -308,23 +292,13 @@ static void put_applying(const struct renewal *renewal, json_t *model)
     wf_put(model, "applying", applying);
 }
 
-/* Sets one flag "next_...", for the step that the page opens with. */
-static void put_next_step(const struct renewal *renewal, json_t *model, bool is_short)
+/* Sets one flag "next_...", for the step that the page opens with.  Paying and joining share a section. */
+static void put_next_step(const struct renewal *renewal, json_t *model)
 {
-    bool lacks_fee = renew_lacks(renewal, "renewal-fee"),
-         lacks_membership = renew_lacks(renewal, "membership");
-    const char *step = "next_nothing";
-    if (is_short)
-        step = "next_hours";
-    else if (must_send(renewal))
-        step = "next_send";
-    else if (lacks_fee || lacks_membership ||
-             wf_number_in(json_object_get(renewal->standing, "account"), "debtMinor") > 0)
-        step = "next_owed";
-    else if (renew_lacks(renewal, "audit"))
-        step = "next_audit";
-    wf_put_flag(model, "next_pays", lacks_fee);
-    wf_put_flag(model, step, is_open(renewal));
+    const char *step = wf_text_in(renewal->standing, "next");
+    bool is_owed = strcmp(step, "pay") == 0 || strcmp(step, "join") == 0;
+    wf_put_flag(model, page_format(renewal->page, "next_%s", is_owed ? "owed" : step),
+                is_open(renewal));
 }
 
 void renew_show_overview(struct renewal *renewal)
@@ -340,7 +314,8 @@ void renew_show_overview(struct renewal *renewal)
         json_pack("{s:s s:b s:b s:b s:b}", "name", wf_text_in(renewal->person, "name"), "is_open",
                   is_open(renewal), "is_return", wf_flag_in(renewal->standing, "isReturn"),
                   "is_attested", wf_flag_in(renewal->standing, "isAttested"), done, true);
-    wf_put_flag(model, "is_paused", wf_flag_in(renewal->standing, "isPaused"));
+    wf_put_flag(model, "is_waiting", wf_flag_in(renewal->standing, "isWaiting"));
+    wf_put_flag(model, "has_lapsed", wf_flag_in(renewal->standing, "hasLapsed"));
     wf_put_flag(model, "signature_waits", wf_number_in(renewal->standing, "doubtedSince") != 0);
     wf_put_flag(model, "has_applied", renewal->has_applied);
     if (gateway_branding(renewal->page->gateway, renewal->association)->has_own_pages)
@@ -348,22 +323,21 @@ void renew_show_overview(struct renewal *renewal)
     put_dates(renewal, model);
     put_endorsements(renewal, model);
     put_applying(renewal, model);
-    bool is_short = put_hours_needed(renewal, model);
+    put_hours_needed(renewal, model);
     wf_put_flag(model, "has_period",
                 renew_hours_from(renewal) != 0 && renew_hours_from(renewal) <= renewal->today);
     wf_put(model, "lists", renew_lists(renewal));
     put_signing(renewal, model);
     put_need(renewal, model, "fee", "renewal-fee");
     put_paying(renewal, model);
-    put_account_amount(renewal, model, "credit", "creditMinor");
-    put_account_amount(renewal, model, "debt", "debtMinor");
+    put_account(renewal, model);
     put_need(renewal, model, "membership", "membership");
     put_need(renewal, model, "audit", "audit");
     put_notices(renewal, model);
     wf_put_flag(model, "has_confirmations",
                 need_of(renewal, "renewal-fee") || need_of(renewal, "membership") ||
                     need_of(renewal, "audit"));
-    put_next_step(renewal, model, is_short);
+    put_next_step(renewal, model);
     show(renewal, "renew.html", model);
 }
 

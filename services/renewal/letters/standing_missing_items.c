@@ -3,8 +3,8 @@
  * each requirement, and turn each gap into one item of a struct standing_items. A list has a language, and translate()
  * translates a text into it. standing_items_format() makes a sentence or lines of the list, and frees it. The last
  * section words a single requirement. No text here has a person's name, since the courier adds those. */
+#include "standing_owing.h"
 #include "standing_rules.h"
-#include "standing_service.h"
 
 #include "wf_category_names.h"
 #include "wf_format_text.h"
@@ -365,6 +365,22 @@ struct standing_items standing_letter_items(const struct standing_case *at,
                                             const struct standing_mail *about, const char *language)
 {
     return list_renewal(at, about, 0, language);
+}
+
+struct standing_items standing_awaited_items(const struct standing_case *at,
+                                             const struct standing_owing *owing)
+{
+    const char *currency = wf_policy_edition(at->association, at->today)->currency;
+    struct standing_items items = {0};
+    list_text(&items, owing->awaited & WF_NEED_ETHICS, TEXT_CLAIM_SIGNATURE);
+    list_text(&items, owing->awaited & WF_NEED_RSC, TEXT_CLAIM_PROVIDER);
+    if ((owing->awaited & WF_NEED_FEE) != 0)
+        wf_format_text(add_item(&items),
+                       owing->kind == OWED_RENEWAL && owing->fee_minor > 0 ? TEXT_CLAIM_AMOUNT
+                                                                           : TEXT_CLAIM_FEE,
+                       {"amount", wf_money(at->association->locale, currency, owing->fee_minor)});
+    list_text(&items, owing->awaited & WF_NEED_MEMBERSHIP, TEXT_CLAIM_MEMBERSHIP);
+    return items;
 }
 
 /* A request cannot bring back one endorsement while another is active. */

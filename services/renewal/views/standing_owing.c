@@ -45,8 +45,7 @@ static void note_renewal(const struct standing_case *at, wf_date due, struct sta
         (owing->lacks != 0 || standing_is_unreleased(at->standing)))
         owing->kind = OWED_RENEWAL;
     owing->fee_minor = standing_owed_for(at, due);
-    owing->is_waiting =
-        due == at->standing->cycle.due && standing_is_paused(at->policy, at->standing);
+    owing->is_waiting = standing_awaits_office(VIEW_OF(at), due);
     if (!owing->is_waiting && renewal->until > renewal->due && renewal->until >= at->today)
         owing->late_until = renewal->until;
     owing->finish_by = at->today <= renewal->due ? renewal->due : owing->late_until;

@@ -28,5 +28,8 @@ struct standing_owing {
 struct standing_owing standing_owing(const struct standing_case *at);
 /* The same for the renewal due on `due`, which may be a missed one or lie ahead. */
 struct standing_owing standing_owing_for(const struct standing_case *at, wf_date due);
+/* What the office has yet to confirm, in words that follow "their". */
+struct standing_items standing_awaited_items(const struct standing_case *at,
+                                             const struct standing_owing *owing);
 
 #endif

@@ -31,13 +31,12 @@ struct showing {
     wf_time now;
     struct standing_summary summary;
     struct standing_work work;
-    struct standing_mail needs; /* of the renewal at summary.due */
+    const struct standing_owing *owing; /* the summary's */
     wf_date missed_due;
     /* Not in lists: that renewal and its first designation, or else the way back. */
     Endorse__V1__Judgement *judgement;
     struct standing_statement *statement;
     int32_t first;
-    bool is_return, is_by_application;
 };
 
 static const struct {
@@ -55,6 +54,7 @@ static const struct {
               [STANDING_AUDIT_ASKED] = {"asked", "open"},
               [STANDING_AUDIT_FAILED] = {"failed", "not-passed"}};
 static const char *const endings[] = {"", "death", "resignation", "retirement", "move"};
+static const char *const next_steps[] = {"nothing", "hours", "send", "pay", "join", "audit"};
 static const char *const signatures[] = {[STANDING_DOUBTED_WAITS] = "waits",
                                          [STANDING_DOUBTED_ACCEPTED] = "accepted",
                                          [STANDING_DOUBTED_REFUSED] = "refused"};
@@ -98,13 +98,12 @@ static int64_t owed_for(const SHOWING *at, wf_date due)
     return line != NULL && !line->is_open ? line->owed : 0;
 }
 
-/* What a waiver of the fee would forgive. */
+/* What a waiver of the fee would forgive.  Until a return is requested, that is the fee of a missed renewal. */
 static int64_t fee_owed(const SHOWING *at)
 {
-    if (at->standing->phase == STANDING_RETURNING)
-        return standing_return_needs(at->of->policy, at->standing, at->of->today).fee_missing_minor;
-    wf_date due = at->summary.due != 0 ? at->summary.due : at->missed_due;
-    return due != 0 ? standing_owed_for(at->of, due) : 0;
+    if (at->summary.due != 0 || at->standing->phase == STANDING_RETURNING)
+        return at->owing->fee_minor;
+    return standing_owed_for(at->of, at->missed_due);
 }
 
 static json_t *listed(struct standing_items items)
@@ -114,23 +113,20 @@ static json_t *listed(struct standing_items items)
     return take_as_json(&words);
 }
 
-static json_t *missed_words(const SHOWING *at)
+static json_t *renewal_words(const SHOWING *at, wf_date due)
 {
     struct standing_mail needs =
-        standing_needs_by(at->of->policy, at->standing, at->missed_due, at->of->today);
+        standing_needs_by(at->of->policy, at->standing, due, at->of->today);
     return listed(standing_renewal_items(at->of, &needs, NULL));
 }
 
 static json_t *missing_words(const SHOWING *at)
 {
-    struct standing_items items = {0};
-    if (at->summary.is_missed_paid && !at->summary.is_owing)
-        return missed_words(at);
-    if (at->summary.is_owing)
-        items = standing_renewal_items(at->of, &at->needs, NULL);
-    else if (at->standing->phase == STANDING_RETURNING || at->summary.paid_return_on != 0)
-        items = standing_return_items(at->of, NULL);
-    return listed(items);
+    if (at->summary.is_owing || at->summary.is_missed_paid)
+        return renewal_words(at, at->summary.is_owing ? at->summary.due : at->missed_due);
+    bool is_returning =
+        at->standing->phase == STANDING_RETURNING || at->summary.paid_return_on != 0;
+    return is_returning ? listed(standing_return_items(at->of, NULL)) : json_string("");
 }
 
 static json_t *return_steps(const SHOWING *at, const char *language)
@@ -196,9 +192,9 @@ static json_t *needs_by_code(SHOWING *at, wf_show_f *view)
             widest[need] = &rules[i];
     }
     /* If the form is exempt or waived, its hours are not required either. */
-    bool is_formless =
-        !at->is_return && at->standing->designations[at->first].term.renewal_on == 0 &&
-        (at->needs.missing & (WF_NEED_SUBMISSION | WF_NEED_TRAINING | WF_NEED_RSC)) == 0;
+    bool is_formless = at->summary.due != 0 &&
+                       at->standing->designations[at->first].term.renewal_on == 0 &&
+                       (at->owing->lacks & WF_NEED_SUBMISSION) == 0;
     for (int need = is_formless ? STANDING_NEED_RSC_MONTHS + 1 : 0; need < STANDING_NEED_COUNT;
          need++) {
         if (widest[need])
@@ -248,8 +244,8 @@ static json_t *would_count(const SHOWING *at)
         const char *why = why_of(at, doubt);
         if (json_object_get(all, why))
             continue;
-        standing_format_would_count(at->of, &at->needs, doubt->id, "en", &english);
-        standing_format_would_count(at->of, &at->needs, doubt->id, "es", &spanish);
+        standing_format_would_count(at->of, &at->owing->renewal, doubt->id, "en", &english);
+        standing_format_would_count(at->of, &at->owing->renewal, doubt->id, "es", &spanish);
         wf_put(all, why,
                json_pack("{s:o s:o}", "en", take_as_json(&english), "es", take_as_json(&spanish)));
     }
@@ -267,26 +263,24 @@ static json_t *hours_known(const struct standing *standing)
     return ids;
 }
 
-/* Whether supervision waits for every designation of the renewal that is due. */
-static bool supervision_waits(const SHOWING *at)
+/* Whether the requirement is unmet only until the office has answered. */
+static bool need_waits(const SHOWING *at, const Endorse__V1__JudgedRule *rule)
 {
-    return !ANY(one, designations, at->standing,
-                (at->needs.designations & standing_bit(at->standing, one)) != 0 &&
-                    !standing_supervision_waits(&at->work, one));
+    static const unsigned bits[STANDING_NEED_COUNT] = {[STANDING_NEED_RSC] = WF_NEED_RSC,
+                                                       [STANDING_NEED_RSC_MONTHS] = WF_NEED_RSC,
+                                                       [STANDING_NEED_FEE] = WF_NEED_FEE,
+                                                       [STANDING_NEED_ETHICS] = WF_NEED_ETHICS,
+                                                       [STANDING_NEED_MEMBERSHIP] =
+                                                           WF_NEED_MEMBERSHIP};
+    return !rule->met &&
+           (bits[standing_need_of(rule)] & at->owing->awaited & ~at->owing->owes) != 0;
 }
 
 /* What the renewal due on `due` lacks if it is paid on `day`, which decides the late fee. */
-static int64_t owed_on(const SHOWING *at, wf_date due, wf_date day)
+static int64_t owed_on(struct standing_case then, wf_date due, wf_date day)
 {
-    struct standing_work then = standing_view(at->of->policy, at->standing, day);
-    int64_t max = 0;
-    FOR_EACH (one, designations, at->standing) {
-        int64_t owed = 0;
-        if (standing_is_open(one, due))
-            (void)standing_lacks(&then, one, &owed);
-        max = MAX(max, owed);
-    }
-    return max;
+    then.today = day;
+    return standing_owed_for(&then, due);
 }
 
 /* The last day of a membership bought on the day of the notice, or else the least that will do. */
@@ -306,40 +300,35 @@ static bool is_urgent(struct standing_work work, wf_time now)
 
 static json_t *reminder(const SHOWING *at)
 {
-    struct standing_mail mail = at->needs;
+    struct standing_mail mail = at->owing->renewal;
     mail.template = STANDING_MAIL_REMINDER;
     return standing_letter_json(at->of, &mail);
 }
 
 #include "standing_members.def"
 
-/* Fills `at->judgement` for the renewal at `summary.due`, or else for the return of someone who is out and not
- * sanctioned. A return that takes a new application gets none. */
+/* Fills `at->judgement` for the renewal at `summary.due`, or else for a return by request. */
 static void judge(SHOWING *at)
 {
     if (at->summary.due != 0) {
-        at->first = __builtin_ctz(at->needs.designations);
-        at->judgement = standing_judge_cycle(at->of, &at->needs);
-    } else if (at->standing->phase != STANDING_SANCTIONED &&
-               standing_out_since(at->standing) != 0) {
+        at->first = __builtin_ctz(at->owing->renewal.designations);
+        at->judgement = standing_judge_cycle(at->of, &at->owing->renewal);
+    } else if (at->owing->kind == OWED_RETURN) {
         struct standing_return needs =
             standing_return_needs(at->of->policy, at->standing, at->of->today);
-        at->is_by_application = needs.is_by_application;
-        at->is_return = !needs.is_by_application;
-        at->judgement = at->is_return ? standing_judge_return(at->of, &needs) : NULL;
+        at->judgement = standing_judge_return(at->of, &needs);
     }
 }
 
 json_t *standing_shown(const struct standing_case *of, enum wf_audience audience, wf_time now)
 {
     SHOWING at = {.audience = audience, .of = of, .standing = of->standing, .now = now};
-    if (audience & (TO_COORDINATORS | TO_RENEWING)) {
+    at.owing = &at.summary.owing;
+    if (audience & (TO_COORDINATORS | TO_RENEWING | TO_APPLICANT)) {
         at.summary = standing_summarize(of);
         at.missed_due = standing_missed_due(of);
         at.work = standing_view(of->policy, of->standing, of->today);
     }
-    if (at.summary.due != 0)
-        at.needs = standing_needs_by(of->policy, of->standing, at.summary.due, of->today);
     if (audience & (TO_COORDINATOR | TO_RENEWING))
         judge(&at);
     if (of->association && (audience & (TO_COORDINATOR | TO_PORTAL | TO_APPLICANT | TO_RENEWING)))

@@ -1,5 +1,5 @@
 /* Reduces a standing to a struct standing_summary, from which the staff's lists, the coordinator's Today page, and the
- * board's figures are counted. standing_summarize(), at the end, finds the renewal that is owed and what it lacks. From
+ * board's figures are counted. standing_summarize(), at the end, asks standing_owing() what is owed. From
  * that it derives the person's stage, and the flags and dates of the tasks that wait for the coordinator, such as a
  * payment to confirm or money that is left over. A summary holds only for the day on which it is made. */
 #include "standing_summary.h"
@@ -32,30 +32,30 @@ static bool is_begun(const struct standing_case *at, const struct standing_mail 
     return begun;
 }
 
-/* Whether a renewal that lacks nothing still waits for a decision or an import's release. */
-static bool waits_for_decision_or_release(const struct standing_case *at)
+static bool has_lapsed(const struct standing *standing)
 {
-    return standing_is_paused(at->policy, at->standing) ||
-           (standing_is_unreleased(at->standing) && standing_owed_due(VIEW_OF(at)) != 0);
+    return standing_with_status(standing, STANDING_BIT(LAPSED)) != 0;
 }
 
 static enum standing_stage stage_of(const struct standing_case *at,
-                                    const struct standing_mail *needs)
+                                    const struct standing_owing *owing)
 {
     const struct standing *standing = at->standing;
+    const struct standing_mail *needs = &owing->renewal;
     struct standing_dates dates = standing_dates_of(standing, standing->cycle.due);
-    if (needs->missing != 0 && dates.has_extension && dates.extended_until >= at->today)
-        return STANDING_STAGE_MORE_TIME;
-    if (needs->missing != 0 && at->today > needs->due)
-        return STANDING_STAGE_LATE;
-    if (needs->missing != 0)
-        return is_begun(at, needs) ? STANDING_STAGE_MISSING : STANDING_STAGE_NOT_BEGUN;
-    if (standing->cycle.due != 0)
-        return waits_for_decision_or_release(at) ? STANDING_STAGE_MISSING : STANDING_STAGE_COMPLETE;
     if (standing->phase == STANDING_NONE || standing->phase == STANDING_ERASED)
         return STANDING_STAGE_NONE;
-    return standing_with_status(standing, STANDING_BIT(LAPSED)) ? STANDING_STAGE_LAPSED
-                                                                : STANDING_STAGE_INACTIVE;
+    if (owing->kind != OWED_RENEWAL && standing->cycle.due != 0)
+        return STANDING_STAGE_COMPLETE;
+    if (owing->kind != OWED_RENEWAL)
+        return has_lapsed(standing) ? STANDING_STAGE_LAPSED : STANDING_STAGE_INACTIVE;
+    if (needs->missing == 0) /* it waits for the office, or for the release of an import */
+        return STANDING_STAGE_MISSING;
+    if (dates.has_extension && dates.extended_until >= at->today)
+        return STANDING_STAGE_MORE_TIME;
+    if (at->today > needs->due)
+        return STANDING_STAGE_LATE;
+    return is_begun(at, needs) ? STANDING_STAGE_MISSING : STANDING_STAGE_NOT_BEGUN;
 }
 
 static wf_date latest_form(const struct standing *standing)
@@ -107,16 +107,6 @@ static bool lacks_only_entries(unsigned missing)
     return missing != 0 && (missing & ~(unsigned)(WF_NEED_FEE | WF_NEED_MEMBERSHIP)) == 0;
 }
 
-/* While a signature or a provider waits for the coordinator, no membership or payment completes the renewal. */
-static bool awaits_decision(const struct standing_case *at, const struct standing_mail *needs)
-{
-    bool awaits = false;
-    FOR_EACH_OF (one, at->standing, needs->designations)
-        awaits |= (standing_lacks(VIEW_OF(at), one, NULL) & ~standing_owes(VIEW_OF(at), one) &
-                   ~(unsigned)(WF_NEED_FEE | WF_NEED_MEMBERSHIP)) != 0;
-    return awaits;
-}
-
 /* Whether money that is dated after `until` waits for the coordinator. */
 static bool has_late_money(const struct standing_case *at, wf_date until)
 {
@@ -133,14 +123,13 @@ static bool is_missed_paid(const struct standing_case *at)
 {
     if (standing_missed_until(at) == 0)
         return false;
-    struct standing_mail needs =
-        standing_needs_by(at->policy, at->standing, at->standing->last.due, at->today);
-    if (awaits_decision(at, &needs) || has_late_money(at, needs.until))
+    struct standing_owing missed = standing_owing_for(at, at->standing->last.due);
+    if (!lacks_only_entries(missed.lacks) || has_late_money(at, missed.renewal.until))
         return false;
-    if (needs.missing == WF_NEED_FEE && at->today <= needs.until + STANDING_LATE_CHECK_DAYS)
-        return true;
-    return lacks_only_entries(needs.missing) &&
-           paid_for(at, &at->standing->designations[__builtin_ctz(needs.designations)]) > 0;
+    return (missed.lacks == WF_NEED_FEE &&
+            at->today <= missed.renewal.until + STANDING_LATE_CHECK_DAYS) ||
+           paid_for(at, &at->standing->designations[__builtin_ctz(missed.renewal.designations)]) >
+               0;
 }
 
 /* Fills in the money that is left over and needs the coordinator's decision, and the flags for debts and charges. A
@@ -206,11 +195,8 @@ static wf_date just_arrived_on(const struct standing_case *at)
 /* Whether all that is due in the cycle has lapsed, and lacks something that no answer of the office would supply. */
 static bool has_lapsed_anyway(const struct standing_case *at, const struct standing_cycle *cycle)
 {
-    unsigned asked = 0;
-    if (cycle->notices[STANDING_NOTICE_FEE].state == STANDING_NOTICE_GIVEN)
-        asked |= WF_NEED_FEE;
-    if (cycle->notices[STANDING_NOTICE_MEMBERSHIP].state == STANDING_NOTICE_GIVEN)
-        asked |= WF_NEED_MEMBERSHIP;
+    unsigned asked =
+        standing_owing_for(at, cycle->due).awaited & (WF_NEED_FEE | WF_NEED_MEMBERSHIP);
     return !ANY(one, designations, at->standing,
                 standing_is_open(one, cycle->due) &&
                     (!one->overdue || (standing_owes(VIEW_OF(at), one) & ~asked) == 0));
@@ -239,23 +225,18 @@ static void note_notices(const struct standing_case *at, struct standing_summary
         summary->is_unconfirmed |=
             needs_answer || at->today <= standing_last_day(VIEW_OF(at), cycle->due);
     }
-    summary->is_with_office =
-        summary->is_unconfirmed && standing_is_paused(at->policy, at->standing);
+    summary->is_with_office = summary->is_unconfirmed && summary->owing.is_waiting;
 }
 
 struct standing_summary standing_summarize(const struct standing_case *at)
 {
     const struct standing *standing = at->standing;
     wf_date owed_due = standing_owed_due(VIEW_OF(at));
-    struct standing_mail needs = {0};
-    if (owed_due != 0)
-        needs = standing_needs_by(at->policy, standing, owed_due, at->today);
-    unsigned missing = standing->phase == STANDING_RETURNING
-                           ? standing_return_needs(at->policy, standing, at->today).missing
-                           : needs.missing;
+    struct standing_owing owing = standing_owing(at);
     wf_date form_on = latest_form(standing);
     const struct standing_cycle *doubted = standing_to_decide(VIEW_OF(at));
-    bool has_deadline = needs.missing != 0 && !standing_is_unreleased(standing);
+    bool has_deadline = owing.kind == OWED_RENEWAL && owing.renewal.missing != 0 &&
+                        !standing_is_unreleased(standing);
     bool is_inactive = false,
          is_blocked_by_audit = owed_due != 0 && standing_audit_outlasts_lapse(standing);
     wf_date unsettled_on = 0;
@@ -271,24 +252,22 @@ struct standing_summary standing_summarize(const struct standing_case *at)
             unsettled_on = one->lost_on;
     }
     struct standing_summary summary = {
-        .stage = stage_of(at, &needs),
-        .due = owed_due != 0 ? owed_due : standing->cycle.due,
-        .in_time_until = has_deadline ? needs.due : 0,
-        .listed_until = has_deadline ? needs.listed_until : 0,
-        .last_day = has_deadline ? needs.until : 0,
+        .owing = owing,
+        .stage = stage_of(at, &owing),
+        .due = owing.renewal.cycle_due,
+        .in_time_until = has_deadline ? owing.renewal.due : 0,
+        .listed_until = has_deadline ? owing.renewal.listed_until : 0,
+        .last_day = has_deadline ? owing.renewal.until : 0,
         .is_endorsed = standing->cycle.due != 0,
-        .is_owing = needs.missing != 0 || (owed_due != 0 && waits_for_decision_or_release(at)),
+        .is_owing = owing.kind == OWED_RENEWAL,
         .can_remind = standing_remind_refusal(VIEW_OF(at)) == STANDING_BECAUSE_NONE,
         .is_to_confirm =
-            form_on != 0 && lacks_only_entries(missing) && !awaits_decision(at, &needs),
+            form_on != 0 && owing.kind != OWED_NOTHING && lacks_only_entries(owing.lacks),
         .is_missed_paid = is_missed_paid(at),
         .is_audited = standing->audit >= STANDING_AUDIT_ASKED || is_blocked_by_audit,
         .is_audit_failed = standing->audit == STANDING_AUDIT_FAILED || is_blocked_by_audit,
         .is_audit_short = standing_audit_is_short(VIEW_OF(at)),
-        .has_unchecked = standing_has_unchecked(standing),
-        .has_lapsed = ANY(one, designations, standing,
-                          one->status == STANDING_IS_LAPSED &&
-                              !(owed_due != 0 && standing_is_open(one, owed_due))),
+        .has_lapsed = has_lapsed(standing),
         .is_inactive = is_inactive && !standing->is_unlisted,
         .is_unlisted = standing->is_unlisted,
         .is_unindexed = standing_is_unindexed(standing),
@@ -305,7 +284,9 @@ struct standing_summary standing_summarize(const struct standing_case *at)
         .bounced_at = standing->bounced_at};
     summary.is_to_confirm |= summary.is_missed_paid;
     note_notices(at, &summary);
-    summary.is_to_confirm &= !summary.is_unconfirmed; /* those have a page of their own */
+    /* Notices have a page of their own, but someone who waits off the registry is on Today from the first day. */
+    summary.is_to_confirm &=
+        !summary.is_unconfirmed || (owing.has_lapsed && summary.noticed_since == 0);
     summary.can_undo_audit = summary.is_audited && standing_audit_can_withdraw(VIEW_OF(at));
     if (!summary.is_to_confirm && doubted == NULL) /* those two have lists of their own */
         summary.paid_return_on = paid_and_waiting_since(at);

@@ -3,7 +3,7 @@
 #ifndef STANDING_SUMMARY_H
 #define STANDING_SUMMARY_H
 
-#include "standing_service.h"
+#include "standing_owing.h"
 
 /* Each standing is at one stage. */
 #define STANDING_STAGES(X)                                                                         \
@@ -38,6 +38,7 @@ extern const char *const standing_deadline_names[STANDING_DEADLINE_COUNT];
 
 /* What lists select by.  It holds for one day under one policy. */
 struct standing_summary {
+    struct standing_owing owing;
     enum standing_stage stage;
     wf_date due; /* of the renewal that is owed, or else of the next one */
     wf_date in_time_until, listed_until, last_day; /* their own, if they owe it; else 0 */
@@ -46,12 +47,11 @@ struct standing_summary {
     /* Like `is_to_confirm`, for a missed renewal whose late period is over. */
     bool is_missed_paid;
     bool is_audited, can_undo_audit, is_audit_short, is_audit_failed;
-    bool has_unchecked; /* a provider waits for the coordinator */
     bool lacks_return_fee,
         has_debt;           /* for the last return, and for anything else that is complete */
     wf_date fee_noted_on;   /* of a portal's fee that was lately refused or sent again; or 0 */
     wf_date paid_return_on; /* of a return that is paid for and has waited; 0: there is none */
-    bool has_lapsed;        /* one is beyond a late renewal, whatever the others do */
+    bool has_lapsed;        /* one endorsement has, even if it can still be renewed late */
     bool is_inactive, is_unindexed; /* for the inactive registry */
     bool is_unlisted;
     bool is_charged;       /* they have renewed here, or have been asked for the fee of a renewal */

@@ -38,6 +38,7 @@ void standing_note_deadlines(const struct standing_case *at, struct standing_sum
         if (one->status == STANDING_IS_LAPSED)
             note(summary, at->today, cause_of_lapse(one), one->since - 1);
         if (one->overdue && standing->phase != STANDING_SANCTIONED &&
+            !standing_awaits_office(VIEW_OF(at), one->term.due) &&
             standing_last_day(VIEW_OF(at), one->term.due) >= one->since)
             note(summary, at->today, STANDING_DEADLINE_LATE,
                  standing_last_day(VIEW_OF(at), one->term.due));

@@ -2,8 +2,8 @@
  * standing_format_waiting_on() says what the standing waits for: one text for its phase, and then a sentence for each
  * further matter, such as an open audit or an unsent letter. This file picks the texts and fills in their values. The
  * wording is in standing_texts.def. */
+#include "standing_owing.h"
 #include "standing_rules.h"
-#include "standing_service.h"
 
 #include "wf_category_names.h"
 #include "wf_ethics.h"
@@ -188,18 +188,17 @@ static void format_state(const struct standing_case *at, struct wf_buffer *out)
 #undef STANDING_STATE
     };
     const struct standing *standing = at->standing;
-    struct standing_mail cycle = {0};
+    struct standing_owing owing =
+        standing->cycle.due != 0 ? standing_owing_for(at, standing->cycle.due) : standing_owing(at);
+    const struct standing_mail *cycle = &owing.renewal;
     struct standing_items items = {0};
     struct wf_buffer missing = {0};
-    if (standing->cycle.due != 0) {
-        cycle = standing_needs_by(at->policy, standing, standing->cycle.due, at->today);
-        items = standing_renewal_items(at, &cycle, NULL);
-    } else if (standing->phase == STANDING_RETURNING) {
+    if (cycle->cycle_due != 0)
+        items = standing_renewal_items(at, cycle, NULL);
+    else if (standing->phase == STANDING_RETURNING)
         items = standing_return_items(at, NULL);
-    }
     bool is_complete = standing->phase == STANDING_OPEN && items.count == 0;
     wf_date opens = standing->phase == STANDING_CURRENT ? next_opening(at) : 0;
-    wf_date late_until = cycle.until > cycle.due ? cycle.until : 0;
     standing_items_format(&items, &missing, NULL);
     const char *text = has_moved_away(standing) ? TEXT_HAS_MOVED : texts[standing->phase];
     if (has_moved_away(standing) &&
@@ -207,22 +206,19 @@ static void format_state(const struct standing_case *at, struct wf_buffer *out)
             standing_was_sent_back(one) && one->since == state_since(standing)))
         text = TEXT_WAS_SENT_BACK;
     wf_date window = opens != 0 ? standing_opens(VIEW_OF(at), standing->cycle.due) : 0;
-    wf_date missed = standing->phase == STANDING_LAPSED ? standing_owed_due(VIEW_OF(at)) : 0;
     if (undated_text(standing) != NULL)
         text = undated_text(standing);
     if (window != 0 && window <= at->today)
         text = TEXT_HAS_BEGUN;
     if (standing->phase == STANDING_CURRENT && standing->audit == STANDING_AUDIT_FAILED)
         text = TEXT_IS_BLOCKED;
-    if (missed != 0) {
+    if (standing->phase == STANDING_LAPSED && owing.has_lapsed)
         text = TEXT_IS_LATE;
-        late_until = standing_last_day(VIEW_OF(at), missed);
-    }
     wf_format_text(out, is_complete ? TEXT_COMPLETE : text,
-                   {"since", day_at(at, state_since(standing))}, {"due", day_at(at, cycle.due)},
+                   {"since", day_at(at, state_since(standing))}, {"due", day_at(at, cycle->due)},
                    {"opens", day_at(at, opens)}, {"missing", wf_buffer_string(&missing)},
-                   {"late-until", day_at(at, late_until)},
-                   {"listed-until", day_at(at, cycle.listed_until)},
+                   {"late-until", day_at(at, owing.late_until)},
+                   {"listed-until", day_at(at, cycle->listed_until)},
                    {"leave-until", day_at(at, standing->leave_until)},
                    {"full", day_at(at, first_full_due(at))});
     wf_buffer_fini(&missing);
@@ -235,10 +231,12 @@ static struct wf_buffer *then(struct wf_buffer *out)
     return out;
 }
 
-static void format_further_matters(const struct standing_case *at, struct wf_buffer *out)
+static void format_further_matters(const struct standing_case *at,
+                                   const struct standing_owing *owing, struct wf_buffer *out)
 {
     const struct standing *standing = at->standing;
-    const struct standing_cycle *doubted = standing_to_decide(VIEW_OF(at));
+    struct standing_items items = standing_awaited_items(at, owing);
+    struct wf_buffer awaited = {0};
     const struct standing_designation *overdue = FIRST(one, designations, standing, one->overdue);
     wf_date missed = overdue != NULL ? overdue->term.due : 0;
     bool is_unsent = false;
@@ -259,12 +257,10 @@ static void format_further_matters(const struct standing_case *at, struct wf_buf
                                                                       : TEXT_AUDIT_FAILED_LAPSED);
     if (standing->aside.audit == STANDING_AUDIT_ASKED && !has_moved_away(standing))
         wf_buffer_text(then(out), TEXT_AUDIT_WAITS);
-    if (doubted != NULL)
-        wf_format_text(then(out), TEXT_SIGNATURE_WAITS, {"version", doubted->doubted.version});
-    if (standing_has_unchecked(standing))
-        wf_buffer_text(then(out), TEXT_PROVIDER_WAITS);
-    if (standing_noticed_since(VIEW_OF(at)) != 0)
-        wf_buffer_text(then(out), TEXT_NOTICE_WAITS);
+    standing_items_format(&items, &awaited, NULL);
+    if (owing->awaited != 0)
+        wf_format_text(then(out), TEXT_AWAITED, {"awaited", wf_buffer_string(&awaited)});
+    wf_buffer_fini(&awaited);
     if (is_unsent)
         wf_buffer_text(then(out), TEXT_LETTER_UNSENT);
 }
@@ -289,13 +285,16 @@ void standing_format_waiting_on(const struct standing_case *at, struct wf_buffer
         wf_buffer_text(out, TEXT_NO_POLICY);
         return;
     }
+    struct standing_owing owing = standing_owing(at);
     if (standing->code_awaited_on != 0)
         wf_buffer_text(out, TEXT_CODE_AWAITED);
+    else if (owing.is_waiting && owing.has_lapsed)
+        wf_buffer_text(out, TEXT_WAITS_LAPSED);
     else if (standing_is_paused(at->policy, standing))
         wf_buffer_text(out, TEXT_PAUSED);
     else
         format_state(at, out);
-    format_further_matters(at, out);
+    format_further_matters(at, &owing, out);
 }
 
 void standing_format_waiting(const void *policy, const void *state, struct wf_buffer *out)

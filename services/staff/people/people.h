@@ -74,6 +74,9 @@ wf_date people_endorsed_on(const json_t *endorsement);
 /* {"category", "ageLine"} of such a code, both 0 if it is none. */
 json_t *people_kind_read(struct page *page, const char *code);
 const char *people_status(const json_t *endorsement);
+const char *people_stage(struct page *page, const json_t *person);
+/* For a download: what the person owes, and then what waits for the office. */
+const char *people_still_missing(struct page *page, const json_t *person);
 const char *people_need(const char *code);
 const char *people_list_title(struct page *page, const char *list); /* NULL: no such list */
 /* Why no email reaches them; "" if it does. */

@@ -45,9 +45,10 @@ static void write_endorsements(struct page *page, struct wf_sheet *sheet, const 
 {
     const json_t *held = json_object_get(person, "endorsements");
     bool has_email = wf_text_in(person, "email")[0] != '\0';
+    wf_date last_day = MAX(people_int(person, "finishBy"), people_int(person, "lateUntil"));
     FOR_EACH_IN (one, held) {
-        bool is_active = people_is_active(one);
-        if (strcmp(page->id, is_active ? "lapsed" : "endorsed") == 0)
+        if ((strcmp(page->id, "endorsed") == 0 && !people_is_active(one)) ||
+            (strcmp(page->id, "lapsed") == 0 && people_int(one, "status") != PEOPLE_STATUS(LAPSED)))
             continue;
         wf_sheet_text(sheet, wf_text_in(person, "name"));
         wf_sheet_text(sheet, wf_text_in(person, "email"));
@@ -55,13 +56,11 @@ static void write_endorsements(struct page *page, struct wf_sheet *sheet, const 
         wf_sheet_date(sheet, staff_iso(page, people_endorsed_on(one)));
         wf_sheet_date(sheet, staff_iso(page, people_due(one)));
         wf_sheet_text(sheet, people_status(one));
-        wf_sheet_text(sheet, people_list_title(page, wf_text_in(person, "stage")));
-        wf_sheet_text(sheet, wf_text_in(person, "missing"));
+        wf_sheet_text(sheet, people_stage(page, person));
+        wf_sheet_text(sheet, people_still_missing(page, person));
         wf_sheet_date(sheet, staff_iso(page, has_email ? people_int(person, "remindedOn") : 0));
         wf_sheet_text(sheet, wf_text_in(person, "id"));
-        wf_sheet_date(
-            sheet,
-            staff_iso(page, wf_flag_in(person, "isOwing") ? people_int(person, "lastDay") : 0));
+        wf_sheet_date(sheet, staff_iso(page, wf_flag_in(person, "isWaiting") ? 0 : last_day));
         people_mark_unlisted(sheet, wf_flag_in(person, "unlisted"));
         wf_sheet_end_row(sheet);
     }

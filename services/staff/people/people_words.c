@@ -200,8 +200,9 @@ static json_t *endorsement_model(struct page *page, const json_t *endorsement)
 }
 
 /* What to say where the name of the stage would mislead; or NULL. */
-static const char *stage_caveat(const json_t *person, const char *stage)
+static const char *stage_caveat(const json_t *person)
 {
+    const char *stage = wf_text_in(person, "stage");
     if (strcmp(stage, "complete") == 0 &&
         staff_find(json_object_get(person, "endorsements"), "isMissed", json_true()))
         return TEXT_PARTLY_LAPSED;
@@ -211,6 +212,21 @@ static const char *stage_caveat(const json_t *person, const char *stage)
     return (strcmp(stage, "late") == 0 || lacks_only_release) && wf_flag_in(person, "isUnreleased")
                ? TEXT_NOT_RELEASED
                : NULL;
+}
+
+const char *people_stage(struct page *page, const json_t *person)
+{
+    const char *caveat = stage_caveat(person);
+    return caveat ? caveat : people_list_title(page, wf_text_in(person, "stage"));
+}
+
+const char *people_still_missing(struct page *page, const json_t *person)
+{
+    const char *missing = wf_text_in(person, "missing"), *awaited = wf_text_in(person, "awaited");
+    if (!awaited[0])
+        return missing;
+    return page_format_text(page, missing[0] ? TEXT_MISSING_AND_AWAITED : TEXT_AWAITED,
+                            {"missing", missing}, {"awaited", awaited});
 }
 
 json_t *people_row_model(struct page *page, const json_t *person)
@@ -230,18 +246,14 @@ json_t *people_row_model(struct page *page, const json_t *person)
     wf_put(row, "linked", json_incref(json_object_get(person, "linked")));
     wf_put_flag(row, "is_only_named", wf_flag_in(person, "isOnlyNamed"));
     wf_put_text(row, "unreachable", people_unreachable(person));
-    const char *caveat = stage_caveat(person, stage);
-    wf_put_text(row, "stage", caveat ? caveat : people_list_title(page, stage));
-    wf_put_text(row, "tone", caveat ? "watch" : staff_look_up(tones, stage));
+    wf_put_text(row, "stage", people_stage(page, person));
+    wf_put_text(row, "tone", stage_caveat(person) ? "watch" : staff_look_up(tones, stage));
+    wf_put_text(row, "awaited", wf_text_in(person, "awaited"));
     wf_put_text(row, "missing",
                 strcmp(stage, "not-begun") == 0 ? "" : wf_text_in(person, "missing"));
-    wf_put_text(
-        row, "extended",
-        strcmp(stage, "more-time") == 0
-            ? people_day(page, person, people_int(person, "due") < page->today ? "lastDay" : "due")
-            : "");
+    wf_put_text(row, "extended",
+                strcmp(stage, "more-time") == 0 ? people_day(page, person, "finishBy") : "");
     wf_put_flag(row, "signature_waits", people_int(person, "doubtedSince") != 0);
-    wf_put_flag(row, "provider_waits", wf_flag_in(person, "hasUnchecked"));
     wf_put(row, "notices", people_notice_models(page, person));
     wf_put_flag(row, "lacks_much", strlen(wf_text_in(person, "missing")) > SHORT_LIST);
     wf_put_text(row, "reminded",

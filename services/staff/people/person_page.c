@@ -125,11 +125,11 @@ static json_t *needs_model(struct page *page, const json_t *person)
         bool is_attested = is_hours && wf_flag_in(person, "isAttested");
         /* A supervisor who provides no supervision must not have to confirm that training on the form. */
         bool is_waivable = !is_attested || strcmp(code, "training-giving-rsc") == 0;
-        wf_append(needs,
-                  json_pack("{s:s s:s s:s s:b s:b s:b}", "code", code, "label", people_need(code),
-                            "amount", amount_of(page, code, need), "is_met",
-                            wf_number_in(need, "have") >= wf_number_in(need, "needed"),
-                            "is_attested", is_attested, "is_waivable", is_waivable));
+        wf_append(needs, json_pack("{s:s s:s s:b s:s s:b s:b s:b}", "code", code, "label",
+                                   people_need(code), "waits", wf_flag_in(need, "waits"), "amount",
+                                   amount_of(page, code, need), "is_met",
+                                   wf_number_in(need, "have") >= wf_number_in(need, "needed"),
+                                   "is_attested", is_attested, "is_waivable", is_waivable));
     }
     return needs;
 }
@@ -204,7 +204,7 @@ static bool is_plainly_owed(const json_t *person)
 {
     return wf_flag_in(person, "isOwing") && !wf_flag_in(person, "isUnreleased") &&
            !wf_flag_in(person, "isAudited") && !wf_flag_in(person, "isAuditOnHold") &&
-           !wf_flag_in(person, "isPaused");
+           !wf_flag_in(person, "isWaiting");
 }
 
 /* What the person's renewal waits for.  For an open renewal this gives only the dates, since the
@@ -216,9 +216,9 @@ static const char *waiting_for(struct page *page, const json_t *person)
         return TEXT_UNRELEASED;
     if (!is_plainly_owed(person))
         return wf_text_in(person, "waiting");
-    return page_format_text(
-        page, due < page->today ? TEXT_WAS_DUE : TEXT_IS_DUE, {"due", staff_day(page, due)},
-        {"late", people_int(person, "lastDay") > due ? people_day(page, person, "lastDay") : ""});
+    return page_format_text(page, due < page->today ? TEXT_WAS_DUE : TEXT_IS_DUE,
+                            {"due", staff_day(page, due)},
+                            {"late", people_day(page, person, "lateUntil")});
 }
 
 /* Which acts fit the person now. */
@@ -234,6 +234,7 @@ static void add_offers(struct page *page, json_t *model, const json_t *person)
     wf_put_flag(model, "has_standing", json_array_size(endorsements) > 0);
     wf_put_flag(model, "is_unlisted", wf_flag_in(person, "unlisted"));
     wf_put_flag(model, "is_owing", wf_flag_in(person, "isOwing"));
+    wf_put_flag(model, "is_waiting", wf_flag_in(person, "isWaiting"));
     wf_put_flag(model, "is_audited", wf_flag_in(person, "isAudited"));
     wf_put_flag(model, "is_overdue", people_is_overdue(person));
     wf_put_flag(model, "has_due", people_is_overdue(person) || people_int(person, "due") != 0);
@@ -335,10 +336,8 @@ static void add_card(struct page *page, json_t *model, const json_t *person)
     if (is_plainly_owed(person)) {
         heading = page_format_text(page, due < page->today ? TEXT_CARD_WAS_DUE : TEXT_CARD_DUE,
                                    {"due", staff_day(page, due)});
-        lead = people_int(person, "lastDay") > due
-                   ? page_format_text(page, TEXT_CARD_LATE,
-                                      {"late", people_day(page, person, "lastDay")})
-                   : "";
+        lead =
+            page_format_text(page, TEXT_CARD_LATE, {"late", people_day(page, person, "lateUntil")});
         if (due > page->today)
             wf_put_text(model, "days_left",
                         wf_counted(due - page->today, TEXT_DAY_LEFT, TEXT_DAYS_LEFT));

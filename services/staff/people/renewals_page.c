@@ -115,14 +115,10 @@ static void add_own_dates(struct page *page, json_t *models, const json_t *rows,
     wf_date due = people_int(json_object_get(summary, "dates"), "usualDue");
     for (size_t i = 0; i < json_array_size(rows); i++) {
         const json_t *person = json_array_get(rows, i);
-        bool is_own = wf_flag_in(person, "isOwing") && people_int(person, "due") != due;
-        bool is_late = wf_flag_in(person, "isOwing") && people_int(person, "due") < page->today;
-        wf_put_text(json_array_get(models, i), "own_due",
-                    is_own && !is_late ? people_day(page, person, "due") : "");
-        wf_put_text(json_array_get(models, i), "own_last_day",
-                    is_late && people_int(person, "lastDay") >= page->today
-                        ? people_day(page, person, "lastDay")
-                        : "");
+        bool is_late = people_int(person, "due") < page->today;
+        if (is_late || people_int(person, "due") != due)
+            wf_put_text(json_array_get(models, i), is_late ? "own_last_day" : "own_due",
+                        people_day(page, person, "finishBy"));
     }
 }
 

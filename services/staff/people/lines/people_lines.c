@@ -335,13 +335,6 @@ static void todo_list(const struct line *line, struct staff_todo todo)
     staff_todo(page, &todo);
 }
 
-/* 0: they owe no renewal, or their last day has passed. */
-static wf_date own_deadline(const struct page *page, const json_t *person)
-{
-    wf_date due = people_int(person, people_int(person, "due") < page->today ? "lastDay" : "due");
-    return wf_flag_in(person, "isOwing") && due >= page->today ? due : 0;
-}
-
 /* A few deaths or addresses get a line each. */
 static void todo_each(const struct line *line, struct staff_todo todo)
 {
@@ -362,7 +355,7 @@ static void todo_each(const struct line *line, struct staff_todo todo)
             todo.detail = page_format(page, "%s %s", people_unreachable(person), detail);
             todo.button_url = staff_url(page, "/people/%s/contact", todo.person);
         }
-        todo.due = has_died ? near_deadline(&own) : own_deadline(page, person);
+        todo.due = has_died ? near_deadline(&own) : people_int(person, "finishBy");
         staff_todo(page, &todo);
         add_links(&own);
     }
@@ -399,7 +392,7 @@ static void todo_task(const struct line *line, const struct task *task)
     }
     const json_t *unreachable = is_unreachable ? rows_of(line) : NULL;
     FOR_EACH_IN (person, unreachable)
-        todo.due = (wf_date)wf_earlier(todo.due, own_deadline(page, person));
+        todo.due = (wf_date)wf_earlier(todo.due, people_int(person, "finishBy"));
     if (strcmp(task->list, "noticed") == 0)
         todo.button_url = staff_url(page, "/renewals/notices");
     if (strcmp(task->list, "audited") == 0)

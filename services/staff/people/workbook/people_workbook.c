@@ -54,7 +54,7 @@ static void add_endorsements(struct page *page, struct workbook *book, const jso
         ADD_ROW(book, ENDORSEMENTS, "[ss ss ioii s]", WHO(person), people_title(page, one),
                 people_status(one), wf_flag_in(one, "isUndated") ? 0 : people_int(one, "since"),
                 endorsed_cell(one), people_due(one), people_int(one, "formOn"),
-                wf_flag_in(person, "isOwing") ? wf_text_in(person, "missing") : "");
+                people_still_missing(page, person));
     }
     if (json_array_size(book->rows[PEOPLE]) == before)
         add_importable(book, person, NULL);
