@@ -6,6 +6,7 @@ import pathlib
 
 from random_years.plan import plan
 from random_years.run import load, play
+from random_years.tables import OWED_USES
 
 SHORT_SEED, SHORT_MONTHS = 2, 4
 
@@ -31,9 +32,9 @@ def main():
     else:
         opening = ("examined", "applies-alone", "raters-from-elsewhere", "same-id", "sanctioned", "joined-while-applying", "erased-after-undo")
         used = play(plan(SHORT_SEED, SHORT_MONTHS, opening), "short", options.verbose)
-        # Only one association's deadline passes by the end of January, and that one charges no fee.
-        assert all(used[f"a deadline that waits: {topic}"] for topic in ("member", "signature", "provider")), used
+        assert all(used[f"a deadline that waits: {topic}"] for topic in ("paid", "member", "signature", "provider")), used
         assert all(used[seen] for seen in ("an application that owes", "a person who owes", "a decision in the workbook")), used
+        assert not (unreached := [use for use in OWED_USES if not used[use]]), f"The scenes no longer reach these: {unreached}"
         assert used["work accepted without a policy"], used
 
 

@@ -206,6 +206,7 @@ def welcome_newcomers(world, association):
         if home_of(person) != association:
             event = event_of(world, "MEMBERSHIP_VERIFIED", person, {"association": association, "untilOn": f"{world.on[:4]}-12-31"})
             result = publish(world, association, event)
+            world.letters_before[person] = len(world.mail)
             world.used["a portal's newcomer"] += result.is_done
             if result.reason == "different-person":
                 world.namesakes[association].add(person)

@@ -10,14 +10,14 @@ import urllib.parse
 from portals import fetch
 from system import PATIENCE
 
-from . import office, waits, words, workbook
+from . import office, owed, waits, words, workbook
 from .acts import welcome_newcomers
 from .plan import ASSOCIATIONS, home_of, owner_of, people_in
 
 SAYS_LISTED = {"application-endorsed", "renewal-accepted", "renewal-opened", "renewal-reminder", "renewal-overdue",
                "standing-reinstated", "standing-restored"}
-SAYS_UNLISTED = {"standing-lapsed", "standing-ended", "standing-inactive", "standing-emeritus", "renewal-late", "sanction-lifted",
-                 "sanction-in-force", "sanction-recorded", "sanction-withdrawn", "reinstatement-withdrawn"}
+SAYS_UNLISTED = {"standing-lapsed", "standing-ended", "standing-inactive", "standing-emeritus", "renewal-late", "renewal-late-waiting",
+                 "sanction-lifted", "sanction-in-force", "sanction-recorded", "sanction-withdrawn", "reinstatement-withdrawn"}
 # These take back an earlier letter, and leave open whether the person is listed on other grounds.
 TAKES_BACK = {"application-corrected", "exam-corrected"}
 
@@ -105,10 +105,12 @@ def untrue_letters(world, letters):
         about = letter.text.partition("You are still endorsed")[0]
         names = {person} | people_in(about)  # After a join, the name and the address may be of different records.
         listed = [entry for entry in entries if names & people_in(entry["name"]) and entry["label"] in about]
-        says_listed = letter.template in SAYS_LISTED and "in none of our public lists" not in letter.text
+        # A reminder also goes to those who can renew late, and then does not warn of a lapse.
+        says_active = letter.template in SAYS_LISTED and (letter.template != "renewal-reminder" or "your endorsement lapses" in letter.text)
+        says_listed = says_active and "in none of our public lists" not in letter.text
         if bool(listed) != says_listed and record(world, person).get("/person/state") == "known":
             yield f"the registry has {listed or 'no entry'} for {letter}"
-        elif letter.template in SAYS_LISTED and not says_listed and record(world, person).get("/person/state") == "known":
+        elif says_active and not says_listed and record(world, person).get("/person/state") == "known":
             endorsed = [row for association in ASSOCIATIONS for row in world.rows(association, "/lists/endorsed?format=csv")]
             if not any(names & people_in(row["Name"]) and row["Endorsement"] in about for row in endorsed):
                 yield f"the workspace has no endorsement for {letter}"
@@ -220,6 +222,29 @@ def stuck_or_resent(world):
     yield from (f"status says: {row}" for name, row in world.system.conditions().items() if re.search("dead|damage", name))
 
 
+# ---- who comes off the registry, and back ----
+
+def lapses_and_returns(world, act=None):
+    """After the clock has moved, or after an act that concerns someone who has lapsed."""
+    people = owed.concerned(world, act) if act else ()
+    if act and not any(person in people for _, person, _ in world.lapsed):
+        return
+    world.settle()
+    before = world.lapsed
+    hold("back", owed.back_too_soon, world, people if act and owed.MAY_BRING_BACK.search(act.what) else ())
+    for association in {association for association, _, _ in world.lapsed.keys() - before.keys()}:
+        hold("office", office.lapses, world, association)
+
+
+def step_compare(world, act):
+    """What all places say of one person, in a state that may not last until the month's end."""
+    world.move_clock(by="31m")
+    new_letters(world)
+    world.answers = {}
+    hold("owed", owed.differences, world, home_of(act.person), act.person)
+    world.answers = None
+
+
 # ---- a month's end ----
 
 def step_month_ends(world, _):
@@ -238,8 +263,10 @@ def step_month_ends(world, _):
         hold("workbook", workbook.differences, world, association)
         hold("waits", waits.untold, world, association)
         hold("office", office.lapses, world, association)
+        hold("owed", owed.differences, world, association)
         hold("once", lost_or_doubled, world, association)
         hold("words", words.on_pages, world, association)
+    hold("paid", owed.asked_again, world)
     hold("words", words.stored, world)
     hold("credentials", wrong_credentials, world)
     hold("once", stuck_or_resent, world)

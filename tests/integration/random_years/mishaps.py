@@ -51,6 +51,17 @@ def step_rule(world, act):
     world.ctl("policy", "reload")
 
 
+def step_late_period(world, act):
+    """From now on, the person's association lets people renew late while they are off the registry, for a late fee.  That
+    ends on January 20, so the plan's first day in January is within it, and the second is not."""
+    home = home_of(act.person)
+    if home not in world.late_periods:
+        world.late_periods.add(home)
+        add_edition(world.rules, home, world.on, ["grace_until = 01-20", "grace_listed = false", "renewal_late_fee = 25",
+                                                  'category "FA" { renewal_fee = 40 }'])
+        world.ctl("policy", "reload")
+
+
 @contextlib.contextmanager
 def without_policy(world, association):
     file = pathlib.Path(world.rules, f"{association}.conf")

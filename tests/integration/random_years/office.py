@@ -26,20 +26,21 @@ def covers_supervision(portal, person, category):
     return any(row["requirement"] == "rsc" and row["short"] <= hours for row in category["requirements"])
 
 
-Renewal = collections.namedtuple("Renewal", "is_lapsed is_past missing asked")
+Renewal = collections.namedtuple("Renewal", "is_lapsed is_past would_have_lapsed missing asked")
 
 
 def renewal_of(world, association, person, topics):
     """`missing` and `asked` hold requirements with their due dates: all that are not met, and those that a yes would meet."""
     portal = world.portals[association]
-    own = next((each for each in portal.get(f"/v1/people/{person}").json.get("renewals", []) if each["association"] == association), {})
+    own = next((each for each in world.person(association, person).get("renewals", []) if each["association"] == association), {})
     categories, missing, asked = own.get("categories", []), set(), set()
     for category in categories:
         missing |= {(category["renewalDue"], code) for code in category["missing"]}
         asked |= {(category["renewalDue"], OFFICE_TOPICS[topic]) for topic in topics
                   if topic != "provider" or covers_supervision(portal, person, category)}
-    is_past = any(max(category.get(day) or "" for day in ("renewalDue", "extendedUntil", "lateUntil")) < world.on for category in categories)
-    return Renewal(own.get("state") == "lapsed", is_past, missing, asked & missing)
+    is_late, is_past = (any(max(category.get(day) or "" for day in days) < world.on for category in categories)
+                        for days in (("renewalDue", "extendedUntil"), ("renewalDue", "extendedUntil", "lateUntil")))
+    return Renewal(own.get("state") == "lapsed", is_past, is_late if association in world.late_periods else is_past, missing, asked & missing)
 
 
 def has_heard_no(world, association, person):
@@ -55,9 +56,9 @@ def lapses(world, association):
         excused |= renewal.asked
         if not renewal.missing or not renewal.missing <= excused or has_heard_no(world, association, person):
             continue
-        if renewal.is_lapsed:
+        if renewal.is_lapsed and (association, person) not in world.acted_while_lapsed:  # A wait prevents a lapse, but ends none.
             yield f"{person} has lapsed, and lacks only what the office has yet to answer or has confirmed: {sorted(renewal.missing)}"
-        for topic in waiting[person] if renewal.is_past else ():
+        for topic in waiting[person] if renewal.would_have_lapsed and not renewal.is_lapsed else ():
             world.used[f"a deadline that waits: {topic}"] += 1
 
 
@@ -109,4 +110,4 @@ def step_office(world, act):
             assert left == {(due, code) for due, code in before.missing if code != OFFICE_TOPICS[topic]}, \
                 f"office: after a yes about {topic}, {person} lacks {sorted(left)}"
             world.excused[home, person] |= before.asked
-            world.used[f"a yes after the deadline: {topic}"] += before.is_past
+            world.used[f"a yes after the deadline: {topic}"] += before.would_have_lapsed

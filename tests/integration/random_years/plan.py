@@ -19,6 +19,9 @@ TABLE_DAY = datetime.date(2026, 11, 2)
 FIRST_DAY = datetime.date(2054, 10, 1)  # A sandbox's clock only moves forward.  This year has the weekdays of the tables' year.
 SCENES_A_MONTH = 4
 TURNS = 10  # seeds, which between them open with every scene
+JANUARY = 6  # the number of its first day in a plan
+LATE_SCENES = ("has-the-hours", "sends-in-time", "sends-late", "bounces-and-hears-no")
+JANUARY_SCENES = ("pays-as-asked", "pays-as-asked", "renews-by-link", "renews", "impatient", "other-lists", "gets-more-time")
 PROGRAMS = ("intake", "renewal", "reference", "exam", "courier", "gateway", "staff", "desk", "redis")
 SHARED = re.compile("/renew/../paste|ACTIVITY_ADDED|/(edit-)?hours$")  # All of a person's associations see the titles of their hours.
 RULES = ("decided_by = reviewers", "decided_by = coordinator", "audit_percent = 0", "audit_percent = 100", "draft_expiry_days = 120",
@@ -103,10 +106,10 @@ class Planner:
         flags = [word for word in words if re.match(r"!undo|!twice|!kill:|\[", word)]
         return Act(str(day), row.what, "".join(row.who[:1]), person, *json.loads(moved(text, day)), flags)
 
-    def add_scene(self, name, at, person=None):
+    def add_scene(self, name, at, person=None, home=None):
         rows, number = list(self.rows_of(name)), next(self.numbers)
         if self.scenes[name].cast == "new":
-            person = f"{self.random.choice(ASSOCIATIONS)[0]}{number}"
+            person = f"{(home or self.random.choice(ASSOCIATIONS))[0]}{number}"
             self.add_step(at, "person", person=person)
             self.cast["holder"] += [person] * any(re.search("IMPORTED|/import$|/decision$", row.what) for row in rows)
             self.cast["applicant"] += [person] * any("APP-0" in row.how for row in rows)
@@ -162,6 +165,17 @@ class Planner:
                 day = str(self.days[at])
                 self.acts[at][:0] = [Act(day, "+ person", person=person), Act(day, "+ policy-is-away", person=person, places=[killed])]
 
+    def add_late_renewers(self, home, others):
+        """The hardest states of a renewal, at one association.  In January, `others` scenes more happen to its people."""
+        planned, self.acts = self.acts, collections.defaultdict(list)
+        for name in LATE_SCENES:
+            self.add_scene(name, 0, home=home)
+        for _ in range(others):
+            person = self.random.choice([person for person in self.cast["holder"] if home_of(person) == home])
+            self.add_scene(self.random.choice(JANUARY_SCENES), JANUARY + self.random.randrange(2), person)
+        for at, acts in planned.items():
+            self.acts[at] += acts
+
     def in_order(self):
         return [act for at in range(len(self.days)) for act in self.acts[at]]
 
@@ -178,6 +192,8 @@ def plan(seed, months=17, opening=()):
     for at in range(len(planner.days)):
         planner.add_day(at)
     planner.add_lost_policies()
+    if seed % 3:  # The other seeds keep an association that has no late period and no fee.
+        planner.add_late_renewers(ASSOCIATIONS[seed % 3 == 1], 0 if opening else 6)
     return planner.in_order()
 
 

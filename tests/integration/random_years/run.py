@@ -9,14 +9,14 @@ import re
 from owners import MESSAGES
 from system import BUILD
 
-from . import acts, checks, exams, mishaps, office, tables
+from . import acts, checks, exams, mishaps, office, owed, tables
 from .plan import Act
 from .world import open_world
 
 # Waiting for quiet costs more than an act, and these only add to an application.
 EVIDENCE = re.compile("/do/(edit|work|training|degree|ethics|agreement|payment|transcript)|/documents|(EDUCATION|WORK|TRAINING|RSC)_ADDED")
-STEPS = {"+ " + name[5:].replace("_", "-"): step for module in (acts, exams, mishaps, office, checks) for name, step in vars(module).items()
-         if name.startswith("step_")}
+STEPS = {"+ " + name[5:].replace("_", "-"): step for module in (acts, exams, mishaps, office, owed, checks)
+         for name, step in vars(module).items() if name.startswith("step_")}
 
 
 def save(played, name):
@@ -80,9 +80,11 @@ class Player:
         if act.on != world.on:
             world.go_to(act.on)
             checks.new_letters(world)
+            checks.lapses_and_returns(world)
         if "!undo" in act.flags and not self.before_mistake:
             return acts.Result(False, "There is nothing to undo.")
         act = acts.resolved(world, act)
+        owed.note(world, act)
         if act.what in STEPS:
             STEPS[act.what](world, act)
             result = acts.Result(True, "")
@@ -91,6 +93,7 @@ class Player:
         world.used[tables.use_of(act)] += result.is_done
         if result.is_done and not EVIDENCE.search(act.what):
             checks.new_letters(world)
+        checks.lapses_and_returns(world, act)
         return result
 
     def do_and_compare(self, act):

@@ -21,7 +21,15 @@ TAKES_BACK = {"reopen": "withdraw", "put-back": "give-up", "undo-audit": "start-
 # What a renewal can wait for at the office, with the requirement that a yes meets.
 OFFICE_TOPICS = {"paid": "renewal-fee", "member": "membership", "signature": "code-of-ethics", "provider": "rsc"}
 OFFICE_USES = [f"{what}: {topic}" for what in ("a deadline that waits", "a yes after the deadline") for topic in OFFICE_TOPICS]
-OTHER_USES = (*OFFICE_USES, "gateway POST /rate/{}", "gateway POST /renew/{}", "a reader's scores", "a killed intake", "a killed redis",
+# The states in which all places were compared, the places that named an amount, and the payments that followed a page.
+OWED_USES = [*(f"someone who {state}" for where in ("on", "off") for state in (
+                 f"waits {where} the registry", f"waits {where} the registry past the last late day", f"owes {where} the registry after a no")),
+             *(f"someone who {state}" for state in ("owes after a returned check", "has a credit", "has lapsed, and cannot renew")),
+             *(f"an amount in {place}" for place in ("their own page", "their copy", "the newest letter", "the portal", "the coordinator's page",
+                                                     "the list owing", "the list lapsed", "owing.csv", "owing.xlsx", "lapsed.csv")),
+             "a line of Today", "a lapse that a renewal ended", "a payment as the page asked",
+             "a payment as the page asked, during a wait past the last late day"]
+OTHER_USES = (*OFFICE_USES, *OWED_USES, "gateway POST /rate/{}", "gateway POST /renew/{}", "a reader's scores", "a killed intake", "a killed redis",
               "a portal's newcomer", "work accepted without a policy", "committee: propose", "committee: confirm",
               *(f"chief reader: {answer}" for answer in ("remind", "take-back", "allow", "decline", "rescore")))
 PLAYED = {"portal", "coordinator", "reviewer", "advisor", "registrar"}

@@ -77,9 +77,8 @@ def of_renewals(world, association, told):
     for name, words in STAFF_LISTS.items():
         if words not in told and re.search(r'/people/[MV]\d+"', world.page(association, f"/renewals?list={name}")):
             yield f"people wait on the list {name} of {association}, and Today does not say so"
-    portal = world.portals[association]
     for person in (row["id"] for row in world.listed(association, "people") if row["state"] == "known" and row["standings"]):
-        for renewal in portal.get(f"/v1/people/{person}").json["renewals"]:
+        for renewal in world.person(association, person)["renewals"]:
             if "release import" in renewal["text"]:
                 if "/release" not in told:
                     yield f"the import of {person} waits for its release, and Today does not say so"

@@ -18,11 +18,14 @@ def forbidden(world, association, text):
     yield from (f"a note on {person}, who moved" for person in people_in(text, "note") & world.moved if home_of(person) != association)
 
 
+def signer_of(text):
+    return max(ASSOCIATIONS, key=lambda name: text.rfind(SIGNS_AS[name]))
+
+
 def misdirected_letters(world, letters):
     for letter in letters:
         text = f"{letter.to} {letter.text}"
-        named = people_in(text)
-        signer = max(ASSOCIATIONS, key=lambda name, text=text: text.rfind(SIGNS_AS[name]))
+        named, signer = people_in(text), signer_of(text)
         homes = {home_of(person) for person in named - world.moved} | {
             name for name in ASSOCIATIONS if letter.to.endswith(f"@{name.lower()}.example") or (name == signer and SIGNS_AS[name] in text)}
         yield from (f"a letter of {home} has {what}: {letter}" for home in homes for what in forbidden(world, home, text))

@@ -3,21 +3,11 @@ import collections
 import html
 import re
 
-from everything import balance_on, missing_on, recount, sheets_of
-from portals import fetch
-from system import PATIENCE
-from workspace import Workspace
+from everything import balance_on, missing_on, recount
 
 # The lines of an application's history that are decisions or their results.
 DECIDES = re.compile(r"^The applica(nt|tion) was (asked for more|deferred|endorsed|approved|withdrawn)|^The application expired"
                      r"| recorded a decision: | corrected the decision| sent a review: | undid it before it went out")
-
-
-def download(world, association):
-    answer = fetch(f"{Workspace(world.system).url}/staff/{association}/everything",
-                   headers={"Cookie": world.staff("coordinator", association).cookie()}, timeout=PATIENCE)
-    assert answer.status == 200, f"the workbook of {association}: {answer}"
-    return sheets_of(answer.body)
 
 
 def wrong_balances(world, association, sheets):
@@ -69,6 +59,6 @@ def wrong_decisions(world, association, sheets):
 
 
 def differences(world, association):
-    sheets = download(world, association)
+    sheets = world.sheets(association, "/everything")
     yield from wrong_balances(world, association, sheets)
     yield from wrong_decisions(world, association, sheets)

@@ -13,6 +13,7 @@ import tempfile
 import types
 
 from association import subjects
+from everything import sheets_of
 from owners import Owners
 from portals import HttpPortal, fetch
 from relay import Relay
@@ -24,7 +25,7 @@ from .plan import ASSOCIATIONS, FIRST_DAY
 RULES = ("decided_by = coordinator", "reviewers = 1", "review_windows = rolling", "draft_expiry_days = 365", "leave_months_max = 24",
          "emeritus = true", "audit_percent = 100")
 NETWORK = "Network"  # a portal of both associations, which a transfer needs
-Letter = collections.namedtuple("Letter", "id to template on text")
+Letter = collections.namedtuple("Letter", "id to template on text missing")
 
 
 def read_once(method):
@@ -54,6 +55,10 @@ class World:
         self.receipts, self.desk_pages, self.credentials = [], [], {}
         self.touched, self.entries = set(), []  # of this month
         self.excused = collections.defaultdict(set)  # by association and person, what they left to the office
+        self.letters_before, self.joined = {}, []  # by person, the count of all letters at their last act; those whom a join named
+        self.paid = {}  # by person, what they paid as their page asked, and the due dates that it was for
+        self.lapsed, self.acted_while_lapsed = {}, set()  # see owed.back_too_soon
+        self.late_periods = set()  # the associations that have one off the registry
         self.answers = None  # of a month's end, while it is checked
         self.used = collections.Counter()
 
@@ -90,12 +95,23 @@ class World:
         return list(self.portals[association].listed(what))
 
     @read_once
-    def page(self, association, path, role="coordinator"):
-        """Unparsed, because the checks read thousands."""
+    def person(self, association, person):
+        return self.portals[association].get(f"/v1/people/{person}").json
+
+    def download(self, association, path, role):
         answer = fetch(f"{Workspace(self.system).url}/staff/{association}{path}", headers={"Cookie": self.staff(role, association).cookie()},
                        timeout=PATIENCE)
         assert answer.status < 500, f"{path} of {association}: {answer}"
-        return answer.body.decode("utf-8-sig")
+        return answer.body
+
+    @read_once
+    def page(self, association, path, role="coordinator"):
+        """Unparsed, because the checks read thousands."""
+        return self.download(association, path, role).decode("utf-8-sig")
+
+    @read_once
+    def sheets(self, association, path):
+        return sheets_of(self.download(association, path, "coordinator"))
 
     def rows(self, association, path):
         return list(csv.DictReader(io.StringIO(self.page(association, path))))
@@ -130,7 +146,9 @@ class World:
         text = next(part for part in message.walk() if part.get_content_type() == "text/plain").get_payload(decode=True).decode()
         template = next((name for pattern, name in self.subjects if pattern.fullmatch(subject)), subject)
         on = email.utils.parsedate_to_datetime(message["Date"]).date()
-        return Letter(message["Message-ID"], accepted["to"][0], template, str(on), " ".join(text.split()))
+        listed = re.search(r"(?:Still missing|What you need|we need|not received):\n(- .*?)\n(?![- ])", text.replace("\r", ""), re.DOTALL)
+        missing = [" ".join(item.split()) for item in listed[1][2:].split("\n- ")] if listed else []
+        return Letter(message["Message-ID"], accepted["to"][0], template, str(on), " ".join(text.split()), missing)
 
     def link(self, path, words):
         """What follows the path in the newest letter that has these words in its address or text."""
