@@ -6,7 +6,7 @@ import pathlib
 
 import released
 from released_checks import check_no_letter, letter_files
-from released_season import check_afterwards, check_backup, check_facts, check_typed_and_issued, new_recipients
+from released_season import LAPSED_LIST, check_afterwards, check_backup, check_facts, check_typed_and_issued, new_recipients
 
 from facts_2b462e5a import House, afterwards, facts, letters_had
 
@@ -20,6 +20,7 @@ TWICE = "For a renewal that was neither the running nor the last one, that relea
 # value, and the reason.  A row that matches no difference fails.  For example:
 #   ("afterwards/*/silent/SCIMHA/due", "2028-01-31", "The due date follows the grace period."),
 CORRECTED = [
+    *LAPSED_LIST,
     ("facts/*/edition", "2027-01-01", "MassAIMH's edition of March 1, 2027 begins on January 1 instead, and so has that name."),
     *((f"{part}/*/two-designations/*renewals/0/categories/1/requirements/*/{member}", right, TWICE)
       for part in ("facts", "afterwards") for member, right in (("have", 1000), ("short", 3500))),

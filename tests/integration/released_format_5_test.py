@@ -3,7 +3,7 @@
 association's own files still load and serve its open work, which then goes on as it did under that release."""
 import released
 from released_checks import MISSING
-from released_season import check_opening, check_work_goes_on
+from released_season import LAPSED_LIST, check_opening, check_work_goes_on
 
 from facts_43bc138e import afterwards, facts
 
@@ -14,6 +14,7 @@ CAST, NAMES = EXPECTED["cast"], EXPECTED["names"]
 FULL_PAGE = "Entries read back with all that the portal sent, so the last of a full page of long ones is on the next page."
 # The rows are as in released_format_4_test.py.
 CORRECTED = [
+    *LAPSED_LIST,
     ("facts/own rules/*/categories/6/exam/forms/0", MISSING, "That release offered the sample exam beside Prairie's own, which replaces it."),
     ("facts/season/imported-lapsed/copies/*/renewals/0/endorsements/0/sinceOn", MISSING,
      "That release told the person that they had lapsed on the day of the import, which had no date."),

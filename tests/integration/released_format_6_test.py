@@ -3,7 +3,7 @@
 published materials, questions, and cash books are as they were, and its open work goes on as it did under that release."""
 import released
 from released_checks import MISSING
-from released_season import check_opening, check_work_goes_on, with_whole_story
+from released_season import LAPSED_LIST, NO_LAST_DAY, check_opening, check_work_goes_on, with_late_fee, with_whole_story
 from system import wait_until
 
 from facts_b073f319 import afterwards, facts
@@ -17,6 +17,9 @@ VISITORS = {page["who"] for page in EXPECTED["names"]["pages"].values() if "who"
 # Results that were wrong in that release.  The rows are as in released_format_4_test.py.
 NO_COLUMN = "That release had no column for what went to people who withdrew."
 CORRECTED = [
+    *LAPSED_LIST,
+    *NO_LAST_DAY,
+    *with_late_fee("notice-kept"),
     ("facts/scholarships/0/cells/(added)", 0, NO_COLUMN),
     ("afterwards/9 */scholarships/0/cells/(added)", 0, NO_COLUMN),
     ("afterwards/2 */part-waived/letters/0", MISSING, "That release told of a returned check in a letter of its own, beside the one that reopens the renewal."),

@@ -3,7 +3,7 @@
 funds, sent renewals, and given-up webhook are as they were, and its open work goes on as it did under that release."""
 import released
 from released_checks import MISSING
-from released_season import check_opening, check_work_goes_on, with_whole_story
+from released_season import LAPSED_LIST, NO_LAST_DAY, check_opening, check_work_goes_on, with_late_fee, with_whole_story
 
 from facts_d45700cb import afterwards, facts
 
@@ -15,6 +15,10 @@ VISITORS = {page["who"] for page in EXPECTED["names"]["pages"].values() if "who"
 
 # Results that were wrong in that release.  The rows are as in released_format_4_test.py.
 CORRECTED = [
+    *LAPSED_LIST,
+    *NO_LAST_DAY,
+    *with_late_fee("notice-kept"),
+    *with_late_fee("one-button-kept"),
     ("afterwards/*/one-button/portal/renewals/0/account/entries/*/paymentId", MISSING, "The ID is drawn at random, and was recorded by mistake."),
 ]
 

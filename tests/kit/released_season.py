@@ -7,13 +7,27 @@ import pathlib
 import records
 import released
 from portals import HttpPortal, fetch
-from released_checks import assert_only_corrected, check_credential, check_typed, differences, letter_files, shows, visitor
+from released_checks import MISSING, assert_only_corrected, check_credential, check_typed, differences, letter_files, shows, visitor
 
 from facts_2b462e5a import House, letters_had
 
 GAIN_ROWS_AT_THE_END = "facts/season/*/lines", "facts/portals/*/outcomes"
 GAIN_ROWS_ANYWHERE = "facts/*/requirements", "facts/season/*/staffActs"
 LAST_STEP_BEFORE_THE_YEAR = "2 undoing and paying"
+# Rows of CORRECTED that several of these states share.
+LAPSED_LIST = [("facts/lists/MI-AIMH/lists/lapsed/(added)", {"who": who, "cells": ["2019-05-06", "2027-12-31", "2028-01-01", "2028-01-31"]},
+                "That release left those who could still renew late off the list of the lapsed.") for who in ("Lapo Lapwing", "Paz Pipit")]
+NO_LAST_DAY = [(f"facts/lists/SCIMHA/lists/{name}/*/cells/2", MISSING,
+                "That release gave a last day for those who wait only for the office, although it moved on each day.")
+               for name in ("endorsed", "missing", "owing")]
+
+
+def with_late_fee(key):
+    """The rows for someone who waits for the office past their last late day, and has still not paid."""
+    entry = {"item": "late-fee", "on": "2028-02-12", "renewalDue": "2027-12-31", "chargedMinor": 2500, "paidMinor": 0, "balanceMinor": 5000}
+    rights = {"*/short": 5000, "*/needed": 5000, "*/account/balanceMinor": 5000, "*/account/owedMinor": 5000, "*/account/entries/(added)": entry}
+    return [(f"afterwards/[4-7] */{key}/{path}", right, "That release asked for the fee without its late fee, and then did not count the payment.")
+            for path, right in rights.items()]
 
 
 def with_whole_story(expected, found):
