@@ -528,6 +528,9 @@ bool standing_takes_notice(const struct standing_work *work, int topic);
 /* Whether sending the renewal page would make the deadline wait for a fee or a membership. */
 bool standing_needs_notice(const struct standing_work *work);
 /* Call before the rule of each event. */
+/* False if only a returned check or a refund has ended the notice. */
+bool standing_office_said_no(const struct standing *standing, const struct standing_cycle *cycle,
+                             int topic);
 void standing_spend_notice(struct standing_work *work);
 
 /* ---- requirements/standing_provider_check_core.c ---- */

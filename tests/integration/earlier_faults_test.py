@@ -41,7 +41,7 @@ FAULTS = [
           "(work->event->is_undone ||", "true || (work->event->is_undone ||"),
     Fault("downloads leave out what waits for the office", "owed: .*owing.csv", "sends-in-time", 2, "staff/people/people_words.c",
           "if (!awaited[0])", "if (true)"),
-    Fault("whoever can renew late is not on the list of the lapsed", 'owed: .*"lapsed', "has-the-hours", 4, "renewal/views/standing_staff_lists.c",
+    Fault("whoever can renew late is not on the list of the lapsed", 'owed: .*"lapsed', "sends-late", 4, "renewal/views/standing_staff_lists.c",
           "(list == STANDING_STAGE_LAPSED && summary->has_lapsed)", "false"),
     Fault("the renewal page does not mention a returned check", 'owed: .*"check returned', "bounces-and-hears-no", 2, "gateway/renew/renew_pages.c",
           'wf_number_in(check, "amount")', "0"),

@@ -163,26 +163,22 @@ static void put_paying(const struct renewal *renewal, json_t *model)
 }
 
 /* Adds to the model of a need how its notice stands.  True if that waits for an answer. */
-static bool put_notice(const struct renewal *renewal, json_t *model, const char *name,
-                       const json_t *notice)
+static bool put_notice(json_t *model, const char *name, const json_t *notice)
 {
     json_t *need = json_object_get(model, name);
     bool waits = wf_flag_in(notice, "waits"), holds = wf_flag_in(notice, "holds");
-    int64_t due = wf_number_in(renewal->standing, "due");
     if (need)
         (void)json_object_update_new(
             need, json_pack("{s:b s:b s:b}", "is_refused", notice && !waits, "holds", holds,
-                            "was_on_time",
-                            holds && wf_number_in(notice, "on") <= due && due < renewal->today));
+                            "was_on_time", wf_flag_in(notice, "costsMoreNow")));
     return waits;
 }
 
 static void put_notices(const struct renewal *renewal, json_t *model)
 {
     const json_t *standing = renewal->standing;
-    bool fee_waits = put_notice(renewal, model, "fee", json_object_get(standing, "feeNotice")),
-         member_waits =
-             put_notice(renewal, model, "membership", json_object_get(standing, "memberNotice"));
+    bool fee_waits = put_notice(model, "fee", json_object_get(standing, "feeNotice")),
+         member_waits = put_notice(model, "membership", json_object_get(standing, "memberNotice"));
     wf_put_flag(model, "notice_waits", fee_waits || member_waits);
     wf_put_flag(model, "takes_notice", takes_notice(renewal));
     wf_put_flag(model, "needs_notice", wf_flag_in(standing, "needsNotice"));

@@ -177,7 +177,7 @@ static void fill_waiting(struct letter *letter)
     }
     put_date(letter, "finish-by", owing.finish_by);
     put_late_fee(letter, put_items(letter, letter->mail) && owing.finish_by != 0 &&
-                             owing.finish_by < letter->mail->until);
+                             !standing_is_late(VIEW_OF(letter->at), letter->mail->cycle_due));
 }
 
 static void fill_open(struct letter *letter)
@@ -190,6 +190,9 @@ static void fill_open(struct letter *letter)
         put_credit_used(letter);
     if (!owing.has_lapsed && letter->at->today <= mail->listed_until)
         put_date(letter, "listed-until", mail->listed_until);
+    if (owing.has_lapsed && owing.finish_by != 0 &&
+        (mail->template == STANDING_MAIL_REMINDER || mail->template == STANDING_MAIL_RECEIVED))
+        put_date(letter, "lapsed_on", letter->first->since);
     if (letter->at->today > mail->until && mail->template == STANDING_MAIL_RECEIVED)
         put_date(letter, "closed-on", mail->until);
     if (owing.late_until <= owing.finish_by)

@@ -309,14 +309,29 @@ static void list_membership(struct standing_items *items, const struct standing_
         list_day(items, at, TEXT_MEMBERSHIP_FOR_FORM, is_missing ? due : member_until);
 }
 
-/* Says how things stand with a notice. The remark goes on the item at `row`, if one was added there. */
-static void remark_on_notice(struct standing_items *items, size_t row,
-                             const struct standing_notice *notice, const char *if_waiting)
+/* How things stand with the fee or the membership of a renewal; NULL: there is nothing to say. */
+static const char *remark_on(const struct standing_case *at, wf_date due, int topic)
 {
-    const char *remark = notice->state == STANDING_NOTICE_REFUSED ? TEXT_NOT_FOUND
-                         : notice->pauses_deadline                ? if_waiting
-                                                                  : TEXT_NOT_YET_FOUND;
-    if (row < items->count && notice->state != STANDING_NOTICE_NONE)
+    const struct standing_cycle *cycle = standing_cycle_of(at->standing, due);
+    bool is_fee = topic == STANDING_NOTICE_FEE;
+    if (cycle->notices[topic].state == STANDING_NOTICE_GIVEN)
+        return !cycle->notices[topic].pauses_deadline ? TEXT_NOT_YET_FOUND
+               : is_fee                               ? TEXT_IF_ON_ITS_WAY
+                                                      : TEXT_IF_JOINED;
+    if (standing_office_said_no(at->standing, cycle, topic))
+        return TEXT_NOT_FOUND;
+    return is_fee && ANY(one, payments, at->standing, one->returned_on != 0) &&
+                   standing_owing_for(at, due).returned
+               ? TEXT_CHECK_RETURNED
+               : NULL;
+}
+
+/* The remark goes on the item at `row`, if one was added there. */
+static void add_remark_on(struct standing_items *items, size_t row, const struct standing_case *at,
+                          wf_date due, int topic)
+{
+    const char *remark = row < items->count ? remark_on(at, due, topic) : NULL;
+    if (remark != NULL)
         wf_buffer_format(&items->rows[row], " (%s)", translate(items, remark));
 }
 
@@ -339,16 +354,15 @@ static struct standing_items list_renewal(const struct standing_case *at,
     list_ethics(&items, at, judgement, about->cycle_due);
     list_text(&items, gap_of(judgement, STANDING_NEED_NO_SANCTION), TEXT_NO_SANCTION);
     list_text(&items, gap_of(judgement, STANDING_NEED_AUDIT), TEXT_AUDIT);
-    const struct standing_cycle *cycle = standing_cycle_of(at->standing, about->cycle_due);
     size_t first = items.count;
     if ((left_out & WF_NEED_FEE) == 0)
         list_fee(&items, at, edition, gap_of(judgement, STANDING_NEED_FEE),
                  costs_more ? TEXT_FEE_LATE : TEXT_FEE);
-    remark_on_notice(&items, first, &cycle->notices[STANDING_NOTICE_FEE], TEXT_IF_ON_ITS_WAY);
+    add_remark_on(&items, first, at, about->cycle_due, STANDING_NOTICE_FEE);
     first = items.count;
     if ((left_out & WF_NEED_MEMBERSHIP) == 0)
         list_membership(&items, at, about, gap_of(judgement, STANDING_NEED_MEMBERSHIP) != NULL);
-    remark_on_notice(&items, first, &cycle->notices[STANDING_NOTICE_MEMBERSHIP], TEXT_IF_JOINED);
+    add_remark_on(&items, first, at, about->cycle_due, STANDING_NOTICE_MEMBERSHIP);
     wf_judgement_free(judgement);
     return items;
 }

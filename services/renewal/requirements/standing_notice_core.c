@@ -116,6 +116,21 @@ struct wf_verdict standing_answer_notice(struct standing_work *work)
     return wf_applied();
 }
 
+static bool answers(const struct standing_payment *payment, const struct standing_notice *notice)
+{
+    return notice->on <= payment->heard_on;
+}
+
+bool standing_office_said_no(const struct standing *standing, const struct standing_cycle *cycle,
+                             int topic)
+{
+    const struct standing_notice *notice = &cycle->notices[topic];
+    return notice->state == STANDING_NOTICE_REFUSED &&
+           !(topic == STANDING_NOTICE_FEE &&
+             ANY(one, payments, standing,
+                 answers(one, notice) && (one->returned_on != 0 || one->refunded_minor > 0)));
+}
+
 /* A check that bounced or was refunded has had its answer, so the notice about it must not wait
  * again. After a payment is removed as a mistake, the notice does wait again. */
 void standing_spend_notice(struct standing_work *work)
@@ -129,7 +144,7 @@ void standing_spend_notice(struct standing_work *work)
         return;
     for (size_t i = 0; i < sizeof cycles / sizeof cycles[0]; i++) {
         struct standing_notice *notice = &cycles[i]->notices[STANDING_NOTICE_FEE];
-        if (notice->state == STANDING_NOTICE_GIVEN && notice->on <= payment->heard_on)
+        if (notice->state == STANDING_NOTICE_GIVEN && answers(payment, notice))
             notice->state = STANDING_NOTICE_REFUSED;
     }
 }

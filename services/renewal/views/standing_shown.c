@@ -122,7 +122,8 @@ static json_t *renewal_words(const SHOWING *at, wf_date due)
 
 static json_t *missing_words(const SHOWING *at)
 {
-    if (at->summary.is_owing || at->summary.is_missed_paid)
+    if (at->summary.is_owing || at->summary.is_missed_paid ||
+        (standing_noticed_since(&at->work) != 0 && at->missed_due != 0))
         return renewal_words(at, at->summary.is_owing ? at->summary.due : at->missed_due);
     bool is_returning =
         at->standing->phase == STANDING_RETURNING || at->summary.paid_return_on != 0;

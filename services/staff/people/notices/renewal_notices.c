@@ -28,13 +28,21 @@ json_t *people_notice_models(struct page *page, const json_t *person)
     return models;
 }
 
+/* The check that a notice announces is usually dated that day.  Once money has come and was not enough, the rest comes later. */
+static int64_t proposed_fee(const json_t *person)
+{
+    const json_t *notice = json_object_get(person, "feeNotice");
+    return wf_number_in(notice, "paidSince") > 0 ? wf_number_in(person, "feeOwed")
+                                                 : wf_number_in(notice, "owedThen");
+}
+
 void people_propose_from_notices(struct page *page, const json_t *person, json_t *facts)
 {
     const json_t *notice = json_object_get(person, "feeNotice");
     bool waits = wf_flag_in(notice, "waits");
     wf_put_text(facts, "paid_on", waits ? "" : staff_iso(page, page->today));
-    if (waits && wf_number_in(notice, "owedThen") > 0)
-        wf_put_text(facts, "owed", wf_hundredths(wf_number_in(notice, "owedThen"), "", ""));
+    if (waits && proposed_fee(person) > 0)
+        wf_put_text(facts, "owed", wf_hundredths(proposed_fee(person), "", ""));
 }
 
 static const char *field_of(struct page *page, const json_t *line, const char *name)
@@ -53,7 +61,7 @@ static json_t *line_of(struct page *page, const json_t *person, const struct top
 {
     const json_t *notice = json_object_get(person, topic->member);
     const char *id = wf_text_in(person, "id");
-    int64_t owed = wf_number_in(notice, "owedThen");
+    int64_t owed = topic->is_fee ? proposed_fee(person) : 0;
     json_t *line = json_pack(
         "{s:s s:s s:s s:s s:s s:b s:I}", "id", id, "name", people_name(page, person), "key",
         page_format(page, "%s-%s", topic->name, id), "about", topic->about, "sent_on",
@@ -61,6 +69,12 @@ static json_t *line_of(struct page *page, const json_t *person, const struct top
     wf_put_text(line, "also_missing", wf_text_in(person, "missing"));
     int64_t paid = wf_number_in(notice, "paidSince");
     wf_put_text(line, "paid_since", paid > 0 ? staff_money(page, paid) : "");
+    if (wf_flag_in(notice, "costsMoreNow"))
+        wf_put(line, "by_date",
+               json_pack("{s:s s:s s:s}", "on_time",
+                         staff_money(page, wf_number_in(notice, "owedThen")), "due",
+                         people_day(page, person, "due"), "late",
+                         staff_money(page, wf_number_in(person, "feeOwed"))));
     put_field(page, line, "answer", "");
     put_field(page, line, "amount", owed > 0 ? wf_hundredths(owed, "", "") : "");
     put_field(page, line, "date",
