@@ -113,21 +113,25 @@ static json_t *listed(struct standing_items items)
     return take_as_json(&words);
 }
 
-static json_t *renewal_words(const SHOWING *at, wf_date due)
+static struct standing_items renewal_items(const SHOWING *at, wf_date due)
 {
     struct standing_mail needs =
         standing_needs_by(at->of->policy, at->standing, due, at->of->today);
-    return listed(standing_renewal_items(at->of, &needs, NULL));
+    return standing_renewal_items(at->of, &needs, NULL);
 }
 
+/* NULL: nothing is missing. */
 static json_t *missing_words(const SHOWING *at)
 {
-    if (at->summary.is_owing || at->summary.is_missed_paid ||
-        (standing_noticed_since(&at->work) != 0 && at->missed_due != 0))
-        return renewal_words(at, at->summary.is_owing ? at->summary.due : at->missed_due);
-    bool is_returning =
-        at->standing->phase == STANDING_RETURNING || at->summary.paid_return_on != 0;
-    return is_returning ? listed(standing_return_items(at->of, NULL)) : json_string("");
+    struct standing_items items = {0};
+    if (at->summary.is_owing)
+        items = renewal_items(at, at->summary.due);
+    else if (at->summary.is_missed_paid ||
+             (standing_noticed_since(&at->work) != 0 && at->missed_due != 0))
+        items = renewal_items(at, at->missed_due);
+    else if (at->standing->phase == STANDING_RETURNING || at->summary.paid_return_on != 0)
+        items = standing_return_items(at->of, NULL);
+    return items.count > 0 ? listed(items) : NULL;
 }
 
 static json_t *return_steps(const SHOWING *at, const char *language)
