@@ -149,7 +149,8 @@ def of_own_page(page):
 
 def of_letter(letter):
     text = letter.text
-    facts = {"credit": money_in("You have a credit of MONEY", text) or None, "check returned": "The bank returned" in text or None,
+    facts = {"credit": money_in("You have a credit of MONEY", text) or None,
+             "check returned": "The bank returned" in text and bool(letter.missing or " to pay" in text) or None,
              "to pay": money_in("There is (?:still|now) MONEY to pay", text) or None,
              "renews off the registry": bool(re.search("It is off the|stays inactive until", text)) or None,
              "lapsed": letter.template == "standing-lapsed" or None}
