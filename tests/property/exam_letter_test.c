@@ -93,7 +93,7 @@ static struct adjudicate_result read_paper(bool are_halves)
         sheets[s].whole = sheets[s].detailed = true;
         sheets[s].total = adjudicate_total(pack, sheets[s].criteria);
     }
-    adjudicate(pack, sheets, &result);
+    adjudicate_combine(pack, sheets, &result);
     ck_assert(result.decided);
     return result;
 }

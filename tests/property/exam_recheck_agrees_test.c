@@ -213,7 +213,7 @@ START_TEST(SPEC_7_4_both_say_the_same_of_an_appeal)
         struct adjudicate_result first = {0}, second = {0};
         draw_sheets(&pack, sheets[0]);
         draw_sheets(&pack, sheets[1]);
-        adjudicate(&pack, sheets[0], &first);
+        adjudicate_combine(&pack, sheets[0], &first); /* as it may have been released */
         adjudicate(&pack, sheets[1], &second);
         if (!first.decided || !second.decided)
             continue;

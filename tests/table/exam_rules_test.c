@@ -42,6 +42,10 @@ enum { NO = -1 };
     X(combine_median_doubled, SUM, MEDIAN, OFF, 10, 13, 9, THIRD, 2000)                            \
     X(combine_mean3_half_up, MEAN, MEAN3, OFF, 10, 13, 12, THIRD, 1167)                            \
     X(combine_mean3_down, MEAN, MEAN3, OFF, 10, 13, 11, THIRD, 1133)                               \
+    X(mean_passes_what_two_failed, MEAN, MEAN3, SIDES, 15, 19, 15, COMMITTEE_WANTED, NO)           \
+    X(mean_fails_what_two_passed, MEAN, MEAN3, SIDES, 13, 16, 16, COMMITTEE_WANTED, NO)            \
+    X(third_passes_what_two_failed, MEAN, REPLACE, SIDES, 12, 15, 16, COMMITTEE_WANTED, NO)        \
+    X(third_passes_with_one_other, MEAN, REPLACE, SIDES, 15, 16, 17, THIRD, 1700)                  \
     X(combine_nearest, MEAN, NEAREST_PAIR, OFF, 10, 13, 11, THIRD, 1050)                           \
     X(combine_nearest_tie_is_higher, MEAN, NEAREST_PAIR, OFF, 10, 14, 12, THIRD, 1300)
 
@@ -97,6 +101,41 @@ START_TEST(spec_1_3_core)
     core_case(level, two_short, 0);
     core_case(level, one_above, 0);
     core_case(level, voice_far, ADJUDICATE_BY_CRITERION);
+}
+END_TEST
+
+/* The standard pack, with a minimum of 3 in the last criterion, and perhaps no third reader. */
+static const struct {
+    bool has_third;
+    int32_t points[3][4];
+    enum adjudicate_path path;
+    bool passed;
+} verdicts[] = {
+    {true, {{4, 5, 4, 4}, {4, 4, 4, 3}, {5, 5, 5, 2}}, ADJUDICATE_PATH_COMMITTEE_WANTED, false},
+    {true, {{4, 5, 4, 4}, {5, 5, 5, 2}, {4, 5, 4, 3}}, ADJUDICATE_PATH_THIRD, true},
+    {true, {{4, 5, 4, 4}, {5, 5, 5, 2}, {5, 5, 5, 2}}, ADJUDICATE_PATH_THIRD, false},
+    {false, {{4, 3, 4, 4}, {5, 5, 5, 2}}, ADJUDICATE_PATH_COMMITTEE_WANTED, false},
+    {false, {{4, 5, 4, 4}, {5, 5, 5, 2}}, ADJUDICATE_PATH_PAIR, true},
+};
+
+START_LOOP_TEST(a_verdict_follows_most_readers, 0, sizeof verdicts / sizeof *verdicts)
+{
+    struct adjudicate_pack pack;
+    struct adjudicate_sheet sheets[3] = {{0}};
+    struct adjudicate_result result;
+    struct wf_error error;
+    ck_assert_int_eq(rules_file_read(PACKS "endorsement.conf", &pack, &error), 0);
+    pack.criteria[3].floor = 3;
+    pack.combine = verdicts[_i].has_third ? pack.combine : ADJUDICATE_COMBINE_NONE;
+    for (int i = 0; i < 2 + verdicts[_i].has_third; i++) {
+        sheets[i].whole = sheets[i].detailed = true;
+        memcpy(sheets[i].criteria, verdicts[_i].points[i], sizeof verdicts[_i].points[i]);
+        sheets[i].total = adjudicate_total(&pack, sheets[i].criteria);
+    }
+    adjudicate(&pack, sheets, &result);
+    ck_assert_int_eq(result.path, verdicts[_i].path);
+    ck_assert_int_eq(result.decided, verdicts[_i].path != ADJUDICATE_PATH_COMMITTEE_WANTED);
+    ck_assert_int_eq(result.passed, verdicts[_i].passed);
 }
 END_TEST
 

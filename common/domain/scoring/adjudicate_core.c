@@ -1,7 +1,8 @@
 /* Decides an exam paper from its readers' score sheets, by the rules of a "pack".  adjudicate() compares the first two
  * sheets.  A third is wanted if they differ by more than the tolerance, or are on the "cusp": they disagree on passing,
  * or narrowly on a core criterion.  Three sheets that are too far apart go to the committee.  Otherwise the sheets are
- * combined, and the result is compared with the pass mark and each criterion's floor.
+ * combined, and the result is compared with the pass mark and each criterion's floor.  If most of the sheets have the
+ * other verdict, the committee decides too.
  *
  * Sheets have whole points, and results have hundredths.  See services/exam/SPEC.md, "Rule packs". */
 #include "adjudicate_core.h"
@@ -195,8 +196,8 @@ static void decide(const struct adjudicate_pack *pack, const struct adjudicate_s
     result->passed = result_passes(pack, result);
 }
 
-void adjudicate(const struct adjudicate_pack *pack, const struct adjudicate_sheet sheets[3],
-                struct adjudicate_result *result)
+void adjudicate_combine(const struct adjudicate_pack *pack, const struct adjudicate_sheet sheets[3],
+                        struct adjudicate_result *result)
 {
     memset(result, 0, sizeof *result);
     result->third_read = sheets[2].whole;
@@ -221,6 +222,26 @@ void adjudicate(const struct adjudicate_pack *pack, const struct adjudicate_shee
                    : wanted   ? ADJUDICATE_PATH_PAIR_STANDS
                               : ADJUDICATE_PATH_PAIR;
     decide(pack, sheets, uses_third, result);
+}
+
+/* Totals and criteria are combined separately, so the result can pass although each reader found another fault. */
+static bool is_outvoted(const struct adjudicate_pack *pack, const struct adjudicate_sheet sheets[3],
+                        const struct adjudicate_result *result)
+{
+    int32_t count = result->path == ADJUDICATE_PATH_THIRD ? 3 : 2, against = 0;
+    for (int32_t i = 0; i < count; i++)
+        against += adjudicate_passes(pack, &sheets[i]) != result->passed;
+    return pack->pass_percent >= 0 && 2 * against > count;
+}
+
+void adjudicate(const struct adjudicate_pack *pack, const struct adjudicate_sheet sheets[3],
+                struct adjudicate_result *result)
+{
+    adjudicate_combine(pack, sheets, result);
+    if (result->decided && is_outvoted(pack, sheets, result))
+        *result = (struct adjudicate_result){.path = ADJUDICATE_PATH_COMMITTEE_WANTED,
+                                             .triggers = result->triggers,
+                                             .third_read = result->third_read};
 }
 
 bool adjudicate_keeps_earlier(const struct adjudicate_pack *pack, bool had_passed,

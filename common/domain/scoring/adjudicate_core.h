@@ -88,7 +88,7 @@ struct adjudicate_pack {
     enum adjudicate_combine combine;
     enum adjudicate_absent absent;
     enum adjudicate_unasked unasked;
-    int32_t committee_span;   /* times the tolerance, in hundredths; 0: never a committee */
+    int32_t committee_span;   /* times the tolerance, in hundredths; 0: no limit */
     int32_t pass_percent;     /* of the maximum; -1: no pass mark */
     int32_t part_one_percent; /* -1: there is no Part One */
     bool carry_forward;
@@ -129,6 +129,9 @@ bool adjudicate_passes(const struct adjudicate_pack *pack, const struct adjudica
  * reader 2, and the third, complete or not. */
 void adjudicate(const struct adjudicate_pack *pack, const struct adjudicate_sheet sheets[3],
                 struct adjudicate_result *result);
+/* The same, but the result stands even if most of the sheets have the other verdict. */
+void adjudicate_combine(const struct adjudicate_pack *pack, const struct adjudicate_sheet sheets[3],
+                        struct adjudicate_result *result);
 /* Whether the earlier result stands after an appeal, since the pack forbids lowering it.  A pass ranks above any
  * failure, because a higher total can fail by a floor. */
 bool adjudicate_keeps_earlier(const struct adjudicate_pack *pack, bool had_passed,

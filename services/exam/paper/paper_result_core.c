@@ -19,7 +19,11 @@ void paper_compare(struct paper *paper, struct adjudicate_result *result)
 {
     const struct adjudicate_sheet sheets[3] = {sheet_of(paper, 1), sheet_of(paper, 2),
                                                sheet_of(paper, 3)};
-    adjudicate(&paper->pack, sheets, result);
+    /* A recount checks the arithmetic of a released result, and does not reopen its verdict. */
+    if (paper->recounted && !paper->has_split)
+        adjudicate_combine(&paper->pack, sheets, result);
+    else
+        adjudicate(&paper->pack, sheets, result);
     if (!result->decided)
         return;
     paper->result = (struct paper_result){

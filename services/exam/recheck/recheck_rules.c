@@ -213,6 +213,18 @@ static struct recheck_result from_sheets(const struct recheck_pack *pack,
 }
 
 /* Step 9. */
+static bool most_sheets_differ(const struct recheck_pack *pack, const struct recheck_round *round,
+                               const struct recheck_result *result)
+{
+    size_t passing = 0;
+    if (pack->pass_percent < 0 || (round->is_appealed && !round->has_split))
+        return false;
+    for (size_t p = 0; p < result->counted_count; p++)
+        passing += passes(pack, &result->counted[p]->sheet);
+    return (result_passes(pack, result) ? result->counted_count - passing : passing) >= 2;
+}
+
+/* Step 10. */
 static struct recheck_result from_split(const struct recheck_pack *pack,
                                         const struct recheck_points *scores)
 {
@@ -227,6 +239,8 @@ static struct recheck_result of_round(const struct recheck_pack *pack,
                                       const struct recheck_round *round)
 {
     struct recheck_result result = from_sheets(pack, round);
+    if (result.exists && most_sheets_differ(pack, round, &result))
+        result = (struct recheck_result){.path = "committee-wanted"};
     if (!result.exists && round->has_split)
         result = from_split(pack, &round->split);
     result.max = scale(pack) * pack->total_max;

@@ -1,4 +1,4 @@
-/* The pages of the committee, which decides an exam paper whose readers are far apart: its list, and one paper with the
+/* The pages of the committee, which decides an exam paper that its readers' scores do not settle: its list, and one paper with the
  * readers' score sheets.  A member either proposes scores with a reason, or confirms the open proposal.  The exam
  * program has the sheets and takes the votes.  Only intake can open the paper's text, and does so for the ticket that
  * comes with the paper. */
