@@ -247,9 +247,10 @@ static const struct record_member paper_rows[] = {
     RECORD(131, INT, paper, proposal.points[11]),
 };
 static const struct record_member feedback_rows[] = {
-    RECORD(1, INT, paper_feedback, round),    RECORD(2, INT, paper_feedback, version),
-    RECORD(3, BOOL, paper_feedback, is_done), RECORD(4, BOOL, paper_feedback, was_sent),
-    RECORD(5, LONG, paper_feedback, send_at), RECORD(6, TEXT, paper_feedback, text),
+    RECORD(1, INT, paper_feedback, round),       RECORD(2, INT, paper_feedback, version),
+    RECORD(3, BOOL, paper_feedback, is_done),    RECORD(4, BOOL, paper_feedback, was_sent),
+    RECORD(5, LONG, paper_feedback, send_at),    RECORD(6, TEXT, paper_feedback, text),
+    RECORD(7, BOOL, paper_feedback, is_earlier),
 };
 static const struct record_member token_rows[] = {
     RECORD(1, INT, exam_token, kind),

@@ -170,28 +170,63 @@ START_TEST(an_appeal_brings_back_no_reader_with_a_conflict)
 }
 END_TEST
 
-START_TEST(an_appeal_brings_back_no_reading_that_the_office_dropped)
+static void score_again(void)
 {
-    release();
     paper.seats[0].is_late_doubt = true;
     strcpy(event.meta.from.id, "S1");
     ck_assert(applies(PAPER_EVENT_RESCORE));
+}
+
+/* Exam cannot know whether intake still holds a text back, so even one that has gone there is kept. */
+START_LOOP_TEST(scoring_again_stops_the_text_and_keeps_it_as_a_draft, 0, PROGRESS_COUNT)
+{
+    bool has_text = _i != UNTOUCHED && _i != SKIPPED;
+    release();
+    edit_until(_i);
+    score_again();
+    ck_assert_int_eq(effects.withdraws, _i == GONE_OUT);
+    ck_assert(!paper_takes_feedback(&paper) && !sends_after(WF_DAY));
     const struct paper_seat *rescorer = add_sheet(true);
     release();
-    read_on_appeal(false);
-    ck_assert(paper_gives_feedback(rescorer) && !paper_gives_feedback(&paper.seats[1]));
+    ck_assert_str_eq(paper.feedback.text, has_text ? "one" : "");
+    ck_assert_int_eq(paper.feedback.is_earlier, has_text);
+    ck_assert(paper_awaits_feedback(&paper) && !sends_after(WF_DAY));
+    ck_assert(paper_gives_feedback(rescorer) && paper_gives_feedback(&paper.seats[1]));
+    ck_assert(edits(PAPER_FEEDBACK_SAVE, "two") && !paper.feedback.is_earlier);
 }
 END_TEST
 
-START_TEST(scoring_again_withdraws_the_text)
+/* Earlier releases passed a paper by its middle scores, whatever its readers' verdicts were. */
+START_TEST(a_recount_leaves_a_released_verdict)
+{
+    static const int32_t points[3][2] = {{5, 4}, {4, 3}, {7, 2}};
+    paper.pack = (struct adjudicate_pack){
+        .criteria_count = 2,
+        .criteria = {{.max = 7, .weight = 1}, {.max = 5, .weight = 1, .floor = 3}},
+        .total_max = 10,
+        .pass_percent = 80,
+        .cusp = ADJUDICATE_CUSP_SIDES,
+        .combine = ADJUDICATE_COMBINE_MEDIAN};
+    add_sheet(true);
+    for (int32_t i = 0; i < 3; i++) {
+        paper.seats[i].place = i + 1;
+        memcpy(paper.seats[i].sheet.points, points[i], sizeof points[i]);
+    }
+    struct adjudicate_result result;
+    paper_compare(&paper, &result);
+    ck_assert_int_eq(result.path, ADJUDICATE_PATH_COMMITTEE_WANTED);
+    release();
+    ck_assert(applies(PAPER_EVENT_APPEALED) && paper.recounted);
+    ck_assert(paper.state == PAPER_RESOLVED && paper.result.passed && paper.result.score == 900);
+}
+END_TEST
+
+START_TEST(a_void_paper_keeps_no_draft)
 {
     release();
-    ck_assert(edits(PAPER_FEEDBACK_SAVE, "one") && edits(PAPER_FEEDBACK_SEND, ""));
-    ck_assert(sends_after(WF_DAY));
-    paper.seats[0].is_late_doubt = true;
-    strcpy(event.meta.from.id, "S1");
-    ck_assert(applies(PAPER_EVENT_RESCORE) && effects.withdraws && !paper.feedback.text[0]);
-    ck_assert(!paper_takes_feedback(&paper));
+    edit_until(APPROVED);
+    score_again();
+    ck_assert(applies(PAPER_EVENT_VOIDED) && !paper.feedback.text[0]);
 }
 END_TEST
 

@@ -359,11 +359,14 @@ static json_t *view_feedback(void *context, const json_t *asked, struct wf_error
     for (const struct paper_seat *seat = paper->seats; seat < paper->seats + paper->seat_count;
          seat++) {
         if (seat->is_source && seat->known != EXAM_KNOWN_YES &&
-            add_sheet(viewer, seat, false, json_object(), answer, error))
+            add_sheet(viewer, seat, false,
+                      json_pack("{s:b}", "isEarlier", seat->round < paper->feedback.round), answer,
+                      error))
             return NULL;
     }
     wf_put_flag(answer, "mayEdit", true);
     wf_put_flag(answer, "isDone", paper->feedback.is_done);
+    wf_put_flag(answer, "isEarlier", paper->feedback.is_earlier);
     wf_put_flag(answer, "wasSent", paper->feedback.was_sent);
     wf_put_flag(answer, "isDelayed", paper->feedback.send_at);
     wf_put_number(answer, "version", paper->feedback.version);

@@ -1028,7 +1028,7 @@ static struct wf_verdict rule_rescore(const struct paper_turn *turn)
         return wf_ignored();
     turn->after->rereading = true;
     turn->after->result = (struct paper_result){0};
-    paper_drop_feedback(turn->after);
+    paper_recall_feedback(turn->after);
     turn->effects->withdraws = turn->after->feedback.was_sent;
     return appeal(turn, true);
 }

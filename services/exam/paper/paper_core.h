@@ -109,6 +109,7 @@ struct paper_feedback {
     uint32_t version; /* changes with the text, and with the round */
     bool is_done;     /* it was approved, or the chief reader chose to send none */
     bool was_sent;    /* intake has a text of this paper */
+    bool is_earlier;  /* the text was written before the latest reading */
     wf_time send_at;  /* 0: nothing is about to go to intake */
     char text[WF_SEALED_MAX(WF_EDITED_FEEDBACK_MAX) + 1];
 };
@@ -310,6 +311,8 @@ bool paper_takes_feedback(const struct paper *paper);
 bool paper_awaits_feedback(const struct paper *paper);
 /* Follows a release.  A new round adds its readers' words to feedback that has not gone out. */
 void paper_open_feedback(struct paper *paper);
+/* Takes back an approval, since its result is dropped.  The text waits for the next release. */
+void paper_recall_feedback(struct paper *paper);
 /* Forgets the text and its sources. */
 void paper_drop_feedback(struct paper *paper);
 struct wf_verdict paper_edit_feedback(struct paper *paper, const struct paper_event *event,

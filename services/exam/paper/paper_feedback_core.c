@@ -23,11 +23,18 @@ bool paper_awaits_feedback(const struct paper *paper)
 void paper_drop_feedback(struct paper *paper)
 {
     struct paper_feedback *feedback = &paper->feedback;
-    if (feedback->round)
+    if (feedback->version)
         *feedback = (struct paper_feedback){.version = feedback->version + 1,
                                             .was_sent = feedback->was_sent};
     for (int32_t i = 0; i < paper->seat_count; i++)
         paper->seats[i].is_source = false;
+}
+
+void paper_recall_feedback(struct paper *paper)
+{
+    paper->feedback.round = 0;
+    paper->feedback.is_done = false;
+    paper->feedback.send_at = 0;
 }
 
 /* The chief reader sees what this does, so it must not depend on whether an appeal was won. */
@@ -42,6 +49,7 @@ void paper_open_feedback(struct paper *paper)
     feedback->round = paper->round;
     feedback->version++;
     feedback->is_done = false;
+    feedback->is_earlier = feedback->text[0];
     feedback->send_at = 0;
     for (struct paper_seat *seat = paper->seats; seat < paper->seats + paper->seat_count; seat++) {
         bool stays = seat->is_source && seat->state == PAPER_SEAT_LOCKED && !seat->avoids;
@@ -68,6 +76,7 @@ struct wf_verdict paper_edit_feedback(struct paper *paper, const struct paper_ev
         memcpy(feedback->text, event->feedback, sizeof feedback->text);
         feedback->version++;
     }
+    feedback->is_earlier = false;
     feedback->is_done = event->action != PAPER_FEEDBACK_SAVE;
     feedback->send_at = event->action == PAPER_FEEDBACK_SEND ? now + PAPER_FEEDBACK_DELAY : 0;
     return wf_applied();

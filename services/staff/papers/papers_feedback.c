@@ -25,26 +25,41 @@ static bool has_names(const json_t *pieces)
     return ANY_IN(piece, pieces, wf_flag_in(piece, "isName"));
 }
 
-/* The texts are sorted alphabetically, so that their order names no reader. */
-static void add_words(struct page *page, json_t *paper, const json_t *opened)
+/* The words of the latest reading, or of the earlier ones.  Intake has opened the paper's sheets in their order.  The
+ * texts are sorted alphabetically, so that their order names no reader. */
+static json_t *texts_of(struct page *page, const json_t *paper, const json_t *opened,
+                        bool is_earlier)
 {
-    json_t *texts = page_keep(page, json_array()), *edited = json_object_get(opened, "edited");
-    const char *all = "";
-    FOR_EACH_IN (sheet, json_object_get(opened, "sheets")) {
-        json_t *pieces = json_object_get(sheet, "feedback");
-        if (json_array_size(pieces))
+    const json_t *sealed = json_object_get(paper, "sheets"),
+                 *sheets = json_object_get(opened, "sheets");
+    json_t *texts = page_keep(page, json_array());
+    for (size_t i = 0; i < json_array_size(sheets); i++) {
+        json_t *pieces = json_object_get(json_array_get(sheets, i), "feedback");
+        if (json_array_size(pieces) &&
+            wf_flag_in(json_array_get(sealed, i), "isEarlier") == is_earlier)
             wf_append(texts,
                       json_pack("{s:O s:s}", "pieces", pieces, "whole", text_of(page, pieces)));
     }
-    texts = staff_sorted(page, texts, "whole");
+    return staff_sorted(page, texts, "whole");
+}
+
+static void add_words(struct page *page, json_t *paper, const json_t *opened)
+{
+    const json_t *sheets = json_object_get(opened, "sheets");
+    json_t *texts = texts_of(page, paper, opened, false),
+           *edited = json_object_get(opened, "edited");
+    const char *all = "";
     FOR_EACH_IN (text, texts)
         all = page_join(page, all, "\n\n", wf_text_in(text, "whole"));
     wf_put(paper, "texts", json_incref(texts));
-    wf_put_flag(paper, "sources_have_gaps", has_placeholder(all));
+    wf_put(paper, "earlier_texts", json_incref(texts_of(page, paper, opened, true)));
+    wf_put_flag(
+        paper, "sources_have_gaps",
+        ANY_IN(sheet, sheets, has_placeholder(text_of(page, json_object_get(sheet, "feedback")))));
     wf_put(paper, "saved", json_incref(edited));
     wf_put_flag(paper, "has_names", has_names(edited));
     wf_put_flag(paper, "sources_have_names",
-                ANY_IN(text, texts, has_names(json_object_get(text, "pieces"))));
+                ANY_IN(sheet, sheets, has_names(json_object_get(sheet, "feedback"))));
     wf_put_text(paper, "typed_text", json_array_size(edited) ? text_of(page, edited) : all);
 }
 
@@ -112,7 +127,8 @@ void papers_feedback(struct page *page)
             return;
         bool is_begun =
             json_array_size(json_object_get(paper, "saved")) || wf_flag_in(paper, "isDone");
-        wf_put_flag(paper, "is_editing", !is_begun || page_field(page, "edit")[0]);
+        wf_put_flag(paper, "is_editing",
+                    !is_begun || wf_flag_in(paper, "isEarlier") || page_field(page, "edit")[0]);
     } else {
         wf_put_flag(paper, "is_barred", true);
     }
