@@ -208,11 +208,11 @@ def the_largest_versions_come_back_whole(house):
 def a_corrected_exam_can_retire_the_old_one(house):
     first = publish(house.chris, MASS, "exam", **EXAM)
     page = draft(house.chris, MASS, first, title="Part Two, fall", outline=EXAM["outline"].replace("the door", "the door of Mass AIMH"))
-    page = shows(page, "names your association", "list those names").follow("Continue to publish")
+    page = shows(page, "names your association").follow("Continue to publish")
     shows(page, "names your association", "6 of 8", "third", "Retire “Part Two, spring”").submit("Publish")
     assert sum("Part Two, " in row for row in in_use(house.robin, "exam")) == 2
     page = draft(house.chris, MASS, first, title="Part Two, corrected", names="Ottoline").follow("Continue to publish")
-    shows(page, without=["names your association", "list those names"]).submit("Publish", retires="yes")
+    shows(page, without=["names your association"]).submit("Publish", retires="yes")
     assert re.findall(r"Part Two, (\w+)", str(in_use(house.robin, "exam"))) == ["corrected", "fall"]
 
 

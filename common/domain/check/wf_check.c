@@ -24,12 +24,17 @@ static bool is_settled(const Endorse__V1__RedactionHit *hit)
     return hit->certain || hit->removed;
 }
 
+/* Whether it is the writer's name, which someone in the vignette has too. */
+static bool is_shared_name(const Endorse__V1__RedactionHit *hit)
+{
+    return !is_settled(hit) && strcmp(hit->rule, "also-in-the-vignette") == 0;
+}
+
 /* Whether a proposal is checked by default. A name used as an ordinary word is not: removing "May"
  * from "May I come in?" would reveal the name. */
 static bool is_advised(const Endorse__V1__RedactionHit *hit)
 {
-    return !hit->kept && strcmp(hit->rule, "used-as-a-word") != 0 &&
-           strcmp(hit->rule, "also-in-the-vignette") != 0;
+    return !hit->kept && strcmp(hit->rule, "used-as-a-word") != 0 && !is_shared_name(hit);
 }
 
 static bool was_posted(const json_t *post, const char *name, size_t number)
@@ -180,6 +185,7 @@ static void add_hit(json_t *pieces, const struct check_choice *choice, size_t in
     json_t *piece = add_piece(
         pieces, is_settled(choice->paper->hits[index]) ? "settled" : "proposed", text, length);
     wf_put_number(piece, "number", (int64_t)index);
+    wf_put_flag(piece, "is_shared_name", is_shared_name(choice->paper->hits[index]));
     wf_put_flag(piece, "checked", choice->chosen[index]);
 }
 
@@ -228,12 +234,15 @@ json_t *check_model(const json_t *form, struct check_choice *choice)
     json_t *answers = json_array(), *chosen = json_array();
     for (size_t i = 0; i < paper->n_answers; i++)
         wf_append(answers, answer_model(form, choice, paper->answers[i], preview));
+    bool has_shared_name = false;
     for (size_t i = 0; i < paper->n_hits; i++) {
+        has_shared_name |= is_shared_name(paper->hits[i]);
         if (choice->chosen[i])
             wf_append(chosen, json_pack("{s:i}", "number", (int)i));
     }
     json_t *model = json_pack("{s:o,s:o}", "answers", answers, "chosen", chosen);
     wf_put_text(model, "form_title", wf_text_in(form, "title"));
+    wf_put_flag(model, "has_shared_name", has_shared_name);
     wf_put_flag(model, "stale", choice->stale);
     wf_put_optional(model, "mistake", wf_buffer_string(&choice->mistake));
     wf_put_number(model, "gathering", paper->gathering);

@@ -83,6 +83,9 @@ int32_t wf_exam_prompt_find(const struct wf_exam_form *form, const char *id);
 int32_t wf_exam_criterion_find(const struct wf_exam_form *form, const char *id);
 int32_t wf_exam_comment_find(const struct wf_exam_form *form, const char *id);
 
+/* The length of the "a)", "(ii)", "1b.", or "2." with which a line begins; or 0. */
+size_t wf_exam_letter_length(const char *text);
+
 /* A hash by which an import knows essays again without reading those on record. */
 enum { WF_EXAM_MARK = 24 };
 void wf_exam_essays_mark(const char *form, const char *language, const char *const *answers,

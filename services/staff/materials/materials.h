@@ -106,8 +106,7 @@ const json_t *materials_put_findings(struct page *page, json_t *model, enum wf_m
                                      const json_t *typed);
 /* The model of exam_preview.html, which the page keeps. */
 json_t *materials_exam_model(struct page *page, const struct wf_material *exam);
-/* For materials_exam_notes.html: whether an exam names the association, lists none of its own names, or is for a
- * category that takes none. */
+/* For materials_exam_notes.html: whether an exam names the association, or is for a category that takes none. */
 void materials_put_exam_notes(struct page *page, json_t *model,
                               const struct materials_version *version);
 

@@ -156,8 +156,6 @@ void materials_put_exam_notes(struct page *page, json_t *model,
     struct wf_material *exam = materials_parse(version);
     wf_put_text(model, "unexamined", exam ? materials_unexamined(page, exam) : "");
     wf_material_free(exam);
-    wf_put_flag(model, "lacks_names",
-                version->is_draft && staff_is(materials_typed(page, version), "names", ""));
     if (!page->policy)
         return;
     /* Readers serve all associations, so a name in the exam would tell them where the writer applied. */

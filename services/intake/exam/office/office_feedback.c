@@ -167,8 +167,7 @@ json_t *office_open_feedback(struct intake *intake, const struct intake_paper_st
     context->key = text_key;
     context->hides_names = hides_names;
     for (int32_t i = 0; exam && i < exam->prompt_count; i++)
-        for (int32_t n = 0; n < exam->prompts[i].name_count; n++)
-            redact_allow(&context->vignettes, exam->prompts[i].names[n]);
+        redact_allow_prompt(&context->vignettes, &exam->prompts[i]);
     if (learn_readers(intake, sealed, context, error) ||
         learn_writer(intake, paper, &context->writer, error))
         return NULL;

@@ -3,7 +3,7 @@
  * is such a passage, as byte offsets in one answer.  It is either a match with the dictionary, or a proposal: something
  * that only looks as if it identified someone.  Certain hits are removed at once, and the others if a redactor has said
  * so.  Where no one checks (`unattended`), uncertain hits count as certain, except names that are used as ordinary
- * words.  See redact/SPEC.md, "Redaction". */
+ * words or are the vignette's, whose gaps would tell them.  See redact/SPEC.md, "Redaction". */
 #include "intake_paper_redact.h"
 
 #include "redact_fold.h"
@@ -135,12 +135,6 @@ static struct intake_paper_hit hit_of(const struct redact_span *span, const stru
                                      .certain = span->certain || unattended};
 }
 
-static void allow_names(struct redact_allowed *allowed, const struct wf_exam_prompt *prompt)
-{
-    for (int32_t i = 0; i < prompt->name_count; i++)
-        redact_allow(allowed, prompt->names[i]);
-}
-
 /* Searches one answer.  Matches with the dictionary go into `result`, and proposals into `proposals`.  In `spans`,
  * the first `found` are the matches, and the rest up to `count` are the proposals. */
 static void find_hits(const struct redact_dictionary *dictionary, const struct wf_exam_form *form,
@@ -153,15 +147,18 @@ static void find_hits(const struct redact_dictionary *dictionary, const struct w
     struct redact_text text = {.tokens = cut.tokens, .count = cut.count};
     g_autofree struct redact_span *spans = g_new0(struct redact_span, cut.count + 1);
     g_autofree struct redact_allowed *allowed = g_new0(struct redact_allowed, 1);
-    allow_names(allowed, &form->prompts[answer->prompt]);
+    redact_allow_prompt(allowed, &form->prompts[answer->prompt]);
     uint32_t found = redact(dictionary, allowed, &text, spans);
-    for (int32_t i = 0; i < form->prompt_count; i++) /* an answer may cite any vignette */
-        allow_names(allowed, &form->prompts[i]);
+    for (int32_t i = 0; i < form->prompt_count; i++) { /* an answer may cite any vignette */
+        if (i != answer->prompt)
+            redact_allow_prompt(allowed, &form->prompts[i]);
+    }
     uint32_t count = redact_propose(allowed, &text, spans, found);
     /* Each later answer needs one row, so that it can be removed whole. */
     int32_t room = INTAKE_PAPER_HITS - (form->prompt_count - 1 - answer->prompt);
     for (uint32_t i = 0; i < count; i++) {
-        if (result->unattended && spans[i].rule == REDACT_BY_AS_WORD)
+        if (result->unattended &&
+            (spans[i].rule == REDACT_BY_AS_WORD || spans[i].rule == REDACT_BY_ALLOWED))
             continue;
         struct intake_paper_hit hit = hit_of(&spans[i], answer, result->unattended);
         if (i >= found && proposals->count < INTAKE_PAPER_PROPOSALS) {

@@ -238,10 +238,29 @@ static void pass_over(struct cutter *cutter)
     if (cutter->breaks > 1)
         gap = REDACT_GAP_HARD;
     /* A word cut at the end of a line: hyphen, then the break. */
-    bool cut = c == '\n' && cutter->gap == REDACT_GAP_TIGHT && cutter->breaks == 1;
+    bool cut =
+        c == '\n' && cutter->gap == REDACT_GAP_TIGHT && cutter->sign == '-' && cutter->breaks == 1;
     if (!cut && gap > cutter->gap)
         cutter->gap = gap;
     cutter->at = g_utf8_next_char(cutter->at);
+}
+
+/* The length of a question's letter that begins the line here, or 0.  A letter with a period may be an initial, as in
+ * "A. Example" or a signature.  So that counts only above another line, or before a word of one letter: "A. I would". */
+static size_t question_letter_length(const struct cutter *cutter)
+{
+    char start[16] = "";
+    if (cutter->breaks == 0 && cutter->tokens->count > 0)
+        return 0;
+    memcpy(start, cutter->at, MIN((size_t)(cutter->end - cutter->at), sizeof start - 1));
+    size_t length = wf_exam_letter_length(start);
+    if (length == 0 || !g_ascii_isalpha(start[length - 2]))
+        return 0;
+    const char *next = start + length + strspn(start + length, " \t\r");
+    bool is_word = g_ascii_isalpha(next[0]) &&
+                   (next[1] == ' ' || next[1] == '\'' || g_str_has_prefix(next + 1, "’"));
+    bool is_above = next[0] == '\n' && next[strspn(next, " \t\r\n")] != '\0';
+    return length > 2 || start[1] == ')' || is_word || is_above ? length : 0;
 }
 
 void redact_cut(struct wf_bytes text, struct redact_tokens *tokens)
@@ -254,8 +273,13 @@ void redact_cut(struct wf_bytes text, struct redact_tokens *tokens)
         gunichar c = g_utf8_get_char(cutter.at);
         size_t url = may_start_address ? url_length(cutter.at, cutter.end) : 0;
         size_t mail = may_start_address && !url ? mail_length(cutter.at, cutter.end) : 0;
+        size_t letter = question_letter_length(&cutter);
         may_start_address = false;
-        if (url) {
+        if (letter) { /* It is no token, so that no rule can take it for an initial. */
+            cutter.at += letter;
+            cutter.gap = REDACT_GAP_HARD;
+            cutter.opens = true;
+        } else if (url) {
             (void)add_token(&cutter, REDACT_URL, cutter.at + url);
         } else if (mail) {
             (void)add_token(&cutter, REDACT_ADDRESS, cutter.at + mail);

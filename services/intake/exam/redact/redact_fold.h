@@ -6,6 +6,7 @@
 #include "redact_core.h"
 #include "wf_bytes.h"
 #include "wf_error.h"
+#include "wf_exam_form.h"
 
 struct redact_tokens {
     struct redact_token *tokens; /* owned */
@@ -33,6 +34,8 @@ bool redact_learn(struct redact_dictionary *dictionary, enum redact_kind kind, c
 bool redact_learn_phone(struct redact_dictionary *dictionary, const char *phone);
 /* Adds each word of the vignette's names to the words that are not redacted. */
 void redact_allow(struct redact_allowed *allowed, const char *names);
+/* Adds the names that a prompt lists, and those that its vignette shows. */
+void redact_allow_prompt(struct redact_allowed *allowed, const struct wf_exam_prompt *prompt);
 
 /* Normalizes a name for conflict tokens, so that different spellings match.  Words are separated by
  * one space, which also replaces hyphens and apostrophes. */

@@ -4,6 +4,7 @@
  * conflict tokens.  See SPEC.md, "Words". */
 #include "redact_fold.h"
 
+#include "redact_reading.h"
 #include "wf_names.h"
 
 #include <glib.h>
@@ -149,6 +150,30 @@ void redact_allow(struct redact_allowed *allowed, const char *names)
     redact_cut(wf_bytes_of(names), &cut);
     for (uint32_t i = 0; i < cut.count && allowed->count < REDACT_ALLOWED; i++) {
         if (cut.tokens[i].kind == REDACT_LETTERS)
+            allowed->words[allowed->count++] = cut.tokens[i].word;
+    }
+    redact_tokens_fini(&cut);
+}
+
+/* A word with a capital is a name if no dictionary has it, or if it stands inside a sentence and is no common word. */
+static bool is_vignette_name(const struct reading *in, uint32_t at)
+{
+    const struct redact_token *word = reading_at(in, at);
+    bool is_common = word->lists != 0 && !IS(in, at, ALSO_NAME);
+    return word->kind == REDACT_LETTERS && word->capital && !word->capitals &&
+           word->word.length > 1 && !is_common && (!word->is.ordinary || !reading_opens(in, at));
+}
+
+void redact_allow_prompt(struct redact_allowed *allowed, const struct wf_exam_prompt *prompt)
+{
+    struct redact_tokens cut = {0};
+    for (int32_t i = 0; i < prompt->name_count; i++)
+        redact_allow(allowed, prompt->names[i]);
+    redact_cut(wf_bytes_of(prompt->vignette), &cut);
+    redact_look_up(wf_bytes_of(prompt->vignette), NULL, &cut);
+    const struct reading in = {.text = &(struct redact_text){cut.tokens, cut.count}};
+    for (uint32_t i = 0; i < cut.count && allowed->count < REDACT_ALLOWED; i++) {
+        if (is_vignette_name(&in, i) && !redact_is_allowed(allowed, &cut.tokens[i].word))
             allowed->words[allowed->count++] = cut.tokens[i].word;
     }
     redact_tokens_fini(&cut);

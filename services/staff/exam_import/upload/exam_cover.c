@@ -152,7 +152,7 @@ static void add_passages(struct exam_reading *reading, GPtrArray *passages, cons
     g_auto(GStrv) parts = g_regex_split_simple(
         "\\n\\n|(?<=\\?)\\s|\\n(?=\\(?\\w{1,3}[.)] )|(?<=[.:]) (?=\\(?\\w\\) )", tidy, 0, 0);
     for (char **part = parts; *part; part++) {
-        size_t length = are_questions ? exam_letter_length(*part) : 0;
+        size_t length = are_questions ? wf_exam_letter_length(*part) : 0;
         struct passage passage = {exam_keep(reading, g_strndup(*part, length)),
                                   exam_keep(reading, g_strdup(*part + length)), are_questions};
         g_ptr_array_add(passages, g_memdup2(&passage, sizeof passage));
@@ -205,7 +205,7 @@ const char *exam_after_passages(const GPtrArray *passages, const char *text, GSt
         const struct passage *passage = passages->pdata[i];
         const char *words = passage->text, *letter = passage->letter;
         const char *after = after_passage(words, at, is_altered);
-        size_t typed_length = after ? 0 : exam_letter_length(at);
+        size_t typed_length = after ? 0 : wf_exam_letter_length(at);
         if (typed_length)
             after = after_passage(words, at + typed_length, is_altered);
         /* Anyone may write a short question such as "Why?", so it counts only with its letter, or right after another passage. */

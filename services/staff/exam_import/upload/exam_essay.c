@@ -88,8 +88,9 @@ static struct heading whole_heading(struct exam_reading *reading, const struct e
                                     const char *line)
 {
     const char *words = exam_words(reading, line);
-    const char *plain = without_remark(
-        reading, exam_letter_length(line) ? exam_words(reading, exam_after_letter(line)) : words);
+    const char *plain = without_remark(reading, wf_exam_letter_length(line)
+                                                    ? exam_words(reading, exam_after_letter(line))
+                                                    : words);
     struct heading heading = titled_heading(reading, form, words);
     if (!heading.number && plain != words)
         heading = titled_heading(reading, form, plain);

@@ -3,21 +3,9 @@
 
 #include "wf_exam_answer_mark.h"
 
-size_t exam_letter_length(const char *text)
-{
-    const char *start = text + (*text == '(');
-    size_t digits = strspn(start, "0123456789"), roman = strspn(start, "ivx");
-    size_t length = roman ? roman : digits + (g_ascii_isalpha(start[digits]) ? 1 : 0);
-    const char *end = start + length;
-    if (length == 0 || length > 3 || (*end != ')' && *end != '.') ||
-        (end[1] && !g_ascii_isspace(end[1])))
-        return 0;
-    return (size_t)(end + 1 - text);
-}
-
 const char *exam_after_letter(const char *text)
 {
-    size_t length = exam_letter_length(text);
+    size_t length = wf_exam_letter_length(text);
     return length ? text + length + strspn(text + length, " ") : text;
 }
 

@@ -182,8 +182,6 @@ const char *exam_after_passages(const GPtrArray *passages, const char *text, GSt
 const char *exam_after_introduction(const struct exam_form *form, const char *text);
 
 /* ---- exam_letters.c ---- */
-/* The bytes of a question's letter at the start of the text, such as "a)", "(ii)", or "3."; or 0. */
-size_t exam_letter_length(const char *text);
 const char *exam_after_letter(const char *text);
 char exam_letter_in(const char *heading); /* the "b" of "Vignette 1b", or 0 */
 /* Letters that are a line of their own, or all that begin a line. */
