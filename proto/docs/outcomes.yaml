@@ -74,7 +74,7 @@ groups:
   Exams:
     exam.sitting.recorded: {does: The exam is scheduled.}
     exam.part.recorded: {does: The result of part one is on record.}
-    exam.review.started: {does: The essays are being scored.}
+    exam.review.started: {does: The essays have arrived. They are checked for names and then scored.}
     exam.result.released: {does: An exam or appeal has its result. It comes again if a new reading raises the score., shape: ExamResult}
     exam.retake.accepted: {does: The retake is allowed. Send `exam.scheduled` for that day.}
     exam.appeal.started:

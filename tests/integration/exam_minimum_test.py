@@ -77,7 +77,7 @@ def check_minimum_and_appeal(exams, sitting, chief, form):
     assert RULE in sitting.score((26, 1), (26, 1))
     assert sitting.result(case) == ("not-passed", 26, 1, 2)
     letter = sitting.letter("26 of 32 points")
-    assert f"Passing takes 75 percent of the points. {ONLY_MINIMUM}" in letter, letter
+    assert f"Passing takes 24 points. {ONLY_MINIMUM}" in letter, letter
     assert 'at least 2 for "Ethics", and yours is 1.' in letter and "Ethics: 1 of 4 (minimum to pass: 2)" in letter, letter
     exams.publish(case.event("exam.appeal.requested", {"examId": "EX-1", "kind": "APPEAL_RESCORE", "requestedOn": exams.sitting_day()}))
     sitting.score((25, 2), (25, 2))

@@ -1,6 +1,6 @@
 #!/usr/bin/python3
 """A paper that two of three readers fail goes to the committee, although its middle scores pass.  When the office then has it
-scored again, no one's words are lost."""
+scored again, no one's words are lost.  The coordinator reads of each result only once the examinee is told."""
 import re
 import types
 
@@ -38,7 +38,23 @@ def the_committee_decides(exams, handle, chief, member):
     assert page.text.count("which does not pass") == 2 and page.text.count("which passes") == 1, page
     page.submit("Propose", reason="Two readers found a fault.", **{f"trait{number}": "3" for number in range(1, 5)})
     member.get(page.path).submit("Confirm")
-    assert not wait_until("a result", lambda: exams.told("exam.result.released"))[0]["data"]["passed"]
+    wait_until("the release", lambda: exams.word(handle) == "released")
+
+
+def story(exams, coordinator):
+    exams.wait_quiet()
+    return coordinator.get(f"{BASE}/applications/{exams.cases[0].id}").text.rpartition("What happened")[2].partition("People on this file")[0]
+
+
+def hold(exams, is_held):
+    exams.publish(exams.cases[0].event("exam.hold.changed", {"sittingOn": exams.sitting_day(), "held": is_held}))
+
+
+def a_lost_appeal_says_so(exams, coordinator):
+    exams.publish(exams.cases[0].event("exam.appeal.requested", {"examId": "EX-1", "kind": "APPEAL_CLERICAL", "requestedOn": exams.sitting_day()}))
+    letter = wait_until("the answer", lambda: [one.text for one in mailbox_reader.letters(exams.state) if "result of your appeal" in one.text])[0]
+    assert "Your result is unchanged." in letter and "You scored 12 of 20 points. Passing takes 16 points." in letter, letter
+    assert re.search("was decided, and the result is unchanged.*The applicant appealed", told := story(exams, coordinator)), told
 
 
 def the_draft_and_both_readings_are_kept(exams, editor):
@@ -56,11 +72,17 @@ def main():
         chief, member = workspace.add("chief-reader", ASSOCIATION, "Chris Markwell"), workspace.add("committee", ASSOCIATION, "Cam Votewell")
         form = materials.publish(chief, ASSOCIATION, "exam", **EXAM)
         materials.take_effect(exams)
+        coordinator = workspace.add("coordinator", ASSOCIATION)
         exams.sit(exams.cases[0], form=form)
+        hold(exams, True)
+        before = story(exams, coordinator)
         handle = exams.sealed()
         paper = f"{BASE}/papers/{handle}"
         seats = [read(exams, done, points, FIRST_WORDS) for points in (PASSES, UNDER_THE_MARK, UNDER_THE_MINIMUM)]
         the_committee_decides(exams, handle, chief, member)
+        assert story(exams, coordinator) == before and not exams.told("exam.result.released")
+        hold(exams, False)
+        assert "was released: not passed. The essays scored 12 of 20." in (told := story(exams, coordinator)), told
         chief.get(paper + "/feedback").submit("Save and preview", text=APPROVED).submit("Approve")
         desk, path = seats[0]
         desk.get(path).submit("Ask for a correction")
@@ -70,6 +92,7 @@ def main():
             read(exams, done, FAILS, NEW_WORDS)
         exams.advance("1h")
         the_draft_and_both_readings_are_kept(exams, chief.get(paper + "/feedback"))
+        a_lost_appeal_says_so(exams, coordinator)
 
 
 if __name__ == "__main__":

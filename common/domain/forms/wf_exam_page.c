@@ -97,10 +97,7 @@ static void describe_pass(const struct wf_exam_form *form, const struct adjudica
                           struct wf_buffer *rules)
 {
     int64_t sheets = pack->within == ADJUDICATE_WITHIN_SUM ? 2 : 1, max = sheets * pack->total_max;
-    /* `points` is the lowest passing result that a paper can have, in hundredths: the pass mark, rounded up to half
-     * a point unless three readings are averaged.  A mark of 8 of 12 is stored as 66%, which is 7.92 points. */
-    int64_t step = pack->combine == ADJUDICATE_COMBINE_MEAN3 ? 1 : 50;
-    int64_t points = (pack->pass_percent * max + step - 1) / step * step;
+    int64_t points = adjudicate_lowest_pass(pack->pass_percent, (int32_t)max, pack->combine);
     wf_format_text(rules, TEXT_EXAM_PASSES, {"points", wf_hundredths(points, "", "")},
                    {"max", wf_number(max)}, {"percent", wf_number(pack->pass_percent)});
     for (int32_t i = 0; i < pack->criteria_count; i++) {

@@ -45,6 +45,13 @@ int32_t adjudicate_pass_mark(const struct adjudicate_pack *pack)
     return (pack->pass_percent * pack->total_max + 99) / 100;
 }
 
+/* A mark of 8 of 12 is stored as 66%, which is 7.92 points.  Only a mean of three can fall between half points. */
+int32_t adjudicate_lowest_pass(int32_t percent, int32_t max, enum adjudicate_combine combine)
+{
+    int32_t step = combine == ADJUDICATE_COMBINE_MEAN3 ? 1 : PLACES / 2;
+    return (percent * max + step - 1) / step * step;
+}
+
 bool adjudicate_passes(const struct adjudicate_pack *pack, const struct adjudicate_sheet *sheet)
 {
     bool passes = sheet->total * 100 >= pack->pass_percent * pack->total_max;

@@ -121,6 +121,8 @@ struct adjudicate_result {
 int32_t adjudicate_total(const struct adjudicate_pack *pack, const int32_t *criteria);
 /* The lowest total with which a sheet passes. */
 int32_t adjudicate_pass_mark(const struct adjudicate_pack *pack);
+/* The pass mark of a result out of `max` points, as people are told it, in hundredths. */
+int32_t adjudicate_lowest_pass(int32_t percent, int32_t max, enum adjudicate_combine combine);
 /* The points that a result needs for that criterion, or 0 if its lowest score is enough. */
 int32_t adjudicate_result_floor(const struct adjudicate_pack *pack, int32_t index);
 /* Whether one sheet reaches the pass mark and every floor. */

@@ -193,7 +193,8 @@ enum exam_news {
     EXAM_NEWS_APPEAL = 1,
     EXAM_NEWS_PASS = 2,
     EXAM_NEWS_FIRST = 4,
-    EXAM_NEWS_SCORE = 8
+    EXAM_NEWS_SCORE = 8,
+    EXAM_NEWS_UNCHANGED = 16 /* the appeal changed neither the verdict nor the total */
 };
 /* What lists and reports keep of an attempt. */
 struct application_attempt {

@@ -82,6 +82,8 @@ void application_update_exam_waits(struct application_work *work);
 application_rule_f application_rule_paper_feedback;
 /* Mails the feedback once the examinee has its paper's result, and drops it with that paper. */
 void application_update_written_feedback(struct application_work *work);
+/* Bits of enum exam_news, for a step that answers an appeal of the current attempt. */
+int32_t application_appeal_news(const struct application_work *work);
 /* Queues the letter about a new reading of the essays.  `news` has bits of enum exam_news, and
  * `called_off` is the day of a retake that is no longer needed, or WF_NO_DATE. */
 void application_mail_reading(struct application_work *work, int32_t news, wf_date called_off);

@@ -68,6 +68,35 @@ static void add_letters(struct page *page, json_t *emails, const json_t *entry)
             entry);
 }
 
+static const char *format_result(struct page *page, const json_t *result)
+{
+    int64_t most = wf_number_in(result, "most");
+    const char *text = !wf_flag_in(result, "is_appeal")     ? TEXT_STORY_RESULT
+                       : wf_flag_in(result, "is_unchanged") ? TEXT_STORY_APPEAL_LOST
+                                                            : TEXT_STORY_APPEAL_DECIDED;
+    return page_format_text(
+        page, text, {"date", staff_day(page, (wf_date)wf_number_in(result, "sitting_on"))},
+        {"result", wf_flag_in(result, "passed") ? TEXT_STORY_PASSED : TEXT_STORY_NOT_PASSED},
+        {"score", wf_hundredths(wf_number_in(result, "score"), "", "")},
+        {"most", most ? wf_number(most) : ""});
+}
+
+/* These lines follow the examinee's emails.  Where the log lacks a result, as in older entries, the line only says
+ * that it was sent. */
+static void add_exam_news(struct page *page, json_t *story, const json_t *entry)
+{
+    const json_t *letters = json_object_get(entry, "letters"),
+                 *results = json_object_get(entry, "results");
+    wf_time at = wf_number_in(entry, "at");
+    if (wf_array_has(letters, "application-exam-appeal") && !json_object_get(entry, "did"))
+        (void)applications_add_line(page, story, at, TEXT_STORY_APPEALED);
+    FOR_EACH_IN (result, results)
+        (void)applications_add_line(page, story, at, format_result(page, result));
+    if (!results && (wf_array_has(letters, "exam-feedback") ||
+                     wf_array_has(letters, "application-exam-rescored")))
+        (void)applications_add_line(page, story, at, TEXT_STORY_RESULT_SENT);
+}
+
 static void add_rater(struct page *page, json_t *story, json_t *emails, const json_t *rater)
 {
     const char *name = wf_text_in(rater, "rater_name");
@@ -129,6 +158,7 @@ void applications_add_story(struct page *page, json_t *file)
                 applications_add_line(page, story, wf_number_in(entry, "at"), TEXT_STORY_WROTE),
                 "note", wf_text_in(entry, "note"));
         add_state(page, story, wf_number_in(entry, "since"), wf_text_in(entry, "left"));
+        add_exam_news(page, story, entry);
         add_letters(page, emails, entry);
     }
     const json_t *receipt =

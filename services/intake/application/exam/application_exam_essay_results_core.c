@@ -92,7 +92,8 @@ static void send_later_result(struct application_work *work)
     struct application_exam *exam = &work->after->exam;
     bool is_appeal = was->appealed_on || exam_is_appealed(was) || !was->is_doubted;
     bool newly_passes = exam->part_two == EXAM_PASSED && was->part_two != EXAM_PASSED;
-    int32_t news = (is_appeal ? EXAM_NEWS_APPEAL : 0) | (newly_passes ? EXAM_NEWS_PASS : 0);
+    int32_t news =
+        (is_appeal ? application_appeal_news(work) : 0) | (newly_passes ? EXAM_NEWS_PASS : 0);
     if (!exam_is_finished(exam)) {
         bool is_carried = !(exam_parts_in(was) & EXAM_TWO);
         if (news && (is_carried || was->appealed_on))

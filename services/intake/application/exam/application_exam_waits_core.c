@@ -75,10 +75,11 @@ static void release_earlier(struct application_work *work, int32_t earlier)
                (attempt->part_one == EXAM_PASSED && attempt->part_two == EXAM_PASSED)) {
         return;
     }
+    int32_t news = EXAM_NEWS_APPEAL | (is_rescored || gains_pass ? 0 : EXAM_NEWS_UNCHANGED);
     application_send_outcome(work, INTAKE_OUTCOME_EXAM_RESULT);
     application_queue_mail(work, (struct application_mail_effect){
                                      APPLICATION_MAIL_EXAM_FEEDBACK, application_today(work),
-                                     .exam_news = answers_appeal ? EXAM_NEWS_APPEAL : 0});
+                                     .exam_news = answers_appeal ? news : 0});
     exam_tag_effects_with_attempt(work, first, earlier);
 }
 

@@ -16,7 +16,7 @@
 #include "outcome_plan.h"
 #include "requirements_words.h"
 #include "wf_category_names.h"
-#include "wf_exam_form.h"
+#include "wf_exam_scoring.h"
 #include "wf_fees.h"
 #include "wf_format_text.h"
 #include "wf_language.h"
@@ -506,7 +506,7 @@ static void put_rater(struct draft *draft, const struct application_rater *rater
 
 /* ---- exam results: never the number of readers, and never a reader's own words ---- */
 
-/* `score` is in hundredths.  `max` is 0 if no result arrived, `mark` is 0 if it is not known. */
+/* `score` and `mark` are in hundredths.  `max` is 0 if no result arrived, `mark` is 0 if it is not known. */
 static void format_part(struct draft *draft, const char *locale, const char *text, int32_t part,
                         int32_t score, int32_t max, int32_t mark)
 {
@@ -515,7 +515,7 @@ static void format_part(struct draft *draft, const char *locale, const char *tex
     wf_format_text(out, wf_in(locale, text),
                    {"result", wf_in(locale, part == EXAM_PASSED ? TEXT_PASSED : TEXT_NOT_PASSED)},
                    {"score", wf_hundredths(score, "", "")}, {"most", max ? wf_number(max) : ""},
-                   {"mark", max && mark ? wf_number(mark) : ""});
+                   {"mark", max && mark ? wf_hundredths(mark, "", "") : ""});
     if (!max && part != EXAM_PASSED && !application_exam_is_recorded(exam))
         wf_buffer_format(out, " %s",
                          wf_in(locale, exam->missed ? TEXT_PART_MISSED : TEXT_PART_ABSENT));
@@ -550,6 +550,16 @@ static void format_missed_minimums(const struct draft *draft, const char *locale
     }
 }
 
+/* The percentage and the scale are those by which the paper was judged, since its form may have changed. */
+static int32_t pass_mark_of(const struct draft *draft)
+{
+    const struct wf_exam_form *form = form_of(draft);
+    struct adjudicate_pack pack;
+    bool is_known = form && wf_exam_scoring(form, draft->policy->packs, &pack);
+    return adjudicate_lowest_pass(draft->exam.pass_percent, draft->exam.max,
+                                  is_known ? pack.combine : ADJUDICATE_COMBINE_MEAN3);
+}
+
 static void format_part_two(struct draft *draft, const char *locale)
 {
     const struct application_exam *exam = &draft->exam;
@@ -561,14 +571,14 @@ static void format_part_two(struct draft *draft, const char *locale)
     /* A result of an earlier release does not name the floor that failed it, and the mark alone would mislead. */
     bool is_explained = has_total == has_passed || missed.length;
     format_part(draft, locale, TEXT_PART_TWO, exam->part_two, exam->score_hundredths, exam->max,
-                is_explained ? exam->pass_percent : 0);
+                is_explained ? pass_mark_of(draft) : 0);
     if (missed.length && has_total)
         wf_buffer_format(&draft->text, " %s", wf_in(locale, TEXT_ONLY_MINIMUM_MISSED));
     wf_buffer_text(&draft->text, wf_buffer_string(&missed));
     wf_buffer_fini(&missed);
 }
 
-static void put_parts(struct draft *draft, const char *name, const char *locale, bool is_appeal)
+static void put_parts(struct draft *draft, const char *name, const char *locale, int32_t news)
 {
     const struct application_exam *exam = &draft->exam;
     const struct wf_edition *edition = edition_on(draft, exam->sitting_on);
@@ -579,10 +589,14 @@ static void put_parts(struct draft *draft, const char *name, const char *locale,
                             exam->sitting_on)});
         wf_buffer_text(&draft->text, "\n");
     }
-    if (is_appeal)
-        wf_buffer_format(&draft->text, "%s\n", wf_in(locale, TEXT_APPEAL_ANSWERED));
+    if (news & EXAM_NEWS_APPEAL) {
+        wf_buffer_text(&draft->text, wf_in(locale, TEXT_APPEAL_ANSWERED));
+        if (news & EXAM_NEWS_UNCHANGED)
+            wf_buffer_format(&draft->text, " %s", wf_in(locale, TEXT_APPEAL_UNCHANGED));
+        wf_buffer_text(&draft->text, "\n");
+    }
     format_part(draft, locale, TEXT_PART_ONE, exam->part_one, 100 * exam->correct, exam->items,
-                edition && exam->sat_one == exam->attempt ? edition->exam_part1_pass : 0);
+                edition && exam->sat_one == exam->attempt ? 100 * edition->exam_part1_pass : 0);
     wf_buffer_text(&draft->text, "\n");
     format_part_two(draft, locale);
     put_text(draft, name);
@@ -713,13 +727,13 @@ static void put_what_stands(struct draft *draft, const struct application_effect
     }
 }
 
-static void put_exam(struct draft *draft, bool is_appeal)
+static void put_exam(struct draft *draft, int32_t news)
 {
     const struct application_exam *exam = &draft->exam;
     bool passed = exam->part_one == EXAM_PASSED && exam->part_two == EXAM_PASSED;
     put(draft, "result", passed ? TEXT_PASSED : TEXT_NOT_PASSED);
-    put_parts(draft, "parts", NULL, is_appeal);
-    put_parts(draft, "parts-es", SPANISH, is_appeal);
+    put_parts(draft, "parts", NULL, news);
+    put_parts(draft, "parts-es", SPANISH, news);
     put_criteria(draft, "criteria", NULL);
     put_criteria(draft, "criteria-es", SPANISH);
     put_feedback(draft);
@@ -747,6 +761,8 @@ static void put_rescored(struct draft *draft, const struct application_effect *e
     put_day(draft, effect->mail.exam_news & EXAM_NEWS_APPEAL ? "decided-on" : "rescored-on",
             draft->today);
     put(draft, "result", passed ? TEXT_PASSED : TEXT_NOT_PASSED);
+    if (effect->mail.exam_news & EXAM_NEWS_UNCHANGED)
+        put(draft, "unchanged", TEXT_APPEAL_UNCHANGED);
     put_day(draft, "retake-on", effect->mail.day);
     if (passed)
         put_day(draft, "sitting-on", exam_is_under_way(exam) ? exam->sitting_on : exam->retake_on);
@@ -888,7 +904,7 @@ static void put_arguments(struct draft *draft, const struct application_effect *
         put_rescored(draft, effect);
         break;
     case APPLICATION_MAIL_EXAM_FEEDBACK:
-        put_exam(draft, effect->mail.exam_news & EXAM_NEWS_APPEAL);
+        put_exam(draft, effect->mail.exam_news);
         break;
     case APPLICATION_MAIL_WRITTEN_FEEDBACK:
         put_written_feedback(draft);

@@ -53,6 +53,14 @@ void application_queue_mail(struct application_work *work, struct application_ma
     application_push(work, APPLICATION_MAIL)->mail = mail;
 }
 
+int32_t application_appeal_news(const struct application_work *work)
+{
+    const struct application_exam *was = &work->before->exam, *exam = &work->after->exam;
+    bool is_same =
+        exam->part_two == was->part_two && exam->score_hundredths == was->score_hundredths;
+    return EXAM_NEWS_APPEAL | (is_same ? EXAM_NEWS_UNCHANGED : 0);
+}
+
 void application_mail(struct application_work *work, enum application_mail_id id, wf_date day)
 {
     struct application_mail_effect mail = {.id = id, .day = day};
@@ -63,7 +71,7 @@ void application_mail(struct application_work *work, enum application_mail_id id
     }
     if (id == APPLICATION_MAIL_EXAM_FEEDBACK && work->before->exam.appealed_on &&
         work->after->exam.resolution > work->before->exam.resolution)
-        mail.exam_news = EXAM_NEWS_APPEAL;
+        mail.exam_news = application_appeal_news(work);
     application_queue_mail(work, mail);
 }
 

@@ -4,6 +4,7 @@
  * keep() stores some entries under names of their own, where ordinary steps do not overwrite them. */
 #include "application_staff.h"
 
+#include "application_exam.h"
 #include "application_judge.h"
 #include "application_words.h"
 #include "wf_activity.h"
@@ -82,6 +83,26 @@ static void put_letters(json_t *entry, const struct application_effects *effects
     if (json_array_size(letters) > 0)
         wf_put(entry, "letters", json_incref(letters));
     json_decref(letters);
+}
+
+/* Logs an exam's result in the step that emails it, so that the log never tells more than the examinee knows. */
+static void put_results(json_t *entry, const struct application_news *news)
+{
+    json_auto_t *results = json_array();
+    for (int32_t i = 0; i < news->effects->count; i++) {
+        const struct application_effect *effect = &news->effects->list[i];
+        if (effect->kind != APPLICATION_MAIL || effect->mail.id != APPLICATION_MAIL_EXAM_FEEDBACK)
+            continue;
+        struct application_exam exam = application_exam_at(news->after, effect->attempt);
+        wf_append(results,
+                  json_pack("{s:i s:b s:i s:i s:b s:b}", "sitting_on", exam.sitting_on, "passed",
+                            exam.part_one == EXAM_PASSED && exam.part_two == EXAM_PASSED, "score",
+                            exam.score_hundredths, "most", exam.max, "is_appeal",
+                            effect->mail.exam_news & EXAM_NEWS_APPEAL, "is_unchanged",
+                            effect->mail.exam_news & EXAM_NEWS_UNCHANGED));
+    }
+    if (json_array_size(results) > 0)
+        wf_put(entry, "results", json_incref(results));
 }
 
 /* Logs the reviewers' words that this step sends to the applicant; the state does not record
@@ -175,6 +196,7 @@ void application_log_plan(const struct application_news *news,
         put_text(entry, "former_advisor", before->advisor);
     put_typed(entry, news, event);
     put_letters(entry, news->effects, event);
+    put_results(entry, news);
     put_words_sent(entry, news);
     if (json_object_size(entry) > 0)
         keep(news, event, entry);
