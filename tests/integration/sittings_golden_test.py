@@ -141,7 +141,7 @@ def retakes_appeals_and_wrong_essays(office):
     says(page.follow("replace the essays").submit("Take back the essays", reason="Another's"), "A part is missing.")
     office.mailed("Please disregard")
     office.hand_in()
-    says(office.page_of(office.sitter), "Being scored.")
+    says(office.page_of(office.sitter), "Being checked and scored.")
 
 
 def an_absence_stays(office):

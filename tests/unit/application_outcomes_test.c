@@ -311,8 +311,8 @@ START_TEST(an_exam_is_being_scored_from_the_day_its_essays_came)
     ck_assert_str_eq(
         json_string_value(json_object_get(json_object_get(before, "waiting"), "since")),
         "2026-03-20");
-    ck_assert_ptr_nonnull(
-        strstr(json_string_value(json_object_get(before, "text")), "being scored"));
+    ck_assert_ptr_nonnull(strstr(json_string_value(json_object_get(before, "text")),
+                                 "checked for names and then scored"));
     application_script_play(&exam, "result"); /* of the essays; part one is still out */
     ck_assert_int_eq(exam.verdict.step, WF_APPLIED);
     json_t *after = read_of(&exam);
