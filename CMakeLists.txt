@@ -1,6 +1,6 @@
 # Endorse: the service behind a professional endorsement.  README.md says how to run and test it;
 # `cmake -C deploy/cmake/preset-<name>.cmake` chooses release (the default), debug, asan or tsan.
-cmake_minimum_required(VERSION 3.22)
+cmake_minimum_required(VERSION 4.4)
 if(NOT CMAKE_BUILD_TYPE AND NOT DEFINED CMAKE_C_FLAGS_RELEASE)
   include(deploy/cmake/preset-release.cmake)
 endif()

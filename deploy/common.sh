@@ -53,9 +53,8 @@ packages_of() { # packages_of GROUP...
     }' "$root/deploy/packages" | sort -u
 }
 
-# Prints the packages of the given groups that are not installed.  Node and npm need not be
-# Debian's packages: having the commands is enough.  Redis is not installed beside Valkey, because it would take
-# Valkey's place and might not read its data.
+# Prints the packages of the given groups that are not installed.  Redis is not installed beside Valkey, because
+# it would take Valkey's place and might not read its data.
 missing_packages() {
     local wanted=() installed package
     mapfile -t wanted < <(packages_of "$@")
@@ -65,8 +64,6 @@ missing_packages() {
     for package in "${wanted[@]}"; do
         [[ $installed != *" $package "* ]] || continue
         case $package in
-        nodejs) command -v node >/dev/null && continue ;;
-        npm) command -v npm >/dev/null && continue ;;
         redis-tools | redis-server) has_valkey && continue ;;
         esac
         echo "$package"
@@ -146,6 +143,7 @@ build() { # build FOLDER PRESET [TARGET...]
             >"$log" 2>&1 || {
             tail -n 30 "$log" >&2
             say "endorse: cmake failed; the whole log is $log"
+            say "  The build needs GCC 16 and CMake 4.4. If yours are older, deploy/toolchain fetches them."
             return 78
         }
     fi

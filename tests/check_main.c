@@ -16,7 +16,7 @@ void test_enter(struct test_entry *entry)
 }
 
 /* A test that would silently not run fails the program. */
-static _Noreturn void refuse(const struct test_entry *entry, const char *why)
+[[noreturn]] static void refuse(const struct test_entry *entry, const char *why)
 {
     (void)fprintf(stderr, "%s:%d: %s %s\n", entry->test.file, entry->test.line, entry->test.name,
                   why);

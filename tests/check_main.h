@@ -8,7 +8,6 @@
 #define CHECK_MAIN_H
 
 #include <check.h>
-#include <stdbool.h>
 
 struct test_case {
     const char *name; /* for CK_RUN_CASE */

@@ -7,7 +7,7 @@ void __wrap__mark_point(const char *file, int line);
 
 void __wrap__mark_point(const char *file, int line)
 {
-    static _Thread_local unsigned marks;
+    static thread_local unsigned marks;
     if (marks > MARKS_MAX)
         return;
     if (marks++ < MARKS_MAX)

@@ -3,7 +3,6 @@
 #ifndef WF_ADDRESS_H
 #define WF_ADDRESS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

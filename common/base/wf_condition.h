@@ -2,7 +2,6 @@
 #ifndef WF_CONDITION_H
 #define WF_CONDITION_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 enum wf_condition {

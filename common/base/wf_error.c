@@ -28,7 +28,7 @@ const char *wf_error_name(enum wf_error_code code)
     return "unknown-code";
 }
 
-_Noreturn void wf_bug(const char *file, int line, const char *what)
+[[noreturn]] void wf_bug(const char *file, int line, const char *what)
 {
     (void)fprintf(stderr, "{\"level\":\"fatal\",\"id\":\"BUG\",\"at\":\"%s:%d\",\"what\":\"%s\"}\n",
                   file, line, what);

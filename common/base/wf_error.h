@@ -6,8 +6,6 @@
 #ifndef WF_ERROR_H
 #define WF_ERROR_H
 
-#include <stdbool.h>
-
 #define WF_MUST_CHECK __attribute__((warn_unused_result))
 
 /*      symbol          stable code     what the caller does */
@@ -43,7 +41,7 @@ const char *wf_error_name(enum wf_error_code code);
 
 /* For bugs only, never for bad input or a failing environment.  Logs and aborts; the supervisor restarts
  * the program from what Redis holds. */
-_Noreturn void wf_bug(const char *file, int line, const char *what);
+[[noreturn]] void wf_bug(const char *file, int line, const char *what);
 #define WF_ASSERT(condition)                                                                       \
     do {                                                                                           \
         if (!(condition))                                                                          \

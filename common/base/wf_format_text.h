@@ -15,8 +15,6 @@
 
 #include "wf_bytes.h"
 
-#include <stdbool.h>
-
 enum { WF_PLACEHOLDER_MAX = 48, WF_FIGURE = 96 };
 
 #define WF_TEXT(name, text) static const char TEXT_##name[] __attribute__((unused)) = text;

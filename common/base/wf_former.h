@@ -5,7 +5,6 @@
 
 #include "hash/wf_fnv.h"
 
-#include <stdbool.h>
 #include <stdint.h>
 #include <string.h>
 

@@ -10,12 +10,12 @@
 
 /* clang-format off */
 #define FOR_EACH(one, list, owner)                                                                 \
-    for (__typeof__(&(owner)->list[0]) one = (owner)->list; one < (owner)->list + (owner)->COUNT_OF_##list; one++)
+    for (typeof(&(owner)->list[0]) one = (owner)->list; one < (owner)->list + (owner)->COUNT_OF_##list; one++)
 #define INDEX_OF(one, list, owner) ((int32_t)((one) - (owner)->list))
 
 /* The first entry that passes the test, or NULL. */
 #define FIRST(one, list, owner, test) __extension__({                                              \
-    __typeof__(&(owner)->list[0]) one##_found = NULL;                                              \
+    typeof(&(owner)->list[0]) one##_found = NULL;                                              \
     FOR_EACH(one, list, owner) if (test) { one##_found = one; break; }                             \
     one##_found; })
 #define ANY(one, list, owner, test) (FIRST(one, list, owner, test) != NULL)

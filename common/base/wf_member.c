@@ -18,7 +18,7 @@ bool wf_flag_in(const json_t *object, const char *name)
     return json_is_true(json_object_get(object, name));
 }
 
-static _Thread_local char missing[64];
+static thread_local char missing[64];
 
 static void require(const json_t *object, const char *name, bool is_there)
 {

@@ -6,7 +6,6 @@
 #include "wf_time.h"
 
 #include <jansson.h>
-#include <stdbool.h>
 #include <stdint.h>
 
 /* These give "", 0, or false if the object or the member is absent. */

@@ -4,7 +4,6 @@
 #ifndef WF_PICK_H
 #define WF_PICK_H
 
-#include <stdbool.h>
 #include <string.h>
 
 #define WF_PICK_PREFIX "P-picked-"

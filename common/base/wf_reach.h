@@ -4,8 +4,6 @@
 #ifndef WF_REACH_H
 #define WF_REACH_H
 
-#include <stdbool.h>
-
 struct sockaddr;
 
 /* Each allows what those before it allow. */

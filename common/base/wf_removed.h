@@ -7,7 +7,6 @@
 #include "wf_former.h"
 #include "wf_time.h"
 
-#include <stdbool.h>
 #include <string.h>
 
 enum { WF_REMOVED_MAX = 16 };

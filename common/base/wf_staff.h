@@ -5,7 +5,6 @@
 #ifndef WF_STAFF_H
 #define WF_STAFF_H
 
-#include <stdbool.h>
 #include <string.h>
 
 #define STAFF_ACTOR "staff/"

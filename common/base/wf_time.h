@@ -3,7 +3,6 @@
 #ifndef WF_TIME_H
 #define WF_TIME_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 /* Milliseconds since 1970-01-01T00:00:00Z. */

@@ -6,8 +6,6 @@
 #include "wf_bytes.h"
 #include "wf_time.h"
 
-#include <stdbool.h>
-
 enum wf_mailbox_fate {
     WF_MAILBOX_LATER,    /* the next scan offers it again */
     WF_MAILBOX_DONE,     /* it may be deleted */

@@ -7,8 +7,6 @@
 #include "wf_error.h"
 #include "wf_time.h"
 
-#include <stdbool.h>
-
 struct wf_mailer;
 
 struct wf_mail {

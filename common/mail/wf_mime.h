@@ -4,8 +4,6 @@
 
 #include "wf_bytes.h"
 
-#include <stdbool.h>
-
 /* What lies deeper, or beyond that many lines that look like a boundary, is ignored.  The caller limits the bytes. */
 enum { WF_MIME_DEPTH_MAX = 4, WF_MIME_BOUNDARIES_MAX = 1000 };
 

@@ -4,7 +4,6 @@
 
 #include "wf_bytes.h"
 
-#include <stdbool.h>
 #include <stdint.h>
 
 enum wf_metric {

@@ -4,8 +4,6 @@
 
 #include "wf_error.h"
 
-#include <stdbool.h>
-
 /* What has been asked for since the last reading. */
 struct wf_signals {
     bool is_stop;   /* SIGTERM, SIGINT */

@@ -4,8 +4,6 @@
 
 #include "wf_bytes.h"
 
-#include <stdbool.h>
-
 /* The key pair of a seed. */
 void wf_es256_make(const uint8_t seed[static 32], uint8_t secret[static 32], uint8_t x[static 32],
                    uint8_t y[static 32]);

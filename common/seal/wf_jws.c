@@ -12,7 +12,7 @@
 #include <string.h>
 
 enum { BASE64 = sodium_base64_VARIANT_URLSAFE_NO_PADDING };
-_Static_assert(WF_JWS_TEXT == sodium_base64_ENCODED_LEN(32, BASE64), "32 bytes in base64url");
+static_assert(WF_JWS_TEXT == sodium_base64_ENCODED_LEN(32, BASE64), "32 bytes in base64url");
 
 void wf_base64url(struct wf_bytes bytes, struct wf_buffer *text)
 {
@@ -34,7 +34,7 @@ void wf_jws_key_make(const uint8_t seed[static 32], enum wf_jws_algorithm algori
     uint8_t x[32], y[32], digest[32];
     char jwk[160];
     int length;
-    _Static_assert(sizeof key->secret == crypto_sign_SECRETKEYBYTES, "libsodium's Ed25519");
+    static_assert(sizeof key->secret == crypto_sign_SECRETKEYBYTES, "libsodium's Ed25519");
     *key = (struct wf_jws_key){.algorithm = algorithm};
     if (algorithm == WF_JWS_ES256) {
         wf_es256_make(seed, key->secret, x, y);

@@ -5,7 +5,6 @@
 
 #include "wf_bytes.h"
 
-#include <stdbool.h>
 #include <stdint.h>
 
 enum { WF_JWS_TEXT = 44 }; /* 32 bytes in base64url, and the NUL */

@@ -8,7 +8,6 @@
 
 #include "wf_bytes.h"
 
-#include <stdbool.h>
 #include <stdint.h>
 
 enum { WF_KEYRING_MAX = 32, WF_KEYRING_TEXT = WF_KEYRING_MAX * 65 };

@@ -22,7 +22,7 @@ enum {
     BASE64 = sodium_base64_VARIANT_URLSAFE_NO_PADDING,
     TOKEN_MIN = PREFIX + ((TAG + PLAIN_MIN) * 4 + 2) / 3
 };
-_Static_assert(WF_LINK_TEXT > PREFIX + ((TAG + PLAIN_MAX) * 4 + 2) / 3, "the longest token fits");
+static_assert(WF_LINK_TEXT > PREFIX + ((TAG + PLAIN_MAX) * 4 + 2) / 3, "the longest token fits");
 
 struct keys {
     uint8_t tag[32];
@@ -39,7 +39,7 @@ static const struct wf_link_kind with_own_secret = {.derive = take_as_it_is};
 static void derive(struct wf_link_kind kind, const uint8_t *secret, struct keys *keys)
 {
     uint8_t key[32];
-    _Static_assert(crypto_kdf_KEYBYTES == 32, "the link key is a key of the derivation");
+    static_assert(crypto_kdf_KEYBYTES == 32, "the link key is a key of the derivation");
     WF_ASSERT(sodium_init() >= 0);
     kind.derive(secret, kind.name, key);
     WF_ASSERT(crypto_kdf_derive_from_key(keys->tag, sizeof keys->tag, 1, "wf-link1", key) == 0);

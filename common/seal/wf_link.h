@@ -4,7 +4,6 @@
 
 #include "wf_address.h"
 
-#include <stdbool.h>
 #include <stdint.h>
 
 enum { WF_LINK_TEXT = 160 };

@@ -10,9 +10,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-_Static_assert(WF_OPERATOR_PUBLIC == crypto_sign_PUBLICKEYBYTES, "libsodium's Ed25519");
-_Static_assert(WF_OPERATOR_SECRET == crypto_sign_SECRETKEYBYTES, "libsodium's Ed25519");
-_Static_assert(WF_OPERATOR_SIGNATURE == crypto_sign_BYTES, "libsodium's Ed25519");
+static_assert(WF_OPERATOR_PUBLIC == crypto_sign_PUBLICKEYBYTES, "libsodium's Ed25519");
+static_assert(WF_OPERATOR_SECRET == crypto_sign_SECRETKEYBYTES, "libsodium's Ed25519");
+static_assert(WF_OPERATOR_SIGNATURE == crypto_sign_BYTES, "libsodium's Ed25519");
 
 static void leave_out(ProtobufCMessage *copy, const char *name)
 {

@@ -6,8 +6,6 @@
 
 #include "wf_time.h"
 
-#include <stdbool.h>
-
 enum wf_ops_pass { WF_OPS_LINK, WF_OPS_SESSION };
 enum { WF_OPS_PASS_TEXT = 20 + 1 + 32 + 1 };
 #define WF_OPS_LINK_PATH "/ops/enter/"

@@ -19,7 +19,7 @@ enum {
     TAG = crypto_aead_xchacha20poly1305_ietf_ABYTES
 };
 enum { BASE64 = sodium_base64_VARIANT_URLSAFE_NO_PADDING };
-_Static_assert(WF_SEAL_EXTRA == NONCE + TAG, "the header states what libsodium adds");
+static_assert(WF_SEAL_EXTRA == NONCE + TAG, "the header states what libsodium adds");
 
 static void seal_with(const uint8_t key[static 32], const uint8_t nonce[static NONCE],
                       const char *scope, struct wf_bytes text, struct wf_buffer *sealed)

@@ -5,8 +5,6 @@
 
 #include "wf_bytes.h"
 
-#include <stdbool.h>
-
 enum { WF_SEAL_EXTRA = 40 }; /* sealing adds a 24-byte nonce and a 16-byte tag */
 
 /* Appends nonce || ciphertext || tag. */

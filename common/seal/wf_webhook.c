@@ -14,10 +14,10 @@
 #define SECRET_PREFIX "whsec_"
 
 enum { BASE64 = sodium_base64_VARIANT_ORIGINAL, DIGEST = 32, SECRET_MIN = 24, SECRET_MAX = 64 };
-_Static_assert(WF_WEBHOOK_SECRET_TEXT == 6 + sodium_base64_ENCODED_LEN(SECRET_MAX, BASE64),
-               "the longest secret");
-_Static_assert(WF_WEBHOOK_SEALED_TEXT == 2 * (WF_WEBHOOK_SECRET_TEXT - 1 + WF_SEAL_EXTRA) + 1,
-               "the longest secret, sealed");
+static_assert(WF_WEBHOOK_SECRET_TEXT == 6 + sodium_base64_ENCODED_LEN(SECRET_MAX, BASE64),
+              "the longest secret");
+static_assert(WF_WEBHOOK_SEALED_TEXT == 2 * (WF_WEBHOOK_SECRET_TEXT - 1 + WF_SEAL_EXTRA) + 1,
+              "the longest secret, sealed");
 
 static void derive(const uint8_t webhook_key[static 32], const char *purpose, const char *portal,
                    uint8_t key[static DIGEST])

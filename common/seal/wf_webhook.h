@@ -8,8 +8,6 @@
 
 #include "wf_bytes.h"
 
-#include <stdbool.h>
-
 #define WF_WEBHOOK_TEST_TYPE "org.endorse.webhook.test.v1"
 
 enum {

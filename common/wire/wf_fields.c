@@ -20,8 +20,8 @@
     ((rule) == WF_RULE_TEXT || (rule) == WF_RULE_PROSE || (rule) == WF_RULE_ANSWER ||              \
      (rule) == WF_RULE_EMAIL || (rule) == WF_RULE_URL)
 #define WF_FIELD(message, field, rule, ...)                                                        \
-    _Static_assert(!HOLDS_WORDS(WF_RULE_##rule),                                                   \
-                   #message "." #field " must say whether it can be personal: use WF_TEXT_FIELD");
+    static_assert(!HOLDS_WORDS(WF_RULE_##rule),                                                    \
+                  #message "." #field " must say whether it can be personal: use WF_TEXT_FIELD");
 #define WF_TEXT_FIELD(...)
 #include "endorse/v1/fields.def"
 #undef WF_TEXT_FIELD

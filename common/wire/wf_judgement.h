@@ -8,7 +8,6 @@
 #include "endorse/v1/journal.pb-c.h"
 
 #include <jansson.h>
-#include <stdbool.h>
 
 /* Texts must not be NULL. */
 struct wf_judgement_head {

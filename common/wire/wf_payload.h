@@ -42,15 +42,15 @@ void wf_payload_date(struct wf_payload_reader *reader, wf_date *to, const char *
  * shorter than the doors allow. */
 #define PAYLOAD_FIELD(reader, to, row, message, member)                                            \
     do {                                                                                           \
-        _Static_assert(sizeof(to) > (size_t)WF_MAX_##row##_##member,                               \
-                       #row "." #member " may be longer than " #to);                               \
+        static_assert(sizeof(to) > (size_t)WF_MAX_##row##_##member,                                \
+                      #row "." #member " may be longer than " #to);                                \
         PAYLOAD_TEXT(reader, to, message, member);                                                 \
     } while (0)
 /* The same for item `i` of a repeated field. */
 #define PAYLOAD_ITEM(reader, to, row, message, member, i)                                          \
     do {                                                                                           \
-        _Static_assert(sizeof(to) > (size_t)WF_MAX_##row##_##member,                               \
-                       #row "." #member " may be longer than " #to);                               \
+        static_assert(sizeof(to) > (size_t)WF_MAX_##row##_##member,                                \
+                      #row "." #member " may be longer than " #to);                                \
         wf_payload_text(reader, to, sizeof(to), (message)->member[i], #member);                    \
     } while (0)
 #define PAYLOAD_DATE(reader, to, message, member)                                                  \

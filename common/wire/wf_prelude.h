@@ -5,8 +5,6 @@
 
 #include "wf_bytes.h"
 
-#include <stdbool.h>
-
 enum wf_frame_kind {
     WF_KIND_NONE = 0,
     WF_KIND_ENVELOPE,

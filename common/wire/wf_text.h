@@ -3,7 +3,6 @@
 #ifndef WF_TEXT_H
 #define WF_TEXT_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -6,7 +6,6 @@
 #include "wf_bytes.h"
 
 #include <protobuf-c/protobuf-c.h>
-#include <stdbool.h>
 
 enum wf_scan {
     WF_SCAN_BAD, /* not the encoding of any message */

@@ -1,6 +1,10 @@
 # How every target of the project is built: language, warnings, sanitizers, and the helpers
 # wf_library, wf_embed, wf_program, and wf_test.
-set(CMAKE_C_STANDARD 17)
+if(CMAKE_C_COMPILER_ID STREQUAL GNU AND CMAKE_C_COMPILER_VERSION VERSION_LESS 16)
+  message(FATAL_ERROR "Endorse needs GCC 16 or later, and ${CMAKE_C_COMPILER} is ${CMAKE_C_COMPILER_VERSION}. "
+                      "Delete ${CMAKE_BINARY_DIR}, and see deploy/toolchain --help.")
+endif()
+set(CMAKE_C_STANDARD 23)
 set(CMAKE_C_STANDARD_REQUIRED ON)
 set(CMAKE_C_EXTENSIONS ON)
 set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
@@ -43,6 +47,9 @@ target_compile_options(
             -fstack-protector-strong)
 if(CMAKE_C_COMPILER_ID MATCHES Clang)
   target_compile_options(wf_warnings INTERFACE -Wno-string-conversion) # WF_ASSERT(!"a sentence")
+else()
+  # Without this, an initializer clears only the member of a union that it names, and our states are compared as bytes.
+  target_compile_options(wf_instrument INTERFACE -fzero-init-padding-bits=all)
 endif()
 # Some libraries ask for large files and threads.  All files get them, because precompiled headers fit only the same options.
 target_compile_definitions(wf_warnings INTERFACE _GNU_SOURCE _FILE_OFFSET_BITS=64 _LARGEFILE64_SOURCE)
@@ -70,7 +77,9 @@ function(wf_optimize name level)
     target_link_libraries(${headers} PRIVATE endorse_proto PkgConfig::GLIB PkgConfig::JANSSON PkgConfig::SODIUM wf_instrument wf_warnings)
   endif()
   target_compile_options(${name} PRIVATE ${wf_options_${level}})
-  target_precompile_headers(${name} REUSE_FROM ${headers})
+  if(NOT CMAKE_DISABLE_PRECOMPILE_HEADERS)
+    target_precompile_headers(${name} REUSE_FROM ${headers})
+  endif()
 endfunction()
 
 # wf_library(name [DEPENDS public...] [PRIVATE private...]): every .c of the folder; headers of the

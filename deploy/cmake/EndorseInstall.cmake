@@ -11,7 +11,7 @@ install(
   DIRECTORY ${deploy}/
   DESTINATION share/endorse
   USE_SOURCE_PERMISSIONS
-  REGEX "/deploy/(README.md|CHANGELOG.md|[a-z]+/README.md|bench|cmake|container|debian|install|manual|package|packages|pictures|systemd|test)$" EXCLUDE
+  REGEX "/deploy/(README.md|CHANGELOG.md|[a-z]+/README.md|bench|cmake|container|debian|install|manual|package|packages|pictures|systemd|test|toolchain)$" EXCLUDE
   REGEX "/(__pycache__|make-alerts|make-dashboard)$" EXCLUDE)
 install(DIRECTORY ${CMAKE_SOURCE_DIR}/services/admin DESTINATION share/endorse REGEX "(/__pycache__|[.]md)$" EXCLUDE)
 file(CONFIGURE OUTPUT ${CMAKE_BINARY_DIR}/release CONTENT "${PROJECT_VERSION}\n")
@@ -24,7 +24,7 @@ install(
     get_filename_component(prefix "${CMAKE_INSTALL_PREFIX}" ABSOLUTE)
     string(RANDOM name)
     set(made "${build}/install-${name}")
-    execute_process(COMMAND python3 "${deploy}/install/generate.py" "${build}/bin" "${prefix}" "${made}"
+    execute_process(COMMAND /usr/bin/python3 "${deploy}/install/generate.py" "${build}/bin" "${prefix}" "${made}"
                     COMMAND_ERROR_IS_FATAL ANY)
     file(MAKE_DIRECTORY "${made}/bin")
     file(CREATE_LINK ../libexec/endorse/endorsectl "${made}/bin/endorsectl" SYMBOLIC)

@@ -62,7 +62,7 @@ static const struct record_member head_rows[] = {
     CRITERION(10),
     CRITERION(11),
 };
-_Static_assert(WF_EXAM_CRITERIA_MAX == 12, "each criterion needs its rows above");
+static_assert(WF_EXAM_CRITERIA_MAX == 12, "each criterion needs its rows above");
 
 void desk_seat_write(const void *state, struct wf_fields *fields)
 {

@@ -8,7 +8,6 @@
 
 #include <jansson.h>
 #include <pango/pangocairo.h>
-#include <stdbool.h>
 
 struct drawing {
     const json_t *order;

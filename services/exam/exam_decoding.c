@@ -12,8 +12,8 @@ void exam_complain(struct wf_payload_reader *reader, const char *what)
     (void)wf_fail(reader->error, WF_INVALID, "%s", what);
 }
 
-_Static_assert((int)EXAM_TOKEN_AUTHOR == (int)ENDORSE__V1__TOKEN_KIND__TOKEN_AUTHOR,
-               "one number for both");
+static_assert((int)EXAM_TOKEN_AUTHOR == (int)ENDORSE__V1__TOKEN_KIND__TOKEN_AUTHOR,
+              "one number for both");
 
 void exam_take_tokens(struct wf_payload_reader *reader, Endorse__V1__ConflictToken **rows,
                       size_t count, struct exam_token *tokens, int32_t *token_count)

@@ -6,7 +6,7 @@
 
 #include <string.h>
 
-_Static_assert(
+static_assert(
     WF_EXAM_CRITERIA_MAX == 12,
     "each criterion needs its rows in a pack, a sheet, a result, a split, and a proposal");
 

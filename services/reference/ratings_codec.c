@@ -15,10 +15,10 @@
 #include <string.h>
 
 #define CHECK_WIRE(symbol)                                                                         \
-    _Static_assert((int)RATINGS_##symbol == (int)ENDORSE__V1__RATING_STATE__RATING_##symbol,       \
-                   "the states are the wire's")
-_Static_assert((int)WF_FORM_PROMISE_FORM == (int)ENDORSE__V1__RATING_PROMISE__RATING_PROMISE_FORM,
-               "the promises are the wire's");
+    static_assert((int)RATINGS_##symbol == (int)ENDORSE__V1__RATING_STATE__RATING_##symbol,        \
+                  "the states are the wire's")
+static_assert((int)WF_FORM_PROMISE_FORM == (int)ENDORSE__V1__RATING_PROMISE__RATING_PROMISE_FORM,
+              "the promises are the wire's");
 CHECK_WIRE(REQUESTED);
 CHECK_WIRE(BOUNCED);
 CHECK_WIRE(OPENED);

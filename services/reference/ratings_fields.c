@@ -65,7 +65,7 @@ static const struct record_member request[] = {
     RECORD(47, INT, ratings_request, means[10]),
     RECORD(48, INT, ratings_request, means[11]),
 };
-_Static_assert(WF_FORM_SECTIONS_MAX == 12, "each mean needs a row above");
+static_assert(WF_FORM_SECTIONS_MAX == 12, "each mean needs a row above");
 static const struct record_collection requests[] = {
     RECORD_COLLECTION("request", ratings_state, request_count, requests, RATINGS_REQUESTS_MAX,
                       request, NULL),

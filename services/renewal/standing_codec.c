@@ -12,8 +12,8 @@
 #include <string.h>
 
 #define IS_THE_WIRES(ours, theirs)                                                                 \
-    _Static_assert((int)STANDING_##ours == (int)ENDORSE__V1__##theirs,                             \
-                   #ours " has the wire's number")
+    static_assert((int)STANDING_##ours == (int)ENDORSE__V1__##theirs,                              \
+                  #ours " has the wire's number")
 IS_THE_WIRES(TOPIC_IMH, TRAINING_TOPIC__TRAINING_IMH);
 IS_THE_WIRES(TOPIC_DEI, TRAINING_TOPIC__TRAINING_DEI);
 IS_THE_WIRES(TOPIC_GIVING_RSC, TRAINING_TOPIC__TRAINING_GIVING_RSC);
@@ -57,7 +57,7 @@ static void read_day(struct wf_payload_reader *reader, wf_date *to, const char *
 #define DAY(to, field) read_day(reader, &event->to, from->field, #field)
 #define TEXT(to, row, field) PAYLOAD_FIELD(reader, event->to, row, from, field)
 #define COPY(to, field) event->to = from->field
-#define NUMBER(to, field) event->to = (__typeof__(event->to))from->field
+#define NUMBER(to, field) event->to = (typeof(event->to))from->field
 #define KIND read_kind(reader, (int)from->category, (int)from->age_line, event)
 #define HERE(field) check_self(reader, event, from->field, NULL)
 

@@ -203,7 +203,7 @@ static void note_edition(struct standing_work *work, const struct standing *befo
     const struct wf_edition *edition =
         granted ? wf_policy_edition(work->association, work->event->grant.endorsed_on)
                 : standing_edition(work->association, before->cycle.due);
-    _Static_assert(sizeof edition->name <= sizeof work->effects->edition, "an edition's name");
+    static_assert(sizeof edition->name <= sizeof work->effects->edition, "an edition's name");
     memcpy(work->effects->edition, edition->name, sizeof edition->name);
 }
 

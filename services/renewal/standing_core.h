@@ -746,7 +746,7 @@ struct standing_event {
     };
 };
 
-_Static_assert(sizeof(struct standing_event) < 4096, "an event is zeroed and copied at each step");
+static_assert(sizeof(struct standing_event) < 4096, "an event is zeroed and copied at each step");
 
 /* Whether the event is a grant by a transfer from another association. */
 static inline bool standing_is_transfer_in(const struct standing_event *event)

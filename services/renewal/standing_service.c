@@ -24,8 +24,8 @@ void standing_service_fini(struct standing_service *service)
 /* Intake rejects a longer sentence (PERSON_TEXT), which would park the person and leave the
  * portal uninformed. */
 #define STANDING_REASON(symbol, its_code, its_text)                                                \
-    _Static_assert(sizeof(its_text) <= STANDING_SENTENCE_MAX + 1,                                  \
-                   "the sentence of " its_code " is too long");
+    static_assert(sizeof(its_text) <= STANDING_SENTENCE_MAX + 1,                                   \
+                  "the sentence of " its_code " is too long");
 #include "standing_reasons.def"
 #undef STANDING_REASON
 

@@ -78,7 +78,7 @@ static void make_target(size_t number, size_t standings, char target[static 160]
     }
 }
 
-static _Noreturn void read_on(struct bench_reads *reads, unsigned port, size_t standings)
+[[noreturn]] static void read_on(struct bench_reads *reads, unsigned port, size_t standings)
 {
     char target[160];
     char *answer = malloc(ANSWER_MAX);

@@ -3,7 +3,6 @@
 #define BENCH_MEASURE_H
 
 #include <jansson.h>
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 #include <sys/types.h>

@@ -39,7 +39,7 @@ struct run {
     uint64_t began;
 };
 
-static _Noreturn void give_up(const char *what)
+[[noreturn]] static void give_up(const char *what)
 {
     (void)fprintf(stderr, "bench path: %s\n", what);
     exit(EXIT_FAILURE);
@@ -56,7 +56,7 @@ static void add_fingerprint_key(const struct run *run, const char *program)
         give_up("cannot write a secret");
 }
 
-static _Noreturn void become(const struct run *run, size_t number, int ready)
+[[noreturn]] static void become(const struct run *run, size_t number, int ready)
 {
     static const struct {
         enum wf_service service;

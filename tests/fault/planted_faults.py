@@ -58,7 +58,7 @@ def build_and_run(folder, fault):
         copy.write_text(text)
         sources.append(copy)
     program = folder / "compared"
-    subprocess.run(["cc", "-std=gnu17", "-O1", "-w", "-D_GNU_SOURCE", "-DWF_FEWER=1", f"-I{(EXAM / FIRST).parent}",
+    subprocess.run(["cc", "-std=gnu23", "-O1", "-w", "-D_GNU_SOURCE", "-DWF_FEWER=1", f"-I{(EXAM / FIRST).parent}",
                     f"-I{EXAM / 'recheck'}", f"-I{ROOT / 'common' / 'base'}", f"-I{ROOT / 'tests'}", ROOT / "tests" / "check_main.c",
                     "-o", program, COMPARED, *sources, "-ljansson", "-lcheck", "-lsubunit", "-lm", "-lrt", "-lpthread"], check=True)
     ended = subprocess.run([program], capture_output=True, text=True, timeout=120, check=False)

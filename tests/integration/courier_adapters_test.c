@@ -266,7 +266,7 @@ int getaddrinfo(const char *name, const char *service, const struct addrinfo *re
                 struct addrinfo **pai)
 {
     if (!name || strcmp(name, "slow.invalid") != 0) {
-        __typeof__(getaddrinfo) *real = NULL;
+        typeof(getaddrinfo) *real = NULL;
         *(void **)&real = dlsym(RTLD_NEXT, "getaddrinfo");
         return real(name, service, req, pai);
     }

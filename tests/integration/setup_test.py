@@ -10,7 +10,7 @@ import tempfile
 from system import ROOT
 
 # Like the real one, it has the benchmark only if the test library was there when it was configured.
-PROJECT = """cmake_minimum_required(VERSION 3.22)
+PROJECT = """cmake_minimum_required(VERSION 4.4)
 project(fresh NONE)
 add_custom_target(programs)
 if(EXISTS ${CMAKE_SOURCE_DIR}/test-library)
@@ -47,7 +47,7 @@ def run_on(root, os_release, has_apt=True):
     """deploy/run on a pretended system without dpkg, whose apt knows no package."""
     tools = pathlib.Path(tempfile.mkdtemp(dir=root))
     for name in "bash env dirname realpath sed tr awk sort id mkdir mktemp tail tee rm uname cmake ninja".split():
-        (tools / name).symlink_to(shutil.which(name, path=os.defpath))
+        (tools / name).symlink_to(shutil.which(name))
     for name in ("apt-get", "sudo") if has_apt else ():
         (tools / name).symlink_to(shutil.which("false"))
     if os_release:

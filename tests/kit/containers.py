@@ -3,6 +3,7 @@ import json
 import os
 import pathlib
 import secrets
+import shutil
 import signal
 import subprocess
 import tempfile
@@ -22,8 +23,12 @@ class Store:
     def build(self, checkout, base_archive, name):
         base = self("from", "scratch")
         self("add", base, base_archive, "/")
-        self("commit", "--rm", base, "localhost/base")
+        self("commit", base, "localhost/base")
+        self("copy", base, shutil.which("micromamba"), "/bin/")
+        self("copy", base, "/etc/ssl/certs/ca-certificates.crt", "/etc/ssl/certs/")
+        self("commit", "--rm", base, "localhost/micromamba")
         subprocess.run([*self.command, "build", "--isolation=chroot", "--format=docker", "--pull-never", "--build-arg=BASE=localhost/base",
+                        "--build-arg=MICROMAMBA=localhost/micromamba",
                         "--build-arg=OPTIMIZE=-O0",  # saves minutes; other tests run optimized programs
                         "--file", f"{checkout}/deploy/container/Containerfile", "--tag", name, checkout], check=True)
 

@@ -18,7 +18,7 @@
 
 enum { TIMEOUT_MS = 2000, PATH_LENGTH_MAX = 256 };
 
-static _Noreturn void give_up(const char *what)
+[[noreturn]] static void give_up(const char *what)
 {
     (void)fprintf(stderr, "redis_fixture: %s: %s\n", what, strerror(errno));
     abort();
@@ -76,7 +76,7 @@ static void make_folder(const struct redis_fixture *fixture, const char *name)
 
 /* ---- the server ---- */
 
-static _Noreturn void become_server(const struct redis_fixture *fixture, int log)
+[[noreturn]] static void become_server(const struct redis_fixture *fixture, int log)
 {
     char settings[PATH_LENGTH_MAX];
     join(settings, fixture->folder, "run/redis.conf");

@@ -147,7 +147,7 @@ START_TEST(the_oldest_portal_of_a_person_makes_room)
         person_remember_portal(&s, "One", (char[]){(char)('a' + i), 0});
     ck_assert_int_eq(s.portal_count, PERSON_PORTALS);
     for (int i = 0; i < PERSON_PORTALS; i++)
-        ck_assert_int_eq(s.portals[i].portal[0], 'b' + i);
+        ck_assert_int_eq((unsigned char)s.portals[i].portal[0], 'b' + i);
     ck_assert_str_eq(s.standings[0].association, "");
 }
 END_TEST

@@ -14,7 +14,7 @@
 /* Each test has a sound `state` and its `holds`.  These change one member, and put it back. */
 #define WITH(member, value, is_sound)                                                              \
     do {                                                                                           \
-        __typeof__(state.member) kept = state.member;                                              \
+        typeof(state.member) kept = state.member;                                                  \
         state.member = value;                                                                      \
         expect(holds, &state, is_sound, #member " = " #value);                                     \
         state.member = kept;                                                                       \

@@ -693,7 +693,8 @@ static int find_full(struct wf_store *store, struct wf_commit *commits, size_t c
 
 START_TEST(a_full_store_is_logged_once_and_counted_each_time)
 {
-    struct wf_store_ops full = *(sound = intake->store->ops);
+    static struct wf_store_ops full;
+    full = *(sound = intake->store->ops);
     full.commit = find_full;
     full.send = NULL;
     intake->store->ops = &full;

@@ -18,7 +18,7 @@ struct reading {
     void *context;
     struct wf_error error;
 };
-static _Thread_local struct reading *reading;
+static thread_local struct reading *reading;
 
 void *wf_conf_context(void)
 {

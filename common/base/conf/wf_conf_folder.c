@@ -3,7 +3,6 @@
 #include <dirent.h>
 #include <errno.h>
 #include <glib.h>
-#include <stdbool.h>
 #include <string.h>
 #include <sys/stat.h>
 

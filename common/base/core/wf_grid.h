@@ -22,7 +22,7 @@
 
 #define WF_ROW_OF(count, ...) WF_ROW_COUNTED(count, __VA_ARGS__)
 #define WF_ROW_COUNTED(count, states, prefix, ...) \
-    {[0 * sizeof(struct { char one; _Static_assert(count == states, "one cell for each state"); })] = \
+    {[0 * sizeof(struct { char one; static_assert(count == states, "one cell for each state"); })] = \
          WF_CELL_##count(prefix, __VA_ARGS__)}
 #define WF_CELL_COUNT(...) WF_CELL_PICK(__VA_ARGS__, 16, 15, 14, 13, 12, 11, 10, 9, 8, 7, 6, 5, 4, 3, 2, 1, 0)
 #define WF_CELL_PICK(a, b, c, d, e, f, g, h, i, j, k, l, m, n, o, p, count, ...) count

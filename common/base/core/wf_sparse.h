@@ -8,7 +8,6 @@
 #ifndef WF_SPARSE_H
 #define WF_SPARSE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 #include <string.h>

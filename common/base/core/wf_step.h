@@ -19,7 +19,6 @@
 #include "wf_address.h"
 #include "wf_time.h"
 
-#include <stdbool.h>
 #include <stdint.h>
 
 enum wf_step {

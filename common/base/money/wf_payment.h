@@ -5,7 +5,6 @@
 
 #include "wf_time.h"
 
-#include <stdbool.h>
 #include <stdint.h>
 
 /* Stored.  From CHECK through CHECKOUT, these are the numbers of the protocol's PaymentMethod. */

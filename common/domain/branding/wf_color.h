@@ -2,8 +2,6 @@
 #ifndef WF_COLOR_H
 #define WF_COLOR_H
 
-#include <stdbool.h>
-
 enum { WF_COLOR = sizeof "#17605a" };
 #define WF_PRODUCT_COLOR "#17605a"
 

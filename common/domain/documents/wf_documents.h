@@ -5,8 +5,6 @@
 #include "wf_bytes.h"
 #include "wf_error.h"
 
-#include <stdbool.h>
-
 enum { WF_DOCUMENT_HEX = 32 /* digits of a shelf's ID and of a file's */ };
 
 /* Whose documents they are: an application's, or else a person's at one association.  Unused parts are "". */

@@ -22,8 +22,6 @@
 #include "wf_error.h"
 #include "wf_material.h"
 
-#include <stdbool.h>
-
 enum {
     WF_ETHICS_TEXT = 32 * 1024,
     WF_ETHICS_VERSION = 32,

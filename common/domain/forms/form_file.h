@@ -6,7 +6,6 @@
 #include "wf_material.h"
 
 #include <protobuf-c/protobuf-c.h>
-#include <stdbool.h>
 
 bool form_is_slug(const char *text);
 /* A list of names of a proto enum as bits. */

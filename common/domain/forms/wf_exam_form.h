@@ -8,7 +8,6 @@
 #include "wf_exam_criteria.h"
 #include "wf_material.h"
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -2,7 +2,7 @@
 
 #include <string.h>
 
-_Static_assert(WF_EXAM_ID_MAX + 1 == ADJUDICATE_CRITERION_NAME, "a pack holds any criterion's ID");
+static_assert(WF_EXAM_ID_MAX + 1 == ADJUDICATE_CRITERION_NAME, "a pack holds any criterion's ID");
 
 struct rubric wf_exam_rubric(const struct wf_exam_form *form)
 {

@@ -9,7 +9,6 @@
 #include "wf_error.h"
 #include "wf_material.h"
 
-#include <stdbool.h>
 #include <stdint.h>
 
 enum {

@@ -5,7 +5,6 @@
 
 #include "wf_time.h"
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

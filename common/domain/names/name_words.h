@@ -4,8 +4,6 @@
 
 #include "wf_names.h"
 
-#include <stdbool.h>
-
 enum {
     NAME_WORDS_MAX = 16, /* further words join the last one */
     NAME_NICKNAMES_MAX = 24,

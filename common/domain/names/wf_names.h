@@ -10,7 +10,6 @@
 #ifndef WF_NAMES_H
 #define WF_NAMES_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -6,7 +6,6 @@
 
 #include "wf_time.h"
 
-#include <stdbool.h>
 #include <stdint.h>
 
 enum { WF_INVOICE_LINK_DAYS = 120, WF_INVOICE_NUMBER = sizeof "R-0123abcd" };

@@ -5,7 +5,6 @@
 
 #include "wf_people.h"
 
-#include <stdbool.h>
 #include <stdint.h>
 
 enum { WF_MOVE_TEXT = 33 };

@@ -200,7 +200,7 @@ void wf_policy_network_check(struct wf_policy_source *network)
 
 int wf_policy_id_check(const char *id, struct wf_error *error)
 {
-    _Static_assert(CODE_MAX < sizeof((struct wf_association *)0)->id, "a code fits");
+    static_assert(CODE_MAX < sizeof((struct wf_association *)0)->id, "a code fits");
     if (strlen(id) <= CODE_MAX && wf_text_is_code(id))
         return 0;
     return wf_fail(error, WF_CONFIG,

@@ -134,7 +134,7 @@ static int note_new_key(cfg_t *section, cfg_opt_t *option, const char *value, vo
 
 static int check_value(cfg_t *section, cfg_opt_t *option, const char *value, void *result)
 {
-    static _Thread_local union {
+    static thread_local union {
         char association[offsetof(struct wf_association, editions)]; /* no key lies behind that */
         struct wf_edition edition;
         struct wf_category_policy category;

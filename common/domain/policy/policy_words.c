@@ -45,18 +45,18 @@ const struct wf_policy_keys wf_edition_keys = ROWS(edition_rows);
 const struct wf_policy_keys wf_category_keys = ROWS(category_rows);
 
 /* Lists are written as a count and the items behind it. */
-_Static_assert(offsetof(struct wf_edition, rating_reminder_days) ==
-                   offsetof(struct wf_edition, rating_reminders) + sizeof(int32_t),
-               "DAYS: items behind the count");
-_Static_assert(offsetof(struct wf_edition, renewal_reminder_days) ==
-                   offsetof(struct wf_edition, renewal_reminders) + sizeof(int32_t),
-               "DAYS: items behind the count");
-_Static_assert(offsetof(struct wf_edition, review_dates) ==
-                   offsetof(struct wf_edition, review_date_count) + sizeof(int32_t),
-               "DATES: items behind the count");
-_Static_assert(offsetof(struct wf_category_policy, role_slot) ==
-                   offsetof(struct wf_category_policy, role_slots) + sizeof(int32_t),
-               "SLOTS: items behind the count");
+static_assert(offsetof(struct wf_edition, rating_reminder_days) ==
+                  offsetof(struct wf_edition, rating_reminders) + sizeof(int32_t),
+              "DAYS: items behind the count");
+static_assert(offsetof(struct wf_edition, renewal_reminder_days) ==
+                  offsetof(struct wf_edition, renewal_reminders) + sizeof(int32_t),
+              "DAYS: items behind the count");
+static_assert(offsetof(struct wf_edition, review_dates) ==
+                  offsetof(struct wf_edition, review_date_count) + sizeof(int32_t),
+              "DATES: items behind the count");
+static_assert(offsetof(struct wf_category_policy, role_slot) ==
+                  offsetof(struct wf_category_policy, role_slots) + sizeof(int32_t),
+              "SLOTS: items behind the count");
 
 bool wf_policy_key_is_list(const struct wf_policy_key *key)
 {
@@ -323,7 +323,7 @@ static int put_choice(const struct wf_policy_key *key, void *field, const char *
     int number = word_find(key->words, text, strlen(text));
     if (number < 0)
         return not_one_of(key, text, error);
-    _Static_assert(sizeof(enum wf_membership) == sizeof number, "choices are stored as int");
+    static_assert(sizeof(enum wf_membership) == sizeof number, "choices are stored as int");
     memcpy(field, &number, sizeof number);
     return 0;
 }

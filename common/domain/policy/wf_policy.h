@@ -14,7 +14,6 @@
 #include "wf_fields.h"
 #include "wf_time.h"
 
-#include <stdbool.h>
 #include <stdint.h>
 
 enum {

@@ -8,7 +8,6 @@
 
 #include "wf_exam_criteria.h"
 
-#include <stdbool.h>
 #include <stdint.h>
 
 enum { ADJUDICATE_NAME = 48, ADJUDICATE_CRITERION_NAME = 41, ADJUDICATE_POINTS_MAX = 1000 };

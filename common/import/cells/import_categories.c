@@ -96,7 +96,7 @@ static void add_endorsement(struct scan *scan, int32_t category, int32_t ages)
 static bool apply(struct scan *scan, const struct phrase *phrase, int32_t prefix_ages)
 {
     struct import_named *named = scan->named;
-    __auto_type last = named->count ? &named->all[named->count - 1] : NULL;
+    auto last = named->count ? &named->all[named->count - 1] : NULL;
     switch (phrase->role) {
     case NAME:
     case SHORT:
@@ -166,10 +166,10 @@ static void merge(struct import_named *named)
 {
     size_t count = 0;
     for (size_t i = 0; i < named->count; i++) {
-        __auto_type one = named->all[i];
+        auto one = named->all[i];
         size_t same = 0;
         for (; same < count; same++) {
-            __auto_type other = named->all[same];
+            auto other = named->all[same];
             bool is_kin = one.category == other.category ||
                           (MIN(one.category, other.category) == MENTOR &&
                            MAX(one.category, other.category) >= CATEGORY(MHM_C));

@@ -17,8 +17,6 @@
 #include <glib.h>
 #include <hiredis/hiredis.h>
 
-#include <stdbool.h>
-
 struct redis_link {
     redisContext *context; /* NULL: not connected; a context with an error is never used again */
     char *socket;

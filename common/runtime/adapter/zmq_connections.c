@@ -21,7 +21,7 @@ struct connection {
     uint32_t fd;
     uint32_t has_delimiter;
 };
-_Static_assert(sizeof(struct connection) == sizeof((struct wf_peer *)0)->bytes, "a peer holds one");
+static_assert(sizeof(struct connection) == sizeof((struct wf_peer *)0)->bytes, "a peer holds one");
 
 static const char monitor_endpoint[] = "inproc://door-monitor";
 

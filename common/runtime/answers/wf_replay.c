@@ -236,7 +236,7 @@ static Endorse__V1__Judgement *unpack_judgement(struct wf_bytes packed)
 static const char *describe_result(struct wf_worker *worker, const struct wf_replay_result *result)
 {
     Endorse__V1__Judgement *judgement = unpack_judgement(result->judgement);
-    const char *text = "";
+    const char *text = "nothing";
     if (result->problem)
         text = wf_pool_format(&worker->pool, "cannot be decided: %s", result->problem);
     else if (result->step == WF_REFUSED)
@@ -244,8 +244,6 @@ static const char *describe_result(struct wf_worker *worker, const struct wf_rep
     else if (result->step == WF_APPLIED)
         text = wf_pool_text(&worker->pool,
                             judgement && judgement->result[0] ? judgement->result : "applied");
-    else
-        text = "nothing";
     if (judgement)
         endorse__v1__judgement__free_unpacked(judgement, NULL);
     return text;

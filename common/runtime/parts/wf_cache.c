@@ -191,7 +191,7 @@ void wf_cache_account(struct wf_cache *cache, struct wf_entity *entity)
     entity->cost = cost;
 }
 
-/* NOLINTBEGIN(clang-analyzer-unix.Malloc): free_entity moves `oldest` on, which version 14 does not follow. */
+/* NOLINTBEGIN(clang-analyzer-unix.Malloc): free_entity moves `oldest` on, which the analyzer does not follow. */
 void wf_cache_trim(struct wf_cache *cache)
 {
     while (cache->bytes > cache->budget && cache->oldest) {

@@ -49,7 +49,7 @@ bool wf_journal_follows(struct wf_bytes bytes, const Endorse__V1__JournalLine *l
 
 /* The aggregate is field 1, so it is packed first: a tag, a length, and the text. */
 enum { AGGREGATE_TAG = 0x0a, AGGREGATE_HEAD = 2, ONE_BYTE_LENGTH_MAX = 0x7f };
-_Static_assert((int)WF_ADDRESS_MAX <= ONE_BYTE_LENGTH_MAX, "an aggregate's length takes one byte");
+static_assert((int)WF_ADDRESS_MAX <= ONE_BYTE_LENGTH_MAX, "an aggregate's length takes one byte");
 
 struct wf_bytes wf_journal_aggregate(struct wf_bytes line)
 {

@@ -7,8 +7,6 @@
 
 #include "endorse/v1/journal.pb-c.h"
 
-#include <stdbool.h>
-
 enum { WF_CHAIN_SIZE = 32, WF_BUILD_MAX = 12 };
 #define WF_CHECKPOINT_TYPE "endorse.checkpoint"
 

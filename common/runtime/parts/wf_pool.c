@@ -12,7 +12,7 @@ enum { CHUNK = 256 * 1024, ALIGNMENT = 16, KEPT_CHUNKS = 16 };
 struct wf_pool_chunk {
     struct wf_pool_chunk *next;
     size_t size, used;
-    _Alignas(ALIGNMENT) uint8_t memory[];
+    alignas(ALIGNMENT) uint8_t memory[];
 };
 
 static struct wf_pool_chunk *new_chunk(size_t min)

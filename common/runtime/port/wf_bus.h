@@ -13,8 +13,6 @@
 #include "wf_error.h"
 #include "wf_time.h"
 
-#include <stdbool.h>
-
 struct wf_bus;
 
 /* The connection that a frame came on, in the adapter's own terms.  Answering one that has closed fails with

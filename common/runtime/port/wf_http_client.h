@@ -6,8 +6,6 @@
 #include "wf_error.h"
 #include "wf_time.h"
 
-#include <stdbool.h>
-
 struct wf_http_client;
 
 struct wf_http_post {

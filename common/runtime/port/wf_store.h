@@ -13,7 +13,6 @@
 #include "wf_error.h"
 #include "wf_time.h"
 
-#include <stdbool.h>
 #include <stddef.h>
 
 struct wf_store; /* one per process, one service, one thread */

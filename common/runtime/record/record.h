@@ -9,7 +9,6 @@
 #include "wf_bytes.h"
 #include "wf_error.h"
 
-#include <stdbool.h>
 #include <stddef.h>
 
 enum record_type {

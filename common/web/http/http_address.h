@@ -4,7 +4,6 @@
 
 #include "wf_error.h"
 
-#include <stdbool.h>
 #include <stdint.h>
 #include <sys/socket.h>
 

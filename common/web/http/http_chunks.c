@@ -4,7 +4,6 @@
 #include "http_chunks.h"
 
 #include <glib.h>
-#include <stdbool.h>
 #include <string.h>
 
 enum {

@@ -4,7 +4,6 @@
 #ifndef HTTP_GUARD_H
 #define HTTP_GUARD_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -4,8 +4,6 @@
 
 #include "wf_bytes.h"
 
-#include <stdbool.h>
-
 struct http_multipart {
     char delimiter[76];
     struct wf_bytes rest;

@@ -2,7 +2,6 @@
 #ifndef HTTP_SLOTS_H
 #define HTTP_SLOTS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -89,7 +89,7 @@ struct wf_http {
 
 enum { LISTENER = HTTP_SLOTS_MAX };
 
-_Static_assert((int)LOBBY < (int)HTTP_SHARES, "each share has its places");
+static_assert((int)LOBBY < (int)HTTP_SHARES, "each share has its places");
 
 /* ---- slots ---- */
 

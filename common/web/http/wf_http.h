@@ -12,7 +12,6 @@
 #include "wf_error.h"
 #include "wf_time.h"
 
-#include <stdbool.h>
 #include <stdint.h>
 
 struct wf_http;

@@ -7,7 +7,6 @@
 #include "wf_template.h"
 
 #include <glib.h>
-#include <stdbool.h>
 #include <string.h>
 
 struct scope {

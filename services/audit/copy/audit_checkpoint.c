@@ -7,9 +7,9 @@
 #include <sodium.h>
 #include <string.h>
 
-_Static_assert(AUDIT_SECRET == crypto_sign_SECRETKEYBYTES, "libsodium's Ed25519");
-_Static_assert(AUDIT_HASH == crypto_sign_SEEDBYTES, "libsodium's Ed25519");
-_Static_assert(AUDIT_HASH == crypto_sign_PUBLICKEYBYTES, "libsodium's Ed25519");
+static_assert(AUDIT_SECRET == crypto_sign_SECRETKEYBYTES, "libsodium's Ed25519");
+static_assert(AUDIT_HASH == crypto_sign_SEEDBYTES, "libsodium's Ed25519");
+static_assert(AUDIT_HASH == crypto_sign_PUBLICKEYBYTES, "libsodium's Ed25519");
 
 enum { SIGNATURE_HEX = 2 * crypto_sign_BYTES + 1 };
 

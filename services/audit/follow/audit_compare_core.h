@@ -2,7 +2,6 @@
 #ifndef AUDIT_COMPARE_CORE_H
 #define AUDIT_COMPARE_CORE_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 /* The length is read after the lines, so a line that arrives in between can only make a stream look too long.  A shorter

@@ -5,8 +5,6 @@
 #include "wf_bytes.h"
 #include "wf_time.h"
 
-#include <stdbool.h>
-
 struct mail_parts {
     const char *from_name;   /* UTF-8, one line; NULL: `from` has its own */
     const char *from;        /* an address, or "Name <address>" */

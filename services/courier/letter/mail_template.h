@@ -6,8 +6,6 @@
 #include "wf_error.h"
 #include "wf_format_text.h"
 
-#include <stdbool.h>
-
 struct mail_templates; /* all of them, immutable */
 
 struct mail_template {

@@ -5,7 +5,6 @@
 
 #include "wf_time.h"
 
-#include <stdbool.h>
 #include <stddef.h>
 
 /* The most urgent comes first.  The numbers are stored. */

@@ -10,9 +10,8 @@
 enum { TRIES = 24, TIMES_BITS = 24, SLOTS_MIN = 1024 };
 
 static const uint64_t TIMES_MASK = (UINT64_C(1) << TIMES_BITS) - 1;
-_Static_assert(ASSIGNMENT_EXAMS_MAX < 1 << TIMES_BITS, "a pair meets at every exam");
-_Static_assert(ASSIGNMENT_REVIEWERS_MAX < 1 << (64 - TIMES_BITS) / 2,
-               "a pair fits above its times");
+static_assert(ASSIGNMENT_EXAMS_MAX < 1 << TIMES_BITS, "a pair meets at every exam");
+static_assert(ASSIGNMENT_REVIEWERS_MAX < 1 << (64 - TIMES_BITS) / 2, "a pair fits above its times");
 
 static uint64_t key_of(const struct assignment_plan *plan, uint32_t a, uint32_t b)
 {
@@ -151,7 +150,7 @@ static bool try_swap(struct assignment_plan *plan, uint32_t exam, uint32_t other
     return true;
 }
 
-_Static_assert(2 * TRIES <= ASSIGNMENT_WORDS, "the tries of an exam take one part");
+static_assert(2 * TRIES <= ASSIGNMENT_WORDS, "the tries of an exam take one part");
 
 void assignment_sort_by_category(const struct assignment_plan *plan, uint32_t *order,
                                  uint32_t *begins)

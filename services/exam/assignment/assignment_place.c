@@ -11,7 +11,7 @@
  * candidates. A draw takes two random words, so one set of words serves PART draws. Utilization is compared in BANDS
  * steps, so that nearly equal loads tie. */
 enum { SAMPLE = 16, FEW = 31, BANDS = 20, DRAWS = 48, PART = ASSIGNMENT_WORDS / 2 };
-_Static_assert(FEW >= SAMPLE && (int)FEW <= (int)ASSIGNMENT_WORDS, "a word for each of few");
+static_assert(FEW >= SAMPLE && (int)FEW <= (int)ASSIGNMENT_WORDS, "a word for each of few");
 
 void assignment_keyed_words(const struct assignment_plan *plan, uint64_t handle, uint32_t round,
                             uint32_t part, uint32_t words[ASSIGNMENT_WORDS])

@@ -7,8 +7,8 @@
 /* Within ASSIGNMENT_EXAMS_MAX and ASSIGNMENT_CAPACITY_MAX, two unequal utilizations differ by more
  * than 2^-40, so a fixed-point key orders them exactly. */
 enum { KEY_BITS = 43 };
-_Static_assert(ASSIGNMENT_EXAMS_MAX < 1 << (63 - KEY_BITS), "a load fits above the key's fraction");
-_Static_assert(ASSIGNMENT_CAPACITY_MAX <= 1 << 20, "two capacities' product is below 2^40");
+static_assert(ASSIGNMENT_EXAMS_MAX < 1 << (63 - KEY_BITS), "a load fits above the key's fraction");
+static_assert(ASSIGNMENT_CAPACITY_MAX <= 1 << 20, "two capacities' product is below 2^40");
 
 static struct assignment_fullness fullness(const struct assignment_plan *plan, uint32_t reviewer)
 {

@@ -77,10 +77,10 @@ static const struct record_member qualification_rows[] = {SIXTEEN(QUALIFICATION,
 static const struct record_member language_rows[] = {FOUR(LANGUAGE, 0), FOUR(LANGUAGE, 4)};
 static const struct record_member span_rows[] = {SIXTEEN(SPAN, 0)};
 static const struct record_member given_rows[] = {SIXTEEN(GIVEN, 0), SIXTEEN(GIVEN, 16)};
-_Static_assert(COUNT(qualification_rows) == 3 * POOL_QUALIFICATIONS_MAX &&
-                   COUNT(language_rows) == POOL_LANGUAGES_MAX &&
-                   COUNT(span_rows) == 2 * POOL_SPANS_MAX && COUNT(given_rows) == 2 * POOL_DAYS_MAX,
-               "every item of a list has its rows");
+static_assert(COUNT(qualification_rows) == 3 * POOL_QUALIFICATIONS_MAX &&
+                  COUNT(language_rows) == POOL_LANGUAGES_MAX &&
+                  COUNT(span_rows) == 2 * POOL_SPANS_MAX && COUNT(given_rows) == 2 * POOL_DAYS_MAX,
+              "every item of a list has its rows");
 
 enum { ROWS_MAX = 160 };
 struct rows {
@@ -181,9 +181,9 @@ enum { PAPER_TOKENS = 40 };
 static const struct record_member passed_rows[] = {SIXTEEN(PASSED, 0), SIXTEEN(PASSED, 16)};
 static const struct record_member seating_rows[] = {SIXTEEN(SEATING, 0), SIXTEEN(SEATING, 16)};
 static const struct record_member pinned_rows[] = {FOUR(PINNED, 0), FOUR(PINNED, 4)};
-_Static_assert(COUNT(seating_rows) == POOL_SEATS_MAX && COUNT(pinned_rows) == POOL_PINNED_MAX &&
-                   COUNT(passed_rows) == 2 * POOL_PASSED_MAX,
-               "every item of a list has its row");
+static_assert(COUNT(seating_rows) == POOL_SEATS_MAX && COUNT(pinned_rows) == POOL_PINNED_MAX &&
+                  COUNT(passed_rows) == 2 * POOL_PASSED_MAX,
+              "every item of a list has its row");
 
 static struct record_table lists_of_paper(const struct pool_paper *paper, struct rows *rows)
 {

@@ -5,7 +5,6 @@
 #include "wf_exam_criteria.h"
 
 #include <jansson.h>
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -10,7 +10,6 @@
 #include "wf_error.h"
 #include "wf_exam_criteria.h"
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

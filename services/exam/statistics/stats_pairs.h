@@ -2,7 +2,6 @@
 #ifndef STATS_PAIRS_H
 #define STATS_PAIRS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -5,8 +5,6 @@
 
 #include "wf_time.h"
 
-#include <stdbool.h>
-
 enum { GATEWAY_KEPT_SLOTS = 256, GATEWAY_KEPT_KEY_MAX = 79, GATEWAY_ASKS_A_SECOND = 50 };
 
 struct gateway_kept {

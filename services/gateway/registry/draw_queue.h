@@ -6,7 +6,6 @@
 #include "wf_bytes.h"
 
 #include <jansson.h>
-#include <stdbool.h>
 
 enum draw_result { DRAW_DONE, DRAW_BUSY, DRAW_NO_FONT, DRAW_FAILED };
 /* Called once for each order.  The file is borrowed for the call. */

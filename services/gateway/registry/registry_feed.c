@@ -16,7 +16,7 @@
 
 #include "gateway_texts.def"
 
-_Static_assert((int)REGISTRY_HANDLE_TEXT == (int)WF_HANDLE_TEXT, "a handle is one text");
+static_assert((int)REGISTRY_HANDLE_TEXT == (int)WF_HANDLE_TEXT, "a handle is one text");
 
 enum { SLICE_MAX = 100000, TEXT_MAX = 200 };
 

@@ -9,7 +9,6 @@
 #include "wf_entry.h"
 #include "wf_time.h"
 
-#include <stdbool.h>
 #include <stddef.h>
 
 enum {

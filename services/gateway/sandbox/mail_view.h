@@ -6,7 +6,6 @@
 #include "wf_time.h"
 
 #include <jansson.h>
-#include <stdbool.h>
 
 enum {
     MAIL_HEADER_MAX = 1000,

@@ -292,7 +292,7 @@ static const struct record_member rater[] = {
         ROW(first + 2, TEXT, object, path[2]), ROW(first + 3, TEXT, object, path[3]),              \
         ROW(first + 4, TEXT, object, path[4]), ROW(first + 5, TEXT, object, path[5]),              \
         ROW(first + 6, TEXT, object, path[6]), ROW(first + 7, TEXT, object, path[7])
-_Static_assert(APPLICATION_REASONS == 8, "REASONS lists them one by one");
+static_assert(APPLICATION_REASONS == 8, "REASONS lists them one by one");
 static const struct record_member reviewer[] = {
     RECORD(1, TEXT, application_reviewer, id),
     RECORD(2, BOOL, application_reviewer, withdrawn),

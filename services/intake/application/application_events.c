@@ -20,7 +20,7 @@
 
 /* The core has its own constants so that it needs no generated code.  They must match the protocol. */
 #define SAME(ours, theirs)                                                                         \
-    _Static_assert((int)(ours) == (int)ENDORSE__V1__##theirs, "the protocol has other numbers")
+    static_assert((int)(ours) == (int)ENDORSE__V1__##theirs, "the protocol has other numbers")
 SAME(FEE_KIND_REGISTRATION, FEE_KIND__FEE_REGISTRATION);
 SAME(FEE_KIND_PROCESSING, FEE_KIND__FEE_PROCESSING);
 SAME(FEE_KIND_REINSTATEMENT, FEE_KIND__FEE_REINSTATEMENT);
@@ -488,7 +488,7 @@ DECODING(exception_withdrawn, ExceptionWithdrawn)
     is->correction.on = WF_NO_DATE;
 }
 
-_Static_assert((int)APPLICATION_MISTAKEN == (int)PERSON_CLAIMS, "a record's refusals fit");
+static_assert((int)APPLICATION_MISTAKEN == (int)PERSON_CLAIMS, "a record's refusals fit");
 
 /* The list of mistaken senders stays outside the union, which would enlarge every held event. */
 static void decode_facts_and_mistaken(struct wf_payload_reader *reader,
@@ -648,7 +648,7 @@ static void decode_sent(struct wf_payload_reader *reader, const ProtobufCMessage
 #define FIELD_TEXT(...)
 #define FIELD_CODES(...)
 #define FIELD_SENT(content, held, listed, max, name, message) \
-    _Static_assert((int)(max) >= WF_MAX_##message##_##name, #message "." #name " may be longer"); \
+    static_assert((int)(max) >= WF_MAX_##message##_##name, #message "." #name " may be longer"); \
     if (payload->descriptor == &endorse__v1__##message##__descriptor) \
         copy_text(reader, payload, #name, ((struct application_##content *)is)->name, (max) + 1);
 #define CONTENT_END

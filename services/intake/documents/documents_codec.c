@@ -6,9 +6,9 @@
 
 #include "endorse/v1/internal.pb-c.h"
 
-_Static_assert((int)DOCUMENT_HEX == (int)WF_DOCUMENT_HEX &&
-                   (int)DOCUMENT_NAME == (int)WF_MAX_document_act_name,
-               "the core has room for what is sent");
+static_assert((int)DOCUMENT_HEX == (int)WF_DOCUMENT_HEX &&
+                  (int)DOCUMENT_NAME == (int)WF_MAX_document_act_name,
+              "the core has room for what is sent");
 
 static const struct record_member document[] = {
     RECORD_ENUM(1, document, state, document_state_name, DOCUMENT_STATE_COUNT),

@@ -10,7 +10,7 @@
 /* Loops over the array `list` of every tier.  An array may be NULL, and ends at a row whose member `first` is 0. */
 #define EACH_ROW(row, parts, list, first)                                                          \
     for (size_t at = 0; at < INTAKE_TIERS; at++)                                                   \
-        for (__typeof__(*(*(parts))->list) *row = (parts)[at]->list; (row) && (row)->first; (row)++)
+        for (typeof(*(*(parts))->list) *row = (parts)[at]->list; (row) && (row)->first; (row)++)
 
 enum { MACHINES_MAX = 32 };
 

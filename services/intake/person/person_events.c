@@ -367,7 +367,7 @@ DECODING(noted, RenewalNoted)
     PAYLOAD_TEXT(reader, event->is.note.data, from, data_json);
 }
 
-_Static_assert((int)PERSON_READER_NAME == (int)PAPER_NAME, "papers and readers are named alike");
+static_assert((int)PERSON_READER_NAME == (int)PAPER_NAME, "papers and readers are named alike");
 
 DECODING(profile, PersonProfileChanged)
 {

@@ -133,8 +133,8 @@ static void decode_put(struct wf_payload_reader *reader, const ProtobufCMessage 
 }
 
 #define CHECK_PART(ours, wire)                                                                     \
-    _Static_assert((int)PORTAL_PART_##ours == (int)ENDORSE__V1__PORTAL_PART__PORTAL_##wire,        \
-                   "the parts are the wire's")
+    static_assert((int)PORTAL_PART_##ours == (int)ENDORSE__V1__PORTAL_PART__PORTAL_##wire,         \
+                  "the parts are the wire's")
 CHECK_PART(ASSOCIATIONS, ASSOCIATIONS);
 CHECK_PART(TYPES, ALLOWED_TYPES);
 CHECK_PART(WEBHOOK, WEBHOOK);
@@ -162,8 +162,8 @@ static void decode_set(struct wf_payload_reader *reader, const ProtobufCMessage 
 }
 
 #define CHECK_ORDER(name)                                                                          \
-    _Static_assert((int)PORTAL_ORDER_##name == (int)ENDORSE__V1__WEBHOOK_ORDER__WEBHOOK_##name,    \
-                   "the orders are the wire's")
+    static_assert((int)PORTAL_ORDER_##name == (int)ENDORSE__V1__WEBHOOK_ORDER__WEBHOOK_##name,     \
+                  "the orders are the wire's")
 CHECK_ORDER(ENDPOINT);
 CHECK_ORDER(SECRET);
 CHECK_ORDER(TEST);

@@ -12,7 +12,7 @@
 
 #include <string.h>
 
-_Static_assert(PORTAL_SEALED + 1 == WF_WEBHOOK_SEALED_TEXT, "a sealed secret fits the state");
+static_assert(PORTAL_SEALED + 1 == WF_WEBHOOK_SEALED_TEXT, "a sealed secret fits the state");
 
 enum { ORDER_ARENA = 8 * 1024 };
 

@@ -5,7 +5,6 @@
 
 #include "wf_days.h"
 
-#include <stdbool.h>
 #include <stdint.h>
 
 /* Why time was given.  Stored. */

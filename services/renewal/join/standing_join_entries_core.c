@@ -20,7 +20,7 @@ bool standing_is_alike(const struct standing_payment *a, const struct standing_p
 #define FINDING(name, list)                                                                        \
     static const char *name(const struct standing *standing, const char *record, const char *id)   \
     {                                                                                              \
-        const __typeof__(standing->list[0]) *found =                                               \
+        const typeof(standing->list[0]) *found =                                                   \
             FIRST(one, list, standing,                                                             \
                   record ? wf_former_has(&one->former, wf_former_id(record, id))                   \
                          : strcmp(one->id, id) == 0);                                              \

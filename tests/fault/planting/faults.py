@@ -13,7 +13,7 @@ OPENING, CLOSING = set("([{"), set(")]}")
 BORDERS = set(", ; ? : = += -= *= /= %= &= |= ^= <<= >>= return else case".split())
 KEYWORDS = set("if else for while do switch return case break continue goto".split())
 # Only a sanitizer notices a leak, and nothing notices that an assertion which holds is gone.
-KEPT = re.compile(r"WF_ASSERT|wf_bug|_Static_assert|va_end|\w*(free|Free|unref|decref|destroy)\w*|\w+_fini|curl_\w+_cleanup")
+KEPT = re.compile(r"WF_ASSERT|wf_bug|static_assert|va_end|\w*(free|Free|unref|decref|destroy)\w*|\w+_fini|curl_\w+_cleanup")
 
 
 class Fault(NamedTuple):

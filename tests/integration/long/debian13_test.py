@@ -9,6 +9,7 @@ if __name__ == "__main__":
         checkout = root / "src/endorse"
         checkout.mkdir(parents=True)
         call("xargs", "-0", "cp", "-a", "--parents", "-t", checkout, input=call("git", "ls-files", "-z", cwd=ROOT), cwd=ROOT)
-        said = inside(root, f"cd /src/endorse; HOME=/root deploy/run --exit-after-demo --port {free_ports()}")
+        call(f"{ROOT}/deploy/toolchain", root / "opt/toolchain")
+        said = inside(root, f"cd /src/endorse; PATH=/opt/toolchain/bin:$PATH HOME=/root deploy/run --exit-after-demo --port {free_ports()}")
         assert "were endorsed" in said and "not supported" not in said, said
         assert (root / "usr/share/zoneinfo/US/Eastern").exists(), "a policy that Debian 12 accepts would be refused"

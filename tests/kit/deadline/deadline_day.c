@@ -19,7 +19,7 @@ enum { ARGUMENTS = 32 };
 const char *const deadline_programs[DEADLINE_PROGRAMS] = {"intake", "renewal", "courier",
                                                           "gateway"};
 
-_Noreturn void deadline_give_up(const char *what)
+[[noreturn]] void deadline_give_up(const char *what)
 {
     (void)fprintf(stderr, "deadline: %s\n", what);
     exit(EXIT_FAILURE);
@@ -47,7 +47,7 @@ static void write_secrets(const struct deadline_day *day)
     }
 }
 
-static _Noreturn void become(const struct deadline_day *day, size_t number, int ready)
+[[noreturn]] static void become(const struct deadline_day *day, size_t number, int ready)
 {
     char path[320], secrets[128], run_dir[96], fd[16], port[16];
     (void)prctl(PR_SET_PDEATHSIG, SIGKILL);

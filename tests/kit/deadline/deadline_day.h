@@ -33,7 +33,7 @@ void deadline_day_kill(struct deadline_day *day, size_t number);  /* SIGKILL */
 void deadline_day_start(struct deadline_day *day, size_t number); /* until it is ready */
 void deadline_day_end(struct deadline_day *day);
 
-_Noreturn void deadline_give_up(const char *what);
+[[noreturn]] void deadline_give_up(const char *what);
 /* deadline_seed.c: writes the eve, gives the instant on which all fall. */
 wf_time deadline_seed(struct redis_fixture *redis, size_t standings);
 

@@ -9,8 +9,6 @@
 
 #include "application_core.h"
 
-#include <stdbool.h>
-
 struct application_script {
     struct wf_policy_book *book; /* owned, unless it is borrowed */
     bool is_borrowed;

@@ -2,7 +2,6 @@
 #ifndef SIM_WORLD_H
 #define SIM_WORLD_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 /* Settings of the two instances of intake, in a temporary folder. */

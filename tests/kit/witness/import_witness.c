@@ -47,7 +47,7 @@ static json_t *question_json(const struct import_question *of)
     return json;
 }
 
-__typeof__(import_list_free) real_free __asm__("__real_import_list_free"), tell_and_free
+typeof(import_list_free) real_free __asm__("__real_import_list_free"), tell_and_free
     __asm__("__wrap_import_list_free");
 void tell_and_free(struct import_list *list)
 {

@@ -23,7 +23,7 @@ static void *service(const void *policy)
 }
 
 /* The words of entries are in no journal here. */
-__typeof__(wf_worker_find_payload) find_nothing __asm__("__wrap_wf_worker_find_payload");
+typeof(wf_worker_find_payload) find_nothing __asm__("__wrap_wf_worker_find_payload");
 int find_nothing(struct wf_worker *worker, const struct wf_payload_search *search,
                  struct wf_error *error)
 {

@@ -46,7 +46,7 @@ static json_t *value_of(const struct record_member *member, const char *at)
     return narrow == WF_NO_DATE ? NULL : json_integer(wide + narrow);
 }
 
-__typeof__(record_write) real_write __asm__("__real_record_write"), write_named
+typeof(record_write) real_write __asm__("__real_record_write"), write_named
     __asm__("__wrap_record_write");
 void write_named(struct record_table table, const void *object, struct wf_buffer *bytes)
 {
@@ -56,7 +56,7 @@ void write_named(struct record_table table, const void *object, struct wf_buffer
                value_of(&table.members[i], (const char *)object + table.members[i].offset));
 }
 
-__typeof__(wf_fields_add) real_add __asm__("__real_wf_fields_add"), add_named
+typeof(wf_fields_add) real_add __asm__("__real_wf_fields_add"), add_named
     __asm__("__wrap_wf_fields_add");
 void add_named(struct wf_fields *fields, struct wf_bytes name, struct wf_bytes value)
 {

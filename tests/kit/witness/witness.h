@@ -33,7 +33,7 @@ struct wf_verdict witness_step(struct witnessed of, witness_step_f *step, const 
         return witness_step((struct witnessed){&core##_machine, service, views},                   \
                             __real_##core##_step, policy, before, event, now, after, effects);     \
     }                                                                                              \
-    _Static_assert(true, "a semicolon follows")
+    static_assert(true, "a semicolon follows")
 
 /* Each program's witness has this.  It runs once, before the tests fork. */
 enum wf_service witness_open(void);

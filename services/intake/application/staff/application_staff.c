@@ -19,8 +19,8 @@
 #include <string.h>
 
 enum { ACT_ARENA = 32 * 1024 };
-_Static_assert(WF_SEALED_MAX(WF_MAX_file_act_words) <= APPLICATION_WORDS,
-               "sealed words fit the state");
+static_assert(WF_SEALED_MAX(WF_MAX_file_act_words) <= APPLICATION_WORDS,
+              "sealed words fit the state");
 
 /* ---- sealing ---- */
 

@@ -5,8 +5,6 @@
 
 #include "wf_bytes.h"
 
-#include <stdbool.h>
-
 /* Appends the short name, folded and run together.  Returns false if the name has only common words, and so has
  * none. */
 bool conflict_short_name(const char *employer, struct wf_buffer *short_name);

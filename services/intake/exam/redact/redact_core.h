@@ -6,7 +6,6 @@
 #ifndef REDACT_CORE_H
 #define REDACT_CORE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

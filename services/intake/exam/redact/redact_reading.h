@@ -11,7 +11,7 @@ enum redact_list {
 #undef REDACT_LIST
     LIST_COUNT
 };
-_Static_assert(LIST_COUNT <= 64, "a token has one bit for each list");
+static_assert(LIST_COUNT <= 64, "a token has one bit for each list");
 
 enum { SENTENCE_WORDS = 40 }; /* how far a rule looks to either side */
 

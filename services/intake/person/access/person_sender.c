@@ -13,7 +13,7 @@
 
 #include <string.h>
 
-_Static_assert((int)PORTAL_ASSOCIATIONS <= (int)PERSON_ASSOCIATIONS, "a portal's associations fit");
+static_assert((int)PORTAL_ASSOCIATIONS <= (int)PERSON_ASSOCIATIONS, "a portal's associations fit");
 
 /* A sole worker knows when a portal changes.  With several, the check must not rely on cards that are a second old. */
 int person_check_refresh(struct intake *intake, struct wf_error *error)

@@ -13,7 +13,7 @@
 
 static const char digits[] = "0123456789abcdef";
 
-_Static_assert(WF_SEALED_MAX(200) <= 2 * PERSON_SEALED, "a sealed mailing address fits");
+static_assert(WF_SEALED_MAX(200) <= 2 * PERSON_SEALED, "a sealed mailing address fits");
 
 static void remove_change(struct person_state *state, int32_t index)
 {

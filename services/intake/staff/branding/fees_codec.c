@@ -14,9 +14,9 @@
 
 #include <glib.h>
 
-_Static_assert((int)WF_FEE_REGISTRATION == (int)ENDORSE__V1__FEE_KIND__FEE_REGISTRATION &&
-                   (int)WF_FEE_REINSTATEMENT == (int)ENDORSE__V1__FEE_KIND__FEE_REINSTATEMENT,
-               "the kinds of fees have the numbers of the protocol");
+static_assert((int)WF_FEE_REGISTRATION == (int)ENDORSE__V1__FEE_KIND__FEE_REGISTRATION &&
+                  (int)WF_FEE_REINSTATEMENT == (int)ENDORSE__V1__FEE_KIND__FEE_REINSTATEMENT,
+              "the kinds of fees have the numbers of the protocol");
 
 static const struct record_member head[] = {
     RECORD(1, INT, fees_state, version),           RECORD(2, TEXT, fees_state, paying.text),
