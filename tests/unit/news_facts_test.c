@@ -282,7 +282,7 @@ static const char not_dates[] =
     "retake-notice retake-notice-es revoked role sealed-address sealed-competencies "
     "sealed-documents sealed-education sealed-overall sealed-rsc sealed-training sealed-words "
     "sealed-words-2 sealed-words-3 sealed-words-4 sealed-work state still-held taken-back task "
-    "unsent waiver way-back why words amount exam fee registrar review-weeks "
+    "unchanged unsent waiver way-back why words amount exam fee registrar review-weeks "
     "credit credit-used owed unused undecided sitting-time sitting-place conditions more "
     "minutes checked checked-es payments payments-es hours-needed hours-needed-es "
     "replaces sealed-more-1 sealed-more-2 sealed-more-3 sealed-more-4 sealed-more-5 "
