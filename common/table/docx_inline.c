@@ -1,6 +1,6 @@
-/* Reads what stands among the words of a Word document that becomes an outline: fields, content controls, links, and
- * symbols.  It also knows which elements the reader understands, and names the place of any other.  Essays do not
- * come here, because a link's address could identify a writer. */
+/* Reads what stands among the words of a Word document: fields, content controls, links, and symbols.  It also knows which
+ * elements the reader understands, and names the place of any other.  Only an outline gets a link's address, because in
+ * an essay that could identify the writer. */
 #include "docx_reader.h"
 
 enum { FIELDS_DEEP = 16, CODE_MAX = 2048, PLACES_MAX = 10, WORDS_BEFORE = 30, WORDS_MAX = 300 };
@@ -31,7 +31,7 @@ struct field {
     char code[CODE_MAX];
     char choice[256];  /* what a list to choose from shows */
     int chosen, entry; /* A check box is chosen if it is checked. */
-    bool in_result, has_words, is_contents;
+    bool in_result, has_words, is_contents, has_choice;
     size_t start; /* of its result, in the flow's text */
 };
 
@@ -40,6 +40,7 @@ struct docx_inline {
     unsigned field_count; /* may pass FIELDS_DEEP */
     bool in_code, lacks_fallback;
     char font[DOCX_ID_MAX];  /* of this run */
+    bool is_raised;          /* this run */
     unsigned control_depth;  /* of the content control that was begun last */
     unsigned replaced_depth; /* of the one whose own words are left out, or 0 */
     const char *replacement; /* for those words, until it is written */
@@ -206,7 +207,10 @@ static void add_character(struct document *document, const char *font, gunichar 
     if (!shown && shows_words(inlines) && !document->flow.is_hidden)
         docx_leave_out(document, WF_LEFT_UNKNOWN);
     (void)g_unichar_to_utf8(shown ? shown : ' ', bytes);
-    show(document, bytes);
+    g_autoptr(GString) raised = inlines->is_raised ? g_string_new(NULL) : NULL;
+    if (raised)
+        append_raised(raised, bytes, strlen(bytes));
+    show(document, raised ? raised->str : bytes);
 }
 
 void docx_inline_text(struct document *document, const char *text, size_t length)
@@ -266,7 +270,7 @@ static void end_link(struct document *document, const struct field *field)
                                        "\\s+)*+(?|\"([^\"]+)\"|([^\\s\"\\\\]+))",
                                        field->code);
     g_autofree char *anchor = captured("\\\\l\\s+\"([^\"]+)\"", field->code);
-    if (!target || target[0] == '#')
+    if (!target || target[0] == '#' || !document->docx->as_outline)
         return;
     g_autofree char *usable =
         captured("^(?|((?:https?://|ftp://|www\\.).+)|(?:mailto|tel):([^?]+))", target);
@@ -368,6 +372,21 @@ static void replace_control(struct docx_inline *inlines, const char *replacement
     inlines->is_contents = !replacement;
 }
 
+/* A list's "result" and "default" are indexes.  The default counts only if nothing was chosen. */
+static void read_choice(struct field *field, const char *name, const char **attributes)
+{
+    const char *value = attribute(attributes, "val");
+    bool is_choice = is(name, "checked") || is(name, "result");
+    if (is_choice || (is(name, "default") && !field->has_choice))
+        field->chosen = g_ascii_isdigit(*value)
+                            ? (int)MIN(g_ascii_strtoull(value, NULL, 10), G_MAXINT)
+                            : is_on(attributes);
+    else if (is(name, "listEntry") && field->entry++ == field->chosen &&
+             strlen(value) < sizeof field->choice)
+        (void)g_strlcpy(field->choice, value, sizeof field->choice);
+    field->has_choice |= is_choice;
+}
+
 /* Reads what a run's, a content control's, or a form field's properties say about its words. */
 static void read_property(struct document *document, const char *name, const char **attributes)
 {
@@ -376,14 +395,10 @@ static void read_property(struct document *document, const char *name, const cha
     const char *value = attribute(attributes, "val");
     if (is(name, "rFonts")) {
         (void)g_strlcpy(inlines->font, attribute(attributes, "ascii"), DOCX_ID_MAX);
+    } else if (is(name, "vertAlign")) {
+        inlines->is_raised = is_raising(name, attributes);
     } else if (document->flow.in_run && field && !field->in_result) {
-        if (is(name, "checked") || is(name, "default"))
-            field->chosen = is_on(attributes);
-        else if (is(name, "result"))
-            field->chosen = (int)MIN(g_ascii_strtoull(value, NULL, 10), G_MAXINT);
-        else if (is(name, "listEntry") && field->entry++ == field->chosen &&
-                 strlen(value) < sizeof field->choice)
-            (void)g_strlcpy(field->choice, value, sizeof field->choice);
+        read_choice(field, name, attributes);
     } else if (is(name, "showingPlcHdr") && is_on(attributes) && !inlines->replacement) {
         replace_control(inlines, BLANK);
     } else if (is(name, "checkbox") || is(name, "checked")) {
@@ -413,7 +428,7 @@ void docx_inline_begin(struct document *document, const char *name, const char *
     if (document->flow.properties_depth)
         read_property(document, name, attributes);
     else if (is(name, "r"))
-        inlines->font[0] = '\0';
+        inlines->font[0] = inlines->is_raised = 0;
     else if (is_among(elements_of_format, name))
         document->flow.properties_depth = document->depth;
     else if (is(name, "sym"))
@@ -425,6 +440,9 @@ void docx_inline_begin(struct document *document, const char *name, const char *
         begin_result(document, begin_field(document, attribute(attributes, "instr")));
     else if (is(name, "hyperlink"))
         begin_link(document, attributes);
+    else if (is(name,
+                "den")) /* An equation is named as unknown, but a half must not read as twelve. */
+        show(document, "/");
     else if (is(name, "sdt"))
         inlines->control_depth = document->depth;
     else if (is(name, "AlternateContent") || is(name, "Fallback"))

@@ -550,6 +550,11 @@ static void add_line(struct docx_layout *layout, const struct format *format, co
         g_string_append_printf(out, "\n%s%s\n\n", marker, text);
 }
 
+void docx_layout_run_on(struct docx_layout *layout)
+{
+    layout->paragraph = (struct format){0};
+}
+
 bool docx_layout_paragraph(struct docx_layout *layout, GString *words)
 {
     struct format format = inherited(layout, layout->paragraph);

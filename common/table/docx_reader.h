@@ -12,11 +12,12 @@ struct flow {
     struct docx_layout *layout; /* takes each paragraph out of `text`, or is NULL */
     unsigned skipped_depth;     /* the depth of the element that is being skipped, or 0 */
     unsigned skipped_as; /* what that element leaves out, unless it turns out to be a text box */
-    bool may_hold_box, in_run, in_text, is_paragraph_hidden, is_hidden, is_struck, is_item;
-    char list[16]; /* the ID of an item's list */
+    bool may_hold_box, in_run, in_text, is_hidden, is_struck, is_item;
+    bool is_paragraph_hidden, is_paragraph_struck;
+    bool has_words, runs_on; /* this paragraph; the second if the next one continues it */
+    char list[16];           /* the ID of an item's list */
     int list_level;
-    /* The rest is only for an outline. */
-    char style[DOCX_ID_MAX];
+    char style[DOCX_ID_MAX];   /* only for an outline */
     unsigned properties_depth; /* of the element whose children only set a format, or 0 */
     unsigned unnamed;          /* what was left out and still waits for the words around it */
     size_t unnamed_at;         /* in `text` */
@@ -30,9 +31,10 @@ struct document {
     unsigned depth;
     unsigned aside_depth;        /* of the text box or note that is being read, or 0 */
     GString *asides;             /* the notes and text boxes of this paragraph */
-    char *id;                    /* of the style or the note that is being defined */
+    char *id;                    /* of the note that is being defined */
+    struct docx_style *style;    /* that is being defined */
     bool has_box;                /* this mc:Choice had a text box, which its mc:Fallback repeats */
-    struct docx_inline *inlines; /* NULL unless this part's words go to an outline */
+    struct docx_inline *inlines; /* NULL outside the body and the notes */
     GString *notes;              /* An outline's notes wait here until their table has ended. */
 };
 

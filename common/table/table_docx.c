@@ -3,15 +3,15 @@
  * has its own expat handler.
  *
  * Deleted, hidden, and crossed-out text and pictures are left out, and `left_out` says which there were.  Footnotes and
- * text boxes are "asides", which follow their paragraph between marks.  For an outline, docx_layout.c adds the
- * structure, and docx_inline.c reads fields, links, and symbols. */
+ * text boxes are "asides", which follow their paragraph between marks.  docx_inline.c reads fields, links, and
+ * symbols.  For an outline, docx_layout.c adds the structure. */
 #include "docx_reader.h"
 
 #include "wf_format_text.h"
 
 #include "unpack_texts.def"
 
-enum { DEPTH_MAX = 64 };
+enum { DEPTH_MAX = 64, STYLES_MAX = 10000 };
 
 static void fail_parse(struct document *document, const char *fault)
 {
@@ -26,9 +26,15 @@ static void refuse_doctype(void *document, const char *name, const char *system_
     fail_parse(document, TEXT_UNPACK_DAMAGED);
 }
 
-static bool names_hiding_style(const struct document *document, const char **attributes)
+/* What a style says of an effect, or else the style that it is based on. */
+static bool style_has(const struct document *document, const char **attributes,
+                      enum docx_effect effect)
 {
-    return g_hash_table_contains(document->docx->hiding, attribute(attributes, "val"));
+    const struct docx_style *style =
+        g_hash_table_lookup(document->docx->styles, attribute(attributes, "val"));
+    for (int i = 0; style && !style->sets[effect] && i < DEPTH_MAX; i++)
+        style = g_hash_table_lookup(document->docx->styles, style->parent);
+    return style && style->has[effect];
 }
 
 void docx_add_text(struct document *document, const char *text, size_t length)
@@ -40,10 +46,11 @@ void docx_add_text(struct document *document, const char *text, size_t length)
     }
     if (flow->layout)
         docx_layout_text(flow->layout, text, length);
-    else if (flow->is_item)
+    else if (flow->is_item && !flow->has_words)
         docx_layout_item(document->docx->layout, flow->style, flow->list, flow->list_level,
                          flow->text);
     flow->is_item = false;
+    flow->has_words = true;
     g_string_append_len(flow->text, text, (gssize)length);
     if (flow->text->len > WF_UNPACK_TEXT_MAX)
         fail_parse(document, TEXT_UNPACK_LONG);
@@ -59,7 +66,8 @@ static void lay_out(struct document *document)
     struct flow *flow = &document->flow;
     if (flow->layout && !docx_layout_paragraph(flow->layout, flow->text))
         fail_parse(document, TEXT_UNPACK_LONG);
-    if (document->inlines && docx_layout_doubts(document->docx->layout))
+    if (document->docx->as_outline && document->inlines &&
+        docx_layout_doubts(document->docx->layout))
         flow->unnamed |= WF_LEFT_NUMBER;
     if (document->inlines)
         docx_name_places(document);
@@ -128,15 +136,15 @@ static void refer_to_note(struct document *document, const char *name, const cha
     g_autoptr(GString) mark = g_string_new(NULL);
     /* An author's own mark is ordinary text, both here and in the note. */
     const char *own = attribute(attributes, "customMarkFollows");
-    if (document->inlines && !document->flow.is_hidden &&
+    if (document->docx->as_outline && !document->flow.is_hidden &&
         !(own[0] && is_on((const char *[]){"val", own, NULL})))
         docx_layout_note(document->docx->layout, id[0] == 'e', mark);
     if (!text) {
         document->docx->left_out |= WF_LEFT_NOTES;
     } else if (!document->flow.is_hidden && !document->flow.is_struck) {
         g_string_append(document->flow.text, mark->str);
-        add_aside(document, document->inlines ? document->notes : document->asides, mark->str,
-                  text);
+        add_aside(document, document->docx->as_outline ? document->notes : document->asides,
+                  mark->str, text);
     }
 }
 
@@ -172,9 +180,7 @@ static bool enter(struct document *document, const char *name)
                    {"commentReference", WF_LEFT_COMMENTS, false},
                    {"headerReference", WF_LEFT_MARGINS, false},
                    {"footerReference", WF_LEFT_MARGINS, false},
-                   {"Choice", 0, true},
-                   {"rPrChange", 0, false},
-                   {"pPrChange", 0, false}};
+                   {"Choice", 0, true}};
     struct flow *flow = &document->flow;
     if (++document->depth > DEPTH_MAX)
         fail_parse(document, TEXT_UNPACK_DEEP);
@@ -186,6 +192,15 @@ static bool enter(struct document *document, const char *name)
     if (!document->aside_depth && is(name, "AlternateContent"))
         document->has_box = false;
     if (!document->aside_depth && document->has_box && is(name, "Fallback")) {
+        flow->skipped_depth = document->depth;
+        flow->skipped_as = flow->may_hold_box = false;
+    }
+    /* A paragraph whose mark is deleted runs on into the next one. */
+    if ((is(name, "del") || is(name, "moveFrom")) &&
+        flow->properties_depth == document->depth - 2 && !flow->in_run)
+        flow->runs_on = true;
+    /* These hold the format from before a tracked change. */
+    if (g_str_has_suffix(name, "Change")) {
         flow->skipped_depth = document->depth;
         flow->skipped_as = flow->may_hold_box = false;
     }
@@ -205,13 +220,17 @@ static void begin_style(void *context, const char *name, const char **attributes
     if (++document->depth > DEPTH_MAX)
         fail_parse(document, TEXT_UNPACK_DEEP);
     docx_layout_style(document->docx->layout, name, attributes);
-    if (is(name, "style")) {
-        g_free(document->id);
-        document->id = g_strndup(attribute(attributes, "styleId"), 255);
-    } else if (document->id &&
-               ((is(name, "vanish") && is_on(attributes)) ||
-                (is(name, "basedOn") && names_hiding_style(document, attributes)))) {
-        (void)g_hash_table_add(document->docx->hiding, g_strdup(document->id));
+    if (is(name, "style") && g_hash_table_size(document->docx->styles) < STYLES_MAX) {
+        document->style = g_new0(struct docx_style, 1);
+        (void)g_hash_table_insert(document->docx->styles,
+                                  g_strdup(attribute(attributes, "styleId")), document->style);
+    } else if (document->style && is(name, "basedOn")) {
+        (void)g_strlcpy(document->style->parent, attribute(attributes, "val"), DOCX_ID_MAX);
+    } else if (document->style &&
+               (is(name, "vanish") || is(name, "strike") || is(name, "dstrike"))) {
+        enum docx_effect effect = is(name, "vanish") ? DOCX_HIDES : DOCX_STRIKES;
+        document->style->sets[effect] = true;
+        document->style->has[effect] |= is_on(attributes);
     }
 }
 
@@ -236,19 +255,25 @@ static void begin_relationship(void *context, const char *name, const char **att
     struct document *document = context;
     if (++document->depth > DEPTH_MAX)
         fail_parse(document, TEXT_UNPACK_DEEP);
+    bool is_main = g_str_has_suffix(attribute(attributes, "Type"), DOCX_MAIN_PART);
     if (is(name, "Relationship"))
-        (void)g_hash_table_insert(document->docx->links, g_strdup(attribute(attributes, "Id")),
+        (void)g_hash_table_insert(document->docx->links,
+                                  g_strdup(is_main ? DOCX_MAIN_PART : attribute(attributes, "Id")),
                                   g_strdup(attribute(attributes, "Target")));
 }
 
 static void begin_in_run(struct document *document, const char *name, const char **attributes)
 {
     document->flow.in_text = is(name, "t");
+    if (is(name, "rStyle")) {
+        document->flow.is_hidden |= style_has(document, attributes, DOCX_HIDES);
+        document->flow.is_struck |= style_has(document, attributes, DOCX_STRIKES);
+    }
     if (is(name, "vanish"))
         document->flow.is_hidden = is_on(attributes);
-    else if (is(name, "rStyle"))
-        document->flow.is_hidden |= names_hiding_style(document, attributes);
-    else if (is(name, "strike") || is(name, "dstrike"))
+    else if (is(name, "strike"))
+        document->flow.is_struck = is_on(attributes);
+    else if (is(name, "dstrike"))
         document->flow.is_struck |= is_on(attributes);
     else if (is(name, "br") || is(name, "cr"))
         add_run_text(document, "\n", 1);
@@ -272,20 +297,25 @@ static void begin_body(void *context, const char *name, const char **attributes)
     if (is(name, "r")) {
         document->flow.in_run = true;
         document->flow.is_hidden = document->flow.is_paragraph_hidden;
-        document->flow.is_struck = false;
+        document->flow.is_struck = document->flow.is_paragraph_struck;
     } else if (document->flow.in_run) {
         begin_in_run(document, name, attributes);
     } else if (is(name, "pStyle")) {
-        document->flow.is_paragraph_hidden = names_hiding_style(document, attributes);
+        document->flow.is_paragraph_hidden = style_has(document, attributes, DOCX_HIDES);
+        document->flow.is_paragraph_struck = style_has(document, attributes, DOCX_STRIKES);
         if (document->flow.layout && document->flow.is_paragraph_hidden)
             docx_layout_begin(document->flow.layout, "vanish", (const char *[]){NULL});
-        document->flow.is_item |= document->inlines != NULL;
-        (void)g_strlcpy(document->flow.style, document->inlines ? attribute(attributes, "val") : "",
+        document->flow.is_item |= document->docx->as_outline;
+        (void)g_strlcpy(document->flow.style,
+                        document->docx->as_outline ? attribute(attributes, "val") : "",
                         DOCX_ID_MAX);
     } else if (is(name, "numId")) {
         document->flow.is_item = is_on(attributes);
         (void)g_strlcpy(document->flow.list, attribute(attributes, "val"),
                         sizeof document->flow.list);
+    } else if (is(name, "framePr")) { /* A drop cap is a paragraph of one letter. */
+        document->flow.runs_on |= is(attribute(attributes, "dropCap"), "drop") ||
+                                  is(attribute(attributes, "dropCap"), "margin");
     } else if (is(name, "ilvl")) {
         document->flow.list_level = g_ascii_digit_value(*attribute(attributes, "val"));
     }
@@ -313,6 +343,25 @@ static void begin_property(void *context, const char *name, const char **attribu
         docx_add_text(document, "\n", 1);
 }
 
+/* Paragraphs that run together have the format of the last one. */
+static void end_paragraph(struct document *document)
+{
+    struct flow *flow = &document->flow;
+    bool runs_on = flow->runs_on && flow->has_words;
+    flow->is_paragraph_hidden = flow->is_paragraph_struck = flow->is_item = flow->runs_on = false;
+    flow->list_level = 0;
+    flow->list[0] = flow->style[0] = '\0';
+    if (runs_on) {
+        if (flow->layout)
+            docx_layout_run_on(flow->layout);
+        return;
+    }
+    docx_add_text(document, "\n\n", 2);
+    lay_out(document);
+    append_asides(document);
+    flow->has_words = false;
+}
+
 static void end_element(void *context, const char *name)
 {
     struct document *document = context;
@@ -328,12 +377,7 @@ static void end_element(void *context, const char *name)
     } else if (!flow->skipped_depth && is(name, "r")) {
         flow->in_run = flow->is_hidden = flow->is_struck = false;
     } else if (!flow->skipped_depth && is(name, "p")) {
-        flow->is_paragraph_hidden = flow->is_item = false;
-        flow->list_level = 0;
-        flow->list[0] = flow->style[0] = '\0';
-        docx_add_text(document, "\n\n", 2);
-        lay_out(document);
-        append_asides(document);
+        end_paragraph(document);
     } else if (!flow->skipped_depth && flow->layout) {
         docx_layout_end(flow->layout, name);
         if (is(name, "tbl"))
@@ -369,7 +413,7 @@ struct docx table_docx_open(bool as_outline)
                          g_string_new(NULL),
                          docx_layout_new(text, as_outline),
                          as_outline,
-                         .hiding = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL),
+                         .styles = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free),
                          .notes = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free),
                          .links = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free),
                          .places = g_array_new(FALSE, FALSE, sizeof(struct wf_place))};
@@ -393,9 +437,10 @@ const char *table_docx_read(struct docx *docx, enum docx_part part, struct wf_by
     /* Skips parsing the styles unless they are needed, since they are most of a short document. */
     if (part != DOCX_BODY &&
         (!xml.length || (part == DOCX_STYLES && !docx->as_outline &&
-                         !memmem(xml.data, xml.length, "vanish", strlen("vanish")))))
+                         !memmem(xml.data, xml.length, "vanish", strlen("vanish")) &&
+                         !memmem(xml.data, xml.length, "strike", strlen("strike")))))
         return NULL;
-    if (docx->as_outline && (part == DOCX_NOTES || part == DOCX_BODY))
+    if (part == DOCX_NOTES || part == DOCX_BODY)
         document.inlines = docx_inline_new();
     parse(&document, xml, begin[part]);
     if (document.aside_depth)
@@ -417,7 +462,7 @@ void table_docx_close(struct docx *docx)
     (void)g_string_free(docx->text, TRUE);
     (void)g_string_free(docx->margins, TRUE);
     docx_layout_free(docx->layout);
-    g_hash_table_destroy(docx->hiding);
+    g_hash_table_destroy(docx->styles);
     g_hash_table_destroy(docx->notes);
     g_hash_table_destroy(docx->links);
     for (unsigned i = 0; i < docx->places->len; i++)

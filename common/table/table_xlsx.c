@@ -44,7 +44,7 @@ struct book {
     bool in_styles, in_fonts, in_fills, has_comments, has_merges;
     /* The cell, or the shared string, that is being read. */
     GString *text, *shown;
-    bool takes_text, is_phonetic, has_string;
+    bool takes_text, is_phonetic, is_raised, has_string;
     char type[12];
     unsigned long style;
     size_t column;
@@ -286,19 +286,51 @@ static void take_text(void *context, const char *text, int length)
         return;
     if (book->text->len + (size_t)length > table_cell_max(book->table) + PIECE)
         fail_parse(book, "has a text without end");
+    else if (book->is_raised)
+        append_raised(book->text, text, (size_t)length);
     else
         (void)g_string_append_len(book->text, text, length);
+}
+
+/* Notes how the runs of a text are set. */
+static void begin_run(struct book *book, const char *name, const char **attributes)
+{
+    book->is_phonetic = book->is_phonetic || is(name, "rPh");
+    if (is(name, "r") || is(name, "si") || is(name, "c") || is(name, "vertAlign"))
+        book->is_raised = is_raising(name, attributes);
+}
+
+/* "_x000B_" is a character that XML cannot hold, and "_x005F_" the sign itself.  Of control characters, a carriage
+ * return goes, since a line feed follows it, a vertical tab is a line's end, and any other a space. */
+static void unescape(GString *text)
+{
+    enum { LENGTH = sizeof "_xHHHH_" - 1 };
+    char *to = text->str;
+    for (const char *at = text->str; *at;) {
+        if (at[0] != '_' || at[1] != 'x' || strspn(at + 2, "0123456789abcdefABCDEF") != 4 ||
+            at[LENGTH - 1] != '_') {
+            *to++ = *at++;
+            continue;
+        }
+        gunichar code = (gunichar)strtoul(at + 2, NULL, 16);
+        at += LENGTH;
+        if (code != '\r')
+            to += g_unichar_to_utf8(code == '\v' || code == '\n'                           ? '\n'
+                                    : g_unichar_iscntrl(code) || !g_unichar_validate(code) ? ' '
+                                                                                           : code,
+                                    to);
+    }
+    (void)g_string_truncate(text, (gsize)(to - text->str));
 }
 
 static void begin_shared(void *context, const char *name, const char **attributes)
 {
     struct book *book = context;
-    (void)attributes;
     if (!enter_element(book))
         return;
     if (is(name, "si"))
         (void)g_string_truncate(book->text, 0);
-    book->is_phonetic = book->is_phonetic || is(name, "rPh");
+    begin_run(book, name, attributes);
     book->takes_text = is(name, "t");
 }
 
@@ -311,7 +343,7 @@ static void end_shared(void *context, const char *name)
         book->is_phonetic = false;
     if (!is(name, "si") || book->is_bad)
         return;
-    (void)g_string_replace(book->text, "_x000D_", "", 0); /* Excel's carriage return */
+    unescape(book->text);
     g_ptr_array_add(book->texts, g_strdup(book->text->str));
     (void)g_string_truncate(book->text, 0);
     if (table_spend(book->table, SHARED_STRING_COST, book->error))
@@ -380,7 +412,7 @@ static void begin_sheet(void *context, const char *name, const char **attributes
     } else if (book->depth == 2 && is(name, "legacyDrawing")) {
         book->has_comments = true;
     }
-    book->is_phonetic = book->is_phonetic || is(name, "rPh");
+    begin_run(book, name, attributes);
     book->takes_text = is(name, book->has_string ? "t" : "v");
 }
 
@@ -415,6 +447,7 @@ static void end_sheet(void *context, const char *name)
     struct style style = book->style < book->styles->len
                              ? g_array_index(book->styles, struct style, book->style)
                              : (struct style){.format = "@"};
+    unescape(book->text);
     if (style.has_color)
         table_color(book->table, book->column);
     if (!format_cell(book, style.format))

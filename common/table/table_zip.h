@@ -29,6 +29,23 @@ static inline bool is_on(const char **attributes)
                             attribute(attributes, "val"));
 }
 
+/* Appends a raised text.  Its digits stay raised, so that a note's mark or a power does not join the number before it. */
+static inline void append_raised(GString *out, const char *text, size_t length)
+{
+    static const char *const digits[] = {"⁰", "¹", "²", "³", "⁴", "⁵", "⁶", "⁷", "⁸", "⁹"};
+    for (size_t i = 0; i < length; i++) {
+        if (g_ascii_isdigit(text[i]))
+            g_string_append(out, digits[text[i] - '0']);
+        else
+            g_string_append_c(out, text[i]);
+    }
+}
+
+static inline bool is_raising(const char *name, const char **attributes)
+{
+    return is(name, "vertAlign") && strcmp(attribute(attributes, "val"), "superscript") == 0;
+}
+
 /* NULL if it is damaged. */
 static inline zip_t *open_archive(struct wf_bytes file)
 {
@@ -55,12 +72,18 @@ enum docx_part {
     DOCX_PROPERTIES
 };
 enum { DOCX_ID_MAX = 64 };
+#define DOCX_MAIN_PART "/officeDocument" /* its key among the links of the whole archive */
+enum docx_effect { DOCX_HIDES, DOCX_STRIKES, DOCX_EFFECTS };
+struct docx_style {
+    char parent[DOCX_ID_MAX];
+    bool sets[DOCX_EFFECTS], has[DOCX_EFFECTS];
+};
 struct docx {
     GString *text, *margins;
     struct docx_layout *layout;
     bool as_outline;
     unsigned left_out;
-    GHashTable *hiding; /* the IDs of the styles that hide their text */
+    GHashTable *styles; /* of struct docx_style, by their ID */
     GHashTable *notes;  /* their texts, by "f" or "e" and their ID */
     GHashTable *links;  /* the next part's addresses, by their ID */
     GArray *places;     /* of struct wf_place */
@@ -87,6 +110,8 @@ bool docx_layout_doubts(struct docx_layout *layout);
 bool docx_layout_in_table(const struct docx_layout *layout);
 void docx_layout_begin(struct docx_layout *layout, const char *name, const char **attributes);
 void docx_layout_text(struct docx_layout *layout, const char *text, size_t length);
+/* Forgets the paragraph's format, since the next one continues its words. */
+void docx_layout_run_on(struct docx_layout *layout);
 /* Ends a paragraph.  False: the outline is too long. */
 bool docx_layout_paragraph(struct docx_layout *layout, GString *words);
 void docx_layout_end(struct docx_layout *layout, const char *name);

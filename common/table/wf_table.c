@@ -302,14 +302,15 @@ static int check_format(struct wf_bytes file, struct wf_error *error)
     return 0;
 }
 
-static int read_any(struct wf_bytes file, struct wf_table *table, struct wf_error *error)
+static int read_any(struct wf_bytes file, const char *encoding, struct wf_table *table,
+                    struct wf_error *error)
 {
     struct wf_buffer text = {0};
     if (begins_with(file, "PK\x03\x04"))
         return table_xlsx(file, table, error);
     table->is_csv = true;
     (void)table_add_sheet(table, "");
-    bool fails = check_format(file, error) || table_text(file, &text, error) ||
+    bool fails = check_format(file, error) || table_text(file, encoding, &text, error) ||
                  check_format(trim(wf_buffer_bytes(&text)), error) ||
                  table_csv(wf_buffer_bytes(&text), table, error);
     (void)table_end(table, NULL);
@@ -349,8 +350,9 @@ static int choose_first(struct wf_table *table, struct wf_error *error)
                : 0;
 }
 
-static int read_table(struct wf_bytes file, unsigned headings, unsigned rows_max, size_t work_max,
-                      size_t cell_max, struct wf_table **result, struct wf_error *error)
+static int read_table(struct wf_bytes file, const char *encoding, unsigned headings,
+                      unsigned rows_max, size_t work_max, size_t cell_max, struct wf_table **result,
+                      struct wf_error *error)
 {
     struct wf_table *table = calloc(1, sizeof *table);
     WF_ASSERT(table);
@@ -363,7 +365,7 @@ static int read_table(struct wf_bytes file, unsigned headings, unsigned rows_max
     table->cell_max = cell_max;
     table->work_left = MIN(work_max, WORK_FREE + WORK_PER_BYTE * file.length);
     *result = table;
-    if (read_any(file, table, error) == 0 && choose_first(table, error) == 0)
+    if (read_any(file, encoding, table, error) == 0 && choose_first(table, error) == 0)
         return 0;
     wf_table_free(result);
     return -1;
@@ -376,27 +378,34 @@ static int check_size(size_t size, size_t max, struct wf_error *error)
                                  "the file has more than %zu MiB; please split it", max >> 20);
 }
 
-int wf_table_read(struct wf_bytes file, struct wf_table **table, struct wf_error *error)
+static int read_list(struct wf_bytes file, const char *encoding, struct wf_table **table,
+                     struct wf_error *error)
 {
     *table = NULL;
     return check_size(file.length, WF_TABLE_FILE_MAX, error)
                ? -1
-               : read_table(file, 0, WF_TABLE_ROWS_MAX, 16 * WF_TABLE_FILE_MAX, WF_TABLE_CELL_MAX,
-                            table, error);
+               : read_table(file, encoding, 0, WF_TABLE_ROWS_MAX, 16 * WF_TABLE_FILE_MAX,
+                            WF_TABLE_CELL_MAX, table, error);
 }
 
-int wf_table_read_upload(struct wf_bytes file, unsigned rows_max, struct wf_table **table,
-                         struct wf_error *error)
+int wf_table_read(struct wf_bytes file, struct wf_table **table, struct wf_error *error)
 {
-    return read_table(file, 1, rows_max, UPLOAD_WORK_MAX, WF_TABLE_CELL_MAX, table, error);
+    return read_list(file, NULL, table, error);
 }
 
-int table_read_prose(struct wf_bytes file, unsigned rows_max, size_t *work_left,
-                     struct wf_table **table, struct wf_error *error)
+int wf_table_read_upload(struct wf_bytes file, const char *encoding, unsigned rows_max,
+                         struct wf_table **table, struct wf_error *error)
+{
+    return read_table(file, encoding, 1, rows_max, UPLOAD_WORK_MAX, WF_TABLE_CELL_MAX, table,
+                      error);
+}
+
+int table_read_prose(struct wf_bytes file, const char *encoding, unsigned rows_max,
+                     size_t *work_left, struct wf_table **table, struct wf_error *error)
 {
     size_t allowed =
         MIN(MIN(*work_left, (size_t)UPLOAD_WORK_MAX), WORK_FREE + WORK_PER_BYTE * file.length);
-    int result = read_table(file, 0, rows_max, allowed, PROSE_CELL_MAX, table, error);
+    int result = read_table(file, encoding, 0, rows_max, allowed, PROSE_CELL_MAX, table, error);
     *work_left -= allowed - (*table ? (*table)->work_left : 0);
     return result;
 }
@@ -418,37 +427,40 @@ static int load(const char *path, size_t max, struct wf_buffer *bytes, struct wf
     return result;
 }
 
-static int read_path(const char *path, bool is_large, struct wf_table **table,
+static int read_path(const char *path, const char *encoding, bool is_large, struct wf_table **table,
                      struct wf_error *error)
 {
     struct wf_buffer bytes = {0};
     *table = NULL;
     int result = load(path, is_large ? WF_TABLE_LARGE_FILE_MAX : WF_TABLE_FILE_MAX, &bytes, error);
     if (!result && is_large)
-        result = read_table(wf_buffer_bytes(&bytes), 0, WF_TABLE_LARGE_ROWS_MAX,
+        result = read_table(wf_buffer_bytes(&bytes), encoding, 0, WF_TABLE_LARGE_ROWS_MAX,
                             (size_t)16 * WF_TABLE_LARGE_FILE_MAX, WF_TABLE_CELL_MAX, table, error);
     else if (!result)
-        result = wf_table_read(wf_buffer_bytes(&bytes), table, error);
+        result = read_list(wf_buffer_bytes(&bytes), encoding, table, error);
     wf_buffer_fini(&bytes);
     return result;
 }
 
-int wf_table_read_file(const char *path, struct wf_table **table, struct wf_error *error)
+int wf_table_read_file(const char *path, const char *encoding, struct wf_table **table,
+                       struct wf_error *error)
 {
-    return read_path(path, false, table, error);
+    return read_path(path, encoding, false, table, error);
 }
 
 int wf_table_read_large(const char *path, struct wf_table **table, struct wf_error *error)
 {
-    return read_path(path, true, table, error);
+    return read_path(path, NULL, true, table, error);
 }
 
 int wf_table_read_text(const char *path, struct wf_buffer *text, struct wf_error *error)
 {
     struct wf_buffer bytes = {0};
     int result = load(path, WF_TABLE_LARGE_FILE_MAX, &bytes, error);
-    if (!result && table_text(wf_buffer_bytes(&bytes), text, NULL))
-        result = wf_fail(error, WF_INVALID, "%.120s is not a text file", path);
+    if (!result && table_text(wf_buffer_bytes(&bytes), NULL, text, NULL))
+        result =
+            wf_fail(error, WF_INVALID,
+                    "%.120s is not UTF-8 text: open it in an editor, and save it as UTF-8", path);
     if (bytes.data)
         explicit_bzero(bytes.data, bytes.length); /* it may be a key file */
     wf_buffer_fini(&bytes);

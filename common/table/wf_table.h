@@ -1,6 +1,8 @@
-/* wf_table.h - reads files as people save them: CSV with commas, semicolons or tabs, in UTF-8, UTF-16 or
- * Windows-1252, or a spreadsheet (xlsx).  The result is rows of trimmed UTF-8 text; the caller decides what
- * the columns mean.
+/* wf_table.h - reads files as people save them: CSV with commas, semicolons or tabs, or a spreadsheet (xlsx).
+ * The result is rows of trimmed UTF-8 text; the caller decides what the columns mean.
+ *
+ * A text file is UTF-8, unless the user has named its `encoding` as iconv does.  That is "" if they have not, and NULL
+ * if they cannot, so that a refusal does not suggest it.
  *
  * A table shows one sheet at a time, at first the first visible one with at least two rows of several cells.  A
  * cell is read as its number format shows it, but is not rounded.  A whole date becomes YYYY-MM-DD, and a time or a
@@ -28,19 +30,22 @@ struct wf_table; /* owned by the caller */
 int wf_table_read(struct wf_bytes file, struct wf_table **table,
                   struct wf_error *error) WF_MUST_CHECK;
 /* The same for a program that serves others meanwhile: it stops at `rows_max` rows below the headings, and unpacks less. */
-int wf_table_read_upload(struct wf_bytes file, unsigned rows_max, struct wf_table **table,
-                         struct wf_error *error) WF_MUST_CHECK;
+int wf_table_read_upload(struct wf_bytes file, const char *encoding, unsigned rows_max,
+                         struct wf_table **table, struct wf_error *error) WF_MUST_CHECK;
 /* wf_table_read from a path.  WF_CONFIG: it cannot be opened. */
-int wf_table_read_file(const char *path, struct wf_table **table,
+int wf_table_read_file(const char *path, const char *encoding, struct wf_table **table,
                        struct wf_error *error) WF_MUST_CHECK;
 /* The same with the LARGE limits, for data sets. */
 int wf_table_read_large(const char *path, struct wf_table **table,
                         struct wf_error *error) WF_MUST_CHECK;
 void wf_table_free(struct wf_table **table);
 
-/* For files that are not tables: appends the text, in any of these encodings, as UTF-8 without a byte order mark. */
+/* For files that are not tables: appends the text, which must be UTF-8, without its byte order mark. */
 int wf_table_read_text(const char *path, struct wf_buffer *text,
                        struct wf_error *error) WF_MUST_CHECK;
+
+/* Whether a program has read the text in a wrong encoding at some time, as with "RamÃ³n". */
+bool wf_text_is_garbled(const char *text, bool is_name);
 
 struct wf_table_sheet {
     const char *name;  /* "" for a CSV file */

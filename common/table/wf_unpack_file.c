@@ -40,7 +40,8 @@ static const char *take_table(struct wf_unpacking *unpacking, const char *name,
     struct wf_error error = {0};
     struct wf_buffer fault = {0};
     size_t left = WF_UNPACK_BYTES_MAX - unpacking->bytes;
-    if (table_read_prose(file, WF_UNPACK_ROWS_MAX, &left, &found.table, &error)) {
+    if (table_read_prose(file, unpacking->encoding, WF_UNPACK_ROWS_MAX, &left, &found.table,
+                         &error)) {
         wf_format_text(&fault, TEXT_UNPACK_TABLE, {"why", error.text});
         found.fault = wf_buffer_string(&fault);
     }
@@ -82,17 +83,29 @@ static zip_int64_t find(zip_t *archive, const char *name)
     return zip_name_locate(archive, name, ZIP_FL_NOCASE);
 }
 
-/* A part's links have their addresses in a file beside it.  If that cannot be read, each link is named. */
-static void read_links(struct wf_unpacking *unpacking, zip_t *archive, const char *part,
+/* Reads the addresses of a part's links from the file `name`.  If that cannot be read, each link is named. */
+static void read_links(struct wf_unpacking *unpacking, zip_t *archive, const char *name,
                        struct docx *docx)
 {
-    g_autofree char *name = g_strdup_printf("word/_rels/%s.rels", part + strlen("word/"));
     struct wf_buffer xml = {0};
     g_hash_table_remove_all(docx->links);
     if (find(archive, name) >= 0 &&
         !read_entry(unpacking, archive, find(archive, name), PART_MAX, &xml))
         (void)table_docx_read(docx, DOCX_LINKS, wf_buffer_bytes(&xml));
     wf_buffer_fini(&xml);
+}
+
+/* The archive names its main part, which Word in a browser numbers.  -1: it is no Word document. */
+static zip_int64_t find_word_part(struct wf_unpacking *unpacking, zip_t *archive)
+{
+    struct docx docx = table_docx_open(false);
+    read_links(unpacking, archive, "_rels/.rels", &docx);
+    const char *named = g_hash_table_lookup(docx.links, DOCX_MAIN_PART);
+    const char *name = named ? named + (*named == '/') : "word/document.xml";
+    zip_int64_t index =
+        g_ascii_strncasecmp(name, "word/", strlen("word/")) ? -1 : find(archive, name);
+    table_docx_close(&docx);
+    return index;
 }
 
 static const char *take_document(struct wf_unpacking *unpacking, const char *name, zip_t *archive,
@@ -115,8 +128,11 @@ static const char *take_document(struct wf_unpacking *unpacking, const char *nam
             if (parts[k].pattern ? !g_pattern_match_simple(parts[k].pattern, lower)
                                  : i != main_part)
                 continue;
-            if (docx.as_outline && (parts[k].part == DOCX_NOTES || parts[k].part == DOCX_BODY))
-                read_links(unpacking, archive, lower, &docx);
+            if (docx.as_outline && (parts[k].part == DOCX_NOTES || parts[k].part == DOCX_BODY)) {
+                g_autofree char *links =
+                    g_strdup_printf("word/_rels/%s.rels", lower + strlen("word/"));
+                read_links(unpacking, archive, links, &docx);
+            }
             fault = read_entry(unpacking, archive, i, PART_MAX, &xml);
             /* The format of the notes' marks comes after the marks, so it needs a pass of its own. */
             if (!fault && docx.as_outline && parts[k].part == DOCX_BODY)
@@ -184,8 +200,7 @@ static const char *take_zip(struct wf_unpacking *unpacking, const char *name, st
     const char *fault = TEXT_UNPACK_DAMAGED;
     if (!archive)
         return fault;
-    /* Word in a browser uses the second name. */
-    zip_int64_t body = MAX(find(archive, "word/document.xml"), find(archive, "word/document2.xml"));
+    zip_int64_t body = find_word_part(unpacking, archive);
     if (body >= 0)
         fault = take_document(unpacking, name, archive, body);
     else if (find(archive, "content.xml") >= 0 || has_ending(name, ".odt"))
@@ -231,8 +246,10 @@ static bool has_columns(const char *text)
 static const char *take_text(struct wf_unpacking *unpacking, const char *name, struct wf_bytes file)
 {
     struct wf_buffer text = {0};
-    const char *fault =
-        table_text(file, &text, NULL) ? TEXT_UNPACK_DAMAGED : other_format(wf_buffer_bytes(&text));
+    const char *fault = !table_text(file, unpacking->encoding, &text, NULL)
+                            ? other_format(wf_buffer_bytes(&text))
+                        : unpacking->encoding ? TEXT_UNPACK_NAME_ENCODING
+                                              : TEXT_UNPACK_ENCODING;
     if (!fault && !unpacking->as_outline && has_columns(wf_buffer_string(&text)))
         fault = take_table(unpacking, name, file);
     else if (!fault && text.length > WF_UNPACK_TEXT_MAX)
@@ -244,8 +261,7 @@ static const char *take_text(struct wf_unpacking *unpacking, const char *name, s
     return fault;
 }
 
-/* Reads a file of any format. It counts as text only if its name says so, because any bytes are
- * valid Windows-1252. */
+/* Reads a file of any format. It counts as text only if its name says so, because some encodings take any bytes. */
 static const char *take_any(struct wf_unpacking *unpacking, const char *name, struct wf_bytes file,
                             unsigned depth)
 {

@@ -28,7 +28,7 @@ enum wf_left_out {
     WF_LEFT_NOTES = 16,   /* those whose text is missing */
     WF_LEFT_OBJECTS = 32, /* pictures and embedded files */
     WF_LEFT_STRUCK = 64,
-    /* Only an outline has the rest. */
+    /* The rest are kinds of places. */
     WF_LEFT_UNKNOWN = 128, /* an element, a field, or a symbol that the reader does not know */
     WF_LEFT_NUMBER = 256,  /* an automatic number that may differ from Word's */
     WF_LEFT_LINK = 512,    /* an address that is not on the internet */
@@ -52,7 +52,7 @@ struct wf_unpacked {
     const char *margins; /* of a Word document: the lines of its headers, footers, and authors */
     unsigned left_out;
     struct wf_table *table;
-    const struct wf_place *places; /* of an outline; `left_out` does not repeat them */
+    const struct wf_place *places; /* `left_out` does not repeat them */
     size_t place_count;
 };
 
@@ -64,6 +64,7 @@ struct wf_unpacking {
     /* A Word document's text keeps its structure, in lines such as "Title: x", "# x", "- x", "a) x", and "x | y".  Its
      * own bars get a backslash.  A text file stays a text, even with tabs. */
     bool as_outline;
+    const char *encoding; /* of text files, as in wf_table.h */
 };
 void wf_unpack_file(struct wf_unpacking *unpacking, const char *name, struct wf_bytes file);
 

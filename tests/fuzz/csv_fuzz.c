@@ -14,16 +14,14 @@ static void write_quoted(const struct wf_table *table, GString *text)
     }
 }
 
-/* Saved again with quotes, semicolons, and UTF-16, the list has the same cells. */
+/* Saved again with quotes and semicolons, the list has the same cells. */
 static void read_again(const struct wf_table *table)
 {
     g_autoptr(GString) text = g_string_new("\xef\xbb\xbfsep=;\r\n");
-    glong units = 0;
     write_quoted(table, text);
     if (text->len > WF_TABLE_CELL_MAX) /* composing may lengthen a cell past its limit */
         return;
-    g_autofree gunichar2 *wide = g_utf8_to_utf16(text->str, -1, NULL, &units, NULL);
-    struct wf_table *again = fuzz_table((struct wf_bytes){(uint8_t *)wide, 2 * (size_t)units});
+    struct wf_table *again = fuzz_table(wf_bytes_of(text->str));
     WF_ASSERT(again && wf_table_rows(again) == wf_table_rows(table));
     for (size_t row = 0; row < wf_table_rows(table); row++) {
         WF_ASSERT(wf_table_cells(again, row) == wf_table_cells(table, row));

@@ -193,10 +193,10 @@ def tampered_case(system):
 
 
 def check_saved_events(system, folder):
-    """`publish` reads events as Notepad saves them: the same event in another encoding is a duplicate."""
+    """`publish` reads events as Notepad saves them: the same event without the byte order mark is a duplicate."""
     event = application(8706, PORTAL).person_events("p-saved", "Zoë Example", "zoe@home.example")[0]
     path = os.path.join(folder, "events.txt")
-    for encoding, status in (("utf-8-sig", "accepted"), ("utf-16", "duplicate"), ("cp1252", "duplicate")):
+    for encoding, status in (("utf-8-sig", "accepted"), ("utf-8", "duplicate")):
         with open(path, "w", encoding=encoding, newline="\r\n") as file:
             print(json.dumps(event, ensure_ascii=False), file=file)
         assert [row["status"] for row in ctl(system, "publish", "--portal", PORTAL, path)[1]] == [status], encoding

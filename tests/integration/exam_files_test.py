@@ -48,7 +48,7 @@ class Scores(unittest.TestCase):
             "capitals and spaces": PLAIN.title().replace("_", " ").replace(",", " , "),
             "cleared rows": PLAIN + ",,,\n,,,\n",
             "a title": "Scores of May\n\n" + PLAIN,
-            "Unicode text": PLAIN.replace(",", "\t").replace("\n", "\r\n").encode("utf-16"),
+            "tabs": PLAIN.replace(",", "\t").replace("\n", "\r\n").encode("utf-8-sig"),
             "write.csv": '"",' + ",".join(quoted) + '\n"1",1,1,4,4\n"2",2,1,5,4\n"3",3,1,NA,2\n',
             "write.table": " ".join(quoted) + "\n1 1 4 4\n2 1 5 4\n3 1 NA 2\n",
         }.items():
@@ -148,9 +148,12 @@ def problem(capacities, eligible):
 
 class Assign(unittest.TestCase):
     def test_a_conflict_holds_however_it_is_typed_and_saved(self):
-        for encoding in ("utf-8", "utf-8-sig", "utf-16", "cp1252"):
+        for encoding in ("utf-8", "utf-8-sig"):
             with self.subTest(encoding):
                 self.assertEqual(readers(HALL.encode(encoding)), [["ben", "cleo"]] * 2)
+        for encoding in ("utf-16", "cp1252"):
+            with self.subTest(encoding):
+                self.assertIn("save it as UTF-8", run(HALL.encode(encoding), "assign", "--problem").stderr)
 
     def test_a_table_says_who_reads_which_exam(self):
         self.assertRegex(run(HALL, "assign", "--problem").stdout, r"\ne2 +(ben and cleo|cleo and ben)\n")

@@ -33,7 +33,7 @@ def run(system, *arguments):
     return done.returncode, json.loads(done.stdout) if done.stdout.startswith(("{", "[")) else done.stderr
 
 
-def write(system, name, text, letters="cp1252"):
+def write(system, name, text, letters="utf-8-sig"):
     path = os.path.join(system.state, name)
     with open(path, "w", encoding=letters, newline="\r\n") as file:
         file.write(text)

@@ -87,7 +87,7 @@ def a_file_goes_the_same_way(uma):
     sees(units.submit("Check again", unit="1"), "That is 0.3 hours")
     sees(units.submit("Check again", unit="10").submit("Add these"), "you have 10.5 of 30")
     asks(paste(uma, "Title\tDate\tHours\nNaps\t2025-02-03\t0.2 CEUs\nBaths\t2025-02-04\t2"), "1 ready, 1 to check", "How long was “0.2 CEUs”?")
-    sees(send_file(uma, "Título;Fecha;Horas\r\nEl sueño;13/2/2025;1,5\r\n".encode("cp1252")), "El sueño Row 2 · February 13, 2025 · 1.5 hours")
+    sees(send_file(uma, "Título;Fecha;Horas\r\nEl sueño;13/2/2025;1,5\r\n".encode("utf-8-sig")), "El sueño Row 2 · February 13, 2025 · 1.5 hours")
     for content, words in ((b"", "choose your spreadsheet"), (pdf(), "cannot read this file"), (workbook()[:900], "cannot read this file"),
                            (pdf(size=MOST // 2), "larger than 2 MB"), (pdf(size=2 * MOST), "larger than 2 MB")):
         asks(send_file(uma, content), words)

@@ -313,7 +313,11 @@ START_TEST(every_way_of_saving_gives_the_same_people)
         if (entry->d_name[0] == '.')
             continue;
         (void)snprintf(path, sizeof path, "%s/tests/unit/lists/%s", WF_SOURCE_DIR, entry->d_name);
-        ck_assert_msg(!wf_table_read_file(path, &table, &error) &&
+        const char *encoding = strstr(entry->d_name, "cp1252") ? "WINDOWS-1252"
+                               : strstr(entry->d_name, "utf16") || strstr(entry->d_name, "unicode")
+                                   ? "UTF-16"
+                                   : NULL;
+        ck_assert_msg(!wf_table_read_file(path, encoding, &table, &error) &&
                           !import_list_read(table, &answers, &list, &error),
                       "%s: %s", entry->d_name, error.text);
         for (guint i = 0; i < list.rows->len; i++) {

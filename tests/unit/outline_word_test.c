@@ -12,6 +12,8 @@
 /* clang-format off */
 #define R(text) "<r><t>" text "</t></r>"
 #define BOLD(text) "<r><rPr><b/></rPr><t>" text "</t></r>"
+#define RAISED(text) "<r><rPr><vertAlign val='superscript'/></rPr><t>" text "</t></r>"
+#define DROP_DOWN(choice) FORM("FORMDROPDOWN", "<ddList>" choice "<listEntry val='a'/><listEntry val='b'/><listEntry val='c'/></ddList>")
 #define P(runs) "<p>" runs "</p>"
 #define LINE(text) P(R(text))
 #define ITEM(list, level, text) \
@@ -107,6 +109,20 @@ static const struct {
 
     {"an unknown element", P(R("Many words come long before the place, which is ") "<m:oMath><m:r><m:t>x</m:t></m:r></m:oMath>" R(" here.")), "",
      "Many words come long before the place, which is x here.", "long before the place, which is x here.: *cannot read*"},
+    {"a fraction", P(R("For ") "<m:oMath><m:f><m:num><m:r><m:t>1</m:t></m:r></m:num><m:den><m:r><m:t>2</m:t></m:r></m:den></m:f></m:oMath>"), "",
+     "For 1/2", "For 1/2: *cannot read*"},
+    {"a deleted paragraph mark", "<p><pPr><numPr><numId val='1'/></numPr><rPr><del/></rPr></pPr>" R("A") "</p>" ITEM(1, 0, " and B") ITEM(1, 0, "C"),
+     LISTS(CLAUSES, ""), "1. A and B\n2. C", ": *hidden*"},
+    {"a drop cap", "<p><pPr><framePr dropCap='drop'/></pPr>" R("W") "</p>" LINE("e listen."), "", "We listen.", ""},
+    {"raised text", P(R("In 2019") RAISED("1") R(", on the 21") RAISED("st")), "", "In 2019¹, on the 21st", ""},
+    {"a cell's former properties", TABLE(ROW("<tcPr><tcPrChange><tcPr><gridSpan val='2'/></tcPr></tcPrChange></tcPr>" LINE("A"), LINE("B"))), "", "A | B", ""},
+    {"lists to choose from", P(DROP_DOWN("<result val='2'/>") DROP_DOWN("<default val='2'/>") DROP_DOWN("<result val='2'/><default val='0'/>")), "", "ccc", ""},
+    {"styles that hide or strike", STYLED("Kid", "A") STYLED("Shown", "B") P("<r><rPr><rStyle val='Cut'/></rPr><t>C</t></r>"),
+     STYLES("<style styleId='Kid'><basedOn val='Hid'/></style><style styleId='Hid'><vanish/></style>"
+            "<style styleId='Shown'><basedOn val='Hid'/><vanish val='0'/></style><style styleId='Cut'><strike/></style>"), "B", ": *hidden*"},
+    {"a main part of another name", LINE("Unused"),
+     "\n== _rels/.rels\n<Relationships><Relationship Id='r' Type='x/officeDocument' Target='/word/document22.xml'/></Relationships>"
+     "\n== word/document22.xml\n<body>" LINE("Hello") "</body>", "Hello", ""},
     {"an unknown element at the end", LINE("Last") "<subDoc/>", "", "Last", "Last: *cannot read*"},
     {"a choice without a fallback", P(R("A") "<AlternateContent><Choice>" R("B") "</Choice></AlternateContent>"), "", "A", "A: *cannot read*"},
     {"a picture", P("<r><drawing/></r>") LINE("Below"), "", "Below", ": Pictures*"},
@@ -202,7 +218,7 @@ END_TEST
 
 static void keep_text(void *text, const struct wf_unpacked *file)
 {
-    ck_assert(!file->left_out && !file->place_count);
+    ck_assert(!file->left_out && file->place_count == 1 && file->places[0].kind == WF_LEFT_PROMPT);
     g_string_append(text, file->text);
 }
 

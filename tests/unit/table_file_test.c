@@ -3,6 +3,7 @@
 #include "check_main.h"
 #include "wf_table.h"
 
+#include <glib.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -65,34 +66,19 @@ static const struct {
     TEXT("People, as of May 3, 2024\n\n \na;b\n1;2\n3;4\n",
          "1:People, as of May 3, 2024/4:a|b/5:1|2/6:3|4"),
     TEXT("\"a \"\"x\"\"\",\"b,c\nd\"\n1, \"2\"\n", "1:a \"x\"|b,c\nd/2:1|2"),
-    TEXT("No\xebl,Zo\xc3\xab,\x93q\x94\n1,2,\xa0"
-         "3\n",
-         "1:Noël|Zoë|“q”/2:1|2|3"),
+    TEXT("No\xebl,Zo\xc3\xab\n1,2\n",
+         "! its encoding is not UTF-8: save the list as .xlsx or \"CSV UTF-8\""),
     TEXT("a,b,,\n,,,\n,1,,\n", "1:a|b/3:|1"),
-    {UTF16("\ufeff"
-           u"ë\tb\n1\t2"),
-     "1:ë|b/2:1|2"},
-    {UTF16(u"ab\tcd\n1\t2"), "1:ab|cd/2:1|2"},
-    TEXT("\xfe\xff\0a\0,\xd8\x3d\xde\x00\0\n\0"
-         "1\0,\0"
-         "2",
-         "1:a|😀/2:1|2"),
-    /* The first and the last pair of surrogates, and halves that stand alone */
-    TEXT("\xfe\xff\xd8\0\xdc\0\xdb\xff\xdf\xfd", "1:\U00010000\U0010fffd"),
-    TEXT("\xfe\xff\xdc\0\xdc\0\xd8\0\xe0\0\xd8\0\0x\xd8\0\xdc",
-         "1:\ufffd\ufffd\ufffd\ue000\ufffdx\ufffd"),
-    TEXT("\0x\0,\0y", "1:x|y"),
-    TEXT("\x80,\x9f", "1:€|Ÿ"),
-    TEXT("\xff\xfe", "! the file has no rows"),
+    {UTF16(u"ab\tcd\n1\t2"), "! its encoding is not UTF-8"},
     TEXT("\xef\xbb\xbf", "! the file has no rows"),
-    TEXT("x\0y\0zz", "! this is not a table"),
+    TEXT("x\0y\0zz", "! its encoding is not UTF-8"),
     TEXT("sep=a,b\n1,2", "1:sep=a|b/2:1|2"),
     TEXT("a,\"b\n1,2\n", "! row 1 has a quotation mark"),
     TEXT("", "! the file has no rows"),
     TEXT("\n ,\n", "! the file has no rows"),
     TEXT("\x7f"
          "ELF\0\1\2\3\4\5\6\7\x80",
-         "! this is not a table"),
+         "! its encoding is not UTF-8"),
     TEXT("%PDF-1.7", "! this is a PDF"),
     TEXT("\xd0\xcf\x11\xe0\xa1\xb1", "! this is an older Excel file (.xls)"),
     TEXT("\xef\xbb\xbf <HTML><table>", "! this is a web page"),
@@ -107,6 +93,44 @@ START_LOOP_TEST(every_way_of_saving_text_gives_the_rows, 0, sizeof texts / sizeo
         ck_assert_msg(strncmp(rows, texts[_i].rows, strlen(texts[_i].rows)) == 0, "%s", rows);
     else
         ck_assert_str_eq(rows, texts[_i].rows);
+}
+END_TEST
+
+START_LOOP_TEST(another_encoding_is_read_only_if_it_is_named, 0, 3)
+{
+    const char *encoding = (const char *[]){"WINDOWS-1252", "MACINTOSH", "UTF-16"}[_i];
+    struct wf_table *table = NULL;
+    gsize length = 0;
+    g_autofree char *bytes =
+        g_convert("José,Muñoz\n“a”,2\n", -1, encoding, "UTF-8", NULL, &length, NULL);
+    struct wf_bytes file = {(const uint8_t *)bytes, length};
+    ck_assert(wf_table_read_upload(file, "", 9, &table, &error) &&
+              strstr(error.text, "or name its encoding"));
+    ck_assert(wf_table_read_upload(file, "Klingon", 9, &table, &error) &&
+              strstr(error.text, "no encoding Klingon"));
+    ck_assert_int_eq(wf_table_read_upload(file, encoding, 9, &table, &error), 0);
+    ck_assert_str_eq(rows_of(table), "1:José|Muñoz/2:“a”|2");
+}
+END_TEST
+
+/* Each name is saved in the first encoding, and opened in the second. */
+START_TEST(a_name_that_was_read_in_a_wrong_encoding_is_garbled)
+{
+    static const char *const names[] = {"Ramón Peña", "José Muñoz",   "Zoë Šimková",
+                                        "Nguyễn Thị", "Łucja O’Neil", "Наталья"};
+    static const char *const slips[][2] = {
+        {"UTF-8", "ISO-8859-1"}, {"UTF-8", "MACINTOSH"}, {"MACINTOSH", "WINDOWS-1252"}};
+    for (size_t i = 0; i < G_N_ELEMENTS(names); i++) {
+        ck_assert_msg(!wf_text_is_garbled(names[i], true), "%s", names[i]);
+        for (size_t k = 0; k < (i < 2 ? G_N_ELEMENTS(slips) : 1); k++) {
+            g_autofree char *saved =
+                g_convert(names[i], -1, slips[k][0], "UTF-8", NULL, NULL, NULL);
+            g_autofree char *opened = g_convert(saved, -1, "UTF-8", slips[k][1], NULL, NULL, NULL);
+            ck_assert_msg(wf_text_is_garbled(opened, true), "%s", opened);
+        }
+    }
+    ck_assert(
+        !wf_text_is_garbled("“José’s bebé…” is a mother–infant story, isn’t it? ¿Qué más?", false));
 }
 END_TEST
 
@@ -150,7 +174,7 @@ static const char *read_parts(const char *const *parts)
         add_part(archive, parts[0], parts[1]);
     ck_assert_int_eq(zip_close(archive), 0);
     error = (struct wf_error){0};
-    int result = wf_table_read_file(path, &table, &error);
+    int result = wf_table_read_file(path, NULL, &table, &error);
     (void)remove(path);
     if (result == 0)
         return rows_of(table);
@@ -174,6 +198,19 @@ static const char *read_book(const char *settings, const char *one, const char *
     SHEET("<row r='3'><c r='B3' t='s'><v>0</v></c><c r='C3' t='s'><v>1</v></c></row>"              \
           "<row r='5'><c r='B5' s='1'><v>45355.75</v></c><c "                                      \
           "t='inlineStr'><is><t>in</t></is></c></row>")
+
+START_TEST(escapes_are_characters_and_a_raised_digit_stays_apart)
+{
+    ck_assert_str_eq(
+        read_book("",
+                  SHEET("<row><c t='inlineStr'><is><t>a_x000D_\nb_x000b_c_x0002_d</t></is></c><c "
+                        "t='str'><f>A1</f><v>_x00e9_ _x005F_x1234_</v></c></row>"
+                        "<row><c t='inlineStr'><is><r><t>15</t></r><r><rPr><vertAlign "
+                        "val='superscript'/></rPr><t>1</t></r></is></c><c><v>2</v></c></row>"),
+                  TWO),
+        "1:a\nb\nc d|é _x1234_/2:15¹|2");
+}
+END_TEST
 
 START_TEST(cells_are_what_the_person_sees)
 {

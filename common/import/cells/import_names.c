@@ -442,7 +442,11 @@ void import_name_judge(const struct import_reading *reading, struct import_row *
     if (*row->name == '#') /* a formula's error */
         import_ask_cell(reading, row, IMPORT_NAME, "name-invalid", TEXT_CORRECT_CELL,
                         TEXT_BAD_NAME);
-    if (reading->answers->kind == IMPORT_ENDORSEMENTS)
+    if (wf_text_is_garbled(row->name, true))
+        (void)import_confirm(
+            reading, row, "name-invalid", row->name,
+            import_format_text(reading->list, TEXT_GARBLED_NAME, {"name", row->name}));
+    else if (reading->answers->kind == IMPORT_ENDORSEMENTS)
         judge_registry_name(reading, row);
     if (!comma || strchr(row->name, '\n'))
         return;

@@ -60,6 +60,17 @@ static bool take_endorsed_answers(const struct ctl *ctl, struct import_answers *
            (!until || wf_date_parse(until, &answers->until));
 }
 
+static int read_list(const struct ctl *ctl, struct wf_table **table, struct wf_error *error)
+{
+    const char *encoding = ctl_value(ctl, "--encoding");
+    struct wf_error cause;
+    if (wf_table_read_file(ctl->words[0], encoding ? encoding : "", table, &cause) == 0)
+        return 0;
+    return cause.code == WF_CONFIG
+               ? wf_fail(error, cause.code, "%s", cause.text)
+               : wf_fail(error, cause.code, "%s: %s", ctl->words[0], cause.text);
+}
+
 /* ---- what is shown ---- */
 
 struct counts {
@@ -327,7 +338,7 @@ static int run_job(struct job *job, const struct wf_policy_book *book)
                        ctl_fill(TEXT_NO_ASSOCIATION, {"id", run->association}));
     if (ctl_business_time(run->ctl, &now, run->error) ||
         ctl_signing_key(run->ctl, "import-key", run->key, run->error) ||
-        wf_table_read_file(run->ctl->words[0], &job->table, run->error))
+        read_list(run->ctl, &job->table, run->error))
         return -1;
     job->answers.book = book;
     job->answers.policy = source.policy;

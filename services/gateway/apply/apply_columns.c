@@ -382,7 +382,7 @@ static void read_source(struct page_work *work, void *context)
 {
     struct source *source = context;
     (void)work;
-    if (wf_table_read_upload(wf_buffer_bytes(&source->bytes), ROWS_READ, &source->table,
+    if (wf_table_read_upload(wf_buffer_bytes(&source->bytes), NULL, ROWS_READ, &source->table,
                              &(struct wf_error){0}))
         source->table = NULL;
 }

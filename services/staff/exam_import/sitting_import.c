@@ -14,6 +14,7 @@ struct import {
     struct staff_work work;
     GArray *uploads;         /* the page's files */
     struct wf_bytes carried; /* the same */
+    const char *encoding;    /* the same */
     json_t *given;           /* copies of the examinees, the forms, and the answers */
     wf_date on;
     char *title, *kind;
@@ -73,7 +74,7 @@ static json_t *read_files(struct import *import)
 {
     if (!import->uploads->len)
         return exam_files_unpack(import->carried);
-    struct exam_files files = {.list = json_array()};
+    struct exam_files files = {.list = json_array(), .unpacking.encoding = import->encoding};
     for (guint i = 0; i < import->uploads->len; i++) {
         const struct page_file *file = &g_array_index(import->uploads, struct page_file, i);
         exam_files_add(&files, file->name, file->bytes);
@@ -222,6 +223,7 @@ static struct import *open_import(struct page *page, const struct sitting_roster
     *import = (struct import){
         .uploads = page_uploads(page, FILES),
         .carried = page_upload(page, READ).bytes,
+        .encoding = page_field(page, "encoding"),
         .given = json_pack("{s:o s:o s:o}", "examinees", json_deep_copy(roster->examinees), "forms",
                            json_deep_copy(json_object_get(forms, "rows")), "answers",
                            json_deep_copy(page->web.fields)),

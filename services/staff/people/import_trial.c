@@ -115,7 +115,7 @@ static int read_file(struct wf_bytes file, struct trial *trial)
         return wf_fail(&trial->error, WF_INVALID, "%s", TEXT_CHOOSE_FILE);
     if (file.length > FILE_MAX)
         return wf_fail(&trial->error, WF_INVALID, "%s", TEXT_TOO_LARGE);
-    if (wf_table_read_upload(file, TRIAL_ROWS_MAX, &trial->table, &trial->error))
+    if (wf_table_read_upload(file, trial->encoding, TRIAL_ROWS_MAX, &trial->table, &trial->error))
         return -1;
     if (wf_table_rows(trial->table) > 1)
         return import_list_read(trial->table, &trial->answers, &trial->list, &trial->error);
@@ -336,6 +336,7 @@ static struct trial *open_trial(struct page *page, enum import_kind kind, bool i
                             .is_sent_before = is_sent_before,
                             .book = g_memdup2(page->book, sizeof *page->book),
                             .file = page_upload(page, "file").bytes,
+                            .encoding = page_field(page, "encoding"),
                             .refused = page_field(page, "refused"),
                             .format = people_format(page)};
     staff_work_open(&trial->work, page);

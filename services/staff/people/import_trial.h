@@ -16,6 +16,7 @@ struct trial {
     struct staff_work work;
     struct wf_policy_book *book; /* a copy, since the rules can be reloaded meanwhile */
     struct wf_bytes file;        /* the page's */
+    const char *encoding;        /* the form's */
     const char *refused;         /* the form's: rows that an owner refused at the import */
     enum wf_sheet_format format;
     struct wf_buffer download;

@@ -576,6 +576,11 @@ void exam_read_document(struct exam_reading *reading, const json_t *file)
     essay.text = with_asides(reading, examinee, &essay);
     if ((left_out & (WF_LEFT_NOTES | WF_LEFT_OBJECTS) &&
          !exam_confirm(reading, examinee, essay.where, TEXT_EXAM_MAY_BE_ANSWER)) ||
+        (json_object_get(file, "unread") &&
+         !exam_confirm(
+             reading, examinee, essay.where,
+             exam_format_text(reading, TEXT_EXAM_UNREAD,
+                              {"text", exam_excerpt(reading, wf_text_in(file, "unread"))}))) ||
         !essay.text)
         return;
     remark_on_parts(reading, essay.where, left_out);

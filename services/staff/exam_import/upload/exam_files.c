@@ -97,6 +97,10 @@ static void take_unpacked(void *files, const struct wf_unpacked *found)
         size_t size = 0;
         json_t *file = add_file(files, found->name, ""), *text = tidy_json(found->text, &size);
         wf_put_number(file, "leftOut", found->left_out);
+        for (size_t i = 0; i < found->place_count && !json_object_get(file, "unread"); i++) {
+            if (found->places[i].kind == WF_LEFT_UNKNOWN)
+                wf_put(file, "unread", tidy_json(found->places[i].words, &size));
+        }
         if (found->margins) {
             g_autofree char *margins =
                 g_utf8_make_valid(found->margins, (gssize)strnlen(found->margins, MARGINS_MAX));

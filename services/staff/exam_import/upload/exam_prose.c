@@ -88,16 +88,3 @@ const char *exam_language_of(const char *text)
         return NULL;
     return english > spanish ? "en" : "es";
 }
-
-bool exam_is_garbled(const char *text)
-{
-    /* UTF-8 that was read as Windows-1252, a lost letter, and the Spanish of an old Mac or of DOS. */
-    static const char *const signs[] = {"Ã©",           "Ã±",    "Ã³",   "Ã¡",   "â€",
-                                        "\xef\xbf\xbd", "ci—n ", "ni–o", "bebŽ", "ci¢n",
-                                        "ni¤",          "ci?n",  "ni?o"};
-    for (size_t i = 0; i < G_N_ELEMENTS(signs); i++) {
-        if (strstr(text, signs[i]))
-            return true;
-    }
-    return false;
-}

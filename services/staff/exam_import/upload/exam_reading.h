@@ -230,6 +230,5 @@ size_t exam_word_count(const char *text);
 /* "en", "es", or NULL if the words do not tell. */
 const char *exam_language_of(const char *text);
 /* Whether it looks as if it was saved in one encoding and read in another. */
-bool exam_is_garbled(const char *text);
 
 #endif

@@ -185,7 +185,7 @@ static bool is_plausible(struct exam_reading *reading, const struct examinee *ex
                                   : is_from_earlier_attempt ? TEXT_EXAM_TEXT_OLD
                                   : is_shared               ? TEXT_EXAM_TEXT_SHARED
                                                             : NULL,
-                                  exam_is_garbled(text) ? TEXT_EXAM_TEXT_GARBLED : NULL,
+                                  wf_text_is_garbled(text, false) ? TEXT_EXAM_TEXT_GARBLED : NULL,
                                   exam_has_markup(text) ? TEXT_EXAM_TEXT_MARKUP : NULL};
     for (size_t i = 0; i < G_N_ELEMENTS(doubts); i++) {
         if (doubts[i] &&

@@ -1,0 +1,47 @@
+#!/usr/bin/python3
+"""Lists of people and of payments, saved in the ways that people save them, are read as the clean one is, or say why not."""
+import csv
+import io
+
+from renewal_office import open_office, sees
+
+NAMES = "José Muñoz", "Zoë O’Example"
+OTHER_ENCODINGS = {"cp1252": "WINDOWS-1252", "mac_roman": "MACINTOSH", "utf-16": "UTF-16"}
+
+
+def as_text(rows, **dialect):
+    text = io.StringIO()
+    csv.writer(text, **dialect).writerows(rows)
+    return text.getvalue()
+
+
+def trial(office, kind, content, **fields):
+    return office.get("/import").submit("Start the trial run", kind=kind, file=("list.csv", content), **fields)
+
+
+def check(office, kind, rows):
+    clean = sees(trial(office, kind, as_text(rows).encode()), "2 ready", *NAMES).text
+    for dialect in {"delimiter": ";"}, {"delimiter": "\t"}, {"quoting": csv.QUOTE_ALL}, {"lineterminator": "\r"}:
+        assert trial(office, kind, as_text(rows, **dialect).encode("utf-8-sig")).text == clean, dialect
+    for encoding, named in OTHER_ENCODINGS.items():
+        content = as_text(rows).encode(encoding)
+        sees(trial(office, kind, content), "its encoding is not UTF-8", "CSV UTF-8")
+        assert (right := trial(office, kind, content, encoding=named)).text == clean, encoding
+    for garbled, named in (as_text(rows).encode().decode("cp1252").encode(), ""), (as_text(rows).encode("mac_roman"), "WINDOWS-1252"):
+        page = sees(trial(office, kind, garbled, encoding=named), "0 ready", "look garbled")
+        assert "2 with a question" in page.text, page
+    sees(right.submit("Import"), "2")  # The encoding goes along to the next step.
+    office.system.wait_quiet()
+
+
+def main():
+    with open_office("VAIMH") as office:
+        people = [[name, f"person{number}@home.example", *office.row("Any One")[2:]] for number, name in enumerate(NAMES)]
+        check(office, "endorsed", [["Name", "Email", "Endorsement", "Endorsed since", "Renewed until"], *people])
+        sees(office.get("/renewals"), *NAMES)
+        check(office, "payments", [["Name", "Email", "Amount", "Date", "Purpose"],
+                                   *([*row[:2], "40", f"{office.year}-10-01", "Renewal"] for row in people)])
+
+
+if __name__ == "__main__":
+    main()
