@@ -362,8 +362,6 @@ bool import_column_is_of(enum import_column column, enum import_kind kind);
 enum import_column import_column_missing(const struct import_list *list, enum import_kind kind);
 
 /* import_names.c: names as people write them. */
-/* The name without the letters after it: "Jane Dorrow, MSW, IMH-E" -> "Jane Dorrow". */
-void import_name_bare(const char *name, char *bare, size_t size);
 
 /* import_words.c: what people write in cells. */
 /* Lower-case letters and digits alone: "E-mail Address" -> "emailaddress". */

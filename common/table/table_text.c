@@ -14,7 +14,8 @@ int table_text(struct wf_bytes file, const char *encoding, struct wf_buffer *tex
     gsize length = 0;
     g_autofree char *read = g_convert(file.length ? (const char *)file.data : "",
                                       (gssize)file.length, "UTF-8", from, NULL, &length, &cause);
-    if (g_error_matches(cause, G_CONVERT_ERROR, G_CONVERT_ERROR_NO_CONVERSION))
+    if (cause && cause->code != G_CONVERT_ERROR_ILLEGAL_SEQUENCE &&
+        cause->code != G_CONVERT_ERROR_PARTIAL_INPUT)
         return wf_fail(error, WF_INVALID,
                        "there is no encoding %.40s; try WINDOWS-1252, MACINTOSH, or UTF-16", from);
     /* This also refuses a zero byte, as in UTF-16 or a file that is no text. */
@@ -40,5 +41,7 @@ bool wf_text_is_garbled(const char *text, bool is_name)
         return false;
     /* Prose has such signs between its words, but a name does not. */
     return g_regex_match_simple(any, text, 0, 0) ||
-           (is_name && g_regex_match_simple("\\pL[–—?]\\p{Ll}", text, 0, 0));
+           (is_name &&
+            g_regex_match_simple("\\pL[–—?]\\p{Ll}|\\p{Ll}[À-ÖØ-Þ]|\\p{Lu}[ÕŽ]\\p{Lu}?\\p{Ll}",
+                                 text, 0, 0));
 }

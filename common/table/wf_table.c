@@ -378,19 +378,14 @@ static int check_size(size_t size, size_t max, struct wf_error *error)
                                  "the file has more than %zu MiB; please split it", max >> 20);
 }
 
-static int read_list(struct wf_bytes file, const char *encoding, struct wf_table **table,
-                     struct wf_error *error)
+int wf_table_read(struct wf_bytes file, const char *encoding, struct wf_table **table,
+                  struct wf_error *error)
 {
     *table = NULL;
     return check_size(file.length, WF_TABLE_FILE_MAX, error)
                ? -1
                : read_table(file, encoding, 0, WF_TABLE_ROWS_MAX, 16 * WF_TABLE_FILE_MAX,
                             WF_TABLE_CELL_MAX, table, error);
-}
-
-int wf_table_read(struct wf_bytes file, struct wf_table **table, struct wf_error *error)
-{
-    return read_list(file, NULL, table, error);
 }
 
 int wf_table_read_upload(struct wf_bytes file, const char *encoding, unsigned rows_max,
@@ -437,7 +432,7 @@ static int read_path(const char *path, const char *encoding, bool is_large, stru
         result = read_table(wf_buffer_bytes(&bytes), encoding, 0, WF_TABLE_LARGE_ROWS_MAX,
                             (size_t)16 * WF_TABLE_LARGE_FILE_MAX, WF_TABLE_CELL_MAX, table, error);
     else if (!result)
-        result = read_list(wf_buffer_bytes(&bytes), encoding, table, error);
+        result = wf_table_read(wf_buffer_bytes(&bytes), encoding, table, error);
     wf_buffer_fini(&bytes);
     return result;
 }

@@ -27,7 +27,7 @@ enum {
 struct wf_table; /* owned by the caller */
 
 /* WF_INVALID names the row, and what to do: no table, too large, damaged, protected, another format. */
-int wf_table_read(struct wf_bytes file, struct wf_table **table,
+int wf_table_read(struct wf_bytes file, const char *encoding, struct wf_table **table,
                   struct wf_error *error) WF_MUST_CHECK;
 /* The same for a program that serves others meanwhile: it stops at `rows_max` rows below the headings, and unpacks less. */
 int wf_table_read_upload(struct wf_bytes file, const char *encoding, unsigned rows_max,

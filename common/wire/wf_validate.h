@@ -4,6 +4,7 @@
 #ifndef WF_VALIDATE_H
 #define WF_VALIDATE_H
 
+#include "wf_email.h"
 #include "wf_error.h"
 
 #include <protobuf-c/protobuf-c.h>
@@ -30,13 +31,6 @@ bool wf_subject_parse(const char *subject, char kind[static 17], char id[static 
 
 /* For texts outside protobuf: UTF-8, no control or bidi characters, 1 to `max` bytes. */
 bool wf_text_is_clean(const char *text, size_t length, size_t max);
-/* Accepts real, deliverable addresses such as "o'neil+imh@buero.example": one '@', an unquoted RFC
- * 6531 local part (quotes could smuggle SMTP commands), a valid DNS domain, and at most 254 bytes. */
-bool wf_email_is_valid(const char *text);
-enum { WF_EMAIL_SMTP = 255 };
-/* Converts the domain to ASCII for SMTP.  An address stored under an earlier release's looser rules is
- * left as it is.  Returns false if it cannot be given to a relay. */
-bool wf_email_for_smtp(const char *text, char address[static WF_EMAIL_SMTP]);
 
 #define WF_SUBJECT_RULE                                                                            \
     "application/<id> or person/<id>, with up to 64 (a person: 47) characters of A-Z a-z 0-9 . _ " \

@@ -32,7 +32,7 @@ groups:
       does: Sets the name that emails and the registry show. The first event about a person creates their record. It changes nothing if you have sent one with a later `time`. Without a `time`, the last to arrive counts.
       example: {displayName: Avery Example}
     person.address.changed:
-      does: Sets the email address. The old one is told, and its links stop working. If the person is a rater with an open request, the request is sent again. An exam reader's sign-in moves only with this event, so send it after `staff.acted` if you agree with a coordinator's correction. It changes nothing if you have sent one with a later `time`. Without a `time`, the last to arrive counts.
+      does: Sets the email address, without invisible marks such as a zero-width space. The old one is told, and its links stop working. If the person is a rater with an open request, the request is sent again. An exam reader's sign-in moves only with this event, so send it after `staff.acted` if you agree with a coordinator's correction. It changes nothing if you have sent one with a later `time`. Without a `time`, the last to arrive counts.
       example: {email: avery@home.example}
     person.residence.changed:
       does: Sets where the person lives. Some associations take applications only from their own region. It changes nothing if you have sent one with a later `time`. Without a `time`, the last to arrive counts.
@@ -161,7 +161,7 @@ groups:
       does: Records whether the applicant waives the right to see this rating. The rater is shown the choice.
       example: {raterId: rater-1, waived: true}
     application.rater.replaced:
-      does: Cancels one rater's request and asks another rater. A completed rating stays and counts.
+      does: Cancels one rater's request and asks another rater. A completed rating stays and counts. To correct the `language` of an open request, name the same rater again.
       brings: *asking
       example: {raterId: rater-1, newRaterId: rater-2, role: RATER_SUPERVISOR}
     application.rater.reminded:

@@ -100,6 +100,8 @@ static void before_answer(struct page *page)
 static void add_frame(struct page *page, json_t *model, const json_t *content)
 {
     (void)content;
+    if (page->web.is_post)
+        gateway_keep_place(page);
     gateway_frame_model(&page->frame, model);
 }
 

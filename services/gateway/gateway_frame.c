@@ -24,6 +24,17 @@ static void read_query(struct gateway_frame *frame, const char *query)
     g_strfreev(pairs);
 }
 
+void gateway_keep_place(struct page *page)
+{
+    static const char *const places[] = {"of",      "item", "entry",   "area",
+                                         "section", "key",  "category"};
+    for (size_t i = 0; i < G_N_ELEMENTS(places); i++) {
+        g_autofree char *value = g_uri_escape_string(page_field(page, places[i]), NULL, false);
+        if (value[0])
+            read_query(&page->frame, page_format(page, "%s=%s", places[i], value));
+    }
+}
+
 struct gateway_frame gateway_visitor_frame(const struct gateway *gateway,
                                            const struct wf_http_request *request)
 {

@@ -69,20 +69,30 @@ static void read_flag(struct staff_form *form, const struct staff_row *row)
     wf_put_flag(form->data, row->name, page_field(form->page, field_of(row))[0]);
 }
 
-static void read_date(struct staff_form *form, const struct staff_row *row)
+void staff_read_day_within(struct staff_form *form, const struct staff_row *row,
+                           struct page_days days)
 {
     char text[WF_DATE_TEXT];
     if (!staff_typed(form, row, DATE_MAX)[0])
         return;
-    wf_date_format(page_date_field(form->page, field_of(row)), text);
+    wf_date_format(page_date_field(form->page, field_of(row), days), text);
     wf_put_text(form->data, row->name, text);
+}
+
+void staff_read_day(struct staff_form *form, const struct staff_row *row)
+{
+    staff_read_day_within(form, row, page_days(form->page, row->type->period));
 }
 
 const struct staff_field fixed_field = {.read = read_fixed};
 const struct staff_field fact_field = {.read = read_fact};
 const struct staff_field reason_field = {read_reason, .section = "is_reason"};
 const struct staff_field flag_field = {read_flag, .section = "is_flag"};
-const struct staff_field date_field = {read_date, "date", .is_short = true};
+const struct staff_field recent_day_field = STAFF_DAY(staff_read_day, PAGE_RECENT);
+const struct staff_field career_day_field = STAFF_DAY(staff_read_day, PAGE_CAREER);
+const struct staff_field term_day_field = STAFF_DAY(staff_read_day, PAGE_TERM);
+const struct staff_field coming_day_field = STAFF_DAY(staff_read_day, PAGE_COMING);
+const struct staff_field membership_day_field = STAFF_DAY(staff_read_day, PAGE_MEMBERSHIP);
 
 /* ---- a form ---- */
 

@@ -31,8 +31,16 @@ struct staff_field {
                        const struct staff_row *row); /* of a <select> */
     const char *section;                             /* of fields.html, if it has neither */
     size_t max;                                      /* bytes, for staff_read_text; 0: the row's */
+    enum page_period period;                         /* of a day */
 };
-extern const struct staff_field fixed_field, fact_field, reason_field, flag_field, date_field;
+extern const struct staff_field fixed_field, fact_field, reason_field, flag_field;
+/* The type of a day names its plausible range. */
+#define STAFF_DAY(reader, its_period)                                                              \
+    {                                                                                              \
+        reader, "date", .is_short = true, .period = its_period                                     \
+    }
+extern const struct staff_field recent_day_field, career_day_field, term_day_field,
+    coming_day_field, membership_day_field;
 
 struct staff_row {
     enum { STAFF_END, STAFF_FORM, STAFF_ACT, STAFF_FIELD } kind;
@@ -114,7 +122,9 @@ void staff_form_show(const struct staff_form *form, const char *stem);
 void staff_form_show_step(const struct staff_form *form, const char *template_name);
 /* For readers: the field's text, with a problem if it is too long, or empty and not optional. */
 const char *staff_typed(const struct staff_form *form, const struct staff_row *row, size_t max);
-staff_read_f staff_read_text; /* an empty one is left out */
+staff_read_f staff_read_text, staff_read_day; /* an empty one is left out */
+void staff_read_day_within(struct staff_form *form, const struct staff_row *row,
+                           struct page_days days);
 
 /* ---- the form's one act for many records: choose, check, do, count ---- */
 

@@ -45,3 +45,8 @@ set_tests_properties(upgrade_test import_test access_test install_test status_te
 set_tests_properties(thirty_seeds_test earlier_faults_test machines_repair_test all_damage_test package_test
                      PROPERTIES COST 100 TIMEOUT 7200)
 wf_label_listed_tests(integration)
+
+add_library(blind_to_marks SHARED blind_to_marks.c)
+target_include_directories(blind_to_marks SYSTEM PRIVATE ${GLIB_INCLUDE_DIRS})
+target_link_libraries(blind_to_marks PRIVATE wf_warnings)
+set_target_properties(blind_to_marks PROPERTIES LIBRARY_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)

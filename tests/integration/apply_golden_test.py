@@ -318,7 +318,7 @@ def from_the_last_rating_to_the_registry(house, ada, robin, raters):
     robin.post(ada.staff_url + "/do/vet", item="2", vetted="yes")
     for address, rater in zip(raters, application(1, "portal").raters):
         answer_form(house.link_of(address), rater)
-    assert "a teacher" in house.letter(ada.email, "last rating has arrived"), "the last rating is in, and one role is still open"
+    assert "last rating" not in house.letter(ada.email, "a teacher"), "all have answered, and one role is still open"
     ada.name_rater("Tam Testname", "tam@work.example", "RATER_TEACHER")
     sees(ada.get(ada.url), "With your raters")
     answer_form(house.link_of("tam@work.example"), application(1, "portal").raters[0])
@@ -413,7 +413,8 @@ def address_of(length):
 def entries_end_at_their_limits(house, kit):
     today, tomorrow = house.office.day(0), house.office.day(1)
     refused(kit.add("work", fromOn="1949-12-31", untilOn=tomorrow, hoursPerWeek="0", families="10001"))
-    sees(kit.add("work", fromOn="1950-01-01", untilOn=today, families="0", title="x" * 160, description="Visits", agesServed="0 to 3"))
+    sees(kit.add("work", fromOn="1950-01-01", untilOn=today, families="0", title="x" * 160, description="Visits", agesServed="0 to 3",
+                 **{"sure-fromOn": "1950-01-01"}))
     refused(kit.add("rsc", untilOn="2024-06-03", hoursHundredths="24.01"), "more hours than fit")
     refused(kit.add("rsc", providerEmail=address_of(255), hoursHundredths="0"))
     sees(kit.add("rsc", providerEmail=address_of(254), untilOn="2024-06-03", hoursHundredths=".29", frequency="Once"), "0.29 hours")

@@ -131,6 +131,10 @@ def complete(scene, one):
     assert "Hola" in scene.house.letter("rater1@work.example", "/rate/") and "Dear" in scene.house.letter("rater0@work.example", "/rate/")
     for number, rater in enumerate(raters):
         answer_form(scene.house.link_of(f"rater{number}@work.example") + "?lang=en", rater)
+    scene.house.system.wait_quiet()
+    assert not scene.house.letters(one.email, "Your last rating"), "a teacher's rating is still missing"
+    one.name_rater("Ren Rater", "rater3@work.example", "RATER_TEACHER")
+    answer_form(scene.house.link_of("rater3@work.example"), raters[0])
     letter = scene.house.letter(one.email, "Your last rating has arrived")
     assert "Still missing" in letter and "submit" not in letter, letter
     while codes := re.findall(r'<option value="([a-z-]+)"', scene.robin.get(one.staff_url + "/do/waive").html):

@@ -72,7 +72,7 @@ def five_parts_bring_one_letter(house, robin):
     for take_back, thing, stands, status in (
             (lambda: robin.post(ada.staff_url + "/do/unofficial", item=official.removeprefix("degree-")), "a transcript", "now with the coordinator", "With the coordinator"),
             (lambda: person.follow("Undo").submit("Undo"), "a supervisor's endorsement", "now with the coordinator", "With the coordinator"),
-            (lambda: robin.post(ada.staff_url + "/do/membership", untilOn="2020-12-31"), "your membership", "no longer in order", "To do")):
+            (lambda: robin.post(ada.staff_url + "/do/membership", untilOn="2020-12-31", **{"sure-untilOn": "2020-12-31"}), "your membership", "no longer in order", "To do")):
         before, shown = house.letters(ada.email), ada.get(ada.url).text.count(status)
         take_back()
         [letter] = letters_after(house, ada, before)
@@ -176,7 +176,7 @@ def a_refusal_says_what_was_saved(house, robin):
     assert "Transcript" not in page.text and "Reason" not in page.text
     house.system.wait_quiet()
     before = house.letters(bea.email)
-    wrong = {"about_membership-confirm-membership-boughtOn": "2020-05-10"}
+    wrong = {"about_membership-confirm-membership-boughtOn": "2020-05-10", "sure-about_membership-confirm-membership-boughtOn": "2020-05-10"}
     assert "Saved" not in sees(page.submit(SAVE, **answers(page, "confirm-membership"), **wrong), "membership ended on", status=422).text
     page = robin.get(bea.staff_url + "/confirm")
     page = sees(page.submit(SAVE, **answers(page, "confirm-fees", "confirm-membership"), **wrong), "stopped at “Membership”", "Saved: Fees.", "membership ended on", status=422)

@@ -141,7 +141,7 @@ def check_third_reader_and_appeal(exams, readers):
     readers.score(14, 15, spread(15) | {"adults": 2})
     assert result(exams, case) == ("not-passed", 14, 20, 75)
     letter = wait_until("the letter", lambda: [each.text for each in mailbox_reader.letters(exams.state) if "14 of 20" in each.text])[0]
-    assert "Passing takes 75 percent" in letter and "Skill child: 3 of 4" in letter and "Feedback" not in letter, letter
+    assert "Passing takes 15 points" in letter and "Skill child: 3 of 4" in letter and "Feedback" not in letter, letter
     assert APART in letter and letter.count(sentence(3)) == letter.count("Quillwort") == len(CRITERIA), letter
     handle, = (each for each in exams.papers() if exams.doors.ctl("exam", "show", each).get("result"))
     check_only_the_letter_quotes_the_rubric(exams, case, handle)

@@ -158,7 +158,7 @@ def check_acts_before_the_undo(office):
         office.join(office.get(f"/people/{ids[one]}/join?other={ids[other]}"), stays=ids[one], reason="One person.")
     office.get(f"/people/{ids[moved]}/transfer").submit("Transfer", toAssociation="VAIMH", reason="Moved.")
     asked = office.get(f"/people/{ids[dead]}/death").submit("Record", on="2001-10-01", reason="An obituary.")
-    sees(sees(asked, "before their endorsement of", status=422).submit("Record", early="2001-10-01"), "The death is recorded")
+    sees(sees(asked, "before their endorsement of", status=422).submit("Record", **{"sure-on": "2001-10-01"}), "The death is recorded")
     office.get(f"/people/{ids[barred]}/sanction").submit("Record", reason="The board's order.")
     whom, _, kept = sees(office.get(f"/import/{number}/undo"), "joined with another").text.partition("Stays")
     assert goes in whom and all(name in kept and name not in whom for name in (stays, older)), (whom, kept)

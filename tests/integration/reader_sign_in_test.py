@@ -34,7 +34,7 @@ class Office:
         return one
 
     def post(self, person, act, **fields):
-        page = self.robin.post(f"/staff/{ASSOCIATION}/people/{person}/{act}", reason="A typo", **fields)
+        page = self.robin.post(f"/staff/{ASSOCIATION}/people/{person}/{act}", reason="A typo", **fields | {"sure-email": fields.get("email", "")})
         assert page.status == 200, page
         self.exams.wait_quiet()
 

@@ -79,7 +79,7 @@ def check_portal(exams, chief):
     reader = exams.readers[0]
     stale = page_of(chief, reader).follow("Change details")
     desk = exams.at_desk(reader)
-    save(exams, desk, capacity="3", from1="2131-02-01", until1="2131-02-03")
+    save(exams, desk, capacity="3", from1="2131-02-01", until1="2131-02-03", **{"sure-from1": "2131-02-01", "sure-until1": "2131-02-03"})
     assert "were changed after you opened" in stale.submit("Save").text
     page_of(chief, reader).submit("Pause")
     desk.get("/details")

@@ -25,11 +25,11 @@ def check(office, kind, rows):
         assert trial(office, kind, as_text(rows, **dialect).encode("utf-8-sig")).text == clean, dialect
     for encoding, named in OTHER_ENCODINGS.items():
         content = as_text(rows).encode(encoding)
-        sees(trial(office, kind, content), "its encoding is not UTF-8", "CSV UTF-8")
+        sees(trial(office, kind, content), "list.csv: its encoding is not UTF-8", "CSV UTF-8", status=422)
         assert (right := trial(office, kind, content, encoding=named)).text == clean, encoding
-    for garbled, named in (as_text(rows).encode().decode("cp1252").encode(), ""), (as_text(rows).encode("mac_roman"), "WINDOWS-1252"):
-        page = sees(trial(office, kind, garbled, encoding=named), "0 ready", "look garbled")
-        assert "2 with a question" in page.text, page
+    sees(trial(office, kind, as_text(rows).encode().decode("cp1252").encode()), "0 ready", "2 with a question", "look garbled")
+    sees(trial(office, kind, as_text(rows).encode("mac_roman"), encoding="WINDOWS-1252"), "0 ready", "another encoding")
+    sees(trial(office, kind, as_text(rows).encode("cp1252"), encoding="MACINTOSH"), '"JosÈ MuÒoz" look garbled')
     sees(right.submit("Import"), "2")  # The encoding goes along to the next step.
     office.system.wait_quiet()
 

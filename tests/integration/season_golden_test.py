@@ -493,7 +493,7 @@ def lapses_are_told_and_counted(office):
     file = sees(form.submit("Open the file", category="FA-IMH"), "Enter what arrived", "a reinstatement may ask less")
     file = "/applications/" + file.path.split("/applications/")[1].split("/")[0]
     early = office.get(file + "/do/payment").submit("Save", kind="FEE_REGISTRATION", amountMinor="7", paidOn=f"{office.year}-02-03")
-    sees(sees(early, "long before the application", status=422).submit("Save", early=f"{office.year}-02-03"))
+    sees(sees(early, "long before the application", status=422).submit("Save", **{"sure-paidOn": f"{office.year}-02-03"}))
     sees(office.get(file + "/do/membership").submit("Save", untilOn=office.due))
     mia = office.workspace.add("coordinator", "MI-AIMH")
     file = as_csv(HEADINGS, [*office.row("Lea Longgone")[:4], f"{office.year + 1}-12-31"])

@@ -51,11 +51,11 @@ def schedules_and_moves(office):
     office.registrar.get(f"{BASE}/sittings")
     form = says(office.registrar.get(f"{BASE}/today"), "2 examinees wait for a day").follow("Schedule your first sitting")
     says(form.submit("Schedule them", sittingOn=day(2)), "Please check at least one examinee.")
-    says(form.submit("Check all").submit("Schedule them", sittingOn="2020-01-01"), "Left out", "earliest date for the sitting")
+    says(form.submit("Check all").submit("Schedule them", sittingOn="2020-01-01", **{"sure-sittingOn": "2020-01-01"}), "Left out", "earliest date for the sitting")
     typed = form.submit("Check all", sittingOn=day(2), sittingTime="9:00 a.m. Eastern Time", sittingPlace="1 Sample Street")
     assert not typed.submit("Check none").fields("Schedule them")["examinee"]
     page = says(typed.submit("Schedule them"), "Scheduled: 2 examinees.")
-    refused = page.follow("Move examinees").submit("Check all").submit("Move them", sittingOn="2020-01-01")
+    refused = page.follow("Move examinees").submit("Check all").submit("Move them", sittingOn="2020-01-01", **{"sure-sittingOn": "2020-01-01"})
     assert not re.search(r"\d{4}-\d\d-\d\d", says(refused, "Moved: 0").text), refused
     says(refused.follow("Go to the sitting"), office.sitter.name)
     page = page.follow("Move examinees").submit("Check all").submit("Move them", sittingOn=day(3), sittingPlace="2 Sample Street")

@@ -39,7 +39,7 @@ DECLARED = [
     Declared("people_lines.c", "died unreachable"),
     # Names that a writer takes from a table while it runs
     Declared("applications_*", r'SHOW_(?:DAY|TIME|PERSON)\("\w+", "(\w+)"', "application_members.def"),  # applications_dress
-    Declared("applications_form.c", r'ASK\(date, "(\w+)"', "applications_forms.def"),  # a form's fields, in the act that it sends
+    Declared("applications_form.c", r'ASK\(\w+_day, "(\w+)"', "applications_forms.def"),  # a form's fields, in the act that it sends
     Declared("exam_report.c sittings_*", r'WF_LABEL\("examinee", "([\w-]+)"', "labels.def"),  # the counts of stages
     Declared("renew_* person_*", r'STANDING_NEED\(\w+, "([\w-]+)"', "standing_needs.def"),  # a standing's "needs"
     Declared("people_* renewals_*", r'\bX\(\w+, "([\w-]+)"\)', "standing_*.h"),  # the counts of stages, and the board's figures

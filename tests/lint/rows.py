@@ -208,7 +208,7 @@ def people_read():
 
 def members_read():
     """An absent member reads as empty, so each name that the applications' pages read must be declared, or made by the workspace."""
-    makers = code(r"services/staff/(applications/|documents/)?\w+\.(c|def)|common/web/page/.*|.*/(ratings_answers|undelivered_of_person|read_files?|read_endorsed|application_(briefs|log)|(account|own_case)/\w+)\.c")
+    makers = code(r"services/staff/(applications/|documents/)?\w+\.(c|def)|common/web/page/.*|.*/(ratings_answers|undelivered_of_person|read_files?|read_known|read_endorsed|application_(briefs|log)|(account|own_case)/\w+)\.c")
     made = set(re.findall(r'"(\w+)"', re.sub(READING, "", makers))) - {name for _, name, _ in members("application")}
     # For one of the table's names, a mention is not enough.
     own = code(r"services/staff/applications/.*|.*/(ratings_answers|read_files?)\.c")

@@ -414,7 +414,7 @@ static unsigned check_list(const struct style *style, const struct line *lines, 
     struct wf_error error = {0};
     unsigned ready = 0;
     guint at = 0;
-    if (wf_table_read(wf_bytes_of(file->str), &table, &error) ||
+    if (wf_table_read(wf_bytes_of(file->str), NULL, &table, &error) ||
         import_list_read(table, &answers, &list, &error))
         ck_abort_msg("%s\n%s", error.text, file->str);
     for (const struct line *line = lines; line < lines + ROWS; line++) {
@@ -532,7 +532,7 @@ static int32_t import_money(struct ledger *ledger, const char *file, const char 
     struct import_list list;
     struct wf_error error = {0};
     int32_t sum = 0;
-    if (wf_table_read(wf_bytes_of(file), &table, &error) ||
+    if (wf_table_read(wf_bytes_of(file), NULL, &table, &error) ||
         import_list_read(table, &answers, &list, &error))
         ck_abort_msg("%s\n%s", error.text, file);
     const struct import_source source = {ask_ledger, ledger, NULL, "USD", table};

@@ -250,7 +250,7 @@ static const struct {
     {TEXT(COLUMNS "\"1,1,2,2,,4\n"), "row 2 has a quotation mark"},
     {TEXT(COLUMNS "1,1,2,\"2\"\",,4\n"), "row 2 has a quotation mark"},
     {TEXT(COLUMNS "1,1,2,\"2\"3,,4\n"), "row 2 has a digit right after"},
-    {TEXT(COLUMNS "1,1,2\0,2,,4\n"), "save the list as .xlsx or .csv"},
+    {TEXT(COLUMNS "1,1,2\0,2,,4\n"), "its encoding is not UTF-8"},
     {TEXT(COLUMNS), "has no rows of scores"},
 };
 

@@ -198,12 +198,11 @@ static const struct {
     READS("APP-1.txt", "Answer 1: " ONE "\r\nAnswer 2: " TWO, ADAS),
     READS("APP-1.txt", BOTH "\fQuestion 1\vMore\xe2\x80\x8e.",
           "APP-1 en[" ONE "][" TWO "\n\nQuestion 1\nMore.]"),
-    READS("José Núñez Ejemplo.txt",
-          "Vi\xf1"
-          "eta 1\nHablar\xed"
-          "a con el ni\xf1o y su madre.\nVi\xf1"
-          "eta 2\n\x93Por las tardes\x94, con los maestros.",
-          "APP-2 es[Hablaría con el niño y su madre.][“Por las tardes”, con los maestros.]"),
+    READS("APP-1.txt", BOTH "\x93", "!APP-1.txt: This text file is not in UTF-8*"),
+    READS(
+        "José Núñez Ejemplo.txt",
+        "Viñeta 1\nHablaría con el niño y su madre.\nViñeta 2\n“Por las tardes”, con los maestros.",
+        "APP-2 es[Hablaría con el niño y su madre.][“Por las tardes”, con los maestros.]"),
     READS("Ada Sample.txt", "Name: Sam Twin\n" BOTH, "?Whose*"),
     READS("Ada Sample.txt", "Name: Pat Stranger\n" BOTH, "?Whose*"),
     READS("Twin resent.txt", "Name: Ada Sample\n" BOTH, "?Whose*"),
@@ -410,7 +409,7 @@ END_TEST
 #define BOX "<w:txbxContent>" PARAGRAPH(RUN("So.")) "</w:txbxContent>"
 #define NOTES(kind)                                                                                \
     "word/" kind "s.xml",                                                                          \
-        "<w:all><w:" kind " w:id='2'>" PARAGRAPH(RUN("So.")) "</w:" kind "></w:all>"
+        "<w:" kind "s><w:" kind " w:id='2'>" PARAGRAPH(RUN("So.")) "</w:" kind "></w:" kind "s>"
 #define ASIDE "?Is this footnote or text box part of the answer? “So.”"
 #define KEPT "APP-1 en[" ONE "\n\nSo.][" TWO "]"
 /* A Word file with one more part. */
@@ -708,11 +707,11 @@ static const struct {
     {"a.zip", "[Content_Types].xml", "a", "!a.zip: This kind*"},
     {"a.zip", "~$a.docx", "a", "!a.zip: This file is empty*"},
     {"a.zip", "b/Thumbs.db", "a", "!a.zip: This file is empty*"},
-    {ENDS_WITH("<w:strike/>"), ADAS},
-    {ENDS_WITH("<w:dstrike/>"), ADAS},
+    {ENDS_WITH("<w:rPr><w:strike/></w:rPr>"), ADAS},
+    {ENDS_WITH("<w:rPr><w:dstrike/></w:rPr>"), ADAS},
     {ENDS_WITH("<w:cr/>"), FIRST_IS(ONE "\nSo.")},
     {ENDS_WITH("<w:tab/>"), FIRST_IS(ONE " So.")},
-    {ENDS_WITH("<w:sym/>"), FIRST_IS(ONE " So.")},
+    {ENDS_WITH("<w:sym/>"), "?This document has a symbol*"},
     {ENDS_WITH("<w:noBreakHyphen/>"), FIRST_IS(ONE "-So.")},
 };
 

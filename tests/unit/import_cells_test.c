@@ -67,7 +67,7 @@ static GString *read_list(const char *association, enum import_kind kind, const 
     GString *said = g_string_new(NULL);
     for (size_t i = 0; each[i]; i++)
         g_ptr_array_add(readings, each[i]);
-    if (wf_table_read(wf_bytes_of(csv), &table, &error) ||
+    if (wf_table_read(wf_bytes_of(csv), NULL, &table, &error) ||
         import_list_read(table, &answers, &list, &error)) {
         wf_table_free(&table);
         return g_string_append(said, error.text);
@@ -851,7 +851,7 @@ static bool try_list(struct trial *trial, const char *association, enum import_k
                                      .policy = wf_policy_association(&book, association)};
     struct wf_error error = {0};
     *trial = (struct trial){0};
-    return !wf_table_read(wf_bytes_of(csv), &trial->table, &error) &&
+    return !wf_table_read(wf_bytes_of(csv), NULL, &trial->table, &error) &&
            !import_list_read(trial->table, &answers, &trial->list, &error);
 }
 
@@ -1178,7 +1178,7 @@ static const struct {
      "2026-12-01T05:00Z|2026-12-01T00:00Z|2026-12-01 10:30+05:30|2026-12-01 10:30+0530|2026-12-01 "
      "10:30+530|2026-12-01 19:00+14|2026-12-01 13:00 GMT+0800 (Perth)|2026-12-01 8:59 p.m. "
      "PST|2026-11-30 9:00\u202fPM PST|2026-12-01 12:00 AM EST|2026-12-01 15:00 AEST|Tue, 1st of "
-     "Dec 26|2026 Dec 1|1.12.2026|46357",
+     "Dec 26|2026 Dec 1|2026.12.1|46357",
      "2 B" TAKEN},
     {DATED,
      "2026-12-01T04:59Z|2026-12-01 10:29+05:30|2026-12-01 10:29+0530|2026-12-01 0:00+01|2026-12-01 "

@@ -5,6 +5,8 @@
 #include "import_person_and_events.h"
 #include "import_reading.h"
 
+#include "wf_name_letters.h"
+
 #include <dirent.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -34,8 +36,8 @@ static const char *read_list(const char *csv, struct import_answers answers)
     answers.today = TODAY;
     said[0] = '\0';
     ck_assert_msg(
-        !wf_table_read((struct wf_bytes){(const uint8_t *)csv, strlen(csv)}, &table, &error), "%s",
-        error.text);
+        !wf_table_read((struct wf_bytes){(const uint8_t *)csv, strlen(csv)}, NULL, &table, &error),
+        "%s", error.text);
     if (import_list_read(table, &answers, &list, &error)) {
         (void)snprintf(said, sizeof said, "! %s", error.text);
         wf_table_free(&table);
@@ -280,10 +282,10 @@ START_TEST(letters_after_a_name_are_no_part_of_it)
                                            {"MSW", "MSW"},
                                            {"", ""}};
     for (size_t i = 0; i < G_N_ELEMENTS(names); i++) {
-        import_name_bare(names[i][0], said, sizeof said);
+        wf_name_bare(names[i][0], said, sizeof said);
         ck_assert_str_eq(said, names[i][1]);
     }
-    import_name_bare("Zoë", said, 4);
+    wf_name_bare("Zoë", said, 4);
     ck_assert_str_eq(said, "Zo");
 }
 END_TEST

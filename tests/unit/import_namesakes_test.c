@@ -234,7 +234,7 @@ static char *judged(enum import_kind kind, const char *csv, const char *on_recor
     struct wf_table *table = NULL;
     struct import_list list;
     struct wf_error error = {0};
-    if (wf_table_read(wf_bytes_of(csv), &table, &error) ||
+    if (wf_table_read(wf_bytes_of(csv), NULL, &table, &error) ||
         import_list_read(table, &answers, &list, &error))
         ck_abort_msg("%s\n%s", error.text, csv);
     const struct import_source source = {ask, &(struct owners){people, lent}, NULL, "USD", table};

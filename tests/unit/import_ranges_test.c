@@ -79,7 +79,7 @@ START_TEST(a_range_in_a_list_of_hours_settles_the_order_of_the_others)
     ck_assert(!wf_table_read(wf_bytes_of("Name,Kind,Date,Hours\nAda Mock,Training,3/8-3/11/2021,2\n"
                                          "Bo Mock,Training,12/30-1/2/2022,3\n"
                                          "Cy Mock,Training,12/17-12/19/2026,4\n"),
-                             &table, &error));
+                             NULL, &table, &error));
     ck_assert(!import_list_read(table, &answers, &list, &error));
     const struct import_row *first = import_row_at(&list, 0), *second = import_row_at(&list, 1);
     has_days("row 2", first->on, first->until, MARCH);

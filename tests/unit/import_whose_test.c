@@ -439,7 +439,7 @@ static char *judged(const struct test *test, char entry[static WF_ID_MAX + 1])
     struct wf_error error = {0};
     GString *said = g_string_new(NULL);
     lent = json_array();
-    ck_assert_msg(!wf_table_read(wf_bytes_of(test->csv), &table, &error) &&
+    ck_assert_msg(!wf_table_read(wf_bytes_of(test->csv), NULL, &table, &error) &&
                       !import_list_read(table, &answers, &list, &error),
                   "%s: %s", test->what, error.text);
     struct import_row *first = import_row_at(&list, 0);

@@ -230,7 +230,7 @@ START_TEST(an_essay_gets_no_address_and_nothing_else_of_an_outline)
     wf_unpack_file(&(struct wf_unpacking){.take = keep_text, .context = text}, "a.docx",
                    wf_buffer_bytes(&file));
     wf_buffer_fini(&file);
-    ck_assert_str_eq(text->str, "My page too Click \n\n" WF_ASIDE_OPEN "Note\n\n" WF_ASIDE_CLOSE
+    ck_assert_str_eq(text->str, "My page too____☐\n\n" WF_ASIDE_OPEN "Note\n\n" WF_ASIDE_CLOSE
                                 "\n\n1.1 A\n\n1. B\n\n");
 }
 END_TEST

@@ -13,6 +13,16 @@ static void refund(struct wf_payment *payment, wf_date on, int64_t minor)
     payment->refunded_on = payment->refunded_minor > 0 ? on : 0;
 }
 
+START_TEST(a_check_has_one_number_however_it_is_written)
+{
+    ck_assert(wf_is_same_check_number("9001", "#9001"));
+    ck_assert(wf_is_same_check_number("No. 0300a", "# 300A"));
+    ck_assert(!wf_is_same_check_number("9001", "900"));
+    ck_assert(!wf_is_same_check_number("900", "9001"));
+    ck_assert(!wf_is_same_check_number("", ""));
+}
+END_TEST
+
 static void lines_are(const struct wf_payment *payment, const char *expected)
 {
     static const char *const kinds[] = {"", "paid", "refund", "back", "returned"};

@@ -62,6 +62,44 @@ START_LOOP_TEST(index_and_matcher_agree_while_names_are_removed, 0, CASES)
 END_TEST
 
 static const struct {
+    const char *search, *name;
+    bool is_near;
+} fuller[] = {{"Avery Quinn Example", "Avery Example", true},
+              {"Avery Example-Sample", "Avery B. Sample, CCC-SLP", true},
+              {"Mary Ann Sample", "Ann Sample", true},
+              {"Margaret Quinn Example, IMH-E®", "Example, Peggy", true},
+              {"Ana Sofía de la Cruz", "Ana Cruz", true},
+              {"Prof. Example, M.Ed.", "Avery Example", true},
+              {"Avery Quinn Example", "Avery Sample", false},
+              {"Avery Quinn Example", "Avery", false},
+              {"Avery Quinn Example", "Avery Quinn Sample", false}};
+
+START_LOOP_TEST(only_a_lookup_takes_a_search_with_more_than_the_name, 0,
+                sizeof fuller / sizeof *fuller)
+{
+    enum wf_name_match searched = WF_NAME_OTHER, found = WF_NAME_OTHER;
+    struct wf_names *names = wf_names_create();
+    (void)wf_names_add(names, fuller[_i].name, &found);
+    (void)wf_names_search(names, fuller[_i].search, note, NULL);
+    searched = found;
+    (void)wf_names_find(names, fuller[_i].search, note, NULL);
+    ck_assert_int_eq(searched, WF_NAME_OTHER);
+    ck_assert_int_eq(found, fuller[_i].is_near ? WF_NAME_NEAR : WF_NAME_OTHER);
+    wf_names_destroy(&names);
+}
+END_TEST
+
+START_TEST(a_title_is_no_first_name)
+{
+    ck_assert_str_eq(wf_name_after_titles("Rev. Dr. Ana Ruiz"), "Ana Ruiz");
+    ck_assert_str_eq(wf_name_after_titles("Drew Doctor"), "Drew Doctor");
+    ck_assert(wf_name_has_last_name("Dr. Ana de la Cruz Soto, MSW", "Dra. De la Cruz"));
+    ck_assert(!wf_name_has_last_name("Dr. Ana Cruz, MSW", "Ana"));
+    ck_assert(!wf_name_has_last_name("Dr. Ana Cruz, MSW", "MSW"));
+}
+END_TEST
+
+static const struct {
     const char *typed;
     bool leads, has_only_titles;
 } ellens[] = {{"Dr. Ellen Example", true, true},    {"Ellen Example, LICSW", true, true},

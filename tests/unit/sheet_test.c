@@ -33,7 +33,8 @@ static void check_row(enum wf_sheet_format format, const char *name, const char 
     wf_sheet_number(sheet, -12.5);
     wf_sheet_end_row(sheet);
     ck_assert_msg(wf_sheet_write(sheet, format, &file, &error) == 0, "%s", error.text);
-    ck_assert_msg(wf_table_read(wf_buffer_bytes(&file), &table, &error) == 0, "%s", error.text);
+    ck_assert_msg(wf_table_read(wf_buffer_bytes(&file), NULL, &table, &error) == 0, "%s",
+                  error.text);
     ck_assert_uint_eq(wf_table_rows(table), 2);
     ck_assert_str_eq(wf_table_cell(table, 1, 0), expected);
     ck_assert_str_eq(wf_table_cell(table, 1, 1), "2024-02-29");

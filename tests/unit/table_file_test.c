@@ -1,4 +1,4 @@
-/* links: wf_table wf_base */
+/* links: wf_import */
 /* Lists as people save them: every letter and separator gives the same rows, and what cannot be read says what to do. */
 #include "check_main.h"
 #include "wf_table.h"
@@ -39,7 +39,7 @@ static const char *read_bytes(const void *bytes, size_t length)
 {
     struct wf_table *table = NULL;
     error = (struct wf_error){0};
-    if (wf_table_read((struct wf_bytes){bytes, length}, &table, &error) == 0)
+    if (wf_table_read((struct wf_bytes){bytes, length}, NULL, &table, &error) == 0)
         return rows_of(table);
     ck_assert_ptr_null(table);
     (void)snprintf(said, sizeof said, "! %s", error.text);

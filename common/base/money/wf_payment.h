@@ -27,6 +27,11 @@ bool wf_method_can_bounce(enum wf_method method);
 /* "check", or "" if it is not known. */
 const char *wf_method_name(enum wf_method method);
 
+/* People write a check's number with or without "#" or "No.", and a bank adds zeros.  This is the rest of it. */
+const char *wf_check_number_bare(const char *number);
+/* False if either has no number. */
+bool wf_is_same_check_number(const char *one, const char *other);
+
 enum { WF_REFUNDS_MAX = 8 };
 /* A payment's refunds in the order of their entry, stored as these bytes.  A negative one came back.  The payment keeps
  * their sum as well, which also covers those that an earlier release stored and those that found no room. */

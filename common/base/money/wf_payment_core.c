@@ -7,6 +7,8 @@
 #include "wf_card.h"
 #include "wf_format_text.h"
 
+#include <string.h>
+
 #include "wf_payment_texts.def"
 
 static int64_t clamp_to(int64_t number, int64_t max)
@@ -176,4 +178,27 @@ struct wf_cash_lines wf_cash_lines_of(const struct wf_payment *payment)
         add_line(&lines, (struct wf_cash_line){WF_CASH_RETURNED, payment->returned_on,
                                                refunded - amount, -aside});
     return lines;
+}
+
+static char folded(char c)
+{
+    return c >= 'A' && c <= 'Z' ? (char)(c - 'A' + 'a') : c;
+}
+
+const char *wf_check_number_bare(const char *number)
+{
+    if (folded(number[0]) == 'n' && folded(number[1]) == 'o' && number[2] &&
+        strchr(". ", number[2]))
+        number += strlen("No.");
+    return number + strspn(number, "#0 ");
+}
+
+bool wf_is_same_check_number(const char *one, const char *other)
+{
+    if (!one[0] || !other[0])
+        return false;
+    one = wf_check_number_bare(one);
+    for (other = wf_check_number_bare(other); *one && folded(*one) == folded(*other); other++)
+        one++;
+    return !*one && !*other;
 }

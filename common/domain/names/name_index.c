@@ -5,6 +5,7 @@
 #include "name_words.h"
 
 #include "hash/wf_fnv.h"
+#include "wf_name_letters.h"
 
 #include <glib.h>
 #include <string.h>
@@ -221,7 +222,8 @@ static struct choice choice_of(const struct wf_names *names, const struct name_t
     return choice;
 }
 
-static void narrow(uint64_t *candidates, size_t blocks, const struct choice *choice)
+/* A new set with a bit for each ID that the postings list. */
+static uint64_t *listed_in(const struct choice *choice, size_t blocks)
 {
     uint64_t *listed = g_malloc0_n(blocks, sizeof *listed);
     for (const GSList *link = choice->postings; link; link = link->next) {
@@ -229,9 +231,14 @@ static void narrow(uint64_t *candidates, size_t blocks, const struct choice *cho
         for (uint32_t i = 0; i < postings->count; i++)
             listed[postings->ids[i] / 64] |= UINT64_C(1) << postings->ids[i] % 64;
     }
+    return listed;
+}
+
+static void narrow(uint64_t *candidates, size_t blocks, const struct choice *choice)
+{
+    g_autofree uint64_t *listed = listed_in(choice, blocks);
     for (size_t i = 0; i < blocks; i++)
         candidates[i] &= listed[i];
-    g_free(listed);
 }
 
 /* A bit for each ID worth judging.  A word far more common than the rarest is left to the matcher. */
@@ -259,27 +266,92 @@ static uint64_t *candidates_of(const struct wf_names *names, const struct name_s
     return candidates;
 }
 
+/* A bit for each ID that two words of the search lead to. */
+static uint64_t *listed_twice(const struct wf_names *names, const struct name_search *search,
+                              size_t blocks)
+{
+    g_autofree uint64_t *once = g_new0(uint64_t, blocks);
+    uint64_t *twice = g_new0(uint64_t, blocks);
+    for (unsigned i = 0; i < search->words->count; i++) {
+        struct name_term term = search->terms[i];
+        term.may_be_mistyped = false;
+        struct choice choice = choice_of(names, &term);
+        g_autofree uint64_t *listed = listed_in(&choice, blocks);
+        for (size_t block = 0; block < blocks; block++) {
+            twice[block] |= once[block] & listed[block];
+            once[block] |= listed[block];
+        }
+        g_slist_free(choice.postings);
+    }
+    return twice;
+}
+
+/* A search may look at the index several times, and reports each name once. */
+struct searching {
+    const struct wf_names *names;
+    wf_names_found *found;
+    void *context;
+    size_t blocks, judged;
+    uint64_t *reported;
+};
+enum look { AS_TYPED, SHORTENED, COVERED };
+
+static void look(struct searching *searching, const char *text, enum look how)
+{
+    struct name_search typed;
+    name_search_read(&typed, text);
+    g_autofree struct name_words *words = typed.words;
+    if (how == COVERED && words->count < 3)
+        return;
+    g_autofree uint64_t *candidates = (how == COVERED ? listed_twice : candidates_of)(
+        searching->names, &typed, searching->blocks);
+    for (size_t block = 0; block < searching->blocks; block++) {
+        for (uint64_t bits = candidates[block] & ~searching->reported[block]; bits;
+             bits &= bits - 1) {
+            size_t bit = (size_t)__builtin_ctzll(bits);
+            const struct slot *slot = &searching->names->slots[block * 64 + bit];
+            if (!slot->words)
+                continue;
+            searching->judged++;
+            enum wf_name_match match = how != COVERED ? name_search_match(&typed, slot->words)
+                                       : name_search_covers(&typed, slot->words) ? WF_NAME_NEAR
+                                                                                 : WF_NAME_OTHER;
+            if (match == WF_NAME_OTHER)
+                continue;
+            searching->reported[block] |= UINT64_C(1) << bit;
+            searching->found(searching->context, slot->owner,
+                             how == AS_TYPED ? match : WF_NAME_NEAR);
+        }
+    }
+}
+
+static size_t search_index(const struct wf_names *names, const char *search, bool is_loose,
+                           wf_names_found *found, void *context)
+{
+    size_t blocks = names->count / 64 + 1;
+    g_autofree uint64_t *reported = g_new0(uint64_t, blocks);
+    struct searching searching = {names, found, context, blocks, .reported = reported};
+    char bare[WF_NAME_READ_MAX];
+    if (names->count == 0)
+        return 0;
+    look(&searching, search, AS_TYPED);
+    if (is_loose) {
+        wf_name_bare(wf_name_after_titles(search), bare, sizeof bare);
+        if (bare[0] && strcmp(bare, search) != 0)
+            look(&searching, bare, SHORTENED);
+        look(&searching, search, COVERED);
+    }
+    return searching.judged;
+}
+
 size_t wf_names_search(const struct wf_names *names, const char *search, wf_names_found *found,
                        void *context)
 {
-    struct name_search typed;
-    size_t blocks = names->count / 64 + 1, judged = 0;
-    if (names->count == 0)
-        return 0;
-    name_search_read(&typed, search);
-    uint64_t *candidates = candidates_of(names, &typed, blocks);
-    for (size_t block = 0; block < blocks; block++) {
-        for (uint64_t bits = candidates[block]; bits; bits &= bits - 1) {
-            const struct slot *slot = &names->slots[block * 64 + (size_t)__builtin_ctzll(bits)];
-            if (!slot->words)
-                continue;
-            enum wf_name_match match = name_search_match(&typed, slot->words);
-            judged++;
-            if (match != WF_NAME_OTHER)
-                found(context, slot->owner, match);
-        }
-    }
-    g_free(candidates);
-    g_free(typed.words);
-    return judged;
+    return search_index(names, search, false, found, context);
+}
+
+size_t wf_names_find(const struct wf_names *names, const char *search, wf_names_found *found,
+                     void *context)
+{
+    return search_index(names, search, true, found, context);
 }

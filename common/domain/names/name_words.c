@@ -96,12 +96,13 @@ struct name_words *name_words_read(const char *name)
     char *folded = g_strstrip(wf_name_folded(name));
     GString *letters = g_string_new(NULL);
     uint32_t starts[NAME_WORDS_MAX + 1] = {0};
-    unsigned count = 0;
+    unsigned count = 0, before_comma = 0;
     bool in_word = false;
     for (const char *at = folded; *at; at = g_utf8_next_char(at)) {
         gunichar c = g_utf8_get_char(at);
         bool may_start = !in_word && count < NAME_WORDS_MAX;
         in_word = is_letter(c);
+        before_comma = c == ',' && !before_comma ? count : before_comma;
         if (!in_word)
             continue;
         count += may_start;
@@ -111,6 +112,7 @@ struct name_words *name_words_read(const char *name)
     size_t folded_size = strlen(folded) + 1;
     struct name_words *words = g_malloc0(sizeof *words + letters->len + 1 + folded_size);
     words->count = count;
+    words->before_comma = before_comma ? before_comma : count;
     memcpy(words->starts, starts, sizeof starts);
     memcpy(words->letters, letters->str, letters->len);
     words->folded = memcpy(words->letters + letters->len + 1, folded, folded_size);
@@ -167,6 +169,16 @@ char *wf_name_last_first(const char *name)
 
 static const char titles_before[] =
     "dr dra doctor mr mrs ms miss mx prof professor rev sr sra srta lic";
+
+const char *wf_name_after_titles(const char *name)
+{
+    size_t length = strcspn(name, ". ");
+    const char *rest = name + length + strspn(name + length, ". ");
+    g_autofree char *first = g_ascii_strdown(name, (gssize)length);
+    return *rest && is_among((struct name_span){first, length}, titles_before)
+               ? wf_name_after_titles(rest)
+               : name;
+}
 
 /* Returns a new array of the words in one comma-separated part of a name, without initials, titles, and
  * credentials. A credential counts as a name only as the first word of the first part (`begins_name`). */
@@ -382,6 +394,45 @@ enum wf_name_match name_search_match(const struct name_search *search,
         has_typo = true;
     }
     return missing ? WF_NAME_NEAR : WF_NAME_MATCHES;
+}
+
+static bool is_nicknamed(const struct name_search *search, struct name_span word)
+{
+    const struct name_term *term = search->terms;
+    for (; term < search->terms + search->words->count; term++) {
+        for (unsigned i = 0; i < term->nickname_count; i++) {
+            if (equal(term->nicknames[i], word))
+                return true;
+        }
+    }
+    return false;
+}
+
+bool name_search_covers(const struct name_search *search, const struct name_words *name)
+{
+    struct pairing pairing = {.name = search->words};
+    /* After one word, a comma is that of "Ruiz, Ana". */
+    unsigned count = name->before_comma > 1 ? name->before_comma : name->count, paired = 0;
+    for (unsigned i = 0; i < count; i++) {
+        struct name_span word = name_run(name, i, i);
+        if (word.length == 1 || is_among(word, titles) || is_among(word, titles_before) ||
+            is_among(word, endorsements))
+            continue;
+        if (take_equal(&pairing, word) || is_nicknamed(search, word))
+            paired += !(name->particles >> i & 1) || i == 0;
+        else if (!(name->particles >> i & 1))
+            return false;
+    }
+    return paired >= 2;
+}
+
+bool wf_name_has_last_name(const char *name, const char *search)
+{
+    g_autofree struct name_words *typed = name_words_read(wf_name_after_titles(search)),
+                                 *words = name_words_read(wf_name_after_titles(name));
+    struct pairing pairing = {.name = words, .taken = 1}; /* not the first name */
+    return typed->count && take_equal(&pairing, name_run(typed, 0, typed->count - 1)) &&
+           pairing.taken >> words->before_comma == 0;
 }
 
 enum wf_name_match wf_name_compare(const char *search, const char *name)

@@ -19,7 +19,7 @@ struct name_span {
 /* One allocation; release it with g_free(). */
 struct name_words {
     const char *folded; /* "sean o'sullivan" */
-    unsigned count;
+    unsigned count, before_comma;
     uint32_t particles;                  /* a bit for each word */
     uint32_t starts[NAME_WORDS_MAX + 1]; /* in letters: 0, 4, 5, 13 */
     char letters[];                      /* "seanosullivan" */
@@ -46,5 +46,7 @@ struct name_search {
 void name_search_read(struct name_search *search, const char *text);
 enum wf_name_match name_search_match(const struct name_search *search,
                                      const struct name_words *name);
+/* Whether the search has all words of the name, which are at least two, whatever else it has. */
+bool name_search_covers(const struct name_search *search, const struct name_words *name);
 
 #endif

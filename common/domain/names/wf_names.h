@@ -22,6 +22,11 @@ bool wf_names_are_alike(const char *one, const char *other);
 /* The same words in the same order, and at least one. */
 bool wf_names_are_same(const char *one, const char *other);
 
+/* The rest of "Rev. Dr. Ana Ruiz" from "Ana" on. */
+const char *wf_name_after_titles(const char *name);
+/* Whether the search is only a last name, perhaps with a title, and the name has it. */
+bool wf_name_has_last_name(const char *name, const char *search);
+
 /* Keys for strcmp; release them with free().  Invalid UTF-8 counts as "". */
 char *wf_name_folded(const char *name);
 /* A name is one text, so its last name is a guess: the last word before any comma, with its particles
@@ -54,5 +59,10 @@ typedef void wf_names_found(void *context, void *owner, enum wf_name_match match
  * were read. */
 size_t wf_names_search(const struct wf_names *names, const char *search, wf_names_found *found,
                        void *context);
+/* For someone who looks a person up, and never to decide who is who.  A name is also near if the search has more than
+ * it: a title, letters, a middle name, or a second last name. */
+size_t wf_names_find(const struct wf_names *names, const char *search, wf_names_found *found,
+                     void *context);
+typedef typeof(wf_names_search) wf_names_search_f;
 
 #endif

@@ -217,8 +217,8 @@ bool import_month_read(const char *text, wf_date *first)
     return read_months(text, first) == 1;
 }
 
-/* Reads a date of three numbers.  A first number of four digits is the year, and dots as in "8.3.2021" put the day
- * first.  For IMPORT_DAY_EITHER, *day is the month-first reading and *other the day-first one. */
+/* Reads a date of three numbers.  A first number of four digits is the year.
+ * For IMPORT_DAY_EITHER, *day is the month-first reading and *other the day-first one. */
 static enum import_day read_numbers(const struct parts *parts, int dates, wf_date *day,
                                     wf_date *other)
 {
@@ -227,7 +227,7 @@ static enum import_day read_numbers(const struct parts *parts, int dates, wf_dat
         return make_date(n[0], n[1], n[2], day) ? IMPORT_DAY_GOOD : IMPORT_DAY_WRONG;
     bool month_first = make_date(n[2], n[0], n[1], day);
     bool day_first = make_date(n[2], n[1], n[0], other);
-    if (parts->between == '.' || dates == IMPORT_DAY_FIRST) {
+    if (dates == IMPORT_DAY_FIRST) {
         *day = *other;
         return day_first ? IMPORT_DAY_GOOD : IMPORT_DAY_WRONG;
     }
@@ -287,7 +287,7 @@ static int pieces_of(const struct parts *parts)
 /* The day and month of "March 8", "3/8", or "8.3.".  A day alone has month 0. */
 static bool read_start(const struct parts *start, int dates, long *month, long *day)
 {
-    bool is_day_first = start->between == '.' || dates == IMPORT_DAY_FIRST;
+    bool is_day_first = dates == IMPORT_DAY_FIRST;
     if (start->count == 0 || start->digits[0] > 2 || (start->count == 2 && start->digits[1] > 2))
         return false;
     *month = start->count == 2 ? start->numbers[is_day_first] : start->month;
@@ -316,8 +316,8 @@ static bool read_ends(const char *from, const char *until, int dates, struct imp
                make_date(end.numbers[1], month, end.numbers[0], &range->last);
     struct wf_civil last = wf_date_to_civil(range->last);
     if (!month) /* "8-11 March 2021", "8-11/3/2021" */
-        return (end.month || end.between == '.' ||
-                (end.between == '/' && end.digits[0] <= 2 && dates == IMPORT_DAY_FIRST)) &&
+        return (end.month ||
+                (end.between != '-' && end.digits[0] <= 2 && dates == IMPORT_DAY_FIRST)) &&
                make_date(last.year, last.month, day, &range->first);
     /* "12/30-1/2/2022" begins in the year before. */
     return make_date(last.year - (month > last.month), month, day, &range->first);
@@ -423,8 +423,14 @@ void import_days_survey(struct import_reading *reading)
             seen[import_day_order(import_cell(reading, row, columns[i]))] = true;
     reading->dates = reading->answers->dates;
     if (reading->dates == IMPORT_DATES_UNKNOWN &&
-        seen[IMPORT_MONTH_FIRST] != seen[IMPORT_DAY_FIRST])
+        seen[IMPORT_MONTH_FIRST] != seen[IMPORT_DAY_FIRST]) {
         reading->dates = seen[IMPORT_MONTH_FIRST] ? IMPORT_MONTH_FIRST : IMPORT_DAY_FIRST;
+        /* One mistyped cell would otherwise turn an American list around unnoticed. */
+        if (reading->dates == IMPORT_DAY_FIRST &&
+            !import_assume(reading, 0, order_question.code, order_question.about,
+                           TEXT_READ_DAY_FIRST))
+            reading->dates = IMPORT_DATES_UNKNOWN;
+    }
     if (reading->dates != IMPORT_DATES_UNKNOWN)
         import_remember(reading, &order_question, orders[reading->dates].name, NULL);
     else if (!seen[IMPORT_DAY_FIRST])

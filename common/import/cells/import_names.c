@@ -1,11 +1,10 @@
 /* Reads who a row of an imported list is about: the name, the contact details, and the ID.  import_name_read() joins
  * the name's cells, cuts off an addition such as "(deceased)", and turns "Sample, Blake" around.  The functions named
  * "judge" then ask the coordinator about what is still in doubt.
- *
- * "Letters" are the credentials after a name, such as "MSW, IMH-E".  They stay in the name, but names are compared
- * "bare", without them. */
+ * A name keeps its letters (wf_name_letters.h). */
 #include "import_reading.h"
 
+#include "wf_name_letters.h"
 #include "wf_validate.h"
 
 #include <string.h>
@@ -13,113 +12,10 @@
 #include "import_reading_texts.def"
 #include "import_row_texts.def"
 
-enum { NAME_MAX_READ = 400 }; /* a longer text is no name, and is left as it is */
-
-/* Degrees, licenses, and the endorsement's own marks, in lower case and without signs. */
-static const char known_letters[] =
-    " aa aas ba bs bsc bsn bsw bed ma ms msc msn msw mssw mssa med msed mat mba mdiv mfa mha mpa "
-    "mph mps mft "
-    "edm eds edd phd psyd dsw dnp drph dpt otd md do jd rn aprn np cnm cpnp pmhnp faap lcsw licsw "
-    "lisw lmsw "
-    "llmsw lsw lgsw lbsw lscsw lcswc acsw csw lpc lpcc lcpc lmhc lcmhc lmhp limhp lmft lp llp ncc "
-    "ncsp abpp bcba "
-    "ot otr otrl pt slp ccc cccslp ibclc clc cda ccls rpt rpts ceim imh ecmh imhe ecmhe iecmhe "
-    "fimhe ifa ifs ifrs "
-    "imhs imhm imhmc imhmp imhmrf ecfa ecfs ecfrs ecmhs ecmhm ecmhmc ecmhmp ecmhmrf ers ";
-
-struct word {
-    const char *start;
-    size_t length;
-    unsigned capitals, smalls;
-    char key[16]; /* " phd " */
-};
-
-/* The last word of the first `end` bytes. */
-static struct word last_word(const char *name, size_t end)
-{
-    struct word word = {.key = " "};
-    size_t length = 1;
-    while (end > 0 && strchr(" ,;", name[end - 1]))
-        end--;
-    for (word.start = name + end; word.start > name && !strchr(" ,;", word.start[-1]);)
-        word.start--;
-    word.length = (size_t)(name + end - word.start);
-    for (size_t i = 0; i < word.length; i++) {
-        word.capitals += g_ascii_isupper(word.start[i]);
-        word.smalls += g_ascii_islower(word.start[i]);
-        if (g_ascii_isalpha(word.start[i]) && length + 2 < sizeof word.key)
-            word.key[length++] = g_ascii_tolower(word.start[i]);
-    }
-    word.key[length] = ' ';
-    return word;
-}
-
-static bool is_generation(const struct word *word)
-{
-    return strstr(" jr sr ii iii iv ", word->key) != NULL;
-}
-
-/* "LPC-S" and "MSW/MPH" are known by their first part. */
-static bool is_known(const struct word *word)
-{
-    size_t first = strcspn(word->start, "-/");
-    return strstr(known_letters, word->key) ||
-           (first > 2 && first < word->length &&
-            strstr(known_letters, last_word(word->start, first).key));
-}
-
-/* Whether the word is a credential after the name.  "Ma" is a name and "MA" a degree, unless the whole name is in
- * capitals.  Unknown capitals count only after a comma that follows a whole name, since "Sample, MJ" is a name too.
- * `words`, `smalls` (lower-case letters), and `commas` count what comes before the word. */
-static bool is_letters(const char *name, const struct word *word)
-{
-    unsigned words = 0, smalls = 0, commas = 0;
-    for (const char *at = name; at < word->start; at++) {
-        words += !strchr(" ,;", at[0]) && strchr(" ,;", at[1]);
-        smalls += g_ascii_islower(*at);
-        commas += *at == ',';
-    }
-    unsigned count = word->capitals + word->smalls;
-    const char *before = word->start;
-    while (before > name && before[-1] == ' ')
-        before--;
-    if (words == 0 || is_generation(word))
-        return false;
-    bool has_comma = before > name && strchr(",;", before[-1]);
-    /* A known word of three or more letters needs any two of these: two capitals, two words before it, a comma. */
-    if (is_known(word) && count > 2)
-        return (words > 1 || has_comma) && (word->capitals > 1 || (has_comma && words > 1));
-    if (words < 2 || word->capitals < 2 ||
-        (smalls == 0 && !(is_known(word) && commas > 0 && has_comma)))
-        return false;
-    return is_known(word) ||
-           (has_comma && word->capitals > word->smalls && count > 2 && count <= 10);
-}
-
-/* How many bytes the name has without the letters after it. */
-static size_t bare_length(const char *name)
-{
-    size_t end = strlen(name);
-    for (struct word word;
-         end <= NAME_MAX_READ && (word = last_word(name, end), is_letters(name, &word));) {
-        word = last_word(name, (size_t)(word.start - name));
-        end = (size_t)(word.start - name) + word.length;
-    }
-    return end;
-}
-
-void import_name_bare(const char *name, char *bare, size_t size)
-{
-    const char *end = name;
-    (void)g_utf8_validate_len(name, MIN(bare_length(name), size - 1), &end);
-    memmove(bare, name, (size_t)(end - name));
-    bare[end - name] = '\0';
-}
-
 char *import_name_key(const char *name)
 {
-    char bare[NAME_MAX_READ], plain[NAME_MAX_READ];
-    import_name_bare(name, bare, sizeof bare);
+    char bare[WF_NAME_READ_MAX], plain[WF_NAME_READ_MAX];
+    wf_name_bare(name, bare, sizeof bare);
     import_plain(bare, plain, sizeof plain);
     return g_strdup(plain);
 }
@@ -148,24 +44,25 @@ static size_t break_at(const char *name, const char *at)
     }
     if (*at != '/' || (at > name && (at[-1] == '<' || g_ascii_isdigit(at[-1]))))
         return 0;
-    struct word word = last_word(name, (size_t)(at - name) + strcspn(at, " ,;"));
-    return !is_known(&word);
+    struct wf_name_word word = wf_name_last_word(name, (size_t)(at - name) + strcspn(at, " ,;"));
+    return !wf_name_is_credential(&word);
 }
 
 static bool has_only_letters(const char *text, size_t length)
 {
     g_autofree char *part = g_strndup(text, length);
-    struct word word = last_word(part, length);
+    struct wf_name_word word = wf_name_last_word(part, length);
     bool has_any = word.length > 0;
-    while (word.length && (is_generation(&word) || (is_known(&word) && word.capitals > 1)))
-        word = last_word(part, (size_t)(word.start - part));
+    while (word.length &&
+           (wf_name_is_generation(&word) || (wf_name_is_credential(&word) && word.capitals > 1)))
+        word = wf_name_last_word(part, (size_t)(word.start - part));
     return has_any && !word.length;
 }
 
 /* The first separator that is followed by anything but known credentials, or NULL. */
 static const char *find_break(const char *name)
 {
-    for (const char *at = name; *at && at < name + NAME_MAX_READ; at++) {
+    for (const char *at = name; *at && at < name + WF_NAME_READ_MAX; at++) {
         const char *start = at + break_at(name, at), *end = start;
         if (start == at)
             continue;
@@ -196,7 +93,7 @@ static const char *find_addition(const char *name, enum import_kind kind)
          (g_str_has_prefix(sign, " - ") && g_ascii_islower(sign[3]))))
         return sign;
     /* Otherwise only a warning word, such as "deceased", makes an addition. */
-    if (strlen(name) > NAME_MAX_READ || !import_has_warning_word(name, kind))
+    if (strlen(name) > WF_NAME_READ_MAX || !import_has_warning_word(name, kind))
         return NULL;
     for (const char *at = name + 1; *at; at++) {
         bool is_break =
@@ -213,7 +110,7 @@ static const char *find_addition(const char *name, enum import_kind kind)
 /* "(Annie)" or "(AJ)", but not "(DNC)". */
 static bool is_nickname(const char *note)
 {
-    struct word word = last_word(note, strlen(note));
+    struct wf_name_word word = wf_name_last_word(note, strlen(note));
     return *note == '(' && g_unichar_isupper(g_utf8_get_char(note + 1)) &&
            !strpbrk(note, " 0123456789/*!?:;") && word.capitals <= 2;
 }
@@ -221,12 +118,12 @@ static bool is_nickname(const char *note)
 /* Cuts "(on sabbatical)" out of a name, and returns it as a new text, or NULL.  "Ana (Annie) Sample" keeps hers. */
 static char *cut_note(char *name, enum import_kind kind)
 {
-    char *start = *name && strlen(name) <= NAME_MAX_READ ? strpbrk(name + 1, "([{") : NULL;
+    char *start = *name && strlen(name) <= WF_NAME_READ_MAX ? strpbrk(name + 1, "([{") : NULL;
     for (; start; start = strpbrk(start + 1, "([{")) {
         char *end = start + strcspn(start, ")]}");
         end += *end != '\0';
         g_autofree char *note = g_strndup(start, (size_t)(end - start));
-        if (*end == ' ' && is_nickname(note) && name + bare_length(name) > end &&
+        if (*end == ' ' && is_nickname(note) && name + wf_name_bare_length(name) > end &&
             !import_has_warning_word(note, kind))
             continue;
         memmove(start - (start[-1] == ' '), end, strlen(end) + 1);
@@ -238,11 +135,11 @@ static char *cut_note(char *name, enum import_kind kind)
 /* The comma of "Sample, Blake", but not that of "Blake Sample, Jr." or "Blake Sample, MSW".  NULL if there is none. */
 static const char *find_comma(const char *name)
 {
-    size_t end = bare_length(name);
+    size_t end = wf_name_bare_length(name);
     const char *comma = memchr(name, ',', end);
-    struct word last = last_word(name, end);
-    if (!comma || comma == name || end > NAME_MAX_READ || last.start < comma ||
-        (is_generation(&last) && last.start <= comma + 2))
+    struct wf_name_word last = wf_name_last_word(name, end);
+    if (!comma || comma == name || end > WF_NAME_READ_MAX || last.start < comma ||
+        (wf_name_is_generation(&last) && last.start <= comma + 2))
         return NULL;
     return comma;
 }
@@ -285,10 +182,10 @@ void import_names_survey(struct import_reading *reading)
 static char *reorder_name(const char *name, const char *comma)
 {
     const char *first = comma + 1 + strspn(comma + 1, " ");
-    size_t end = bare_length(name);
-    struct word last = last_word(name, end);
-    if (is_generation(&last)) {
-        last = last_word(name, (size_t)(last.start - name));
+    size_t end = wf_name_bare_length(name);
+    struct wf_name_word last = wf_name_last_word(name, end);
+    if (wf_name_is_generation(&last)) {
+        last = wf_name_last_word(name, (size_t)(last.start - name));
         end = (size_t)(last.start - name) + last.length;
     }
     return g_strdup_printf("%.*s %.*s%s", (int)MAX(name + end - first, 0), first,
@@ -301,14 +198,14 @@ static size_t given_length(const char *first)
 {
     const char *sign = find_break(first);
     size_t end = sign && sign > first && *sign != '/' ? (size_t)(sign - first) : strlen(first);
-    while (end <= NAME_MAX_READ) {
-        struct word word = last_word(first, end),
-                    before = last_word(first, (size_t)(word.start - first));
+    while (end <= WF_NAME_READ_MAX) {
+        struct wf_name_word word = wf_name_last_word(first, end),
+                            before = wf_name_last_word(first, (size_t)(word.start - first));
         const char *gap = before.start + before.length;
         bool has_comma = memchr(gap, ',', (size_t)(word.start - gap)) != NULL;
-        bool are_letters = is_known(&word) && word.capitals > 1 &&
+        bool are_letters = wf_name_is_credential(&word) && word.capitals > 1 &&
                            (has_comma || (word.length > 2 && g_ascii_islower(first[1])));
-        if (before.length == 0 || !(are_letters || is_generation(&word)))
+        if (before.length == 0 || !(are_letters || wf_name_is_generation(&word)))
             break;
         end = (size_t)(gap - first);
     }
@@ -333,7 +230,7 @@ static char *join_name(const struct import_reading *reading, size_t row)
                *last = import_cell(reading, row, IMPORT_LAST);
     if (!*first)
         return g_strdup(*name ? name : *last ? last : import_cell(reading, row, IMPORT_FIRST));
-    size_t given = given_length(first), family = bare_length(last);
+    size_t given = given_length(first), family = wf_name_bare_length(last);
     return g_strdup_printf("%.*s %.*s%s%s", (int)given, first, (int)family, last, first + given,
                            last + family);
 }
@@ -371,7 +268,7 @@ const char *import_name_read(const struct import_reading *reading, struct import
  * check, since in other lists such a name matches no one on record. */
 static bool names_two(const char *name)
 {
-    g_autofree char *bare = g_ascii_strdown(name, (gssize)bare_length(name));
+    g_autofree char *bare = g_ascii_strdown(name, (gssize)wf_name_bare_length(name));
     return strstr(bare, " & ") || strstr(bare, " and ") || strstr(bare, " / ");
 }
 
@@ -390,13 +287,13 @@ static bool names_the_dead(const char *name)
  * first". */
 static bool may_have_note(const char *name)
 {
-    g_autofree char *bare = g_strndup(name, bare_length(name)), *words = import_words(bare);
+    g_autofree char *bare = g_strndup(name, wf_name_bare_length(name)), *words = import_words(bare);
     g_auto(GStrv) each = g_strsplit(bare, " ", 0);
     bool is_capitalized = g_ascii_isupper(bare[0]) && g_ascii_islower(bare[1]), is_odd = false;
     unsigned count = 0, long_ones = 0;
     for (char **one = each; *one; one++) {
-        struct word word = last_word(*one, strlen(*one));
-        if (is_generation(&word) || word.capitals + word.smalls < 2)
+        struct wf_name_word word = wf_name_last_word(*one, strlen(*one));
+        if (wf_name_is_generation(&word) || word.capitals + word.smalls < 2)
             continue;
         count++;
         long_ones += !import_rank(word.key, PARTICLES);
@@ -414,17 +311,18 @@ static bool may_have_note(const char *name)
 static void judge_registry_name(const struct import_reading *reading, struct import_row *row)
 {
     const char *name = row->name;
-    size_t bare = bare_length(name);
-    const char *doubt = names_two(name)                                        ? TEXT_TWO_NAMES
-                        : names_the_dead(name)                                 ? TEXT_NAME_OF_DEAD
-                        : strlen(name) <= NAME_MAX_READ && may_have_note(name) ? TEXT_MORE_THAN_NAME
-                                                                               : NULL;
+    size_t bare = wf_name_bare_length(name);
+    const char *doubt = names_two(name)        ? TEXT_TWO_NAMES
+                        : names_the_dead(name) ? TEXT_NAME_OF_DEAD
+                        : strlen(name) <= WF_NAME_READ_MAX && may_have_note(name)
+                            ? TEXT_MORE_THAN_NAME
+                            : NULL;
     if (doubt)
         (void)import_confirm(reading, row, "name-invalid", name,
                              import_format_text(reading->list, doubt, {"name", name}));
-    for (struct word word = last_word(name, strlen(name)); word.start > name + bare;
-         word = last_word(name, (size_t)(word.start - name))) {
-        if (is_known(&word))
+    for (struct wf_name_word word = wf_name_last_word(name, strlen(name)); word.start > name + bare;
+         word = wf_name_last_word(name, (size_t)(word.start - name))) {
+        if (wf_name_is_credential(&word))
             continue;
         const char *text = import_short(
             reading->list,
@@ -486,7 +384,9 @@ const char *import_filled(const struct import_reading *reading, const struct imp
 /* Of "Jane <jane@one.example>" or "jane@one.example; jd@two.example", the first address. */
 static const char *read_email(const struct import_reading *reading, const struct import_row *row)
 {
-    const char *text = import_filled(reading, row, IMPORT_EMAIL), *sign = strchr(text, '@');
+    g_autofree char *seen = wf_email_read(import_filled(reading, row, IMPORT_EMAIL));
+    const char *text = g_string_chunk_insert_const(reading->list->texts, seen),
+               *sign = strchr(text, '@');
     if (!sign)
         return text;
     const char *start = g_str_has_prefix(text, "mailto:") ? text + strlen("mailto:") : text,

@@ -304,8 +304,10 @@ static bool looks_like(enum import_column column, const char *cell)
 {
     struct import_named named;
     wf_date day = 0, other = 0;
-    if (column == IMPORT_EMAIL)
-        return wf_email_is_valid(cell);
+    if (column == IMPORT_EMAIL) {
+        g_autofree char *address = wf_email_read(cell);
+        return wf_email_is_valid(address);
+    }
     if (column == IMPORT_AMOUNT)
         return g_regex_match_simple("^\\$ ?[0-9,.]+$|^[0-9,]+\\.[0-9][0-9]$", cell, 0, 0);
     import_endorsements_read(cell, &named);

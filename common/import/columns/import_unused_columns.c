@@ -6,6 +6,8 @@
  * are left to import_note_columns.c. */
 #include "import_reading.h"
 
+#include "wf_email.h"
+
 #include <string.h>
 
 #include "import_reading_texts.def"
@@ -323,7 +325,7 @@ bool import_unused_read(const struct import_reading *reading, struct import_row 
         bool is_settled =
             reading->preferred[IMPORT_EMAIL] &&
             !import_answer_for(reading, "column-unclear", about_of(reading, heading, form));
-        if (column->may_have_email && !is_settled && g_ascii_strcasecmp(text, row->email) != 0)
+        if (column->may_have_email && !is_settled && !wf_email_is_same(text, row->email))
             ask_which(reading, row, index, form, IMPORT_EMAIL);
     } else if (form == DAY && column->rival != IMPORT_COLUMN_COUNT) {
         if (day_in(reading, text) !=

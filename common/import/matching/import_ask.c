@@ -13,6 +13,7 @@
 #include "wf_category_names.h"
 #include "wf_locale.h"
 #include "wf_member.h"
+#include "wf_name_letters.h"
 #include "wf_names.h"
 #include "wf_people.h"
 #include "wf_validate.h"
@@ -56,7 +57,7 @@ json_t *import_row_json(const struct import_row *row, const char *id)
 {
     const char *name = if_clean(row->name, WF_NAME_MAX);
     char bare[WF_NAME_MAX + 1];
-    import_name_bare(name, bare, sizeof bare);
+    wf_name_bare(name, bare, sizeof bare);
     return json_pack("{s:s s:s s:s* s:s}", "id", if_clean(id, WF_ID_MAX), "name", name, "bare",
                      strcmp(bare, name) != 0 ? bare : NULL, "email",
                      if_clean(row->email, WF_EMAIL_MAX));
@@ -183,22 +184,13 @@ static bool is_number(const char *id)
     return id[0] && !id[strspn(id, "0123456789")];
 }
 
-static const char *after_title(const char *name)
-{
-    size_t length = strcspn(name, ". ");
-    g_autofree char *first = g_strndup(name, length), *words = import_words(first);
-    return import_rank(words, "dr|prof|professor|rev|mr|mrs|ms|miss|mx")
-               ? name + length + strspn(name + length, ". ")
-               : name;
-}
-
 /* Whether two names differ only by titles such as "Dr.". "Mr. Ben Sample" and "Mrs. Ben Sample" do
  * not count: they may be a couple with one address. */
 static bool differ_by_titles(const char *one, const char *other)
 {
     g_autofree char *both = g_strjoin(" ", one, other, NULL), *words = import_words(both);
     return !(import_has_any(words, "mr") && import_has_any(words, "mrs|ms")) &&
-           wf_names_are_same(after_title(after_title(one)), after_title(after_title(other)));
+           wf_names_are_same(wf_name_after_titles(one), wf_name_after_titles(other));
 }
 
 /* Whether the person has or had the row's name. Names are compared again here, because intake
@@ -206,8 +198,8 @@ static bool differ_by_titles(const char *one, const char *other)
 static bool has_name(const struct import_row *row, const json_t *person)
 {
     char listed[WF_NAME_MAX + 1], on_record[WF_NAME_MAX + 1];
-    import_name_bare(if_clean(row->name, WF_NAME_MAX), listed, sizeof listed);
-    import_name_bare(wf_text_in(person, "name"), on_record, sizeof on_record);
+    wf_name_bare(if_clean(row->name, WF_NAME_MAX), listed, sizeof listed);
+    wf_name_bare(wf_text_in(person, "name"), on_record, sizeof on_record);
     return wf_names_are_same(listed, on_record) || wf_flag_in(person, "hadName") ||
            (wf_flag_in(person, "hasEmail") && differ_by_titles(listed, on_record));
 }
@@ -277,7 +269,7 @@ const char *import_ask_supervisor(const struct import_source *source, const char
 {
     g_autofree char *search = g_utf8_make_valid(typed, (gssize)strnlen(typed, WF_EMAIL_MAX));
     g_autofree char *whole = g_strdup(g_strstrip(search));
-    import_name_bare(whole, search, strlen(search) + 1);
+    wf_name_bare(whole, search, strlen(search) + 1);
     const json_t *found = source->ask(source->context, WF_MESSAGE_PEOPLE_READ, "provider",
                                       json_pack("{s:s s:s}", "find", search, "whole", whole));
     int64_t count = wf_number_in(found, "count");
@@ -687,7 +679,7 @@ static void note_shared(const struct import_answers *answers, struct import_list
     if (row->is_on_record || row->whose.replaces.import)
         import_share(list, row,
                      row->is_on_record ? IMPORT_SHARES_ENDORSEMENT : row->whose.replaces.import);
-    if (row->email[0] && row->whose.email && g_ascii_strcasecmp(row->email, row->whose.email) == 0)
+    if (row->email[0] && row->whose.email && wf_email_is_same(row->email, row->whose.email))
         import_share(list, row, IMPORT_SHARES_EMAIL);
 }
 
@@ -764,8 +756,8 @@ void import_add_notes(struct import_list *list)
 bool import_is_named(const char *name, const json_t *person)
 {
     char listed[WF_NAME_MAX + 1], on_record[WF_NAME_MAX + 1];
-    import_name_bare(name, listed, sizeof listed);
-    import_name_bare(wf_text_in(person, "name"), on_record, sizeof on_record);
+    wf_name_bare(name, listed, sizeof listed);
+    wf_name_bare(wf_text_in(person, "name"), on_record, sizeof on_record);
     return wf_flag_in(person, "hasEmail") || wf_flag_in(person, "hadName") ||
            (listed[0] && wf_names_are_same(listed, on_record));
 }

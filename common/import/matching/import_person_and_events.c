@@ -70,7 +70,7 @@ const char *import_row_person(struct import_list *list, const struct import_row 
 
 static bool has_other_address(const struct import_row *row, const char *email)
 {
-    return wf_email_is_valid(row->email) && g_ascii_strcasecmp(row->email, email) != 0;
+    return wf_email_is_valid(row->email) && !wf_email_is_same(row->email, email);
 }
 
 const char *import_row_record(struct import_list *list, const struct import_row *row)

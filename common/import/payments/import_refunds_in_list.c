@@ -7,6 +7,9 @@
  * certain, and is otherwise a question for the coordinator. */
 #include "import_reading.h"
 
+#include "wf_email.h"
+#include "wf_payment.h"
+
 #include <string.h>
 
 #include "import_reading_texts.def"
@@ -76,10 +79,9 @@ static void add_key(GPtrArray *keys, const char *sort, char *text)
     g_free(text);
 }
 
-/* A bank writes check 300 as 0300. */
 static void add_reference(GPtrArray *keys, const char *text)
 {
-    add_key(keys, "reference", import_words(text + strspn(text, "0")));
+    add_key(keys, "reference", import_words(wf_check_number_bare(text)));
 }
 
 static GPtrArray *keys_of_person(const struct import_row *row)
@@ -87,7 +89,7 @@ static GPtrArray *keys_of_person(const struct import_row *row)
     GPtrArray *keys = g_ptr_array_new_with_free_func(g_free);
     add_key(keys, "name", import_name_key(row->name));
     add_key(keys, "name", import_name_key(row->meant_for ? row->meant_for : ""));
-    add_key(keys, "email", g_ascii_strdown(row->email, -1));
+    add_key(keys, "email", wf_email_key(row->email));
     add_key(keys, "id", g_ascii_strdown(row->given_id, -1));
     return keys;
 }
@@ -256,16 +258,15 @@ static void judge_row(const struct import_reading *reading, GHashTable *index,
         if (alike)
             g_ptr_array_extend(theirs, alike, NULL, NULL);
     }
-    g_autofree char *email = g_ascii_strdown(back->email, -1),
+    g_autofree char *email = wf_email_key(back->email),
                     *address = g_strconcat("email ", email, NULL);
     bool has_payer = g_hash_table_contains(index, address);
     for (guint i = 0; i < theirs->len; i++) {
         struct import_row *paid = theirs->pdata[i];
         /* Two kinds of payment are spared: a namesake's, if another payment has the return's email address, and a
          * later one that replaces what was returned. */
-        bool is_namesake = has_payer && *paid->email &&
-                           g_ascii_strcasecmp(paid->email, email) != 0 && !paid->meant_for &&
-                           !back->meant_for &&
+        bool is_namesake = has_payer && *paid->email && !wf_email_is_same(paid->email, email) &&
+                           !paid->meant_for && !back->meant_for &&
                            (!*paid->given_id || strcmp(paid->given_id, back->given_id) != 0);
         bool is_replacement = *paid->title && *back->title && back->on && paid->on > back->on;
         if (!is_replacement && !is_namesake)

@@ -8,6 +8,7 @@
 #include "import_reading.h"
 
 #include "wf_bulk.h"
+#include "wf_email.h"
 #include "wf_names.h"
 #include "wf_people.h"
 
@@ -286,7 +287,7 @@ static struct person *sort_line(const struct row_sorter *sorter, struct import_r
     if (is_left_out(&line))
         return NULL;
     g_autofree char *name = line.name = import_name_key(rows->name),
-                    *email = g_ascii_strdown(rows->email, -1);
+                    *email = wf_email_key(rows->email);
     const char *mark = rows->given_id[0] || email[0] ? "" : mark_of(sorter, &line);
     g_autofree char *by_id = g_strconcat(name, "\nid ", rows->given_id, NULL),
                     *by_email = g_strconcat(name, "\nemail ", email, NULL),
@@ -314,7 +315,7 @@ static struct person *sort_line(const struct row_sorter *sorter, struct import_r
  * address, so all rows of a person must say the same. */
 static void unite(struct import_list *list, struct import_row *row, const struct person *person)
 {
-    if (!person->id[0] && row->email[0] && g_ascii_strcasecmp(row->email, person->email) != 0) {
+    if (!person->id[0] && row->email[0] && !wf_email_is_same(row->email, person->email)) {
         row->whose.hint = import_format_text(list, TEXT_ADDRESS_NOT_TAKEN, {"email", row->email});
         import_add_note(list, row, row->whose.hint);
     }
@@ -416,7 +417,7 @@ void import_note_same_records(struct import_list *list)
         if (!first || first->number == row->number)
             continue;
         row->whose.new_with = first->number;
-        if (!first->email[0] || g_ascii_strcasecmp(row->email, first->email) == 0)
+        if (!first->email[0] || wf_email_is_same(row->email, first->email))
             continue;
         import_add_note(list, row,
                         import_format_text(list, TEXT_ADDRESS_NOT_TAKEN, {"email", row->email}));
@@ -510,6 +511,7 @@ bool import_compare_namesakes(const struct import_source *source, const struct i
 
 static char *first_name(const char *name)
 {
+    name = wf_name_after_titles(name);
     g_autofree char *first = g_utf8_make_valid(name, (gssize)MIN(strcspn(name, " "), WF_NAME_MAX));
     return wf_name_folded(first);
 }

@@ -6,7 +6,7 @@
  *
  *     static void give_time(struct page *page)
  *     {
- *         wf_date until = page_date_field(page, "until");
+ *         wf_date until = page_date_field(page, "until", page_days(page, PAGE_COMING));
  *         if (page_act(page, &(struct page_call){.message = ..., .to = ..., .data = json_pack(...)})->is_ok)
  *             page_done(page, "/applications", TEXT_TIME_GIVEN);
  *         else
@@ -42,6 +42,7 @@ struct page_run {
     struct wf_http_response response; /* status 0: none yet */
     GPtrArray *texts;
     json_t *kept, *problems;
+    json_t *boxes; /* of page_ask_sure(), each a "field" and its "html" */
     bool awaits_answer, awaits_act;
 };
 
@@ -166,9 +167,35 @@ const char *page_header(const struct page *page, const char *name);
 /* A line of the summary on top, linked to the element whose id is `field` (may be NULL). */
 void page_problem(struct page *page, const char *field, const char *sentence);
 bool page_has_problems(const struct page *page);
-/* These note a problem if the field is empty, longer than `max` bytes, or no date (then WF_NO_DATE). */
+/* Notes a problem if the field is empty, or longer than `max` bytes. */
 const char *page_required(struct page *page, const char *name, size_t max, const char *if_empty);
-wf_date page_date_field(struct page *page, const char *name);
+
+/* A problem until the form comes back with the box checked that {{&error_X}} then shows.  The yes holds only for
+ * `about`, such as the day that was typed. */
+void page_ask_sure(struct page *page, const char *field, const char *about, const char *question,
+                   const char *yes);
+
+/* ---- dates (page_dates.c) ---- */
+
+/* The days that a field plausibly has.  A mistyped year is the likeliest reason for any other. */
+struct page_days {
+    wf_date first, last;
+    const char *if_early; /* why `first` is the first, as a sentence; may be NULL */
+};
+enum page_period {
+    PAGE_ANY_DAY, /* nothing is saved, or the form has a stricter rule */
+    PAGE_RECENT,  /* what has just happened, such as a payment or a signature */
+    PAGE_CYCLE,   /* hours for a renewal */
+    PAGE_CAREER,  /* a degree, a job, or an endorsement */
+    PAGE_TERM,    /* the last day of one of those, which may be still to come */
+    PAGE_COMING,  /* a deadline, a sitting, or the last day of a leave */
+    PAGE_MEMBERSHIP
+};
+struct page_days page_days(const struct page *page, enum page_period period);
+/* Asks whether a day outside `days` is right. */
+void page_check_day(struct page *page, const char *field, wf_date day, struct page_days days);
+/* Reads and checks a day.  WF_NO_DATE, with a problem, if the field has none. */
+wf_date page_date_field(struct page *page, const char *name, struct page_days days);
 
 struct page_file {
     const char *name;

@@ -27,11 +27,12 @@ static const char *problem_of(struct page *page, const char *field)
 
 const char *page_error_of(struct page *page, const char *field)
 {
-    const char *problem = problem_of(page, field);
+    const char *problem = problem_of(page, field),
+               *box = wf_text_in(wf_array_find(page_base(page)->run.boxes, "field", field), "html");
     if (!problem)
-        return "";
-    return page_format(page, "<p class=\"error\" id=\"%s-error\">%s</p>", page_escape(page, field),
-                       page_escape(page, problem));
+        return page_format(page, "%s", box);
+    return page_format(page, "<p class=\"error\" id=\"%s-error\">%s</p>%s",
+                       page_escape(page, field), page_escape(page, problem), box);
 }
 
 const char *page_invalid_of(struct page *page, const char *field)

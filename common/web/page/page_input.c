@@ -5,6 +5,7 @@
 #include "page_site.h"
 
 #include "http_multipart.h"
+#include "wf_email.h"
 #include "wf_json.h"
 #include "wf_json_array.h"
 #include "wf_language.h"
@@ -50,10 +51,21 @@ static char *tidy(struct wf_bytes typed, bool trims)
     return trims ? g_strstrip(tidied) : tidied;
 }
 
+/* Returns a field's text, which the caller frees.  Its name tells an email address, so no form can forget to read it
+ * as one. */
+static char *read_value(const char *name, struct wf_bytes typed, bool trims)
+{
+    if (!strcasestr(name, "email") && strcmp(name, "reply_to") != 0)
+        return tidy(typed, trims);
+    g_autofree char *text = g_strndup(typed.length ? (const char *)typed.data : "", typed.length),
+                    *address = wf_email_read(text);
+    return tidy(wf_bytes_of(address), trims);
+}
+
 static void add_value(json_t *fields, struct wf_bytes typed_name, struct wf_bytes typed_value,
                       bool trims)
 {
-    g_autofree char *name = tidy(typed_name, true), *value = tidy(typed_value, trims);
+    g_autofree char *name = tidy(typed_name, true), *value = read_value(name, typed_value, trims);
     if (!json_object_get(fields, name))
         wf_put(fields, name, json_array());
     wf_append(json_object_get(fields, name), json_string(value));
@@ -309,11 +321,18 @@ const char *page_required(struct page *page, const char *name, size_t max, const
     return value;
 }
 
-wf_date page_date_field(struct page *page, const char *name)
+void page_ask_sure(struct page *page, const char *field, const char *about, const char *question,
+                   const char *yes)
 {
-    wf_date date = WF_NO_DATE;
-    if (wf_date_parse(page_field(page, name), &date))
-        return date;
-    page_problem(page, name, TEXT_NO_DATE);
-    return WF_NO_DATE;
+    const char *name = page_format(page, "sure-%s", field);
+    bool is_sure = strcmp(page_field(page, name), about) == 0;
+    if (!is_sure)
+        page_problem(page, field, question);
+    const char *html =
+        page_format(page,
+                    "<div class=\"checks\"><label class=\"box\"><input type=\"checkbox\" "
+                    "name=\"%s\" value=\"%s\"%s> <span>%s</span></label></div>",
+                    page_escape(page, name), page_escape(page, about), is_sure ? " checked" : "",
+                    page_escape(page, yes));
+    wf_append(page_base(page)->run.boxes, json_pack("{s:s s:s}", "field", field, "html", html));
 }

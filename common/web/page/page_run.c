@@ -99,6 +99,7 @@ static void begin_run(struct page *page)
     web->run =
         (struct page_run){.texts = g_ptr_array_new_with_free_func(page_wipe), .kept = json_array()};
     web->run.problems = page_keep(page, json_array());
+    web->run.boxes = page_keep(page, json_array());
     if (web->site->style->begin_run)
         web->site->style->begin_run(page);
 }

@@ -347,7 +347,7 @@ static int choose_address(struct courier *courier, const struct effect_mail *mai
     int result =
         open_argument(courier, mail, "sealed-address", "email", &former, &(struct wf_error){0});
     const char *address = wf_buffer_string(&former);
-    (void)g_strlcpy(to->email, g_ascii_strcasecmp(address, to->email) == 0 ? "" : address,
+    (void)g_strlcpy(to->email, wf_email_is_same(address, to->email) ? "" : address,
                     sizeof to->email);
     wf_buffer_fini(&former);
     return result;
@@ -374,7 +374,8 @@ static bool send_one(struct mail_sender *sender, struct job *job, const struct w
     if (!to->email[0])
         return end_early(job, ATTEMPT(NO_ADDRESS),
                          to->is_in_doubt ? "person in doubt" : "no address");
-    if (!wf_email_for_smtp(to->email, address))
+    g_autofree char *seen = wf_email_read(to->email);
+    if (!wf_email_for_smtp(seen, address))
         return end_early(job, ATTEMPT(REJECTED), "address refused");
     const char *setting = missing_setting_report(courier->worker, &job->effect.mail);
     if (setting) {

@@ -18,6 +18,7 @@
 #include "wf_language.h"
 #include "wf_link.h"
 #include "wf_locale.h"
+#include "wf_payment.h"
 #include "wf_people.h"
 #include "wf_renew_link.h"
 #include "wf_restored.h"
@@ -113,6 +114,8 @@ static void write_sign_in_link(const struct courier *courier, const struct mail_
     g_autofree char *key = wf_sign_in_key(secret, mail->association, &sign_in);
     explicit_bzero(secret, sizeof secret);
     wf_buffer_format(out, "%s/my/%s/enter?key=%s", courier->public_url, mail->association, key);
+    if (!sign_in.move[0] && !wf_is_watcher(mail->link_application))
+        wf_buffer_format(out, "&category=%s", mail->link_application);
     if (g_str_has_prefix(letter->look->locale, "es"))
         wf_buffer_text(out, "&lang=es");
 }
@@ -557,7 +560,7 @@ static void write_returned_check(const struct mail_letter *letter, struct wf_buf
     if (letter->check_number && letter->check_number[0]) {
         wf_buffer_text(out, " ");
         wf_format_text(out, wf_in(locale, TEXT_CHECK_NUMBER),
-                       {"number", letter->check_number + strspn(letter->check_number, "# ")});
+                       {"number", wf_check_number_bare(letter->check_number)});
     }
     if (letter->check_writer && letter->check_writer[0]) {
         wf_buffer_text(out, " ");

@@ -26,19 +26,28 @@
 struct member {
     uint8_t link_key[32];
     char id[STAFF_ACCOUNT_LENGTH + 1];
-    const char *address, *about;
+    const char *email, *address, *about;
 };
 
-static int find_member(struct ctl *ctl, const char *email, struct member *member,
+static int find_member(struct ctl *ctl, const char *typed, struct member *member,
                        struct wf_error *error)
 {
+    g_autofree char *email = wf_email_read(typed);
     if (ctl_installation_read(ctl, error) ||
         ctl_signing_key(ctl, "staff-link-key", member->link_key, error))
         return -1;
+    if (!wf_email_is_valid(email))
+        return wf_fail(error, WF_INVALID, "%s", TEXT_STAFF_BAD_EMAIL);
     wf_account_id(member->link_key, email, member->id);
+    const json_t *account =
+        ctl_view(ctl, WF_MESSAGE_ACCOUNT_ASKED, ctl_address(WF_INTAKE, "account", member->id),
+                 STAFF_OPS, 0, json_pack("{s:s}", "email", email), error);
+    if (wf_text_in(account, "storedAs")[0])
+        (void)g_strlcpy(member->id, wf_text_in(account, "storedAs"), sizeof member->id);
+    member->email = ctl_format("%s", email);
     member->address = ctl_address(WF_INTAKE, "account", member->id);
     member->about = ctl_format("account/%s", member->id);
-    return wf_email_is_valid(email) ? 0 : wf_fail(error, WF_INVALID, "%s", TEXT_STAFF_BAD_EMAIL);
+    return account ? 0 : -1;
 }
 
 struct team_request {
@@ -261,9 +270,9 @@ int ctl_staff_add(struct ctl *ctl, struct wf_error *error)
     act.is_quiet = ctl_flag(ctl, "--no-email");
     if (!act.role)
         return ctl_refuse(CTL_USAGE, TEXT_STAFF_BAD_ROLE);
-    act.email = ctl->words[0];
-    if (find_member(ctl, act.email, &member, error))
+    if (find_member(ctl, ctl->words[0], &member, error))
         return -1;
+    act.email = member.email;
     if (!act.person[0] && act.role != STAFF_OPERATIONS)
         act.person = ask_for_record(ctl, act.email);
     if (act.person[0] && !wf_id_is_valid(act.person))

@@ -406,13 +406,18 @@ bool apply_read_sheet(struct visit *visit)
         return true;
     struct page_file file = page_upload(page, "file");
     const char *text = page_field(page, "text");
-    bool is_pasted = !file.bytes.length && json_object_get(page->web.fields, "text");
+    bool has_text = text[strspn(text, " \t\n")],
+         is_pasted =
+             !file.bytes.length && (has_text || (json_object_get(page->web.fields, "text") &&
+                                                 strcmp(page_field(page, "reads"), "file") != 0));
     struct wf_bytes sent = is_pasted ? wf_bytes_of(text) : file.bytes;
     /* A spreadsheet copies with tabs, and its cells may well have more commas than that. */
     struct sheet sheet = {.visit = visit,
                           .field = is_pasted ? "text" : "file",
                           .has_tabs = is_pasted && strchr(text, '\t')};
-    if (is_pasted ? !text[strspn(text, " \t\n")] : !sent.length)
+    if (has_text && !is_pasted)
+        page_problem(page, "file", TEXT_FILE_AND_ROWS);
+    else if (is_pasted ? !has_text : !sent.length)
         page_problem(page, sheet.field, is_pasted ? TEXT_PASTE_EMPTY : TEXT_NO_SHEET);
     else if (sent.length > (is_pasted ? CELLS_MAX : FILE_MAX))
         page_problem(page, sheet.field, is_pasted ? TEXT_PASTE_LONG : TEXT_SHEET_LARGE);

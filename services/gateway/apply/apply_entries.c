@@ -5,6 +5,7 @@
  * answers that it asked for have arrived (page.h), so NULL or false often means "not yet". */
 #include "apply_trainings.h"
 #include "import_typed.h"
+#include "wf_email.h"
 #include "wf_hours.h"
 #include "wf_locale.h"
 #include "wf_path.h"
@@ -130,7 +131,7 @@ static bool name_supervisor(struct visit *visit, const json_t *old, json_t *data
              has_answer || (!wf_flag_in(old, "counts") &&
                             apply_can_pick_again(visit, person, own_name, stored.id, stored.name));
     if (typed.name[0] ? stored.id[0] && !asks_again && strcmp(stored.name, typed.name) == 0 &&
-                            g_ascii_strcasecmp(stored.email, email) == 0
+                            wf_email_is_same(stored.email, email)
                       : hides_supervisor(old)) {
         id = stored.id;
     } else if (typed.name[0] &&

@@ -123,10 +123,14 @@ static void read_date(struct visit *visit, const struct field *field, const char
         (void)wf_date_parse(typed, &date);
     else
         date = import_typed_day(typed, visit->page->web.locale, &is_month);
-    if (date == WF_NO_DATE || wf_date_to_civil(date).year < EARLIEST_YEAR)
+    if (date == WF_NO_DATE)
         complain(visit, field, field->type == DATE ? TEXT_ENTER_DAY : TEXT_ENTER_DAY_OR_MONTH);
+    else if (wf_date_to_civil(date).year < EARLIEST_YEAR)
+        complain(visit, field, TEXT_DAY_TOO_EARLY);
     else if (date > visit->today)
         complain(visit, field, TEXT_DAY_AHEAD);
+    else
+        page_check_day(visit->page, field->name, date, page_days(visit->page, PAGE_CAREER));
     wf_put_text(data, field->name, apply_iso(visit, date));
     if (is_month)
         wf_put_flag(data, "monthOnly", true);

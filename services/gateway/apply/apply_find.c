@@ -319,6 +319,36 @@ static json_t *titles_of(const struct wf_edition *edition, const json_t *codes, 
     return titles ? json_pack("{s:o}", "titles", titles) : NULL;
 }
 
+/* An application judges hours by the rules of the day on which they began, and takes a supervisor of either age line.
+ * So this is a list of {titles}, latest first, of which the earlier ones say {before} which day they hold. */
+static json_t *supervisors_model(struct page *page, const struct wf_edition *current, int category)
+{
+    const struct wf_association *association = page->frame.policy;
+    wf_date today = wf_policy_local_date(page->gateway->policies, association, page->web.now);
+    json_t *periods = json_array();
+    unsigned later = UINT_MAX;
+    for (const struct wf_edition *edition = current; edition >= association->editions; edition--) {
+        wf_date last = edition == current ? today : edition[1].from - 1;
+        unsigned allowed = wf_policy_rsc_rule(association, today, last).anybody
+                               ? 0
+                               : edition->categories[category].rsc_provider_categories;
+        if (!allowed)
+            break;
+        json_auto_t *titles = json_array();
+        for (int bit = 0; bit < WF_CATEGORIES * 2; bit++) {
+            json_auto_t *title = json_string(wf_category_title(current, bit / 2, 1 + bit % 2));
+            if (allowed >> bit / 2 & 1 && !wf_array_has_value(titles, title))
+                (void)json_array_append(titles, title);
+        }
+        if (allowed != later)
+            wf_append(periods,
+                      json_pack("{s:O s:s}", "titles", titles, "before",
+                                edition == current ? "" : wf_day(page->web.locale, last + 1)));
+        later = allowed;
+    }
+    return periods;
+}
+
 static json_t *category_model(struct page *page, const struct wf_edition *edition,
                               const json_t *answer, json_t *category_fit, const json_t *profile)
 {
@@ -333,8 +363,7 @@ static json_t *category_model(struct page *page, const struct wf_edition *editio
                 page_format(page, "%s-%s", wf_category_code(category), wf_age_line_code(line)));
     wf_put(model, "base", titles_of(edition, json_object_get(category_fit, "holdsOneOf"), line));
     wf_put_flag(model, "has_supervision", has_supervision);
-    wf_put(model, "providers",
-           titles_of(edition, json_object_get(category_fit, "rscProviderCategories"), line));
+    wf_put(model, "providers", supervisors_model(page, edition, category));
     wf_put_flag(model, "is_after_degree", own->work_after_degree);
     wf_put_flag(model, "is_supervised_after_degree", has_supervision && own->rsc_after_degree);
     if (own->rsc_months_max && has_supervision &&

@@ -215,7 +215,9 @@ static bool is_repeat(struct visit *visit)
                                         page_field(page, "email"));
     return wf_flag_in(rater, "is_awaited") &&
            strcmp(wf_text_in(rater, "rater"), page_field(page, "name")) == 0 &&
-           strcmp(wf_text_in(rater, "role"), page_field(page, "role")) == 0;
+           strcmp(wf_text_in(rater, "role"), page_field(page, "role")) == 0 &&
+           (!page_field(page, "item")[0] ||
+            strcmp(wf_text_in(rater, "language"), page_field(page, "language")) == 0);
 }
 
 void apply_rater(struct page *page)
@@ -241,6 +243,7 @@ void apply_rater(struct page *page)
         apply_fill(page, "language", wf_text_in(replaced, "language"));
         apply_fill(page, "waived", wf_flag_in(replaced, "waived") ? "yes" : "no");
     }
+    apply_fill(page, "language", wf_language_known(page->web.locale));
     wf_put_text(visit.model, "replaced", is_erased ? "" : wf_text_in(replaced, "rater"));
     wf_put(visit.model, "roles", apply_choices(&visit, "role"));
     apply_show(&visit, "apply_rater.html", TEXT_NAME_RATER);

@@ -296,12 +296,37 @@ static bool send_to_watcher(struct visit *visit, enum wf_message message, const 
     return is_saved;
 }
 
+/* The page that sent the visitor to sign in, or "". */
+static const char *page_wanted(const struct visit *visit)
+{
+    struct page *page = visit->page;
+    const char *next = page_own(page, g_uri_unescape_string(page_cookie(page, "next"), NULL));
+    return next && g_str_has_prefix(next, page_format(page, "%s/", visit->home)) ? next : "";
+}
+
+static const char *if_offered(const struct visit *visit, const char *category)
+{
+    const json_t *offered = page_keep(visit->page, apply_categories(visit));
+    return wf_array_find(offered, "value", category) ? category : "";
+}
+
+/* It goes into the link, which may be opened in a browser that lacks our cookie. */
+static const char *category_wanted(const struct visit *visit)
+{
+    const char *query = strstr(page_wanted(visit), "/start?");
+    json_auto_t *fields = json_object();
+    (void)page_fields_read(fields, wf_bytes_of(query ? query + strlen("/start?") : ""), true);
+    const char *code = json_string_value(json_array_get(json_object_get(fields, "category"), 0));
+    return if_offered(visit, page_format(visit->page, "%s", code ? code : ""));
+}
+
 static Endorse__V1__WatchAsked link_for(const struct visit *visit, const char *email)
 {
     Endorse__V1__WatchAsked asked = ENDORSE__V1__WATCH_ASKED__INIT;
     asked.association = visit->association->id;
     asked.language = wf_language_known(visit->page->web.locale);
     asked.email = email;
+    asked.category = category_wanted(visit);
     return asked;
 }
 
@@ -375,11 +400,12 @@ static void let_in(struct visit *visit, const struct wf_sign_in *sign_in, const 
 {
     struct page *page = visit->page;
     struct apply_session session = {.sign_in = *sign_in, .until = page->web.began + SESSION_LIFE};
-    const char *next = page_own(page, g_uri_unescape_string(page_cookie(page, "next"), NULL));
-    bool goes_on =
-        !mover[0] && next && g_str_has_prefix(next, page_format(page, "%s/", visit->home));
+    const char *next = mover[0] ? "" : page_wanted(visit),
+               *category = if_offered(visit, page_field(page, "category"));
+    if (!next[0] && category[0])
+        next = page_format(page, "%s/start?category=%s", visit->home, category);
     (void)g_strlcpy(session.chosen, mover, sizeof session.chosen);
-    page_done(page, goes_on ? next : visit->home, NULL);
+    page_done(page, next[0] ? next : visit->home, NULL);
     apply_set_session(visit, &session);
     page_set_cookie(page, "next", "", 0);
 }

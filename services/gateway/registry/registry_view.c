@@ -525,7 +525,7 @@ static void take_match(void *context, void *entry, enum wf_name_match match)
 static void search_names(struct registry_list *list, struct search *search)
 {
     struct entries *hits = &search->hits;
-    (void)wf_names_search(list->names, search->query->name, take_match, search);
+    (void)wf_names_find(list->names, search->query->name, take_match, search);
     if (hits->count <= HITS_SORTED_MAX) {
         sort(hits, search->query->order);
         for (size_t i = 0; i < hits->count; i++)
@@ -636,7 +636,7 @@ void registry_list_gather(struct registry_list *list, const struct registry_quer
     WF_ASSERT(query->limit > 0 && query->limit <= REGISTRY_LIMIT_MAX);
     if (list->gone.count > GONE_MAX)
         settle(list);
-    (void)wf_names_search(list->names, query->name, gather, &search);
+    (void)wf_names_find(list->names, query->name, gather, &search);
 }
 
 /* The entry that takes this one's place after two records of a person were joined.  NULL while that entry has not

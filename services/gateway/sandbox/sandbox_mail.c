@@ -4,6 +4,8 @@
 #include "api.h"
 #include "sandbox_mailbox.h"
 
+#include "wf_email.h"
+
 #include "endorse/v1/internal.pb-c.h"
 
 #include <glib.h>
@@ -54,7 +56,7 @@ static bool matches_query(struct page *page, const char *key, struct mail *mail,
     return (!after || strcmp(key, after) < 0) &&
            gateway_mail_read(page->gateway, key + MAIL_KEY_DIGITS + 1, mail, NULL) &&
            mail_case_of(mail, its_case) && (!subject || strcmp(subject, its_case->subject) == 0) &&
-           (!to || g_ascii_strcasecmp(to, mail->to) == 0);
+           (!to || wf_email_is_same(to, mail->to));
 }
 
 static void add_mail(struct page *page, struct search *search, struct mail *mail,

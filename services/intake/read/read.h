@@ -26,8 +26,13 @@ json_t *read_recognize(const struct read_asked *asked, struct wf_error *error);
 json_t *read_named(const struct read_asked *asked, struct wf_error *error);
 /* What the page that confirms a rater or a provider shows of this record.  NULL: see the error. */
 json_t *read_endorsed(const struct read_asked *asked, const char *person, struct wf_error *error);
-/* The ID of someone else at the association who has the person's name and a case, or "". */
-const char *read_namesake(const struct read_asked *asked, const char *person);
+/* Someone else on the association's list who has or had this person's name, or their address; or "". */
+const char *read_other_record(const struct read_asked *asked, const char *person, bool by_address);
+/* The ID under which the application names this person, which a join does not change; or NULL. */
+const char *read_id_in_file(const struct read_asked *asked, const char *person);
+/* 2 for someone with a case or a part in this application, 1 if they were only entered, and 0 for a stranger. */
+struct person_entry;
+int read_closeness(const struct read_asked *asked, const struct person_entry *entry);
 /* ---- read_query.c ---- */
 
 /* Whether an actor ("portal/MA") is the portal with this ID ("MA"). */

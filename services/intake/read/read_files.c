@@ -10,6 +10,7 @@
 #include "own_case.h"
 #include "person_directory.h"
 #include "wf_category_names.h"
+#include "wf_email.h"
 #include "wf_invoice_number.h"
 #include "wf_slice.h"
 #include "wf_staff.h"
@@ -435,7 +436,7 @@ static json_t *list_files(const struct read_asked *asked, struct wf_error *error
                               shelf};
     own_find_namesakes(&own);
     if (find[0])
-        person_directory_search(asked->intake, find, take_found, &listing);
+        person_directory_find(asked->intake, find, take_found, &listing);
     GArray *rows = pick_rows(&listing);
     json_t *answer = page_json(&listing, rows);
     g_array_unref(rows);
@@ -443,153 +444,6 @@ static json_t *list_files(const struct read_asked *asked, struct wf_error *error
     json_decref(listing.counts);
     own_close(&own);
     return answer;
-}
-
-/* ---- someone whose name a coordinator typed ---- */
-
-struct finding { /* the people who fit best */
-    const char *person;
-    int count, rank;
-};
-
-struct person_search {
-    const struct read_asked *asked;
-    const char *name, *email;
-    GPtrArray *seen;
-    struct finding same, named, addressed;
-};
-
-/* The ID under which the application names this person, which a join does not change; or NULL. */
-static const char *id_in_file(const struct read_asked *asked, const char *person)
-{
-    const json_t *involved = json_object_get(asked->arguments, "involved");
-    for (size_t i = 0; i < json_array_size(involved); i++) {
-        const char *id = json_string_value(json_array_get(involved, i));
-        if (id && strcmp(person_directory_continued(asked->intake, id), person) == 0)
-            return id;
-    }
-    return NULL;
-}
-
-/* Ranks a candidate: 2 with a case or a part in this application, 1 if only entered, 0 a
- * stranger. */
-static int closeness_of(const struct read_asked *asked, const struct person_entry *entry)
-{
-    if (person_entry_is_erased_at(entry, asked->association->id))
-        return 0;
-    return person_entry_is_at(entry, asked->association->id) || id_in_file(asked, entry->id)
-               ? 2
-               : person_entry_is_known_at(entry, asked->association->id);
-}
-
-/* "Ada Example, LCSW" without the letters.  "Example, Ada" stays whole. */
-static char *without_letters(const char *name)
-{
-    size_t length = strcspn(name, ",");
-    return g_strndup(name, memchr(name, ' ', length) ? length : strlen(name));
-}
-
-enum name_fit { NAME_OTHER, NAME_ALIKE, NAME_BUT_LETTERS, NAME_SAME, NAME_FITS };
-
-static enum name_fit name_fit(const char *typed, const char *kept)
-{
-    g_autofree char *bare = without_letters(typed);
-    g_autofree char *kept_bare = without_letters(kept);
-    if (wf_names_are_same(typed, kept))
-        return NAME_SAME;
-    if (wf_names_are_same(bare, kept) || wf_names_are_same(typed, kept_bare))
-        return NAME_BUT_LETTERS;
-    return wf_names_are_alike(bare, kept_bare) ? NAME_ALIKE : NAME_OTHER;
-}
-
-/* Keeps the candidate of the highest rank, and counts how many share that rank. */
-static void note_found(struct finding *finding, const char *person, int rank)
-{
-    if (rank >= finding->rank)
-        *finding = (struct finding){person, rank > finding->rank ? 1 : finding->count + 1, rank};
-}
-
-/* Scores a search result as its continuing record, with the names of all records joined into it. */
-static void take_candidate(void *context, void *owner, enum wf_name_match match)
-{
-    struct person_search *search = context;
-    const struct read_asked *asked = search->asked;
-    const char *here = asked->association->id;
-    const struct person_entry *entry = person_directory_get(
-        asked->intake,
-        person_directory_continued(asked->intake, ((const struct person_entry *)owner)->id));
-    int closeness = closeness_of(asked, entry);
-    if (!closeness || g_ptr_array_find(search->seen, entry, NULL) ||
-        (wf_flag_in(asked->arguments, "unregistered") &&
-         person_directory_registered(asked->intake, entry->id, here)))
-        return;
-    g_ptr_array_add(search->seen, (void *)entry);
-    g_autoptr(GPtrArray) ended = person_directory_joined(asked->intake, entry->id, here);
-    enum name_fit fit = name_fit(search->name, entry->name);
-    for (guint i = 0; i < ended->len; i++) {
-        enum name_fit was =
-            name_fit(search->name, ((struct person_entry *)ended->pdata[i])->ended->name);
-        fit = MAX(fit, was);
-    }
-    bool has_address = search->email[0] && g_ascii_strcasecmp(search->email, entry->email) == 0;
-    bool had_address = person_directory_had_address(asked->intake, entry, here, search->email);
-    /* `same` takes a match of address and name.  With the argument `by_name`, it also takes the name alone if
-     * either side has no address.  The first kind outranks the second.  Within each, closeness counts most, and a
-     * current address or an exact name breaks the tie. */
-    if ((has_address || had_address) && (fit != NAME_OTHER || match != WF_NAME_OTHER))
-        note_found(&search->same, entry->id, 2 * NAME_FITS + 2 * closeness + has_address);
-    else if ((!search->email[0] || !entry->email[0]) && fit >= NAME_BUT_LETTERS &&
-             wf_flag_in(asked->arguments, "by_name"))
-        note_found(&search->same, entry->id, 2 * closeness + (fit == NAME_SAME));
-    if (fit != NAME_OTHER)
-        note_found(&search->named, entry->id, (int)fit);
-    if (had_address)
-        note_found(&search->addressed, entry->id, closeness);
-}
-
-static void find_candidates(struct person_search *search)
-{
-    const struct intake *intake = search->asked->intake;
-    g_autofree char *bare = without_letters(search->name);
-    if (bare[0]) {
-        person_directory_search(intake, bare, take_candidate, search);
-        person_directory_search_ended(intake, bare, search->asked->association->id, take_candidate,
-                                      search);
-    }
-    for (const GSList *one = person_directory_ever_at(intake, search->email); one; one = one->next)
-        take_candidate(search, one->data, WF_NAME_OTHER);
-}
-
-/* {count} of the association's people who have that ID, or have or had that name and address, and the {person} if it is
- * one.  {named} and {addressed} are someone with only the one or the other; {namesakes} counts the former.
- * The argument `unregistered` leaves out everyone who is or was on a registry. */
-json_t *read_recognize(const struct read_asked *asked, struct wf_error *error)
-{
-    const json_t *arguments = asked->arguments;
-    const char *person = wf_text_in(arguments, "person");
-    g_autoptr(GPtrArray) seen = g_ptr_array_new();
-    struct person_search search = {asked, wf_text_in(arguments, "find"),
-                                   wf_text_in(arguments, "email"), .seen = seen};
-    if (person_directory_refresh(asked->intake, error) < 0)
-        return NULL;
-    if (person[0]) {
-        person = person_directory_continued(asked->intake, person);
-        if (closeness_of(asked, person_directory_get(asked->intake, person)) > 0)
-            note_found(&search.same, person, 1);
-    } else {
-        find_candidates(&search);
-    }
-    person = search.same.count == 1 ? search.same.person : NULL;
-    if (person && id_in_file(asked, person))
-        person = id_in_file(asked, person);
-    const struct person_entry *applicant = person_directory_get(
-        asked->intake,
-        person_directory_continued(asked->intake, wf_text_in(arguments, "applicant")));
-    return json_pack("{s:s* s:i s:s* s:i s:s* s:b}", "person", person, "count", search.same.count,
-                     "named", search.named.person, "namesakes", search.named.count, "addressed",
-                     search.addressed.person, "is_applicants",
-                     person_directory_had_address(asked->intake, applicant, asked->association->id,
-                                                  search.email));
 }
 
 /* {named, involved}: someone whom the association knows, or whom the file names. */
@@ -600,7 +454,7 @@ static json_t *view_endorsed(const struct read_asked *asked, struct wf_error *er
     const char *person =
         person_directory_continued(asked->intake, wf_text_in(asked->arguments, "named"));
     const struct person_entry *entry = person_directory_get(asked->intake, person);
-    if (closeness_of(asked, entry) > 0 || (!entry->id[0] && id_in_file(asked, person)))
+    if (read_closeness(asked, entry) > 0 || (!entry->id[0] && read_id_in_file(asked, person)))
         return read_endorsed(asked, person, error);
     (void)wf_fail(error, WF_NOT_FOUND, "no such person");
     return NULL;

@@ -81,7 +81,7 @@ static int gather_people(const struct read_asked *asked, const char *email, json
     for (const GSList *one = person_directory_ever_at(asked->intake, email); one && !result;
          one = one->next) {
         const struct person_entry *entry = one->data;
-        if (g_ascii_strcasecmp(entry->email, email) != 0 || entry->has_died ||
+        if (!wf_email_is_same(entry->email, email) || entry->has_died ||
             !person_entry_is_known_at(entry, here) || !person_entry_is_open_to(entry, here))
             continue;
         result = person_check_read(asked->intake, entry->id, state, error);
@@ -131,7 +131,7 @@ static json_t *move_json(const struct read_asked *asked, const char *email)
         wf_sign_in_move(asked->intake->person_key, entry->id, entry->email, move);
         if (strcmp(move, wf_text_in(asked->arguments, "move")) == 0)
             mover = entry->id;
-        is_in_use |= g_ascii_strcasecmp(entry->email, email) == 0;
+        is_in_use |= wf_email_is_same(entry->email, email);
     }
     return json_pack("{s:s* s:b}", "mover", mover, "is_in_use", is_in_use);
 }
@@ -167,36 +167,6 @@ int read_session(void *service, struct wf_worker *worker, const ProtobufCMessage
     return open_asked(&asked, service, payload, error)
                ? -1
                : read_asked_reply(&asked, session_json(&asked, error), reply);
-}
-
-/* ---- a namesake ---- */
-
-struct search {
-    const struct read_asked *asked;
-    const struct person_entry *person, *found;
-};
-
-static void take_namesake(void *context, void *owner, enum wf_name_match match)
-{
-    struct search *search = context;
-    const struct person_entry *entry = owner;
-    if (match == WF_NAME_MATCHES && entry != search->person &&
-        person_entry_is_at(entry, search->asked->association->id) &&
-        wf_names_are_alike(entry->name, search->person->name))
-        search->found = entry;
-}
-
-const char *read_namesake(const struct read_asked *asked, const char *person)
-{
-    if (person_directory_refresh(asked->intake, &(struct wf_error){0}))
-        return "";
-    struct search search = {
-        asked,
-        person_directory_get(asked->intake, person_directory_continued(asked->intake, person)),
-        NULL};
-    if (search.person->name[0])
-        person_directory_search(asked->intake, search.person->name, take_namesake, &search);
-    return search.found ? search.found->id : "";
 }
 
 /* ---- an application ---- */
@@ -239,7 +209,7 @@ static const char *endorsed_with(const struct read_asked *asked)
     int count = 0;
     for (guint i = 0; email[0] && i < entries->len; i++) {
         const struct person_entry *entry = entries->pdata[i];
-        if (g_ascii_strcasecmp(entry->email, email) == 0 && count++ == 0)
+        if (wf_email_is_same(entry->email, email) && count++ == 0)
             found = entry->id;
     }
     return count == 1 ? found : "";

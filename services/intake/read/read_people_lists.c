@@ -6,6 +6,7 @@
 #include "read_people_pages.h"
 
 #include "person_log.h"
+#include "wf_email.h"
 #include "wf_slice.h"
 #include "wf_staff.h"
 
@@ -224,7 +225,7 @@ json_t *viewing_doubles(void *viewing, const json_t *asked, struct wf_error *err
         const struct person_entry *entry = entries->pdata[i];
         if (!is_asked_for(asked, entry) || entry->join_order) /* "joins" has that one */
             continue;
-        char *email = g_ascii_strdown(entry->email, -1);
+        char *email = wf_email_key(entry->email);
         const struct person_entry *first = g_hash_table_lookup(seen, email);
         if (first && email[0] && viewing_is_open(viewing, first) &&
             viewing_is_open(viewing, entry) && !are_known_as_two_people(viewing, first, entry))

@@ -6,6 +6,7 @@
 #include "read_people_pages.h"
 
 #include "person_import_ids.h"
+#include "wf_email.h"
 #include "wf_invoice_number.h"
 
 enum { MATCHES_MAX = 5, PROVIDERS_MAX = 50, INVOICE_YEARS = 4 };
@@ -44,7 +45,8 @@ static bool is_named_exactly(const struct viewing *viewing, const struct person_
 json_t *viewing_provider(void *viewing, const json_t *asked, struct wf_error *error)
 {
     const char *typed = wf_text_in(asked, "find");
-    g_autoptr(GPtrArray) entries = viewing_find(viewing, NULL, typed, WF_NAME_OTHER);
+    g_autoptr(GPtrArray) entries = viewing_find(viewing, NULL, typed, WF_NAME_MATCHES);
+    g_ptr_array_extend_and_steal(entries, viewing_find(viewing, NULL, typed, WF_NAME_NEAR));
     const char *id = "", *similar = "";
     int count = 0, tried = 0;
     for (guint i = 0; i < entries->len && count < 2; i++) {
@@ -190,7 +192,7 @@ static unsigned fit_of(const struct matching *matching, const struct person_entr
              wf_name_compare(search, entry->name) == WF_NAME_OTHER)
         fit |= FITS_ALIKE;
     if (matching->email[0] &&
-        (g_ascii_strcasecmp(viewing_email(viewing, entry), matching->email) == 0 ||
+        (wf_email_is_same(viewing_email(viewing, entry), matching->email) ||
          person_directory_ended_as(viewing->intake, entry, viewing->association, matching->email)))
         fit |= FITS_EMAIL | FITS_ALIKE;
     return fit;

@@ -163,7 +163,8 @@ GPtrArray *viewing_find(const struct viewing *viewing, const char *association, 
     struct search search = {association, association && viewing->is_staff && strchr(typed, '@'),
                             wanted, g_ptr_array_new()};
     if (typed[0])
-        person_directory_search(viewing->intake, typed, take_found, &search);
+        (wanted == WF_NAME_NEAR ? person_directory_find : person_directory_search)(
+            viewing->intake, typed, take_found, &search);
     if (typed[0])
         person_directory_search_ended(viewing->intake, typed, viewing->association, take_once,
                                       &search);

@@ -53,16 +53,22 @@ static void mail_link(struct page *page)
 {
     Endorse__V1__AccountAct act = ENDORSE__V1__ACCOUNT_ACT__INIT;
     act.kind = ACCOUNT_ACT(MAIL_LINK);
-    if (wf_flag_in(staff_ask_account(page, json_object()), "mailsLink"))
+    const char *email = page_stashed(page),
+               *stored_as = wf_text_in(staff_ask_account(page, json_pack("{s:s*}", "email", email)),
+                                       "storedAs");
+    if (stored_as[0])
+        (void)g_strlcpy(visit_of(page)->account, stored_as, sizeof visit_of(page)->account);
+    if (wf_flag_in(staff_ask_account(page, json_pack("{s:s*}", "email", email)), "mailsLink"))
         (void)staff_account_act(page, page->account, &act);
 }
 
 /* Mails the link from a separate visit, and answers at once. The answer waits for nothing, so not even its time
  * tells a known address from an unknown one. */
-static void send_link_to(struct page *page, const char *account)
+static void send_link_to(struct page *page, const char *account, const char *email)
 {
     struct staff_visit *own = staff_visit_create(visit_of(page)->server, mail_link);
     (void)g_strlcpy(own->account, account, sizeof own->account);
+    page_stash(&own->page, g_strdup(email), g_free);
     page_run(&own->page);
     page_done(page, "/staff?sent=yes", NULL);
 }
@@ -77,7 +83,7 @@ static void ask_for_link(struct page *page)
         return;
     }
     wf_account_id(visit_of(page)->server->link_key, email, account);
-    send_link_to(page, account);
+    send_link_to(page, account, email);
 }
 
 /* ---- using a link ---- */
@@ -121,7 +127,7 @@ static void renew_link(struct page *page)
 {
     struct wf_link link;
     if (open_link(page, &link))
-        send_link_to(page, page->account);
+        send_link_to(page, page->account, NULL);
     else
         page_done(page, "/staff", NULL);
 }

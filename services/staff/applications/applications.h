@@ -81,7 +81,7 @@ extern const struct staff_field applications_amount_field;
           "The grant or scholarship that pays. Write it the same way each time, and name no "      \
           "applicant.",                                                                            \
           .max = WF_MAX_file_act_fund)                                                             \
-    OFFER(date, "untilOn", "", "Day of the award",                                                 \
+    OFFER(recent_day, "untilOn", "", "Day of the award",                                           \
           "For the report to the funder. Leave it empty for today.")
 
 /* applications_entry_form.c */

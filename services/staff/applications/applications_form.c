@@ -11,6 +11,7 @@
 #include "people/people.h"
 #include "people/people_form.h"
 
+#include "wf_email.h"
 #include "wf_names.h"
 #include "wf_payload.h"
 
@@ -159,8 +160,7 @@ static void read_advisor(struct staff_form *form, const struct staff_row *row)
     const char *chosen = page_field(page, "advisor"), *email = page_field(page, "email");
     bool is_typed = email[0] || page_field(page, "name")[0];
     FOR_EACH_IN (one, team) {
-        if (staff_is(one, "person", chosen) ||
-            g_ascii_strcasecmp(wf_text_in(one, "email"), email) == 0)
+        if (staff_is(one, "person", chosen) || wf_email_is_same(wf_text_in(one, "email"), email))
             found = one;
     }
     if (chosen[0] && is_typed)
@@ -425,7 +425,7 @@ static const char *in_page_words(const struct staff_form *form, const char *text
     for (const struct staff_row *field = form->act + 1; field->kind == STAFF_FIELD; field++) {
         const char *label = page_format(form->page, "“%s”", field->label);
         (void)g_string_replace(reworded, page_format(form->page, "`%s`", field->name), label, 0);
-        if (field->type == &date_field) { /* A FileAct has one member for any day. */
+        if (field->type->read == staff_read_day) { /* A FileAct has one member for any day. */
             (void)g_string_replace(reworded, "`refundedOn`", label, 0);
             (void)g_string_replace(reworded, "`changedOn`", label, 0);
         }

@@ -31,7 +31,7 @@ static bool is_contact(const struct wf_branding *branding, const json_t *member)
 {
     const char *name = wf_text_in(member, "name"), *email = wf_text_in(member, "email");
     return (name[0] && g_ascii_strcasecmp(name, branding->contact.name) == 0) ||
-           (email[0] && g_ascii_strcasecmp(email, branding->contact.email) == 0);
+           (email[0] && wf_email_is_same(email, branding->contact.email));
 }
 
 void branding_today(struct page *page)

@@ -34,14 +34,6 @@ static json_t *lines_of(struct page *page, const json_t *payments)
     return staff_sorted(page, lines, "on");
 }
 
-/* People write a check's number with or without "#" and leading zeros. */
-static bool is_number(const json_t *payment, const char *typed)
-{
-    const char *number = wf_text_in(payment, "number");
-    return number[0] &&
-           g_ascii_strcasecmp(number + strspn(number, "#0 "), typed + strspn(typed, "#0 ")) == 0;
-}
-
 static json_t *line_model(struct page *page, const json_t *line)
 {
     json_t *payment = json_object_get(line, "payment"), *model = json_copy(payment);
@@ -162,7 +154,9 @@ void book_page(struct page *page)
     if (!payments || (wanted[0] && !book_open_numbers(page, payments)))
         return;
     const json_t *lines =
-        lines_of(page, wanted[0] ? page_keep(page, THOSE_IN(one, payments, is_number(one, wanted)))
+        lines_of(page, wanted[0] ? page_keep(page, THOSE_IN(one, payments,
+                                                            wf_is_same_check_number(
+                                                                wf_text_in(one, "number"), wanted)))
                                  : payments);
     /* With a problem or an incomplete list, show the page instead, since a download has no place for a warning. */
     bool is_download = page_field(page, "format")[0] && !page_has_problems(page) &&

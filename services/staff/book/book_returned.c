@@ -37,13 +37,13 @@ static bool is_same_check(const json_t *one, const json_t *chosen)
 {
     if (!wf_method_can_bounce((enum wf_method)people_int(one, "method")) ||
         !wf_text_in(one, "id")[0] ||
-        !people_int(one, "returnedOn") != !people_int(chosen, "returnedOn") ||
-        !staff_is(one, "number", wf_text_in(chosen, "number")))
+        !people_int(one, "returnedOn") != !people_int(chosen, "returnedOn"))
         return false;
-    return wf_text_in(chosen, "number")[0] ||
-           (wf_text_in(chosen, "application")[0] &&
-            staff_is(one, "application", wf_text_in(chosen, "application")) &&
-            people_int(one, "paidOn") == people_int(chosen, "paidOn"));
+    if (wf_text_in(one, "number")[0] || wf_text_in(chosen, "number")[0])
+        return wf_is_same_check_number(wf_text_in(one, "number"), wf_text_in(chosen, "number"));
+    return wf_text_in(chosen, "application")[0] &&
+           staff_is(one, "application", wf_text_in(chosen, "application")) &&
+           people_int(one, "paidOn") == people_int(chosen, "paidOn");
 }
 
 /* The payments that may be parts of one check, beginning with the one that is named.  It is empty if that is not on
@@ -134,7 +134,7 @@ static void record(struct page *page, const json_t *chosen, bool is_undo)
 static void save(struct page *page, const json_t *parts, bool is_undo)
 {
     const json_t *chosen = page_keep(page, THOSE_IN(part, parts, wf_flag_in(part, "is_chosen")));
-    wf_date on = is_undo ? 0 : page_date_field(page, "on");
+    wf_date on = is_undo ? 0 : page_date_field(page, "on", page_days(page, PAGE_RECENT));
     json_t *problems = page_keep(page, json_array());
     if (json_array_size(chosen) == 0)
         page_problem(page, "part", TEXT_CHOOSE_PART);

@@ -11,6 +11,7 @@
 #include "people/import_trial.h"
 #include "people/person_payment.h"
 #include "wf_invoice_number.h"
+#include "wf_payment.h"
 
 #include "checks_texts.def"
 
@@ -384,9 +385,10 @@ static void doubt_number(const struct check *check, json_t *doubts)
 {
     struct page *page = check->page;
     const char *number = typed(check, "number");
-    const json_t *kept =
-        wf_array_find(json_object_get(check->person, "payments"), "reference", number);
-    if (number[0] && kept)
+    const json_t *payments = json_object_get(check->person, "payments"),
+                 *kept = FIRST_IN(one, payments,
+                                  wf_is_same_check_number(wf_text_in(one, "reference"), number));
+    if (kept)
         wf_append(doubts, json_string(page_format_text(page, TEXT_DOUBT_NUMBER,
                                                        {"date", people_day(page, kept, "on")})));
     FOR_EACH_IN (line, check->earlier) {
@@ -394,7 +396,7 @@ static void doubt_number(const struct check *check, json_t *doubts)
             ((wf_number_in(line, "sum") == check->row.hundredths &&
               !(number[0] && wf_text_in(line, "number")[0] &&
                 wf_flag_in(check->line, "is_owed"))) ||
-             (number[0] && staff_is(line, "number", number))))
+             wf_is_same_check_number(wf_text_in(line, "number"), number)))
             wf_append(doubts, json_string(page_format_text(
                                   page, TEXT_DOUBT_TWICE,
                                   {"line", wf_number(wf_number_in(line, "line"))})));

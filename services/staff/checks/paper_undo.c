@@ -33,7 +33,8 @@ bool paper_announce(struct staff_form *form, struct page_call call)
     const json_t *person = person_of(form);
     wf_put_text(call.data, "paperId", checks_key(page, "paper"));
     if (page_field(page, "until")[0])
-        put_day(page, call.data, "memberUntilOn", page_date_field(page, "until"));
+        put_day(page, call.data, "memberUntilOn",
+                page_date_field(page, "until", page_days(page, PAGE_ANY_DAY)));
     if (!wf_flag_in(person, "isMemberElsewhere"))
         put_day(page, call.data, "formerMemberUntilOn", people_int(person, "memberUntil"));
     wf_put_text(call.data, "association", page->association);

@@ -291,7 +291,10 @@ void import_page(struct page *page)
         return;
     if (trial && !trial->table)
         page_problem(page, "file",
-                     page_format_text(page, TEXT_UNREADABLE, {"why", trial->error.text}));
+                     page_format_text(page, TEXT_UNREADABLE, {"why", trial->error.text},
+                                      {"name", page_upload(page, "file").name[0]
+                                                   ? page_upload(page, "file").name
+                                                   : TEXT_THIS_FILE}));
     if (!trial || !trial->table)
         show_start(page);
     else if (!trial->list.rows || trial->step == TRIAL_COLUMNS)

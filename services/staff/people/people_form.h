@@ -6,8 +6,9 @@
 
 #include "page_kit_texts.def"
 
-#define DAY(member, its_field, source, label, ...)                                                 \
-    ASK(date, member, source, label, __VA_ARGS__, .field = its_field, .if_empty = TEXT_NO_DATE)
+#define DAY(period, member, its_field, source, label, ...)                                         \
+    ASK(period##_day, member, source, label, __VA_ARGS__, .field = its_field,                      \
+        .if_empty = TEXT_NO_DATE)
 
 /* person_payment.c: the rows that every form for a payment has. */
 extern const struct staff_field fund_field, method_field, set_aside_field, check_field;
@@ -34,8 +35,10 @@ const struct page_answer *people_send(struct staff_form *form, struct page_call 
 extern const struct staff_field again_field;
 /* The last row of an act that enters a membership.  Its member is the day of purchase, and its source is the same. */
 extern const struct staff_field in_time_field;
-/* Follows the row that reads the day of a death, and has the same member. */
-extern const struct staff_field died_early_field;
+/* A day on which the person was endorsed already, or else a recent one. */
+extern const struct staff_field endorsed_day_field;
+/* Follows the rows that correct a name and an email address. */
+extern const struct staff_field someone_else_field;
 struct import_row;
 /* What again_field does, for an act that reads its own fields. */
 void people_ask_again(struct staff_form *form, bool is_payment, const struct import_row *row);

@@ -39,10 +39,12 @@ static void read_name(struct staff_form *form, const struct staff_row *row)
 /* The email address may be left empty only if the person had none before. */
 static void read_email(struct staff_form *form, const struct staff_row *row)
 {
-    const char *email = page_field(form->page, row->name);
-    if ((email[0] || wf_text_in(form->facts, row->source)[0]) && !wf_email_is_valid(email))
+    const char *email = page_field(form->page, row->name),
+               *stored = wf_text_in(form->facts, row->source);
+    if ((email[0] || stored[0]) && !wf_email_is_valid(email))
         page_problem(form->page, row->name, TEXT_ENTER_EMAIL);
-    wf_put_text(form->data, row->name, email);
+    bool is_as_stored = strcmp(page_own(form->page, wf_email_read(stored)), email) == 0;
+    wf_put_text(form->data, row->name, is_as_stored ? stored : email);
 }
 
 static void read_amount(struct staff_form *form, const struct staff_row *row)
@@ -64,7 +66,7 @@ static void read_later_day(struct staff_form *form, const struct staff_row *row)
 {
     struct page *page = form->page;
     wf_date on = WF_NO_DATE;
-    date_field.read(form, row);
+    staff_read_day(form, row);
     if (wf_date_parse(wf_text_in(form->data, row->name), &on) &&
         (on > page->today || on < people_int(chosen_of(page, person_of(form), "payments"), "on")))
         page_problem(page, row->field, TEXT_REFUND_DAY);
@@ -115,7 +117,7 @@ static const struct staff_field format_field = {staff_read_text, .choices = form
 static const struct staff_field name_field = {read_name, .input = "text"};
 static const struct staff_field email_field = {read_email, .input = "email"};
 static const struct staff_field amount_field = {read_amount, "text", true, .is_decimal = true};
-static const struct staff_field later_day_field = {read_later_day, "date", .is_short = true};
+static const struct staff_field later_day_field = STAFF_DAY(read_later_day, PAGE_ANY_DAY);
 static const struct staff_field parts_field = {.read = read_parts};
 static const struct staff_field result_field = {.read = read_result};
 static const struct staff_field kind_field = {.read = read_kind};
@@ -159,6 +161,8 @@ static bool send_hours(struct staff_form *form, struct page_call call)
         if (typed.faults[i] && problems[i].name)
             page_problem(page, problems[i].name, problems[i].value);
     }
+    if (!typed.faults[IMPORT_NO_FROM])
+        page_check_day(page, "on", row.on, page_days(page, PAGE_CYCLE));
     const char *id = row.provider[0] ? people_supervisor(page, row.provider, &problem) : NULL;
     if (id && !id[0])
         page_problem(page, "supervisor", problem);
@@ -225,7 +229,7 @@ static bool send_sanction(struct staff_form *form, struct page_call call)
         return false;
     for (size_t i = 0; !form->has_changed && i < json_array_size(sanctions); i++) {
         const json_t *one = json_array_get(sanctions, i);
-        if (people_int(one, "on") == page_date_field(page, "on"))
+        if (people_int(one, "on") == page_date_field(page, "on", page_days(page, PAGE_ANY_DAY)))
             lifted = people_day(page, one, "liftedOn");
     }
     if (lifted[0])

@@ -1,13 +1,16 @@
 /* Fields that make a form ask what an import would: whether a payment or hours are on record already, whether a
- * payment's year is right, whether a membership began in time, and whether the day of a death is right.  Each is a row
- * that follows those it checks, and looks at what they put into `form->data`.  A doubt is a problem of the form until
+ * payment's year is right, whether a membership began in time, and whether a name or address is someone else's.  Most
+ * are rows that follow those they check, and look at what they put into `form->data`.  A doubt is a problem of the form until
  * the form comes back with the answer. */
 #include "people.h"
 
+#include "applications/applications.h"
 #include "import_entries_on_record.h"
 #include "import_trial.h"
 #include "people_form.h"
 #include "person_payment.h"
+#include "wf_email.h"
+#include "wf_names.h"
 
 #include "again_texts.def"
 
@@ -109,10 +112,11 @@ static void read_again(struct staff_form *form, const struct staff_row *field)
     (void)g_strlcpy(row.whose.entry, wf_text_in(data, field->name), sizeof row.whose.entry);
     wf_date registered = people_int(form->facts, "registered_on");
     if (is_payment && row.on && row.whose.application && import_is_long_before(row.on, registered))
-        people_ask_sure(
-            form, "paid_early", "early", staff_iso(form->page, row.on),
-            page_format_text(form->page, TEXT_PAID_EARLY,
-                             {"date", people_day(form->page, form->facts, "registered_on")}));
+        page_check_day(
+            form->page, "paidOn", row.on,
+            (struct page_days){registered, INT32_MAX,
+                               page_format_text(form->page, TEXT_PAID_EARLY,
+                                                {"date", staff_day(form->page, registered)})});
     if (!page_has_problems(form->page) && row.hundredths > 0)
         people_ask_again(form, is_payment, &row);
 }
@@ -142,17 +146,46 @@ static void read_in_time(struct staff_form *form, const struct staff_row *field)
 
 const struct staff_field in_time_field = {.read = read_in_time};
 
-/* Asks for a confirmation if the day of death is before the latest endorsement.  It does not refuse that day, since
- * an endorsement can be granted before anyone hears of the death. */
-static void read_died_early(struct staff_form *form, const struct staff_row *field)
+/* An earlier day is not refused, since an endorsement can be granted before anyone hears of a death or a sanction. */
+static void read_endorsed_day(struct staff_form *form, const struct staff_row *field)
 {
+    struct page *page = form->page;
     const json_t *endorsements = json_object_get(person_of(form), "endorsements");
-    const char *answer = wf_text_in(form->data, field->name);
-    wf_date endorsed = (wf_date)MAX_IN(one, endorsements, people_int(one, "endorsedOn"));
-    if (endorsed && staff_date_in(form->data, field->name, endorsed) < endorsed)
-        people_ask_sure(form, "died_early", "early", answer,
-                        page_format_text(form->page, TEXT_DIED_EARLY,
-                                         {"date", staff_day(form->page, endorsed)}));
+    struct page_days days = page_days(page, field->type->period);
+    wf_date endorsed = (wf_date)MAX_IN(one, endorsements, people_endorsed_on(one));
+    if (endorsed) {
+        days.first = endorsed;
+        days.if_early =
+            page_format_text(page, TEXT_BEFORE_ENDORSED, {"date", staff_day(page, endorsed)});
+    }
+    staff_read_day_within(form, field, days);
 }
 
-const struct staff_field died_early_field = {.read = read_died_early};
+const struct staff_field endorsed_day_field = STAFF_DAY(read_endorsed_day, PAGE_RECENT);
+
+/* Asks before a record gets someone else's name or address, since links to the record go to that address. */
+static void ask_someone_else(struct staff_form *form, const struct staff_row *field)
+{
+    struct page *page = form->page;
+    const char *name = page_field(page, "name"), *email = page_field(page, "email");
+    (void)field;
+    if (page_has_problems(page))
+        return;
+    const json_t *known = applications_ask_list(
+        page,
+        json_pack("{s:s s:s s:s s:s}", "view", "person", "except", form->id, "find",
+                  wf_names_are_same(name, wf_text_in(form->facts, "own_name")) ? "" : name, "email",
+                  wf_email_is_same(email, wf_text_in(form->facts, "email")) ? "" : email));
+    const char *named = wf_text_in(known, "named"), *addressed = wf_text_in(known, "addressed");
+    if (named[0])
+        page_ask_sure(page, "name", name,
+                      page_format_text(page, TEXT_OTHERS_NAME, {"name", staff_name(page, named)}),
+                      TEXT_KEEP_NAME);
+    if (addressed[0])
+        page_ask_sure(
+            page, "email", email,
+            page_format_text(page, TEXT_OTHERS_ADDRESS, {"name", staff_name(page, addressed)}),
+            TEXT_KEEP_ADDRESS);
+}
+
+const struct staff_field someone_else_field = {.read = ask_someone_else};

@@ -8,6 +8,7 @@
  * A question returns NULL until its answer has come; the page function then returns, and is run again (page.h). */
 #include "people.h"
 #include "person_payment.h"
+#include "wf_email.h"
 #include "wf_pick.h"
 
 #include "applications/applications.h"
@@ -638,7 +639,7 @@ static void add_differences(struct page *page, json_t *model, const json_t *cons
     wf_put(model, "differences", rows);
     wf_put_flag(model, "may_be_two",
                 !wf_names_are_alike(wf_text_in(both[0], "name"), wf_text_in(both[1], "name")) &&
-                    (!email[0] || g_ascii_strcasecmp(email, wf_text_in(both[1], "email")) != 0));
+                    (!email[0] || !wf_email_is_same(email, wf_text_in(both[1], "email"))));
 }
 
 static void compare(struct page *page, const json_t *person, const json_t *other)

@@ -43,11 +43,12 @@ static json_t *read_terms(struct page *page, const json_t *choices)
         const char *field = page_format(page, "through-%s", key);
         const json_t *choice = json_object_get(choices, key);
         if (choice)
-            wf_append(rows,
-                      json_pack("{s:s s:O* s:o*}", "category", wf_text_in(choice, "category"),
-                                "form", json_object_get(choice, "form"), "untilOn",
-                                page_field(page, field)[0] ? json_date(page_date_field(page, field))
-                                                           : json_string(READERS_NO_END)));
+            wf_append(rows, json_pack("{s:s s:O* s:o*}", "category", wf_text_in(choice, "category"),
+                                      "form", json_object_get(choice, "form"), "untilOn",
+                                      page_field(page, field)[0]
+                                          ? json_date(page_date_field(
+                                                page, field, page_days(page, PAGE_MEMBERSHIP)))
+                                          : json_string(READERS_NO_END)));
     }
     if (!json_array_size(rows))
         page_problem(page, "qualified", TEXT_NO_CATEGORY);

@@ -40,7 +40,7 @@ const struct page_answer *sittings_send(struct staff_form *form, struct page_cal
 /* Whoever joins a sitting whose results are held is held too. */
 static void read_sitting(struct staff_form *form, const struct staff_row *row)
 {
-    date_field.read(form, row);
+    staff_read_day(form, row);
     const char *on = wf_text_in(form->data, row->name);
     if (!sittings_date(on))
         return;
@@ -50,7 +50,7 @@ static void read_sitting(struct staff_form *form, const struct staff_row *row)
     wf_put_flag(form->data, "holdResults",
                 wf_number_in(sitting, "holds") > 0 || page_field(form->page, "hold")[0]);
 }
-const struct staff_field sitting_field = {read_sitting, "date", .is_short = true};
+const struct staff_field sitting_field = STAFF_DAY(read_sitting, PAGE_COMING);
 const struct staff_field venue_field = {staff_read_text, .input = "text"};
 
 /* The reason also goes into the form's entry in the Record. */

@@ -160,6 +160,10 @@ static void invite(struct page *page)
     if (!wf_email_is_valid(act.email))
         page_problem(page, "email", TEXT_BAD_EMAIL);
     wf_account_id(visit_of(page)->server->link_key, act.email, account);
+    const char *stored_as =
+        wf_text_in(staff_ask_account(page, json_pack("{s:s}", "email", act.email)), "storedAs");
+    if (stored_as[0])
+        (void)g_strlcpy(account, stored_as, sizeof account);
     act.role = role_field(page, roles_offered(page));
     act.association = scope_of(page, act.role);
     if (act.role == STAFF_COORDINATOR && staff_is_at_ops(page))

@@ -278,6 +278,18 @@ static bool is_last_rating_in(const struct application_work *work)
     return is;
 }
 
+/* Whether a rater is endorsed may still be for the coordinator to confirm, so that does not count here. */
+static bool lacks_rating(const struct application_work *work)
+{
+    struct requirement_list list;
+    bool lacks = !application_judge(work->policy, work->after, work->now, &list);
+    for (int32_t i = 0; !lacks && i < list.count; i++)
+        lacks = application_topic_of(list.results[i].id) == NOTICE_RATERS &&
+                list.results[i].id != REQUIREMENT_ENDORSED_RATERS &&
+                list.results[i].have < list.results[i].needed;
+    return lacks;
+}
+
 /* ---- one letter about what staff changed ---- */
 
 /* The differences as bits of APPLICATION_NEWS.  A thing that never counted and is no longer asked
@@ -431,7 +443,8 @@ void application_update_notices(struct application_work *work)
                                (struct application_mail_effect){APPLICATION_MAIL_CHECKED,
                                                                 is.lacks ? WF_NO_DATE : is.ready_on,
                                                                 .checked_news = CHECKED_CONSENT});
-    else if (ratings_in(after) > ratings_in(before) && is_last_rating_in(work))
+    else if (ratings_in(after) > ratings_in(before) && is_last_rating_in(work) &&
+             !lacks_rating(work))
         application_mail(work, APPLICATION_MAIL_RATED, is.lacks ? WF_NO_DATE : is.ready_on);
     else if (was.lacks && !is.lacks)
         application_mail(work, APPLICATION_MAIL_READY, is.ready_on);

@@ -13,6 +13,7 @@
 #include "application_staff.h"
 #include "person_codec.h"
 #include "person_directory.h"
+#include "wf_email.h"
 #include "wf_member.h"
 
 static void add_tie(GPtrArray *ids, const struct account_state *account, const char *person)
@@ -204,7 +205,7 @@ bool own_has_name(const struct own *own, const char *name)
 
 bool own_has_address(const struct own *own, const char *email)
 {
-    bool has = email[0] && g_ascii_strcasecmp(email, own->member->card.email) == 0;
+    bool has = email[0] && wf_email_is_same(email, own->member->card.email);
     for (const GSList *at = person_directory_ever_at(own->intake, email); at; at = at->next) {
         const struct person_entry *entry = at->data;
         has |= g_hash_table_contains(own->tied, person_directory_continued(own->intake, entry->id));

@@ -319,11 +319,18 @@ struct wf_verdict application_rule_rater_replaced(struct application_work *work)
     int32_t index = application_find_rater(work->after, wish->rater);
     if (index < 0)
         return application_refuse(APPLICATION_REASON_RATER_UNKNOWN);
+    const struct application_rater *rater = &work->after->raters[index];
+    /* To correct the language, the same person is asked anew. */
+    bool is_reasked = strcmp(wish->rater, wish->new_rater) == 0 && wish->language[0] &&
+                      strcmp(wish->language, rater->language) != 0 &&
+                      application_rating_is_open(rater);
+    bool waived = is_waived_for(work->after, wish->new_rater);
+    if (is_reasked)
+        cancel(work, index, CANCEL_REPLACED);
     enum application_reason_id reason = may_ask(work->after, wish->new_rater);
     if (reason != APPLICATION_REASON_NONE)
         return application_refuse(reason);
-    bool waived = is_waived_for(work->after, wish->new_rater);
-    if (work->after->raters[index].state != RATING_IS_COMPLETED) {
+    if (!is_reasked && rater->state != RATING_IS_COMPLETED) {
         cancel(work, index, CANCEL_REPLACED);
         application_link(work, ROLE_RATER, index, /*ended=*/true);
     }

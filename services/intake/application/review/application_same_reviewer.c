@@ -8,6 +8,7 @@
 #include "person_codec.h"
 #include "person_core.h"
 #include "wf_current.h"
+#include "wf_email.h"
 #include "wf_member.h"
 #include "wf_names.h"
 
@@ -63,7 +64,7 @@ static int compare(struct intake *intake, const json_t *ours, const char *id, bo
         const json_t *one = json_array_get(ours, i % json_array_size(ours)),
                      *other = json_array_get(theirs, i / json_array_size(ours));
         *is_twin |= wf_text_in(one, "email")[0] &&
-                    g_ascii_strcasecmp(wf_text_in(one, "email"), wf_text_in(other, "email")) == 0 &&
+                    wf_email_is_same(wf_text_in(one, "email"), wf_text_in(other, "email")) &&
                     wf_names_are_alike(wf_text_in(one, "name"), wf_text_in(other, "name"));
     }
     return theirs ? 0 : -1;

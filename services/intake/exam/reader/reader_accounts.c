@@ -2,6 +2,7 @@
 #include "reader_codec.h"
 #include "reader_roll.h"
 #include "wf_arena.h"
+#include "wf_email.h"
 #include "wf_people.h"
 
 #include "endorse/v1/exam.pb-c.h"
@@ -50,7 +51,7 @@ static int add_if_theirs(const struct intake *intake, const char *account, const
                      state.links_today < LINKS_BY_ADDRESS;
     found.accounts = &account;
     found.n_accounts = 1;
-    if (has_links && g_ascii_strcasecmp(card.sign_in, email) == 0)
+    if (has_links && wf_email_is_same(card.sign_in, email))
         wf_pack(&found.base, reply); /* concatenated messages parse as one */
     explicit_bzero(&card, sizeof card);
     return 0;

@@ -8,6 +8,7 @@
 #include "person_belonging_core.h"
 #include "person_codec.h"
 #include "reader_codec.h"
+#include "wf_email.h"
 #include "wf_mirror.h"
 
 struct reader_roll {
@@ -144,8 +145,8 @@ void reader_roll_close(struct intake *intake)
 
 bool reader_has_address(const struct reader_entry *entry, const char *email)
 {
-    return email[0] && (g_ascii_strcasecmp(entry->card.email, email) == 0 ||
-                        g_ascii_strcasecmp(entry->card.sign_in, email) == 0);
+    return email[0] && (wf_email_is_same(entry->card.email, email) ||
+                        wf_email_is_same(entry->card.sign_in, email));
 }
 
 /* Whether another entry with the same sign-in address is a redactor's or already has tokens, and a chief reader
@@ -159,8 +160,7 @@ bool reader_is_double(const struct intake *intake, const struct reader_entry *re
         const struct reader_state *state = &other->state;
         if (other != reader && (state->office[0] || reader->state.office[0]) &&
             (state->redacts || (state->token_count > 0 && !state->is_double)) &&
-            reader->card.sign_in[0] &&
-            g_ascii_strcasecmp(other->card.sign_in, reader->card.sign_in) == 0)
+            reader->card.sign_in[0] && wf_email_is_same(other->card.sign_in, reader->card.sign_in))
             return true;
     }
     return false;
@@ -169,8 +169,8 @@ bool reader_is_double(const struct intake *intake, const struct reader_entry *re
 bool reader_is_account_of(const struct account_member *member, const struct wf_person_card *person)
 {
     return account_tie_of(&member->state, person->id) == ACCOUNT_TIED ||
-           (person->email[0] && g_ascii_strcasecmp(member->card.email, person->email) == 0) ||
-           (person->sign_in[0] && g_ascii_strcasecmp(member->card.email, person->sign_in) == 0);
+           (person->email[0] && wf_email_is_same(member->card.email, person->email)) ||
+           (person->sign_in[0] && wf_email_is_same(member->card.email, person->sign_in));
 }
 
 char **reader_names_of_account(struct intake *intake, const struct account_member *member,

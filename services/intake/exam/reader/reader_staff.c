@@ -11,6 +11,7 @@
 #include "reader_knows.h"
 #include "reader_roll.h"
 #include "wf_arena.h"
+#include "wf_email.h"
 #include "wf_format_text.h"
 #include "wf_log.h"
 
@@ -36,8 +37,7 @@ bool reader_address_is_registrars(GHashTable *team, const char *email)
     g_autoptr(GList) all = g_hash_table_get_values(team);
     for (const GList *at = all; at; at = at->next) {
         const struct account_member *member = at->data;
-        if (g_ascii_strcasecmp(member->card.email, email) == 0 &&
-            was_ever_registrar(&member->state))
+        if (wf_email_is_same(member->card.email, email) && was_ever_registrar(&member->state))
             return true;
     }
     return false;

@@ -8,6 +8,7 @@
 
 #include "conflict_short_name.h"
 #include "redact_fold.h"
+#include "wf_email.h"
 #include "wf_names.h"
 #include "wf_seal.h"
 #include "wf_wipe.h"
@@ -215,7 +216,7 @@ void conflict_of_id(struct conflict_set *set, const char *id)
 
 void conflict_of_email(struct conflict_set *set, const char *email)
 {
-    g_autofree char *folded = g_ascii_strdown(email, -1);
+    g_autofree char *folded = wf_email_key(email);
     add_exact(set, ADDRESS, folded);
 }
 

@@ -16,6 +16,7 @@
 #include "person_tier.h"
 #include "policy_watch.h"
 #include "wf_arena.h"
+#include "wf_email.h"
 #include "wf_loading.h"
 #include "wf_log.h"
 #include "wf_mirror.h"
@@ -246,7 +247,7 @@ static void wipe_and_free(void *address)
 
 static void add_address(GPtrArray *addresses, const char *email)
 {
-    char *lower = g_ascii_strdown(email, -1);
+    char *lower = wf_email_key(email);
     if (lower[0] && !g_ptr_array_find_with_equal_func(addresses, lower, g_str_equal, NULL))
         g_ptr_array_add(addresses, lower);
     else
@@ -333,7 +334,7 @@ static void keep_earlier_address(struct wf_plan *plan, const char *id,
 
 const GSList *person_directory_ever_at(const struct intake *intake, const char *email)
 {
-    g_autofree char *lower = g_ascii_strdown(email, -1);
+    g_autofree char *lower = wf_email_key(email);
     return g_hash_table_lookup(intake->person->directory->addresses, lower);
 }
 
@@ -502,7 +503,7 @@ bool person_directory_ended_as(const struct intake *intake, const struct person_
     bool had = false;
     for (guint i = 0; i < records->len; i++) {
         const struct person_ended *ended = ((const struct person_entry *)records->pdata[i])->ended;
-        had |= strchr(text, '@') ? g_ascii_strcasecmp(text, ended->email) == 0
+        had |= strchr(text, '@') ? wf_email_is_same(text, ended->email)
                                  : wf_names_are_same(text, ended->name);
     }
     return had;
@@ -553,7 +554,7 @@ void person_directory_search_ended(const struct intake *intake, const char *sear
     }
     for (const GSList *at = person_directory_ever_at(intake, typed); at; at = at->next) {
         const struct person_ended *ended = ((const struct person_entry *)at->data)->ended;
-        if (ended && g_ascii_strcasecmp(ended->email, typed) == 0)
+        if (ended && wf_email_is_same(ended->email, typed))
             follow_ended(&following, at->data, WF_NAME_MATCHES);
     }
 }
@@ -844,7 +845,7 @@ static bool is_sought(const void *context, const char *id)
     if (strcmp(id, sought->id) == 0 || strcmp(id, search) == 0)
         return true;
     if (strchr(search, '@'))
-        return g_ascii_strcasecmp(search, entry->email) == 0;
+        return wf_email_is_same(search, entry->email);
     return search[0] && (wf_name_compare(search, entry->name) == WF_NAME_MATCHES ||
                          wf_names_are_alike(search, entry->name));
 }
@@ -1009,7 +1010,7 @@ static void search_addresses(const struct intake *intake, const char *email, wf_
                              void *context)
 {
     for (const GSList *at = person_directory_ever_at(intake, email); at; at = at->next) {
-        if (g_ascii_strcasecmp(((const struct person_entry *)at->data)->email, email) == 0)
+        if (wf_email_is_same(((const struct person_entry *)at->data)->email, email))
             found(context, at->data, WF_NAME_MATCHES);
     }
 }
@@ -1020,16 +1021,27 @@ void person_directory_search_former(const struct intake *intake, const char *sea
     (void)wf_names_search(intake->person->directory->former_names, search, found, context);
 }
 
-void person_directory_search(const struct intake *intake, const char *search, wf_names_found *found,
-                             void *context)
+static void search_directory(const struct intake *intake, const char *search,
+                             wf_names_search_f *by_name, wf_names_found *found, void *context)
 {
-    char *typed = g_strstrip(g_strdup(search));
+    g_autofree char *typed = g_strstrip(g_strdup(search));
     struct person_entry *by_id = g_hash_table_lookup(intake->person->directory->entries, typed);
     if (by_id && wf_name_compare(typed, by_id->name) == WF_NAME_OTHER)
         found(context, by_id, WF_NAME_MATCHES);
     if (strchr(typed, '@'))
         search_addresses(intake, typed, found, context);
     else
-        (void)wf_names_search(intake->person->directory->names, typed, found, context);
-    g_free(typed);
+        (void)by_name(intake->person->directory->names, typed, found, context);
+}
+
+void person_directory_search(const struct intake *intake, const char *search, wf_names_found *found,
+                             void *context)
+{
+    search_directory(intake, search, wf_names_search, found, context);
+}
+
+void person_directory_find(const struct intake *intake, const char *search, wf_names_found *found,
+                           void *context)
+{
+    search_directory(intake, search, wf_names_find, found, context);
 }

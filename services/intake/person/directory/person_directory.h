@@ -76,6 +76,9 @@ const char *person_directory_name(const struct intake *intake, const char *id,
 /* By name, whole email address, or ID, over all associations.  Each owner is a struct person_entry. */
 void person_directory_search(const struct intake *intake, const char *search, wf_names_found *found,
                              void *context);
+/* The same, as loose as wf_names_find(). */
+void person_directory_find(const struct intake *intake, const char *search, wf_names_found *found,
+                           void *context);
 /* The people whom the association had under this name, address, or ID, in a record that ended in theirs. */
 void person_directory_search_ended(const struct intake *intake, const char *search,
                                    const char *association, wf_names_found *found, void *context);

@@ -8,6 +8,7 @@
 #include "person_tier.h"
 #include "wf_arena.h"
 #include "wf_current.h"
+#include "wf_email.h"
 #include "wf_messages.h"
 #include "wf_people.h"
 #include "wf_wipe.h"
@@ -15,6 +16,7 @@
 #include "endorse/v1/events.pb-c.h"
 #include "endorse/v1/internal.pb-c.h"
 
+#include <glib.h>
 #include <sodium.h>
 #include <string.h>
 
@@ -34,6 +36,21 @@ bool person_from_hex(const char *hex, struct person_sealed *sealed)
         return false;
     sealed->length = (uint16_t)length;
     return length > 0;
+}
+
+/* Returns a new text with the address that is stored for this one.  A record that has it already keeps it with its
+ * marks, since the links that we sent depend on them. */
+static char *address_to_store(const struct intake *intake, const char *id, const char *typed)
+{
+    g_autofree char *seen = wf_email_read(typed);
+    struct wf_person_card card = {};
+    if (strcmp(seen, typed) == 0 || !wf_email_is_valid(seen))
+        return g_strdup(typed);
+    (void)g_strlcpy(card.id, id, sizeof card.id);
+    bool is_stored = wf_people_read(wf_worker_store(intake->worker), intake->person_key, &card, 1,
+                                    &(struct wf_error){}) == 0 &&
+                     strcmp(card.email, typed) == 0;
+    return g_strdup(is_stored ? typed : seen);
 }
 
 /* Appends the text, sealed for the stored field `what`. */
@@ -58,8 +75,10 @@ static int seal_as_hex(const struct intake *intake, const struct wf_event_meta *
                        struct wf_error *error)
 {
     struct wf_buffer sealed = {0};
-    struct wf_bytes bytes = wf_bytes_of(text);
-    int result = person_seal_text(intake, meta, what, bytes, &sealed, error);
+    g_autofree char *address =
+        strcmp(what, "email") == 0 ? address_to_store(intake, meta->self.id, text) : NULL;
+    int result =
+        person_seal_text(intake, meta, what, wf_bytes_of(address ? address : text), &sealed, error);
     if (!result)
         person_to_hex(wf_buffer_bytes(&sealed), hex);
     wf_buffer_fini(&sealed);

@@ -9,6 +9,7 @@
 #include "person_sender.h"
 #include "person_tier.h"
 #include "portal_cards.h"
+#include "wf_email.h"
 #include "wf_people.h"
 #include "wf_views.h"
 
@@ -31,7 +32,7 @@ static bool is_known_here(const struct import_row *row, const char *id)
 static bool has_address(const struct import_row *row, const char *id)
 {
     const char *email = person_directory_get(row->intake, id)->email;
-    return email[0] && g_ascii_strcasecmp(email, row->email) == 0;
+    return email[0] && wf_email_is_same(email, row->email);
 }
 
 bool person_has_name(const struct person_entry *entry, const char *name)

@@ -109,6 +109,7 @@ static int decode_asked(const Endorse__V1__WatchAsked *from, struct watcher_even
     PAYLOAD_TEXT(&reader, event->watch.entry, from, entry);
     PAYLOAD_TEXT(&reader, event->watch.person, from, person_id);
     PAYLOAD_TEXT(&reader, event->watch.language, from, language);
+    PAYLOAD_TEXT(&reader, event->category, from, category);
     if (!take_address(&event->address, (struct wf_bytes){from->sealed.data, from->sealed.len}))
         return wf_fail(error, WF_INVALID, "email: missing or too long");
     return reader.bad ? -1 : 0;

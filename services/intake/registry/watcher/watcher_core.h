@@ -64,6 +64,7 @@ struct watcher_event {
     struct watch watch; /* STOPPED with number 0: all */
     bool has_died;      /* DIED; false: that was a mistake */
     struct watcher_address address;
+    char category[16]; /* LINK: what the visitor wants to apply for, or "" */
 };
 struct watcher_effects {
     uint32_t ask, notify; /* the number of the watch that gets this letter, or 0 */

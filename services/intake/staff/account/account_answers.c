@@ -8,6 +8,7 @@
 #include "person_directory.h"
 #include "person_visible_names.h"
 #include "portal_admit.h"
+#include "wf_email.h"
 #include "wf_json.h"
 #include "wf_people.h"
 #include "wf_pick.h"
@@ -82,7 +83,24 @@ static void add_checks(json_t *answer, const struct account_state *account, cons
     wf_put_flag(answer, "takesLink", account_takes_link(account, link, wall));
 }
 
-/* {wall, session?, link?, until?}, or a {view} of own_answers.c */
+/* An account's ID comes from its address, which an earlier release may have stored with invisible marks.  Such an
+ * account is {storedAs}, unless there is one without them too. */
+static int add_stored_as(struct intake *intake, const char *email, json_t *answer,
+                         struct wf_error *error)
+{
+    GHashTable *members = account_members(intake, error);
+    g_autoptr(GList) all = members ? g_hash_table_get_values(members) : NULL;
+    for (const GList *at = all; at; at = at->next) {
+        const struct account_member *member = at->data;
+        if (wf_email_is_same(member->card.email, email) &&
+            (!json_object_get(answer, "storedAs") ||
+             g_ascii_strcasecmp(member->card.email, email) == 0))
+            wf_put_text(answer, "storedAs", member->card.id);
+    }
+    return members ? 0 : -1;
+}
+
+/* {wall, session?, link?, until?, email?}, or a {view} of own_answers.c */
 int account_answer(void *service, struct wf_worker *worker, const ProtobufCMessage *payload,
                    const char *id, const void *state, struct wf_buffer *reply,
                    struct wf_error *error)
@@ -96,7 +114,10 @@ int account_answer(void *service, struct wf_worker *worker, const ProtobufCMessa
     json_auto_t *rows = json_pack("[{s:s, s:o, s:i}]", "account", id, "grants",
                                   account_grants(id, account), "mailsOff", (int)account->mails_off);
     json_t *answer = json_array_get(rows, 0);
-    if (add_names(service, rows, "account", error))
+    if (add_names(service, rows, "account", error) ||
+        (wf_text_in(asked, "email")[0] &&
+         !wf_email_is_same(wf_text_in(answer, "email"), wf_text_in(asked, "email")) &&
+         add_stored_as(service, wf_text_in(asked, "email"), answer, error)))
         return -1;
     wf_put_flag(answer, "isUnanswered", !account->answered_at);
     add_checks(answer, account, asked);

@@ -79,6 +79,7 @@ static json_t *line_of(struct page *page, const json_t *person, const struct top
     put_field(page, line, "amount", owed > 0 ? wf_hundredths(owed, "", "") : "");
     put_field(page, line, "date",
               topic->is_fee ? "" : staff_iso(page, people_int(notice, "memberThrough")));
+    wf_put_text(line, "date_problem", "");
     wf_put_flag(line, "needs_answer", wf_flag_in(notice, "needsAnswer"));
     wf_put_flag(line, "is_yes", staff_is(line, "answer", "yes"));
     wf_put_flag(line, "is_no", staff_is(line, "answer", "no"));
@@ -130,6 +131,9 @@ static void read_answer(struct page *page, json_t *line)
     wf_date date = WF_NO_DATE;
     if (!wf_date_parse(wf_text_in(line, "date"), &date))
         add_problem(page, line, "date", is_fee ? TEXT_ENTER_CHECK_DATE : TEXT_NOTICE_MEMBER_DATE);
+    page_check_day(page, field_of(page, line, "date"), date,
+                   page_days(page, is_fee ? PAGE_RECENT : PAGE_MEMBERSHIP));
+    wf_put_text(line, "date_problem", page_error_of(page, field_of(page, line, "date")));
     const char *day = date != WF_NO_DATE ? staff_iso(page, date) : "";
     wf_put_number(line, "message",
                   is_fee ? WF_MESSAGE_STANDING_FEE_PAID : WF_MESSAGE_MEMBERSHIP_VERIFIED);

@@ -1,23 +1,55 @@
-#include "wf_text.h"
-#include "wf_validate.h"
+#include "wf_email.h"
 
+#include "wf_text.h"
+
+#include <glib.h>
 #include <idn2.h>
 #include <string.h>
 
 enum { LOCAL_MAX = 64, ADDRESS_MAX = WF_EMAIL_SMTP - 1, LABEL_MAX = 63 };
 
-static bool is_ascii(const char *text)
+/* Persian and the scripts of India need a joiner or non-joiner between some letters. */
+static bool is_spelling(const GString *before, const char *at)
 {
-    while (*text && !(*text & 0x80))
-        text++;
-    return !*text;
+    gunichar c = g_utf8_get_char(at);
+    return (c == 0x200c || c == 0x200d) && before->len && before->str[before->len - 1] & 0x80 &&
+           g_unichar_isalpha(g_utf8_get_char(g_utf8_next_char(at))) && *g_utf8_next_char(at) & 0x80;
+}
+
+char *wf_email_read(const char *typed)
+{
+    if (g_str_is_ascii(typed) || !g_utf8_validate(typed, -1, NULL))
+        return g_strdup(typed);
+    GString *address = g_string_new(NULL);
+    for (const char *at = typed; *at; at = g_utf8_next_char(at)) {
+        gunichar c = g_utf8_get_char(at);
+        if (*at & 0x80 && g_unichar_isspace(c))
+            g_string_append_c(address, ' ');
+        else if (g_unichar_type(c) != G_UNICODE_FORMAT || is_spelling(address, at))
+            g_string_append_unichar(address, c);
+    }
+    return g_strstrip(g_string_free(address, FALSE));
+}
+
+char *wf_email_key(const char *email)
+{
+    g_autofree char *address = wf_email_read(email);
+    return g_ascii_strdown(address, -1);
+}
+
+bool wf_email_is_same(const char *one, const char *other)
+{
+    if (g_str_is_ascii(one) && g_str_is_ascii(other))
+        return g_ascii_strcasecmp(one, other) == 0;
+    g_autofree char *ours = wf_email_key(one), *theirs = wf_email_key(other);
+    return strcmp(ours, theirs) == 0;
 }
 
 /* IDNA 2008, the form that registries use: "b\xc3\xbcro.example" is "xn--bro-hoa.example". */
 static bool write_domain(const char *domain, char *ascii, size_t size)
 {
     char *made = NULL;
-    if (is_ascii(domain)) {
+    if (g_str_is_ascii(domain)) {
         memcpy(ascii, domain, strnlen(domain, size - 1) + 1);
         return strlen(domain) < size;
     }

@@ -1,0 +1,54 @@
+/* The one check of a day that was typed into a form.  An implausible day is only asked about, because old paper does
+ * get entered late, and some memberships are for life. */
+#include "page_site.h"
+
+#include "wf_language.h"
+
+#include "page_kit_texts.def"
+
+struct page_days page_days(const struct page *page, enum page_period period)
+{
+    /* Some forms about the past take a day that is soon to come, and the others' owners refuse it in their own words. */
+    static const struct {
+        int32_t back, ahead; /* months */
+    } periods[] = {
+        [PAGE_RECENT] = {36, 6},  [PAGE_CYCLE] = {60, 6},   [PAGE_CAREER] = {720, 6},
+        [PAGE_TERM] = {720, 120}, [PAGE_COMING] = {36, 48}, [PAGE_MEMBERSHIP] = {36, 120}};
+    wf_date today = wf_time_to_utc_date(page_base(page)->now);
+    if (period == PAGE_ANY_DAY)
+        return (struct page_days){INT32_MIN, INT32_MAX, NULL};
+    return (struct page_days){wf_date_add_months(today, -periods[period].back),
+                              wf_date_add_months(today, periods[period].ahead), NULL};
+}
+
+void page_check_day(struct page *page, const char *field, wf_date day, struct page_days days)
+{
+    const char *locale = page_base(page)->locale;
+    char iso[WF_DATE_TEXT];
+    if (day == WF_NO_DATE || (day >= days.first && day <= days.last))
+        return;
+    wf_date_format(day, iso);
+    const char *why = day > days.last ? wf_in(locale, TEXT_DAY_FAR_AHEAD)
+                      : days.if_early ? days.if_early
+                                      : wf_in(locale, TEXT_DAY_LONG_AGO);
+    const char *year = page_format(page, "%.4s", iso);
+    /* A box would lead nowhere, since what has happened cannot lie that far ahead. */
+    if (day > days.last && days.last == page_days(page, PAGE_RECENT).last) {
+        page_problem(page, field,
+                     page_format_text(page, wf_in(locale, TEXT_YEAR_TO_COME), {"year", year}));
+        return;
+    }
+    page_ask_sure(
+        page, field, iso,
+        page_format_text(page, wf_in(locale, TEXT_CHECK_YEAR), {"year", year}, {"why", why}),
+        page_format_text(page, wf_in(locale, TEXT_YEAR_IS_RIGHT), {"year", year}));
+}
+
+wf_date page_date_field(struct page *page, const char *name, struct page_days days)
+{
+    wf_date date = WF_NO_DATE;
+    if (!wf_date_parse(page_field(page, name), &date))
+        page_problem(page, name, TEXT_NO_DATE);
+    page_check_day(page, name, date, days);
+    return date;
+}

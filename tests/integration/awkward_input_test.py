@@ -1,0 +1,157 @@
+#!/usr/bin/python3
+"""One table of awkward names, addresses, dates, and check numbers goes through the forms and lists that take them."""
+import itertools
+import re
+import types
+
+from applicant import Applicant
+from own_pages import switch_on_own_pages
+from portals import HttpPortal, cloud_event
+from renewal_office import ASSOCIATION, HEADINGS, email_of, open_office, sees, stranger
+from system import wait_until
+
+PASTED = "\u200e{}", "{}\u200b", "\u202a{}\u202c", "\u00a0{}", "\ufeff{}\u2060"
+SUPERVISOR = "Iris Pelham"
+FULLER = ("Iris Pelham, IMH-E®", "Iris Pelham, M.Ed.", "Iris Pelham CCC-SLP", "Iris Louise Pelham", "Iris Pelham-Reyes", "Prof. Iris Pelham",
+          "Dra. Pelham")
+NUMBERS = itertools.count()
+
+
+def applicant(office, name, email=None):
+    house = types.SimpleNamespace(system=office.system, letters=lambda address, words: [
+        letter.text for letter in office.relay.letters() if letter.to == address and words in letter.text])
+    return Applicant(house, email or email_of(name), ASSOCIATION)
+
+
+def act(office, name, form):
+    return office.robin.get(f"{office.person(name).path}/{form}")
+
+
+def send(page, **fields):
+    return page.submit([button for button in page.all("button") if "Find" not in button.text][-1].text, **fields)
+
+
+def confirm(page):
+    """Checks the boxes of the page's questions."""
+    return send(page, **{box.attributes["name"]: box.attributes["value"] for box in page.all("input")
+                         if box.attributes.get("name", "").startswith("sure-")})
+
+
+def check_addresses(office, ada):
+    portal = HttpPortal(office.system, "portal")
+    ways = {"list": lambda name, email: office.endorse(office.row(name, email=email)),
+            "correction": lambda name, email: (office.endorse(office.row(name, email="")),
+                                               send(act(office, name, "contact"), email=email, reason="Her request")),
+            "paper": lambda name, email: office.get("/paper").submit("Open the file", name=name, email=email, category="FS-IMH"),
+            "portal": lambda name, email: [portal.post(cloud_event(kind + name[-3:], f"person.{kind}.changed", f"person/P-{name[-3:]}", **data))
+                                           for kind, data in (("name", {"displayName": name}), ("address", {"email": email}))]}
+    for (way, enter), pasted in itertools.product(ways.items(), PASTED):
+        if way == "portal" and "\u202a" in pasted:
+            continue  # No text of an event may turn the reading direction.
+        name = f"{'Ash Birch Cedar Dogwood Elm'.split()[PASTED.index(pasted)]}{way} Sample{next(NUMBERS):03}"
+        enter(name, pasted.format(email_of(name)))
+        for typed in email_of(name), pasted.format(email_of(name)):
+            found = wait_until(f"{name} by {typed!r}", lambda: name in (page := office.search(typed)).text and page).found(name)
+        assert f" {email_of(name)} " in found.text and not re.search("[\u200b\u200e\u2060\ufeff]", found.html), (way, pasted)
+    for pasted in PASTED:
+        sees(ada.name_rater("Lee Zorn", pasted.format(ada.email)), "your own", status=422)
+        assert office.system.doors.ctl("staff", "link", pasted.format(office.robin.email))["account"] == office.robin.account
+    before = ada.links()
+    ada.send(ada.home + "/sign-in", {"email": PASTED[0].format(ada.email)})
+    wait_until("her link", lambda: ada.links() - before)
+
+
+def check_names(office, ada):
+    registry = wait_until("the entry", lambda: SUPERVISOR in (page := stranger(office).get(f"/registry/{ASSOCIATION}")).text and page)
+    entry, record = registry.named("a", SUPERVISOR).attributes["href"], office.person(SUPERVISOR).path
+    box = ada.get(ada.url + "/entry?of=rsc")
+    for day, typed in enumerate(FULLER, 1):
+        assert entry in registry.submit("Search", name=typed).html, typed
+        assert record in (found := office.search(typed)).html + found.path, typed
+        sees(box.submit("Find them", providerName=typed), SUPERVISOR + " Infant")
+        hours = send(act(office, "Glen Glade", "hours"), topic="Reflective supervision", amount="1", on=f"{office.year}-03-0{day}", supervisor=typed)
+        assert hours.status == 200 or f"If you mean {SUPERVISOR}," in hours.text, (typed, hours)
+    sees(box.submit("Find them", providerName="Pelham"), SUPERVISOR + " Infant")
+    for other in "Iris", "Iris Louise Reyes":
+        sees(box.submit("Find them", providerName=other), "We found no one")
+    assert entry not in registry.submit("Search", name="Iris Louise Reyes").html
+
+
+def check_years(office, ada):
+    far, early = f"{office.year + 45}-03-02", f"{office.year - 20}-03-02"
+    file = ada.staff_url + "/do/"
+    for form, field, day, more in ((act(office, "Glen Glade", "membership"), "until", far, {}),
+                                   (act(office, "Glen Glade", "payment"), "on", early, {"amount": "25"}),
+                                   (act(office, "Glen Glade", "hours"), "on", early, {"amount": "2", "topic": "Training"}),
+                                   (act(office, "Glen Glade", "leave"), "until", far, {}),
+                                   (act(office, "Glen Glade", "renewal"), "until", far, {"ethics": "yes"}),
+                                   (act(office, "Glen Glade", "death"), "on", early, {"reason": "A letter"}),
+                                   (act(office, "Glen Glade", "sanction"), "on", early, {"reason": "A letter"}),
+                                   (office.robin.get(file + "membership"), "untilOn", far, {}),
+                                   (office.robin.get(file + "ethics"), "signedOn", early, {}),
+                                   (office.robin.get(file + "work"), "fromOn", "1926-03-02", {}),
+                                   (office.get("/paper"), "registeredOn", early, {})):
+        sees(send(form, **{field: day}, **more), f"Is {day[:4]} the right year?", status=422)
+    sees(ada.add("work", fromOn="1956-01-04"), "Is 1956 the right year?", status=422)
+    assert "sure-on" not in sees(send(act(office, "Glen Glade", "payment"), on=far, amount="25"), "cannot be in the future", status=422).html
+    asked = send(act(office, "Glen Glade", "membership"), until=far)
+    sees(send(asked, **{"sure-until": far, "until": far.replace("-03-", "-04-")}), "the right year?", status=422)
+    sees(confirm(asked), far[:4])
+    sees(office.trial(["Name", "Email", "Member through"], [SUPERVISOR, email_of(SUPERVISOR), far], kind="memberships"), "only if the year is right")
+
+
+def check_dots(office):
+    for sign, (shown, meant) in itertools.product("./-", (("5/14/2019", "May 4, 2019"), ("14/5/2019", "April 5, 2019"), ("5/5/2019", "or April 5"))):
+        rows = [[name, email_of(name), "IFA", day.replace("/", sign), office.due] for name, day in (("Ben Dots", shown), ("Mae Dots", "5/4/2019"))]
+        assert ("has its day first" in sees(office.trial(HEADINGS, *rows), meant).text) == shown.startswith("14")
+
+
+def check_known(office):
+    sees(send(act(office, "Glen Glade", "contact"), name="Glen Hollow", email="glen@new.example", reason="His request"), "are saved")
+    for fields, question in (({"email": "glen@new.example"}, "Glen Hollow has or had this email"), ({"name": "Glen Hollow"}, "has or had this name"),
+                             ({"email": email_of("Glen Glade")}, "Glen Hollow has or had this email"), ({"name": "Glen Glade"}, "that of Glen Hollow")):
+        asked = sees(send(act(office, SUPERVISOR, "contact"), reason="A list", **fields), question, status=422)
+    sees(send(act(office, "Glen Hollow", "contact"), name="Glen Hollow, MSW", reason="His request"), "are saved")
+    sees(office.get("/paper").submit("Open the file", name="Glen Glade", email="third@home.example", category="FS-IMH"), "Glen Hollow", status=422)
+    glen = applicant(office, "Glen Glade").sign_in()
+    assert "Glen Hollow" not in glen.page.text, "a former address opened the record"
+    assert "Hollow" not in glen.start("Glen Glade", "FS-IMH", "SC").text
+    sees(office.robin.get(glen.staff_url), "has or had their name", "has or had their email address")
+    other = office.workspace.add("coordinator", "VAIMH")
+    sees(other.get("/staff/VAIMH/paper").submit("Open the file", name="Glen Glade", email="glen@new.example", category="FS-IMH"))
+    sees(confirm(asked), "are saved")
+    office.endorse(office.row("Erin Early"))
+    sees(send(act(office, "Erin Early", "contact"), name="Erin Late", email="erin@new.example", reason="Her request"), "are saved")
+    sees(act(office, "Erin Late", "erase").submit("Erase in 30 minutes", reason="She wrote", checked="yes"), "will be erased")
+    office.advance("31m")
+    sees(send(act(office, "Cal Check", "contact"), name="Erin Early", email=email_of("Erin Early"), reason="A list"), "are saved")
+
+
+def check_numbers(office):
+    names = "Cal Check", "Dot Check"
+    office.endorse(*map(office.row, names))
+    for name, number in zip(names, ("9001", "#09001")):
+        sees(send(act(office, name, "payment"), amount="10", reference=number, method="METHOD_CHECK"))
+    sees(send(act(office, names[0], "payment"), amount="10", reference="No. 9001", method="METHOD_CHECK"), "On record already", status=422)
+    page = office.person(names[0])
+    link = next(link for link in re.findall(r'href="([^"]+)"', page.html + office.robin.get(page.path + "/account").html) if "/returned" in link)
+    sees(office.robin.get(link.replace("&amp;", "&")), *names)
+
+
+def main():
+    with open_office() as office:
+        office.system.add_portal("portal", ASSOCIATION)
+        office.endorse(office.row(SUPERVISOR, "IMHS"), office.row("Glen Glade"))
+        switch_on_own_pages(office.robin, ASSOCIATION)
+        ada = applicant(office, "Ada Example").sign_in()
+        ada.start("Ada Example", "FS-IMH", "SC")
+        check_addresses(office, ada)
+        check_names(office, ada)
+        check_years(office, ada)
+        check_dots(office)
+        check_numbers(office)
+        check_known(office)
+
+
+if __name__ == "__main__":
+    main()
