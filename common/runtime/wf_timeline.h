@@ -1,5 +1,5 @@
 /* wf_timeline.h - the rows that owners give operations about one record. See
- * services/staff/timeline/SPEC.md. A row is a JSON object:
+ * services/staff/SPEC.md, "What operations must never learn". A row is a JSON object:
  *
  *   at, what       when it began, and its neutral kind
  *   state, tone    a word or two, and "ok", "watch", "bad", or "none"

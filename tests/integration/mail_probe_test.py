@@ -1,6 +1,6 @@
 #!/usr/bin/python3
 """Test emails from the terminal and the workspace.
-The same installation shows who hears of a failed backup.  services/staff/ops/SPEC.md."""
+The same installation shows who hears of a failed backup.  services/staff/ops/ops_alerts.def."""
 import contextlib
 import pathlib
 import subprocess

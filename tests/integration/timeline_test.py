@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""Operations follows one file through a relay outage, a failing webhook, and a pause: services/staff/timeline/SPEC.md."""
+"""Operations follows one file through a relay outage, a failing webhook, and a pause: services/staff/SPEC.md."""
 import contextlib
 import re
 import subprocess

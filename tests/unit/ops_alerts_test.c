@@ -1,5 +1,5 @@
 /* links: wf_staff wf_health wf_base */
-/* services/staff/ops/SPEC.md: which conditions operations hears of without asking. */
+/* services/staff/ops/ops_alerts.def: which conditions operations hears of without asking. */
 #include "check_main.h"
 #include "ops/ops_alerts.h"
 

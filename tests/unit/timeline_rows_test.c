@@ -1,5 +1,5 @@
 /* links: wf_courier wf_courier_core wf_health wf_wire wf_base PkgConfig::JANSSON */
-/* services/staff/timeline/SPEC.md: what a row says about an email, and which rows stay out. */
+/* services/staff/SPEC.md: what a row says about an email, and which rows stay out. */
 #include "check_main.h"
 #include "deliveries.h"
 #include "wf_health.h"

@@ -7,7 +7,9 @@
 
 #include "timeline_row_texts.def"
 
-enum { OUTBOX_LOOKS_MAX = 50000 }; /* lanes and entries: services/staff/timeline/SPEC.md */
+/* One question looks at this many lanes and messages of the outbox, and only at those in memory.
+ * Beyond that, the answer says that more may be waiting. */
+enum { OUTBOX_LOOKS_MAX = 50000 };
 
 struct timeline {
     struct wf_worker *worker;
@@ -48,6 +50,7 @@ static void take_accepted(void *context, struct wf_bytes member, int64_t accepte
         wf_pool_format(&timeline->worker->pool, "%.*s", (int)subject, (const char *)member.data);
 }
 
+/* Reads all that the portal sent in 30 days, because an index would cost every event a write. */
 static int find_record(struct timeline *timeline, struct wf_error *error)
 {
     struct wf_worker *worker = timeline->worker;

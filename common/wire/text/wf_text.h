@@ -12,7 +12,7 @@
 bool wf_text_is_readable(const char *text, size_t length, bool breaks);
 /* Returns the first code point that is allowed in other texts but not in an exam answer, or 0. Exam
  * readers could not see these: the rest of Bidi_Control, tags, and others. The text must be
- * readable. See services/intake/exam/redact/SPEC.md, "Characters". */
+ * readable. */
 uint32_t wf_text_unseen(const char *text);
 
 bool wf_text_is_slug(const char *text);        /* a-z 0-9 and single '-' between them */

@@ -1,4 +1,4 @@
-/* ops.h - the pages of operations.  SPEC.md in this folder. */
+/* ops.h - the pages of operations.  See SPEC.md, "What operations must never learn". */
 #ifndef OPS_H
 #define OPS_H
 

@@ -1,3 +1,5 @@
+/* Decides which conditions need a person.  How long a condition has held is counted in memory, by the machine's clock,
+ * so a restart begins the count again. */
 #include "ops_alerts.h"
 
 #include "wf_mail_condition.h"

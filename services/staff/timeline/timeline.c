@@ -1,7 +1,9 @@
 /* Operations' page Find.  It takes the ID of an application or a person, or a portal's name and an event's ID, and
  * shows one timeline of that record's events, emails, webhooks, and waiting work.  gather() finds the record at intake,
  * adds the rows of reference and of every outbox, and asks the courier for its deliveries last.  A program that is silent leaves the timeline marked as
- * incomplete.  A failed delivery can be tried again from its row.  See SPEC.md in this folder. */
+ * incomplete.  A failed delivery can be tried again from its row.  Trying a webhook again starts with the portal's
+ * oldest waiting update, which may be about another record.  With several couriers, one answers for all, and judges an
+ * outage by what it has seen itself.  See SPEC.md, "What operations must never learn". */
 #include "ops/ops.h"
 #include "ops/ops_mail.h"
 #include "ops/ops_portals.h"
