@@ -17,6 +17,7 @@ DERIVED = re.compile(r"(policy|forms|ethics|mail|rules|exam_forms)_dir|door_endp
 LINK = re.compile(r"(?P<picture>!?)\[(?P<text>[^][]*)\]\((?P<path>[^):#]+)(?P<anchor>(#[^)]*)?)\)")  # to another file, in Markdown
 # A document that a release installed under reference/ keeps its path, as a pointer to the page that has its subject.
 MOVED = {
+    "services/admin/README.md": ["services/admin/canary/SPEC.md"],
     "services/courier/SPEC.md": ["services/courier/SPEC-mail.md"],
     "services/intake/SPEC.md": ["common/domain/import/SPEC.md", "services/intake/account/SPEC.md", "services/intake/bulk/SPEC.md",
                                 "services/intake/person/SPEC-identity.md", "services/intake/staff/branding/SPEC.md"],

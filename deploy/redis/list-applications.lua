@@ -1,6 +1,6 @@
 #!lua flags=allow-oom,no-cluster
 -- Older data has no index of applications, people, or standings.  This builds them, once, before the programs start: only
--- the administrator may list keys.  Running it again changes nothing.  Intake SPEC 2.17 and 15.4.
+-- the administrator may list keys.  Running it again changes nothing.
 local count = 0
 for kind, index in pairs({application = 'applications', person = 'person-portals'}) do
     for _, key in ipairs(redis.call('KEYS', '{intake:*}:a:' .. kind .. ':*')) do
@@ -10,7 +10,6 @@ for kind, index in pairs({application = 'applications', person = 'person-portals
         end
     end
 end
--- Renewal SPEC 4.3.
 for _, key in ipairs(redis.call('KEYS', '{renewal:*}:a:standing:*')) do
     local partition, id = key:match('^({renewal:%d+}):a:standing:(.+)$')
     if id then

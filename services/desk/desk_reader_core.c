@@ -1,7 +1,9 @@
 /* Decides what the desk stores about one exam reader, without any I/O: the list of their seats, their sessions, and
  * which sign-in links are used.  Links are numbered and work once; bit n of `links_used` stands for link number
  * `link_highest` - n, and any older link counts as used.  desk_reader_step runs the rule_ function that desk_reader_transitions.def
- * names for the event and the state.  See SPEC.md, "A reader". */
+ * names for the event and the state.  See SPEC.md, "A reader".
+ *
+ * When the list of seats is full, a locked seat makes room. If none is locked, the new seat waits. */
 #include "desk_reader_core.h"
 
 #include "wf_grid.h"

@@ -1,6 +1,8 @@
 /* Shows an exam reader one of their seats, which is their assignment to one paper.  The seat is read directly from the
  * store: first its state, and then its sealed text and sheet, which must match the hashes in the state.  Both are
- * opened only for this page, and desk_seat_free wipes them.  The state selects the template.  See SPEC.md, "Pages". */
+ * opened only for this page, and desk_seat_free wipes them.  The state selects the template.  See SPEC.md, "Pages".
+ *
+ * The buffers of the connection and the bus are not wiped, only freed. */
 #include "desk.h"
 
 #include "page_merge.h"

@@ -1,5 +1,8 @@
 #!/usr/bin/python3
-"""deploy/bench applying: how long pages take among full portfolios.  tests/bench/README.md describes the method."""
+"""deploy/bench applying: how long pages take among full portfolios.
+
+The benchmark has 1,000 open applications of 100 entries each. Ten applicants and four staff members each open about two
+pages a second. Then the applicants each upload 8 MiB at once."""
 import argparse
 import concurrent.futures
 import html

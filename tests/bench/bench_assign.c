@@ -2,7 +2,10 @@
  *
  * Three sizes, twice: with the same work a reviewer, and with the same hall of reviewers.  What one exam
  * costs is the median of several runs, in processor time; beside it stand two things it cannot do
- * without: the words of its draw, and waiting for memory that lies apart. */
+ * without: the words of its draw, and waiting for memory that lies apart.
+ *
+ * The benchmark gives each exam two of 5,000 readers, on one core and without a server. It takes the median of at
+ * least five runs. */
 #include "bench_assign.h"
 
 #include "assignment.h"

@@ -1,3 +1,5 @@
+/* The benchmark lets 20,000 endorsements lapse at one moment, until the last lapse is committed. Another process
+ * reads the registry every 10 ms. */
 #include "bench_deadline.h"
 
 #include "deadline_day.h"

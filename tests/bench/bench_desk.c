@@ -1,4 +1,7 @@
-/* bench desk: the timing of two answers that must not differ. */
+/* bench desk: the timing of two answers that must not differ.
+ *
+ * The benchmark times 10,000 pairs of requests, to check that timing does not reveal whether another reader's paper
+ * exists. */
 #include "bench_desk.h"
 
 #include "bench_measure.h"

@@ -1,5 +1,8 @@
 /* The most that any design on this Redis could reach: per chain three scripts that deduplicate, keep
- * a state and hand a 300-byte body on, and nothing else.  One client keeps 256 chains in flight. */
+ * a state and hand a 300-byte body on, and nothing else.  One client keeps 256 chains in flight.
+ *
+ * The reported limit is the mean of one run before the path's and one after, and its p99 is taken at the same load
+ * as the path's. */
 #include "bench.h"
 
 #include "wf_error.h"

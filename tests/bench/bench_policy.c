@@ -1,4 +1,6 @@
-/* Requirement evaluations per second under the shipped rules. */
+/* Requirement evaluations per second under the shipped rules.
+ *
+ * The benchmark judges an application of 200 entries against its 23 requirements, on one core and without a server. */
 #include "bench_policy.h"
 
 #include "application_judge.h"

@@ -1,5 +1,9 @@
 #!/usr/bin/python3
-"""deploy/bench doors: events a second through each door of the shipped programs.  tests/bench/README.md describes the method."""
+"""deploy/bench doors: events a second through each door of the shipped programs.
+
+The benchmark sends 20,000 events from one portal, until the last receipt: over HTTP in batches of 500 with portal_rate
+lifted, and over ZeroMQ with 256 unanswered. "Whole files" also have names, addresses, and raters, and so cause more
+commits and letters."""
 import argparse
 import json
 import os

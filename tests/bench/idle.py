@@ -1,5 +1,7 @@
 #!/usr/bin/python3
-"""deploy/bench idle: what an installation costs while no one uses it.  tests/bench/README.md describes the method."""
+"""deploy/bench idle: what an installation costs while no one uses it.
+
+The benchmark watches one machine with a webhook and one open application for 300 seconds. Three machines do far more."""
 import argparse
 import contextlib
 import json

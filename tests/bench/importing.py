@@ -1,5 +1,8 @@
 #!/usr/bin/python3
-"""deploy/bench importing: how long a coordinator waits for an import and for its Undo.  tests/bench/README.md describes the method."""
+"""deploy/bench importing: how long a coordinator waits for an import and for its Undo.
+
+The benchmark times a list of new people from the button until all are on the registry, and its Undo until the registry
+is empty."""
 import argparse
 import json
 import time

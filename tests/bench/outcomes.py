@@ -1,5 +1,7 @@
 #!/usr/bin/python3
-"""deploy/bench outcomes: how soon a waiting portal hears an event's outcome.  tests/bench/README.md describes the method."""
+"""deploy/bench outcomes: how soon a waiting portal hears an event's outcome.
+
+The benchmark sends 200 registrations over ZeroMQ, one at a time, while the portal waits for their outcomes."""
 import argparse
 import json
 import os

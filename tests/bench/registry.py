@@ -1,7 +1,9 @@
 #!/usr/bin/python3
 """deploy/bench registry: how long people wait for a search when several search at once, without a pause.
 
-/livez under the same load shows what the client and the loop cost.  With --within MS, it fails if a p99 is longer."""
+/livez under the same load shows what the client and the loop cost.  With --within MS, it fails if a p99 is longer.
+
+The benchmark has ten people search 20,000 names at once."""
 import argparse
 import csv
 import json

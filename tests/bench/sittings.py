@@ -1,5 +1,8 @@
 #!/usr/bin/python3
-"""deploy/bench sittings: the exam office at its full size.  tests/bench/README.md describes the method."""
+"""deploy/bench sittings: the exam office at its full size.
+
+The benchmark has 2,000 readers, and imports two sittings of 500 examinees with two essays each. Then three people in
+the exam office open every kind of page."""
 import argparse
 import csv
 import io

@@ -1,5 +1,8 @@
 #!/usr/bin/python3
-"""deploy/bench staff: how long the workspace's pages take.  tests/bench/README.md describes the method."""
+"""deploy/bench staff: how long the workspace's pages take.
+
+The benchmark has 10,000 endorsed people and 1,000 open applications in 40 associations. Ten staff members each open
+about two pages a second."""
 import argparse
 import collections
 import concurrent.futures

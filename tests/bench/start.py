@@ -1,5 +1,8 @@
 #!/usr/bin/python3
-"""deploy/bench start: how long it takes from a start until Today answers.  tests/bench/README.md describes the method."""
+"""deploy/bench start: how long it takes from a start until Today answers.
+
+The benchmark has 15,000 endorsed people in 40 associations, and 3,000 full drafts at one. It takes the median of three
+starts, from deploy/run until that association's Today is whole."""
 import argparse
 import json
 import statistics

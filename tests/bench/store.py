@@ -1,5 +1,8 @@
 #!/usr/bin/python3
-"""deploy/bench store: measures an installation with so many ended applications.  tests/bench/README.md describes the method."""
+"""deploy/bench store: measures an installation with so many ended applications.
+
+One application runs by real events until it has ended and its journal lines have left Redis. What remains is then
+copied under other IDs. Its journal takes 150 KB of disk, so --journals N gives one only to the first N applications."""
 import argparse
 import contextlib
 import datetime

@@ -1,5 +1,8 @@
 #!/usr/bin/python3
-"""deploy/bench today: how long Today takes with so many open applications.  tests/bench/README.md describes the method."""
+"""deploy/bench today: how long Today takes with so many open applications.
+
+The benchmark has one association with nearly empty drafts. A growth of 1 means that the time grows as fast as their
+number."""
 import argparse
 import json
 import re

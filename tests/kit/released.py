@@ -3,7 +3,13 @@
     with released.opened("8aa86a1") as system: ...      its state folder
     with released.restored("2b462e5a") as system: ...   its backup, restored into an empty folder
 
-Both give a System that has not started yet.  Its business clock is back where it stood, and runs on from the call."""
+Both give a System that has not started yet.  Its business clock is back where it stood, and runs on from the call.
+
+From 0.4 on, an expected file has these members. `facts` is what portals, the registry, endorsectl, and the lists say,
+and `letters` is how many letters each person has had. `afterwards` has each person's status, payments, and new letters
+after each later step. `typed` has words that staff must find on their pages, and `issued` has tokens, links, and a
+credential that must still work. `cast` and `names` are the people and the IDs that the scripts need. `stored_ms` is the
+business time at the end, and `public_url` is the address by which credentials name their issuer."""
 import os
 import pathlib
 import subprocess

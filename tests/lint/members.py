@@ -3,7 +3,12 @@
 
 An absent member reads as "" or 0, so a misspelled name would go wrong in silence.  The check starts at jansson's own
 functions, and follows their keys back to the names (c_strings.py), so a new wrapper needs no entry here.
-tests/README.md has its limits."""
+If a reported name is right, as in foreign or old stored JSON, add a row to DECLARED.
+
+The check does not know which object is read, so `ids` for `id` passes if another object has `ids`.  It also misses computed
+keys, keys compared with strcmp, fields of forms, and what templates and Python read.  Of 1,000 misspellings, it reports
+88% (tests/lint/members_trial.py 56 1000).  So read money, dates, and rights with wf_required_number and the functions
+beside it, which fail when the member is absent."""
 import ast
 import collections
 import difflib

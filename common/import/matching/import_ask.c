@@ -4,7 +4,10 @@
  *
  * import_judge_people() finds each row's person.  import_judge_standings() then checks whether the row's endorsement is
  * new, is on record, corrects an earlier list, or follows an ending such as a resignation.  The results go into the
- * row, as flags in `whose`, notes, questions, or a reason to leave it out. */
+ * row, as flags in `whose`, notes, questions, or a reason to leave it out.
+ *
+ * Except in a list of endorsed people, a name or an address alone matches a person if the row has nothing else and
+ * only one person fits. */
 #include "import_ask.h"
 
 #include "endorse/v1/internal.pb-c.h"

@@ -1,6 +1,9 @@
 /* Judges an act as the commit path would, and changes neither the store nor the cached aggregate.
  * No commit is drafted, the plan is made on a scratch entity, and the store keeps no key that
- * sealing makes. See proto/SPEC.md, "An event". */
+ * sealing makes. See proto/SPEC.md, "An event".
+ *
+ * Since nothing is stored, each event of a batch is judged alone, and the result is pending if another aggregate
+ * would decide it. */
 #include "wf_answers.h"
 
 #include "endorse/v1/door.pb-c.h"

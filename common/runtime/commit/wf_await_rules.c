@@ -1,4 +1,8 @@
-/* Makes the work of an association wait while it has no rules.  See proto/SPEC.md, "Reloading". */
+/* Makes the work of an association wait while it has no rules.  See proto/SPEC.md, "Reloading".
+ *
+ * If an association's own policy file is gone, the programs do not fall back on the shipped file. Its messages get
+ * BUSY with the reason `rules-missing`, and its deadlines wait. After the next reload, the waiting messages come
+ * first, and then the deadlines. */
 #include "wf_commit_path.h"
 #include "wf_format_text.h"
 #include "wf_named_field.h"

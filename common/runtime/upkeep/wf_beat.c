@@ -1,7 +1,9 @@
 /* Writes this instance's heartbeat row: one JSON object with its queues, conditions, rules, and counters, from which
  * the installation's health is judged.  The row is stored every few seconds, and less often while the program is idle.
  * At the start, wf_beat_recall reads the previous process's last row, to carry on its totals and the ages of its
- * conditions, and to learn whether it crashed.  See proto/SPEC.md, "Heartbeat rows". */
+ * conditions, and to learn whether it crashed.  See proto/SPEC.md, "Heartbeat rows".
+ *
+ * A program that stops cleanly says `draining` in its last row, and any other last row counts as a crash. */
 #include "wf_upkeep.h"
 
 #include "wf_member.h"

@@ -1,5 +1,10 @@
 /* Business time, and holding deadlines when the machine's clock has jumped.
- * See proto/SPEC.md, "The clock". */
+ * See proto/SPEC.md, "The clock".
+ *
+ * Intake writes the last moment when the clock was trusted to wf:clock-anchor once a minute. Sleep, stops, and
+ * `clock advance` are not jumps. After a jump of more than an hour, either way, business time continues from where
+ * it was. If a reboot finds the clock more than an hour behind the anchor, business time stands still. If nothing
+ * ran for more than 45 days, it follows the clock. Deadlines are held in all three cases. */
 #include "wf_upkeep.h"
 
 static const wf_time store_every = WF_MINUTE;

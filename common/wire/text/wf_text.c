@@ -66,6 +66,9 @@ static bool is_no_prose(gunichar c)
            (c >= 0xe0000 && c <= 0xe007f);
 }
 
+/* A reader must see the same text that the redactor checked.  Joiners, the soft hyphen, the
+ * zero-width space, and variation selectors are allowed, because languages need them or pasting
+ * adds them.  Redaction skips those. */
 uint32_t wf_text_unseen(const char *text)
 {
     while (*text && (unsigned char)*text < 0x80) /* Most texts are all ASCII. */

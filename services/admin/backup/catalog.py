@@ -1,4 +1,7 @@
-"""What is known of each backup in a folder, without its key."""
+"""What is known of each backup in a folder, without its key.
+
+The verdict of the proof and the backup's SHA-256 are in a JSON file beside the backup. A backup can decay later, so the
+hash is compared again daily, and before a save deletes older backups."""
 import contextlib
 import dataclasses
 import hashlib

@@ -1,4 +1,6 @@
-"""The journal lines that newer audit copies have and the data lacks, and the work of people among them."""
+"""The journal lines that newer audit copies have and the data lacks, and the work of people among them.
+
+Staff are shown at most 10,000 lost acts for each association, and are told if the list is incomplete."""
 import collections
 import contextlib
 import filecmp

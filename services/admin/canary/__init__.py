@@ -1,1 +1,1 @@
-"""The daily check that exam papers stay anonymous.  SPEC.md."""
+"""The daily check that exam papers stay anonymous.  README.md, "The canary"."""

@@ -2,7 +2,7 @@
 
 Two invented applicants, with and without a profile, take the exam.  Their identity fields are all random words.  Afterward,
 everything a reader can see, all logs, metrics, key names, and the data of exam and desk are searched for those words
-(services/admin/canary/SPEC.md).
+(services/admin/README.md).
 
 Exit codes: 0 nothing was found; 1 something was found, with one JSON line per place; 2 the run did not finish.
 """

@@ -1,4 +1,8 @@
-"""An invented applicant whose every identity field is a token, on the way from a portal to blind readers."""
+"""An invented applicant whose every identity field is a token, on the way from a portal to blind readers.
+
+The essay has the form canary-1 and the private-use language qaa, so no real reader who lists languages is asked. The
+paper fails and the application is withdrawn, so no registry shows it. The canary's readers have a subdomain of their
+own, because sharing the writer's email domain is a conflict."""
 import datetime
 import time
 import urllib.error
@@ -82,7 +86,7 @@ class Canary(cast.Application):
         self.fields[field] = [digits]
         return f"+1 {digits[:3]} {digits[3:6]} {digits[6:]}"
 
-    # Words that may appear in an essay: what the redactor learns (intake SPEC 10.1).
+    # Words that may appear in an essay: what the redactor learns.
     REDACTED = ("name", "former name", "nickname", "employer", "supervisor", "place", "programme", "phone", "rater", "advisor",
                 "reviewer 1", "reviewer 2", "address", "school", "entry employer", "town", "entry supervisor", "provider")
 

@@ -1,4 +1,7 @@
-"""The exam office's pages, as each role sees them while the canary's paper waits for the committee.  SPEC 8.8."""
+"""The exam office's pages, as each role sees them while the canary's paper waits for the committee.
+
+The chief reader's and the committee's pages must show nothing of the writer, and the registrar's no reader, seat code,
+or handle."""
 import html
 import re
 from typing import Any

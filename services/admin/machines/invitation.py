@@ -1,4 +1,7 @@
-"""The code by which a new machine and the active one prove themselves to each other."""
+"""The code by which a new machine and the active one prove themselves to each other.
+
+The machines share three TLS certificates, which a new machine gets with its invitation. An invitation works once, for
+one address, for 30 minutes."""
 import contextlib
 import dataclasses
 import hashlib

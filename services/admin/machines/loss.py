@@ -1,4 +1,7 @@
-"""The command `loss`: what audit copies know and the store lacks, and going on without it."""
+"""The command `loss`: what audit copies know and the store lacks, and going on without it.
+
+To let the last machine go on alone, it cuts the audit copy back to what that machine's Redis has, and then acts like a
+restore."""
 import collections
 import functools
 import os

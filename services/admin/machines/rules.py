@@ -1,4 +1,8 @@
-"""What a machine does about what it hears.  Pure: no clock, file, or socket."""
+"""What a machine does about what it hears.  Pure: no clock, file, or socket.
+
+Redis's own offsets do not tell which copy is newer after a restart, so the machines compare beats. A replica that may
+lack data withdraws from Sentinel's elections. A primary that starts lets no replica copy it until another machine has
+answered, and none has a later beat."""
 from typing import NamedTuple
 
 from .reports import FilesState, Report, Reports, StoreState

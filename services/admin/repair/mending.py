@@ -1,4 +1,12 @@
-"""One run of `endorsectl repair`.  Secrets come first and documents last, since each part needs those before it."""
+"""One run of `endorsectl repair`.  Secrets come first and documents last, since each part needs those before it.
+
+--give-up accepts as lost what no source has. It never gives up the programs' secrets, since the data is unreadable
+without them. It gives up Redis's files only if there is no backup and no other machine. If a lost folder's disk is not
+mounted, a repair changes nothing without --disk-gone.
+
+The audit copy is proved by its hashes and signatures. Secrets and keys are proved by a checksum, and mended by trying
+each single bit, or from a source. Settings, rules, imports, and the list of erasures are proved by the checksum of the
+last check, and mended from a spare copy in damage/ or from a source. Redis's own programs check its files."""
 import contextlib
 import shutil
 import time

@@ -1,4 +1,7 @@
-"""One step of the check that runs in the background.  The audit program checks its own files."""
+"""One step of the check that runs in the background.  The audit program checks its own files.
+
+A step checks the small files, Redis's files, and enough documents to finish a round in five days. The findings and
+checksums are kept in the folder damage/, which is in no backup."""
 import contextlib
 import re
 import time

@@ -1,7 +1,9 @@
 /* Repairs damaged files of the audit copy from another copy, such as a backup, or gives the damage up.  For each file
  * that needs it, audit_stitch.c combines our version with the source's ("theirs") into a draft.  The draft replaces our
  * file only if is_better accepts it, and our version is set aside first.  Giving up changes no damaged file: it appends
- * a signed note for each loss, so that the loss is no longer reported as open.  See SPEC.md, "Damage". */
+ * a signed note for each loss, so that the loss is no longer reported as open.  See SPEC.md, "Damage".
+ *
+ * A repaired file must fit the files beside it, because after a restore the same key has signed two histories. */
 #include "audit_repair.h"
 
 #include "audit_stitch.h"

@@ -2,7 +2,9 @@
  * file ID, and adds what shows only between files: a missing file, a missing end, or a gap after a lost folder.  Signed
  * "notes" in the copy say how far it once reached, and which damage was given up; other damage is "open".  After a lost
  * folder, the numbers of generations jump past the next multiple of AUDIT_SEAM, which is called a "seam".
- * See SPEC.md, "Damage". */
+ * See SPEC.md, "Damage".
+ *
+ * The numbers jump because file names are signed, so lost files need their old numbers if they turn up. */
 #include "audit_survey.h"
 
 #include "audit_scan.h"

@@ -1,5 +1,8 @@
 /* Reads each account's payments, refunds, and disputes once an hour.  The sweep stores nothing: it reports all that is
- * ours, and the payer's machine ignores what it knows. */
+ * ours, and the payer's machine ignores what it knows.
+ *
+ * A refund or a dispute becomes a task, and the workspace offers to record the difference. If Stripe refunded $25
+ * and the coordinator has entered $15 by hand, one click records $10. */
 #include "cards.h"
 
 static const wf_time sweep_every = WF_HOUR, sweep_retry = WF_MINUTE, deep_sweep_every = WF_DAY;

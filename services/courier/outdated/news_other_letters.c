@@ -6,7 +6,12 @@
  *
  * Letters of the same millisecond have no order, and one that the relay is already taking is not stopped.  A follower
  * of a registry entry is spared an outdated status only once the courier has the newer letter.  A status or listing
- * that last changed under a release without these facts is not noted.  See SPEC.md, "Letters that leave late". */
+ * that last changed under a release without these facts is not noted.  See SPEC.md, "Letters that leave late".
+ *
+ * An application's list of missing items is not written again. An Undo does not bring back a dropped letter, though
+ * an audit or a sanction may be announced again. Letters to exam readers name no paper, so they cannot be compared
+ * and are never dropped. A request for a review can leave after the review is overdue or finished. After two records
+ * are joined, a letter follows only the surviving record's status and listing. */
 #include "news_other_letters.h"
 
 #include "effect_codec.h"

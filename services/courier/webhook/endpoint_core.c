@@ -2,7 +2,10 @@
  * so the state needs no queue: `latest` is the newest, `delivered` is the last that arrived, and each attempt sends the
  * next one.  Failures are retried on a schedule, until the webhook is given up and switched off.  An attempt that
  * ends in our own trouble is a "stall", and is counted apart from the receiver's failures.  endpoint_step runs
- * the rule_ function that endpoint_transitions.def names for the event and the state. */
+ * the rule_ function that endpoint_transitions.def names for the event and the state.
+ *
+ * The three days until a webhook is given up leave out the time that Endorse itself lost. If a portal fails from
+ * Monday on, and Endorse is down on Tuesday and Wednesday, the webhook is given up on Saturday. */
 #include "endpoint_core.h"
 
 #include "courier_retry_schedule.h"

@@ -1,7 +1,7 @@
 /* endorsectl exam redact: a person decides the passages of an exam paper that the automatic redaction was unsure of.
  * `list` names the papers that wait, and `show` prints one with its flagged passages ("hits"), numbered.  `check`
  * sends intake the "spans" to remove: the hits that --accept names, and the byte ranges that --add gives.  Both
- * `show` and `check` need an operator's signature.  See services/intake/exam/redact/SPEC.md, "Redaction". */
+ * `show` and `check` need an operator's signature.  See services/intake/SPEC.md, "Redaction". */
 #include "ctl_operator.h"
 
 #include "endorse/v1/exam.pb-c.h"

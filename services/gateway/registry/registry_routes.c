@@ -1,4 +1,8 @@
-/* /registry/<association>, /v1/registry/<association>. */
+/* /registry/<association>, /v1/registry/<association>.
+ *
+ * A near match, such as "Ana Ruiz" for "Dr. Ana Sofía Ruiz", appears under "Did you mean", and never counts as
+ * found. A certificate or badge is not signed, so /check shows its entry, with the dates that a certificate prints
+ * today, and asks the visitor to compare the name. */
 
 #include "api.h"
 #include "registry_pages.h"

@@ -1,5 +1,6 @@
 /* deploy/bench redaction [FILE] [--misses]: the real redactor on essays whose identifying details are known.
- * tests/bench/README.md describes the file and the figures. */
+ * The file, by default essays.json, is a list of {"name", "profile": {"employers", "places", "supervisors"}, "text",
+ * "details"}, where the details are the exact passages that identify the writer.  tests/bench/README.md explains the figures. */
 #include "intake_paper_redact.h"
 #include "redact_fold.h"
 #include "wf_materials.h"

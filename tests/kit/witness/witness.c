@@ -1,4 +1,9 @@
-/* One step, as the runtime would carry it out. */
+/* One step, as the runtime would carry it out.
+ *
+ * In a file of codec/steps, a step begins with a time and a sentence. The lines `stores`, `sends`, `mails`, `lists`,
+ * and `drops` give the stored members that changed (`-` means cleared), the messages, the letters, and the index
+ * rows. Lines such as `coordinator` and `portal` give what that audience is shown. A line that came earlier in the
+ * file is left out, or shown as an ellipsis. The witness is off with CK_RUN_CASE or CK_FORK. */
 #include "witness.h"
 
 #include "golden_stored.h"

@@ -2,7 +2,7 @@
  *
  * A test of a core asserts what its case is about.  If it also links <program>_witness, the linker puts the witness
  * between the test and the core.  For each step, the witness stores the state, makes the plan, and asks for the views.
- * tests/README.md says how to read the file. */
+ * witness.c says how to read the file. */
 #ifndef WITNESS_H
 #define WITNESS_H
 

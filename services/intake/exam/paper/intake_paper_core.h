@@ -223,7 +223,7 @@ const char *intake_paper_state_name(int state);
 extern const struct wf_reason intake_paper_reasons[INTAKE_PAPER_REASON_COUNT];
 
 /* When a person checks the papers of this association, by its policy.
- * See redact/SPEC.md, "When a person checks". */
+ * See SPEC.md, "Redaction". */
 enum wf_redaction_check intake_paper_check_policy(const struct wf_policy_book *book,
                                                   const char *code, wf_time now);
 /* Whether a passage stays removed even when a later job does not find it. */

@@ -3,7 +3,7 @@
  * those who worked on their applications.  From these it builds a dictionary of names to remove, and the conflict
  * tokens: keyed hashes by which the exam program keeps the paper from readers who know the writer.  It then redacts the
  * answers, seals the result, and reports to the paper with PaperGathered.  A failure is only logged, since the paper's
- * deadline starts the job again.  See redact/SPEC.md, "Redaction". */
+ * deadline starts the job again.  See SPEC.md, "Redaction". */
 #include "intake_paper_gather.h"
 
 #include "application_briefs.h"

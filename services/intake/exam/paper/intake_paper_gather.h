@@ -1,5 +1,5 @@
 /* intake_paper_gather.h - the job that turns sealed answers and records into the redacted text and
- * conflict tokens for exam.  See redact/SPEC.md, "Redaction". */
+ * conflict tokens for exam.  See SPEC.md, "Redaction". */
 #ifndef INTAKE_PAPER_GATHER_H
 #define INTAKE_PAPER_GATHER_H
 

@@ -1,8 +1,10 @@
 /* The queue of papers that wait for a person to check their redaction, and who is there to do it: a redactor at the
  * desk, or the association's registrar.  intake_paper_queue_read() lists the waiting papers, oldest first, each with an alias
  * that stands for its handle in the workspace.  intake_paper_check_now() resolves the policy that asks for a check of every
- * paper only if there is a checker.  intake_paper_queue_look() warns operators when there is none.  See redact/SPEC.md, "When
- * a person checks". */
+ * paper only if there is a checker.  intake_paper_queue_look() warns operators when there is none.  See SPEC.md, "Redaction".
+ *
+ * The policy's current edition decides whether a paper waits, until someone has checked the paper or its text has
+ * gone to exam. Redactors are told by email, and registrars on Today. After three days, coordinators are told too. */
 #include "intake_paper_queue.h"
 
 #include "account.h"

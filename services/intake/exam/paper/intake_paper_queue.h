@@ -1,5 +1,5 @@
 /* intake_paper_queue.h - the papers that wait for a check, and who there is to check them.
- * See redact/SPEC.md, "When a person checks". */
+ * See SPEC.md, "Redaction". */
 #ifndef INTAKE_PAPER_QUEUE_H
 #define INTAKE_PAPER_QUEUE_H
 

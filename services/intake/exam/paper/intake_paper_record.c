@@ -1,6 +1,6 @@
 /* Decrypts what is known of one person, for redaction and conflict tokens: name, email address, and profile, with the
- * phone numbers and mailing addresses that staff entered.  intake_paper_record_close() wipes it all.  See redact/SPEC.md,
- * "Words". */
+ * phone numbers and mailing addresses that staff entered.  intake_paper_record_close() wipes it all.  See SPEC.md,
+ * "Redaction". */
 #include "intake_paper_record.h"
 
 #include "person_codec.h"

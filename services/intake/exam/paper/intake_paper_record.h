@@ -1,5 +1,5 @@
 /* intake_paper_record.h - one person's sealed record, opened for as long as a job needs it.
- * See redact/SPEC.md, "Words". */
+ * See SPEC.md, "Redaction". */
 #ifndef INTAKE_PAPER_RECORD_H
 #define INTAKE_PAPER_RECORD_H
 

@@ -3,7 +3,11 @@
  * is such a passage, as byte offsets in one answer.  It is either a match with the dictionary, or a proposal: something
  * that only looks as if it identified someone.  Certain hits are removed at once, and the others if a redactor has said
  * so.  Where no one checks (`unattended`), uncertain hits count as certain, except names that are used as ordinary
- * words or are the vignette's, whose gaps would tell them.  See redact/SPEC.md, "Redaction". */
+ * words or are the vignette's, whose gaps would tell them.  See SPEC.md, "Redaction".
+ *
+ * An answer with nothing left reads [REMOVED], and never falls back to the original. A paper holds 400 passages, and
+ * an answer that would use them up is removed whole. Proposals are added only until the paper has 200. New proposals
+ * and short forms do not take an unchanged text away from readers who already have it. */
 #include "intake_paper_redact.h"
 
 #include "redact_fold.h"
@@ -16,7 +20,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* ---- learning.  See redact/SPEC.md, "Words" ---- */
+/* ---- learning ---- */
 
 static void learn_names(struct redact_dictionary *dictionary, enum redact_kind kind,
                         const struct intake_paper_record *record)

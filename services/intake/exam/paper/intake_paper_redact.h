@@ -1,4 +1,4 @@
-/* intake_paper_redact.h - redacts all answers of a paper.  See redact/SPEC.md, "Redaction". */
+/* intake_paper_redact.h - redacts all answers of a paper.  See SPEC.md, "Redaction". */
 #ifndef INTAKE_PAPER_REDACT_H
 #define INTAKE_PAPER_REDACT_H
 

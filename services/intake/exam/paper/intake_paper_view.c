@@ -1,7 +1,7 @@
 /* Answers operators' read-only queries about papers: which ones wait for a redactor, a paper's unredacted answers with
  * the passages found in them, and who wrote a paper once two operators have agreed to unblind it.  A query from the
  * terminal about one paper carries the operator's signature (`seal`).  A query from the desk carries the pass from a
- * redactor's emailed link.  See redact/SPEC.md, "Redaction". */
+ * redactor's emailed link.  See SPEC.md, "Redaction". */
 #include "intake_paper_view.h"
 
 #include "intake_paper_codec.h"

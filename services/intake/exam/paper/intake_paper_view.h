@@ -1,4 +1,4 @@
-/* intake_paper_view.h - operators' read-only queries about papers.  See redact/SPEC.md, "Redaction". */
+/* intake_paper_view.h - operators' read-only queries about papers.  See SPEC.md, "Redaction". */
 #ifndef INTAKE_PAPER_VIEW_H
 #define INTAKE_PAPER_VIEW_H
 

@@ -1,6 +1,13 @@
 /* Shortens an employer's name.  The exam program compares only hashes, so the writer's spelling and the reader's must
  * come to the same letters, each without sight of the other.  Like redaction, this takes the first two words, and uses
- * redact_words.def to tell common words from distinctive ones.  See SPEC.md, "An employer's short name". */
+ * redact_words.def to tell common words from distinctive ones.
+ *
+ * Two words are enough if the second is distinctive: "Bright Harbor Children & Families" gives "Bright Harbor".
+ * Otherwise more are taken: "Mockford Child and Family Services" gives "Mockford Child Family". Common words alone,
+ * as in "Family Services", give no short name. Neither does a town that is in the writer's profile or entries. If
+ * the town is not on record, "Instance Falls Pediatrics" bars a reader at "Instance Falls Public Schools". Initials,
+ * typos, a town before the name, and one word of a longer name are not recognized. Papers that were stored without
+ * short names get none, because a new token could leave out a locked sheet. */
 #include "conflict_short_name.h"
 
 #include "redact_fold.h"

@@ -1,5 +1,5 @@
 /* conflict_short_name.h - the beginning of an employer's name that stays the same however people write it.
- * See SPEC.md, "An employer's short name". */
+ * See SPEC.md, "Conflict tokens". */
 #ifndef CONFLICT_SHORT_NAME_H
 #define CONFLICT_SHORT_NAME_H
 

@@ -3,7 +3,11 @@
  * or a phone number.  Papers and readers each get a set, and a token in both sets is a conflict.  A relation is a
  * prefix in the hashed text: a writer gets "supervised-by" with their own name, and a reader gets it with the names of
  * their supervisors and acquaintances.  A companion is someone who worked on the writer's application.  See SPEC.md,
- * "Conflict tokens". */
+ * "Conflict tokens".
+ *
+ * A set holds at most 96 tokens. Staff and people come first, then what the application's entries name, then
+ * nicknames, and last the short names of employers. Exam adds a token for the writer of each paper that a reader has
+ * read. */
 #include "conflict_tokens.h"
 
 #include "conflict_short_name.h"

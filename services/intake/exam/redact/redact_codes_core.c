@@ -1,8 +1,7 @@
 /* Finds numbers and handles in an exam answer that could identify its writer, such as a license number, a user name, or
  * a site's address.  redact_find_code() reads the tokens that are joined at one index, and tells them from plain
  * quantities by their digits and by the words before them.  A number is "announced" if a word of the list
- * BEFORE_NUMBER, or a "#", comes shortly before it.  IS() asks whether a token is on a list of redact_words.def.  See
- * SPEC.md, "Proposals". */
+ * BEFORE_NUMBER, or a "#", comes shortly before it.  IS() asks whether a token is on a list of redact_words.def. */
 #include "redact_reading.h"
 
 enum { DIGITS_ALONE = 5, DIGITS_ANNOUNCED = 3, ANNOUNCED_WITHIN = 4, CODE_PARTS = 12 };

@@ -4,7 +4,11 @@
  * certain hit is removed without asking, and an uncertain one goes to a redactor.  The judge_* functions weaken or drop
  * a hit that may be an ordinary word, a term of the field, or one of the `allowed` names from the question's vignette.
  * REDACT_NAME is the writer's own name, and REDACT_PERSON is anyone else's.  IS() and reading_is() test a token against
- * words and the lists in redact_words.def.  See SPEC.md, "Redaction". */
+ * words and the lists in redact_words.def.  See SPEC.md, "Redaction".
+ *
+ * A name that is also an ordinary word, such as Will or Hope, is uncertain where it could be that word, because
+ * "[NAME] I ask?" would give away the name May. For the same reason, a name of the vignette stays even if it is the
+ * writer's too, unless a person removes it. */
 #include "redact_reading.h"
 
 #include <string.h>

@@ -1,8 +1,7 @@
 /* Cuts a text into the tokens that redaction compares: words, runs of digits, email addresses, and URLs.  Words are
  * "folded", which removes case and accents with GLib's Unicode tables.  Each token keeps its byte offsets, its
  * capitals, and what stood before it: the last punctuation mark (`sign`), whether a sentence may begin there (`opens`),
- * and how wide the gap is, from a hyphen (tight) through a space to a comma or an empty line (hard).  See SPEC.md,
- * "Words". */
+ * and how wide the gap is, from a hyphen (tight) through a space to a comma or an empty line (hard). */
 #include "redact_fold.h"
 
 #include "wf_error.h"

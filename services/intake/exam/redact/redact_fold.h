@@ -1,5 +1,5 @@
 /* redact_fold.h - texts -> words of folded letters, by GLib's Unicode tables.
- * See SPEC.md, "Words". */
+ * See SPEC.md, "Redaction". */
 #ifndef REDACT_FOLD_H
 #define REDACT_FOLD_H
 

@@ -1,7 +1,7 @@
 /* Builds the dictionary for which redact_core.c searches an answer.  redact_learn() adds a name as one entry of folded
  * words.  For a person's name it also adds each part alone, and common nicknames as short forms, which only give
  * uncertain hits.  The end of the file lists the vignette's names, which an answer may use, and normalizes a text for
- * conflict tokens.  See SPEC.md, "Words". */
+ * conflict tokens. */
 #include "redact_fold.h"
 
 #include "redact_reading.h"

@@ -1,7 +1,7 @@
 /* Proposes passages of an exam answer that may identify someone, whatever the records hold.  redact_propose() runs
  * after the search for the dictionary's names, and appends to its spans.  At each token it tries a phrase of
  * redact_phrases.def that singles out the writer, then a number or a handle, and then an unknown name.  A proposal
- * leaves out the words that the dictionary has found.  See SPEC.md, "Proposals". */
+ * leaves out the words that the dictionary has found. */
 #include "redact_reading.h"
 
 enum { PHRASE_WORDS = 16 };

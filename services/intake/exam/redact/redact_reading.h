@@ -1,5 +1,5 @@
 /* redact_reading.h - questions about a text's words, shared by the redaction rules; pure.
- * See SPEC.md, "Proposals". */
+ * See SPEC.md, "Redaction". */
 #ifndef REDACT_READING_H
 #define REDACT_READING_H
 

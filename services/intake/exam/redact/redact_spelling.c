@@ -2,7 +2,10 @@
  * redact_look_up() guesses whether the answer is English or Spanish, and looks up each distinct word once, in
  * Hunspell's dictionaries and in the lists of redact_words.def.  In the token's `is`, a word is ordinary, a proper
  * name, foreign (of the other language), derived from a word by a common prefix or suffix, or a slip (a typo).  A token
- * is careless if its sentence begins without a capital.  See SPEC.md, "Words". */
+ * is careless if its sentence begins without a capital.
+ *
+ * Words are known only in English and Spanish, so in any other language many harmless words are proposed. Intake
+ * does not start without the packages hunspell-en-us and hunspell-es. */
 #include "redact_fold.h"
 #include "redact_reading.h"
 

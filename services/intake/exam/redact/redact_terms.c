@@ -1,4 +1,7 @@
-/* Finds the field's own terms in an answer.  See SPEC.md, "The field's terms". */
+/* Finds the field's own terms in an answer.
+ *
+ * A term is still uncertain if someone in the writer's records has that name, or after a cue such as "my
+ * supervisor". */
 #include "redact_fold.h"
 
 #include <glib.h>

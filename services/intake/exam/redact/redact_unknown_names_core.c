@@ -4,7 +4,7 @@
  * rest of the file is those cues, as small tests on token indexes; `at` and `end` bound the candidate.  IS() tests a
  * token against a list in redact_words.def.  reading_match() takes a pattern of words, in which "|" separates choices,
  * "?" marks an optional word, "!" a forbidden one, "~2" skips up to two words, and "^" is a break in the sentence.  The
- * vignette is the exam's case story, whose names are harmless.  See SPEC.md, "Proposals". */
+ * vignette is the exam's case story, whose names are harmless. */
 #include "redact_reading.h"
 
 enum { NAME_WORDS = 12, HEADING_WORDS = 12, SLIP_LETTERS = 7, UNKNOWN_LETTERS = 4 };

@@ -6,7 +6,10 @@
  *
  * A join by staff takes the first two steps twice.  The first time, the other record only keeps the order, which can
  * be undone there.  When that is due, the record sends it to the first one again (person_rule_join_due).  See
- * SPEC.md, "Two records of one person". */
+ * SPEC.md, "Two records of one person".
+ *
+ * Both records may have different hours under one ID. The ended record's entry then gets a new ID and remembers its
+ * former one, so a withdrawal that is sent to the ended record still removes the right hours. */
 #include "person_belonging_core.h"
 #include "person_rules.h"
 #include "wf_staff.h"

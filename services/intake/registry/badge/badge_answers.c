@@ -1,7 +1,10 @@
 /* Answers the gateway's questions about credentials, the signed Open Badges that prove an endorsement.  No credential
  * is stored: badge_answer() builds and signs one from the person's record on each request, or says whether a presented
  * one is "genuine", "outdated", or "altered".  badge_document_answer() gives what a verifier also needs: the public
- * keys, the issuer's profile, and the status lists.  See SPEC.md, "Credentials". */
+ * keys, the issuer's profile, and the status lists.  See SPEC.md, "Credentials".
+ *
+ * The secret `badge-key` seeds an ES256 key, which 1EdTech's public validator accepts, and an Ed25519 key that keeps
+ * older credentials verifiable. */
 #include "badge.h"
 
 #include "intake.h"
