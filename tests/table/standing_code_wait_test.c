@@ -1,7 +1,8 @@
 /* links: standing_kit standing_core wf_policy wf_base */
-/* services/renewal/docs/delays.md, "No Code of Ethics yet". */
+/* Deadlines wait while the association has no Code of Ethics. */
 #include "check_main.h"
 #include "standing_fixture.h"
+#include "standing_script.h"
 #include "wf_material.h"
 
 static struct wf_materials *codes(void)
@@ -44,6 +45,16 @@ START_TEST(a_renewal_on_paper_does_not_wait)
     ticks_until("2026-02-11");
     ck_assert_int_eq(state.cycle.due, day("2026-12-31"));
     ck_assert_int_eq(state.code_awaited_on, 0);
+}
+END_TEST
+
+START_TEST(a_leave_waits_for_the_code_once_the_return_is_requested)
+{
+    association = "VAIMH";
+    begin_without_a_code();
+    script_play("2025-04-01 leave 2025-06-30; 2025-06-20 return; 2025-07-10 comes");
+    ck_assert_int_eq(state.phase, STANDING_RETURNING);
+    ck_assert_int_eq(state.leave_until, day("2025-07-20"));
 }
 END_TEST
 

@@ -1,5 +1,7 @@
 /* links: renewal_witness case_table_kit standing_kit standing_core wf_policy wf_base */
 /* The rules as of December 2026, and what takes back and decides, under the shipped policies. */
+#include "wf_bulk_key.h" /* before the fixture's `association`, which a parameter of it would shadow */
+
 #include "case_table.h"
 #include "check_main.h"
 #include "standing_script.h"
@@ -10,8 +12,8 @@
 
 /* Each file is a table of its own. */
 static const char *const files[] = {"standing_rules.cases", "standing_mends.cases",
-                                    "standing_fair.cases"};
-static struct case_table tables[3];
+                                    "standing_fair.cases", "standing_rulebook.cases"};
+static struct case_table tables[4];
 
 /* What the running renewal wants, and what there is of it. */
 static void tell_owed(const char *words, const char *today, char *told, size_t size)
@@ -85,6 +87,12 @@ START_LOOP_TEST(no_one_loses_what_they_earned, 0, tables[2].count)
 }
 END_TEST
 
+START_LOOP_TEST(the_rulebook_holds, 0, tables[3].count)
+{
+    play(files[3], &tables[3].rows[_i]);
+}
+END_TEST
+
 /* Entries of every length around two New Years, with hours that no number of days divides. */
 START_TEST(no_hundredth_is_lost_or_doubled)
 {
@@ -147,6 +155,54 @@ START_TEST(archived_hours_go_unless_an_exception_counts_them)
     ck_assert_int_eq(step(&hours, noon("2026-03-02")).step, WF_APPLIED);
     ck_assert_int_eq(state.activity_count, 2);
     ck_assert_str_eq(state.activities[0].id, "kept");
+}
+END_TEST
+
+static struct wf_verdict count_entry(int number, const char *today)
+{
+    struct standing_event event = event_of(STANDING_ON_EXCEPTION, today);
+    char words[100];
+    (void)snprintf(words, sizeof words, "hours h%d training 1 imh 2026-02-01..2026-02-01", number);
+    ticks_until(today);
+    script_act(words, today);
+    (void)snprintf(event.exception.id, sizeof event.exception.id, "x%d", number);
+    (void)snprintf(event.exception.entry, sizeof event.exception.entry, "h%d", number);
+    return step(&event, noon(today));
+}
+
+START_TEST(only_exceptions_of_old_cycles_make_room)
+{
+    script_play("at VAIMH; 2026-03-01 grant FA endorsed 2022-06-01; 2026-03-01 member 2035-06-30");
+    for (int i = 0; i < STANDING_EXCEPTIONS_MAX; i++)
+        ck_assert_int_eq(count_entry(i, "2026-03-02").step, WF_APPLIED);
+    ck_assert_int_eq(count_entry(STANDING_EXCEPTIONS_MAX, "2026-03-02").reason,
+                     STANDING_BECAUSE_EXCEPTIONS_FULL);
+    state.exceptions[0].due = day("2024-12-31");
+    ck_assert_int_eq(count_entry(STANDING_EXCEPTIONS_MAX, "2026-03-02").step, WF_APPLIED);
+}
+END_TEST
+
+static const struct {
+    const char *life;
+    enum standing_reason reason;
+} kept_payments[] = {
+    {"2026-11-02 fee renewal 40 a by-staff; 2026-11-03 refund a renewal 5 by-staff",
+     STANDING_BECAUSE_FEE_HAS_REFUND},
+    {"fees 2026-01-01 2026-01-01 - 5/0=3000; 2026-04-01 leave 2026-08-31; 2026-05-01 ethics; "
+     "2026-05-01 return; 2026-05-02 fee reinstatement 30 a by-staff",
+     STANDING_BECAUSE_FEE_SETTLED},
+};
+
+START_LOOP_TEST(the_undo_of_an_import_leaves_a_refunded_payment_and_the_fee_of_a_return, 0, 2)
+{
+    script_play("at VAIMH; 2026-03-01 grant FA endorsed 2022-06-01; 2026-03-01 member 2035-06-30");
+    script_play(kept_payments[_i].life);
+    ticks_until("2026-11-04");
+    struct standing_event undo = event_of(STANDING_ON_FEE_WITHDRAWN, "2026-11-04");
+    strcpy(undo.payment.id, "a");
+    strcpy(undo.fact_portal, "operator/robin");
+    strcpy(undo.fact_event, WF_BULK_KEY "undo");
+    ck_assert_int_eq(step(&undo, noon("2026-11-04")).reason, kept_payments[_i].reason);
 }
 END_TEST
 
