@@ -21,6 +21,8 @@ MOVED = {
     "services/courier/SPEC.md": ["services/courier/SPEC-mail.md"],
     "services/intake/SPEC.md": ["common/domain/import/SPEC.md", "services/intake/account/SPEC.md", "services/intake/bulk/SPEC.md",
                                 "services/intake/person/SPEC-identity.md", "services/intake/staff/branding/SPEC.md"],
+    "deploy/manual/rulebook/renewals.md": ["services/renewal/SPEC.md", "services/renewal/docs/delays.md"],
+    **{f"deploy/manual/help/{page}.md": [f"services/renewal/docs/{page}.md"] for page in ("account", "leaving", "transfers", "undo")},
 }
 
 Files = Iterator[tuple[str, str | bytes]]  # path below the prefix, and content

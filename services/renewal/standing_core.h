@@ -234,7 +234,7 @@ struct standing_designation {
     } released;
 };
 
-/* Money that arrived. See docs/account.md. */
+/* Money that arrived. */
 struct standing_payment {
     char id[WF_ID_MAX + 1];
     char check[STANDING_CHECK_MAX + 1];   /* its number, sealed; or "" */
@@ -894,8 +894,8 @@ bool standing_owes_statement(const struct standing_policy *policy, const struct 
 wf_date standing_returned_on(const struct standing *standing);
 
 /* The edition that judges the renewal due on `due`: the one in force that day or, if that edition
- * has no such deadline, the earlier one that set it. See docs/renewing.md,
- * "What a renewal needs". */
+ * has no such deadline, the earlier one that set it. So a later edition never moves a due date, but a
+ * corrected policy file can. */
 const struct wf_edition *standing_edition(const struct wf_association *association, wf_date due);
 
 /* The hours that one designation needs for its cycle, and the hours it has. */

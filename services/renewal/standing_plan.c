@@ -1,8 +1,7 @@
 /* Turns a decided step of a standing into what the runtime commits with it: the judgement for the journal, reports to
  * intake, letters for the courier, messages to another standing after a transfer or a join, and changes to the indexes.
  * standing_plan(), at the end, gives the order. It reads the effects that the core asked for, and finds the rest by
- * comparing the standing before and after. A refused event gets only its judgement and the answers to its senders.
- * See docs/reports.md. */
+ * comparing the standing before and after. A refused event gets only its judgement and the answers to its senders. */
 #include "standing_roster.h"
 #include "standing_rules.h"
 

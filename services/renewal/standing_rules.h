@@ -76,7 +76,7 @@ static inline bool standing_is_due(const struct standing_designation *one, wf_da
 }
 
 /* Whether staff are undoing an act that was entered today (a slip). Such an Undo moves no deadline,
- * and forgives no fee. See docs/undo.md, "Slips". */
+ * and forgives no fee. */
 static inline bool standing_is_slip(const struct standing_work *work, wf_date entered_on)
 {
     return work->event->is_by_staff && work->event->kind != STANDING_ON_FEE_RETURNED &&
@@ -207,7 +207,7 @@ void standing_add_time(struct standing_work *work, wf_date due, struct standing_
 void standing_make_up_days(struct standing_work *work, wf_date due, enum standing_cause cause,
                            int32_t days);
 /* The last day on time for someone who could not renew since `from`: they get the days that were left then, and at
- * least STANDING_FAIR_DAYS.  0: the running renewal has not opened.  See docs/undo.md, "Lost time". */
+ * least STANDING_FAIR_DAYS.  0: the running renewal has not opened. */
 wf_date standing_fair_end(const struct standing_work *work, wf_date from);
 /* Keeps the running renewal on time through that day. */
 void standing_give_time(struct standing_work *work, wf_date from);

@@ -1,4 +1,4 @@
-/* standing_service.h - everything around the pure core of endorse-renewal. See docs/reports.md. */
+/* standing_service.h - everything around the pure core of endorse-renewal. */
 #ifndef STANDING_SERVICE_H
 #define STANDING_SERVICE_H
 

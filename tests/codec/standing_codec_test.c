@@ -1,5 +1,5 @@
 /* links: ratings_kit wf_renewal wf_policy wf_wire wf_base */
-/* services/renewal/SPEC.md 4 to 6: messages in, messages and registry entries out, stored fields there
+/* Messages in, messages and registry entries out, stored fields there
  * and back. */
 #include "../kit/shipped_policies.h"
 #include "check_main.h"

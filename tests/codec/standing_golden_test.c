@@ -1,6 +1,6 @@
 /* links: case_table_kit standing_kit ratings_kit wf_renewal wf_policy wf_wire wf_base */
 /* What is told of standings: what each state waits for, what a refusal and an audit say, what a transfer grants; and
- * that all of a standing is stored.  services/renewal/SPEC.md 1, 2.11, 2.12, 2.14, 4. */
+ * that all of a standing is stored. */
 #include "case_table.h"
 #include "check_main.h"
 #include "plan_recorder.h"

@@ -1,7 +1,6 @@
 /* links: standing_kit ratings_kit wf_renewal wf_courier wf_policy wf_wire wf_base */
 /* A letter that has waited is true when it leaves.  Each row plays a life (standing_script.h), holds its last letter,
- * plays what happens meanwhile, and reads the letter as the courier would then send it.
- * services/renewal/docs/letters.md, "A letter that waits". */
+ * plays what happens meanwhile, and reads the letter as the courier would then send it. */
 #include "check_main.h"
 #include "mail_template.h"
 #include "news_facts.h"

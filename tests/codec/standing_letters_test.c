@@ -1,7 +1,7 @@
 /* links: standing_kit ratings_kit wf_renewal wf_courier wf_policy wf_wire wf_base */
 /* Every letter about a standing, as its reader gets it.  In told/standing_letters.txt a line "> LIFE" is played
  * (standing_script.h), and the indented lines below it are the last letters of that life.  GOLDEN_WRITE=1 writes
- * them anew: read the difference before you commit it.  services/renewal/SPEC.md 6. */
+ * them anew: read the difference before you commit it. */
 #include "check_main.h"
 #include "effect_core.h"
 #include "mail_template.h"

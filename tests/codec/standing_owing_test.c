@@ -1,6 +1,5 @@
 /* links: case_table_kit standing_kit wf_renewal wf_policy wf_wire wf_base */
-/* What is missing, how much, and what is next, as each audience is shown it.  services/renewal/docs/reports.md,
- * "What is owed". */
+/* What is missing, how much, and what is next, as each audience is shown it. */
 #include "case_table.h"
 #include "check_main.h"
 #include "standing_script.h"

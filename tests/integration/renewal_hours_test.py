@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""A renewal's hours on the application's list, form, and spreadsheet.  See services/renewal/docs/hours.md, "Entering hours"."""
+"""A renewal's hours on the application's list, form, and spreadsheet."""
 import os
 import re
 import signal

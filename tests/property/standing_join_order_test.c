@@ -1,6 +1,6 @@
 /* links: standing_kit standing_core wf_policy wf_base */
 /* The parts of one renewal are split between two records in every way, and both then lapse, move, or end.  It must not
- * matter which record stays, or whether they were joined before that or after.  services/renewal/SPEC.md 2.18. */
+ * matter which record stays, or whether they were joined before that or after. */
 #include "check_main.h"
 #include "standing_script.h"
 

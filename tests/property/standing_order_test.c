@@ -1,6 +1,6 @@
 /* links: standing_kit standing_core wf_policy wf_base */
 /* Facts that only add end in the same state, in any order and with any delay: also when the renewal falls due,
- * lapses and is reminded of between them.  services/renewal/SPEC.md 2.7. */
+ * lapses and is reminded of between them. */
 #include "check_main.h"
 #include "standing_script.h"
 

@@ -1,5 +1,5 @@
 /* links: standing_kit standing_core wf_policy wf_base */
-/* Two people meet the same outage, and one of them has more time.  Renewal SPEC 3.2. */
+/* Two people meet the same outage, and one of them has more time. */
 #include "check_main.h"
 #include "standing_rules.h"
 #include "standing_script.h"

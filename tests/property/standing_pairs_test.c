@@ -1,6 +1,6 @@
 /* links: standing_kit standing_core wf_policy wf_base */
 /* Two acts of staff, of which the first is a mistake.  "A, B, undo A" and "A, undo A, B" must come to the same as
- * "B alone", but for the time that SPEC 2.15 gives back.  Each story then goes on for over a year, once with nobody
+ * "B alone", but for the time that an Undo gives back.  Each story then goes on for over a year, once with nobody
  * acting and once with a person who does what is asked.  An act of staff with its Undo on the same day, in any
  * state of a random life, gives no time at all, even if a letter is delayed or an outage ends between them.  A failure prints the story in the words of the tables. */
 #include "check_main.h"
@@ -620,8 +620,8 @@ static bool try_slip(const struct life *start, size_t which, uint32_t chance, en
     bool has_left_cycle = state.cycle.due != cycle_due;
     end_delay(start, delay);
     bool is_undone = act_today(slips[which].undo, 0);
-    /* An act that cancels a delayed letter is no slip (docs/undo.md), and an extension may leave someone better off after
-     * an outage (docs/delays.md).  A delay gives nothing while the slip has put the deadline out of its reach. */
+    /* An act that cancels a delayed letter is no slip, and an extension may leave someone better off after
+     * an outage.  A delay gives nothing while the slip has put the deadline out of its reach. */
     bool may_gain = (has_left_cycle && has_stuck_letter) || (is_extension && delay == OUTAGE) ||
                     (cycle_due == 0 && delay != NO_DELAY);
     bool may_miss_delay = has_left_cycle ? delay != NO_DELAY : is_extension && delay == OUTAGE;

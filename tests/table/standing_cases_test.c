@@ -1,6 +1,6 @@
 /* links: renewal_witness case_table_kit standing_kit standing_core wf_policy wf_base */
 /* standing.cases, line by line: given | when | now | then.  Every cell of standing_transitions.def must have a line
- * of its own.  services/renewal/SPEC.md 2. */
+ * of its own. */
 #include "case_table.h"
 #include "check_main.h"
 #include "standing_script.h"

@@ -1,11 +1,11 @@
 /* links: standing_kit standing_core wf_policy wf_base */
-/* services/renewal/SPEC.md 2.3 to 2.8 and 3, case by case, against the shipped policies. */
+/* Grants, renewals, and deadlines, case by case, against the shipped policies. */
 #include "check_main.h"
 #include "standing_fixture.h"
 
 #include <string.h>
 
-/* ---- SPEC 2.3 ---- */
+/* ---- grants ---- */
 
 START_TEST(spec_2_3_grant_sets_the_first_due_day)
 {
@@ -57,7 +57,7 @@ START_TEST(spec_2_3_after_a_lapse_a_grant_begins_anew)
 }
 END_TEST
 
-/* ---- SPEC 2.4 to 2.7 ---- */
+/* ---- renewals ---- */
 
 /* The five facts in every order lead to the same renewal. */
 START_LOOP_TEST(spec_2_7_order_does_not_matter, 0, 120)
@@ -204,7 +204,7 @@ START_TEST(spec_2_7_free_first_renewal_needs_membership_only)
 }
 END_TEST
 
-/* ---- SPEC 3 ---- */
+/* ---- deadlines ---- */
 
 START_TEST(spec_3_a_year_without_renewal)
 {

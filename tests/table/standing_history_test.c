@@ -1,5 +1,5 @@
 /* links: standing_kit wf_kit wf_renewal standing_core wf_policy wf_base */
-/* services/renewal/SPEC.md 4.3 and 4.4: what Today says of a life, and where the board's figures count it. */
+/* What Today says of a life, and where the board's figures count it. */
 #include "check_main.h"
 #include "mem_store.h"
 #include "standing_history.h"

@@ -1,5 +1,5 @@
 /* links: renewal_witness standing_kit standing_core wf_policy wf_base */
-/* Two standings of one person become one: nothing is lost, and nothing counts twice.  services/renewal/SPEC.md 2.18. */
+/* Two standings of one person become one: nothing is lost, and nothing counts twice. */
 #include "check_main.h"
 #include "standing_script.h"
 

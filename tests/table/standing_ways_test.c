@@ -1,11 +1,11 @@
 /* links: standing_kit standing_core wf_policy wf_base */
-/* services/renewal/SPEC.md 2.10: ways out of the renewal and back, against the shipped policies. */
+/* Ways out of the renewal and back, against the shipped policies. */
 #include "check_main.h"
 #include "standing_script.h"
 
 #include <string.h>
 
-/* ---- SPEC 2.10 ---- */
+/* ---- leaving and returning ---- */
 
 START_TEST(domain_9_18_sanction_is_at_once_and_renewal_cannot_bring_back)
 {

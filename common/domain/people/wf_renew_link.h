@@ -1,6 +1,6 @@
 /* wf_renew_link.h - the link with which an endorsed person renews.  The courier makes it, the
  * gateway opens it, and no one stores it.  It ends on its last day, or when the person's email
- * address changes. See services/renewal/docs/letters.md, "Renewing through a link". */
+ * address changes. */
 #ifndef WF_RENEW_LINK_H
 #define WF_RENEW_LINK_H
 

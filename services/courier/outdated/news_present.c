@@ -1,7 +1,7 @@
 /* Brings what a waiting letter says of money and missing items up to date.  Whenever those change, the standing notes
  * the arguments that its letters would have now (WF_FACT_PRESENT).  Each such argument of the letter takes that value,
  * or goes with its sentence if there is none.  The letter gains no sentence, since news has its own letter.  Only
- * arguments change, so an association's own wording follows too.  See services/renewal/docs/letters.md. */
+ * arguments change, so an association's own wording follows too. */
 #include "news_present.h"
 
 #include "news_dates.h"

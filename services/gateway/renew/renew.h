@@ -1,4 +1,4 @@
-/* renew.h - the pages on which people renew by themselves.  See services/renewal/docs/letters.md, "Renewing through a link". */
+/* renew.h - the pages on which people renew by themselves. */
 #ifndef RENEW_H
 #define RENEW_H
 

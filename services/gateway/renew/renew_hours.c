@@ -2,8 +2,7 @@
  * form, and the spreadsheet page are those of an application (apply/), so this file translates: it presents the
  * hours on the person's record as an application's entries, and turns a form or a row into an act for that record.
  * The import's readers parse the figures.  `hours` is mostly one such item, not a number.  People can change only
- * items that they entered themselves (the ID begins with RENEW_OWN), and only in the current period.
- * See services/renewal/docs/hours.md, "Entering hours". */
+ * items that they entered themselves (the ID begins with RENEW_OWN), and only in the current period. */
 #include "renew.h"
 
 #include "apply_trainings.h"

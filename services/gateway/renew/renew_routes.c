@@ -2,8 +2,7 @@
  * "standing", "<association>~<person>", which holds all of that person's endorsements there.  renew_open() checks
  * the link, and reads the person and their hours from intake and the standing from renewal, into a struct renewal.
  * Signing and sending becomes a series of "facts" for the standing, which are the events that a portal would send.
- * A page function runs again when its answers have arrived (page.h), so NULL or false can mean "not yet".
- * See services/renewal/docs/letters.md, "Renewing through a link". */
+ * A page function runs again when its answers have arrived (page.h), so NULL or false can mean "not yet". */
 #include "renew.h"
 
 #include "http_guard.h"

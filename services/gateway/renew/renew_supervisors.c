@@ -1,8 +1,7 @@
 /* Finds out whom someone means as the supervisor of hours that they enter for a renewal.  They pick one whom they
  * have named before, or type a name and perhaps an email address.  renew_read_supervisor() returns {id} for a known
  * record, or what renew_add_supervisor() must create: {id, name, email}, or a pick from the registry.  The form of a spreadsheet asks
- * about several supervisors at once, so the names of their fields end in a `suffix`.
- * See services/renewal/docs/hours.md, "Naming a supervisor". */
+ * about several supervisors at once, so the names of their fields end in a `suffix`. */
 #include "renew.h"
 
 #include "wf_applicant.h"

@@ -1,5 +1,4 @@
-/* The supervisors whom a person has named at an association, for the renewal page.  See
- * services/renewal/docs/hours.md, "Naming a supervisor". */
+/* The supervisors whom a person has named at an association, for the renewal page. */
 #include "read_people_pages.h"
 
 #include "application_briefs.h"

@@ -1,7 +1,6 @@
 /* Lets a renewal or a return from leave wait while it needs a signature, and the association has neither published a
  * Code of Ethics nor chosen the sample.  The renewal does not open, and sends no reminders.  A tick each morning moves
- * the deadline by the days since `code_awaited_on`, so every other rule can go on judging by that deadline.  See
- * docs/delays.md, "No Code of Ethics yet". */
+ * the deadline by the days since `code_awaited_on`, so every other rule can go on judging by that deadline. */
 #include "standing_rules.h"
 
 #include "wf_material.h"

@@ -1,5 +1,5 @@
 /* The deadline of one renewal is a list of the time that was given for it. Its dates are computed from the due date and
- * that list, so an Undo only removes an item. Pure. See docs/deadlines.md, "More time", and docs/delays.md. */
+ * that list, so an Undo only removes an item. Pure. */
 #ifndef STANDING_DEADLINE_H
 #define STANDING_DEADLINE_H
 

@@ -2,7 +2,7 @@
  * the last day on time (standing_in_time_until), the last day on the registry (standing_listed_until), and the last day
  * for a late renewal (standing_last_day). The last three start from the policy, and add the time that the
  * cycle was given. This file also switches between the two cycles that a standing keeps,
- * and moves due dates when the policy has changed them. See docs/deadlines.md. */
+ * and moves due dates when the policy has changed them. */
 #include "standing_rules.h"
 
 enum { MONTHS = 12 };
@@ -161,6 +161,8 @@ wf_date standing_hours_begin(const struct standing_work *work, wf_date due)
     return wf_policy_hours_begin(standing_edition(work->association, due), due);
 }
 
+/* A first term counts the hours of a full cycle, even those from before the endorsement. The associations' public
+ * pages set no later start. */
 struct standing_term standing_first_term(const struct standing_work *work, wf_date due)
 {
     return (struct standing_term){.due = due, .hours_from = standing_hours_begin(work, due)};

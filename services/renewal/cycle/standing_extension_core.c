@@ -1,7 +1,7 @@
 /* Gives a person more time, and takes the last extension of a renewal back. The event names only a date, so
  * standing_extend() picks what to extend: a leave, an audit that ends before the renewal, or else the renewal.
  * Extending a missed renewal ends its lapse. An extension that is given after the last day on time lengthens only the
- * late period, so the late fee stays. See docs/deadlines.md, "More time". */
+ * late period, so the late fee stays. */
 #include "standing_rules.h"
 
 /* Extends a leave, or an audit that ends before the renewal. False: there is neither. */

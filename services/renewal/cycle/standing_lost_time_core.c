@@ -1,6 +1,5 @@
 /* Gives back the time to renew that a mistake or a delay took. After a mistake, the person gets the days that they
- * had left, and at least STANDING_FAIR_DAYS. A slip, which staff undo on the day of its entry, gives none.
- * See docs/undo.md, "Lost time". */
+ * had left, and at least STANDING_FAIR_DAYS. A slip, which staff undo on the day of its entry, gives none. */
 #include "standing_rules.h"
 
 #include "wf_fees.h"

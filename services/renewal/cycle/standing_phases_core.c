@@ -2,7 +2,7 @@
  * while a late person stays on the registry, and then the lapse. standing_next_deadline() tells the runtime when to
  * send the next tick, and standing_cycle_time() handles a tick for the cycle. A tick that comes long after its time
  * means that Endorse was down, and near a deadline the person then gets more days. A designation (one endorsement) is
- * `overdue` if it lapsed by missing a renewal that facts dated in time can still complete. See docs/deadlines.md. */
+ * `overdue` if it lapsed by missing a renewal that facts dated in time can still complete. */
 #include "standing_rules.h"
 
 /* The moment after the last day on time. */
@@ -165,8 +165,7 @@ struct deadline {
 };
 
 /* The next deadline that the person would have without their extension. It fires only to detect an
- * outage, so that they get the same days as everyone else. See docs/delays.md,
- * "Outages of Endorse itself". */
+ * outage, so that they get the same days as everyone else. */
 static struct deadline unextended_deadline(const struct standing_work *work)
 {
     const struct standing_cycle *cycle = &work->after->cycle;

@@ -2,7 +2,7 @@
  * standing_recheck_last_renewal() after the withdrawal. It judges each designation's previous term (`last`) before and
  * after the step, and reopens it only if the step made the difference. The person then gets time to renew, unless staff
  * undid their own act on the day of its entry (a slip), or the renewal had ended a lapse. A loss to an inactive
- * designation is noted in `lost_while_out`, and judged when it is active again. See docs/undo.md. */
+ * designation is noted in `lost_while_out`, and judged when it is active again. */
 #include "standing_rules.h"
 
 #include <string.h>

@@ -1,7 +1,7 @@
 /* Lets staff correct the category, the date of endorsement, or the due date of a designation (one endorsement of the
  * person). standing_correct() checks the whole correction before it changes anything. The values from before the first
  * correction stay in `granted`, and an Undo is a correction back to them. A first renewal may ask for less, so a
- * corrected date of endorsement can reopen the last renewal. See docs/grants.md. */
+ * corrected date of endorsement can reopen the last renewal. */
 #include "standing_rules.h"
 
 #include <string.h>

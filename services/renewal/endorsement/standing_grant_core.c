@@ -2,7 +2,7 @@
  * Undo, or from a record of the same person that was joined into this one. standing_grant(), at the end, tells the
  * cases apart. If the designation is not active here, activate() begins it anew, or undo_move() restores it as it was
  * before a transfer. If it is active, a second approval is noted in `also`, and another standing's grant can bring an
- * earlier start or a later due date. See docs/grants.md, "A grant". */
+ * earlier start or a later due date. */
 #include "standing_rules.h"
 
 #include <string.h>

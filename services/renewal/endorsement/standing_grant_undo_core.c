@@ -1,7 +1,7 @@
 /* Withdraws a mistaken grant of an endorsement, and keeps what that takes. Before a grant overwrites a designation, a
  * copy goes into `replaced`, which has at most one for each category and age line. An inactive person's progress toward
  * a reinstatement (the way back) goes into `before_grant`. standing_withdraw_grant() restores both. A designation that
- * has a second approval (`also`) rests on the other one instead. See docs/undo.md. */
+ * has a second approval (`also`) rests on the other one instead. */
 #include "standing_rules.h"
 
 #include <string.h>

@@ -2,7 +2,7 @@
  * stores one endorsement as `unreleased`: the standing then meets no deadline, and its letters are muted, while staff
  * check the list. standing_release() ends that wait, and gives the person time to renew. standing_withdraw_import()
  * takes the endorsement out again, within STANDING_UNDO_DAYS. An imported designation keeps the ID of its import in
- * `application`. See docs/grants.md, "An import". */
+ * `application`. */
 #include "standing_rules.h"
 
 #include <string.h>

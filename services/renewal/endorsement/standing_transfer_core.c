@@ -1,8 +1,7 @@
 /* The sending side of a transfer to another association. standing_move_away() archives each designation that goes,
  * saves its terms in `left` and `left_last`, and marks it in `effects->moves`. The plan then sends it to the other
  * standing as a grant. An Undo is a transfer in the opposite direction, within STANDING_UNDO_DAYS. If the association
- * that gives it back had its own designation of that kind, that one was saved in `replaced`, and takes its slot again.
- * See docs/transfers.md. */
+ * that gives it back had its own designation of that kind, that one was saved in `replaced`, and takes its slot again. */
 #include "standing_rules.h"
 
 #include "wf_staff.h"

@@ -1,5 +1,5 @@
 /* standing_ledger.h - works out what is owed from charges and payments. It is pure, and knows no
- * policy. See docs/account.md. */
+ * policy. */
 #ifndef STANDING_LEDGER_H
 #define STANDING_LEDGER_H
 

@@ -2,7 +2,7 @@
  * a charge: standing_settle() works it all out anew on each call. It takes the lines of the account in order, and for
  * each one pays older debts with money from before that charge opened, sets the late fee and the waiver, and pays the
  * charge from money dated by its last day. What remains pays any debts. The rest is credit, or is undecided until the
- * coordinator frees it. Amounts are in minor units, such as cents. See docs/account.md, "Charges and payments". */
+ * coordinator frees it. Amounts are in minor units, such as cents. */
 #include "standing_ledger.h"
 
 /* A payment while it is being spent. */

@@ -2,7 +2,7 @@
  * coordinator's decision to keep what is left as a gift or to make it a credit. A loss of money can reopen the last
  * renewal. Code that removes a payment or a waiver calls standing_before_loss() first and standing_after_loss()
  * afterward. The latter compares the two accounts, and adjusts the late fee and the last day of each stored charge that
- * suffered. Both leave that out for a slip, which staff undo on the day of its entry. See docs/account.md. */
+ * suffered. Both leave that out for a slip, which staff undo on the day of its entry. */
 #include "standing_rules.h"
 
 #include "wf_bulk_key.h"

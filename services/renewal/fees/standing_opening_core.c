@@ -1,6 +1,6 @@
 /* Makes room in a full account, by summing its oldest entries into the opening line. The balance stays as it is: each
  * entry goes in at what the account had made of it, and a charge takes its payments along, because its late fee and their
- * surcharges depend on each other. See docs/account.md, "Limits". */
+ * surcharges depend on each other. */
 #include "standing_rules.h"
 
 #include <string.h>

@@ -1,4 +1,4 @@
-/* standing_payable.h - what payments are for, as the workspace shows it. See docs/account.md. */
+/* standing_payable.h - what payments are for, as the workspace shows it. */
 #ifndef STANDING_PAYABLE_H
 #define STANDING_PAYABLE_H
 

@@ -2,7 +2,7 @@
  * payment, stores it in order of date, and tries to complete what it pays for. Staff can enter money whatever the
  * person's status, while a portal's is refused if it does not fit that status. A payment that staff enter gets a
  * receipt, unless it is imported. `is_notice_unsent` marks it until the receipt is sent, or until the renewal's
- * confirmation serves as one. See docs/account.md. */
+ * confirmation serves as one. */
 #include "standing_rules.h"
 
 #include <string.h>

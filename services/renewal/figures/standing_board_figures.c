@@ -2,8 +2,7 @@
  * only its present, so at each step figures_plan() writes what the standing is about to forget into indexes: earlier
  * statuses (points), renewals, and payments. To answer a question, one pass over all standings (the walk) merges those
  * indexes with the present states, treats joined records as one person, and yields a struct row for each thing that
- * counts. figures_view() counts the rows and figures_list() lists them, so a figure and its list agree.
- * See docs/figures.md. */
+ * counts. figures_view() counts the rows and figures_list() lists them, so a figure and its list agree. */
 #include "standing_roster.h"
 
 #include "standing_rules.h"
@@ -379,7 +378,8 @@ static void report_point(void *context, enum standing_figure figure,
 }
 
 /* Makes a point from a lapse in a yearly index, which stored only the lapse's first day. The missed
- * due date is taken to be the one before that day. */
+ * due date is taken to be the one before that day. Those releases indexed no leave or sanction, so a return from one
+ * of that time counts as a reinstatement, without the time before it. */
 static struct standing_point old_lapse(const struct walk *walk,
                                        const struct roster_designation *designation, wf_date since)
 {

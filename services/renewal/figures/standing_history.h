@@ -1,5 +1,5 @@
 /* standing_history.h - when an endorsement came onto the registry and left it: what the board's
- * figures count. Pure. See docs/figures.md. */
+ * figures count. Pure. */
 #ifndef STANDING_HISTORY_H
 #define STANDING_HISTORY_H
 

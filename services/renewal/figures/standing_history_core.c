@@ -2,7 +2,7 @@
  * point is a status with the day from which it held. standing_points_passed() finds the points that a step overwrites,
  * so that they can be indexed. standing_history_add() replays them one by one, and drops those that an Undo or a
  * correction took back. standing_history_count() reports one year. Only changes between active and not active count, so
- * another way of leaving needs no code here. See docs/figures.md. */
+ * another way of leaving needs no code here. */
 #include "standing_history.h"
 
 #include <string.h>

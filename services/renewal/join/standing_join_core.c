@@ -2,7 +2,7 @@
  * the plan sends that to the one that continues. There, take_over() merges designations, phase, cycles, money, and
  * audit in one step, so that no letter describes a half-joined state. `own` belongs to the record that continues, and
  * `theirs` to the one that ended. If both have an endorsement active, the earlier start and the later due date stay.
- * Hours are not merged here, since intake sends them. See docs/joins.md. */
+ * Hours are not merged here, since intake sends them. */
 #include "standing_rules.h"
 
 #include <string.h>

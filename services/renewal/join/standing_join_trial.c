@@ -1,7 +1,7 @@
 /* Shows staff what a join of two records would give, on the page that confirms it. standing_view_joined() copies both
  * standings, runs the real step on the copies, and stores nothing. It returns the result as a coordinator would see it,
  * with two warnings: that the join makes someone active again, and that one record has a payment that was removed from
- * the other. See docs/joins.md. */
+ * the other. */
 #include "standing_roster.h"
 #include "standing_rules.h"
 

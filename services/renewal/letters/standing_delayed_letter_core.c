@@ -2,7 +2,7 @@
  * them. A deadline pauses while the letter that announces it is unsent, and the person gets the lost days back.
  * `late[]` holds the awaited letter for each of three deadlines: the end of a renewal, of an audit, and of a leave. Its
  * `given_on` keeps the same days from being given twice. A deadline also moves if it is earlier than the date that the
- * delayed letter named. See docs/delays.md, "Delayed letters". */
+ * delayed letter named. */
 #include "standing_rules.h"
 
 #include <string.h>

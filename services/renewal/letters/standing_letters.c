@@ -3,7 +3,7 @@
  * each put_...() adds values. Many sentences of a template appear only if their value is set, so leaving a value out is
  * how this file chooses the wording. The names are in the courier's templates_standing.def. Dates travel as YYYY-MM-DD,
  * so that the courier can move a deadline when a letter is late. The same functions give the present values, which the
- * courier puts into a letter that has waited. See docs/letters.md. */
+ * courier puts into a letter that has waited. */
 #include "standing_service.h"
 
 #include "standing_owing.h"
@@ -180,6 +180,8 @@ static void fill_waiting(struct letter *letter)
                              !standing_is_late(VIEW_OF(letter->at), letter->mail->cycle_due));
 }
 
+/* `due_on` is the day to finish by: the due date, and then the last late day. After that it is empty, and a letter
+ * about missing items has `closed-on`. */
 static void fill_open(struct letter *letter)
 {
     const struct standing_mail *mail = letter->mail;
@@ -217,6 +219,7 @@ static void fill_reopened(struct letter *letter)
     put_text(letter, "cause", causes[letter->first->reopened.lost]);
 }
 
+/* Here `due_on` is the due date that was missed, and `until_on` the last late day. */
 static void fill_late(struct letter *letter)
 {
     const struct standing_mail *mail = letter->mail;
@@ -368,6 +371,7 @@ static void put_purpose(struct letter *letter)
     put_method(letter, payment);
 }
 
+/* Names the day of a notice about the fee that is still open, as after a payment that fell short. */
 static void put_notice(struct letter *letter)
 {
     const struct standing_cycle *noticed =
@@ -376,7 +380,8 @@ static void put_notice(struct letter *letter)
         put_date(letter, "noticed-on", noticed->notices[STANDING_NOTICE_FEE].on);
 }
 
-/* Says how a renewal stands today, and what it lacks.  True: it lacks a fee. */
+/* Says how a renewal stands today, and what it lacks. It has `finish-by` in place of `due_on`, because a delayed
+ * receipt moves no deadline. True: it lacks a fee. */
 static bool put_progress(struct letter *letter, struct standing_owing owing)
 {
     const struct standing_mail *needs = &owing.renewal;
@@ -729,6 +734,8 @@ json_t *standing_present_values(const struct standing_case *at)
     json_t *parts = json_object();
     (void)put_account(&letter);
     put_notice(&letter);
+    /* The courier knows a payment only by its date and amount. If one of two equal payments is removed, both
+     * receipts therefore leave. */
     struct wf_buffer *payments = argument(&letter, "payments");
     FOR_EACH (one, payments, standing) {
         const char *amount =

@@ -1,7 +1,7 @@
 /* Decides which letters a step sends, and what they ask for. A letter is only a struct standing_mail in the step's
  * effects here; standing_letters.c fills in its words. The letter about missing items is not sent at once: rules set
  * the timer `asks_at`, so that facts that were sent together can arrive first, and standing_ask() writes it when the
- * timer fires. After each step, standing_note_letters() records what the person was told. See docs/deadlines.md. */
+ * timer fires. After each step, standing_note_letters() records what the person was told. */
 #include "standing_rules.h"
 
 #include <string.h>

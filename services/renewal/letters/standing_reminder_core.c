@@ -1,7 +1,7 @@
 /* Sends three kinds of reminders to renew: those that the policy schedules before the last day on time, one more before
  * a late renewal runs out, and those that a coordinator asks for. A coordinator's reminder waits in `reminds_at` for
  * STANDING_UNDO_MINUTES, so that it can be withdrawn, unless a deadline would pass meanwhile. A scheduled one is
- * skipped if the person was asked only a few days ago. See docs/deadlines.md. */
+ * skipped if the person was asked only a few days ago. */
 #include "standing_rules.h"
 
 wf_time standing_reminder_at(const struct standing_work *work, int32_t number)

@@ -1,5 +1,4 @@
-/* Letters about a coordinator's act wait for 30 minutes, and an Undo in that time cancels them. See
- * docs/undo.md, "A slip emails no one".
+/* Letters about a coordinator's act wait for 30 minutes, and an Undo in that time cancels them.
  *
  * No table pairs an act with its Undo, since removing a form also takes back the renewal that a
  * check completed. Each recent act keeps digests of the standing before it instead. An Undo cancels

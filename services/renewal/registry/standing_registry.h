@@ -1,5 +1,4 @@
-/* standing_registry.h - what the public registry shows of a standing. Pure. See docs/reports.md,
- * "The registry". */
+/* standing_registry.h - what the public registry shows of a standing. Pure. */
 #ifndef STANDING_REGISTRY_H
 #define STANDING_REGISTRY_H
 

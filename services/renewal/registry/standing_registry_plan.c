@@ -1,4 +1,4 @@
-/* Writes a step's changes into the registry's indexes. See docs/reports.md, "The registry". */
+/* Writes a step's changes into the registry's indexes. */
 #include "standing_registry.h"
 #include "standing_service.h"
 

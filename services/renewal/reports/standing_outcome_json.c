@@ -1,8 +1,7 @@
 /* Writes judgements as JSON. A judgement says how far a renewal or a return meets each requirement, and has a doubt for
  * each entry of hours that does not count in full. These become the lists "requirements" and "notCounted". Portals get
  * them in the notes that go with outcomes, such as a refused or accepted form, and operators get them for a whole
- * standing. The notes about an audit and an opened renewal are made here too. The keys are public.
- * See docs/reports.md. */
+ * standing. The notes about an audit and an opened renewal are made here too. The keys are public. */
 #include "standing_service.h"
 
 #include "wf_category_names.h"

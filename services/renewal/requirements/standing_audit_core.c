@@ -2,8 +2,7 @@
  * hours entered for an attested renewal fall short, or when staff order it (`ordered`). `audit` is then ASKED until
  * staff enter a result or its time runs out. A satisfied audit goes back to NONE. A FAILED one blocks renewal, or
  * lapses the endorsements if the policy says so. While nothing is active, an audit is put off as NEXT, and `aside`
- * keeps what is needed to resume it. `result` keeps the state before the last result, for its Undo.
- * See docs/audits.md. */
+ * keeps what is needed to resume it. `result` keeps the state before the last result, for its Undo. */
 #include "standing_rules.h"
 
 #include <string.h>

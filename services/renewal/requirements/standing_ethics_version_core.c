@@ -1,7 +1,7 @@
 /* Handles a signature on a version of the Code of Ethics that we do not know. Such a signature does not count yet: it
  * waits in the cycle's `doubted` until the coordinator accepts or refuses it. Accepting it sets `ethics_on` to the day
  * of signing. Refusing it asks the person for another, and can reopen a renewal that relied on it. A cycle whose `due`
- * is 0 holds the signature for a return. See docs/renewing.md, "An unknown version of the Code of Ethics". */
+ * is 0 holds the signature for a return. */
 #include "standing_rules.h"
 
 #include "wf_ethics.h"

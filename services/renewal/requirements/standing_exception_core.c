@@ -1,7 +1,7 @@
 /* Grants and withdraws exceptions. An exception waives one requirement, forgives a debt, or lets one entry of hours
  * count in full. It belongs to the cycle that its `due` names; 0 stands for a return or a debt. A waiver of money
  * forgives only what is still unpaid, so `unwaived_minor` records what had been paid by then. Withdrawing an exception
- * can reopen the renewal that relied on it. See docs/renewing.md, "Exceptions". */
+ * can reopen the renewal that relied on it. */
 #include "standing_rules.h"
 
 #include <string.h>

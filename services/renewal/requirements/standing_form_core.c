@@ -1,7 +1,7 @@
 /* Takes a person's renewal form, and withdraws it. A form is stored as its date, `renewal_on`, in the term of each
  * designation that it covers. That date, and not the day of arrival, must lie within the renewal. A form whose hours
  * fall short is kept, and later hours complete it. If it is sent again, as to correct it, `first_on` keeps the first
- * date, which decides whether the renewal is late. See docs/renewing.md, "The form and the signatures". */
+ * date, which decides whether the renewal is late. */
 #include "standing_rules.h"
 
 #include <string.h>

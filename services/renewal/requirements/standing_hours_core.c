@@ -2,7 +2,7 @@
  * (struct standing_activity) is stored once, and counted anew for each designation. standing_hours_for() finds the
  * term's first and last day, sets what the policy and any waivers require, and adds up the entries. An entry that
  * reaches beyond those days is divided by days. One that does not count in full gets a doubt, which says why. Hours are
- * in hundredths. See docs/hours.md. */
+ * in hundredths. */
 #include "standing_rules.h"
 
 #include "wf_hours.h"
@@ -280,6 +280,8 @@ static void waive(const struct counting *counting, const char *requirement, int3
         *needed = 0;
 }
 
+/* A form cannot tell "no" from no answer, so an Endorsed Reflective Supervisor always counts as providing
+ * supervision. One who provides none needs an exception. */
 bool standing_gives_rsc(const struct standing *standing, const struct standing_event *form)
 {
     return (form != NULL ? form->form.gives_rsc : standing->gives_rsc) ||

@@ -1,7 +1,6 @@
 /* standing_judgement.h - the one place that fills a standing's Judgement (wf_judgement.h). The
  * journal packs it, standing_outcome_json.c makes JSON from it, and standing_missing_items.c says
- * what is missing. The association must have a policy. The caller frees each judgement. See
- * docs/reports.md, "Judgements". */
+ * what is missing. The association must have a policy. The caller frees each judgement. */
 #ifndef STANDING_JUDGEMENT_H
 #define STANDING_JUDGEMENT_H
 

@@ -1,4 +1,4 @@
-/* The membership that a renewal or a return needs. See docs/renewing.md, "Membership". */
+/* The membership that a renewal or a return needs. */
 #include "standing_rules.h"
 
 /* The membership's last day, or 0 if the event has no date. */

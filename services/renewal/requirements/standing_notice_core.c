@@ -1,7 +1,6 @@
 /* Handles notices. Sending the renewal page gives one for the fee and one for the membership, if the office has not
  * recorded them. A notice meets no requirement. It can pause the deadline, though, until the coordinator answers. A "yes" is the payment or the
- * membership itself, so only the "no" has a rule here. Each cycle has one notice for each of the two topics.
- * See docs/renewing.md, "Waiting for the office". */
+ * membership itself, so only the "no" has a rule here. Each cycle has one notice for each of the two topics. */
 #include "standing_rules.h"
 
 static const unsigned needs[STANDING_NOTICE_COUNT] = {

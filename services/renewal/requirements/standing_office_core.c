@@ -3,7 +3,7 @@
  * renewal "lacks" is all that is unmet, and what the person "owes" leaves out those three. A pause is not stored, but
  * computed from that difference. Each applied step calls standing_end_pause() and standing_begin_pause(), which give
  * time if the deadline passed during the wait, and schedule a letter. A wait prevents a lapse, but ends none: whoever
- * has lapsed waits off the registry. See docs/renewing.md, "Waiting for the office". */
+ * has lapsed waits off the registry. */
 #include "standing_rules.h"
 
 unsigned standing_owes(const struct standing_work *work, const struct standing_designation *one)

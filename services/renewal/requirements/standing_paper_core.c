@@ -1,7 +1,7 @@
 /* Tracks a renewal that a coordinator enters from paper, so that one step can undo all of it. An event first announces
  * the paper, and begin() saves what was on record. The parts then arrive as ordinary facts, and standing_paper_part()
  * recognizes each by its ID or date. undo() removes the signatures, forms, hours, membership, and check, and reopens
- * the renewal if they had completed it. Only the last paper is kept. See docs/undo.md, "A paper renewal". */
+ * the renewal if they had completed it. Only the last paper is kept. */
 #include "standing_rules.h"
 
 #include <string.h>

@@ -1,6 +1,5 @@
 /* Hours with a provider whom the coordinator has yet to check. They do not count, but no one is
- * asked for them again, audited, or lapsed because of them. See docs/hours.md,
- * "A provider whom we do not know". */
+ * asked for them again, audited, or lapsed because of them. */
 #include "standing_rules.h"
 
 /* Peers need no endorsement. */

@@ -1,7 +1,7 @@
 /* Decides what a designation (one endorsement) still needs for its renewal. standing_lacks() gives that as WF_NEED_...
  * bits, and a renewal is complete when there are none. It checks the form and its hours, the signatures, the audit, and
  * the membership, takes out what is waived or not asked of a first renewal, and checks the fee last. Facts count by
- * their own dates, not by when they arrived. See docs/renewing.md, "What a renewal needs". */
+ * their own dates, not by when they arrived. */
 #include "standing_rules.h"
 
 bool standing_is_open(const struct standing_designation *one, wf_date due)

@@ -1,7 +1,7 @@
 /* Records a signature on the Code of Ethics (standing_sign) or on the statement about sanctions (standing_attest). Each
  * is stored as a date in a cycle, and serves all of the person's endorsements. The date of signing picks the cycle, so
  * a signature that arrives late can still complete a missed renewal. While the person is inactive, `cycle` has no due
- * date, and holds the signatures for their return. See docs/renewing.md, "The form and the signatures". */
+ * date, and holds the signatures for their return. */
 #include "standing_rules.h"
 
 #include <string.h>

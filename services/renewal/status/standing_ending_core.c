@@ -1,8 +1,7 @@
 /* Ends all of a person's endorsements, after a death, a resignation, a retirement, or a move away. The second half
  * archives one endorsement, or removes it as a mistake. take_out() saves a designation's state in `ended`, and
  * bring_back() restores it for an Undo. Endings are numbered, and an Undo takes back the latest. A death is also kept
- * in `died_on`: while that is set, each step ends whatever has arrived, and sends no letter. See docs/leaving.md,
- * "Endings" and "The archive". */
+ * in `died_on`: while that is set, each step ends whatever has arrived, and sends no letter. */
 #include "standing_rules.h"
 
 #include <string.h>

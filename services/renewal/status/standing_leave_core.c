@@ -1,6 +1,6 @@
 /* Puts a person's active endorsements on leave, which stops their renewal until `leave_until`. A reminder goes out
  * STANDING_LEAVE_DAYS before that day, and whoever has not returned by its end lapses. An extension can resume a leave
- * that has run out. Retirement to emeritus status is here too, as a leave without an end. See docs/leaving.md. */
+ * that has run out. Retirement to emeritus status is here too, as a leave without an end. */
 #include "standing_rules.h"
 
 struct wf_verdict standing_take_leave(struct standing_work *work)

@@ -2,8 +2,7 @@
  * puts the standing in the phase RETURNING. standing_return_needs() says what is still missing, and
  * standing_return_try() runs after each further fact. Once nothing is missing, it stores the charge, saves the state
  * for an Undo, and makes the designations active. If the policy asks for ratings, a review, or an exam, only a leave
- * ends this way, and other returns take an application. For waivers and charges, the due date 0 stands for the return.
- * See docs/returning.md. */
+ * ends this way, and other returns take an application. For waivers and charges, the due date 0 stands for the return. */
 #include "standing_rules.h"
 
 #include "wf_fees.h"

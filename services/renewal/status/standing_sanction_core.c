@@ -2,7 +2,7 @@
  * emeritus. Several can be in force, and the standing stays SANCTIONED until the last is lifted. A lift makes nothing
  * active: the person must still be reinstated. Each entry of `sanctions` keeps what its own Undo needs. Its `spared`
  * has the bits of the designations that an earlier sanction accounts for, or is ALL_SPARED if another sanction was in
- * force when it came. See docs/leaving.md. */
+ * force when it came. */
 #include "standing_rules.h"
 
 #include <string.h>

@@ -1,8 +1,7 @@
 /* Helpers that leaves, retirements, sanctions, and lapses share. Each designation (one endorsement) has a status, and
  * the standing as a whole has a phase. standing_change_all() changes the statuses, and keeps the dates that an Undo
  * needs. A standing "rests" when nothing is active, and standing_resting() derives its phase from the statuses. A
- * `statuses` argument is a set of STANDING_BIT() values, and a set of designations has one bit for each index.
- * See docs/leaving.md. */
+ * `statuses` argument is a set of STANDING_BIT() values, and a set of designations has one bit for each index. */
 #include "standing_rules.h"
 
 wf_date standing_change_day(const struct standing_work *work)

@@ -2,7 +2,7 @@
  * keeps the date of each of the first three. An Undo clears that date, and derives the status from those that remain,
  * so an earlier change can be undone while a later one stands. A return is undone from the copies in `returned`. The
  * person gets lost time back, unless staff undo the act on the day of its entry (a slip). `aside` keeps the audit and
- * the previous cycle from when the last active designation ended, so that they come back too. See docs/undo.md. */
+ * the previous cycle from when the last active designation ended, so that they come back too. */
 #include "standing_rules.h"
 
 #include <string.h>

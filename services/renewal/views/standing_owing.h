@@ -1,5 +1,5 @@
 /* standing_owing.h - the one answer to "what is missing, how much, and what is next". Pages, lists, downloads, and
- * letters show it, and work out none of it. The association must have a policy. See docs/reports.md, "What is owed". */
+ * letters show it, and work out none of it. The association must have a policy. */
 #ifndef STANDING_OWING_H
 #define STANDING_OWING_H
 

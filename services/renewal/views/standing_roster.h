@@ -1,5 +1,4 @@
-/* standing_roster.h - all standings in memory, by association, for the staff's lists. See
- * docs/reports.md, "What staff read". */
+/* standing_roster.h - all standings in memory, by association, for the staff's lists. */
 #ifndef STANDING_ROSTER_H
 #define STANDING_ROSTER_H
 

@@ -1,8 +1,7 @@
 /* Makes the JSON of a standing for one audience, such as a portal, a coordinator, or the renewing person. The members
  * and their audiences are the rows of standing_members.def, which is included near the end and expands into view
  * functions, with head_view() at the top. The static functions above that line are called from those rows, for values
- * that do not fit one. standing_shown() first computes what the rows share, into a struct showing. See docs/reports.md,
- * "What staff read". */
+ * that do not fit one. standing_shown() first computes what the rows share, into a struct showing. */
 #include "standing_payable.h"
 #include "standing_rules.h"
 #include "standing_statement.h"

@@ -2,7 +2,7 @@
  * and nothing here changes a standing. standing_lists_answer() takes questions about a whole association: it refreshes
  * the roster, which has every standing and its summary in memory, and calls the view that the question names.
  * standing_detail_answer() takes questions about one standing. A comment such as `"rows" {ids}` gives a view's name and
- * the members of its question, and after a colon, its answer. See docs/reports.md, "What staff read". */
+ * the members of its question, and after a colon, its answer. */
 #include "standing_payable.h"
 #include "standing_roster.h"
 #include "standing_rules.h"

@@ -1,5 +1,5 @@
 /* standing_summary.h - what lists and figures know of a standing. The association must have a
- * policy. See docs/reports.md, "What staff read". */
+ * policy. */
 #ifndef STANDING_SUMMARY_H
 #define STANDING_SUMMARY_H
 

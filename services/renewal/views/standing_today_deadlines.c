@@ -1,6 +1,6 @@
 /* Adds a standing's deadlines to its summary, for the coordinator's Today page. For each kind, such as the end of a
  * leave or of the late period, `ends` gets the next last day, and `ended` the latest one that has passed. A paused
- * deadline is left out. See docs/reports.md, "What staff read". */
+ * deadline is left out. */
 #include "standing_summary.h"
 
 #include "standing_rules.h"
