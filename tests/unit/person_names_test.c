@@ -116,6 +116,33 @@ START_LOOP_TEST(titles_letters_and_initials_lead_to_the_same_name, 0,
 }
 END_TEST
 
+static const struct {
+    const char *typed, *name;
+    bool is_offered;
+} offers[] = {{"Renee OBrien", "Renée O'Brien", true},
+              {"Renée O’Brien", "Renee OBrien", true},
+              {"Dr. Renee M. OBrien", "Renée Marie O’Brien, MSW", true},
+              {"O'Brien", "Renee OBrien", true},
+              {"Ana Delacruz", "Ana de la Cruz", true},
+              {"Renee Brien", "Renée O'Brien", true},
+              {"Ann Lee", "Joann Leeds", false},
+              {"Renee", "Renée O'Brien", false}};
+
+START_LOOP_TEST(a_name_is_offered_with_or_without_its_apostrophe, 0, sizeof offers / sizeof *offers)
+{
+    char **searches = wf_name_searches(offers[_i].typed);
+    bool is_found = false;
+    for (char **search = searches; *search; search++) {
+        is_found |= wf_name_compare(*search, offers[_i].name) == WF_NAME_MATCHES;
+        free(*search);
+    }
+    free(searches);
+    ck_assert(is_found);
+    ck_assert_int_eq(wf_name_may_be_meant(offers[_i].name, offers[_i].typed),
+                     offers[_i].is_offered);
+}
+END_TEST
+
 START_TEST(a_search_reads_only_similar_names)
 {
     char name[32];

@@ -1,19 +1,17 @@
 #include "wf_name_letters.h"
 
+#include "wf_name_lists.h"
+
 #include <glib.h>
 #include <string.h>
 
 /* Degrees, licenses, and the endorsement's own marks, in lower case and without signs. */
 static const char known_letters[] =
-    " aa aas ba bs bsc bsn bsw bed ma ms msc msn msw mssw mssa med msed mat mba mdiv mfa mha mpa "
-    "mph mps mft "
-    "edm eds edd phd psyd dsw dnp drph dpt otd md do jd rn aprn np cnm cpnp pmhnp faap lcsw licsw "
-    "lisw lmsw "
-    "llmsw lsw lgsw lbsw lscsw lcswc acsw csw lpc lpcc lcpc lmhc lcmhc lmhp limhp lmft lp llp ncc "
-    "ncsp abpp bcba "
-    "ot otr otrl pt slp ccc cccslp ibclc clc cda ccls rpt rpts ceim imh ecmh imhe ecmhe iecmhe "
-    "fimhe ifa ifs ifrs "
-    "imhs imhm imhmc imhmp imhmrf ecfa ecfs ecfrs ecmhs ecmhm ecmhmc ecmhmp ecmhmrf ers ";
+    " " WF_NAME_CREDENTIALS WF_NAME_ENDORSEMENTS
+    "aa aas ba bs bsc bsn bsw bed ma ms msc msn mssw mssa med msed mat mba mdiv mfa mha mpa mph "
+    "mps mft edm eds dsw dnp drph dpt otd md do jd aprn np cnm cpnp pmhnp faap lisw llmsw lsw "
+    "lgsw lbsw lscsw lcswc acsw csw lpcc lcpc lmhc lcmhc lmhp limhp lp llp ncc ncsp abpp bcba "
+    "ot otr otrl pt slp ccc cccslp ibclc clc cda ccls rpt rpts ceim ifa ifs ers ";
 
 struct wf_name_word wf_name_last_word(const char *name, size_t end)
 {
@@ -36,7 +34,7 @@ struct wf_name_word wf_name_last_word(const char *name, size_t end)
 
 bool wf_name_is_generation(const struct wf_name_word *word)
 {
-    return strstr(" jr sr ii iii iv ", word->key) != NULL;
+    return strstr(" " WF_NAME_GENERATIONS, word->key) != NULL;
 }
 
 bool wf_name_is_credential(const struct wf_name_word *word)

@@ -6,17 +6,17 @@
  * beginnings, and at most one typing error.  Initials, titles, and particles such as "van" need no partner. */
 #include "name_words.h"
 
+#include "wf_name_lists.h"
+
 #include <glib.h>
 #include <string.h>
 
 static const char particles[] =
-    "al bin d da das de del della den der di dos du el la las le los mac mc o st ten ter van von";
-static const char titles[] =
-    "dr mr mrs ms mx jr sr ii iii iv edd lcsw licsw lmft lmsw lpc md msw phd psyd rn";
-/* The network's own letters, which people add without a comma too. */
-static const char endorsements[] = "imh ecmh imhe ecmhe iecmhe fimhe imhs imhm imhmc imhmp imhmrf "
-                                   "ifrs ecfa ecfs ecfrs ecmhs ecmhm "
-                                   "ecmhmc ecmhmp ecmhmrf";
+    WF_NAME_PARTICLES "bin d das della den di du le mac mc o st ten ter";
+static const char titles[] = WF_NAME_TITLES WF_NAME_GENERATIONS WF_NAME_CREDENTIALS "md";
+static const char titles_before[] =
+    WF_NAME_TITLES "dra doctor miss prof professor rev sr sra srta lic";
+static const char endorsements[] = WF_NAME_ENDORSEMENTS;
 /* One text, so that one search finds a word's rows.  A NUL stands before and after each row. */
 static const char nicknames[] = "\0"
 #define NICKNAMES(row) row "\0"
@@ -45,6 +45,11 @@ static bool is_among(struct name_span word, const char *list)
             return true;
     }
     return false;
+}
+
+bool wf_name_is_listed(const char *word, const char *list)
+{
+    return is_among((struct name_span){word, strlen(word)}, list);
 }
 
 /* ---- reading ---- */
@@ -167,17 +172,41 @@ char *wf_name_last_first(const char *name)
     return g_string_free(key, FALSE);
 }
 
-static const char titles_before[] =
-    "dr dra doctor mr mrs ms miss mx prof professor rev sr sra srta lic";
-
 const char *wf_name_after_titles(const char *name)
 {
     size_t length = strcspn(name, ". ");
     const char *rest = name + length + strspn(name + length, ". ");
     g_autofree char *first = g_ascii_strdown(name, (gssize)length);
-    return *rest && is_among((struct name_span){first, length}, titles_before)
-               ? wf_name_after_titles(rest)
-               : name;
+    return *rest && wf_name_is_listed(first, titles_before) ? wf_name_after_titles(rest) : name;
+}
+
+char *wf_name_before_comma(const char *name)
+{
+    return g_strndup(name, strcspn(name, ","));
+}
+
+char *wf_name_without_apostrophes(const char *name)
+{
+    GString *plain = g_string_new(name);
+    (void)g_string_replace(plain, "'", "", 0);
+    (void)g_string_replace(plain, "’", "", 0);
+    return g_string_free(plain, FALSE);
+}
+
+char **wf_name_shorter_forms(const char *name)
+{
+    char **forms = g_new0(char *, 4), **form = forms;
+    const char *first = strchr(name, ' '), *last = strrchr(name, ' ');
+    if (!last || strpbrk(name, "0123456789"))
+        return forms;
+    if (first != last)
+        *form++ = g_strdup_printf("%.*s%s", (int)(first - name), name, last);
+    const char *hyphen = strchr(last, '-');
+    if (hyphen && hyphen > last + 1 && hyphen[1]) {
+        *form++ = g_strndup(name, (size_t)(hyphen - name));
+        *form = g_strdup_printf("%.*s %s", (int)(last - name), name, hyphen + 1);
+    }
+    return forms;
 }
 
 /* Returns a new array of the words in one comma-separated part of a name, without initials, titles, and
@@ -205,7 +234,7 @@ static void add_pairs(GPtrArray *pairs, const GPtrArray *first, const GPtrArray 
 {
     for (guint i = later->len; first->len && i > (first == later ? 1u : 0u); i--) {
         const char *word = later->pdata[i - 1];
-        if (i == later->len || !is_among((struct name_span){word, strlen(word)}, particles))
+        if (i == later->len || !wf_name_is_listed(word, particles))
             g_ptr_array_add(pairs, g_strconcat(first->pdata[0], " ", word, NULL));
     }
 }
@@ -473,7 +502,7 @@ bool wf_names_lead_to_one(const char *one, const char *other)
 
 static char *without_titles(const char *name)
 {
-    g_autofree char *head = g_strndup(name, strcspn(name, ","));
+    g_autofree char *head = wf_name_before_comma(name);
     g_autofree struct name_words *words = name_words_read(head);
     unsigned first = 0;
     while (first < words->count && is_among(name_run(words, first, first), titles_before))
@@ -485,4 +514,28 @@ bool wf_names_differ_only_in_titles(const char *one, const char *other)
 {
     g_autofree char *ours = without_titles(one), *theirs = without_titles(other);
     return wf_names_are_same(one, other) || (ours[0] && strcmp(ours, theirs) == 0);
+}
+
+char **wf_name_searches(const char *typed)
+{
+    g_autofree char *joined = wf_name_without_apostrophes(typed);
+    g_auto(GStrv) pairs = wf_name_pairs(typed), joined_pairs = wf_name_pairs(joined);
+    g_autoptr(GStrvBuilder) searches = g_strv_builder_new();
+    g_strv_builder_addv(searches, (const char **)pairs);
+    if (strcmp(joined, typed) != 0)
+        g_strv_builder_addv(searches, (const char **)joined_pairs);
+    if (!pairs[0] && typed[0])
+        g_strv_builder_add(searches, wf_name_after_titles(joined));
+    return g_strv_builder_end(searches);
+}
+
+bool wf_name_may_be_meant(const char *name, const char *typed)
+{
+    g_auto(GStrv) pairs = wf_name_pairs(typed);
+    if (!pairs[0])
+        return wf_name_has_last_name(name, typed);
+    g_autofree char *ours = wf_name_without_apostrophes(name),
+                    *theirs = wf_name_without_apostrophes(typed);
+    return wf_names_lead_to_one(typed, name) || wf_names_lead_to_one(theirs, ours) ||
+           wf_names_differ_only_in_titles(typed, name);
 }

@@ -24,6 +24,12 @@ bool wf_names_are_same(const char *one, const char *other);
 
 /* The rest of "Rev. Dr. Ana Ruiz" from "Ana" on. */
 const char *wf_name_after_titles(const char *name);
+/* "Ana Ruiz" of "Ana Ruiz, MSW", but also "Ruiz" of "Ruiz, Ana".  Release these two with free(). */
+char *wf_name_before_comma(const char *name);
+char *wf_name_without_apostrophes(const char *name);
+/* The name without its middle, and with each half of a hyphenated last name, as a record may have it.  A name with a
+ * digit has none.  Release them with g_strfreev(). */
+char **wf_name_shorter_forms(const char *name);
 /* Whether the search is only a last name, perhaps with a title, and the name has it. */
 bool wf_name_has_last_name(const char *name, const char *search);
 
@@ -41,6 +47,10 @@ char **wf_name_pairs(const char *name);
 bool wf_names_lead_to_one(const char *one, const char *other);
 /* The same words but for titles, and for letters after a comma.  A middle name or an initial makes another name. */
 bool wf_names_differ_only_in_titles(const char *one, const char *other);
+/* For offering people to choose from, and never to decide who is who: what to search for, and which of the names that
+ * are found to offer.  A last name is enough.  Release the searches with g_strfreev(). */
+char **wf_name_searches(const char *typed);
+bool wf_name_may_be_meant(const char *name, const char *typed);
 /* The other forms of a folded given name, such as "liz" and "beth" for "elizabeth".  Release them with g_strfreev(). */
 char **wf_name_nicknames(const char *given);
 

@@ -5,6 +5,7 @@
 #include "import_reading.h"
 
 #include "wf_name_letters.h"
+#include "wf_name_lists.h"
 #include "wf_validate.h"
 
 #include <string.h>
@@ -144,14 +145,14 @@ static const char *find_comma(const char *name)
     return comma;
 }
 
-#define PARTICLES "de|del|la|las|los|da|dos|van|von|der|den|al|el|bin"
+static const char particles[] = WF_NAME_PARTICLES "bin den";
 
 /* Particles do not count, so "Van der Sample" is one word.  "Al" is more often a first name. */
 static bool has_one_word_before(const char *name, const char *comma)
 {
     for (const char *space; (space = memchr(name, ' ', (size_t)(comma - name))); name = space + 1) {
         g_autofree char *word = g_ascii_strdown(name, space - name);
-        if (!import_rank(word, PARTICLES) || strcmp(word, "al") == 0)
+        if (!wf_name_is_listed(word, particles) || strcmp(word, "al") == 0)
             return false;
     }
     return true;
@@ -296,7 +297,7 @@ static bool may_have_note(const char *name)
         if (wf_name_is_generation(&word) || word.capitals + word.smalls < 2)
             continue;
         count++;
-        long_ones += !import_rank(word.key, PARTICLES);
+        long_ones += !wf_name_is_listed(g_strstrip(word.key), particles);
         /* A word stands out if it is all capitals without a period, or is the last word and in lower case. */
         bool stands_out = word.capitals
                               ? !word.smalls && !strchr(*one, '.')

@@ -7,6 +7,7 @@
 #include "import_reading.h"
 
 #include "import_person_and_events.h"
+#include "wf_names.h"
 
 #include <string.h>
 
@@ -558,8 +559,7 @@ void import_line_judge(const struct import_reading *reading, unsigned number, co
     bool is_accounted_for = false, needs_question = import_line_needs_question(reading, text);
     for (guint i = 0; needs_question && i < list->rows->len; i++) {
         struct import_row *row = import_row_at(list, i);
-        g_autofree char *bare = g_strndup(row->name, strcspn(row->name, ",")),
-                        *name = import_words(bare);
+        g_autofree char *bare = wf_name_before_comma(row->name), *name = import_words(bare);
         bool is_named = name[1] && strstr(words, name);
         const char *title = import_cell(reading, row->index, IMPORT_TITLE);
         is_accounted_for |= row->is_left_out && *title && g_str_match_string(title, text, FALSE);

@@ -42,20 +42,16 @@ static json_t *offers_for(const struct visit *visit, const char *person, const c
     struct gateway *gateway = visit->page->gateway;
     json_t *offers = page_keep(visit->page, json_array());
     size_t exact = 0; /* These come first. */
-    g_auto(GStrv) pairs = wf_name_pairs(name);
-    bool is_last_name = !pairs[0] && name[0];
-    const char *const alone[] = {wf_name_after_titles(name), NULL};
-    for (auto pair = is_last_name ? alone : (const char *const *)pairs; *pair; pair++) {
+    g_auto(GStrv) searches = wf_name_searches(name);
+    for (char **search = searches; *search; search++) {
         struct registry_result found = {0};
         struct registry_query query = {
-            .name = *pair, .status = "active", .limit = REGISTRY_SEARCH_ROWS};
+            .name = *search, .status = "active", .limit = REGISTRY_SEARCH_ROWS};
         for (int i = 0; i < gateway->policies->count; i++)
             registry_list_gather(gateway->registry.lists[i], &query, &found);
         for (size_t i = 0; i < found.count; i++) {
             const struct registry_entry *entry = found.rows[i];
-            if ((is_last_name ? wf_name_has_last_name(entry->name, name)
-                              : wf_names_lead_to_one(name, entry->name)) &&
-                strcmp(entry->row.person, person) != 0 &&
+            if (wf_name_may_be_meant(entry->name, name) && strcmp(entry->row.person, person) != 0 &&
                 !wf_names_differ_only_in_titles(own_name, entry->name) &&
                 !wf_array_find(offers, "value", entry->handle))
                 (void)json_array_insert_new(offers,

@@ -46,8 +46,8 @@ int read_closeness(const struct read_asked *asked, const struct person_entry *en
 /* "Ada Example, LCSW" without the letters.  "Example, Ada" stays whole. */
 static char *without_letters(const char *name)
 {
-    size_t length = strcspn(name, ",");
-    return g_strndup(name, memchr(name, ' ', length) ? length : strlen(name));
+    g_autofree char *head = wf_name_before_comma(name);
+    return g_strdup(strchr(head, ' ') ? head : name);
 }
 
 enum name_fit { NAME_OTHER, NAME_ALIKE, NAME_BUT_LETTERS, NAME_SAME, NAME_FITS };

@@ -32,7 +32,7 @@ static bool may_provide(const struct viewing *viewing, bool is_exact)
 static bool is_named_exactly(const struct viewing *viewing, const struct person_entry *entry,
                              const char *typed)
 {
-    g_autofree char *bare = g_strndup(entry->name, strcspn(entry->name, ","));
+    g_autofree char *bare = wf_name_before_comma(entry->name);
     return strchr(typed, '@') || strcmp(typed, entry->id) == 0 ||
            wf_names_are_same(typed, entry->name) ||
            (wf_name_compare(typed, bare) == WF_NAME_MATCHES &&
@@ -182,7 +182,7 @@ struct matching {
 static unsigned fit_of(const struct matching *matching, const struct person_entry *entry,
                        const char *search)
 {
-    g_autofree char *bare = g_strndup(entry->name, strcspn(entry->name, ","));
+    g_autofree char *bare = wf_name_before_comma(entry->name);
     const struct viewing *viewing = matching->viewing;
     unsigned fit = person_entry_is_at(entry, viewing->association) ? FITS_LISTED : 0;
     if (wf_names_are_same(matching->name, bare) || wf_names_are_same(matching->name, entry->name) ||
@@ -232,32 +232,6 @@ static void add_earlier_addresses(struct matching *matching)
     }
 }
 
-/* If no one was found, searches for the first and the last word of the name alone.  A search needs every word to be
- * on record, so a middle name would hide the person.  A name with a digit is skipped. */
-static void add_without_middle(struct matching *matching)
-{
-    const char *first = strchr(matching->name, ' '), *last = strrchr(matching->name, ' ');
-    if (first == last || matching->count > 0 || strpbrk(matching->name, "0123456789"))
-        return;
-    g_autofree char *ends =
-        g_strdup_printf("%.*s%s", (int)(first - matching->name), matching->name, last);
-    add_matches(matching, ends);
-}
-
-/* Searches for each half of a hyphenated last name, since the record may have only one. */
-static void add_without_hyphen(struct matching *matching)
-{
-    const char *name = matching->name, *last = strrchr(name, ' '),
-               *hyphen = last ? strchr(last, '-') : NULL;
-    if (!hyphen || hyphen == last + 1 || !hyphen[1] || matching->count > 0 ||
-        strpbrk(name, "0123456789"))
-        return;
-    g_autofree char *before = g_strndup(name, (size_t)(hyphen - name)),
-                    *after = g_strdup_printf("%.*s %s", (int)(last - name), name, hyphen + 1);
-    add_matches(matching, before);
-    add_matches(matching, after);
-}
-
 /* Whether a death is recorded for this association.  One that only another association recorded does not count. */
 static bool has_died_here(const struct viewing *viewing, const struct person_entry *entry)
 {
@@ -287,8 +261,10 @@ static json_t *matches_json(const struct viewing *viewing, const json_t *row,
     add_matches(&matching, matching.email);
     if (matching.best[0].fit != FITS_ALL)
         add_matches(&matching, matching.name);
-    add_without_middle(&matching);
-    add_without_hyphen(&matching);
+    /* A search needs every word to be on record, so a middle name would hide the person. */
+    g_auto(GStrv) shorter = matching.count == 0 ? wf_name_shorter_forms(matching.name) : NULL;
+    for (char **form = shorter; form && *form; form++)
+        add_matches(&matching, *form);
     add_earlier_addresses(&matching);
     if (holder) {
         matching.count = MIN(matching.count, (size_t)MATCHES_MAX - 1);

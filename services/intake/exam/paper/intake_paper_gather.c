@@ -25,6 +25,7 @@
 #include "wf_current.h"
 #include "wf_log.h"
 #include "wf_member.h"
+#include "wf_names.h"
 #include "wf_seal.h"
 #include "wf_staff.h"
 #include "wf_wipe.h"
@@ -153,7 +154,7 @@ static void learn_identifiers(struct gathering *gathering, const json_t *identif
         for (size_t n = 0; n < json_array_size(names); n++) {
             const char *name = json_string_value(json_array_get(names, n));
             /* "Sampletown, MA" and "Ann Example, MSW" are also mentioned without what follows the comma. */
-            g_autofree char *head = g_strndup(name, strcspn(name, ","));
+            g_autofree char *head = wf_name_before_comma(name);
             learn_name(gathering, rows[i].kind, name);
             learn_name(gathering, rows[i].kind, head);
         }

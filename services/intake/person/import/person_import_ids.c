@@ -37,7 +37,7 @@ static bool has_address(const struct import_row *row, const char *id)
 
 bool person_has_name(const struct person_entry *entry, const char *name)
 {
-    g_autofree char *bare = g_strndup(entry->name, strcspn(entry->name, ","));
+    g_autofree char *bare = wf_name_before_comma(entry->name);
     return name[0] && wf_name_compare(name, entry->name) == WF_NAME_MATCHES &&
            wf_name_compare(bare, name) != WF_NAME_OTHER;
 }

@@ -4,6 +4,7 @@
  * same one.  Otherwise it asks the registrar, and offers the likely ones. */
 #include "exam_reading.h"
 
+#include "wf_name_lists.h"
 #include "wf_names.h"
 
 enum {
@@ -13,9 +14,8 @@ enum {
     SEARCHES_MAX = 1500
 };
 
-static const char titles[] =
-    "dr|dra|mr|mrs|ms|mx|phd|psyd|edd|msw|lcsw|lmsw|licsw|lmft|lpc|lmhc|rn|mph|imh|ecmh";
-static const char particles[] = "de|del|la|las|los|da|dos|di|el|al|van|von|der|jr|sr|ii|iii|iv";
+static const char titles[] = WF_NAME_TITLES WF_NAME_CREDENTIALS "dra lmhc mph imh ecmh";
+static const char particles[] = WF_NAME_PARTICLES WF_NAME_GENERATIONS "di";
 static const char file_words[] =
     "essay|essays|exam|part|one|two|ii|answer|answers|response|responses|vignette|question|prompt|"
     "final|copy|"
@@ -34,9 +34,8 @@ static int by_text(const void *one, const void *other)
 
 static const char *words_of_name(struct exam_reading *reading, const char *text)
 {
-    g_autoptr(GString) plain = g_string_new(text);
-    (void)g_string_replace(plain, "'", "", 0);
-    (void)g_string_replace(plain, "’", "", 0);
+    g_autofree char *joined = wf_name_without_apostrophes(text);
+    g_autoptr(GString) plain = g_string_new(joined);
     (void)g_string_replace(plain, "MH-E", "MH", 0);
     return exam_words(reading, plain->str);
 }
@@ -49,7 +48,7 @@ static struct name name_of(struct exam_reading *reading, const char *text)
     for (char **word = words; *word; word++) {
         if (strlen(*word) == 1 && g_ascii_isalpha(**word))
             g_string_append(initials, *word);
-        else if (**word && !import_rank(*word, titles))
+        else if (**word && !wf_name_is_listed(*word, titles))
             g_ptr_array_add(kept, *word);
     }
     guint count = kept->len;
@@ -329,7 +328,7 @@ void exam_doubt_by_family(struct exam_reading *reading, struct exam_clues *clues
     g_auto(GStrv) words = g_regex_split_simple(" (?:page (?:\\d+|of)\\b)?", all, 0, 0);
     for (char **word = words; *word; word++) {
         if (g_hash_table_contains(reading->index.by_family_name, *word) &&
-            !import_rank(*word, particles))
+            !wf_name_is_listed(*word, particles))
             add_group(clues, g_hash_table_lookup(reading->index.by_name_word, *word));
     }
     if (clues->count > before && !strstr(clues->summary, line))
