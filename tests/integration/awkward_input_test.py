@@ -72,6 +72,7 @@ def check_names(office, ada):
         hours = send(act(office, "Glen Glade", "hours"), topic="Reflective supervision", amount="1", on=f"{office.year}-03-0{day}", supervisor=typed)
         assert hours.status == 200 or f"If you mean {SUPERVISOR}," in hours.text, (typed, hours)
     sees(box.submit("Find them", providerName="Pelham"), SUPERVISOR + " Infant")
+    sees(box.submit("Find them", providerName="Renee OBrien"), "Brien Infant")
     for other in "Iris", "Iris Louise Reyes":
         sees(box.submit("Find them", providerName=other), "We found no one")
     assert entry not in registry.submit("Search", name="Iris Louise Reyes").html
@@ -138,10 +139,48 @@ def check_numbers(office):
     sees(office.robin.get(link.replace("&amp;", "&")), *names)
 
 
+def check_returned_fees(office):
+    """A check's first fee comes from a portal, and its second in each way.  Another check stays apart."""
+    portal, today = HttpPortal(office.system, "portal"), f"{office.year}-10-10"
+
+    def post(kind, subject, /, **data):
+        assert (answer := portal.post(cloud_event(f"e{next(NUMBERS)}", kind, subject, **data))).status == 202, answer
+
+    def pay(way, kind, dollars, number):
+        post("application.fee.paid", f"application/A-{way}", paymentId=f"p{dollars}", kind=kind, amountMinor=dollars * 100, currency="USD",
+             paidOn=today, method="METHOD_CHECK", reference=number)
+
+    ways = {"Portal": lambda name, number: pay("Portal", "FEE_PROCESSING", 50, number),
+            "List": lambda name, number: sees(office.trial(["Name", "Email", "Amount", "Paid on", "Check number"],
+                                                           [name, email_of(name), "50", today, number], kind="payments").submit("Import")),
+            "Form": lambda name, number: sees(send(office.get("/applications/A-Form/do/payment"), kind="FEE_PROCESSING", amountMinor="50",
+                                                   paidOn=today, method="METHOD_CHECK", reference=number))}
+    for number, (way, enter) in enumerate(ways.items(), 7001):
+        name = f"{way} Payer"
+        post("person.name.changed", f"person/P-{way}", displayName=name)
+        post("person.address.changed", f"person/P-{way}", email=email_of(name))
+        post("application.registered", f"application/A-{way}", association=ASSOCIATION, personId=f"P-{way}", category="FA", ageLine="IMH",
+             registeredOn=today)
+        pay(way, "FEE_REGISTRATION", 20, str(number))
+        office.system.wait_quiet()
+        enter(name, f"#0{number}")
+        office.system.wait_quiet()
+        pay(way, "FEE_PROCESSING", 4, "700")
+        office.system.wait_quiet()
+        sees(office.get("/payments").submit("Find the check", number=f"No. {number}"), f"#0{number}")
+        for payment in "p20", "p4":
+            form = office.get(f"/payments/returned?of=A-{way}&entry={payment}&paid={today}")
+            sees(form.submit("Save"))
+    office.advance("31m")
+    for number, way in enumerate(ways, 7001):
+        letters = wait_until(f"the letters of {way}", lambda: len(found := office.letters(f"{way} Payer", "was returned")) > 1 and found)
+        assert {re.search(r"(\$\d+).*?\b(700\d?)\b", letter.text, re.S).groups() for letter in letters} == {("$70", str(number)), ("$4", "700")}, letters
+
+
 def main():
     with open_office() as office:
         office.system.add_portal("portal", ASSOCIATION)
-        office.endorse(office.row(SUPERVISOR, "IMHS"), office.row("Glen Glade"))
+        office.endorse(office.row("Renée O'Brien", "IMHS"), office.row(SUPERVISOR, "IMHS"), office.row("Glen Glade"))
         switch_on_own_pages(office.robin, ASSOCIATION)
         ada = applicant(office, "Ada Example").sign_in()
         ada.start("Ada Example", "FS-IMH", "SC")
@@ -150,6 +189,7 @@ def main():
         check_years(office, ada)
         check_dots(office)
         check_numbers(office)
+        check_returned_fees(office)
         check_known(office)
 
 

@@ -31,6 +31,9 @@
 #include "wf_documents.h"
 #include "wf_json_array.h"
 #include "wf_member.h"
+#include "wf_payment.h"
+#include "wf_personal.h"
+#include "wf_wipe.h"
 
 #include "endorse/v1/internal.pb-c.h"
 
@@ -432,6 +435,47 @@ static void mail(struct planning *planning, const struct application_effect *eff
     json_decref(letter.arguments);
 }
 
+/* Sends one letter for each check among the returned fees that waited until this step.  The numbers are sealed, so the
+ * core cannot tell which are one check.  Without a number, the date must tell. */
+static int mail_returned_checks(struct planning *planning, struct wf_error *error)
+{
+    const struct application_state *before = planning->before;
+    struct wf_buffer numbers[APPLICATION_FEES] = {0};
+    bool is_untold[APPLICATION_FEES] = {0};
+    int result = 0;
+    for (int32_t i = 0; !result && i < before->fee_count; i++) {
+        is_untold[i] = before->fees[i].notify_at != 0;
+        if (is_untold[i])
+            result = wf_personal_open(wf_worker_store(planning->intake->worker),
+                                      planning->intake->person_key, before->fees[i].reference,
+                                      &numbers[i], error);
+    }
+    for (int32_t i = 0; !result && i < before->fee_count; i++) {
+        if (!is_untold[i])
+            continue;
+        const struct application_fee *fee = &before->fees[i];
+        struct application_effect letter = {
+            .kind = APPLICATION_MAIL,
+            .mail = {.id = APPLICATION_MAIL_CHECK_RETURNED, .day = fee->paid_on}};
+        memcpy(letter.mail.payment.currency, fee->currency, sizeof letter.mail.payment.currency);
+        memcpy(letter.mail.payment.id, fee->payment, sizeof letter.mail.payment.id);
+        for (int32_t part = i; part < before->fee_count; part++) {
+            bool is_same = numbers[i].length || numbers[part].length
+                               ? wf_is_same_check_number(wf_buffer_string(&numbers[i]),
+                                                         wf_buffer_string(&numbers[part]))
+                               : before->fees[part].paid_on == fee->paid_on;
+            if (!is_untold[part] || !is_same)
+                continue;
+            letter.mail.payment.minor += before->fees[part].amount_minor;
+            is_untold[part] = false;
+        }
+        mail(planning, &letter);
+    }
+    for (int32_t i = 0; i < before->fee_count; i++)
+        wf_buffer_wipe(&numbers[i]);
+    return result;
+}
+
 /* ---- the plan ---- */
 
 static void carry_out(struct planning *planning, const struct application_effect *effect)
@@ -567,8 +611,13 @@ static int application_plan(void *service, const void *before, const void *event
     }
     if (list->overflow)
         return wf_fail(error, WF_BROKEN, "application %s has more effects than fit", planning.id);
-    for (int32_t i = 0; i < list->count; i++)
-        carry_out(&planning, &list->list[i]);
+    for (int32_t i = 0; i < list->count; i++) {
+        const struct application_effect *effect = &list->list[i];
+        if (effect->kind != APPLICATION_MAIL || effect->mail.id != APPLICATION_MAIL_CHECK_RETURNED)
+            carry_out(&planning, effect);
+        else if (mail_returned_checks(&planning, error))
+            return -1;
+    }
     application_mail_facts(&planning.intake->policy, planning.id, before, after, plan);
     close_ratings(&planning, before);
     follow_erasure(&planning);

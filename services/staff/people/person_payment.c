@@ -390,18 +390,8 @@ static void read_set_aside(struct staff_form *form, const struct staff_row *row)
 const struct staff_field method_field = {read_method, .choices = methods};
 const struct staff_field set_aside_field = {read_set_aside, "text", true, .is_decimal = true};
 const struct staff_field purpose_field = {.read = read_purpose};
-/* An application's fees that one check paid get one spelling, because intake compares their numbers sealed. */
-static void read_check(struct staff_form *form, const struct staff_row *row)
-{
-    const json_t *fees = json_object_get(form->facts, "fees");
-    staff_read_text(form, row);
-    const json_t *same = FIRST_IN(
-        fee, fees,
-        wf_is_same_check_number(wf_text_in(fee, "reference"), wf_text_in(form->data, row->name)));
-    wf_put_optional(form->data, row->name, wf_text_in(same, "reference"));
-}
-
-const struct staff_field check_field = {read_check, "text", .is_short = true, .max = CHECK_MAX};
+const struct staff_field check_field = {staff_read_text, "text", .is_short = true,
+                                        .max = CHECK_MAX};
 
 /* ---- what a payment did ---- */
 

@@ -303,7 +303,7 @@ static void correct_receipt(struct application_work *work)
 static const wf_time return_wait = 30 * WF_MINUTE;
 
 /* The letter waits, so that the check's other parts can join it, and so that a quick Undo emails no one.  After it has
- * left, an Undo sends the receipt again. */
+ * left, an Undo sends the receipt again.  A core cannot read a check's number, so all waiting letters leave together. */
 static void note_return(struct application_work *work)
 {
     if (work->event->kind != APPLICATION_EVENT_FEE_RETURNED)
@@ -311,6 +311,8 @@ static void note_return(struct application_work *work)
     for (int32_t i = 0; i < work->before->fee_count; i++) {
         const struct application_fee *was = &work->before->fees[i];
         struct application_fee *fee = &work->after->fees[i];
+        if (fee->notify_at && !work->event->is.correction.is_undone)
+            fee->notify_at = work->now + return_wait;
         if (was->returned_on == fee->returned_on)
             continue;
         fee->notify_at = fee->returned_on ? work->now + return_wait : 0;
@@ -319,35 +321,17 @@ static void note_return(struct application_work *work)
     }
 }
 
-/* Equal numbers are sealed alike.  Without a number, the date must tell. */
-static bool is_same_check(const struct application_fee *one, const struct application_fee *other)
-{
-    return strcmp(one->reference, other->reference) == 0 &&
-           (one->reference[0] || one->paid_on == other->paid_on);
-}
-
-/* Sends one letter for each check, however many fees it had paid.  True if one was due. */
+/* Ends the wait of the returned fees, of which the plan makes one letter for each check.  True if any was due. */
 static bool mail_about_returns(struct application_work *work)
 {
-    bool any = false;
-    FOR_EACH (fee, fees, work->after) {
-        if (work->event->kind != APPLICATION_EVENT_TICK || !fee->notify_at ||
-            work->now < fee->notify_at)
-            continue;
-        struct application_mail_effect mail = {.id = APPLICATION_MAIL_CHECK_RETURNED,
-                                               .day = fee->paid_on};
-        memcpy(mail.payment.currency, fee->currency, sizeof mail.payment.currency);
-        memcpy(mail.payment.id, fee->payment, sizeof mail.payment.id);
-        FOR_EACH (part, fees, work->after) {
-            if (!part->notify_at || !is_same_check(part, fee))
-                continue;
-            mail.payment.minor += part->amount_minor;
-            part->notify_at = 0;
-        }
-        application_queue_mail(work, mail);
-        any = true;
-    }
-    return any;
+    if (work->event->kind != APPLICATION_EVENT_TICK ||
+        !ANY(fee, fees, work->after, fee->notify_at && work->now >= fee->notify_at))
+        return false;
+    FOR_EACH (fee, fees, work->after)
+        fee->notify_at = 0;
+    application_queue_mail(work,
+                           (struct application_mail_effect){.id = APPLICATION_MAIL_CHECK_RETURNED});
+    return true;
 }
 
 /* ---- one reminder of a request for more information ---- */
