@@ -219,14 +219,15 @@ static void ask_about(struct staff_form *form, const struct staff_row *row, cons
                 page_format_text(page, TEXT_WAITING_DONE, {"counted", counted}, {"all", all}));
     if (!leaves_out(result))
         return;
-    people_ask_sure(form, "asks_result", row->field,
-                    page_format(page, "%s/%s/%zu", answer_key, counted,
-                                json_array_size(json_object_get(result, "left_out"))),
-                    page_format_text(page, TEXT_WAITING_ASK, {"counted", counted}, {"all", all}));
-    json_t *question = json_object_get(form->facts, "asks_result");
-    (void)json_object_update(question, result);
+    page_ask_sure(page, row->field,
+                  page_format(page, "%s/%s/%zu", answer_key, counted,
+                              json_array_size(json_object_get(result, "left_out"))),
+                  page_format_text(page, TEXT_WAITING_ASK, {"counted", counted}, {"all", all}),
+                  TEXT_WAITING_YES);
+    json_t *question = json_copy(result);
     wf_put_text(question, "key", row->field);
     wf_put_text(question, "problem", page_error_of(page, row->field));
+    wf_put(form->facts, "asks_result", question);
 }
 
 static void read_link(struct staff_form *form, const struct staff_row *row, const json_t *renewers)

@@ -42,10 +42,6 @@ extern const struct staff_field someone_else_field;
 struct import_row;
 /* What again_field does, for an act that reads its own fields. */
 void people_ask_again(struct staff_form *form, bool is_payment, const struct import_row *row);
-/* The question is a problem until the field comes back with `answer`, so a yes stands for one date or amount.  The
- * fact gets "answer" and "is_answered". */
-void people_ask_sure(struct staff_form *form, const char *fact, const char *field,
-                     const char *answer, const char *question);
 
 extern const struct staff_field phone_field, postal_field, note_field; /* person_story.c */
 

@@ -88,15 +88,6 @@ void people_ask_again(struct staff_form *form, bool is_payment, const struct imp
         page_problem(page, "another", is_payment ? TEXT_PAYMENT_AGAIN : TEXT_HOURS_AGAIN);
 }
 
-void people_ask_sure(struct staff_form *form, const char *fact, const char *field,
-                     const char *answer, const char *question)
-{
-    bool is_answered = strcmp(page_field(form->page, field), answer) == 0;
-    wf_put(form->facts, fact, json_pack("{s:s s:b}", "answer", answer, "is_answered", is_answered));
-    if (!is_answered)
-        page_problem(form->page, field, question);
-}
-
 static void read_again(struct staff_form *form, const struct staff_row *field)
 {
     const json_t *data = form->data;
