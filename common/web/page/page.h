@@ -181,6 +181,7 @@ void page_ask_sure(struct page *page, const char *field, const char *about, cons
 struct page_days {
     wf_date first, last;
     const char *if_early; /* why `first` is the first, as a sentence; may be NULL */
+    bool is_past;         /* it has happened, so a day after `last` is refused */
 };
 enum page_period {
     PAGE_ANY_DAY, /* nothing is saved, or the form has a stricter rule */

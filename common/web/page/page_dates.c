@@ -11,14 +11,16 @@ struct page_days page_days(const struct page *page, enum page_period period)
     /* Some forms about the past take a day that is soon to come, and the others' owners refuse it in their own words. */
     static const struct {
         int32_t back, ahead; /* months */
-    } periods[] = {
-        [PAGE_RECENT] = {36, 6},  [PAGE_CYCLE] = {60, 6},   [PAGE_CAREER] = {720, 6},
-        [PAGE_TERM] = {720, 120}, [PAGE_COMING] = {36, 48}, [PAGE_MEMBERSHIP] = {36, 120}};
+        bool is_past;
+    } periods[] = {[PAGE_RECENT] = {36, 6, true},   [PAGE_CYCLE] = {60, 6, true},
+                   [PAGE_CAREER] = {720, 6, true},  [PAGE_TERM] = {720, 120, false},
+                   [PAGE_COMING] = {36, 48, false}, [PAGE_MEMBERSHIP] = {36, 120, false}};
     wf_date today = wf_time_to_utc_date(page_base(page)->now);
     if (period == PAGE_ANY_DAY)
-        return (struct page_days){INT32_MIN, INT32_MAX, NULL};
-    return (struct page_days){wf_date_add_months(today, -periods[period].back),
-                              wf_date_add_months(today, periods[period].ahead), NULL};
+        return (struct page_days){.first = INT32_MIN, .last = INT32_MAX};
+    return (struct page_days){.first = wf_date_add_months(today, -periods[period].back),
+                              .last = wf_date_add_months(today, periods[period].ahead),
+                              .is_past = periods[period].is_past};
 }
 
 void page_check_day(struct page *page, const char *field, wf_date day, struct page_days days)
@@ -33,7 +35,7 @@ void page_check_day(struct page *page, const char *field, wf_date day, struct pa
                                       : wf_in(locale, TEXT_DAY_LONG_AGO);
     const char *year = page_format(page, "%.4s", iso);
     /* A box would lead nowhere, since what has happened cannot lie that far ahead. */
-    if (day > days.last && days.last == page_days(page, PAGE_RECENT).last) {
+    if (day > days.last && days.is_past) {
         page_problem(page, field,
                      page_format_text(page, wf_in(locale, TEXT_YEAR_TO_COME), {"year", year}));
         return;

@@ -103,11 +103,12 @@ static void read_again(struct staff_form *form, const struct staff_row *field)
     (void)g_strlcpy(row.whose.entry, wf_text_in(data, field->name), sizeof row.whose.entry);
     wf_date registered = people_int(form->facts, "registered_on");
     if (is_payment && row.on && row.whose.application && import_is_long_before(row.on, registered))
-        page_check_day(
-            form->page, "paidOn", row.on,
-            (struct page_days){registered, INT32_MAX,
-                               page_format_text(form->page, TEXT_PAID_EARLY,
-                                                {"date", staff_day(form->page, registered)})});
+        page_check_day(form->page, "paidOn", row.on,
+                       (struct page_days){.first = registered,
+                                          .last = INT32_MAX,
+                                          .if_early = page_format_text(
+                                              form->page, TEXT_PAID_EARLY,
+                                              {"date", staff_day(form->page, registered)})});
     if (!page_has_problems(form->page) && row.hundredths > 0)
         people_ask_again(form, is_payment, &row);
 }

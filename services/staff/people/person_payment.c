@@ -316,11 +316,11 @@ static void ask_amount(struct staff_form *form)
             owed = payment_max_owed(page, wf_text_in(form->facts, "id"));
     if (!import_is_far_above(amount - wf_number_in(form->data, "setAsideMinor"), owed))
         return;
-    page_ask_sure(page, "much", wf_hundredths(amount, "", ""),
-                  page_format_text(page, owed > 0 ? TEXT_FAR_ABOVE : TEXT_FAR_ABOVE_ANY,
-                                   {"amount", staff_money(page, amount)},
-                                   {"owed", staff_money(page, owed)}),
-                  page_format_text(page, TEXT_AMOUNT_IS_RIGHT, {"amount", staff_money(page, amount)}));
+    page_ask_sure(
+        page, "much", wf_hundredths(amount, "", ""),
+        page_format_text(page, owed > 0 ? TEXT_FAR_ABOVE : TEXT_FAR_ABOVE_ANY,
+                         {"amount", staff_money(page, amount)}, {"owed", staff_money(page, owed)}),
+        page_format_text(page, TEXT_AMOUNT_IS_RIGHT, {"amount", staff_money(page, amount)}));
     wf_put_flag(form->facts, "much", true);
 }
 
