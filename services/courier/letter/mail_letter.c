@@ -114,8 +114,9 @@ static void write_sign_in_link(const struct courier *courier, const struct mail_
     g_autofree char *key = wf_sign_in_key(secret, mail->association, &sign_in);
     explicit_bzero(secret, sizeof secret);
     wf_buffer_format(out, "%s/my/%s/enter?key=%s", courier->public_url, mail->association, key);
-    if (!sign_in.move[0] && !wf_is_watcher(mail->link_application))
-        wf_buffer_format(out, "&category=%s", mail->link_application);
+    const char *category = effect_value(mail, "wanted-category");
+    if (category && wf_id_is_valid(category))
+        wf_buffer_format(out, "&category=%s", category);
     if (g_str_has_prefix(letter->look->locale, "es"))
         wf_buffer_text(out, "&lang=es");
 }

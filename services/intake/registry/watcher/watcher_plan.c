@@ -50,21 +50,20 @@ static void send_letter(struct wf_plan *plan, enum letter letter, const char *id
 }
 
 /* Sends a sign-in link.  If the link confirms a new address, `watch.entry` carries the token of that move.
- * The link's `link_application` is that token, or else the category that it leads on to, or else the watcher. */
+ * The link's `link_application` is that token, or else the watcher. */
 static void send_link(struct wf_plan *plan, const struct watcher_event *event, uint32_t number)
 {
     Endorse__V1__MailRequested mail = ENDORSE__V1__MAIL_REQUESTED__INIT;
     const char *move = event->watch.entry;
     mail.template_name = move[0] ? "applicant-new-address" : "applicant-link";
     mail.to_person_id = event->meta.self.id;
-    mail.link_application = move[0]              ? move
-                            : event->category[0] ? event->category
-                                                 : mail.to_person_id;
+    mail.link_application = move[0] ? move : mail.to_person_id;
     mail.association = event->watch.association;
     mail.language = event->watch.language;
     mail.link_purpose = ENDORSE__V1__LINK_PURPOSE__LINK_SIGN_IN;
     mail.link_request = number;
-    wf_plan_mail(plan, 0, mail, NULL, 0);
+    wf_plan_mail(plan, 0, mail, &(struct wf_value){"wanted-category", event->category},
+                 event->category[0] ? 1 : 0);
 }
 
 /* Puts the watch into the index "watches" if it `stays`, and otherwise drops it from there.  The index maps
