@@ -144,6 +144,9 @@ void gateway_serve_at(struct gateway *gateway, struct page_site *site,
 void gateway_page_for(struct page *page, const struct wf_association *association);
 /* A form is sent to an address without a query, so the link to the other language gets the fields that say which form it is. */
 void gateway_keep_place(struct page *page);
+/* On a page with a form whose id is "typed", the language switch is a button of that form (layout.html).  If it was
+ * pressed, this makes the request one that only shows the form again. */
+void gateway_notice_language_button(struct page *page);
 /* A person's own pages and their letters have one language.  `person` has the "id", "email", and "language" of their
  * record.  True: this request changed the language of their letters. */
 bool gateway_share_language(struct page *page, const json_t *person);

@@ -18,6 +18,13 @@ static void refuse_form(struct page *page)
     gateway_show_message(page, 400, TEXT_PAGE_AWAY, TEXT_FORM_UNREADABLE, NULL);
 }
 
+static bool is_for_programs(const char *path)
+{
+    static const char *const others[] = {"/metrics", "/livez", "/readyz", "/healthz", NULL};
+    return g_str_has_prefix(path, "/v1/") || g_str_has_prefix(path, "/.well-known/") ||
+           g_strv_contains(others, path);
+}
+
 void gateway_serve_page(struct gateway *gateway, const struct wf_http_request *request,
                         const struct http_params *params, page_f *serve, bool trims)
 {
@@ -35,6 +42,8 @@ void gateway_serve_at(struct gateway *gateway, struct page_site *site,
     page->client = request->client;
     if (!page_read(page, request, trims) && request->body.length)
         page->web.serve = refuse_form;
+    if (!is_for_programs(request->path))
+        gateway_notice_language_button(page);
     page_run(page);
 }
 
@@ -100,7 +109,7 @@ static void before_answer(struct page *page)
 static void add_frame(struct page *page, json_t *model, const json_t *content)
 {
     (void)content;
-    if (page->web.is_post)
+    if (page->web.has_form)
         gateway_keep_place(page);
     gateway_frame_model(&page->frame, model);
 }
@@ -148,13 +157,6 @@ void gateway_send_problem(struct gateway *gateway, uint64_t ticket, unsigned sta
 void gateway_send_not_found(struct gateway *gateway, const struct wf_http_request *request)
 {
     gateway_serve_page(gateway, request, &(struct http_params){0}, page_not_found, true);
-}
-
-static bool is_for_programs(const char *path)
-{
-    static const char *const others[] = {"/metrics", "/livez", "/readyz", "/healthz", NULL};
-    return g_str_has_prefix(path, "/v1/") || g_str_has_prefix(path, "/.well-known/") ||
-           g_strv_contains(others, path);
 }
 
 void gateway_refuse(void *context, const struct wf_http_request *request,

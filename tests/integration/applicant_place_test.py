@@ -1,10 +1,11 @@
 #!/usr/bin/python3
 """An applicant's form keeps its place: through an error, another language, and another browser."""
+import re
 import types
 
 from applicant import Applicant
 from own_pages import switch_on_own_pages
-from renewal_office import open_office, sees, stranger
+from renewal_office import email_of, open_office, sees, stranger
 from system import wait_until
 
 MASS = "MassAIMH"
@@ -21,11 +22,66 @@ def check_category(house):
     return laptop
 
 
-def check_language_link(ada):
+def switch(page, button, **typed):
+    """Types into the form of this button, and changes the language.  The form must come back as it was sent."""
+    form, sent = page.form_of(page.named("button", button)), page.fields(button) | typed
+    sent.pop(page.named("button", button).attributes.get("name"), None)
+    control, = (box.attributes for box in page.all("submit") if box.attributes.get("name") == "keep-typed")
+    assert control["form"] == form.attributes["id"] and re.fullmatch(r"[^?]*\?lang=e[ns]", control["formaction"]), control
+    other = page.member.send(control["formaction"], sent | {control["name"]: control["value"]}, multipart="enctype" in form.attributes)
+    assert f'<html lang="{control["lang"]}">' in other.html, other
+    kept = other.fields(next(each for each in other.all("button") if each.form and each.form.attributes.get("id") == "typed").text)
+    for name in sent.keys() - {"form-token"}:
+        assert [value.strip() for value in kept.get(name, [])] == [value.strip() for value in sent[name]], (name, other)
+    return other
+
+
+def check_language_switch(ada):
+    def english(path):
+        return ada.get(f"{ada.url}{path}{'&' if '?' in path else '?'}lang=en")
+
+    rater = {"name": ["Sam Switch"], "email": ["sam@home.example"], "role": ["RATER_COLLEAGUE"], "waived": ["no"]}
+    for path, button, typed in (("/entry?of=work", "Save", {"fromOn": ["1956-01-04"]}),
+                                ("/entry?of=rsc", "Save these", {"providerName": ['Iris "<Pelham>"']}),
+                                ("/rater", "Ask this rater", rater),
+                                ("/category", "Save", {"category": ["MHS-ECMH"]}),
+                                ("/questions", "Send", {"question": ["¿Cuándo?"]}),
+                                ("/paste", "Continue", {"text": ["Sleep\t2025-03-04\t2"]})):
+        assert "aria-invalid" not in sees(switch(english(path), button, **typed), "Mi solicitud").html
+    assert "Sam Switch" not in english("/raters").text and "¿Cuándo?" not in english("/questions").text
     for path, button in ("/entry?of=work", "Save"), ("/entry?of=rsc", "Find them"), ("/rater", "Ask this rater"):
-        form = ada.get(f"{ada.url}{path}{'&' if '?' in path else '?'}lang=en")
-        spanish = sees(form.submit(button).follow("Español"), "English")
-        assert boxes(spanish).keys() == boxes(form).keys(), spanish
+        switch(english(path).submit(button), button)
+    preview = english("/paste").submit("Continue", text="Sleep\t2025-03-04\t2")
+    assert "Sleep" not in english("/entries?of=training").text and "Sleep" in switch(preview, "Add these").html
+    assert "Sleep" not in english("/entries?of=training").text
+
+
+def check_switch_while_editing(ada):
+    """What is changed in another tab is not undone by a form that has changed its language meanwhile."""
+    ada.get(ada.url + "/entry?of=training&lang=en").submit("Save these", title="Play", completedOn="2025-03-04", hoursHundredths="2",
+                                                              topic="TRAINING_IMH")
+    form = ada.get(ada.url + "/entries?of=training").follow("Change")
+    sees(form.submit("Save these", title="Floor play"), "Floor play")
+    sees(switch(form, "Save these", completedOn=["March 5, 2025"]).submit("Guardar"), "Floor play", "5 de marzo")
+
+
+def check_switch_in_an_area(ada):
+    rows = "".join(f"Course {letter}\t2025-04-{day}\t1\tDiversity, equity, and inclusion\n" for day, letter in enumerate("ABCDEFGHIJKL", 10))
+    ada.get(ada.url + "/paste?lang=en").submit("Continue", text="Title\tDate\tHours\tTopic\n" + rows).submit("Add these")
+    link = next(link for link in ada.get(ada.url + "/competencies").all("a") if "area=" in link.attributes["href"])
+    picking = ada.get(link.attributes["href"])
+    entry = boxes(picking)["pick"].attributes["value"]
+    checking = switch(picking, "Continue", pick=[entry]).submit("Continuar")
+    switch(checking, "Guardar", **{next(name for name in boxes(checking) if name.startswith("entry-")): [entry]})
+
+
+def check_renewer(office):
+    office.endorse(office.row("Rena Renewer"))
+    switch(stranger(office).get("/renew?lang=en"), "Email me", email=["rena@home.example"], association=[MASS])
+    stranger(office).get("/renew").submit("Email me", email=email_of("Rena Renewer"), association=MASS)
+    rena, link = stranger(office), office.link("Rena Renewer")
+    switch(rena.get(link + "/hours?of=training&lang=en"), "Save these", title=["Sleep"], amount=["2"])
+    switch(rena.get(link + "/paste?lang=en"), "Continue", text=["Sleep\t2025-03-04\t2"])
 
 
 def check_rater(office, ada):
@@ -58,10 +114,13 @@ def main():
         ada = check_category(types.SimpleNamespace(system=office.system, letters=lambda address, words: [
             letter.text for letter in office.relay.letters() if letter.to == address and words in letter.text]))
         ada.start("Ada Example", "FS-IMH")
-        check_language_link(ada)
+        check_language_switch(ada)
+        check_switch_while_editing(ada)
+        check_switch_in_an_area(ada)
         check_rater(office, ada)
         check_paste(ada)
         check_supervisors(office)
+        check_renewer(office)
 
 
 if __name__ == "__main__":

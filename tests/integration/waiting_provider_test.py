@@ -58,9 +58,9 @@ def renewers_wait_together():
         asked = form.submit(CONFIRM, category="MHM_C-IMH", fromOn=f"{year}-02-09", untilOn=f"{year}-08-31", reason="Seen")
         sees(asked, "4 of the 9 hours will count", f"{MIA}: 2 hours, September 6, {year}. This ends after", "before the first day", status=422)
         assert len(questions(MIA)) == 2, "nothing is saved before the question is answered"
-        yes = next(box.attributes["value"] for box in asked.all("input") if box.attributes.get("name") == "leaves_out")
-        sees(asked.submit(CONFIRM, leaves_out=yes, fromOn=f"{year}-04-01"), "2 of the 9 hours will count", status=422)
-        sees(asked.submit(CONFIRM, leaves_out=yes), "4 of the 9 hours that waited")
+        yes = next(box.attributes["value"] for box in asked.all("input") if box.attributes.get("name") == "sure-leaves_out")
+        sees(asked.submit(CONFIRM, **{"sure-leaves_out": yes}, fromOn=f"{year}-04-01"), "2 of the 9 hours will count", status=422)
+        sees(asked.submit(CONFIRM, **{"sure-leaves_out": yes}), "4 of the 9 hours that waited")
         counted(MIA, 4)
         counted(BEN, 0)
 

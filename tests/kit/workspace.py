@@ -55,7 +55,7 @@ class Page(markup.Parser):
         return f"<{self.status} {self.path}: {self.text[:1500]}>"
 
     def handle_starttag(self, tag, attrs):
-        element = Element(tag, attrs, self.inside.get("form"))
+        element = Element("submit" if tag == "input" and attrs.get("type") == "submit" else tag, attrs, self.inside.get("form"))
         self.elements.append(element)
         self.words.append("" if tag in self.INLINE else " ")
         if tag == "option" and "select" in self.inside:

@@ -52,6 +52,9 @@ struct page_base {
     char *path, *query; /* the query as it came */
     struct http_params params;
     bool is_post;
+    /* The fields are those of a form that was sent.  Without `is_post`, it is only to be shown again, as in another
+     * language, and no act leaves. */
+    bool has_form;
     bool is_from_elsewhere;     /* the browser says that another site sent it */
     json_t *fields;             /* name -> values: the form's, then the query's */
     wf_time now;                /* business time, the same in each run */
@@ -234,6 +237,8 @@ void page_mac(const struct page *page, const char *text, char hex[static PAGE_HE
  *   {{#has_problems}}             with {{#problems}}, each a "field" and a "sentence"
  *   {{typed_X}}                   what was sent as field X, else the model's own typed_X, else ""
  *   {{&error_X}} {{&invalid_X}}   the problem of field X as a paragraph; the attributes for its input
+ * If a form begins <form id="typed", the layout gets {{#main_form}}, with its "action" and the "button_name" and
+ * "button_value" of its first button, all escaped already.
  * The status is 200, or with problems 422, or 503 if the fate of an act is unknown. */
 void page_show(struct page *page, const char *name, const char *title, json_t *model);
 void page_show_status(struct page *page, unsigned status, const char *name, const char *title,

@@ -99,6 +99,7 @@ void page_show_status(struct page *page, unsigned status, const char *name, cons
     if (web->owner)
         add_done(page, frame);
     const char *content = page_render(page, name, model);
+    wf_put(frame, "main_form", page_main_form(page, content));
     /* The HTML is the page's own already, so it is neither checked nor copied again. */
     wf_put(frame, "content",
            json_string_nocheck(style->restores_choices ? page_restore_choices(page, content)

@@ -425,7 +425,8 @@ static const struct page_answer *make_call(struct page *page, const struct page_
     char key[PAGE_HEX + 1];
     make_key(page, wanted, kind, key);
     struct call *call = g_hash_table_lookup(web->calls, key);
-    if (!call && may_begin(page, wanted, kind))
+    bool is_barred = kind == ACT && web->has_form && !web->is_post;
+    if (!call && !is_barred && may_begin(page, wanted, kind))
         call = begin_call(page, wanted, kind, key);
     json_decref(wanted->data);
     if (call && !call->answer.has_come && (kind == ACT || kind == SIDE_ACT))

@@ -179,7 +179,8 @@ static void append_choice(struct page *page, json_t *sets, const char *tag, cons
     const char *value = field ? attribute(page, tag, "value") : NULL;
     const json_t *chosen = field ? chosen_of(page, sets, field) : NULL;
     /* A browser sends nothing for a box that was cleared. */
-    if (chosen || (is_box && page_base(page)->is_post && page_has_problems(page)))
+    const struct page_base *web = page_base(page);
+    if (chosen || (is_box && (web->is_post ? page_has_problems(page) : web->has_form)))
         append_marked(out, tag, is_option ? " selected" : " checked",
                       json_object_get(chosen, value ? value : "on"));
     else
@@ -203,4 +204,21 @@ const char *page_restore_choices(struct page *page, const char *html)
     }
     wf_buffer_text(&out, html);
     return page_own_buffer(page, &out);
+}
+
+json_t *page_main_form(struct page *page, const char *html)
+{
+    const char *form = strstr(html, "<form id=\"typed\""),
+               *end = form ? strstr(form, "</form>") : NULL;
+    for (const char *at = form; end && at < end; at = strchr(at + 1, '<')) {
+        if (!g_str_has_prefix(at, "<button") && !g_str_has_prefix(at, "<input type=\"submit\""))
+            continue;
+        g_autofree char *button = g_strndup(at, strcspn(at, ">"));
+        json_t *model = json_object();
+        wf_put_text(model, "action", attribute(page, form, "action"));
+        wf_put_text(model, "button_name", attribute(page, button, "name"));
+        wf_put_text(model, "button_value", attribute(page, button, "value"));
+        return model;
+    }
+    return NULL;
 }

@@ -194,7 +194,7 @@ bool page_read(struct page *page, const struct wf_http_request *request, bool tr
     struct page_base *web = page_base(page);
     const char *site = wf_http_header(request, "Sec-Fetch-Site");
     web->tickets[web->ticket_count++] = request->ticket;
-    web->is_post = request->method == WF_HTTP_POST;
+    web->is_post = web->has_form = request->method == WF_HTTP_POST;
     web->is_from_elsewhere = site && strcmp(site, "same-origin") != 0;
     web->path = g_strdup(request->path);
     web->query = g_strdup(request->query);

@@ -104,6 +104,9 @@ const char *page_merge(struct page *page, json_t *stored)
     json_t *value = NULL;
     bool is_disputed = false;
     (void)page_keep(page, stored);
+    /* A form that is only shown again is merged when it is sent, with what it saw at first. */
+    if (web->has_form && !web->is_post && page_field(page, PAGE_SEEN_FIELD)[0])
+        return page_field(page, PAGE_SEEN_FIELD);
     /* Merged values stay in the form's fields for later runs, so a run that still lacks an answer
      * must not merge. */
     if (!web->is_post || !page_field(page, PAGE_SEEN_FIELD)[0] || web->run.awaits_answer ||

@@ -100,5 +100,6 @@ wf_time page_calls_send(struct page *page); /* returns when the next call is due
 void page_forget_work(struct page *page);   /* drops the answers to page_work_call() */
 void page_end_work(struct page *page);
 const char *page_restore_choices(struct page *page, const char *html);
+json_t *page_main_form(struct page *page, const char *html); /* see page_show() */
 
 #endif

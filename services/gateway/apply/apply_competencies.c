@@ -182,10 +182,10 @@ static void serve_one(struct visit *visit, const json_t *entries, json_t *items,
     struct page *page = visit->page;
     json_t *model = visit->model, *item = json_array_get(items, index);
     const char *code = wf_text_in(item, "code");
-    if (!page->web.is_post) {
+    if (!page->web.has_form) {
         wf_put(page->web.fields, "entry", covering(entries, code, "entryId"));
         wf_put(page->web.fields, "was", covering(entries, code, "entryId"));
-    } else {
+    } else if (page->web.is_post) {
         save_and_go_on(visit, entries, page_keep(page, json_pack("[O]", item)), "item",
                        wf_text_in(json_array_get(items, index + 1), "code"));
     }
@@ -220,7 +220,7 @@ static void add_picked(struct visit *visit, const json_t *entries, const json_t 
                             wf_array_has(page_fields(page, "pick"), wf_text_in(one, "entryId"))));
     FOR_EACH_IN (item, items) {
         const char *code = wf_text_in(item, "code");
-        if (!page_field(page, "save")[0]) {
+        if (!page_field(page, "save")[0] && !page_field(page, "has-picked")[0]) {
             wf_put(page->web.fields, page_format(page, "entry-%s", code),
                    covering(entries, code, "entryId"));
             wf_put(page->web.fields, page_format(page, "was-%s", code),
@@ -243,9 +243,10 @@ static void serve_area(struct visit *visit, const json_t *entries, const json_t 
     if (page->web.is_post && page_field(page, "save")[0])
         save_and_go_on(visit, entries, items, "area", next);
     wf_put(model, "groups", groups_of(visit, entries));
-    if (page->web.is_post || are_few) {
+    bool has_picked = page->web.is_post || are_few || page_field(page, "has-picked")[0];
+    if (has_picked) {
         add_picked(visit, entries, items, are_few);
-    } else {
+    } else if (!page->web.has_form) {
         json_t *picks = json_array();
         FOR_EACH_IN (one, entries) {
             if (covers_any(one, items))
@@ -253,7 +254,7 @@ static void serve_area(struct visit *visit, const json_t *entries, const json_t 
         }
         wf_put(page->web.fields, "pick", picks);
     }
-    wf_put_flag(model, "is_picking", !page->web.is_post && !are_few);
+    wf_put_flag(model, "is_picking", !has_picked);
     wf_put_flag(model, "can_pick", !are_few);
     wf_put(model, "this_area", json_incref(area));
     wf_put_text(model, "next_area", next);

@@ -97,8 +97,8 @@ static void add_field(struct visit *visit, json_t *entry, struct span period)
                                    period.from, period.until);
     wf_put_text(entry, "field", field);
     wf_put_text(entry, "within",
-                page->web.is_post ? page_field(page, field)
-                                  : page_format(page, "%g", (double)even / 100));
+                page->web.has_form ? page_field(page, field)
+                                   : page_format(page, "%g", (double)even / 100));
     wf_put_text(entry, "partFromOn", apply_iso(visit, MAX(days.from, period.from)));
     wf_put_text(entry, "partUntilOn", apply_iso(visit, MIN(days.until, period.until)));
     wf_put_text(entry, "problem", page_error_of(page, field));
@@ -115,7 +115,7 @@ void apply_divide(struct page *page)
     if (!all)
         return;
     const json_t *best = json_object_get(visit.model, "period");
-    bool is_sent = page->web.is_post;
+    bool is_sent = page->web.has_form;
     struct span period = is_sent ? span_of(page_field(page, "first"), page_field(page, "last"))
                                  : span_of(wf_text_in(best, "firstOn"), wf_text_in(best, "lastOn"));
     json_t *entries =
@@ -127,7 +127,7 @@ void apply_divide(struct page *page)
     wf_put(visit.model, "crossing", entries);
     if (json_array_size(entries) == 0)
         apply_done(&visit, "/entries?of=rsc", NULL);
-    else if (is_sent && divide_all(&visit, entries, period))
+    else if (page->web.is_post && divide_all(&visit, entries, period))
         apply_done(&visit, "/entries?of=rsc", TEXT_ENTRIES_DIVIDED);
     FOR_EACH_IN (entry, entries)
         add_field(&visit, entry, period);

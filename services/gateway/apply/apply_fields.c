@@ -8,6 +8,7 @@
 #include "renew.h"
 #include "wf_category_names.h"
 #include "wf_labels.h"
+#include "wf_locale_choice.h"
 
 #include "apply_texts.def"
 
@@ -204,22 +205,27 @@ void apply_read_fields(struct visit *visit, const char *kind, json_t *data)
 void apply_fill_fields(struct visit *visit, const char *kind, const json_t *entry)
 {
     struct page *page = visit->page;
-    json_t *stored =
-        json_pack("{s:{s:s}}", "removed", "words",
-                  wf_flag_in(entry, "dropped") ? apply_in(visit, TEXT_IS_REMOVED) : "");
+    /* The entry is worded as the form first showed it, or a change of language would look like someone's edit. */
+    const char *language = wf_language_known(page->web.locale), *locale = page->web.locale;
+    apply_fill(page, "seen_in", language);
+    const char *first = wf_language_known(page_field(page, "seen_in"));
+    if (first && strcmp(first, language) != 0)
+        locale = wf_locale_choose(first, page->frame.policy, page->frame.browser);
+    json_t *stored = json_pack("{s:{s:s}}", "removed", "words",
+                               wf_flag_in(entry, "dropped") ? wf_in(locale, TEXT_IS_REMOVED) : "");
     for (const struct field *field = NULL; (field = next_of(visit, kind, field));) {
         if (field->type == LISTED)
             continue;
         bool is_cleared = field->type == FLAG && !wf_flag_in(entry, field->name);
         const char *text =
-            is_cleared ? "" : page_own(page, import_as_typed(entry, field->name, page->web.locale));
+            is_cleared ? "" : page_own(page, import_as_typed(entry, field->name, locale));
         wf_put(stored, field->name, json_pack(field->type >= CHOICE ? "[s]" : "s", text));
-        if (!page->web.is_post)
+        if (!page->web.has_form)
             apply_fill(page, field->name, text);
     }
     json_t *codes = json_object_get(entry, "competencies");
     wf_put(stored, "competencies", codes ? json_copy(codes) : json_array());
-    if (!page->web.is_post)
+    if (!page->web.has_form)
         wf_put(page->web.fields, "competencies", json_copy(codes));
     apply_merge(visit, stored);
 }

@@ -611,9 +611,13 @@ static void preview(struct visit *visit, json_t *entries)
 void apply_take_sheet(struct visit *visit, json_t *entries)
 {
     struct page *page = visit->page;
+    /* In another language, the page stays at its step. */
+    bool reads = page->web.is_post ||
+                 (page->web.has_form &&
+                  (page_field(page, "row")[0] || json_array_size(page_fields(page, "column"))));
     if (page_field(page, APPLY_TOO_LARGE)[0])
         page_problem(page, "file", TEXT_SHEET_LARGE);
-    else if (page->web.is_post && apply_read_sheet(visit))
+    else if (reads && apply_read_sheet(visit))
         preview(visit, entries);
     /* The flag "calm" hides the list of problems at the top of the page.  Questions about columns and rows are no
      * mistakes of the applicant's. */

@@ -142,6 +142,7 @@ void apply_serve(struct gateway *gateway, const struct wf_http_request *request,
     /* A tab before the first pasted cell is an empty column. */
     if (!page_read(page, request, serve != apply_paste) && request->body.length)
         page->web.serve = refuse_form;
+    gateway_notice_language_button(page);
     if (page->web.is_post && page_joins_its_twin(page))
         page_free(page);
     else
@@ -228,17 +229,17 @@ static bool is_ours(struct page *page)
 static void ask_to_sign_in(struct visit *visit)
 {
     struct page *page = visit->page;
-    if (page->web.is_post && !page->web.is_from_elsewhere && !is_ours(page)) {
+    if (page->web.has_form && !page->web.is_from_elsewhere && !is_ours(page)) {
         gateway_show_message(page, 401, TEXT_NOT_SAVED, TEXT_SIGNED_OUT_SINCE, NULL);
         return;
     }
-    if (page->web.is_post && is_ours(page)) {
+    if (page->web.has_form && is_ours(page)) {
         wf_put_text(visit->model, "carried", page_carry_form(page));
         page_show_status(page, 401, "apply_again.html", TEXT_SIGN_IN, json_incref(visit->model));
         return;
     }
     page_done(page, page_format(page, "%s/sign-in", visit->home), NULL);
-    if (!page->web.is_post)
+    if (!page->web.has_form)
         page_set_cookie(
             page, "next",
             page_own(page,
@@ -255,7 +256,7 @@ bool apply_open(struct page *page, struct visit *visit)
         ask_to_sign_in(visit);
         return false;
     }
-    if (page->web.is_post && !is_ours(page)) {
+    if (page->web.has_form && !is_ours(page)) {
         gateway_show_message(page, 403, TEXT_NOT_SAVED, TEXT_FORM_OLD, NULL);
         return false;
     }

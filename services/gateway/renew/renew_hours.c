@@ -378,7 +378,7 @@ static bool open_edit(struct renewal *renewal)
 {
     struct page *page = renewal->page;
     const json_t *hours = renewal->edited = find_hours(renewal, page_field(page, "entry"));
-    if (!hours && page->web.is_post && page_field(page, PAGE_SEEN_FIELD)[0]) {
+    if (!hours && page->web.has_form && page_field(page, PAGE_SEEN_FIELD)[0]) {
         page_problem(page, "send", TEXT_RENEW_REMOVED_SINCE);
         return true;
     }
@@ -392,7 +392,7 @@ static bool open_edit(struct renewal *renewal)
     /* A form of one kind keeps the details that only the other kind asks for. */
     json_object_foreach(stored, name, value)
     {
-        if (!page->web.is_post || page_field(page, "of")[0])
+        if (!page->web.has_form || page_field(page, "of")[0])
             apply_fill(page, name, json_string_value(value));
     }
     wf_put(stored, "topic", json_pack("[s]", wf_text_in(stored, "topic")));
@@ -407,7 +407,7 @@ static void follow_saved(struct renewal *renewal, const char *kind)
 {
     json_t *model = renewal->visit.model;
     const json_t *saved = find_hours(renewal, page_field(renewal->page, "saved"));
-    if (!saved || renewal->page->web.is_post)
+    if (!saved || renewal->page->web.has_form)
         return;
     json_auto_t *entry = entry_of(renewal, saved, kind);
     const json_t *same =
@@ -434,7 +434,7 @@ static void show_form(struct renewal *renewal, const char *kind)
     if (renew_hours_from(renewal))
         wf_put_text(model, "sinceDay", wf_day(page->web.locale, renew_hours_from(renewal)));
     wf_put_text(model, "form",
-                page_hidden(page, "form", page->web.is_post ? page_field(page, "form") : fresh));
+                page_hidden(page, "form", page->web.has_form ? page_field(page, "form") : fresh));
     wf_put_text(model, "heading", apply_in(&renewal->visit, TEXT_RENEW_MINE));
     wf_put_text(model, "adding", apply_in(&renewal->visit, adding));
     wf_put_text(model, "of", kind);
@@ -483,7 +483,7 @@ void serve_renew_paste(struct page *page)
     bool is_open = renew_open(page, &renewal);
     if (is_open && !renew_hours_from(&renewal))
         renew_lead_back(&renewal, "");
-    else if (is_open && page->web.is_post)
+    else if (is_open && page->web.has_form)
         renew_add_supervisors(&renewal);
     if (!page_may_answer(page))
         return;

@@ -252,8 +252,8 @@ static void put_signing(const struct renewal *renewal, json_t *model)
     wf_put_flag(model, "lacks_ethics", renew_can_sign_code(renewal));
     wf_put_flag(model, "lacks_statement", renew_lacks(renewal, "no-sanction"));
     wf_put_flag(model, "supervises",
-                renewal->page->web.is_post ? page_field(renewal->page, "supervises")[0] != '\0'
-                                           : wf_flag_in(renewal->standing, "givesRsc"));
+                renewal->page->web.has_form ? page_field(renewal->page, "supervises")[0] != '\0'
+                                            : wf_flag_in(renewal->standing, "givesRsc"));
 }
 
 static void put_dates(const struct renewal *renewal, json_t *model)
