@@ -38,9 +38,10 @@ int table_read_prose(struct wf_bytes file, const char *encoding, unsigned rows_m
 /* Fails, and says how to save a file of the format `name` ("a PDF") so that it can be read. */
 int table_other_format(const char *name, struct wf_error *error) WF_MUST_CHECK;
 
-/* table_text.c: converts the file to UTF-8 without a byte order mark.  `encoding` is as in wf_table.h. */
-int table_text(struct wf_bytes file, const char *encoding, struct wf_buffer *text,
-               struct wf_error *error) WF_MUST_CHECK;
+/* table_text.c: converts the file to UTF-8 without a byte order mark.  `encoding` is as in wf_table.h, and
+ * `remedy` tells how to save this kind of file anew. */
+int table_text(struct wf_bytes file, const char *encoding, const char *remedy,
+               struct wf_buffer *text, struct wf_error *error) WF_MUST_CHECK;
 /* table_csv.c: parses the result of table_text. */
 int table_csv(struct wf_bytes text, struct wf_table *table, struct wf_error *error) WF_MUST_CHECK;
 /* table_format.c: sets `out` to what the format shows of `number`, or of `text` if that is NULL.  It never rounds.

@@ -6,8 +6,8 @@
 
 #define MARK "\xef\xbb\xbf"
 
-int table_text(struct wf_bytes file, const char *encoding, struct wf_buffer *text,
-               struct wf_error *error)
+int table_text(struct wf_bytes file, const char *encoding, const char *remedy,
+               struct wf_buffer *text, struct wf_error *error)
 {
     const char *from = encoding && encoding[0] ? encoding : "UTF-8";
     g_autoptr(GError) cause = NULL;
@@ -20,8 +20,7 @@ int table_text(struct wf_bytes file, const char *encoding, struct wf_buffer *tex
                        "there is no encoding %.40s; try WINDOWS-1252, MACINTOSH, or UTF-16", from);
     /* This also refuses a zero byte, as in UTF-16 or a file that is no text. */
     if (!read || !g_utf8_validate_len(read, length, NULL))
-        return wf_fail(error, WF_INVALID,
-                       "its encoding is not %.40s: save the list as .xlsx or \"CSV UTF-8\"%s", from,
+        return wf_fail(error, WF_INVALID, "its encoding is not %.40s: %s%s", from, remedy,
                        encoding ? ", or name its encoding" : "");
     wf_buffer_text(text, read + (g_str_has_prefix(read, MARK) ? strlen(MARK) : 0));
     explicit_bzero(read, length); /* it may be a key file */
@@ -30,18 +29,23 @@ int table_text(struct wf_bytes file, const char *encoding, struct wf_buffer *tex
 
 /* What the later bytes of a UTF-8 character look like in Windows-1252. */
 #define LATER_BYTE "[\\x{80}-\\x{bf}€‚ƒ„…†‡ˆ‰Š‹ŒŽ‘’“”•–—˜™š›œžŸ]"
+#define SIGN "[¡¢¤¯¸¿÷ˆ˘˙˚˜˝†‡…‰ƒ]"
 
 bool wf_text_is_garbled(const char *text, bool is_name)
 {
     /* UTF-8 that was read as Windows or Mac text, a lost letter, and Mac or DOS text that was read as Windows text. */
     static const char any[] =
         "[ÂÃÄÅ]" LATER_BYTE "|â€|[á-í]" LATER_BYTE "{2}(?=\\pL)|[ÐÑ]" LATER_BYTE "[ÐÑ]|"
-        "√[^\\s\\d(]|\\x{fffd}|\\p{Ll}[Ž‡¢¤]|ci[—?]n\\b|\\bni[–?]o";
+        "√[^\\s\\d(]|[\\x{80}-\\x{9f}\\x{fffd}]|\\p{Ll}[Ž‡¢¤]|ci[—?]n\\b|\\bni[–?]o";
+    /* Prose has such signs between its words, but a name does not.  They are what a Mac's accented letters look like
+     * on Windows, and the other way around.  A Mac's í and ö pass, since they become the ’ of
+     * "Ka’iulani" and the š of "Miloš". */
+    static const char in_name[] =
+        "\\pL[–—?]\\p{Ll}|\\p{Ll}[À-ÖØ-ÞŠŸ]|\\p{Lu}[ÕŠŽŸ]\\p{Lu}?\\p{Ll}|\\p{Ll}‘(?!\\pL)|" SIGN
+        "\\pL|\\pL[ˆ˙˜¸‰‡ƒ]|\\pL„\\pL|\\p{Lu}…|"
+        "[^lL\\s]·\\pL|œ(?![iu])|\\b[çêîò][lnrs]|\\b[DO]í\\p{Lu}";
     if (g_str_is_ascii(text) && !strchr(text, '?'))
         return false;
-    /* Prose has such signs between its words, but a name does not. */
     return g_regex_match_simple(any, text, 0, 0) ||
-           (is_name &&
-            g_regex_match_simple("\\pL[–—?]\\p{Ll}|\\p{Ll}[À-ÖØ-Þ]|\\p{Lu}[ÕŽ]\\p{Lu}?\\p{Ll}",
-                                 text, 0, 0));
+           (is_name && g_regex_match_simple(in_name, text, 0, 0));
 }

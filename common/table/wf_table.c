@@ -310,9 +310,11 @@ static int read_any(struct wf_bytes file, const char *encoding, struct wf_table 
         return table_xlsx(file, table, error);
     table->is_csv = true;
     (void)table_add_sheet(table, "");
-    bool fails = check_format(file, error) || table_text(file, encoding, &text, error) ||
-                 check_format(trim(wf_buffer_bytes(&text)), error) ||
-                 table_csv(wf_buffer_bytes(&text), table, error);
+    bool fails =
+        check_format(file, error) ||
+        table_text(file, encoding, "save the list as .xlsx or \"CSV UTF-8\"", &text, error) ||
+        check_format(trim(wf_buffer_bytes(&text)), error) ||
+        table_csv(wf_buffer_bytes(&text), table, error);
     (void)table_end(table, NULL);
     wf_buffer_fini(&text);
     return fails ? -1 : 0;
@@ -443,19 +445,21 @@ int wf_table_read_file(const char *path, const char *encoding, struct wf_table *
     return read_path(path, encoding, false, table, error);
 }
 
-int wf_table_read_large(const char *path, struct wf_table **table, struct wf_error *error)
+int wf_table_read_large(const char *path, const char *encoding, struct wf_table **table,
+                        struct wf_error *error)
 {
-    return read_path(path, NULL, true, table, error);
+    return read_path(path, encoding, true, table, error);
 }
 
-int wf_table_read_text(const char *path, struct wf_buffer *text, struct wf_error *error)
+int wf_table_read_text(const char *path, const char *encoding, struct wf_buffer *text,
+                       struct wf_error *error)
 {
+    struct wf_error cause;
     struct wf_buffer bytes = {0};
     int result = load(path, WF_TABLE_LARGE_FILE_MAX, &bytes, error);
-    if (!result && table_text(wf_buffer_bytes(&bytes), NULL, text, NULL))
-        result =
-            wf_fail(error, WF_INVALID,
-                    "%.120s is not UTF-8 text: open it in an editor, and save it as UTF-8", path);
+    if (!result && table_text(wf_buffer_bytes(&bytes), encoding, "save it as UTF-8 in an editor",
+                              text, &cause))
+        result = wf_fail(error, cause.code, "%.120s: %s", path, cause.text);
     if (bytes.data)
         explicit_bzero(bytes.data, bytes.length); /* it may be a key file */
     wf_buffer_fini(&bytes);

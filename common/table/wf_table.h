@@ -36,12 +36,12 @@ int wf_table_read_upload(struct wf_bytes file, const char *encoding, unsigned ro
 int wf_table_read_file(const char *path, const char *encoding, struct wf_table **table,
                        struct wf_error *error) WF_MUST_CHECK;
 /* The same with the LARGE limits, for data sets. */
-int wf_table_read_large(const char *path, struct wf_table **table,
+int wf_table_read_large(const char *path, const char *encoding, struct wf_table **table,
                         struct wf_error *error) WF_MUST_CHECK;
 void wf_table_free(struct wf_table **table);
 
-/* For files that are not tables: appends the text, which must be UTF-8, without its byte order mark. */
-int wf_table_read_text(const char *path, struct wf_buffer *text,
+/* For files that are not tables: appends the text as UTF-8, without its byte order mark. */
+int wf_table_read_text(const char *path, const char *encoding, struct wf_buffer *text,
                        struct wf_error *error) WF_MUST_CHECK;
 
 /* Whether a program has read the text in a wrong encoding at some time, as with "RamÃ³n". */

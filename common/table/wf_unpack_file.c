@@ -246,10 +246,9 @@ static bool has_columns(const char *text)
 static const char *take_text(struct wf_unpacking *unpacking, const char *name, struct wf_bytes file)
 {
     struct wf_buffer text = {0};
-    const char *fault = !table_text(file, unpacking->encoding, &text, NULL)
-                            ? other_format(wf_buffer_bytes(&text))
-                        : unpacking->encoding ? TEXT_UNPACK_NAME_ENCODING
-                                              : TEXT_UNPACK_ENCODING;
+    const char *fault = table_text(file, unpacking->encoding, "", &text, NULL)
+                            ? TEXT_UNPACK_ENCODING
+                            : other_format(wf_buffer_bytes(&text));
     if (!fault && !unpacking->as_outline && has_columns(wf_buffer_string(&text)))
         fault = take_table(unpacking, name, file);
     else if (!fault && text.length > WF_UNPACK_TEXT_MAX)

@@ -18,7 +18,7 @@ static void tell_points(GString *golden, const int32_t *points, size_t count)
 static int tell_scores(const char *path, GString *golden, struct wf_error *error)
 {
     struct scores_file file;
-    if (scores_file_read(path, &file, error))
+    if (scores_file_read(path, "", &file, error))
         return -1;
     if (file.crossed)
         tell_points(golden, file.crossed_scores, file.count * file.readers);
@@ -45,7 +45,7 @@ static void tell_list(GString *golden, const char *name, struct assignment_list 
 static int tell_problem(const char *path, GString *golden, struct wf_error *error)
 {
     struct assignment_problem problem;
-    int result = assignment_problem_read(path, &problem, error);
+    int result = assignment_problem_read(path, "", &problem, error);
     for (uint32_t i = 0; !result && i < problem.reviewer_count; i++) {
         g_string_append_printf(golden, " capacity %u reads %lld", problem.reviewers[i].capacity,
                                (long long)problem.reviewers[i].qualifications);

@@ -43,7 +43,7 @@ static inline json_t *fuzz_fields(void)
 static inline void fuzz_outline(const char *name, struct wf_bytes file)
 {
     json_auto_t *uploaded = fuzz_fields();
-    json_decref(wf_outline_upload(uploaded, "outline", name, file));
+    json_decref(wf_outline_upload(uploaded, "outline", name, file, ""));
     if (file.length % 2)
         wf_put_text(uploaded, "rubric", wf_text_in(uploaded, "outline"));
     for (enum wf_material_kind kind = WF_MATERIAL_AGREEMENT; kind < WF_MATERIAL_KINDS; kind++) {

@@ -37,7 +37,10 @@ def check(office, kind, rows):
 def main():
     with open_office("VAIMH") as office:
         people = [[name, f"person{number}@home.example", *office.row("Any One")[2:]] for number, name in enumerate(NAMES)]
-        check(office, "endorsed", [["Name", "Email", "Endorsement", "Endorsed since", "Renewed until"], *people])
+        headings = ["Name", "Email", "Endorsement", "Endorsed since", "Renewed until"]
+        for from_a_website in "<b>Ada Sample</b>", "Ada Sample&nbsp;", "Ada O&#39;Example", "Ren&eacute;e Sample":
+            sees(office.trial(headings, office.row(from_a_website, email="")), "0 ready", "1 with a question")
+        check(office, "endorsed", [headings, *people])
         sees(office.get("/renewals"), *NAMES)
         check(office, "payments", [["Name", "Email", "Amount", "Date", "Purpose"],
                                    *([*row[:2], "40", f"{office.year}-10-01", "Renewal"] for row in people)])

@@ -259,7 +259,7 @@ START_LOOP_TEST(spec_2_1_files_that_are_refused, 0, sizeof refused_scores / size
     struct scores_file file;
     struct wf_error error = {0};
     write_file(refused_scores[_i].text, refused_scores[_i].length);
-    ck_assert_int_eq(scores_file_read(path, &file, &error), -1);
+    ck_assert_int_eq(scores_file_read(path, "", &file, &error), -1);
     ck_assert_msg(strstr(error.text, refused_scores[_i].said) != NULL, "%s", error.text);
 }
 END_TEST
@@ -273,7 +273,7 @@ START_TEST(spec_2_1_what_a_reader_of_files_takes)
     struct scores_file file;
     struct wf_error error = {0};
     write_file(text, sizeof text - 1);
-    ck_assert_msg(scores_file_read(path, &file, &error) == 0, "%s", error.text);
+    ck_assert_msg(scores_file_read(path, "", &file, &error) == 0, "%s", error.text);
     ck_assert_uint_eq(file.count, 2);
     ck_assert_str_eq(file.rows[0].essay, "a\"7");
     ck_assert_int_eq(file.rows[0].domain[0][0], 4);
@@ -295,7 +295,7 @@ START_TEST(spec_1_1_score_outside_the_rubric)
     size_t places[2];
     write_file(text, sizeof text - 1);
     ck_assert_int_eq(rules_file_read(PACKS "asap-1.conf", &pack, &error), 0);
-    ck_assert_int_eq(scores_file_read(path, &file, &error), 0);
+    ck_assert_int_eq(scores_file_read(path, "", &file, &error), 0);
     ck_assert_int_eq(rules_apply(&pack, &file, results, places, &counts, &error), -1);
     ck_assert_ptr_nonnull(
         strstr(error.text, ":3: reader 2 gave 7 for the total; the rubric has 1 to 6"));

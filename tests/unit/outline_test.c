@@ -76,7 +76,7 @@ static json_t *upload(json_t *typed, const char *field, const char *folder, cons
 {
     struct wf_buffer file = {0};
     read_file(folder, name, &file);
-    json_t *result = wf_outline_upload(typed, field, name, wf_buffer_bytes(&file));
+    json_t *result = wf_outline_upload(typed, field, name, wf_buffer_bytes(&file), "");
     wf_buffer_fini(&file);
     return result;
 }
@@ -181,7 +181,7 @@ START_TEST(a_cell_of_items_becomes_a_row_for_each)
 {
     const char *csv = "Play,\"Waits\nlong\nSings\"\n1.2,\"Sits\nstill\"\n";
     json_auto_t *typed = json_object();
-    json_decref(wf_outline_upload(typed, "outline", "a.csv", wf_bytes_of(csv)));
+    json_decref(wf_outline_upload(typed, "outline", "a.csv", wf_bytes_of(csv), ""));
     ck_assert_str_eq(wf_text_in(typed, "outline"),
                      "Play | Waits long\n| Sings\n1.2 | Sits still\n");
 }
@@ -212,7 +212,7 @@ START_TEST(a_refused_file_keeps_what_was_typed)
         struct wf_buffer file = {0};
         fuzz_pack((const uint8_t *)texts[i], strlen(texts[i]), &file);
         json_auto_t *typed = json_pack("{s:s}", "outline", "Kept");
-        json_auto_t *result = wf_outline_upload(typed, "outline", "a", wf_buffer_bytes(&file));
+        json_auto_t *result = wf_outline_upload(typed, "outline", "a", wf_buffer_bytes(&file), "");
         assert_list("file", result, "problems", "outline:0");
         ck_assert_str_eq(wf_text_in(typed, "outline"), "Kept");
         wf_buffer_fini(&file);

@@ -308,16 +308,23 @@ static bool may_have_note(const char *name)
            find_break(name);
 }
 
+/* Whether a website's export has left a tag or an entity in the name, as in "O&#39;Example". */
+static bool has_html(const char *name)
+{
+    return strpbrk(name, "<&") && g_regex_match_simple("</?\\w+ ?/?>|&#?\\w{2}", name, 0, 0);
+}
+
 /* Asks about a name that looks wrong for the public registry. Only endorsed people appear there. */
 static void judge_registry_name(const struct import_reading *reading, struct import_row *row)
 {
     const char *name = row->name;
     size_t bare = wf_name_bare_length(name);
-    const char *doubt = names_two(name)        ? TEXT_TWO_NAMES
-                        : names_the_dead(name) ? TEXT_NAME_OF_DEAD
-                        : strlen(name) <= WF_NAME_READ_MAX && may_have_note(name)
-                            ? TEXT_MORE_THAN_NAME
-                            : NULL;
+    const char *doubt =
+        names_two(name)        ? TEXT_TWO_NAMES
+        : names_the_dead(name) ? TEXT_NAME_OF_DEAD
+        : strlen(name) <= WF_NAME_READ_MAX && (has_html(name) || may_have_note(name))
+            ? TEXT_MORE_THAN_NAME
+            : NULL;
     if (doubt)
         (void)import_confirm(reading, row, "name-invalid", name,
                              import_format_text(reading->list, doubt, {"name", name}));

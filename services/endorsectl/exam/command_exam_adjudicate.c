@@ -138,7 +138,8 @@ int ctl_exam_adjudicate(struct ctl *ctl, struct wf_error *error)
     const char *scores = ctl_value(ctl, "--scores");
     if (!rules || !scores)
         return ctl_usage(ctl);
-    if (rules_file_read(rules, &pack, error) || scores_file_read(scores, &file, error))
+    if (rules_file_read(rules, &pack, error) ||
+        scores_file_read(scores, ctl_value_or(ctl, "--encoding", ""), &file, error))
         return -1;
     int code = answer(ctl, &pack, &file, error);
     scores_file_free(&file);

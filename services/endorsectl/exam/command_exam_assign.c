@@ -223,9 +223,11 @@ int ctl_exam_assign(struct ctl *ctl, struct wf_error *error)
 {
     struct assignment_problem problem;
     const char *path = ctl_value(ctl, "--problem");
+    const char *encoding = ctl_value_or(ctl, "--encoding", "");
     if (!path)
         return ctl_usage(ctl);
-    int code = assignment_problem_read(path, &problem, error) ? -1 : answer(ctl, &problem);
+    int code =
+        assignment_problem_read(path, encoding, &problem, error) ? -1 : answer(ctl, &problem);
     assignment_problem_free(&problem);
     return code;
 }

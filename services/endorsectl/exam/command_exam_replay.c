@@ -348,11 +348,11 @@ static bool find_hash(const char *line, char hex[static HEX + 1])
 }
 
 /* Reads one hash per line, which may be a whole log line.  NULL on error. */
-static GHashTable *read_announced(const char *path, struct wf_error *error)
+static GHashTable *read_announced(const char *path, const char *encoding, struct wf_error *error)
 {
     struct wf_buffer text = {0};
     char hex[HEX + 1];
-    int result = wf_table_read_text(path, &text, error);
+    int result = wf_table_read_text(path, encoding, &text, error);
     g_auto(GStrv) lines = g_strsplit(wf_buffer_string(&text), "\n", -1);
     g_autoptr(GHashTable) hashes = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
     for (int number = 1; result == 0 && lines[number - 1]; number++) {
@@ -422,7 +422,8 @@ int ctl_exam_replay(struct ctl *ctl, struct wf_error *error)
     const char *folder = ctl_value(ctl, "--audit");
     const char *announced = ctl_value(ctl, "--announced");
     g_autoptr(GHashTable) hashes = NULL;
-    if (announced && !(hashes = read_announced(announced, error)))
+    if (announced &&
+        !(hashes = read_announced(announced, ctl_value_or(ctl, "--encoding", ""), error)))
         return -1;
     struct reading reading = {.replay = pool_replay_open(),
                               .shows_progress = !ctl->json && isatty(STDERR_FILENO)};

@@ -320,7 +320,7 @@ int ctl_exam_stats(struct ctl *ctl, struct wf_error *error)
     bool wrong = end && (end == cut_text || *end || !(cut >= 0 && cut <= SCORES_POINTS_MAX));
     if (wrong)
         return ctl_usage(ctl);
-    if (scores_file_read(path, &file, error))
+    if (scores_file_read(path, ctl_value_or(ctl, "--encoding", ""), &file, error))
         return -1;
     int code = answer(ctl, &file, cut, page, as_text, error);
     scores_file_free(&file);

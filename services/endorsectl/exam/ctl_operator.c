@@ -38,7 +38,7 @@ static int read_key(const struct ctl_operator *who, uint8_t secret[static WF_OPE
     struct wf_buffer text = {0};
     char hex[260] = "";
     size_t length = 0;
-    int unread = wf_table_read_text(who->key_file, &text, error);
+    int unread = wf_table_read_text(who->key_file, NULL, &text, error);
     for (const char *line = wf_buffer_string(&text); line && *line && !hex[0];
          line = strchr(line + 1, '\n'))
         (void)sscanf(line, " secret %259s", hex);

@@ -62,9 +62,8 @@ static bool take_endorsed_answers(const struct ctl *ctl, struct import_answers *
 
 static int read_list(const struct ctl *ctl, struct wf_table **table, struct wf_error *error)
 {
-    const char *encoding = ctl_value(ctl, "--encoding");
     struct wf_error cause;
-    if (wf_table_read_file(ctl->words[0], encoding ? encoding : "", table, &cause) == 0)
+    if (wf_table_read_file(ctl->words[0], ctl_value_or(ctl, "--encoding", ""), table, &cause) == 0)
         return 0;
     return cause.code == WF_CONFIG
                ? wf_fail(error, cause.code, "%s", cause.text)

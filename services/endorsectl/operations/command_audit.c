@@ -150,7 +150,7 @@ int ctl_audit_give_up(struct ctl *ctl, struct wf_error *error)
 static int read_line(const char *path, char *line, size_t size, struct wf_error *error)
 {
     struct wf_buffer text = {0};
-    int result = wf_table_read_text(path, &text, error);
+    int result = wf_table_read_text(path, NULL, &text, error);
     (void)g_strlcpy(line, wf_buffer_string(&text), size);
     wf_buffer_fini(&text);
     if (result) {

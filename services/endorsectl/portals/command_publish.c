@@ -14,7 +14,6 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/stat.h>
 
 enum { WINDOW_MAX = 256, LINE_MAX_BYTES = 70000, ANSWER_MS = 5000, TRIES_MAX = 8 };
 enum { SEND_FAILED_RETRY_MS = 20, BUSY_RETRY_MS = 200 };
@@ -215,8 +214,12 @@ static void take_line(struct publisher *publisher, const char *line, size_t leng
     char location[24];
     (void)snprintf(location, sizeof location, "line %u", publisher->lines);
     struct wf_bytes body = {.data = (const uint8_t *)line, .length = length};
-    if (wf_cloudevent_read_structured(body, &event, &data, path, &error) < 0 ||
-        wf_door_event_from_json(&event, wf_buffer_bytes(&data), &door, path, &error) < 0) {
+    if (!g_utf8_validate_len(line, length, NULL)) {
+        report_receipt(
+            publisher, location, STATUS(INVALID), "",
+            "its encoding is not UTF-8: save it as UTF-8 in an editor, or name its encoding", "");
+    } else if (wf_cloudevent_read_structured(body, &event, &data, path, &error) < 0 ||
+               wf_door_event_from_json(&event, wf_buffer_bytes(&data), &door, path, &error) < 0) {
         report_receipt(publisher, location, STATUS(INVALID), path, error.text, "");
     } else {
         struct flight *flight = unused_flight(publisher);
@@ -244,7 +247,7 @@ static int publish_all(struct publisher *publisher, FILE *in, struct wf_error *e
         if (more && publisher->flying < publisher->window) {
             more = fgets(line, sizeof line, in) != NULL;
             publisher->lines += more;
-            /* A pipe may start with a byte order mark. */
+            /* A file may start with a byte order mark. */
             const char *text =
                 publisher->lines == 1 && strncmp(line, "\xef\xbb\xbf", 3) == 0 ? line + 3 : line;
             if (more && text[strspn(text, " \t\r\n")])
@@ -292,19 +295,20 @@ static int send_hello(struct publisher *publisher, struct wf_error *error)
                : wf_fail(error, WF_AGAIN, "Intake does not answer. Is endorse-intake running?");
 }
 
-/* A saved file is converted to UTF-8 in `text`.  Pipes, and files that cannot be converted whole (too large, or
- * damaged in one line), are read as they come. */
-static FILE *open_events(const char *path, struct wf_buffer *text)
+/* Events in a named encoding are converted whole, into `text`.  Others are read as they come, so that a pipe can stay
+ * open, and a damaged line holds up no other. */
+static FILE *open_events(const char *path, const char *encoding, struct wf_buffer *text,
+                         struct wf_error *error)
 {
-    struct stat status;
-    if (strcmp(path, "-") == 0)
-        return stdin;
-    if (stat(path, &status) == 0 && S_ISREG(status.st_mode) &&
-        status.st_size <= WF_TABLE_LARGE_FILE_MAX && wf_table_read_text(path, text, NULL) == 0 &&
-        text->length)
-        return fmemopen(text->data, text->length, "r");
-    wf_buffer_fini(text);
-    return fopen(path, "re");
+    bool is_piped = strcmp(path, "-") == 0;
+    if (encoding && wf_table_read_text(is_piped ? "/dev/stdin" : path, encoding, text, error))
+        return NULL;
+    FILE *in = encoding   ? fmemopen(text->data, text->length, "r")
+               : is_piped ? stdin
+                          : fopen(path, "re");
+    if (!in)
+        (void)wf_fail(error, WF_CONFIG, "Cannot read %s.", path);
+    return in;
 }
 
 int ctl_publish(struct ctl *ctl, struct wf_error *error)
@@ -312,9 +316,11 @@ int ctl_publish(struct ctl *ctl, struct wf_error *error)
     static struct publisher publisher;
     const char *id = ctl_value(ctl, "--portal");
     struct wf_buffer text = {0};
-    FILE *in = open_events(ctl->words[0], &text);
-    if (!in)
-        return wf_fail(error, WF_CONFIG, "Cannot read %s.", ctl->words[0]);
+    FILE *in = open_events(ctl->words[0], ctl_value(ctl, "--encoding"), &text, error);
+    if (!in) {
+        wf_buffer_fini(&text);
+        return -1;
+    }
     publisher =
         (struct publisher){.ctl = ctl,
                            .receipts = json_array(),

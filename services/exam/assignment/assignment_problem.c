@@ -288,13 +288,13 @@ static int take_all(struct assignment_problem *problem, struct wf_error *error)
     return 0;
 }
 
-int assignment_problem_read(const char *path, struct assignment_problem *problem,
-                            struct wf_error *error)
+int assignment_problem_read(const char *path, const char *encoding,
+                            struct assignment_problem *problem, struct wf_error *error)
 {
     json_error_t json_error;
     *problem = (struct assignment_problem){0};
     struct wf_buffer text = {0};
-    int result = wf_table_read_text(path, &text, error);
+    int result = wf_table_read_text(path, encoding, &text, error);
     if (!result)
         problem->root = json_loads(wf_buffer_string(&text), JSON_REJECT_DUPLICATES, &json_error);
     wf_buffer_fini(&text);

@@ -22,7 +22,8 @@ struct assignment_problem {
 
 /* Zeroes and fills `problem`; free it with assignment_problem_free even after a failure.
  * WF_INVALID names where the mistake is: a line of the file, or exams[3].excluded[2]. */
-int assignment_problem_read(const char *path, struct assignment_problem *problem,
+int assignment_problem_read(const char *path, const char *encoding,
+                            struct assignment_problem *problem,
                             struct wf_error *error) WF_MUST_CHECK;
 void assignment_problem_free(struct assignment_problem *problem);
 const char *assignment_problem_exam(const struct assignment_problem *problem, uint32_t exam);

@@ -326,13 +326,14 @@ static int read_rows(struct reading *reading)
                : wf_fail(reading->error, WF_INVALID, "%s has no rows of scores", file->path);
 }
 
-int scores_file_read(const char *path, struct scores_file *file, struct wf_error *error)
+int scores_file_read(const char *path, const char *encoding, struct scores_file *file,
+                     struct wf_error *error)
 {
     struct wf_table *table = NULL;
     struct wf_error cause;
     *file = (struct scores_file){0};
     (void)g_strlcpy(file->path, path, sizeof file->path);
-    if (wf_table_read_large(path, &table, &cause))
+    if (wf_table_read_large(path, encoding, &table, &cause))
         return cause.code == WF_CONFIG ? wf_fail(error, cause.code, "%s", cause.text)
                                        : wf_fail(error, cause.code, "%s: %s", path, cause.text);
     struct reading reading = {.file = file,

@@ -41,7 +41,7 @@ struct scores_file {
 };
 
 /* Free with scores_file_free.  WF_CONFIG: unreadable; WF_INVALID: a line is wrong. */
-int scores_file_read(const char *path, struct scores_file *file,
+int scores_file_read(const char *path, const char *encoding, struct scores_file *file,
                      struct wf_error *error) WF_MUST_CHECK;
 void scores_file_warn(struct scores_file *file, uint32_t line, const char *format, ...)
     __attribute__((format(printf, 3, 4)));

@@ -99,6 +99,12 @@ static json_t *form_model(struct page *page, const struct materials_version *ver
 static const struct wf_value inputs[] = {
     {"file", "outline"}, {"rubric_file", "rubric"}, {"spanish_file", "spanish"}, {0}};
 
+/* Each file has a choice of its own, since a file that was kept must not be read in the encoding of the next. */
+static const char *encoding_of(struct page *page, const char *input)
+{
+    return page_field(page, page_format(page, "%s_encoding", input));
+}
+
 static void read_files(struct page *page, json_t *typed)
 {
     bool has_file = false;
@@ -109,7 +115,8 @@ static void read_files(struct page *page, json_t *typed)
         if (file.bytes.length == 0)
             continue;
         has_file = true;
-        json_auto_t *found = wf_outline_upload(typed, input->value, file.name, file.bytes);
+        json_auto_t *found = wf_outline_upload(typed, input->value, file.name, file.bytes,
+                                               encoding_of(page, input->name));
         FOR_EACH_IN (problem, json_object_get(found, "problems"))
             page_problem(page, input->name, materials_finding(page, problem));
         FOR_EACH_IN (unused, json_object_get(found, "unused"))
@@ -137,7 +144,12 @@ void materials_upload(struct page *page)
     json_t *model = form_model(page, &version);
     for (const struct wf_value *input = inputs; input->name; input++) {
         struct page_file file = page_upload(page, input->name);
-        if (file.bytes.length && !page_error_of(page, input->name)[0])
+        g_autofree char *chosen = g_strconcat("is_", encoding_of(page, input->name), NULL);
+        bool is_refused = page_error_of(page, input->name)[0];
+        wf_put(model, page_format(page, "encoding_of_%s", input->name),
+               json_pack("{ss sb sb}", "input", input->name, "has_problems", is_refused,
+                         g_strdelimit(chosen, "-", '_'), true));
+        if (file.bytes.length && !is_refused)
             wf_append(staff_list_in(model, "kept"),
                       json_pack("{ss ss}", "name", file.name, "carried",
                                 page_carry_upload(page, input->name)));
