@@ -62,13 +62,13 @@ def main():
         materials.publish(chief, ASSOCIATION, "exam", file=SHEET, rubric_file="exam-rubric.xlsx", categories=["MHM_P"])
         materials.take_effect(exams)
         registrar.get(f"{BASE}/sittings-schedule").submit("Schedule them", sittingOn=day, examinee=[initialed.id, namesake.id])
-        files = [(f"{initialed.id}.docx", essay("That is how A. I. sees it.")), (f"{namesake.id}.docx", essay("Thank you for reading."))]
+        files = [(f"{initialed.id}.docx", essay("That is how A. I. sees it.")), (f"{namesake.id}.docx", essay("Thank you for reading. Marisol P."))]
         registrar.get(f"{BASE}/sittings/{day}/import").submit("Start the trial run", **{"files[]": files}).submit("Import what is ready")
         exams.wait_quiet()
 
         first, second = (registrar.get(f"{BASE}/redaction").follow(case.name) for case in exams.cases)
         assert going(first) == ["A. I"] * 2 and "same name as someone in the vignette" not in first.text, (going(first), first)
-        assert going(second) == [] and "same name as someone in the vignette" in second.text, (going(second), second)
+        assert going(second) == ["Marisol P"] * 2 and "same name as someone in the vignette" in second.text, (going(second), second)
         assert second.text.count("Marisol (writer’s name too)") == 2, second
         preview = first.submit("See what")
         assert all(words in preview.text for words in ("a) I think", "b) A wish", "A. I would ask", "B. A second", "how [NAME]. sees")), preview

@@ -184,6 +184,42 @@ START_TEST(spec_10_2_the_writers_own_name_in_the_vignette_is_for_a_person)
 END_TEST
 
 static const struct {
+    const char *writer, *text, *then;
+} signatures[] = {
+    {"Beth Ives", "Thank you. Beth I.", "Thank you. [NAME]."},
+    {"Beth Ives", "Yours, Beth I\nThanks", "Yours, [NAME]\nThanks"},
+    {"Beth Ann Ives", "Yours, Beth A. I. I would ask.", "Yours, [NAME]. I would ask."},
+    {"Beth Ives", "I am Beth. I would ask.", "I am [NAME]. I would ask."},
+    {"Beth Ives", "As Beth I would, and as Beth I'd ask.",
+     "As [NAME] I would, and as [NAME] I'd ask."},
+    {"Beth Ives", "I am Beth\nI.\nWe ask.", "I am [NAME]\nI.\nWe ask."},
+    {"Beth Ives", "I gave Beth D.", "I gave [NAME] D."},
+    {"Will Abernathy", "Thanks.\nWill A.", "Thanks.\n<Will A:part>."},
+    {"Will Ives", "Will I? Will I ask?", "<Will:used-as-a-word> I? <Will:used-as-a-word> I ask?"},
+    /* Wren and Marisol are in the vignette. */
+    {"Alice Wren", "I would wait.\nA. Wren", "I would wait.\n<A. Wren:part>"},
+    {"Alice Wren", "Yours,\nA Wren, LICSW\nThanks", "Yours,\nA <Wren:part>, LICSW\nThanks"},
+    {"Alice Wren", "A. Wren, Director of Care", "<A. Wren:part>, Director of Care"},
+    {"Alice Wren", "So says A. Wren today.", "So says <A. Wren:part> today."},
+    {"Alice Wren", "I would wait.\nWren", "I would wait.\n<Wren:part>"},
+    {"Marisol Quintero", "Yours, Marisol Q.", "Yours, <Marisol Q:part>."},
+    {"Alice Wren", "A. Wren is afraid.", "<A. Wren:also-in-the-vignette> is afraid."},
+    {"Alice Wren", "It is plan A. Wren cries.", "It is plan <A. Wren:also-in-the-vignette> cries."},
+    {"Alice Wren", "Yours,\nB. Wren", "Yours,\n<B. Wren:also-in-the-vignette>"},
+    {"Alice Wren", "Wren\nI would ask Wren.",
+     "<Wren:also-in-the-vignette>\nI would ask <Wren:also-in-the-vignette>."},
+};
+
+START_LOOP_TEST(a_signature_goes_with_its_initials, 0, sizeof signatures / sizeof signatures[0])
+{
+    dictionary->count = dictionary->short_count = 0;
+    ck_assert(redact_learn(dictionary, REDACT_NAME, signatures[_i].writer, true));
+    redact_allow(allowed, "Wren");
+    ck_assert_str_eq(seen(signatures[_i].text), signatures[_i].then);
+}
+END_TEST
+
+static const struct {
     const char *text, *proposed;
 } proposals[] = {
     {"Will said that the visit went well.", "Will[REMOVED]"},

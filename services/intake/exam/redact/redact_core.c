@@ -8,7 +8,7 @@
  *
  * A name that is also an ordinary word, such as Will or Hope, is uncertain where it could be that word, because
  * "[NAME] I ask?" would give away the name May. For the same reason, a name of the vignette stays even if it is the
- * writer's too, unless a person removes it. */
+ * writer's too, unless it is a signature or a person removes it. */
 #include "redact_reading.h"
 
 #include <string.h>
@@ -476,6 +476,82 @@ static struct hit match_digits(const struct search *search,
     return all >= REDACT_DIGITS_MIN ? hit : (struct hit){0};
 }
 
+/* ---- signatures ---- */
+
+/* Whether the token is one letter that begins another word of the writer's name than `name`. */
+static bool is_own_initial(const struct redact_dictionary *dictionary,
+                           const struct redact_token *letter, const struct redact_token *name)
+{
+    if (letter->kind != REDACT_LETTERS || letter->word.length != 1 ||
+        (name->capital && !letter->capital))
+        return false;
+    for (int32_t i = 0; i < dictionary->count; i++) {
+        const struct redact_entry *entry = &dictionary->entries[i];
+        for (uint8_t w = 0; entry->kind == REDACT_NAME && w < entry->count; w++) {
+            if (entry->words[w].letters[0] == letter->word.letters[0] && !(entry->small >> w & 1) &&
+                !redact_is_same(&entry->words[w], &name->word))
+                return true;
+        }
+    }
+    return false;
+}
+
+/* Counts the writer's initials right after the name at this index: one in "Beth I.", and none in "Beth. I would",
+ * "as Beth I would", or "Will I?". */
+static uint32_t count_initials_after(const struct reading *in,
+                                     const struct redact_dictionary *dictionary, uint32_t name)
+{
+    for (uint32_t count = 0;; count++) {
+        uint32_t at = name + 1 + count;
+        const struct redact_token *letter = reading_at(in, at);
+        bool is_beside = count ? letter->gap <= REDACT_GAP_SPACE
+                               : letter->gap == REDACT_GAP_SPACE && !letter->sign;
+        bool is_word = reading_is(in, at, "i|a|y|o") && !letter->stop &&
+                       (reading_goes_on(in, at + 1) || reading_at(in, at + 1)->sign == '?');
+        if (!is_beside || letter->new_line || is_word ||
+            !is_own_initial(dictionary, letter, reading_at(in, name)))
+            return count;
+    }
+}
+
+static bool has_sentence_after(const struct reading *in, uint32_t index)
+{
+    for (uint32_t at = index + 1; at <= index + SENTENCE_WORDS && !reading_opens(in, at); at++) {
+        if (reading_at(in, at)->kind == REDACT_LETTERS && !reading_at(in, at)->capital &&
+            !reading_is(in, at, "of|at|de"))
+            return true;
+    }
+    return false;
+}
+
+/* Whether the writer's initial stands right before the name.  A letter that may label something, as in "A. Wren is
+ * afraid" or "plan A. Wren cries", counts only if no sentence follows. */
+static bool has_initial_before(const struct reading *in, const struct redact_dictionary *dictionary,
+                               uint32_t index)
+{
+    const struct redact_token *name = reading_at(in, index), *letter = reading_at(in, index - 1);
+    bool may_be_label = letter->new_line || !letter->stop ||
+                        reading_is(in, index - 2, "plan|option|part|question|vignette|vitamin");
+    return name->gap <= REDACT_GAP_SPACE && !name->new_line &&
+           is_own_initial(dictionary, letter, name) &&
+           !(may_be_label && has_sentence_after(in, index));
+}
+
+/* The writer's name takes their initials after it along.  With an initial, or alone on the last line, it is neither
+ * the vignette's name nor an ordinary word, so it goes unless a person keeps it. */
+static struct hit judge_signature(const struct search *search,
+                                  const struct redact_dictionary *dictionary, struct hit hit)
+{
+    const struct reading in = {.text = search->text};
+    uint32_t at = search->at, initials = count_initials_after(&in, dictionary, at + hit.tokens - 1);
+    bool is_last_line = at > 0 && token(search, 0)->new_line && !token(search, 1);
+    bool is_signed = initials > 0 || is_last_line || has_initial_before(&in, dictionary, at);
+    hit.tokens += initials;
+    return is_signed && (hit.rule == REDACT_BY_ALLOWED || hit.rule == REDACT_BY_AS_WORD)
+               ? doubt(hit, REDACT_BY_PART)
+               : hit;
+}
+
 /* ---- the text ---- */
 
 /* Certain before uncertain, longer before shorter, the writer's own before others. */
@@ -516,7 +592,9 @@ static struct hit best_of_words(const struct search *search,
     }
     for (int32_t i = 0; !best.tokens && i < dictionary->short_count; i++)
         best = match_short_form(search, &dictionary->short_forms[i]);
-    return best.tokens ? judge_term(search, best) : best;
+    best = best.tokens ? judge_term(search, best) : best;
+    return best.tokens && best.kind == REDACT_NAME ? judge_signature(search, dictionary, best)
+                                                   : best;
 }
 
 static struct hit find_hit(const struct search *search, const struct redact_dictionary *dictionary)
