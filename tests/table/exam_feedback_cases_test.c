@@ -138,17 +138,17 @@ static void edit_until(enum progress progress)
 }
 
 /* Each row has the same outcome for both verdicts, which the chief reader must not learn. */
-START_LOOP_TEST(an_appeal_loses_no_words_that_have_not_gone_out, 0, 2 * PROGRESS_COUNT)
+START_LOOP_TEST(an_appeal_loses_no_words, 0, 2 * PROGRESS_COUNT)
 {
     enum progress progress = _i / 2;
     release();
     edit_until(progress);
     uint32_t version = paper.feedback.version;
     struct paper_seat *later = read_on_appeal(_i % 2);
-    ck_assert_int_eq(paper_gives_feedback(paper.seats), progress != GONE_OUT);
-    ck_assert_int_eq(paper_awaits_feedback(&paper), progress != GONE_OUT);
-    ck_assert_str_eq(paper.feedback.text, progress == DRAFTED || progress == APPROVED ? "one" : "");
-    ck_assert_uint_eq(paper.feedback.version, version + 1 + (progress == GONE_OUT));
+    ck_assert(paper_gives_feedback(paper.seats) && paper_awaits_feedback(&paper));
+    ck_assert_str_eq(paper.feedback.text,
+                     progress == UNTOUCHED || progress == SKIPPED ? "" : "one");
+    ck_assert_uint_eq(paper.feedback.version, version + 1);
     ck_assert(!paper.feedback.is_done && !sends_after(WF_DAY));
     later->has_feedback = true;
     ck_assert(paper_gives_feedback(later) && paper_awaits_feedback(&paper));

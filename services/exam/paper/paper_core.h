@@ -309,7 +309,7 @@ bool paper_gives_feedback(const struct paper_seat *seat);
 /* Whether a chief reader can write feedback now, and whether the paper waits for that. */
 bool paper_takes_feedback(const struct paper *paper);
 bool paper_awaits_feedback(const struct paper *paper);
-/* Follows a release.  A new round adds its readers' words to feedback that has not gone out. */
+/* Follows a release.  A new round adds its readers' words, and makes the text a draft again. */
 void paper_open_feedback(struct paper *paper);
 /* Takes back an approval, since its result is dropped.  The text waits for the next release. */
 void paper_recall_feedback(struct paper *paper);

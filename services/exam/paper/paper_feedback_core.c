@@ -43,9 +43,6 @@ void paper_open_feedback(struct paper *paper)
     struct paper_feedback *feedback = &paper->feedback;
     if (feedback->round == paper->round)
         return;
-    bool has_gone_out = feedback->is_done && feedback->text[0] && !feedback->send_at;
-    if (has_gone_out)
-        paper_drop_feedback(paper);
     feedback->round = paper->round;
     feedback->version++;
     feedback->is_done = false;
