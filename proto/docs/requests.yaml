@@ -555,7 +555,7 @@ shapes:
     decidedOn?   date     The day it was decided.
     waiting?     Waiting  What has to happen next.
   Waiting: |
-    for    registration|submission|review-window|reviewer|decision|information|exam-scheduling|exam-sitting|exam-result|exam-retake|sanction The next step. `sanction` is its lift, or the statement after it.
+    for    registration|submission|review-window|reviewer|decision|information|exam-scheduling|exam-sitting|exam-result|exam-retake|sanction The next step. `exam-result` includes the result of an appeal. `sanction` is its lift, or the statement after it.
     since  date The day the wait began.
     until? date The deadline.
     materials? string[] The texts that the association has yet to publish or choose: `ethics`, `agreement`, `competencies`, `rating`, or `exam`. Steps that need them wait, and `until` is left out while the deadline waits too.

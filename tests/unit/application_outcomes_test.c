@@ -323,5 +323,19 @@ START_TEST(an_exam_is_being_scored_from_the_day_its_essays_came)
 }
 END_TEST
 
+START_LOOP_TEST(the_wait_for_the_essays_names_a_missing_part_one, 0, 2)
+{
+    static struct application_script exam;
+    application_script_open(&exam);
+    application_script_play(&exam, _i ? "in exam-eligible; sit; essay"
+                                      : "in exam-eligible; sit; part; essay");
+    json_auto_t *read = read_of(&exam);
+    const char *text = json_string_value(json_object_get(read, "text"));
+    ck_assert_ptr_nonnull(strstr(text, "checked for names and then scored"));
+    ck_assert_int_eq(strstr(text, "part one has not arrived") != NULL, _i);
+    application_script_close(&exam);
+}
+END_TEST
+
 TEST_MAIN("outcomes", .load = trial_read_policies, .unload = trial_free_policies,
           .before_each = trial_open, .after_each = trial_close);

@@ -546,7 +546,8 @@ static const char *waiting_text(const struct intake_policy *policy,
     if (state->state == APPLICATION_EXAM_ELIGIBLE && state->exam.retake_parts)
         return TEXT_WAIT_RETAKE_SITTING;
     if (application_is_being_scored(state))
-        return TEXT_WAIT_BEING_SCORED;
+        return exam_parts_owed(&state->exam) & EXAM_ONE ? TEXT_WAIT_PART_ONE
+                                                        : TEXT_WAIT_BEING_SCORED;
     if (state->pending.kind == PENDING_RESUMPTION)
         return TEXT_WAIT_RESUMPTION;
     if (state->state == APPLICATION_EXAM_ELIGIBLE && state->exam.step == EXAM_OVER)

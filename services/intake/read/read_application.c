@@ -5,6 +5,7 @@
 #include "read_view.h"
 
 #include "application_codec.h"
+#include "application_exam.h"
 #include "application_staff.h"
 #include "wf_format_text.h"
 #include "wf_json_array.h"
@@ -50,9 +51,11 @@ json_t *read_waiting(const struct intake_policy *policy, const struct applicatio
 {
     const char *code = state_waits[state->state];
     wf_date until = state->state == APPLICATION_EMERGING ? state->emerging_until : WF_NO_DATE;
+    /* An appellant waits for a result too, and does not expire meanwhile. */
+    bool is_appealed = state->state == APPLICATION_EXAM_ELIGIBLE && exam_is_appealed(&state->exam);
     if (state->state == APPLICATION_EXAM_ELIGIBLE)
-        code = exam_waits[state->exam.step];
-    if (state->due != 0 && state->due != WF_NEVER) {
+        code = exam_waits[is_appealed ? EXAM_SCORING : state->exam.step];
+    if (state->due != 0 && state->due != WF_NEVER && !is_appealed) {
         until = application_day(policy, state, state->due - 1);
         code = state->state == APPLICATION_SUBMITTED ? window : code;
     }
@@ -66,6 +69,8 @@ json_t *read_waiting(const struct intake_policy *policy, const struct applicatio
     wf_date since = application_is_being_scored(state)
                         ? state->exam.essays_on
                         : application_day(policy, state, state->since);
+    if (is_appealed && state->exam.appealed_on)
+        since = state->exam.appealed_on;
     json_t *materials = state->awaited_materials ? json_array() : NULL;
     for (enum wf_material_kind kind = 0; kind < WF_MATERIAL_KINDS; kind++) {
         if (state->awaited_materials >> kind & 1)

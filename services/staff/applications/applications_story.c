@@ -22,6 +22,14 @@ static wf_time start_of(const struct page *page, const json_t *object, const cha
     return wf_policy_midnight(page->book, page->policy, (wf_date)wf_number_in(object, name));
 }
 
+/* Empty for an older entry, which lacks the kind. */
+static const char *appeal_of(const json_t *entry)
+{
+    return staff_is(entry, "appeal", "clerical")  ? TEXT_STORY_CLERICAL
+           : staff_is(entry, "appeal", "rescore") ? TEXT_STORY_RESCORE
+                                                  : "";
+}
+
 const char *applications_format_act(struct page *page, const json_t *entry)
 {
     const char *person = wf_text_in(entry, "person");
@@ -34,7 +42,8 @@ const char *applications_format_act(struct page *page, const json_t *entry)
     return page_format_text(page, text[0] ? text : TEXT_STORY_CHANGED,
                             {"who", applications_person(page, wf_text_in(entry, "by"))},
                             {"person", person[0] ? applications_person(page, person) : ""},
-                            {"decision", wf_text_in(entry, "verdict")});
+                            {"decision", wf_text_in(entry, "verdict")},
+                            {"appeal", appeal_of(entry)});
 }
 
 static void add_act(struct page *page, json_t *story, const json_t *entry)
@@ -68,17 +77,22 @@ static void add_letters(struct page *page, json_t *emails, const json_t *entry)
             entry);
 }
 
+static const char *verdict_of(const json_t *result)
+{
+    return wf_flag_in(result, "passed") ? TEXT_STORY_PASSED : TEXT_STORY_NOT_PASSED;
+}
+
 static const char *format_result(struct page *page, const json_t *result)
 {
     int64_t most = wf_number_in(result, "most");
     const char *text = !wf_flag_in(result, "is_appeal")     ? TEXT_STORY_RESULT
                        : wf_flag_in(result, "is_unchanged") ? TEXT_STORY_APPEAL_LOST
                                                             : TEXT_STORY_APPEAL_DECIDED;
-    return page_format_text(
-        page, text, {"date", staff_day(page, (wf_date)wf_number_in(result, "sitting_on"))},
-        {"result", wf_flag_in(result, "passed") ? TEXT_STORY_PASSED : TEXT_STORY_NOT_PASSED},
-        {"score", wf_hundredths(wf_number_in(result, "score"), "", "")},
-        {"most", most ? wf_number(most) : ""});
+    return page_format_text(page, text,
+                            {"date", staff_day(page, (wf_date)wf_number_in(result, "sitting_on"))},
+                            {"result", verdict_of(result)},
+                            {"score", wf_hundredths(wf_number_in(result, "score"), "", "")},
+                            {"most", most ? wf_number(most) : ""});
 }
 
 /* These lines follow the examinee's emails.  Where the log lacks a result, as in older entries, the line only says
@@ -86,14 +100,24 @@ static const char *format_result(struct page *page, const json_t *result)
 static void add_exam_news(struct page *page, json_t *story, const json_t *entry)
 {
     const json_t *letters = json_object_get(entry, "letters"),
-                 *results = json_object_get(entry, "results");
+                 *results = json_object_get(entry, "results"),
+                 *reading = json_object_get(entry, "reading");
     wf_time at = wf_number_in(entry, "at");
     if (wf_array_has(letters, "application-exam-appeal") && !json_object_get(entry, "did"))
-        (void)applications_add_line(page, story, at, TEXT_STORY_APPEALED);
+        (void)applications_add_line(
+            page, story, at,
+            page_format_text(page, TEXT_STORY_APPEALED, {"appeal", appeal_of(entry)}));
     FOR_EACH_IN (result, results)
         (void)applications_add_line(page, story, at, format_result(page, result));
-    if (!results && (wf_array_has(letters, "exam-feedback") ||
-                     wf_array_has(letters, "application-exam-rescored")))
+    bool is_appeal = wf_flag_in(reading, "is_appeal");
+    if (reading && !(is_appeal && results)) /* An appeal's result has its own reason. */
+        (void)applications_add_line(
+            page, story, at,
+            page_format_text(page, is_appeal ? TEXT_STORY_APPEAL_READ : TEXT_STORY_RESCORED,
+                             {"result", verdict_of(reading)}));
+    if (!results && !reading &&
+        (wf_array_has(letters, "exam-feedback") ||
+         wf_array_has(letters, "application-exam-rescored")))
         (void)applications_add_line(page, story, at, TEXT_STORY_RESULT_SENT);
 }
 

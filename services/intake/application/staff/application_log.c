@@ -105,6 +105,23 @@ static void put_results(json_t *entry, const struct application_news *news)
         wf_put(entry, "results", json_incref(results));
 }
 
+/* Logs what the examinee's other emails of this step say: which appeal we have, or why the essays were read again. */
+static void put_readings(json_t *entry, const struct application_effects *effects)
+{
+    for (int32_t i = 0; i < effects->count; i++) {
+        const struct application_mail_effect *mail = &effects->list[i].mail;
+        if (effects->list[i].kind != APPLICATION_MAIL)
+            continue;
+        if (mail->id == APPLICATION_MAIL_EXAM_APPEAL)
+            put_text(entry, "appeal",
+                     mail->appeal_kind == APPEAL_CLERICAL ? "clerical" : "rescore");
+        else if (mail->id == APPLICATION_MAIL_EXAM_RESCORED)
+            wf_put(entry, "reading",
+                   json_pack("{s:b s:b}", "is_appeal", mail->exam_news & EXAM_NEWS_APPEAL, "passed",
+                             mail->exam_news & EXAM_NEWS_PASS));
+    }
+}
+
 /* Logs the reviewers' words that this step sends to the applicant; the state does not record
  * that. */
 static void put_words_sent(json_t *entry, const struct application_news *news)
@@ -197,6 +214,7 @@ void application_log_plan(const struct application_news *news,
     put_typed(entry, news, event);
     put_letters(entry, news->effects, event);
     put_results(entry, news);
+    put_readings(entry, news->effects);
     put_words_sent(entry, news);
     if (json_object_size(entry) > 0)
         keep(news, event, entry);
