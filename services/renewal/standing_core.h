@@ -237,8 +237,9 @@ struct standing_designation {
 /* Money that arrived. */
 struct standing_payment {
     char id[WF_ID_MAX + 1];
-    char check[STANDING_CHECK_MAX + 1];   /* its number, sealed; or "" */
-    char writer[STANDING_WRITER_MAX + 1]; /* the name on a returned check, sealed; or "" */
+    char check[STANDING_CHECK_MAX + 1];     /* its number, sealed; or "" */
+    char writer[STANDING_WRITER_MAX + 1];   /* the name on a returned check, sealed; or "" */
+    char check_key[STANDING_CHECK_MAX + 1]; /* shared by a returned check's parts, sealed; or "" */
     int64_t amount_minor;
     int64_t set_aside_minor; /* the part of that which is not for endorsement */
     int32_t method;          /* enum wf_method, which standing_method() reads */

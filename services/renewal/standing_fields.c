@@ -248,6 +248,7 @@ static const struct record_member payment[] = {
     RECORD(25, BYTES, standing_payment, refunds),
     RECORD(26, BOOL, standing_payment, has_receipt),
     RECORD(30, TEXT, standing_payment, writer),
+    RECORD(31, TEXT, standing_payment, check_key),
     RECORD(27, INT, standing_payment, debt.lost_on),
     RECORD(28, INT, standing_payment, debt.waived_on),
     RECORD(29, LONG, standing_payment, debt.unwaived_minor),

@@ -137,6 +137,8 @@ def check_numbers(office):
     page = office.person(names[0])
     link = next(link for link in re.findall(r'href="([^"]+)"', page.html + office.robin.get(page.path + "/account").html) if "/returned" in link)
     sees(office.robin.get(link.replace("&amp;", "&")), *names)
+    rows = [[SUPERVISOR, email_of(SUPERVISOR), amount, f"{office.year}-10-0{day}", number] for amount, day, number in (("5", 1, "9002"), ("6", 2, "#9002"))]
+    sees(office.trial(["Name", "Email", "Amount", "Paid on", "Check number"], *rows, kind="payments"), "Row 2 has the same reference")
 
 
 def check_returned_fees(office):
@@ -177,6 +179,53 @@ def check_returned_fees(office):
         assert {re.search(r"(\$\d+).*?\b(700\d?)\b", letter.text, re.S).groups() for letter in letters} == {("$70", str(number)), ("$4", "700")}, letters
 
 
+def check_returned_renewal_fees(office):
+    """The same for a renewal's fees.  The parts of the last check are returned one by one, on two different pages."""
+    portal, today = HttpPortal(office.system, "portal"), f"{office.year}-10-10"
+    people = {}
+
+    def pay(name, dollars, number):
+        answer = portal.post(cloud_event(f"e{next(NUMBERS)}", "renewal.fee.paid", f"person/{people[name]}", association=ASSOCIATION,
+                                         paymentId=f"p{dollars}", kind="FEE_RENEWAL", amountMinor=dollars * 100, currency="USD",
+                                         paidOn=today, method="METHOD_CHECK", reference=number))
+        assert answer.status == 202, answer
+
+    ways = {"Portal Renewer": lambda name, number: pay(name, 7, number),
+            "List Renewer": lambda name, number: sees(office.trial(["Name", "Email", "Amount", "Paid on", "Check number"],
+                                                                   [name, email_of(name), "7", today, number], kind="payments").submit("Import")),
+            "Form Renewer": lambda name, number: sees(send(act(office, name, "payment"), amount="7", reference=number, method="METHOD_CHECK")),
+            "Stepwise Renewer": lambda name, number: pay(name, 7, number)}
+    for name in ways:
+        people[name] = person = "R-" + name.split()[0]
+        for kind, data in (("person.name.changed", {"displayName": name}), ("person.address.changed", {"email": email_of(name)}),
+                           ("standing.imported", {"association": ASSOCIATION, "category": "FA", "ageLine": "IMH", "endorsedOn": "2019-05-20",
+                                                  "renewedUntilOn": office.due, "importId": "i1"}),
+                           ("standing.import.released", {"association": ASSOCIATION, "importId": "i1"})):
+            assert (answer := portal.post(cloud_event(f"e{next(NUMBERS)}", kind, f"person/{person}", **data))).status == 202, answer
+    for number, (name, enter) in enumerate(ways.items(), 8001):
+        pay(name, 10, f"{number}A")
+        office.system.wait_quiet()
+        enter(name, f"#0{number}a")
+        office.system.wait_quiet()
+        pay(name, 4, "800")
+        office.system.wait_quiet()
+        page = f"/payments/returned?of={people[name]}&paid={today}&entry="
+        if name.startswith("Stepwise"):
+            sees(office.get(page + "p7").submit("Save", part=f"{people[name]}/p7"))
+            office.system.wait_quiet()
+            assert (alone := act(office, name, "returned?entry=p10")).path.startswith(office.person(name).path), alone
+            sees(alone.submit("Save"))
+        else:
+            sees(office.get(page + "p10").submit("Save"))
+        sees(office.get(page + "p4").submit("Save"))
+    office.system.wait_quiet()
+    office.advance("31m")
+    for number, name in enumerate(ways, 8001):
+        letters = wait_until(f"the letters of {name}", lambda: len(found := office.letters(name, "was returned")) > 1 and found)
+        told = sorted(re.search(r"had paid (\$\d+) .*? number (\w+)", " ".join(letter.text.split())).groups() for letter in letters)
+        assert [(amount, check.upper()) for amount, check in told] == [("$17", f"{number}A"), ("$4", "800")], (name, told)
+
+
 def main():
     with open_office() as office:
         office.system.add_portal("portal", ASSOCIATION)
@@ -190,6 +239,7 @@ def main():
         check_dots(office)
         check_numbers(office)
         check_returned_fees(office)
+        check_returned_renewal_fees(office)
         check_known(office)
 
 

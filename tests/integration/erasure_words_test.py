@@ -42,7 +42,8 @@ EVENTS = re.findall(r'"org\.endorse\.(\S+)\.v1",\s+\w+, (\w+),\s+WF_FROM_PORTAL,
 # exam_feedback_test.py does.  The last is always a fixed text of the workspace.
 NOT_SENT = {"dead_act.reason", "feedback_edited.text", "feedback_edited.sealed_text", "refunds_withdrawn.reason"}
 # Besides names, email addresses, and the details of entries.  The one "why" of a file that it has is a note, and not the reason for a decision.
-IN_WORKBOOK = ["activity_added.presenter", "activity_added.provider_name", "activity_added.title", "file_act.why",
+IN_WORKBOOK = ["activity_added.presenter", "activity_added.provider_name", "activity_added.title",
+               "fee_paid.reference payment_returned.check_key", "file_act.why",
                "person_contact_changed.phone", "person_contact_changed.postal", "person_noted.note", "person_profile_changed.addresses"]
 OTHER = "VAIMH"  # she can have only one open application at each
 BASE = f"/staff/{ASSOCIATION}"
@@ -206,7 +207,8 @@ def work_on_her_standing(system, robin, case):
             case.event("standing.imported", imported, person),
             case.event("standing.import.released", {"association": ASSOCIATION, "importId": "i1"}, person))))
     system.wait_quiet()
-    paid = case.event("renewal.fee.paid", {**bad_check("FEE_RENEWAL"), "association": ASSOCIATION}, subject)
+    paid = case.event("renewal.fee.paid", {**bad_check("FEE_RENEWAL"), "association": ASSOCIATION,
+                                           "reference": word("fee_paid.reference", "payment_returned.check_key")}, subject)
     return_a_check(system, robin, ASSOCIATION, case.person, paid, "payment_returned.check_writer")
     system.publish(case.event("standing.exception.granted", {"exceptionId": "x2", "association": ASSOCIATION, "requirement": "renewal-fee",
                                                              "decidedBy": "c1", "reason": word("exception_granted.reason")}, subject))

@@ -517,6 +517,7 @@ START_TEST(a_full_account_fits_the_message_of_a_join)
                                             "keep gift; 2026-11-04 except x waive training");
     fill(state.payments[0].id, sizeof state.payments[0].id);
     fill(state.payments[0].check, sizeof state.payments[0].check);
+    fill(state.payments[0].check_key, sizeof state.payments[0].check_key);
     memset(&state.payments[0].former, 1, sizeof state.payments[0].former);
     fill(state.exceptions[0].id, sizeof state.exceptions[0].id);
     fill(state.exceptions[0].fund, sizeof state.exceptions[0].fund);

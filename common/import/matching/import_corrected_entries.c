@@ -5,6 +5,7 @@
 
 #include "import_reading.h"
 #include "wf_locale.h"
+#include "wf_payment.h"
 
 #include "import_whose_texts.def"
 
@@ -149,7 +150,8 @@ static void find_in_list(const struct correction_search *search, const GPtrArray
     g_autoptr(GHashTable) first = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
     for (guint i = 0; i < rows->len; i++) {
         struct import_row *row = rows->pdata[i];
-        g_autofree char *title = g_utf8_casefold(row->title, -1),
+        const char *reference = has_processor_ids ? row->title : wf_check_number_bare(row->title);
+        g_autofree char *title = g_utf8_casefold(reference, -1),
                         *key = g_strconcat(has_processor_ids ? "" : row->id, " ", title, NULL);
         const struct import_row *other = g_hash_table_lookup(first, key);
         if (!other)

@@ -139,6 +139,7 @@ struct wf_verdict standing_bounce(struct standing_work *work)
     if (work->event->is_undone) {
         payment->returned_on = payment->debt.lost_on = 0;
         memset(payment->writer, 0, sizeof payment->writer);
+        memset(payment->check_key, 0, sizeof payment->check_key);
         /* Cancel the notice of the return if it is unsent. Otherwise send a receipt to correct it. */
         payment->is_notice_unsent = !payment->is_notice_unsent;
         standing_schedule_missing_letter(work);
@@ -152,6 +153,8 @@ struct wf_verdict standing_bounce(struct standing_work *work)
     standing_before_loss(work, payment->heard_on);
     payment->returned_on = on;
     memcpy(payment->writer, work->event->payment.writer, sizeof payment->writer);
+    const char *key = work->event->payment.check;
+    memcpy(payment->check_key, key[0] != '\0' ? key : payment->check, sizeof payment->check_key);
     if (payment->is_for_earlier)
         payment->debt.lost_on = work->today;
     standing_after_loss(work, payment->heard_on);

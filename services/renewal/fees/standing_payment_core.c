@@ -209,15 +209,16 @@ static void use_confirmation_as_receipt(struct standing_work *work)
     }
 }
 
-/* Makes the letter tell of the returned check, with all its parts that are still untold.  Equal numbers are sealed
- * alike. */
+/* Makes the letter tell of the returned check, with all its parts that are still untold.  Renewal cannot open their
+ * numbers, which may be written differently, so it compares the keys that came with the returns. */
 static void tell_of_return(struct standing_work *work, struct standing_mail *mail,
                            const struct standing_payment *first)
 {
     mail->payment = INDEX_OF(first, payments, work->after) + 1;
     FOR_EACH (one, payments, work->after) {
-        if (one != first && !(one->is_notice_unsent && one->returned_on == first->returned_on &&
-                              first->check[0] != '\0' && strcmp(one->check, first->check) == 0))
+        if (one != first &&
+            !(one->is_notice_unsent && one->returned_on == first->returned_on &&
+              first->check_key[0] != '\0' && strcmp(one->check_key, first->check_key) == 0))
             continue;
         mail->returned_minor += one->amount_minor;
         one->is_notice_unsent = false;

@@ -28,6 +28,10 @@ const char *book_returned_url(struct page *page, const json_t *payment);
 /* If the check of a person's payment paid for others too, leads to that page.  True: the caller is done, or waits. */
 bool book_offers_whole_check(struct page *page, const char *person, const json_t *payment);
 
+/* Adds "checkKey" to a PaymentReturned.  Numbers that wf_is_same_check_number() takes for one check get one key, and
+ * intake seals equal keys alike. */
+void book_put_check_key(json_t *data, const char *number);
+
 page_f book_page, book_returned_page, book_scholarships_page;
 
 #endif

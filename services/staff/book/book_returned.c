@@ -95,6 +95,12 @@ static void add_words(struct page *page, json_t *part, const json_t *first)
                                   : people_int(part, "paidOn") == people_int(first, "paidOn"));
 }
 
+void book_put_check_key(json_t *data, const char *number)
+{
+    g_autofree char *key = g_ascii_strdown(wf_check_number_bare(number), -1);
+    wf_put_optional(data, "checkKey", key);
+}
+
 /* `day` is NULL to undo the return. */
 static const struct page_answer *send_return(struct page *page, const json_t *part, const char *day,
                                              unsigned number)
@@ -106,6 +112,8 @@ static const struct page_answer *send_return(struct page *page, const json_t *pa
     if (!application[0]) {
         call.data = json_pack("{s:s s:s* s:b s:s*}", "paymentId", id, "returnedOn", day, "isUndone",
                               !day, "checkWriter", writer);
+        if (day && json_object_get(part, "reference"))
+            book_put_check_key(call.data, wf_text_in(part, "number"));
         return people_act(page, wf_text_in(part, "person"), call);
     }
     call.message = WF_MESSAGE_FILE_ACT;

@@ -16,6 +16,7 @@
 #include "person_payment.h"
 #include "wf_json.h"
 #include "wf_labels.h"
+#include "wf_sealed_text.h"
 
 #include "people_texts.def"
 
@@ -132,6 +133,14 @@ static bool send_money(struct staff_form *form, struct page_call call)
     const char *effect = payment_effect(form->page, person_of(form));
     form->done = page_format(form->page, "%s%s%s", form->done, effect[0] ? " " : "", effect);
     return !page_is_waiting(form->page);
+}
+
+static bool send_return(struct staff_form *form, struct page_call call)
+{
+    const json_t *payment = chosen_of(form->page, person_of(form), "payments");
+    if (!staff_is(payment, "reference", WF_ERASED_TEXT))
+        book_put_check_key(call.data, wf_text_in(payment, "reference"));
+    return send_money(form, call);
 }
 
 /* Intake judges the days, in its own words. */
