@@ -3,6 +3,7 @@
  * that concerns the exam, and every other row of the same moment, which could give it away. */
 #include "wf_timeline.h"
 
+#include "wf_column.h"
 #include "wf_json.h"
 #include "wf_json_array.h"
 
@@ -51,6 +52,22 @@ const char *wf_timeline_kind(const char *name)
     return NULL;
 }
 
+const char *wf_timeline_name(const char *type)
+{
+    const char *kind = wf_timeline_kind(type);
+    return kind ? kind : g_str_has_prefix(type, "org.endorse.") ? TEXT_ANY_EVENT : TEXT_ANY_MESSAGE;
+}
+
+bool wf_timeline_gives_reason(const char *code)
+{
+    static const char *const codes[] = {
+#define WF_TECHNICAL(its_code) its_code,
+#include "wf_timeline_reasons.def"
+#undef WF_TECHNICAL
+        NULL};
+    return g_strv_contains(codes, code);
+}
+
 json_t *wf_timeline_email(const char *id, const char *template_name, uint32_t rater, wf_time at)
 {
     const char *kind = wf_timeline_kind(template_name);
@@ -58,6 +75,7 @@ json_t *wf_timeline_email(const char *id, const char *template_name, uint32_t ra
                             TEXT_EMAIL_QUEUED, "tone", "watch", "cause", TEXT_EMAIL_NOT_TAKEN,
                             "isInOutbox", true);
     wf_put_formatted(row, "what", kind ? kind : TEXT_ANY_EMAIL, {"rater", wf_number(rater)});
+    wf_put_text(row, "column", wf_column_word(WF_COLUMN_READY));
     if (wf_template_is_of_exam(template_name))
         wf_put_flag(row, "isOfExam", true);
     return row;
@@ -74,6 +92,7 @@ void wf_timeline_add_waiting(json_t *rows, enum wf_queue queue, wf_time at)
     row = json_pack("{s:s s:I s:s s:s s:s}", "queue", its->word, "at", (json_int_t)at, "state",
                     TEXT_WORK_WAITING, "tone", "watch", "cause", TEXT_WORK_NOT_REACHED);
     wf_put_formatted(row, "what", TEXT_WORK_IN_QUEUE, {"queue", its->name});
+    wf_put_text(row, "column", wf_column_word(WF_COLUMN_READY));
     wf_append(rows, row);
 }
 
@@ -87,13 +106,18 @@ static gint oldest_first(gconstpointer one, gconstpointer other)
     return (a > b) - (a < b);
 }
 
+bool wf_timeline_shows(const json_t *rows, const json_t *row)
+{
+    wf_time at = wf_number_in(row, "at");
+    return !ANY_IN(one, rows, wf_flag_in(one, "isOfExam") && wf_number_in(one, "at") == at);
+}
+
 void wf_timeline_reply(json_t *answer, const json_t *rows, struct wf_buffer *reply)
 {
     g_autoptr(GPtrArray) shown = g_ptr_array_new();
     json_t *newest = json_array();
     FOR_EACH_IN (row, rows) {
-        wf_time at = wf_number_in(row, "at");
-        if (!ANY_IN(one, rows, wf_flag_in(one, "isOfExam") && wf_number_in(one, "at") == at))
+        if (wf_timeline_shows(rows, row))
             g_ptr_array_add(shown, row);
     }
     g_ptr_array_sort(shown, oldest_first);

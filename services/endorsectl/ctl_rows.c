@@ -90,3 +90,9 @@ int ctl_business_time(struct ctl *ctl, wf_time *now, struct wf_error *error)
     }
     return result;
 }
+
+void ctl_rows_judge(const json_t *rows, struct wf_health *health)
+{
+    wf_health_judge(&(struct wf_snapshot){.now = ctl_wall_clock(), .rows = rows, .disk_free = -1},
+                    health);
+}

@@ -5,7 +5,7 @@
 #define CTL_ROWS_H
 
 #include "ctl.h"
-#include "wf_time.h"
+#include "wf_health.h"
 
 enum { CTL_INSTANCES_MAX = 16 * WF_SERVICE_COUNT };
 
@@ -13,6 +13,8 @@ enum { CTL_INSTANCES_MAX = 16 * WF_SERVICE_COUNT };
 size_t ctl_list_instances(struct ctl *ctl, unsigned except,
                           struct ctl_instance instances[static CTL_INSTANCES_MAX]);
 int ctl_rows_collect(struct ctl *ctl, json_t *rows, struct wf_error *error) WF_MUST_CHECK;
+/* What these rows alone say of the installation.  The result borrows them. */
+void ctl_rows_judge(const json_t *rows, struct wf_health *health);
 /* One row, without waiting for the other programs.  The caller owns it; NULL: it cannot be asked. */
 json_t *ctl_row_of(struct ctl *ctl, enum wf_service service, unsigned instance);
 /* The row in a program's answer, which the caller owns; NULL if there is none. */

@@ -232,9 +232,10 @@ const char *staff_url(struct page *page, const char *format, ...)
 wf_date staff_date_of(const struct page *page, wf_time time);
 const char *staff_day(struct page *page, wf_date date); /* "December 31, 2026" */
 const char *staff_day_of(struct page *page, wf_time time);
-const char *staff_iso(struct page *page, wf_date date);   /* "2026-12-31"; "" for 0 */
-const char *staff_clock(struct page *page, wf_time time); /* "5:00 p.m." */
-const char *staff_age(struct page *page, wf_time since);  /* "today", "9 days" */
+const char *staff_iso(struct page *page, wf_date date);         /* "2026-12-31"; "" for 0 */
+const char *staff_clock(struct page *page, wf_time time);       /* "5:00 p.m." */
+const char *staff_exact_clock(struct page *page, wf_time time); /* "5:00:07 p.m." */
+const char *staff_age(struct page *page, wf_time since);        /* "today", "9 days" */
 const char *staff_money(struct page *page, int64_t minor);
 /* The table ends with a row without a name, whose value stands for all other names. */
 const char *staff_look_up(const struct wf_value *table, const char *name);

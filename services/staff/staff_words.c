@@ -43,13 +43,23 @@ const char *staff_iso(struct page *page, wf_date date)
     return page_format(page, "%s", text);
 }
 
-const char *staff_clock(struct page *page, wf_time time)
+static const char *clock_with(struct page *page, wf_time time, const char *seconds)
 {
     wf_time offset =
         page->policy ? wf_policy_offset(page->book, page->policy, time) * WF_SECOND : 0;
     int minutes = (int)((time + offset) % WF_DAY / WF_MINUTE), hour = minutes / 60;
-    return page_format(page, "%d:%02d %s%s", (hour + 11) % 12 + 1, minutes % 60,
+    return page_format(page, "%d:%02d%s %s%s", (hour + 11) % 12 + 1, minutes % 60, seconds,
                        hour < 12 ? TEXT_AM : TEXT_PM, page->policy ? "" : " UTC");
+}
+
+const char *staff_clock(struct page *page, wf_time time)
+{
+    return clock_with(page, time, "");
+}
+
+const char *staff_exact_clock(struct page *page, wf_time time)
+{
+    return clock_with(page, time, page_format(page, ":%02d", (int)(time % WF_MINUTE / WF_SECOND)));
 }
 
 const char *staff_age(struct page *page, wf_time since)

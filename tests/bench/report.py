@@ -41,6 +41,8 @@ BENCHES = {bench.command.split()[0]: bench for bench in (
     Bench("today", 1, "{steps[0][again_ms]} ms with {steps[0][applications]} applications, and {steps[1][again_ms]} ms with "
           "{steps[1][applications]}: {again_growth} of their growth. The first after a start: {steps[0][first_s]} and "
           "{steps[1][first_s]} s, {first_growth}"),
+    Bench("queues", 1, "lists of {messages} messages. Email: ready {email_ready_ms} ms, for a retry {email_retry_ms} ms, given up "
+          "{email_given_up_ms} ms. Webhooks: {webhooks_retry_ms} ms"),
     Bench("path", 3, "{chains_per_s} chains a second, {ratio~} of the limit. At half load: p99 {p99_ms} ms, {p99_ratio~} times "
           "the limit's. {cpu_s_per_10k} s of CPU per 10,000, "
           "{redis_cpu_s_per_10k} s of it in Redis; {flushes_per_1k} flushes per 1,000. With `WAIT 1`: {wait_ratio~} of one machine, "
@@ -70,6 +72,7 @@ BENCHES = {bench.command.split()[0]: bench for bench in (
 GOALS = {
     "start": (Goal("versions_share", "at most {} times as long", most=1.25),),
     "today": (Goal("again_growth", "at most {} of their growth", most=1), Goal("first_growth", "the first at most {}", most=1)),
+    "queues": (Goal("slowest_ms", "at most {} ms", most=200),),
     "path": (Goal("ratio", "at least {} of the limit", least=0.7), Goal("p99_ratio", "p99 at most {} times the limit's", most=3),
              Goal("wait_ratio", "with `WAIT 1`, at least {} of one machine", least=0.5)),
     "doors": (Goal("whole_http_share", "whole files at least {} over HTTP", least=0.7),

@@ -69,6 +69,14 @@ def mend_the_morning(visitor, operator):
     check_health_is_short(visitor)
     visitor.press("Portals")
     assert "minute" in visitor.part("tr", PORTAL).text, "events that were parked were heard too"
+    visitor.press("Queues")
+    visitor.press("Stop refreshing")
+    visitor.press("3 given up in Email")
+    visitor.sees("Email: Given up", "Every try failed")
+    visitor.picture("ops-queue-list")
+    visitor.press("File 2026-200")
+    visitor.sees("Retry this email")
+    visitor.picture("ops-timeline")
     visitor.press("Health")
     visitor.clicks = 1  # to sign in
     visitor.press("See the emails")
@@ -125,7 +133,7 @@ def pause_and_go_on(visitor, system, coordinator):
     visitor.picture("ops-queues")
     assert portal.post(event).status == 503
     shows(coordinator.sign_in(), "Operations has paused all automatic work.")
-    visitor.press("Go on with everything")
+    visitor.press("Resume everything")
     assert "has paused" not in visitor.text() and portal.post(event).status == 202
 
 
@@ -149,14 +157,14 @@ def mend_a_webhook(visitor, system, receiver):
     visitor.reload()
     visitor.sees("Given up: the address is gone")
     visitor.picture("ops-portal")
-    visitor.press("Send the waiting updates again")
-    visitor.sees("updates arrived")
+    visitor.press("Send the waiting outcomes again")
+    visitor.sees("outcomes arrived")
     wait_until("all updates", lambda: not system.doors.ctl("portals", "show", PORTAL)["undelivered_from"])
     visitor.press(PORTAL)
     visitor.press("End the webhook")
     visitor.fill("Reason", "They ask for their updates now")
     visitor.press("End the webhook")
-    visitor.sees("None; it asks for its updates")
+    visitor.sees("None; it asks for its outcomes")
 
 
 def look_as_coordinator(visitor, coordinator):
@@ -179,7 +187,8 @@ def look_as_coordinator(visitor, coordinator):
 def check_guards(system, operator, auditor, coordinator):
     """While things are broken."""
     letters = system.doors.ctl("dead", "list")
-    for path in ("", "/dead", "/dead/trial?cause=damaged", "/mail", "/portals", f"/portals/{PORTAL}", "/queues"):
+    for path in ("", "/dead", "/dead/trial?cause=damaged", "/mail", "/portals", f"/portals/{PORTAL}", "/queues",
+                 "/queues/email/list/retry"):
         page = auditor.get("/staff/ops" + path)
         assert page.status == 200 and 'method="post"' not in page.html.split("<main")[1].split("</main")[0], page
         assert "Invented" not in operator.get(page.path).html and coordinator.get(page.path).status == 404
@@ -251,7 +260,7 @@ def check_blindness_and_terminal(system, operator):
     assert portal.post(renamed).json["result"] == "applied"
     assert system.doors.run("queues", "pause", "--all") == system.doors.run("queues", "resume", "gateway") == 78
     ctl("queues", "drain", "--all", "--reason", "Before the move")
-    shows(operator.get("/staff/ops/queues"), "Go on with everything")
+    shows(operator.get("/staff/ops/queues"), "Resume everything")
     ctl("queues", "resume", "--all")
     shows(operator.get("/staff/ops/record"), "Kim Sample", "Bad block", "(3 of 3)", "Before the move",
           "13 of 13 went through", "The disk failed last night", "accepted")

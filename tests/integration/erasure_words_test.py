@@ -349,7 +349,9 @@ def shown(system, robin, ops, cases, entry, exam):
         f"people/{person}", f"people/{person}/download/file", "record", "record.csv", "people", "applications")),
              *(f"/staff/{case.association}/applications/{case.id}{tab}" for case in cases for tab in ("", "/raters", "/exceptions", "/decision"))]
     yield from (robin.get(path).html for path in pages)
-    yield from (ops.get("/staff/ops/" + path).html for path in ("record", "record.csv", "dead"))
+    yield from (ops.get("/staff/ops/" + path).html for path in (
+        "record", "record.csv", "dead", *(f"queues/{queue}/list/{column}" for queue in ("applications", "email", "webhooks")
+                                          for column in ("ready", "retry", "given-up"))))
     yield from (visitor(system).get(path).html for path in (entry, f"/registry/{ASSOCIATION}", "/sandbox/mail"))
     yield from (portal.get(path).body for path in (f"/v1/people/{person}", *(f"/v1/applications/{case.id}" for case in cases)))
     yield json.dumps(portal.outcomes())

@@ -42,7 +42,8 @@ def everywhere(system, sam, name, *figures, given_up=0, state="running"):
     printed = subprocess.check_output([system.doors.endorsectl, "--state", system.state, "queues"], text=True)
     plain = re.sub("<[^>]*>", " ", fetch(system.http + "/ops?plain=yes").body.decode())
     ready, retry, done = figures
-    row = (rf"(?i){name} {state} (\D+ |\d+ owed to \S+ )?{ready} {retry} {given_up} (given up in \w+ )?"
+    row = (rf"(?i){name} {state} (\D+ |\d+ owed to \S+ )?{ready} (ready in \w+ )?{retry} (waiting in \w+ )?"
+           rf"{given_up} (given up in \w+ )?"
            rf"(less than a minute |\d+ \w+ )?{done} ")
     for text in (printed, plain):
         assert re.search(row, " ".join(text.split())), (row, text)
@@ -75,7 +76,7 @@ def the_night(system, relay, sam, answer):
     health = sam.get("/staff/ops").text
     assert "webhook failed at its last try" in health and "Not over yet: " in health, health
     assert f"({PORTAL})" in health and "Failing" in (page := sam.get(f"/staff/ops/portals/{PORTAL}").text)
-    assert all(words in page for words in ("Without updates for", "Next try In ", "Endorse gives up In ")), page
+    assert all(words in page for words in ("Without outcomes for", "Next try In ", "Endorse gives up In ")), page
     before = table(system)
     for _ in range(2):
         crash(system, "courier.0")
@@ -163,16 +164,16 @@ def a_webhook_is_given_up(system, sam, answer):
     crash(system, "courier.0")
     assert owes() > owed
     owed = owes()
-    assert "Send the waiting updates again" in sam.get(QUEUES).follow(f"{owed} given up in Webhooks").text
+    assert "Send the waiting outcomes again" in sam.get(QUEUES).follow(f"{owed} given up in Webhooks").follow("See the portals").text
     health = sam.get("/staff/ops").text
-    assert "no longer tries" in health and f"{PORTAL} lacks {owed} updates" in health and "keeps failing" not in health, health
+    assert "no longer tries" in health and f"{PORTAL} lacks {owed} outcomes" in health and "keeps failing" not in health, health
     assert row_of(system, "Webhooks")["oldest_owed"] and "None, until you send" in sam.get(f"/staff/ops/portals/{PORTAL}").text
     wait_until("History", lambda: sam.get(HISTORY).text.count("Endorse gave up on the webhook") == 1)
     status = subprocess.run([system.doors.endorsectl, "--state", system.state, "status"], text=True, capture_output=True).stdout
-    assert f"Webhooks: {owed} given up" in status and f"{PORTAL} lacks {owed} updates" in status, status
+    assert f"Webhooks: {owed} given up" in status and f"{PORTAL} lacks {owed} outcomes" in status, status
 
     answer.write_text("502")
-    page = sam.get(f"/staff/ops/portals/{PORTAL}").submit("Send the waiting updates again").text
+    page = sam.get(f"/staff/ops/portals/{PORTAL}").submit("Send the waiting outcomes again").text
     assert "We keep trying" in page and "Failing: an error on its side (502)" in page, page
 
     # The receiver leaves the retry without an answer, so only the earlier failures can make the queue fail.
@@ -206,7 +207,7 @@ def an_email_is_given_up(system, relay, sam):
         assert row_of(system, "Email")["failing"] == (attempt >= 3), attempt
         pass_hours(system, hours)
     everywhere(system, sam, "Email", 0, 0, done, given_up=letters, state="failing")
-    causes = sam.get(QUEUES).follow(f"{letters} given up in Email").text
+    causes = sam.get(QUEUES).follow(f"{letters} given up in Email").follow("See all stuck email").text
     assert "Given up after nine tries" in causes and f"{letters} for MassAIMH" in causes, causes
     system.doors.ctl("mails", "retry", "--failed", may_fail=True)
     everywhere(system, sam, "Email", 0, letters, done, state="failing")
@@ -236,11 +237,11 @@ def what_operations_give_up(system, sam, answer):
     ctl = system.doors.ctl
     ctl("portals", "push", PORTAL, "--from", "1")
     system.wait_quiet()
-    assert "skipped updates" not in sam.get(HISTORY).text
+    assert "skipped outcomes" not in sam.get(HISTORY).text
     answer.write_text("503")
     register(system, "HI")
     ctl("portals", "push", PORTAL, "--from", str(len(system.outcomes(PORTAL))))
-    assert told(f"portal {PORTAL} was moved ahead, so it skipped updates that were owed.") == 1
+    assert told(f"portal {PORTAL} was moved ahead, so it skipped outcomes that were owed.") == 1
     with tempfile.TemporaryDirectory() as safe:
         ctl("backup", "save", f"{safe}/one.age")
         damage(system, "application:[AB]")

@@ -10,14 +10,14 @@ from bad_morning import ASSOCIATION, PORTAL, person
 from exam_feedback_test import Seat
 from exam_installation import PORTAL as EXAM_PORTAL, ExamInstallation
 from owners import Owners, word_of
-from portals import cloud_event, day
+from portals import cloud_event, day, registration, training
 from remedy import remedy
 from system import System, wait_until
 from webhooks_test import Receiver, run
 from workspace import Workspace
 
 FILE = "2026-104"
-MOMENT = r"\w+ \d+, \d{4},? (at )?\d+:\d\d [ap]\.m\. UTC"
+MOMENT = r"\w+ \d+, \d{4},? (at )?\d+:\d\d:\d\d [ap]\.m\. UTC"
 NOTHING = "We found no file or event"
 
 
@@ -56,15 +56,15 @@ def check_outage(system, relay, receiver, sam):
     auditor = find(Workspace(system).add("auditor"))
     assert "request to rater 2" in auditor.text and "Retry" not in auditor.text, auditor
 
-    assert sam.get(f"/staff/ops/portals/{PORTAL}").submit("Send the waiting updates again").status == 422
+    assert sam.get(f"/staff/ops/portals/{PORTAL}").submit("Send the waiting outcomes again").status == 422
     receiver.answer_with(410)  # The webhook stops, so only a retry can deliver anything.
-    page.submit("Retry from the oldest update")
+    page.submit("Retry from the oldest outcome")
     page = comes_to_show(sam, "The webhook is off. Last result: 410")
     relay.mend()
     receiver.answer_with(200)
     assert re.search(f"rater 2 {MOMENT} Sent {MOMENT}", page.submit("Retry this email").text)
-    page.submit("Retry from the oldest update")
-    wait_until("the updates", lambda: all(re.search(f"Delivered {MOMENT}", row) for row in rows(find(sam)) if "Update" in row))
+    page.submit("Retry from the oldest outcome")
+    wait_until("the updates", lambda: all(re.search(f"Delivered {MOMENT}", row) for row in rows(find(sam)) if "Outcome" in row))
     assert "We did not try again" in sam.post("/staff/ops/find", find=FILE, email=email["id"]).text
     assert len(relay.accepted("R-2@mail.example")) == 1
 
@@ -115,8 +115,8 @@ def check_waiting_work(system, sam):
 
 
 def check_searches(sam):
-    assert "Rater named The event you searched for" in find(sam, f" {PORTAL}  named-R-2 ").text
-    assert re.search(f"That event arrived on {MOMENT}", find(sam, f"{PORTAL} named-R-2").text)
+    assert "Rater named The event you searched for: named-R-2" in find(sam, f" {PORTAL}  named-R-2 ").text
+    assert re.search(f"The event named-R-2 arrived on {MOMENT}. Applied.", find(sam, f"{PORTAL} named-R-2").text)
     assert all("Contact details" in find(sam, words).text for words in (f"P-{FILE}", f"{ASSOCIATION}~P-{FILE}"))
     for words in ("application/", "intake/application/", "ratings/", "reference/ratings/"):
         assert f"File {FILE}" in find(sam, words + FILE).text, words
@@ -128,6 +128,33 @@ def check_searches(sam):
                   "/", "application/", f"person/{FILE}", f"paper/{FILE}", f"reader/P-{FILE}", "standing/a~", "a/b/c/d", "portal/ a"):
         text = find(sam, words).text
         assert NOTHING in text and "You can type" in text and "did not answer" not in text, (words, text)
+
+
+def check_what_became_of_events(system, sam):
+    """The page has the result that the portal reads, also one that came later, and only a technical reason."""
+    def says(event, words):
+        text = find(sam, f"{PORTAL} {event['id']}").text
+        assert re.search(f"The event {event['id']} arrived on {MOMENT}. {words} See it in the timeline", text), text
+
+    def after(event, words):
+        system.doors.publish(PORTAL, [event])
+        system.wait_quiet()
+        says(event, words)
+
+    early, wrong = training("early", "2026-900"), training("early-and-wrong", "2026-900", "T-2", 900_000)
+    after(early, "Held. .* registered.*")
+    after(wrong, "Held. .*")
+    after(registration("opened", "2026-900", "P-900"), "Applied.")
+    says(early, "Applied.")
+    says(wrong, "Refused. Reason: hours-impossible. This entry has more hours .*")
+    after(training("once-more", "2026-900"), "Changed nothing. .*")
+    after(cloud_event("left", "application.withdrawn", "application/2026-900"), "Applied.")
+    after(training("too-late", "2026-900", "T-3"), "Refused. A rule refused it. Its sender was told why.")
+    # Renewal refuses this, after intake has passed it on.
+    after(cloud_event("no-standing", "renewal.submitted", "person/P-900", association=ASSOCIATION, category="FA", ageLine="IMH",
+                      submittedOn=day(0)),
+          "Refused. A rule refused it. Its sender was told why.")
+    assert not re.search("(?i)ended|closed|withdr", find(sam, "2026-900").text)
 
 
 def check_blindness(system, sam):
@@ -252,6 +279,7 @@ def main():
         check_pause_and_bounce(system, sam)
         check_waiting_work(system, sam)
         check_searches(sam)
+        check_what_became_of_events(system, sam)
         check_blindness(system, sam)
         check_owners(system, sam)
         check_causes_agree(system, relay, sam)

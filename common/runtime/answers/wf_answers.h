@@ -2,6 +2,7 @@
 #ifndef WF_ANSWERS_H
 #define WF_ANSWERS_H
 
+#include "wf_queue_list.h"
 #include "wf_upkeep.h"
 
 #include "endorse/v1/journal.pb-c.h"
@@ -25,6 +26,15 @@ int wf_story_read(struct wf_worker *worker, const struct wf_ask_in *ask,
 /* Answers a TimelineAsked. Returns 1 if the question was suspended until old lines arrive. */
 int wf_timeline_events(struct wf_worker *worker, const struct wf_ask_in *ask,
                        struct wf_buffer *reply, struct wf_error *error) WF_MUST_CHECK;
+
+/* ---- wf_timeline_outbox.c ---- */
+/* Adds the rows of an application or a person.  False: the outbox was not searched in full. */
+bool wf_timeline_outbox(struct wf_worker *worker, const char *record, json_t *rows) WF_MUST_CHECK;
+void wf_timeline_outbox_list(struct wf_worker *worker, struct wf_queue_list *list);
+
+/* ---- wf_queue_list_answer.c ---- */
+int wf_queue_list_answer(struct wf_worker *worker, const Endorse__V1__TimelineAsked *asked,
+                         struct wf_buffer *reply, struct wf_error *error) WF_MUST_CHECK;
 
 /* ---- wf_replay.c: one replay at a time, in slices between turns ---- */
 /* Answers a Replay with a ReplayPage. */

@@ -4,13 +4,17 @@
 
 #include "wf_member.h"
 
+#include <stdio.h>
 #include <string.h>
+
+#include "timeline_row_texts.def"
 
 /* Both lists together fit a frame. */
 enum { LETTERS_MAX = 120, DISCARDED_MAX = 40, FEW = 3 };
 
 struct cards {
     struct wf_worker *worker;
+    bool is_for_terminal;
     const char *find; /* the search text; "" matches all */
     json_t *letters, *discarded, *weeks;
     json_int_t more; /* matching letters that did not fit the lists */
@@ -28,16 +32,29 @@ static json_t *valid_text(const char *text)
     return json_string(valid);
 }
 
+/* A message is also parked when a rule refuses it and its sender would not hear of that (wf_parking.c).  Such a cause
+ * has the rule's reason, which staff get only if a timeline would give it. */
+static const char *cause_for_staff(const char *cause)
+{
+    char code[64] = "";
+    return sscanf(cause, "refused (%63[^)]", code) == 1 && !wf_timeline_gives_reason(code)
+               ? TEXT_REFUSED_UNHEARD
+               : cause;
+}
+
 /* A dead letter as JSON. That of an email omits the ID and the time, because a damaged email does
- * not show whether it was for an exam reader. */
-static json_t *row_of(const struct wf_letter *letter)
+ * not show whether it was for an exam reader.  Staff get the name that a timeline gives the type. */
+static json_t *row_of(const struct cards *cards, const struct wf_letter *letter)
 {
     const struct wf_address *record = &letter->aggregate;
     bool is_email = wf_plan_is_one_shot(record->service, record->kind);
-    return json_pack("{s:s,s:s,s:s,s:o,s:o,s:o,s:I}", "id", letter->id, "kind", record->kind,
-                     "record", is_email ? "" : record->id, "type", valid_text(letter->type), "from",
-                     valid_text(is_email ? "" : letter->from), "detail", valid_text(letter->cause),
-                     "since", (json_int_t)(is_email ? 0 : letter->since));
+    return json_pack(
+        "{s:s,s:s,s:s,s:o,s:o,s:o,s:I}", "id", letter->id, "kind", record->kind, "record",
+        is_email ? "" : record->id, "type",
+        valid_text(cards->is_for_terminal ? letter->type : wf_timeline_name(letter->type)), "from",
+        valid_text(is_email ? "" : letter->from), "detail",
+        valid_text(cards->is_for_terminal ? letter->cause : cause_for_staff(letter->cause)),
+        "since", (json_int_t)(is_email ? 0 : letter->since));
 }
 
 static const char *cause_of(struct wf_worker *worker, const struct wf_letter *letter,
@@ -65,7 +82,7 @@ static int add_letter(struct cards *cards, const struct wf_letter *letter, struc
     wf_buffer_fini(&first);
     if (result || wf_repair_is_needed(cards->worker, record, &is_damaged, error))
         return -1;
-    json_t *row = row_of(letter);
+    json_t *row = row_of(cards, letter);
     wf_put(row, "cause", json_string(cause_of(cards->worker, letter, is_damaged)));
     wf_put_number(row, "behind", parked ? (json_int_t)parked - 1 : 0);
     wf_append(cards->letters, row);
@@ -145,7 +162,7 @@ static int add_discarded(struct cards *cards, const char *id, wf_time time, stru
         cards->more++;
         return 0;
     }
-    json_t *row = row_of(&letter);
+    json_t *row = row_of(cards, &letter);
     wf_put_number(row, "keptUntil", time + WF_DISCARDED_KEPT);
     wf_append(cards->discarded, row);
     return 0;
@@ -180,6 +197,7 @@ int wf_dead_cards(struct wf_worker *worker, const struct wf_ask_in *ask, struct 
         return -1;
     json_auto_t *letters = json_array(), *discarded = json_array(), *weeks = json_object();
     struct cards cards = {.worker = worker,
+                          .is_for_terminal = ask->from == WF_ENDORSECTL,
                           .find = wf_pool_text(&worker->pool, wanted->find),
                           .letters = letters,
                           .discarded = discarded,

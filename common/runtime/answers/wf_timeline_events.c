@@ -1,7 +1,8 @@
 /* An owner's part of a timeline: what came from outside, and what of the record is still in its outbox. */
 #include "wf_answers.h"
+#include "wf_results.h"
 #include "wf_staff.h"
-#include "wf_timeline.h"
+#include "wf_validate.h"
 
 #include <string.h>
 
@@ -9,15 +10,24 @@
 
 /* One question looks at this many lanes and messages of the outbox, and only at those in memory.
  * Beyond that, the answer says that more may be waiting. */
-enum { OUTBOX_LOOKS_MAX = 50000 };
+#define RESULT(name) ENDORSE__V1__RESULT_KIND__RESULT_KIND_##name
+
+/* Its texts live in the turn's pool. */
+struct event {
+    wf_time at;
+    const char *type, *actor, *key;
+    const char *refused_for; /* by its journal line; NULL: it was not */
+    bool is_sought;
+};
 
 struct timeline {
     struct wf_worker *worker;
     const Endorse__V1__TimelineAsked *asked;
     const char *record;
-    const char *whole; /* the application or person that the record is part of */
-    wf_time accepted;  /* when the sought event came for that record */
-    unsigned matches;  /* records with an event of that ID */
+    wf_time accepted; /* when the sought event came for that record */
+    unsigned matches; /* records with an event of that ID */
+    GArray *events;
+    struct wf_arena results;
     json_t *rows;
 };
 
@@ -62,66 +72,105 @@ static int find_record(struct timeline *timeline, struct wf_error *error)
                           SIZE_MAX, take_accepted, timeline, error);
 }
 
-/* Adds a row for a journal line that came from outside. Deadlines and messages between programs stay out, because
+/* Notes a journal line that came from outside. Deadlines and messages between programs stay out, because
  * their pattern shows what was decided. So do the exam's events. */
-static void take_event(void *context, const Endorse__V1__JournalLine *line)
+static void take_line(void *context, const Endorse__V1__JournalLine *line)
 {
-    const struct timeline *timeline = context;
-    const char *kind = wf_timeline_kind(line->type), *portal = wf_actor_portal(line->actor);
+    struct timeline *timeline = context;
+    struct wf_pool *pool = &timeline->worker->pool;
     bool is_refused = line->step == ENDORSE__V1__JOURNAL_STEP__JOURNAL_STEP_REFUSED;
     if (line->from[0] || wf_type_is_of_exam(line->type) ||
-        (!kind && !g_str_has_prefix(line->type, "org.endorse.")))
+        (!wf_timeline_kind(line->type) && !g_str_has_prefix(line->type, "org.endorse.")))
         return;
-    json_t *row = json_pack("{s:I s:s s:s s:s s:s*}", "at", (json_int_t)line->time_ms, "what",
-                            kind ? kind : TEXT_ANY_EVENT, "state",
-                            is_refused ? TEXT_EVENT_REFUSED : TEXT_EVENT_RECEIVED, "tone",
-                            is_refused ? "bad" : "none", "portal", portal);
-    if (g_strcmp0(portal, timeline->asked->portal) == 0 &&
-        strcmp(line->message_id, timeline->asked->event) == 0)
-        wf_put_flag(row, "isSought", true);
-    wf_append(timeline->rows, row);
+    struct event event = {
+        .at = line->time_ms,
+        .type = wf_pool_text(pool, line->type),
+        .actor = wf_pool_text(pool, line->actor),
+        .key = wf_pool_text(pool, line->key),
+        .refused_for = is_refused ? wf_pool_text(pool, line->reason) : NULL,
+        .is_sought = g_strcmp0(wf_actor_portal(line->actor), timeline->asked->portal) == 0 &&
+                     strcmp(line->message_id, timeline->asked->event) == 0};
+    g_array_append_val(timeline->events, event);
 }
 
-static bool is_part(const struct timeline *timeline, const struct wf_address *aggregate)
+/* A journal line tells only of the first step.  A held event may be refused later, and renewal judges some events about
+ * a person.  So the result is read as its sender would read it, for the 30 days that it is kept. */
+static int read_result(struct timeline *timeline, const struct event *event,
+                       Endorse__V1__EventResult *result, struct wf_error *error)
 {
-    g_autofree char *whole = wf_timeline_record(aggregate);
-    return g_strcmp0(whole, timeline->whole) == 0;
-}
-
-/* The courier's report on an email of the exam follows no step of the exam, but would show that the email exists. */
-static bool reports_exam_email(const Endorse__V1__Envelope *envelope, struct wf_arena *arena)
-{
-    const ProtobufCMessageDescriptor *report = &endorse__v1__mail_reported__descriptor;
-    if (wf_message_row(wf_message_find(envelope->type))->descriptor != report)
-        return false;
-    const Endorse__V1__MailReported *reported = (const void *)wf_unpack(
-        report, (struct wf_bytes){envelope->payload.data, envelope->payload.len}, arena);
-    return !reported || wf_template_is_of_exam(reported->template_name);
-}
-
-static void take_outgoing(void *context, enum wf_queue queue, struct wf_bytes packed)
-{
-    const struct timeline *timeline = context;
-    struct wf_arena *arena = &timeline->worker->payload;
-    struct wf_address from, to;
-    wf_arena_clear(arena);
-    const Endorse__V1__Envelope *envelope =
-        (const void *)wf_unpack(&endorse__v1__envelope__descriptor, packed, arena);
-    if (!envelope || !wf_address_parse(envelope->from, &from) ||
-        !wf_address_parse(envelope->to, &to) ||
-        (!is_part(timeline, &from) && !is_part(timeline, &to)))
-        return;
-    if (queue != WF_QUEUE_EMAIL) {
-        if (!envelope->follows_exam && !reports_exam_email(envelope, arena))
-            wf_timeline_add_waiting(timeline->rows, queue, envelope->time_ms);
-        return;
+    Endorse__V1__EventRequest request = ENDORSE__V1__EVENT_REQUEST__INIT;
+    Endorse__V1__Receipt receipt = ENDORSE__V1__RECEIPT__INIT;
+    struct wf_address subject;
+    endorse__v1__event_result__init(result);
+    if (event->refused_for) {
+        result->kind = RESULT(REFUSED);
+        result->reason = event->refused_for;
+    } else if (timeline->worker->domain->service != WF_INTAKE) {
+        result->kind = RESULT(APPLIED);
     }
-    const Endorse__V1__MailRequested *mail = (const void *)wf_unpack(
-        &endorse__v1__mail_requested__descriptor,
-        (struct wf_bytes){envelope->payload.data, envelope->payload.len}, arena);
-    if (mail)
-        wf_append(timeline->rows, wf_timeline_email(to.id, mail->template_name, mail->link_request,
-                                                    envelope->time_ms));
+    if (!event->key[0] || !wf_subject_parse(timeline->record, subject.kind, subject.id))
+        return 0;
+    request.subject = timeline->record;
+    request.id = event->key;
+    wf_arena_clear(&timeline->results);
+    if (wf_result_read(timeline->worker->store, event->actor, &request, &timeline->results,
+                       &receipt, error))
+        return error->code == WF_NOT_FOUND ? 0 : -1;
+    if (receipt.result)
+        *result = *receipt.result;
+    return 0;
+}
+
+/* The sentence is the machine's own, since that of a result may have details. */
+static void put_reason(const struct wf_machine *machine, const char *code, json_t *row)
+{
+    const char *sentence = "";
+    if (!wf_timeline_gives_reason(code))
+        return;
+    for (size_t i = 0; i < machine->reason_count; i++) {
+        if (strcmp(machine->reasons[i].code, code) == 0)
+            sentence = machine->reasons[i].text;
+    }
+    wf_put_formatted(row, "cause", TEXT_REFUSED_FOR, {"code", code}, {"sentence", sentence});
+}
+
+static int add_event(struct timeline *timeline, const struct wf_machine *machine,
+                     const struct event *event, struct wf_error *error)
+{
+    static const struct {
+        const char *state, *tone, *cause;
+    } kinds[] = {[RESULT(UNSPECIFIED)] = {TEXT_EVENT_RECEIVED, "none", ""},
+                 [RESULT(APPLIED)] = {TEXT_EVENT_APPLIED, "ok", ""},
+                 [RESULT(HELD)] = {TEXT_EVENT_HELD, "watch", TEXT_WHY_EVENT_HELD},
+                 [RESULT(REFUSED)] = {TEXT_EVENT_REFUSED, "bad", TEXT_REFUSED_BY_RULE},
+                 [RESULT(UNCHANGED)] = {TEXT_EVENT_UNCHANGED, "none", TEXT_WAS_ON_RECORD},
+                 [RESULT(PENDING)] = {TEXT_EVENT_PENDING, "watch", ""}};
+    Endorse__V1__EventResult result;
+    if (read_result(timeline, event, &result, error))
+        return -1;
+    size_t kind = (size_t)result.kind < G_N_ELEMENTS(kinds) ? (size_t)result.kind : 0;
+    json_t *row = json_pack("{s:I s:s s:s s:s s:s s:s* s:s*}", "at", (json_int_t)event->at, "what",
+                            wf_timeline_name(event->type), "state", kinds[kind].state, "tone",
+                            kinds[kind].tone, "cause", kinds[kind].cause, "portal",
+                            wf_actor_portal(event->actor), "sought",
+                            event->is_sought ? timeline->asked->event : NULL);
+    if (result.kind == RESULT(REFUSED))
+        put_reason(machine, result.reason, row);
+    wf_append(timeline->rows, row);
+    return 0;
+}
+
+/* Returns 1 if the question was suspended. */
+static int add_events(struct timeline *timeline, const struct wf_ask_in *ask,
+                      const struct wf_address *self, struct wf_story_reader *reader,
+                      struct wf_error *error)
+{
+    struct wf_worker *worker = timeline->worker;
+    int result = wf_story_read(worker, ask, self, reader, error);
+    for (guint i = 0; !result && i < timeline->events->len; i++)
+        result = add_event(timeline, wf_work_machine(worker, self->kind),
+                           &g_array_index(timeline->events, struct event, i), error);
+    return result;
 }
 
 static int fail_unknown(struct wf_error *error)
@@ -133,7 +182,7 @@ static int answer(struct timeline *timeline, const struct wf_ask_in *ask, struct
                   struct wf_error *error)
 {
     struct wf_worker *worker = timeline->worker;
-    struct wf_story_reader reader = {.each = take_event, .context = timeline};
+    struct wf_story_reader reader = {.each = take_line, .context = timeline};
     struct wf_address self;
     const char *address = wf_pool_format(
         &worker->pool, "%s/%s", wf_service_name(worker->domain->service), timeline->record);
@@ -142,16 +191,14 @@ static int answer(struct timeline *timeline, const struct wf_ask_in *ask, struct
     if (!whole || worker->domain->is_discreet ||
         (!timeline->asked->only_emails && !wf_work_machine(worker, self.kind)))
         return fail_unknown(error);
-    timeline->whole = wf_pool_text(&worker->pool, whole);
     int result =
-        timeline->asked->only_emails ? 0 : wf_story_read(worker, ask, &self, &reader, error);
+        timeline->asked->only_emails ? 0 : add_events(timeline, ask, &self, &reader, error);
     if (result)
         return result;
     /* An event of the exam must look like one that never came. */
-    if (timeline->asked->event[0] && !ANY_IN(row, timeline->rows, wf_flag_in(row, "isSought")))
+    if (timeline->asked->event[0] && !ANY_IN(row, timeline->rows, *wf_text_in(row, "sought")))
         return fail_unknown(error);
-    bool is_whole = wf_outbox_visit(&worker->outbox, strchr(whole, '/') + 1, OUTBOX_LOOKS_MAX,
-                                    take_outgoing, timeline);
+    bool is_whole = wf_timeline_outbox(worker, whole, timeline->rows);
     json_auto_t *summary =
         json_pack("{s:s s:b s:b s:b}", "record", timeline->record, "isCut", reader.is_cut,
                   "isAmbiguous", timeline->matches > 1, "isOutboxCut", !is_whole);
@@ -165,15 +212,23 @@ int wf_timeline_events(struct wf_worker *worker, const struct wf_ask_in *ask,
     const Endorse__V1__TimelineAsked *payload = wf_operator_payload(worker, ask, error);
     if (!payload || admit(ask, error))
         return -1;
+    if (payload->queue[0])
+        return worker->domain->is_discreet ? fail_unknown(error)
+                                           : wf_queue_list_answer(worker, payload, reply, error);
     /* Reading the journal reuses the payload's arena. */
     Endorse__V1__TimelineAsked asked = *payload;
     asked.portal = wf_pool_text(&worker->pool, payload->portal);
     asked.event = wf_pool_text(&worker->pool, payload->event);
     json_auto_t *rows = json_array();
+    g_autoptr(GArray) events = g_array_new(FALSE, FALSE, sizeof(struct event));
     struct timeline timeline = {.worker = worker,
                                 .asked = &asked,
                                 .record = wf_pool_text(&worker->pool, payload->record),
+                                .events = events,
                                 .rows = rows};
-    return asked.event[0] && find_record(&timeline, error) ? -1
-                                                           : answer(&timeline, ask, reply, error);
+    wf_arena_init(&timeline.results, WF_RESULT_ARENA);
+    int result =
+        asked.event[0] && find_record(&timeline, error) ? -1 : answer(&timeline, ask, reply, error);
+    wf_arena_fini(&timeline.results);
+    return result;
 }

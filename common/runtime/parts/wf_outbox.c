@@ -324,6 +324,38 @@ bool wf_outbox_visit(const struct wf_outbox *outbox, const char *id, size_t max,
     return is_whole && looks <= max;
 }
 
+static gint oldest_first(gconstpointer one, gconstpointer other)
+{
+    const struct wf_known_entry *a = *(const void *const *)one, *b = *(const void *const *)other;
+    return (a->since > b->since) - (a->since < b->since);
+}
+
+bool wf_outbox_visit_oldest(const struct wf_outbox *outbox, enum wf_queue queue,
+                            wf_outbox_oldest_f *each, void *context)
+{
+    g_autoptr(GPtrArray) rows = g_ptr_array_new();
+    GHashTableIter iterator;
+    gpointer key;
+    bool is_whole = true;
+    g_hash_table_iter_init(&iterator, outbox->lanes);
+    while (g_hash_table_iter_next(&iterator, &key, NULL)) {
+        const struct wf_lane *lane = key;
+        for (size_t i = 0; i < lane->count; i++) {
+            if (wf_lane_head(lane)[i].queue == queue)
+                g_ptr_array_add(rows, &wf_lane_head(lane)[i]);
+        }
+    }
+    g_ptr_array_sort(rows, oldest_first);
+    for (guint i = 0; i < rows->len; i++) {
+        const struct wf_known_entry *row = rows->pdata[i];
+        if (!row->bytes)
+            is_whole = false;
+        else if (!each(context, (struct wf_bytes){row->bytes, row->length}))
+            return false;
+    }
+    return is_whole;
+}
+
 static void count_by_queue(const struct wf_lane *lane, wf_time now, struct wf_outbox_totals *totals)
 {
     for (size_t i = 0; i < lane->count; i++) {

@@ -110,6 +110,11 @@ void wf_outbox_trimmed(struct wf_outbox *outbox, unsigned partition, bool done);
 typedef void wf_outbox_visit_f(void *context, enum wf_queue queue, struct wf_bytes envelope);
 bool wf_outbox_visit(const struct wf_outbox *outbox, const char *id, size_t max,
                      wf_outbox_visit_f *each, void *context) WF_MUST_CHECK;
+/* Visits the entries that count under one queue, oldest first, until `each` returns false.  False: it did, or the bytes
+ * of an entry are not cached. */
+typedef bool wf_outbox_oldest_f(void *context, struct wf_bytes envelope);
+bool wf_outbox_visit_oldest(const struct wf_outbox *outbox, enum wf_queue queue,
+                            wf_outbox_oldest_f *each, void *context) WF_MUST_CHECK;
 
 /* Forgets everything but the trims, to be resumed from the store. */
 void wf_outbox_forget(struct wf_outbox *outbox);

@@ -1,6 +1,7 @@
-/* The emails of one application or person. */
+/* The emails of one application or person, and the records whose emails wait. */
 #include "deliveries.h"
 
+#include "courier_pending.h"
 #include "effect_codec.h"
 #include "pace_wait.h"
 #include "wf_config.h"
@@ -50,16 +51,8 @@ static void take_id(void *letters, struct wf_bytes id, int64_t written)
     g_ptr_array_add(letters, letter);
 }
 
-/* Loads the letters of an application or a person from their index.  A record "effect/<id>" names one letter
- * instead. */
-static int load_letters(struct wf_store *store, const char *record, GPtrArray *letters,
-                        struct wf_error *error)
+static int load_letters(struct wf_store *store, GPtrArray *letters, struct wf_error *error)
 {
-    g_autofree char *name = index_of(record);
-    if (g_str_has_prefix(record, "effect/"))
-        take_id(letters, wf_bytes_of(strchr(record, '/') + 1), 0);
-    else if (wf_store_zsets(store, NULL, name, 0, SIZE_MAX, take_id, letters, error))
-        return -1;
     g_autofree struct wf_load *loads = g_new0(struct wf_load, letters->len + 1);
     for (guint i = 0; i < letters->len; i++)
         loads[i] = (struct wf_load){.kind = effect_machine.kind,
@@ -96,12 +89,125 @@ static json_t *row_of(struct courier *courier, GPtrArray *letters, struct letter
                                                   .detail = effect->detail});
     if (strcmp(state, effect_state_name(EFFECT_PACED)) == 0)
         effect->state = EFFECT_PACED;
+    struct wf_pending pending = effect_pending(effect, 0);
+    pending.given_up = effect_failed(effect->state) && !effect_is_to_former(&effect->mail);
+    wf_put_text(row, "column", wf_column_word(wf_column_of(&pending)));
     mail_cause_put(row, effect, mail_cause_of_all(courier), wf_worker_is_paused(courier->worker));
     if (effect->state == EFFECT_SENT && !wf_config_text(courier->config, "smtp_url")[0]) {
         wf_put_text(row, "state", TEXT_IS_KEPT);
         wf_put_text(row, "cause", TEXT_WHY_KEPT);
     }
     return row;
+}
+
+/* Adds the rows of an application or a person, from its index.  A record "effect/<id>" names one letter instead. */
+static int add_rows(struct courier *courier, const char *record, json_t *rows,
+                    struct wf_error *error)
+{
+    struct wf_store *store = wf_worker_store(courier->worker);
+    g_autoptr(GPtrArray) letters = g_ptr_array_new_with_free_func(g_free);
+    g_autofree char *name = index_of(record);
+    if (g_str_has_prefix(record, "effect/"))
+        take_id(letters, wf_bytes_of(strchr(record, '/') + 1), 0);
+    else if (wf_store_zsets(store, NULL, name, 0, SIZE_MAX, take_id, letters, error))
+        return -1;
+    if (load_letters(store, letters, error))
+        return -1;
+    for (guint i = 0; i < letters->len; i++) {
+        struct letter *letter = letters->pdata[i];
+        if (letter->effect.state != EFFECT_NONE)
+            wf_append(rows, row_of(courier, letters, letter));
+    }
+    return 0;
+}
+
+/* ---- a list of the queue Email ---- */
+
+enum { LOADED_AT_ONCE = 250, LOADED_MAX = 20 * LOADED_AT_ONCE };
+
+struct failure {
+    wf_time at;
+    char id[WF_ID_MAX + 1];
+};
+
+static void take_failure(void *failures, struct wf_bytes id, int64_t at)
+{
+    struct failure failure = {.at = at};
+    memcpy(failure.id, id.data, MIN(id.length, WF_ID_MAX));
+    g_array_append_val(failures, failure);
+}
+
+static gint earliest_first(gconstpointer one, gconstpointer other)
+{
+    const struct failure *a = one, *b = other;
+    return (a->at > b->at) - (a->at < b->at);
+}
+
+/* Adds the IDs of the letters that the column Given up counts.  They point into `failures`. */
+static int find_failed(struct wf_store *store, GArray *failures, GPtrArray *ids,
+                       struct wf_error *error)
+{
+    static const char *const indexes[] = {"watch:mails-failed", "watch:mails-misaddressed"};
+    for (size_t i = 0; i < G_N_ELEMENTS(indexes); i++) {
+        if (wf_store_zsets(store, NULL, indexes[i], 0, SIZE_MAX, take_failure, failures, error))
+            return -1;
+    }
+    g_array_sort(failures, earliest_first);
+    for (guint i = 0; i < failures->len; i++)
+        g_ptr_array_add(ids, g_array_index(failures, struct failure, i).id);
+    return 0;
+}
+
+/* Offers the whole timeline of each letter's record, because another letter of the same step may hide this one. */
+static int offer_records(struct courier *courier, GPtrArray *letters, struct wf_queue_list *list,
+                         struct wf_error *error)
+{
+    for (guint i = 0; i < letters->len && !wf_queue_list_is_full(list); i++) {
+        const struct effect_mail *mail = &((struct letter *)letters->pdata[i])->effect.mail;
+        g_autofree char *record = wf_timeline_record(&mail->asker);
+        if (!record || json_object_get(list->rows, record) ||
+            wf_template_is_of_exam(mail->template_name))
+            continue;
+        json_auto_t *rows = json_array();
+        if (add_rows(courier, record, rows, error))
+            return -1;
+        wf_queue_list_offer(list, record, rows);
+    }
+    return 0;
+}
+
+static int list_emails(struct courier *courier, struct wf_queue_list *list, struct wf_error *error)
+{
+    struct wf_store *store = wf_worker_store(courier->worker);
+    g_autoptr(GArray) failures = g_array_new(FALSE, FALSE, sizeof(struct failure));
+    g_autoptr(GPtrArray) ids = wf_queue_list_pending(list, courier->worker);
+    if (list->column == WF_COLUMN_GIVEN_UP && find_failed(store, failures, ids, error))
+        return -1;
+    list->is_cut = ids->len > LOADED_MAX;
+    for (guint at = 0; at < MIN(ids->len, LOADED_MAX) && !wf_queue_list_is_full(list);) {
+        g_autoptr(GPtrArray) letters = g_ptr_array_new_with_free_func(g_free);
+        for (; at < ids->len && letters->len < LOADED_AT_ONCE; at++)
+            take_id(letters, wf_bytes_of(ids->pdata[at]), 0);
+        if (load_letters(store, letters, error) || offer_records(courier, letters, list, error))
+            return -1;
+    }
+    return 0;
+}
+
+/* ---- the question ---- */
+
+static int answer_list(struct courier *courier, const Endorse__V1__TimelineAsked *asked,
+                       json_t *answer, struct wf_buffer *reply, struct wf_error *error)
+{
+    struct wf_queue_list list;
+    if (wf_queue_list_open(&list, asked, error))
+        return -1;
+    int result = list.queue == WF_QUEUE_WEBHOOKS ? deliveries_list_outcomes(courier, &list, error)
+                                                 : list_emails(courier, &list, error);
+    if (!result)
+        wf_queue_list_reply(&list, wf_worker_now(courier->worker), answer, reply);
+    wf_queue_list_close(&list);
+    return result;
 }
 
 int deliveries_answer(void *service, struct wf_worker *worker, const ProtobufCMessage *payload,
@@ -113,17 +219,13 @@ int deliveries_answer(void *service, struct wf_worker *worker, const ProtobufCMe
     if (wf_timeline_admit(worker, error))
         return -1;
     if (asked->portal[0])
-        return deliveries_answer_updates(service, asked, reply, error);
-    g_autoptr(GPtrArray) letters = g_ptr_array_new_with_free_func(g_free);
-    if (load_letters(wf_worker_store(worker), asked->record, letters, error))
-        return -1;
+        return deliveries_answer_outcomes(service, asked, reply, error);
     json_auto_t *rows = json_array(),
                 *answer = json_pack("{s:s*}", "holdup", mail_cause_of_all(service));
-    for (guint i = 0; i < letters->len; i++) {
-        struct letter *letter = letters->pdata[i];
-        if (letter->effect.state != EFFECT_NONE)
-            wf_append(rows, row_of(service, letters, letter));
-    }
+    if (asked->queue[0])
+        return answer_list(service, asked, answer, reply, error);
+    if (add_rows(service, asked->record, rows, error))
+        return -1;
     wf_timeline_reply(answer, rows, reply);
     return 0;
 }

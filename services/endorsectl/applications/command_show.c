@@ -159,8 +159,7 @@ static int explain_waiting(struct ctl *ctl, json_t *timeline, struct wf_error *e
         return 0;
     if (ctl_rows_collect(ctl, rows, error) < 0)
         return -1;
-    wf_health_judge(&(struct wf_snapshot){.now = ctl_wall_clock(), .rows = rows, .disk_free = -1},
-                    &health);
+    ctl_rows_judge(rows, &health);
     wf_health_explain_waiting(&health, timeline);
     return 0;
 }

@@ -1,7 +1,8 @@
-/* endorsectl queues pause, drain, and resume. See proto/SPEC.md, "Pause and drain". */
+/* endorsectl queues list, pause, drain, and resume. See proto/SPEC.md, "Pause and drain". */
 #include "ctl_installation.h"
 #include "ctl_record.h"
-#include "wf_queue.h"
+#include "ctl_rows.h"
+#include "wf_queue_list_gather.h"
 
 #include "endorse/v1/ops.pb-c.h"
 
@@ -129,4 +130,57 @@ int ctl_queues_drain(struct ctl *ctl, struct wf_error *error)
 int ctl_queues_resume(struct ctl *ctl, struct wf_error *error)
 {
     return set_flow(ctl, MODE(RUNNING), TEXT_DID_RESUME, error);
+}
+
+/* ---- the records behind a figure ---- */
+
+static json_t *ask_for_list(void *ctl, enum wf_message message, enum wf_service service,
+                            unsigned instance, const ProtobufCMessage *question)
+{
+    return ctl_ask_json(ctl, message, wf_service_name(service), instance, NULL, question,
+                        &(struct wf_error){0});
+}
+
+static void print_list(const struct ctl *ctl, const json_t *list)
+{
+    static const char *const columns[] = {"record", "record", "age",   "age", "what", "what",
+                                          "portal", "portal", "cause", "why", NULL};
+    ctl_line(0, ctl_format("%s: %s", wf_text_in(list, "name"), wf_text_in(list, "heading")));
+    ctl_table(ctl, json_object_get(list, "rows"), TEXT_LIST_EMPTY, columns);
+    if (wf_flag_in(list, "more"))
+        ctl_line(0, TEXT_LIST_OLDEST);
+    (void)puts("");
+}
+
+int ctl_queues_list(struct ctl *ctl, struct wf_error *error)
+{
+    const char *name = ctl->words[0], *wanted = ctl->words[1];
+    enum wf_queue queue = wf_queue_find(name);
+    struct wf_health health;
+    json_auto_t *rows = json_array(), *lists = json_array();
+    if (!queue)
+        return ctl_refuse(CTL_USAGE,
+                          ctl_fill(TEXT_NO_QUEUE, {"name", name}, {"queues", all_words()}));
+    if (wf_queue_row(queue)->is_blind)
+        return ctl_refuse(CTL_NO, TEXT_LIST_BLIND);
+    if (wanted && !wf_column_find(wanted))
+        return ctl_usage(ctl);
+    if (ctl_rows_collect(ctl, rows, error) < 0)
+        return -1;
+    ctl_rows_judge(rows, &health);
+    FOR_EACH_COLUMN (column) {
+        if (!wanted || wf_column_find(wanted) == column)
+            wf_append(lists, wf_queue_list_gather(&health, name, wf_column_word(column),
+                                                  ask_for_list, ctl));
+    }
+    if (ctl->json) {
+        ctl_json(lists);
+    } else {
+        FOR_EACH_IN (list, lists)
+            print_list(ctl, list);
+        ctl_prose(stdout, 0, TEXT_LIST_LEAVES_OUT);
+    }
+    return ANY_IN(list, lists, wf_flag_in(list, "incomplete"))
+               ? ctl_refuse(CTL_UNAVAILABLE, TEXT_LIST_INCOMPLETE)
+               : CTL_OK;
 }

@@ -60,8 +60,7 @@ static void show_queues(struct ctl *ctl, json_t *rows)
                                           "done_24h",    "done in 24 hours",
                                           NULL};
     struct wf_health health;
-    wf_health_judge(&(struct wf_snapshot){.now = ctl_wall_clock(), .rows = rows, .disk_free = -1},
-                    &health);
+    ctl_rows_judge(rows, &health);
     FOR_EACH_IN (row, rows)
         wf_put(row, "serves", json_array());
     FOR_EACH_QUEUE (queue) {
@@ -221,8 +220,8 @@ static void print_failing(const struct wf_health *health, enum wf_queue queue)
         print_part("", ctl_fill(TEXT_QUEUE_FAILING, {"queue", wf_queue_row(queue)->name}));
     FOR_EACH_IN (portal, json_object_get(row, "failing_portals"))
         print_part("", ctl_fill(TEXT_PORTAL_OWED, {"portal", wf_text_in(portal, "portal")},
-                                {"updates",
-                                 wf_counted(wf_number_in(portal, "owed"), "update", "updates")}));
+                                {"outcomes",
+                                 wf_counted(wf_number_in(portal, "owed"), "outcome", "outcomes")}));
 }
 
 static void print_waiting(const struct wf_health *health)

@@ -73,7 +73,7 @@ page_f ops_history;
 /* A sentence that counts the last day's incidents; "" if there were none. */
 const char *ops_history_summary(struct page *page, wf_time now);
 
-page_f ops_queues, ops_queue_change;
+page_f ops_queues, ops_queue_list, ops_queue_change;
 void ops_queues_alarm(struct page *page, const struct wf_health *health);
 
 #endif

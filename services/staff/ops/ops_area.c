@@ -22,6 +22,7 @@ static const struct staff_route routes[] = {
     STAFF_GET_AND_POST("/ops/portals/{}/{}", STAFF_OPERATIONS, ops_portal_change),
     {STAFF_GET, "/ops/history", WATCHERS, ops_history},
     {STAFF_GET, "/ops/queues", WATCHERS, ops_queues},
+    {STAFF_GET, "/ops/queues/{}/list/{}", WATCHERS, ops_queue_list},
     STAFF_GET_AND_POST("/ops/queues/{}/{}", STAFF_OPERATIONS, ops_queue_change),
     {STAFF_GET, "/A/undelivered", STAFF_COORDINATOR | STAFF_AUDITOR, ops_undelivered},
     {STAFF_POST, "/A/undelivered", STAFF_COORDINATOR, ops_mail_resend},

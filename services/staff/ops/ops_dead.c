@@ -50,19 +50,6 @@ static const char *kind_in_words(const char *kind)
     return staff_look_up(kinds, kind);
 }
 
-/* "org.endorse.application.training.added.v1" reads "Application training added". */
-static const char *type_in_words(struct page *page, const char *type)
-{
-    const char *own = strstr(type, "endorse.");
-    if (strcmp(type, wf_message_row(WF_MESSAGE_TICK)->type) == 0)
-        return TEXT_A_DEADLINE;
-    g_autofree char *words = g_strdup(own ? own + strlen("endorse.") : type);
-    if (g_str_has_suffix(words, ".v1"))
-        words[strlen(words) - strlen(".v1")] = '\0';
-    words[0] = g_ascii_toupper(words[0]);
-    return page_format(page, "%s", g_strdelimit(words, ".", ' '));
-}
-
 /* ---- asking ---- */
 
 static void take_letters(struct page *page, enum wf_service service, const json_t *answer,
@@ -76,7 +63,7 @@ static void take_letters(struct page *page, enum wf_service service, const json_
             letter, "key",
             page_format(page, "%s.%s", wf_service_name(service), wf_text_in(reported, "id")));
         wf_put_text(letter, "noun", kind_in_words(wf_text_in(reported, "kind")));
-        wf_put_text(letter, "message", type_in_words(page, wf_text_in(reported, "type")));
+        wf_put_text(letter, "message", wf_text_in(reported, "type"));
         wf_put_text(letter, "portal",
                     g_str_has_prefix(from, "portal/") ? from + strlen("portal/") : "");
         wf_put_text(letter, "began", ops_moment(page, wf_number_in(reported, "since")));

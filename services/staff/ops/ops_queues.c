@@ -1,5 +1,6 @@
 /* Queues: what waits, and stopping and starting them.  See proto/SPEC.md, "Pause and drain". */
 #include "ops.h"
+#include "wf_queue_list_gather.h"
 
 #define MODE(name) ENDORSE__V1__FLOW_MODE__FLOW_##name
 
@@ -17,7 +18,7 @@ static const char *state_in_words(const json_t *halt, bool is_anything_moving)
 {
     if (staff_is(halt, "mode", "paused"))
         return TEXT_PAUSED;
-    return is_anything_moving ? TEXT_FINISHING : TEXT_STOPPED;
+    return is_anything_moving ? TEXT_DRAINING : TEXT_DRAINED;
 }
 
 /* The page where an operator deals with what a queue has given up. */
@@ -34,6 +35,8 @@ static void add_queue(const struct wf_health *health, enum wf_queue queue, json_
     wf_put_flag(row, "silent", !health->queues[queue].is_running);
     wf_put_text(row, "remedy", remedy_of(queue));
     wf_put_flag(row, "any_given_up", health->queues[queue].given_up > 0);
+    wf_put_flag(row, "any_ready", health->queues[queue].ready > 0);
+    wf_put_flag(row, "any_retry", health->queues[queue].retry > 0);
     if (health->queues[queue].given_up)
         wf_put_flag(model, "explains_given_up", true);
     wf_put_flag(model, halt ? "any_halted" : "any_running", true);
@@ -74,6 +77,45 @@ void ops_queues_alarm(struct page *page, const struct wf_health *health)
         staff_alarm(page, headline, TEXT_HALTED_MEANS, NULL);
     else
         staff_alarm(page, headline, NULL, staff_url(page, "/queues"));
+}
+
+/* ---- the records behind a figure ---- */
+
+static json_t *ask_for_list(void *page, enum wf_message message, enum wf_service service,
+                            unsigned instance, const ProtobufCMessage *question)
+{
+    const struct page_call call = {.message = message,
+                                   .to = wf_service_name(service),
+                                   .instance = instance,
+                                   .payload = question,
+                                   .timeout = OPS_TIMEOUT_MS,
+                                   .is_optional = true};
+    return json_incref((json_t *)page_query(page, &call)->json);
+}
+
+void ops_queue_list(struct page *page)
+{
+    struct wf_health health;
+    ops_look(page, &health);
+    json_t *list = wf_queue_list_gather(&health, page->id, page->second_id, ask_for_list, page);
+    if (!list) {
+        page_not_found(page);
+        return;
+    }
+    enum wf_queue queue = wf_queue_find(page->id);
+    const char *title = page_format_text(page, TEXT_QUEUE_LIST, {"queue", wf_text_in(list, "name")},
+                                         {"column", wf_text_in(list, "heading")});
+    FOR_EACH_IN (row, json_object_get(list, "rows"))
+        wf_put_flag(row, "is_file", staff_is(row, "kind", "application"));
+    wf_put_text(list, "heading", title);
+    wf_put_text(list, "as_of", ops_moment(page, page->web.now));
+    wf_put_flag(list, "any", json_array_size(json_object_get(list, "rows")) > 0);
+    wf_put_flag(list, "is_email", queue == WF_QUEUE_EMAIL);
+    wf_put_flag(list, "is_webhooks", queue == WF_QUEUE_WEBHOOKS);
+    wf_put_flag(list, "is_dead",
+                wf_queue_row(queue)->first != WF_COURIER &&
+                    wf_column_find(page->second_id) == WF_COLUMN_GIVEN_UP);
+    page_show(page, "ops_queue_list.html", title, list);
 }
 
 /* ---- changing ---- */

@@ -2,7 +2,7 @@
  * shows one timeline of that record's events, emails, webhooks, and waiting work.  gather() finds the record at intake,
  * adds the rows of reference and of every outbox, and asks the courier for its deliveries last.  A program that is silent leaves the timeline marked as
  * incomplete.  A failed delivery can be tried again from its row.  Trying a webhook again starts with the portal's
- * oldest waiting update, which may be about another record.  With several couriers, one answers for all, and judges an
+ * oldest waiting outcome, which may be about another record.  With several couriers, one answers for all, and judges an
  * outage by what it has seen itself.  See SPEC.md, "What operations must never learn". */
 #include "ops/ops.h"
 #include "ops/ops_mail.h"
@@ -180,6 +180,15 @@ static void gather(struct page *page, struct timeline *timeline)
 
 /* ---- showing ---- */
 
+/* With seconds, so that a row can be matched with a portal's own log. */
+static const char *moment(struct page *page, wf_time time)
+{
+    if (!time)
+        return "";
+    return page_format_text(page, TEXT_MOMENT, {"date", staff_day_of(page, time)},
+                            {"time", staff_exact_clock(page, time)});
+}
+
 static const char *url_of(const struct timeline *timeline)
 {
     g_autofree char *escaped = g_uri_escape_string(timeline->find, NULL, false);
@@ -206,9 +215,9 @@ static void show(struct timeline *timeline)
                                                                   {"file", file_of(timeline)})
                                                : TEXT_TIMELINE_OF_PERSON;
     FOR_EACH_IN (row, rows) {
-        wf_put_text(row, "began", ops_moment(page, wf_number_in(row, "at")));
-        wf_put_text(row, "ended_on", ops_moment(page, wf_number_in(row, "ended")));
-        wf_put_text(row, "next_on", ops_moment(page, wf_number_in(row, "nextTry")));
+        wf_put_text(row, "began", moment(page, wf_number_in(row, "at")));
+        wf_put_text(row, "ended_on", moment(page, wf_number_in(row, "ended")));
+        wf_put_text(row, "next_on", moment(page, wf_number_in(row, "nextTry")));
         if (wf_number_in(row, "retryFrom") && !wf_flag_in(offered, wf_text_in(row, "portal"))) {
             wf_put_flag(offered, wf_text_in(row, "portal"), true);
             wf_put_flag(row, "can_push", true);
@@ -227,7 +236,7 @@ static void show(struct timeline *timeline)
     wf_put_text(model, "heading", title);
     wf_put_text(model, "find", timeline->find);
     wf_put_text(model, "url", url_of(timeline));
-    wf_put_text(model, "as_of", ops_moment(page, page->web.now));
+    wf_put_text(model, "as_of", moment(page, page->web.now));
     page_show(page, "timeline.html", title, json_incref(model));
 }
 
