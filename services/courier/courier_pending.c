@@ -1,4 +1,4 @@
-/* Counts the letters and webhook updates that still have to leave, for the queues that operators see.  Each plan
+/* Counts the letters and webhook outcomes that still have to leave, for the queues that operators see.  Each plan
  * reports the count of its own letter (an "effect") or webhook (an "endpoint").  At a start, courier_find_pending
  * rebuilds the counts from the stored timers and from the lists of queued letters and of webhooks that were given up. */
 #include "courier_pending.h"
@@ -41,7 +41,7 @@ bool effect_shows_server_failing(const struct effect_event *event, const struct 
             (cause == WF_CAUSE_NONE || cause == WF_CAUSE_BLOCKED));
 }
 
-/* Updates leave in order, so all wait for the retry of the first. Its true age is known once the
+/* Outcomes leave in order, so all wait for the retry of the first. Its true age is known once the
  * sender has read it. */
 struct wf_pending endpoint_pending(const struct endpoint *endpoint, wf_time now)
 {

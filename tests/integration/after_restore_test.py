@@ -22,7 +22,7 @@ def check_operations(system, receiver, robin):
     assert "MA Unknown It has no webhook" in text and "must send again all that it sent since" in text, text
     assert "deaf Not delivered" in text, text
     receiver.answer_with(200)
-    sam.get("/staff/ops/portals/deaf").submit("Send the waiting updates again")
+    sam.get("/staff/ops/portals/deaf").submit("Send the waiting outcomes again")
     wait_until("the notice", lambda: "deaf No longer waiting" in restore_page().text)
     robin.get("/staff/MassAIMH/today").follow("were restored").submit("Mark as done")
     assert "Marked as done" in restore_page().text

@@ -92,7 +92,7 @@ static const struct row table[] = {
     {.name = "a webhook that was given up is trouble, and says who lacks what since when",
      .rows = "{\"name\":\"a.0\",\"state\":\"running\",\"at\":1795000000000,"
              "\"webhooks\":{\"shop\":{\"given_up\":16,\"oldest_ms\":1000}}}",
-     .found = "webhook-given-up(shop lacks 16 updates)@1794999999000"},
+     .found = "webhook-given-up(shop lacks 16 outcomes)@1794999999000"},
     {.name = "counts of instances add up",
      .rows = "{\"name\":\"a.0\"," FRESH
              ",\"conditions\":[{\"id\":\"raters-silent\",\"since\":3,\"detail\":"

@@ -193,7 +193,7 @@ static void judge_webhooks(struct wf_health *health, const json_t *row)
         if (!owed)
             continue;
         g_autofree char *detail =
-            g_strdup_printf("%s lacks %lld update%s", id, owed, owed == 1 ? "" : "s");
+            g_strdup_printf("%s lacks %lld outcome%s", id, owed, owed == 1 ? "" : "s");
         (void)raise_condition(health, WF_CONDITION_WEBHOOK_GIVEN_UP,
                               wf_number_in(row, "at") - wf_number_in(webhook, "oldest_ms"), detail);
     }

@@ -25,7 +25,7 @@ static int64_t given_up_in(const json_t *row, enum wf_queue queue)
            wf_number_in(condition_in(row, WF_CONDITION_MAILS_MISADDRESSED), "count");
 }
 
-/* Of a webhook that an earlier release gave up, only intake knows until the portal's next update.  What a paused intake
+/* Of a webhook that an earlier release gave up, only intake knows until the portal's next outcome.  What a paused intake
  * knows may be outdated. */
 static bool knows_dead_webhook(const json_t *row)
 {

@@ -31,7 +31,7 @@ enum wf_queue wf_queue_of(const struct wf_worker *worker, const char *type,
 {
     if (wf_is_confidential(worker, type, from, to))
         return WF_QUEUE_NONE;
-    /* The courier's queues count emails and updates, not the other messages about them. */
+    /* The courier's queues count emails and outcomes, not the other messages about them. */
     if (to->service == WF_COURIER)
         return strcmp(type, wf_message_row(WF_MESSAGE_MAIL_REQUESTED)->type) == 0 ? WF_QUEUE_EMAIL
                : strcmp(type, wf_message_row(WF_MESSAGE_WEBHOOK_REQUESTED)->type) == 0

@@ -1,8 +1,8 @@
-/* Operations' pages about portals, the outside systems that send events and get updates by webhook.  They show when
+/* Operations' pages about portals, the outside systems that send events and get outcomes by webhook.  They show when
  * each portal was last heard and whether its webhook works.  Operations can correct or end a webhook, revoke a portal's
- * access, and send missed updates again.
+ * access, and send missed outcomes again.
  *
- * The rows come from all instances of intake.  A portal's updates are numbered: `outcomes` is the last that exists, and
+ * The rows come from all instances of intake.  A portal's outcomes are numbered: `outcomes` is the last that exists, and
  * `delivered` the last that arrived.  Sending again sets the next number to deliver, and then looks a few times how
  * many have arrived. */
 #include "ops_portals.h"
@@ -333,7 +333,7 @@ void ops_portal_change(struct page *page)
 
 /* ---- sending again ---- */
 
-/* The updates that a portal lacked when the form was drawn. */
+/* The outcomes that a portal lacked when the form was drawn. */
 struct missed {
     const char *portal;
     guint64 after, last;
@@ -377,7 +377,7 @@ static const char *count_arrivals(struct page *page, const GArray *list)
     } while (arrived < total && look < OPS_LOOKS);
     if (total && !arrived)
         return NULL;
-    return page_format_text(page, TEXT_UPDATES_WENT, {"done", wf_number(arrived)},
+    return page_format_text(page, TEXT_OUTCOMES_WENT, {"done", wf_number(arrived)},
                             {"total", wf_number(total)},
                             {"left", ops_unless_zero(page, (int64_t)(total - arrived))});
 }
@@ -400,7 +400,7 @@ bool ops_portals_retry(struct page *page, const char *portal, uint64_t from)
     return true;
 }
 
-/* Has the missed updates sent again. A portal whose `delivered` has moved since the form was drawn is left alone. */
+/* Has the missed outcomes sent again. A portal whose `delivered` has moved since the form was drawn is left alone. */
 static bool push_missed(struct page *page, const GArray *list)
 {
     g_autoptr(GPtrArray) portals = ask_portals(page, 0);
@@ -423,11 +423,11 @@ void ops_portals_resend(struct page *page)
         return;
     }
     const char *result = list->len ? count_arrivals(page, list) : TEXT_NOTHING_TO_SEND;
-    staff_record_result(page, result ? result : TEXT_NO_UPDATE_WENT);
+    staff_record_result(page, result ? result : TEXT_NO_OUTCOME_WENT);
     if (result) {
         page_done(page, staff_url(page, "/portals"), result);
         return;
     }
-    page_problem(page, NULL, TEXT_NO_UPDATE_WENT);
+    page_problem(page, NULL, TEXT_NO_OUTCOME_WENT);
     ops_portals(page);
 }
