@@ -16,7 +16,7 @@ list(FILTER shell EXCLUDE REGEX "_core\\.c$")
 wf_library(
   wf_exam_service
   SOURCES ${shell}
-  DEPENDS wf_exam_core wf_exam wf_record wf_mirror wf_runtime wf_wire wf_port PkgConfig::JANSSON PRIVATE wf_conf wf_materials PkgConfig::SODIUM)
+  DEPENDS wf_exam_core wf_exam wf_record wf_mirror wf_runtime wf_wire wf_port PkgConfig::JANSSON PRIVATE wf_conf wf_health wf_materials PkgConfig::SODIUM)
 # The second implementation of the result; without its agreement nothing is released.
 add_subdirectory(recheck)
 wf_program(endorse-exam LINKS wf_exam_service PkgConfig::GLIB exam_recheck wf_program_main)

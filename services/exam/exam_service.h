@@ -16,6 +16,11 @@
 
 #include <jansson.h>
 
+struct exam_unreleased {
+    wf_time midnight;      /* as of which they were counted; 0: there is no count yet */
+    int64_t papers, weeks; /* both 0: only a few */
+};
+
 struct exam_service {
     struct wf_worker *worker; /* borrowed; NULL in tests without one */
     struct wf_store *store;   /* borrowed: texts, cards of operators, journals */
@@ -29,6 +34,8 @@ struct exam_service {
         wf_date on;
         bool repair;
     } last_plan;
+    struct exam_unreleased unreleased;
+    wf_time next_count_try; /* monotonic */
     /* The second implementation; NULL: there is none, and nothing is released. */
     char *(*recheck)(const char *json);
 };

@@ -2,6 +2,7 @@
 #include "exam_service.h"
 
 #include "office_scales.h"
+#include "office_unreleased.h"
 #include "recheck.h"
 #include "wf_config.h"
 #include "wf_shared_settings.h"
@@ -61,10 +62,16 @@ static int open_exam(struct wf_worker *worker, void **service, struct wf_error *
 
 static int start(void *service, struct wf_worker *worker, struct wf_error *error)
 {
-    (void)error;
     ((struct exam_service *)service)->store = wf_worker_store(worker);
     exam_start_pool(service, worker);
-    return 0;
+    return office_unreleased_recall(service, error);
+}
+
+static wf_time turn(void *service, struct wf_worker *worker, wf_time now)
+{
+    wf_time next_check = office_scales_turn(service, worker, now);
+    wf_time next_count = office_unreleased_turn(service, now);
+    return MIN(next_check, next_count);
 }
 
 static int reload(void *service, struct wf_error *error)
@@ -116,7 +123,8 @@ int main(int argc, char **argv)
         .close = close_exam,
         .policy = policy,
         .reload = reload,
-        .turn = office_scales_turn,
+        .turn = turn,
+        .report = office_unreleased_report,
         .perform = exam_perform,
         .aside = exam_lay_aside,
         .seal_text = exam_seal_reason,

@@ -72,6 +72,11 @@ struct wf_queue_health {
     int64_t given_up;    /* owed, but no longer tried */
     bool is_running, is_failing;
     const json_t *halt; /* of one of its programs */
+    /* A blind queue has only the daily count of its unreleased papers. */
+    struct {
+        bool is_counted;
+        int64_t papers, weeks; /* both 0: only a few */
+    } unreleased;
 };
 
 /* It borrows the snapshot's rows. */
@@ -115,6 +120,7 @@ void wf_health_sum_queues(struct wf_health *health);
 /* {"queue", "name", "state", "shown_state", "blind"}, and unless it is blind {"reported", "ready", "retry", "given_up",
  * "oldest_ms", "oldest", "oldest_owed", "done_24h", "failing", "failing_portals": [{"portal", "owed"}]}.  "state" tells only whether
  * its programs work; "shown_state" is the same, but says "failing" where a running queue fails.
+ * A blind queue has "summary", in words, and "unreleased": {"few", "papers", "oldest_weeks"}, with no numbers if "few".
  * What only a program knows that has not reported is null.  The caller owns it. */
 json_t *wf_health_queue(const struct wf_health *health, enum wf_queue queue);
 json_t *wf_health_queues(const struct wf_health *health); /* a list of all */

@@ -6,6 +6,8 @@
 
 #include <glib.h>
 
+#include "health_texts.def"
+
 static const json_t *share_of(const json_t *row, enum wf_queue queue)
 {
     return json_object_get(json_object_get(row, "work"), wf_queue_row(queue)->word);
@@ -64,6 +66,14 @@ static void add_share(const json_t *row, enum wf_queue queue, wf_time now,
     }
 }
 
+static void take_unreleased(const json_t *rows, struct wf_queue_health *sum)
+{
+    const json_t *count = json_object_get(wf_array_find(rows, "name", "exam.0"), "unreleased");
+    sum->unreleased.is_counted = count != NULL;
+    sum->unreleased.papers = wf_number_in(count, "papers");
+    sum->unreleased.weeks = wf_number_in(count, "weeks");
+}
+
 void wf_health_sum_queues(struct wf_health *health)
 {
     FOR_EACH_QUEUE (queue) {
@@ -75,6 +85,8 @@ void wf_health_sum_queues(struct wf_health *health)
             wf_health_is_running(health, its->first) && wf_health_is_running(health, its->last);
         FOR_EACH_IN (row, health->rows)
             add_share(row, queue, health->now, sum);
+        if (its->is_blind)
+            take_unreleased(health->rows, sum);
     }
 }
 
@@ -89,6 +101,27 @@ static json_t *failing_portals(const struct wf_health *health, enum wf_queue que
     return list;
 }
 
+static void put_unreleased(const struct wf_queue_health *sum, json_t *row)
+{
+    json_int_t papers = sum->unreleased.papers, weeks = sum->unreleased.weeks;
+    if (!sum->unreleased.is_counted) {
+        wf_put(row, "unreleased", json_null());
+        wf_put_text(row, "summary", TEXT_UNRELEASED_UNKNOWN);
+    } else if (!papers) {
+        wf_put(row, "unreleased",
+               json_pack("{s:b,s:n,s:n}", "few", true, "papers", "oldest_weeks"));
+        wf_put_text(row, "summary", TEXT_UNRELEASED_FEW);
+    } else {
+        struct wf_buffer summary = {0};
+        wf_format_text(&summary, TEXT_UNRELEASED, {"papers", wf_number(papers)},
+                       {"weeks", wf_counted(weeks, TEXT_CALENDAR_WEEK, TEXT_CALENDAR_WEEKS)});
+        wf_put(row, "unreleased",
+               json_pack("{s:b,s:I,s:I}", "few", false, "papers", papers, "oldest_weeks", weeks));
+        wf_put(row, "summary", json_stringn((const char *)summary.data, summary.length));
+        wf_buffer_fini(&summary);
+    }
+}
+
 json_t *wf_health_queue(const struct wf_health *health, enum wf_queue queue)
 {
     const struct wf_queue_row *its = wf_queue_row(queue);
@@ -101,8 +134,10 @@ json_t *wf_health_queue(const struct wf_health *health, enum wf_queue queue)
     wf_put_text(row, "shown_state",
                 sum->is_failing && sum->is_running && !sum->halt ? "failing" : state);
     wf_put_flag(row, "blind", its->is_blind);
-    if (its->is_blind)
+    if (its->is_blind) {
+        put_unreleased(sum, row);
         return row;
+    }
     wf_put_flag(row, "reported", is_known);
     wf_put_number(row, "ready", sum->ready);
     wf_put(row, "retry", is_known ? json_integer(sum->retry) : json_null());

@@ -72,6 +72,10 @@ static void show_queues(struct ctl *ctl, json_t *rows)
         return;
     json_auto_t *queues = wf_health_queues(&health);
     ctl_table(ctl, queues, "", columns);
+    FOR_EACH_IN (queue, queues) {
+        if (wf_flag_in(queue, "blind"))
+            (void)printf("\n%s: %s\n", wf_text_in(queue, "name"), wf_text_in(queue, "summary"));
+    }
     (void)puts("");
 }
 

@@ -59,6 +59,8 @@ static void take_paper(struct office_board *board, const char *handle, const str
                                             << PAPER_WAITS_FEEDBACK;
     entry->takes_feedback = paper_takes_feedback(paper);
     entry->is_feedback_done = entry->takes_feedback && paper->feedback.is_done;
+    entry->sealed_at = paper->sealed_at;
+    entry->since = paper->since;
     entry->released_at = paper->released_at;
     entry->may_call = paper_may_call(paper);
     entry->is_spent = paper->seat_count == PAPER_SEATS_MAX;

@@ -23,7 +23,7 @@ struct board_paper {
     unsigned waits;
     bool may_call, is_spent, has_half_pin, has_lost_sheet, is_forgotten;
     bool takes_feedback, is_feedback_done;
-    wf_time released_at;
+    wf_time sealed_at, since, released_at; /* as in struct paper */
     struct adjudicate_pack pack;
     struct exam_token office, author;
     GArray *seats;       /* of struct board_seat: those that are live or locked */

@@ -55,6 +55,28 @@ static void work(const struct wf_health *health, struct wf_buffer *text)
     }
 }
 
+static void unreleased_papers(const struct wf_health *health, struct wf_buffer *text)
+{
+    auto count = health->queues[WF_QUEUE_EXAMS].unreleased;
+    const struct {
+        const char *name, *help;
+        bool is_known;
+        int64_t value;
+    } rows[] = {{"exam_unreleased_few", "1 if the daily count found under three unreleased papers.",
+                 count.is_counted, count.papers == 0},
+                {"exam_unreleased_papers",
+                 "Unreleased papers, counted once a day, if three or more.", count.papers > 0,
+                 count.papers},
+                {"exam_unreleased_oldest_age_seconds",
+                 "The whole calendar weeks that the oldest of them has waited.", count.papers > 0,
+                 count.weeks * 7 * WF_DAY / WF_SECOND}};
+    for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
+        write_help(text, rows[i].name, "gauge", rows[i].help);
+        if (rows[i].is_known)
+            wf_buffer_format(text, "endorse_%s %lld\n", rows[i].name, (long long)rows[i].value);
+    }
+}
+
 static void queue_messages(const struct wf_health *health, struct wf_buffer *text)
 {
     static const char *const states[] = {"ready", "inflight", "parked", "dead"};
@@ -214,6 +236,7 @@ void ops_metrics(const struct wf_health *health, const struct ops_own *own, cons
     wf_buffer_format(text, "endorse_build_info{version=\"%s\"} 1\n", version);
     conditions(health, text);
     work(health, text);
+    unreleased_papers(health, text);
     queue_messages(health, text);
     queue_times(health, text);
     workers(health, text);
