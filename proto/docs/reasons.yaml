@@ -12,7 +12,7 @@ Requests:
     clock-refused: The clock cannot move that far. Choose an earlier time.
     conflict: This ID or key was used for other content. Use a new one.
     damaged: The record of this subject waits for an operator to repair it. Send the event again later, and go on with other subjects.
-    discarded: We stored the event but could not apply it, and an operator discarded it. Send it under a new ID.
+    discarded: We stored the event but could not apply it, and an operator discarded it. No outcome says so. Send it under a new ID.
     documents-off: This installation takes no documents, because it cannot copy them to its second server. Ask an operator.
     file-lost: The document's file is missing or damaged. Repeat the upload with the same ID, name, and content, or ask an operator to repair it.
     file-type: Send a PDF, JPEG, or PNG.

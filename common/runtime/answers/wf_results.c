@@ -4,6 +4,7 @@
 #include "wf_results.h"
 
 #include "wf_format_text.h"
+#include "wf_plan.h"
 #include "wf_validate.h"
 #include "wf_work.h"
 
@@ -41,6 +42,11 @@ Endorse__V1__EventResult *wf_result_of(const struct wf_outcome *outcome, struct 
         return NULL;
     }
     return result;
+}
+
+bool wf_result_was_pending(const struct wf_plan *plan)
+{
+    return plan->work->source == WF_WORK_ACT && plan->work->is_from_parked;
 }
 
 struct search {

@@ -632,6 +632,7 @@ static int application_plan(void *service, const void *before, const void *event
         mark_transcript(plan, planning.id, step_event->is.transcript.entry);
     if (!planning.after->removed_on)
         application_send_news(&news);
+    outcome_plan_answer_retried(&planning.outcomes);
     application_notify_of_staff(&news, step_event);
     if (application_is_folded(after) && !application_is_folded(before))
         application_log_fold(plan, wf_worker_store(planning.intake->worker), planning.id);

@@ -871,13 +871,6 @@ static json_t *fact_refusal_json(const struct person_event *event)
     return data;
 }
 
-static void report_applied(struct person_planning *person, const char *portal, const char *event,
-                           const char *type)
-{
-    add_outcome(person, INTAKE_OUTCOME_EVENT_APPLIED, portal, event,
-                json_pack("{s:s s:s}", "event", event, "type", type));
-}
-
 /* Passes on what renewal made of a portal's event. */
 static void report_renewals_answer(struct person_planning *person)
 {
@@ -886,7 +879,7 @@ static void report_renewals_answer(struct person_planning *person)
     enum intake_outcome outcome =
         event->is.refusal.unchanged ? INTAKE_OUTCOME_EVENT_UNCHANGED : INTAKE_OUTCOME_EVENT_REFUSED;
     if (event->is.refusal.applied)
-        report_applied(person, portal, id, event->is.refusal.type);
+        outcome_plan_applied(&person->outcomes, portal, id, event->is.refusal.type);
     else
         add_outcome(person, outcome, portal, id, fact_refusal_json(event));
 }
@@ -914,12 +907,12 @@ static void report_progress(struct person_planning *person, const struct person_
     else if (event->kind == PERSON_EVENT_STANDING_FACT || event->kind == PERSON_EVENT_TRANSFERRED)
         outcome_plan_pending(&person->outcomes, NULL);
     else if (event->kind == PERSON_EVENT_JOINING)
-        report_applied(person, event->is.join.portal, event->is.join.event,
-                       wf_message_row(WF_MESSAGE_PERSON_JOINED)->type);
+        outcome_plan_applied(&person->outcomes, event->is.join.portal, event->is.join.event,
+                             wf_message_row(WF_MESSAGE_PERSON_JOINED)->type);
     else if (is_forwarded && !has_effect(effects, PERSON_NOTIFY_UNCHANGED) &&
              !has_effect(effects, PERSON_NOTIFY_REFUSED))
-        report_applied(person, meta->actor, meta->message_id,
-                       wf_message_row((enum wf_message)meta->message)->type);
+        outcome_plan_applied(&person->outcomes, meta->actor, meta->message_id,
+                             wf_message_row((enum wf_message)meta->message)->type);
 }
 
 static enum intake_outcome outcome_of_note(const char *about)
@@ -1167,6 +1160,7 @@ int person_plan(void *service, const void *before, const void *event, struct wf_
         follow_linked(&planning, after, before, false);
     }
     report_progress(&planning, list);
+    outcome_plan_answer_retried(&planning.outcomes);
     if (person_only_reads(after))
         return 0;
     person_registry_plan(before, after, person_event->meta.self.id, plan);

@@ -7,6 +7,7 @@
 #include "cause.h"
 #include "wf_bulk_key.h"
 #include "wf_messages.h"
+#include "wf_results.h"
 #include "wf_staff.h"
 
 #include "endorse/v1/door.pb-c.h"
@@ -66,6 +67,7 @@ static void set_result(struct outcome_plan *outcomes, Endorse__V1__ResultKind ki
 
 void outcome_plan_pending(struct outcome_plan *outcomes, const char *judge)
 {
+    outcomes->is_answered = true;
     if (portal_id(outcomes->meta->actor) ||
         wf_awaits_result(outcomes->meta->actor, outcomes->meta->message_id))
         set_result(outcomes, RESULT(PENDING), judge);
@@ -89,6 +91,9 @@ static void note_result(struct outcome_plan *outcomes, const struct outcome_repo
     result.kind = result_kind_of(report->outcome);
     if (result.kind == RESULT(UNSPECIFIED) || !report->cause[0])
         return;
+    if (strcmp(report->portal, outcomes->meta->actor) == 0 &&
+        strcmp(report->cause, outcomes->meta->message_id) == 0)
+        outcomes->is_answered = true;
     result.reason = wf_text_in(report->data, "reason");
     result.text = wf_text_in(report->data, "text");
     if (wf_plan_is_dry(outcomes->plan))
@@ -171,6 +176,24 @@ void outcome_plan_add(struct outcome_plan *outcomes, struct outcome_report repor
     message.number = wf_plan_lane_sequence(outcomes->plan, &to) + 1;
     wf_plan_send(outcomes->plan, WF_MESSAGE_OUTCOME_RECORDED, portal, &message.base);
     free(data);
+}
+
+void outcome_plan_applied(struct outcome_plan *outcomes, const char *portal, const char *event,
+                          const char *type)
+{
+    json_t *data = json_pack("{s:s s:s}", "event", event, "type", type);
+    outcome_plan_add(outcomes, (struct outcome_report){.outcome = INTAKE_OUTCOME_EVENT_APPLIED,
+                                                       .portal = portal,
+                                                       .cause = event,
+                                                       .data = data});
+}
+
+void outcome_plan_answer_retried(struct outcome_plan *outcomes)
+{
+    const struct wf_event_meta *meta = outcomes->meta;
+    if (wf_result_was_pending(outcomes->plan) && portal_id(meta->actor) && !outcomes->is_answered)
+        outcome_plan_applied(outcomes, meta->actor, meta->message_id,
+                             wf_message_row((enum wf_message)meta->message)->type);
 }
 
 void outcome_plan_staff_act(struct outcome_plan *outcomes, const char *portal, const char *actor,

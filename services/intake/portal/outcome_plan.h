@@ -14,6 +14,7 @@ struct outcome_plan {
     struct wf_plan *plan;
     const struct wf_event_meta *meta;
     unsigned ordinal; /* of the next effect that needs an id */
+    bool is_answered; /* an outcome says what became of the current event, or a later one will */
 };
 
 struct outcome_report {
@@ -33,6 +34,12 @@ void outcome_plan_pending(struct outcome_plan *outcomes, const char *judge);
 /* Adds an outcome.  One that reports on the event that caused it also becomes that event's
  * result. */
 void outcome_plan_add(struct outcome_plan *outcomes, struct outcome_report report);
+/* Tells a portal that its event, whose receipt left the result open, is applied now. */
+void outcome_plan_applied(struct outcome_plan *outcomes, const char *portal, const char *event,
+                          const char *type);
+/* Does that for the current event if it waited for a repair and has no other answer.  Call it after
+ * the plan's other outcomes about events. */
+void outcome_plan_answer_retried(struct outcome_plan *outcomes);
 /* Tells the owning portal of an applied act, if the actor is staff. */
 void outcome_plan_staff_act(struct outcome_plan *outcomes, const char *portal, const char *actor,
                             const char *type);

@@ -50,9 +50,8 @@ static void report_applied(const struct application_news *news, const char *even
                            enum application_event_id kind, uint8_t entry)
 {
     if (!has_its_answer(news, event))
-        send_outcome(
-            news, INTAKE_OUTCOME_EVENT_APPLIED, event,
-            json_pack("{s:s s:s}", "event", event, "type", application_event_type(kind, entry)));
+        outcome_plan_applied(news->outcomes, news->after->portal, event,
+                             application_event_type(kind, entry));
 }
 
 static void report_held_events(const struct application_news *news)
