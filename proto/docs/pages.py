@@ -23,6 +23,13 @@ def inline(text: str) -> str:
     return prose(text).removeprefix("<p>").removesuffix("</p>")
 
 
+def with_drawings(api: Api, html: str) -> str:
+    """Puts each drawing into the page itself, where it takes the color of the text in light and dark mode."""
+    def drawing(image: re.Match[str]) -> str:
+        return api.tables.text(f"proto/docs/{image[2]}").replace("<svg ", f'<svg aria-label="{image[1]}" ', 1)
+    return re.sub(r'<img alt="([^"]+)" src="(\w+\.svg)" />', drawing, html)
+
+
 def anchor(title: str) -> str:
     return "-".join(re.findall("[a-z]+", title.lower()))
 
@@ -144,7 +151,7 @@ def pages(api: Api) -> dict[str, str]:
     bodies = {
         "start": prose(api.tables.text("proto/docs/start.md")),
         "exam": prose(api.tables.text("proto/docs/exam.md")),
-        "guide": prose(api.tables.text("proto/docs/guide.md")),
+        "guide": with_drawings(api, prose(api.tables.text("proto/docs/guide.md"))),
         "requests": prose(api.openings["requests"]) + usual + reference(api, api.requests, request),
         "events": prose(api.openings["events"]) + "<h2>Every event</h2>" + members(api, record(api.event_envelope)) +
         reference(api, api.events, event),

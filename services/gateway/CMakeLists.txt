@@ -20,7 +20,8 @@ add_custom_command(
   COMMAND ${SYSTEM_PYTHON} -B ${root}/proto/docs/make.py ${CMAKE_CURRENT_BINARY_DIR}
   VERBATIM)
 list(APPEND templates ${documents} ${root}/proto/endorse/v1/door.proto ${root}/proto/endorse/v1/events.proto
-  ${root}/deploy/examples/portal/outbox.py ${root}/common/domain/own_data/held.html)
+  ${root}/deploy/examples/portal/outbox.py ${root}/deploy/examples/portal/receiver.py
+  ${root}/common/domain/own_data/held.html)
 
 file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*.c)
 list(FILTER sources EXCLUDE REGEX "/main\\.c$")

@@ -47,6 +47,19 @@ def check_links():
             assert pages[page or name].count(f' id="{anchor}"') == 1, f"{name} links to {page}#{anchor}"
 
 
+def check_states():
+    """The guide's diagram and its list have the product's states, and the same ways between them."""
+    rows = Path(ROOT, "services", "intake", "application", "application_states.def").read_text()
+    states = set(re.findall(r'^APPLICATION_STATE\(\w+, "(.*?)"', rows, re.M)) - {"none"}
+    section = (MADE / "docs_guide.html").read_text().split('id="states"')[1].split("<h2")[0]
+    assert re.search(r'<svg aria-label="[^"]+"[^>]* role="img"', section)
+    assert set(re.findall(r">([\w-]+)</text>", section.split('id="state-names"')[1].split("</g>")[0])) == states
+    ways = {state: re.findall("<code>(.*?)</code>", rest) for state, rest in re.findall("<li><code>(.*?)</code>(.*)", section)}
+    assert set(ways) == states, set(ways) ^ states
+    assert set(re.findall(r'data-from="(.*?)" data-to="(.*?)"', section)) == {
+        (state, to) for state, named in ways.items() for to in named}
+
+
 def lint(folder):
     return subprocess.check_output(["node", Path(__file__).parent / "clients" / "lint_documents.mjs", folder], text=True,
                                    env=dict(os.environ, NODE_FOLDER=os.path.join(BUILD, "node")))
@@ -66,4 +79,5 @@ def check_linters():
 if __name__ == "__main__":
     check_gaps()
     check_links()
+    check_states()
     check_linters()

@@ -23,6 +23,7 @@ static const struct document {
     {"door.proto", "door.proto", NULL},
     {"events.proto", "events.proto", NULL},
     {"outbox.py", "outbox.py", NULL},
+    {"receiver.py", "receiver.py", NULL},
 };
 
 static void send_file(struct page *page, const char *asset, const char *type)
