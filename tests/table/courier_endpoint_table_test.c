@@ -73,6 +73,7 @@ static const char *const events[] = {
 #include "endpoint_transitions.def"
 #undef WF_TRANSITIONS
 };
+static const char *const notices[] = {"", " told-failing", " told-stopped", " told-recovered"};
 static struct case_table table;
 
 START_TEST(every_cell_has_a_case)
@@ -94,6 +95,12 @@ START_LOOP_TEST(a_case_holds, 0, table.count)
     before.failures = courier_case_number(was, "failures", 0);
     before.stalls = courier_case_number(was, "stalls", 0);
     before.failing_since = days ? AT - days * WF_DAY : 0;
+    for (enum endpoint_notice notice = ENDPOINT_NOTICE_FAILING; notice <= ENDPOINT_NOTICE_RECOVERED;
+         notice++)
+        before.notice = strstr(was, notices[notice]) ? notice : before.notice;
+    if (strstr(was, "minutes"))
+        before.failing_since = AT - courier_case_number(was, "minutes", 0) * WF_MINUTE;
+    before.excused = courier_case_number(was, "excused", 0) * WF_MINUTE;
     uint32_t outcome = kind == ENDPOINT_ON_REQUESTED ? (uint32_t)before.latest + 1 : 101;
     event = (struct endpoint_event){.kind = kind,
                                     .url = "https://portal.example/new",
@@ -106,10 +113,11 @@ START_LOOP_TEST(a_case_holds, 0, table.count)
     enum wf_step verdict = step(now);
     ck_assert(verdict == WF_APPLIED || verdict == WF_IGNORED);
     if (verdict == WF_APPLIED)
-        (void)snprintf(found, sizeof found, "applied %s%s%s%s%s%s", states[after.state],
+        (void)snprintf(found, sizeof found, "applied %s%s%s%s%s%s%s", states[after.state],
                        effects.test ? " test" : "", effects.send ? " send" : "",
                        effects.report ? " report" : "", effects.disabled ? " disabled" : "",
-                       effects.failing ? " failing" : "");
+                       effects.failing ? " failing" : "",
+                       notices[effects.notice ? after.notice : 0]);
     const char *then = row->column[3];
     ck_assert_msg(strlen(found) == strcspn(then, ",") && strstr(then, found) == then, "line %d: %s",
                   row->line, found);
@@ -237,6 +245,51 @@ START_LOOP_TEST(spec_3_4_our_own_trouble_brings_giving_up_no_nearer, 0, TROUBLES
         then(ENDPOINT_ON_FAILED, last, last);
     }
     ck_assert_int_eq(last - now, WF_DAY);
+}
+END_TEST
+
+/* Fails at each retry until the next deadline is not one. */
+static void fail_until_notice(wf_time now)
+{
+    then(ENDPOINT_ON_FAILED, now, now);
+    while (endpoint_next_deadline(NULL, &before) == before.due) {
+        now = before.due;
+        then(ENDPOINT_ON_TICK, now, 0);
+        then(ENDPOINT_ON_FAILED, now, now);
+        ck_assert(!effects.notice);
+    }
+}
+
+/* The second retry is held up for no time, or for a day, as by a pause. */
+START_LOOP_TEST(the_contact_is_told_when_the_receivers_own_hour_is_over, 0, 2)
+{
+    wf_time lost = _i * WF_DAY;
+    given(ENDPOINT_SENDING, 1);
+    then(ENDPOINT_ON_FAILED, AT, AT);
+    wf_time retry = before.due + lost;
+    then(ENDPOINT_ON_TICK, retry, 0);
+    fail_until_notice(retry);
+    wf_time due = before.due, hour = AT + lost + WF_HOUR;
+    ck_assert_int_eq(endpoint_next_deadline(NULL, &before), hour);
+    ck_assert_int_eq(when(ENDPOINT_ON_TICK, hour - 1), WF_IGNORED);
+    then(ENDPOINT_ON_TICK, hour, 0);
+    ck_assert(effects.notice && effects.report && effects.failing && !effects.send);
+    ck_assert(endpoint_notice_holds(&after, ENDPOINT_NOTICE_FAILING));
+    ck_assert_int_eq(after.outage_since, AT);
+    ck_assert_int_eq(endpoint_next_deadline(NULL, &after), due);
+    ck_assert_int_eq(when(ENDPOINT_ON_TICK, hour), WF_IGNORED);
+}
+END_TEST
+
+START_LOOP_TEST(a_letter_about_failures_is_outdated_once_nothing_waits, 0, 3)
+{
+    static const enum endpoint_kind ends[] = {ENDPOINT_ON_ACCEPTED, ENDPOINT_ON_SET_OFF,
+                                              ENDPOINT_ON_SET_ON};
+    given(ENDPOINT_SENDING, 1);
+    before.notice = ENDPOINT_NOTICE_FAILING;
+    event.next = 102; /* skips the outcome */
+    ck_assert_int_eq(when(ends[_i], AT), WF_APPLIED);
+    ck_assert(!endpoint_notice_holds(&after, ENDPOINT_NOTICE_FAILING));
 }
 END_TEST
 

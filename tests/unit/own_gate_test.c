@@ -266,6 +266,8 @@ START_TEST(operations_opens_no_way_to_files)
     expect("denied", asked);
     set.part = ENDORSE__V1__PORTAL_PART__PORTAL_WEBHOOK;
     expect("admitted", asked);
+    set.part = ENDORSE__V1__PORTAL_PART__PORTAL_CONTACT;
+    expect("admitted", asked);
 }
 END_TEST
 

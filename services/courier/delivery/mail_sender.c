@@ -16,6 +16,7 @@
 #include "pace_queue.h"
 #include "relay_refusals.h"
 #include "relay_settings.h"
+#include "webhook_notice.h"
 #include "wf_clock.h"
 #include "wf_log.h"
 #include "wf_mail_condition.h"
@@ -362,6 +363,17 @@ static bool check_news(struct mail_sender *sender, struct job *job)
     return !job->news.is_dropped || end_early(job, ATTEMPT(UNWANTED), "outdated");
 }
 
+/* The same for a letter to a portal's contact, whose address it puts into `to`. */
+static bool check_notice(struct job *job, struct wf_person_card *to)
+{
+    bool is_outdated = false;
+    if (webhook_notice_is(&job->effect.mail) &&
+        webhook_notice_prepare(job->sender->courier, &job->effect.mail, to, &is_outdated,
+                               &(struct wf_error){0}))
+        return end_early(job, ATTEMPT(STALLED), "records not readable");
+    return !is_outdated || end_early(job, ATTEMPT(UNWANTED), "outdated");
+}
+
 /* False if it failed before sending; that is then already reported. */
 static bool send_one(struct mail_sender *sender, struct job *job, const struct wf_person_card *to,
                      const struct wf_person_card *about)
@@ -451,7 +463,7 @@ static void send_batch(struct mail_sender *sender, struct job *const *jobs, size
         opened = opened && !choose_address(sender->courier, &jobs[i]->effect.mail, &cards[2 * i]);
         if (!opened)
             (void)end_early(jobs[i], ATTEMPT(STALLED), "records not readable");
-        if (opened && check_news(sender, jobs[i]) &&
+        if (opened && check_news(sender, jobs[i]) && check_notice(jobs[i], &cards[2 * i]) &&
             send_one(sender, jobs[i], &cards[2 * i], &cards[2 * i + 1])) {
             g_queue_push_tail(&sender->on_the_way, jobs[i]);
         } else {

@@ -6,7 +6,7 @@
 
 #include <string.h>
 
-enum {
+enum : uint32_t {
     LASTING = 1 << 0, /* no letter ends it */
     /* Of a standing: */
     DUE = 1 << 1,
@@ -42,6 +42,8 @@ enum {
     REVIEW = 1 << 25,
     NO_REVIEW = 1 << 26,
     OPENED = 1 << 27, /* the first letter of a renewal, which a reminder repeats */
+    /* Of a portal: */
+    OUTAGE = 1U << 31,
 
     DATES = DUE | MORE_TIME | REDATED,
     IN = DATES | ACTIVE,
@@ -49,7 +51,7 @@ enum {
     OPEN = TASK | MORE_TIME | IN_REVIEW | PAUSE | SITTING | NO_SITTING | ACTIVE,
     /* Undoing one of these restores everything, so someone who was never told needs no
      * correction. */
-    TRACELESS = SANCTION | ENDED | AUDIT | REVIEW | PAYMENT | RATING
+    TRACELESS = SANCTION | ENDED | AUDIT | REVIEW | PAYMENT | RATING | OUTAGE
 };
 
 const struct news_row *news_row_of(const char *template_name)

@@ -122,6 +122,9 @@ static const struct record_member head[] = {
     RECORD(14, LONG, endpoint, stalled_since),
     RECORD(15, TEXT, endpoint, trouble),
     RECORD(16, BOOL, endpoint, was_failing),
+    RECORD(17, INT, endpoint, notice),
+    RECORD(18, LONG, endpoint, outage_since),
+    RECORD(19, LONG, endpoint, notice_due),
 };
 
 static void write_endpoint(const void *state, struct wf_fields *fields)
@@ -151,6 +154,13 @@ static json_t *head_json(const struct endpoint *endpoint)
 }
 
 /* ---- plans ---- */
+
+#define CHECK_NOTICE(name)                                                                         \
+    static_assert((int)ENDPOINT_NOTICE_##name == (int)ENDORSE__V1__WEBHOOK_NOTICE__NOTICE_##name,  \
+                  "the notices are the wire's")
+CHECK_NOTICE(FAILING);
+CHECK_NOTICE(STOPPED);
+CHECK_NOTICE(RECOVERED);
 
 static void perform(const struct endpoint *after, const char *test_id, struct wf_plan *plan)
 {
@@ -196,6 +206,8 @@ static int plan_endpoint(void *service, const void *before, const void *event_at
         reported.disabled = effects->disabled;
         reported.failing = effects->failing;
         reported.detail = after->detail;
+        if (effects->notice)
+            reported.notice = (Endorse__V1__WebhookNotice)after->notice;
         wf_plan_send(plan, WF_MESSAGE_WEBHOOK_REPORTED, event->meta.self.id, &reported.base);
     }
     return 0;

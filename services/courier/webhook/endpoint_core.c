@@ -5,7 +5,11 @@
  * the rule_ function that endpoint_transitions.def names for the event and the state.
  *
  * The three days until a webhook is given up leave out the time that Endorse itself lost. If a portal fails from
- * Monday on, and Endorse is down on Tuesday and Wednesday, the webhook is given up on Saturday. */
+ * Monday on, and Endorse is down on Tuesday and Wednesday, the webhook is given up on Saturday.
+ *
+ * An "outage" begins with a notice for the portal's contact: after an hour of failures, counted in the same way, or on
+ * giving up. It ends only when a delivery leaves no outcome waiting. So neither a retry by hand nor a receiver that
+ * takes one outcome and fails on the next repeats a notice. */
 #include "endpoint_core.h"
 
 #include "courier_retry_schedule.h"
@@ -54,6 +58,7 @@ static struct wf_verdict attempt(const struct work *work)
     after->state = ENDPOINT_SENDING;
     after->attempt++;
     after->due = work->now + patience(after);
+    after->notice_due = 0;
     work->effects->send = true;
     return wf_applied();
 }
@@ -81,6 +86,7 @@ static void clear_failures(struct endpoint *after)
     after->failing_since = 0;
     after->was_failing = false;
     after->excused = 0;
+    after->notice_due = 0;
     clear_stalls(after);
 }
 
@@ -107,6 +113,35 @@ static void report(const struct work *work)
     work->effects->report = true;
 }
 
+static bool is_in_outage(const struct endpoint *endpoint)
+{
+    return endpoint->notice == ENDPOINT_NOTICE_FAILING ||
+           endpoint->notice == ENDPOINT_NOTICE_STOPPED;
+}
+
+static void give_notice(const struct work *work, enum endpoint_notice notice)
+{
+    struct endpoint *after = work->after;
+    if (!is_in_outage(after))
+        after->outage_since = after->failing_since ? after->failing_since : work->now;
+    after->notice = notice;
+    after->notice_due = 0;
+    work->effects->notice = true;
+    work->effects->failing = notice == ENDPOINT_NOTICE_FAILING;
+    report(work);
+}
+
+/* The hour usually ends between two retries, so it is a deadline of its own. */
+static void schedule_notice(const struct work *work)
+{
+    struct endpoint *after = work->after;
+    if (is_in_outage(after))
+        return;
+    after->notice_due = after->failing_since + after->excused + ENDPOINT_NOTICE_AFTER;
+    if (after->notice_due <= work->now)
+        give_notice(work, ENDPOINT_NOTICE_FAILING);
+}
+
 static void take_detail(const struct work *work)
 {
     memcpy(work->after->detail, work->event->detail, sizeof work->after->detail);
@@ -130,6 +165,8 @@ static struct wf_verdict disable(const struct work *work)
     take_detail(work);
     report(work);
     work->effects->disabled = true;
+    if (work->after->notice != ENDPOINT_NOTICE_STOPPED)
+        give_notice(work, ENDPOINT_NOTICE_STOPPED);
     struct wf_verdict verdict = switch_off(work);
     work->after->failing_since = since;
     return verdict;
@@ -189,6 +226,8 @@ static struct wf_verdict rule_set_on(const struct work *work)
 static struct wf_verdict rule_switch_off(const struct work *work)
 {
     memset(work->after->url, 0, sizeof work->after->url);
+    work->after->notice = ENDPOINT_NOTICE_NONE;
+    work->after->outage_since = 0;
     return switch_off(work);
 }
 
@@ -233,6 +272,8 @@ static struct wf_verdict rule_delivered(const struct work *work)
         after->latest = event->sequence;
     after->unreported++;
     clear_failures(after);
+    if (after->delivered == after->latest && is_in_outage(after))
+        give_notice(work, ENDPOINT_NOTICE_RECOVERED);
     if (after->delivered == after->latest || after->unreported >= ENDPOINT_REPORT_EVERY ||
         was_reported_failing)
         report(work);
@@ -263,6 +304,7 @@ static struct wf_verdict rule_failed(const struct work *work)
     count_failure(work);
     if (!is_current)
         return wf_applied();
+    schedule_notice(work);
     after->state = ENDPOINT_WAITING;
     after->due = work->now + courier_jittered(delay, work->event->meta.entropy);
     return wf_applied();
@@ -295,11 +337,19 @@ static struct wf_verdict rule_overdue(const struct work *work)
     return attempt(work);
 }
 
+static struct wf_verdict notice_if_due(const struct work *work)
+{
+    if (!work->after->notice_due || work->now < work->after->notice_due)
+        return wf_ignored();
+    give_notice(work, ENDPOINT_NOTICE_FAILING);
+    return wf_applied();
+}
+
 /* A retry is late if the courier was stopped or paused.  The time of stalls is excused as a whole, when they end. */
 static struct wf_verdict rule_send_again(const struct work *work)
 {
     if (work->now < work->after->due)
-        return wf_ignored();
+        return notice_if_due(work);
     if (!work->after->stalls)
         excuse(work, work->after->due);
     return attempt(work);
@@ -340,7 +390,16 @@ wf_time endpoint_next_deadline(const void *policy, const void *state)
     (void)policy;
     const struct endpoint *endpoint = state;
     bool waits = endpoint->state == ENDPOINT_SENDING || endpoint->state == ENDPOINT_WAITING;
+    if (endpoint->notice_due && endpoint->notice_due < endpoint->due)
+        return endpoint->notice_due;
     return waits ? endpoint->due : WF_NEVER;
+}
+
+bool endpoint_notice_holds(const struct endpoint *endpoint, enum endpoint_notice notice)
+{
+    /* Someone may have skipped the outcomes that waited. */
+    return endpoint->notice == notice &&
+           (notice == ENDPOINT_NOTICE_RECOVERED || endpoint->delivered < endpoint->latest);
 }
 
 bool endpoint_is_stalled(const struct endpoint *endpoint)

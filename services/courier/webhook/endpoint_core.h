@@ -13,6 +13,7 @@ enum {
     ENDPOINT_NOTIFY_AFTER = 3
 };
 #define ENDPOINT_OVERDUE (60 * WF_SECOND)
+#define ENDPOINT_NOTICE_AFTER WF_HOUR
 #define ENDPOINT_TIMEOUT (3 * WF_DAY)
 #define ENDPOINT_RETRY_AFTER_MAX WF_DAY
 
@@ -28,6 +29,14 @@ enum endpoint_kind {
 #include "endpoint_transitions.def"
 #undef WF_TRANSITIONS
     ENDPOINT_KIND_COUNT
+};
+
+/* What the portal's contact hears of an outage; numbers of the protocol's WebhookNotice, which are stored. */
+enum endpoint_notice {
+    ENDPOINT_NOTICE_NONE,
+    ENDPOINT_NOTICE_FAILING,
+    ENDPOINT_NOTICE_STOPPED,
+    ENDPOINT_NOTICE_RECOVERED
 };
 
 struct endpoint {
@@ -46,7 +55,10 @@ struct endpoint {
     uint32_t stalls;       /* attempts in a row that ended in our own trouble */
     wf_time stalled_since; /* when the first of these began; 0 if none */
     char trouble[ENDPOINT_DETAIL_MAX + 1]; /* the cause of the last of them */
-    bool was_failing; /* when it was set again, and nothing has arrived since */
+    bool was_failing;            /* when it was set again, and nothing has arrived since */
+    enum endpoint_notice notice; /* the latest one */
+    wf_time outage_since;        /* the first failure of the outage that it is about */
+    wf_time notice_due;          /* WAITING: when the failures will have lasted an hour, or 0 */
 };
 
 /* A request that was made, for the list of deliveries. */
@@ -75,6 +87,7 @@ struct endpoint_effects {
     bool report;
     bool disabled; /* part of the report: switched off by itself */
     bool failing;  /* part of the report: failed for the third time */
+    bool notice;   /* part of the report: the endpoint's `notice` is new */
 };
 
 struct wf_verdict endpoint_step(const void *policy, const void *before, const void *event,
@@ -86,6 +99,8 @@ bool endpoint_is_given_up(const struct endpoint *endpoint);
 bool endpoint_is_failing(const struct endpoint *endpoint);
 /* Whether our own trouble has held this webhook long enough to tell operations. */
 bool endpoint_is_stalled(const struct endpoint *endpoint);
+/* Whether a letter with this notice, which may have waited, is still worth sending. */
+bool endpoint_notice_holds(const struct endpoint *endpoint, enum endpoint_notice notice);
 bool endpoint_is_valid(const void *state, const char **broken);
 
 #endif

@@ -49,6 +49,9 @@ static void take_card(void *context, struct wf_bytes member, struct wf_bytes val
         copy(reading->push->sealed, WF_WEBHOOK_SEALED_TEXT, card->webhook->sealed_secret);
         copy(reading->push->former_sealed, WF_WEBHOOK_SEALED_TEXT,
              card->webhook->former_sealed_secret);
+        copy(reading->push->sealed_contact, sizeof reading->push->sealed_contact,
+             card->sealed_contact);
+        reading->push->contact_case = card->contact_case;
     }
 }
 

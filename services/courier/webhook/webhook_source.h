@@ -6,6 +6,8 @@
 #include "endpoint_core.h"
 #include "wf_error.h"
 #include "wf_outcomes.h"
+#include "wf_people.h"
+#include "wf_sealed_text.h"
 #include "wf_store.h"
 #include "wf_webhook.h"
 
@@ -15,6 +17,8 @@ struct webhook_push {
     wf_time former_until;           /* the previous secret also signs until then */
     char sealed[WF_WEBHOOK_SEALED_TEXT], former_sealed[WF_WEBHOOK_SEALED_TEXT]; /* if chosen */
     bool ed25519;
+    char sealed_contact[WF_SEALED_MAX(WF_EMAIL_MAX) + 1]; /* for webhook_notice.c */
+    uint32_t contact_case;
     char type[ENDPOINT_TYPE_MAX + 1];
     char id[WF_ID_MAX + 1];
     wf_time time;          /* of the outcome; 0 for a test */

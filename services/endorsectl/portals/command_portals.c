@@ -8,6 +8,7 @@
 #include "ctl_portals.h"
 #include "ctl_record.h"
 
+#include "wf_email.h"
 #include "wf_outcomes.h"
 #include "wf_webhook.h"
 #include "zmq_portal.h"
@@ -38,16 +39,17 @@ static json_t *row_json(const Endorse__V1__PortalRow *row)
     for (size_t i = 0; i < row->n_associations; i++)
         wf_append(associations, json_string(row->associations[i]));
     return json_pack(
-        "{s:s,s:o,s:i,s:i,s:s,s:b,s:b,s:I,s:I,s:b,s:o,s:s,s:i,s:I,s:b,s:b,s:I,s:s,s:b s:b}", "id",
-        row->id, "associations", associations, "keys", (int)row->keys, "tokens", (int)row->tokens,
-        "webhook", row->webhook_url, "webhook_off", (int)row->webhook_off, "revoked",
-        (int)row->revoked, "outcomes", (json_int_t)row->outcomes, "delivered",
+        "{s:s,s:o,s:i,s:i,s:s,s:b,s:b,s:I,s:I,s:b,s:o,s:s,s:i,s:I,s:b,s:b,s:I,s:s,s:b s:b,s:s}",
+        "id", row->id, "associations", associations, "keys", (int)row->keys, "tokens",
+        (int)row->tokens, "webhook", row->webhook_url, "webhook_off", (int)row->webhook_off,
+        "revoked", (int)row->revoked, "outcomes", (json_int_t)row->outcomes, "delivered",
         (json_int_t)row->delivered, "reads_ratings", (int)row->reads_ratings, "undelivered_from",
         undelivered_from(row), "webhook_answer", row->webhook_answer, "webhook_secret",
         (int)row->webhook_secret, "former_secret_until_ms", (json_int_t)row->former_secret_until_ms,
         "webhook_secret_chosen", (int)row->webhook_secret_chosen, "webhook_failing",
         (int)row->webhook_failing, "last_heard_ms", (json_int_t)row->last_heard_ms, "id_prefix",
-        row->id_prefix, "enrolls_readers", (int)!row->bars_readers, "vendor", (int)row->is_vendor);
+        row->id_prefix, "enrolls_readers", (int)!row->bars_readers, "vendor", (int)row->is_vendor,
+        "contact", row->contact);
 }
 
 static void add_rows(json_t *rows, const void *answer)
@@ -182,6 +184,8 @@ static void print_portal(const json_t *row, const json_t *endpoint)
                  wf_flag_in(row, "enrolls_readers") ? "may enroll them" : "may not enroll them");
     if (wf_flag_in(row, "vendor"))
         (void)printf("  vendor        %s\n", TEXT_IS_VENDOR);
+    if (wf_text_in(row, "contact")[0])
+        (void)printf("  contact       %s\n", wf_text_in(row, "contact"));
     (void)printf("  last heard    %s\n", ctl_moment(wf_number_in(row, "last_heard_ms")));
     print_webhook(row, endpoint);
 }
@@ -327,6 +331,8 @@ static int set_part(struct ctl *ctl, const char *portal, Endorse__V1__PortalPart
             return wf_fail(error, WF_CONFIG, "Write --ratings yes or --ratings no.");
     } else if (part == ENDORSE__V1__PORTAL_PART__PORTAL_ID_PREFIX) {
         set.id_prefix = text;
+    } else if (part == ENDORSE__V1__PORTAL_PART__PORTAL_CONTACT) {
+        set.contact = text;
     } else if (part == ENDORSE__V1__PORTAL_PART__PORTAL_READERS) {
         set.bars_readers = strcmp(value, "no") == 0;
         if (!set.bars_readers && strcmp(value, "yes") != 0)
@@ -340,17 +346,29 @@ static int set_part(struct ctl *ctl, const char *portal, Endorse__V1__PortalPart
 }
 
 struct changes {
-    const char *associations, *types, *webhook, *secret, *ratings, *prefix, *readers,
-        *vendor; /* NULL: stays */
+    const char *associations, *types, *webhook, *secret, *ratings, *prefix, *readers, *vendor,
+        *contact; /* NULL: stays */
 };
 
 /* Reads the options that `portals add` and `portals set` share. */
 static struct changes take_changes(const struct ctl *ctl)
 {
-    return (struct changes){.associations = ctl_value(ctl, "--associations"),
+    const char *typed = ctl_value(ctl, "--contact");
+    g_autofree char *contact = typed ? wf_email_read(typed) : NULL;
+    return (struct changes){.contact = contact ? ctl_format("%s", contact) : NULL,
+                            .associations = ctl_value(ctl, "--associations"),
                             .types = ctl_value(ctl, "--allow"),
                             .webhook = ctl_value(ctl, "--webhook"),
                             .prefix = ctl_value(ctl, "--id-prefix")};
+}
+
+/* Comes before any act, so that a mistyped address leaves nothing half done. */
+static int check_contact(const struct changes *changes, struct wf_error *error)
+{
+    if (!changes->contact || strcmp(changes->contact, "none") == 0 ||
+        wf_email_is_valid(changes->contact))
+        return 0;
+    return wf_fail(error, WF_CONFIG, "%s", TEXT_CONTACT_INVALID);
 }
 
 static int make_changes(struct ctl *ctl, const char *portal, const struct changes *changes,
@@ -366,6 +384,7 @@ static int make_changes(struct ctl *ctl, const char *portal, const struct change
                 {changes->types, ENDORSE__V1__PORTAL_PART__PORTAL_ALLOWED_TYPES},
                 {changes->webhook, ENDORSE__V1__PORTAL_PART__PORTAL_WEBHOOK},
                 {changes->secret, ENDORSE__V1__PORTAL_PART__PORTAL_WEBHOOK_SECRET},
+                {changes->contact, ENDORSE__V1__PORTAL_PART__PORTAL_CONTACT},
                 {changes->ratings, ENDORSE__V1__PORTAL_PART__PORTAL_RATINGS}};
     for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
         if (rows[i].value && set_part(ctl, portal, rows[i].part, rows[i].value, error) < 0)
@@ -399,7 +418,7 @@ static int change(struct ctl *ctl, const char *portal, const struct changes *cha
 {
     char secret[WF_WEBHOOK_SECRET_TEXT] = "";
     json_auto_t *row = NULL;
-    if (make_changes(ctl, portal, changes, error) ||
+    if (check_contact(changes, error) || make_changes(ctl, portal, changes, error) ||
         (changes->secret ? find_webhook_secret(ctl, portal, secret, &row, error)
                          : portals_find(ctl, portal, &row, error)))
         return -1;
@@ -434,7 +453,8 @@ static int set(struct ctl *ctl, const char *portal, struct wf_error *error)
     changes.readers = ctl_value(ctl, "--readers");
     changes.vendor = ctl_value(ctl, "--vendor");
     if (!(changes.associations || changes.types || changes.webhook || changes.secret ||
-          changes.ratings || changes.prefix || changes.readers || changes.vendor))
+          changes.ratings || changes.prefix || changes.readers || changes.vendor ||
+          changes.contact))
         return ctl_usage(ctl);
     return change(ctl, portal, &changes, error);
 }
@@ -553,11 +573,14 @@ static int put_new(struct ctl *ctl, const char *portal, const struct changes *as
         (ProtobufCBinaryData){.data = keys.token_hash, .len = sizeof keys.token_hash};
     put.webhook_url = asked->webhook ? asked->webhook : "";
     put.id_prefix = strcmp(asked->prefix, "none") == 0 ? "" : asked->prefix;
-    if (send_to_portal(ctl, WF_MESSAGE_PORTAL_PUT, portal, &put.base, error) ||
+    if (check_contact(asked, error) ||
+        send_to_portal(ctl, WF_MESSAGE_PORTAL_PUT, portal, &put.base, error) ||
         find_webhook_secret(ctl, portal, keys.webhook_secret, &row, error) ||
         keep_secret_key(ctl, portal, &keys, error))
         return -1;
     int code = show_keys(ctl, portal, &keys);
+    if (make_changes(ctl, portal, &(struct changes){.contact = asked->contact}, error))
+        return -1;
     return advise_on_prefix(ctl, portal, put.id_prefix, error) ? -1 : code;
 }
 
@@ -572,8 +595,8 @@ static int add(struct ctl *ctl, const char *portal, struct wf_error *error)
         return -1;
     /* A revoked portal starts over with new keys, and keeps its prefix. */
     bool is_active = row && !wf_flag_in(row, "revoked");
-    if (!(changes.associations ||
-          (is_active && (changes.types || changes.webhook || changes.prefix || public_key))))
+    if (!(changes.associations || (is_active && (changes.types || changes.webhook ||
+                                                 changes.prefix || changes.contact || public_key))))
         return ctl_usage(ctl);
     if (!is_active && !changes.prefix)
         changes.prefix = wf_text_in(row, "id_prefix");

@@ -9,6 +9,7 @@
 #include "wf_format_text.h"
 #include "wf_log.h"
 #include "wf_outcomes.h"
+#include "wf_personal.h"
 #include "wf_worker.h"
 
 #include "wf_member.h"
@@ -33,6 +34,7 @@ static void take_id(void *context, struct wf_bytes member, struct wf_bytes value
 }
 
 struct answering {
+    const struct intake *intake;
     json_t *heard; /* portal -> time of its last event */
     struct wf_buffer *reply;
 };
@@ -73,10 +75,15 @@ static void append_row(const char *id, const struct portal_state *state, void *c
     row.former_secret_until_ms = state->former_secret_until;
     row.webhook_failing = state->webhook_failing;
     row.last_heard_ms = wf_number_in(answering->heard, id);
+    struct wf_buffer contact = {0};
+    if (!wf_personal_open(wf_worker_store(answering->intake->worker), answering->intake->person_key,
+                          state->contact, &contact, &(struct wf_error){0}))
+        row.contact = wf_buffer_string(&contact);
     page.n_portals = 1;
     page.portals = rows;
     /* Concatenated messages of one type parse as a single message with all their items. */
     wf_pack(&page.base, answering->reply);
+    wf_buffer_fini(&contact);
 }
 
 /* An unreadable record is passed as empty, so that it and all later ones are still listed. */
@@ -112,12 +119,12 @@ static int each_portal(struct wf_worker *worker, each_f *each, void *context,
 int portal_list(void *service, struct wf_worker *worker, const ProtobufCMessage *payload,
                 const char *id, const void *state, struct wf_buffer *reply, struct wf_error *error)
 {
-    (void)service, (void)payload, (void)id, (void)state;
+    (void)payload, (void)id, (void)state;
     json_auto_t *heard = json_object();
     if (wf_store_zsets(wf_worker_store(worker), NULL, WF_HEARD_INDEX, 0, SIZE_MAX, take_heard,
                        heard, error))
         return -1;
-    return each_portal(worker, append_row, &(struct answering){heard, reply}, error);
+    return each_portal(worker, append_row, &(struct answering){service, heard, reply}, error);
 }
 
 static void name_if_dead(const char *id, const struct portal_state *state, void *text)

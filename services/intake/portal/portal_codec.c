@@ -34,6 +34,9 @@ static const struct record_member head[] = {
     RECORD(18, TEXT, portal_state, id_prefix),
     RECORD(19, BOOL, portal_state, bars_readers),
     RECORD(20, BOOL, portal_state, is_vendor),
+    RECORD(21, TEXT, portal_state, contact),
+    RECORD(22, INT, portal_state, contact_case),
+    RECORD(23, INT, portal_state, notice),
 };
 static const struct record_member association[] = {RECORD(1, TEXT, portal_association, id)};
 static const struct record_member type[] = {RECORD(1, TEXT, portal_type, prefix)};
@@ -144,12 +147,14 @@ CHECK_PART(NEXT, WEBHOOK_NEXT);
 CHECK_PART(RESTORED, RESTORED);
 CHECK_PART(PREFIX, ID_PREFIX);
 CHECK_PART(READERS, READERS);
+CHECK_PART(CONTACT, CONTACT);
 
 static void decode_set(struct wf_payload_reader *reader, const ProtobufCMessage *payload,
                        struct portal_event *event)
 {
     const Endorse__V1__PortalSet *from = (const Endorse__V1__PortalSet *)payload;
     TAKE_PARTS(reader, portal_set, from, event);
+    PAYLOAD_FIELD(reader, event->is.put.contact, portal_set, from, contact);
     event->is.put.part = (enum portal_part)from->part;
     event->is.put.reads_ratings = from->reads_ratings;
     event->is.put.is_vendor = from->is_vendor;
@@ -226,6 +231,13 @@ static void decode_outcome(struct wf_payload_reader *reader, const ProtobufCMess
     event->is.outcome.time = from->time_ms;
 }
 
+#define CHECK_NOTICE(name)                                                                         \
+    static_assert((int)PORTAL_NOTICE_##name == (int)ENDORSE__V1__WEBHOOK_NOTICE__NOTICE_##name,    \
+                  "the notices are the wire's")
+CHECK_NOTICE(FAILING);
+CHECK_NOTICE(STOPPED);
+CHECK_NOTICE(RECOVERED);
+
 static void decode_webhook(struct wf_payload_reader *reader, const ProtobufCMessage *payload,
                            struct portal_event *event)
 {
@@ -234,6 +246,7 @@ static void decode_webhook(struct wf_payload_reader *reader, const ProtobufCMess
     event->is.webhook.sequence = from->sequence;
     event->is.webhook.disabled = from->disabled;
     event->is.webhook.failing = from->failing;
+    event->is.webhook.notice = (enum portal_notice)from->notice;
 }
 
 struct decoding {

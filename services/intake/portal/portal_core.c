@@ -141,8 +141,10 @@ static void set_webhook(struct work *work)
     bool had_one = after->webhook_begun || after->webhook_url[0] || after->delivered;
     memcpy(after->webhook_url, work->event->is.put.webhook_url, sizeof after->webhook_url);
     revive_webhook(work);
-    if (!after->webhook_url[0])
+    if (!after->webhook_url[0]) {
+        after->notice = PORTAL_NOTICE_NONE;
         return;
+    }
     after->webhook_begun = true;
     if (had_one)
         return;
@@ -180,6 +182,43 @@ static struct wf_verdict set_secret(struct work *work)
         work->event->is.put.ends_previous ? 0 : work->now + PORTAL_SECRETS_OVERLAP;
     push(work, PORTAL_CARD);
     return wf_applied();
+}
+
+static bool is_in_outage(const struct portal_state *portal)
+{
+    return portal->notice == PORTAL_NOTICE_FAILING || portal->notice == PORTAL_NOTICE_STOPPED;
+}
+
+/* The card has the case's number, so that the courier drops any unsent letter of an earlier one. */
+static void begin_case(struct work *work)
+{
+    work->after->contact_case++;
+    push(work, PORTAL_CARD);
+}
+
+/* A new contact hears of an outage that is going on, so correcting a mistyped address brings the letter. */
+static struct wf_verdict set_contact(struct work *work)
+{
+    struct portal_state *after = work->after;
+    if (strcmp(after->contact, work->event->is.put.contact) == 0)
+        return wf_applied();
+    memcpy(after->contact, work->event->is.put.contact, sizeof after->contact);
+    begin_case(work);
+    if (after->contact[0] && is_in_outage(after))
+        push(work, PORTAL_NOTICE);
+    return wf_applied();
+}
+
+static void take_notice(struct work *work, enum portal_notice notice)
+{
+    struct portal_state *after = work->after;
+    bool was_in_outage = is_in_outage(after);
+    after->notice = notice;
+    if (!after->contact[0] || (!was_in_outage && !is_in_outage(after)))
+        return;
+    if (!was_in_outage)
+        begin_case(work);
+    push(work, PORTAL_NOTICE);
 }
 
 static struct wf_verdict rule_put(struct work *work)
@@ -246,6 +285,8 @@ static struct wf_verdict rule_set(struct work *work)
         work->after->bars_readers = work->event->is.put.bars_readers;
         push(work, PORTAL_CARD);
         return wf_applied();
+    case PORTAL_PART_CONTACT:
+        return set_contact(work);
     case PORTAL_PART_RESTORED:
         work->after->restored = work->event->is.put.restored;
         push(work, PORTAL_CARD);
@@ -356,6 +397,8 @@ static struct wf_verdict rule_revoke(struct work *work)
     memset(after->webhook_url, 0, sizeof after->webhook_url);
     memset(after->sealed_secret, 0, sizeof after->sealed_secret);
     memset(after->former_sealed_secret, 0, sizeof after->former_sealed_secret);
+    memset(after->contact, 0, sizeof after->contact);
+    after->notice = PORTAL_NOTICE_NONE;
     after->signs_ed25519 = false;
     after->former_secret_until = 0;
     after->reads_ratings = false;
@@ -383,8 +426,11 @@ static struct wf_verdict rule_webhook_reported(struct work *work)
     bool failing = work->event->is.webhook.failing && after->webhook_url[0];
     bool moves = sequence != after->delivered && sequence <= after->outcomes;
     bool changes = off != after->webhook_off || failing != after->webhook_failing;
-    if (!moves && !changes)
+    bool has_notice = work->event->is.webhook.notice && after->webhook_url[0];
+    if (!moves && !changes && !has_notice)
         return wf_ignored();
+    if (has_notice)
+        take_notice(work, work->event->is.webhook.notice);
     if (moves)
         after->delivered = sequence;
     if (off && !after->webhook_off)

@@ -6,6 +6,7 @@
 
 #include "intake_policy.h"
 #include "wf_lists.h"
+#include "wf_sealed_text.h"
 #include "wf_step.h"
 
 enum {
@@ -18,6 +19,7 @@ enum {
     PORTAL_TOKEN = 32,
     PORTAL_URL = 500,
     PORTAL_SEALED = 268,
+    PORTAL_CONTACT = WF_SEALED_MAX(254),
     PORTAL_ANSWER = 39,
     PORTAL_OUTCOME = 16 * 1024
 };
@@ -67,7 +69,16 @@ enum portal_part {
     PORTAL_PART_RESTORED,
     PORTAL_PART_PREFIX,
     PORTAL_PART_READERS,
-    PORTAL_PART_VENDOR
+    PORTAL_PART_VENDOR,
+    PORTAL_PART_CONTACT
+};
+
+/* What the contact hears of an outage; numbers of the protocol's WebhookNotice, which are stored. */
+enum portal_notice {
+    PORTAL_NOTICE_NONE,
+    PORTAL_NOTICE_FAILING,
+    PORTAL_NOTICE_STOPPED,
+    PORTAL_NOTICE_RECOVERED
 };
 
 /* What a portal itself asks of its webhook; numbers of the protocol's WebhookOrder. */
@@ -110,6 +121,10 @@ struct portal_state {
     char id_prefix[PORTAL_PREFIX + 1]; /* empty: none */
     bool is_vendor;                    /* it sends only exam events, for anyone's applications */
     bool bars_readers;                 /* it may not enroll exam readers */
+
+    char contact[PORTAL_CONTACT + 1]; /* a sealed email address; empty: none */
+    uint32_t contact_case;            /* goes up with each outage and each new contact */
+    enum portal_notice notice;        /* the courier's latest, also without a contact */
 };
 #define COUNT_OF_tokens token_count
 #define COUNT_OF_associations association_count
@@ -135,6 +150,7 @@ struct portal_event {
             struct portal_restore restored;
             bool sets_url, sets_ed25519, ed25519, ends_previous;
             char sealed_secret[PORTAL_SEALED + 1];
+            char contact[PORTAL_CONTACT + 1];
         } put;
         struct { /* what the portal got after the backup, oldest first */
             int32_t key_count, token_count;
@@ -153,6 +169,7 @@ struct portal_event {
         struct {
             uint64_t sequence;
             bool disabled, failing;
+            enum portal_notice notice;
             char answer[PORTAL_ANSWER + 1];
         } webhook;
     } is;
@@ -166,6 +183,7 @@ enum portal_effect_id {
     PORTAL_PUSH,     /* tells the courier of a new outcome */
     PORTAL_TEST,     /* the courier sends a test event */
     PORTAL_RESTORED, /* the portal is told of a restore */
+    PORTAL_NOTICE,   /* emails `notice` to the contact */
     PORTAL_GIVEN_UP  /* tells the portal that its webhook was disabled */
 };
 struct portal_effects {

@@ -10,6 +10,8 @@
 #include "wf_format_text.h"
 #include "wf_json.h"
 #include "wf_messages.h"
+#include "wf_plan_mail.h"
+#include "wf_staff.h"
 
 #include "endorse/v1/door.pb-c.h"
 #include "endorse/v1/internal.pb-c.h"
@@ -69,6 +71,8 @@ static void put_card(struct planning *planning)
     card.reads_ratings = after->reads_ratings;
     card.id_prefix = after->id_prefix;
     card.bars_readers = after->bars_readers;
+    card.sealed_contact = after->contact;
+    card.contact_case = after->contact_case;
     webhook.url = after->webhook_url;
     webhook.secret = after->webhook_secret;
     webhook.former_until_ms = after->former_secret_until;
@@ -176,6 +180,22 @@ static void notify_restored(struct planning *planning)
                                                     .data = data});
 }
 
+/* The contact is not a person on record, and the courier takes the address from the card.  The letter names an account
+ * that no one has, so that a bounce or an erasure touches no one else.  An outcome of the same step has ordinal 0. */
+static void notify_contact(struct planning *planning)
+{
+    static const char *const templates[] = {[PORTAL_NOTICE_FAILING] = "portal-webhook-failing",
+                                            [PORTAL_NOTICE_STOPPED] = "portal-webhook-stopped",
+                                            [PORTAL_NOTICE_RECOVERED] = "portal-webhook-recovered"};
+    Endorse__V1__MailRequested mail = ENDORSE__V1__MAIL_REQUESTED__INIT;
+    g_autofree char *number = g_strdup_printf("%u", planning->after->contact_case);
+    const struct wf_value values[] = {{"portal", planning->id}, {"case", number}};
+    mail.template_name = templates[planning->after->notice];
+    mail.to_person_id = STAFF_ACCOUNT "00000000000000000000";
+    mail.association = STAFF_OPS;
+    wf_plan_mail(planning->plan, 1, mail, values, G_N_ELEMENTS(values));
+}
+
 static void push_webhook(struct planning *planning)
 {
     Endorse__V1__WebhookRequested message = ENDORSE__V1__WEBHOOK_REQUESTED__INIT;
@@ -220,6 +240,9 @@ int portal_plan(void *service, const void *before, const void *event, struct wf_
             break;
         case PORTAL_RESTORED:
             notify_restored(&planning);
+            break;
+        case PORTAL_NOTICE:
+            notify_contact(&planning);
             break;
         case PORTAL_PUSH:
             push_webhook(&planning);

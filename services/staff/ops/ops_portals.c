@@ -8,6 +8,7 @@
 #include "ops_portals.h"
 
 #include "ops.h"
+#include "wf_email.h"
 
 #define PART(name) ENDORSE__V1__PORTAL_PART__PORTAL_##name
 
@@ -221,6 +222,8 @@ static void show_portal(struct page *page, const char *template, const char *tit
                     association ? association->name : portal->associations[i]);
     }
     wf_put_text(model, "typed_url", portal->webhook_url);
+    wf_put_text(model, "contact_email", portal->contact);
+    wf_put_text(model, "typed_email", portal->contact);
     wf_put_flag(model, "narrow", true);
     page_show(page, template, title, model);
 }
@@ -288,6 +291,16 @@ static bool end_webhook(struct page *page)
     return set_webhook(page, "");
 }
 
+static bool set_contact(struct page *page)
+{
+    Endorse__V1__PortalSet set = ENDORSE__V1__PORTAL_SET__INIT;
+    set.part = PART(CONTACT);
+    set.contact = page_field(page, "email");
+    if (set.contact[0] && !wf_email_is_valid(set.contact))
+        page_problem(page, "email", TEXT_CONTACT_INVALID);
+    return send_portal_act(page, page->id, WF_MESSAGE_PORTAL_SET, &set.base, "email");
+}
+
 static bool revoke_access(struct page *page)
 {
     Endorse__V1__PortalRevoke revoke = ENDORSE__V1__PORTAL_REVOKE__INIT;
@@ -302,6 +315,7 @@ static const struct change {
 } changes[] = {
     {"correct", correct_webhook, TEXT_CORRECT_WEBHOOK, TEXT_DID_CORRECT, TEXT_WEBHOOK_CORRECTED},
     {"end", end_webhook, TEXT_END_WEBHOOK, TEXT_DID_END, TEXT_WEBHOOK_ENDED},
+    {"contact", set_contact, TEXT_SET_CONTACT, TEXT_DID_CONTACT, TEXT_CONTACT_SAVED},
     {"revoke", revoke_access, TEXT_REVOKE, TEXT_DID_REVOKE, TEXT_REVOKED}};
 
 static void serve_change(struct page *page, const struct change *change)

@@ -91,6 +91,10 @@ int erasure_seal_text(void *service, const struct wf_event_meta *meta,
     struct wf_about about;
     if (erasure_find_owner(intake, meta->self.kind, meta->self.id, true, &about, error))
         return -1;
+    /* A portal's contact is no one on record, so the installation's key seals it, and no new secret is needed. */
+    if (text[0] && strcmp(meta->self.kind, portal_machine.kind) == 0)
+        return wf_personal_seal(store, intake->person_key, &about, text, meta->entropy, sealed,
+                                error);
     if (about.person[0] && !about.association[0] &&
         find_association(store, meta->actor, message, &about, error))
         return -1;

@@ -382,6 +382,7 @@ static bool needs_no_judgement(const struct wf_staff_request *request)
 static int judge_portal_set(const Endorse__V1__PortalSet *set, struct wf_error *error)
 {
     return set->part == ENDORSE__V1__PORTAL_PART__PORTAL_WEBHOOK ||
+                   set->part == ENDORSE__V1__PORTAL_PART__PORTAL_CONTACT ||
                    set->part == ENDORSE__V1__PORTAL_PART__PORTAL_WEBHOOK_NEXT
                ? 0
                : refuse(error, TEXT_OWN_TERMINAL_ONLY);
