@@ -431,6 +431,9 @@ static struct wf_mail_answer judge(const struct transfer *transfer, CURLcode cod
     answer.step = failed_step(transfer, code);
     answer.fault = answer.result == WF_MAIL_REFUSED_US ? fault_of(transfer, code) : WF_FAULT_NONE;
     answer.passed = transfer->steps & ~(1u << answer.step);
+    /* A relay that does not understand a command (50x) may quote it, and a login holds our password. */
+    if (answer.step == WF_MAIL_STEP_LOGIN && transfer->reply.code / 10 == 50)
+        explicit_bzero(answer.text, sizeof answer.text);
     if (answer.fault == WF_FAULT_LOGIN_WITHHELD)
         (void)snprintf(answer.detail, sizeof answer.detail, "%s withheld: relay offers no TLS",
                        transfer->dialogue->token ? "token" : "password");

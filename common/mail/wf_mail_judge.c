@@ -219,6 +219,18 @@ static void take_enhanced(const char *text, struct wf_mail_reply *reply)
     reply->enhanced[3 + subject + detail] = '\0';
 }
 
+/* Adds the words of a line that has a code.  Each line of a reply repeats the codes, which are kept only once. */
+static void append_text(const char *line, struct wf_mail_reply *reply)
+{
+    const char *words = line + 4;
+    size_t used = strlen(reply->text), room = sizeof reply->text - used;
+    if (used && reply->enhanced[0] && strncmp(words, reply->enhanced, strlen(reply->enhanced)) == 0)
+        words += strlen(reply->enhanced);
+    words += strspn(words, " ");
+    (void)snprintf(reply->text + used, room, "%.*s %.*s", used ? 0 : 3, line,
+                   (int)strcspn(words, "\r\n"), words);
+}
+
 void wf_mail_reply_line(struct wf_mail_reply *reply, const char *line, size_t length)
 {
     char text[512];
@@ -240,6 +252,7 @@ void wf_mail_reply_line(struct wf_mail_reply *reply, const char *line, size_t le
     if (!has_code || length <= 4)
         return;
     take_enhanced(text + 4, reply);
+    append_text(text, reply);
     blank_addresses(text + 4);
     take_doubt(text + 4, reply);
     reply->is_wide |= has_wide_words(text + 4);
@@ -270,5 +283,6 @@ struct wf_mail_answer wf_mail_judge(enum wf_mail_stage stage, const struct wf_ma
         answer.limit = reply->limit;
     (void)snprintf(answer.detail, sizeof answer.detail, "%d%s%s", reply->code,
                    reply->enhanced[0] ? " " : "", reply->enhanced);
+    memcpy(answer.text, reply->text, sizeof answer.text);
     return answer;
 }

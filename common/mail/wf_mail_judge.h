@@ -13,15 +13,16 @@ enum wf_mail_blame {
     WF_MAIL_BLAME_LATER
 };
 
-/* One server reply of one or more lines; its text is not kept.  Zero-initialize it. */
+/* One server reply of one or more lines.  Zero-initialize it. */
 struct wf_mail_reply {
     int code;                /* 0: none yet */
     char enhanced[10];       /* "5.1.1", or "" */
     enum wf_mail_blame hint; /* whose fault it is, going by its words */
     enum wf_mail_limit limit;
-    unsigned doubt; /* the row of wf_mail_doubts.def that its words fit, from 1; 0: none */
-    bool is_wide;   /* its words name a cause that many letters share */
-    bool is_whole;  /* the reply is complete; the next line begins another */
+    unsigned doubt;          /* the row of wf_mail_doubts.def that its words fit, from 1; 0: none */
+    bool is_wide;            /* its words name a cause that many letters share */
+    bool is_whole;           /* the reply is complete; the next line begins another */
+    char text[WF_MAIL_TEXT]; /* its lines as one, with the codes only at the start; may be cut */
 };
 void wf_mail_reply_line(struct wf_mail_reply *reply, const char *line, size_t length);
 

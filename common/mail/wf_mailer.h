@@ -58,7 +58,7 @@ enum wf_mail_limit {
     WF_MAIL_LIMIT_DAY
 };
 
-enum { WF_MAIL_DETAIL = 40 };
+enum { WF_MAIL_DETAIL = 40, WF_MAIL_TEXT = 400 };
 struct wf_mail_answer {
     enum wf_mail_result result;
     char detail[WF_MAIL_DETAIL]; /* codes only, "550 5.1.1": a server's words repeat addresses */
@@ -71,6 +71,7 @@ struct wf_mail_answer {
     enum wf_mail_step step;   /* the one that failed */
     unsigned passed; /* for a test, the bit 1 << step of each step that took place and succeeded */
     enum wf_login_fault fault; /* with REFUSED_US, if the cause is known: wf_mail_condition.h */
+    char text[WF_MAIL_TEXT];   /* a refusal's raw words, or "": never store or log them */
 };
 typedef void wf_mail_done_f(void *context, const char *id, uint32_t attempt,
                             const struct wf_mail_answer *answer);

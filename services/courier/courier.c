@@ -9,6 +9,7 @@
 #include "cards.h"
 #include "effect_codec.h"
 #include "endpoint_codec.h"
+#include "last_refusals.h"
 #include "mail_branding.h"
 #include "mail_erasure.h"
 #include "mail_message.h"
@@ -155,6 +156,7 @@ int courier_open(struct wf_worker *worker, void **service, struct wf_error *erro
     *service = courier;
     courier->config = config;
     courier->materials = wf_materials_new();
+    courier->refusals = last_refusals_create();
     courier->restored_ms = wf_config_number(config, "restored_ms");
     if (!read_settings(courier, config, error) &&
         !wf_config_key(config, "person-key", courier->person_key, error) &&
@@ -230,6 +232,7 @@ void courier_close(void **service)
     wf_store_destroy(&courier->people);
     mail_looks_forget(courier);
     mail_probes_forget(courier);
+    last_refusals_destroy(&courier->refusals);
     free(courier->runs);
     wf_materials_free(courier->materials);
     mail_templates_free(&courier->templates);

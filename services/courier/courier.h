@@ -45,6 +45,7 @@ struct courier {
     struct mail_erasure *erasure;
     struct mail_returns *returns;
     struct webhook_sender *webhook_sender;
+    struct last_refusals *refusals;
     struct mail_runs *runs;    /* one block of undelivered_causes.c, or NULL */
     struct mail_probe *probes; /* test emails, the latest first */
 

@@ -96,3 +96,20 @@ void ctl_rows_judge(const json_t *rows, struct wf_health *health)
     wf_health_judge(&(struct wf_snapshot){.now = ctl_wall_clock(), .rows = rows, .disk_free = -1},
                     health);
 }
+
+json_t *ctl_last_refusal(struct ctl *ctl, const char *speaker)
+{
+    static const Endorse__V1__Empty question = ENDORSE__V1__EMPTY__INIT;
+    json_auto_t *latest = NULL;
+    /* Instance i owns partition i. */
+    for (unsigned i = 0; i < ctl_instances(ctl, WF_COURIER); i++) {
+        json_auto_t *all = ctl_ask_json(ctl, WF_MESSAGE_LAST_REFUSALS, "courier", i, NULL,
+                                        &question.base, &(struct wf_error){0});
+        json_t *refusal = json_object_get(all, speaker);
+        if (wf_number_in(refusal, "timeMs") > wf_number_in(latest, "timeMs")) {
+            json_decref(latest);
+            latest = json_incref(refusal);
+        }
+    }
+    return json_incref(latest);
+}

@@ -22,5 +22,7 @@ json_t *ctl_row_in(const struct ctl_answer *answer);
 wf_time ctl_wall_clock(void);
 /* The business time of the programs, by which they judge. */
 int ctl_business_time(struct ctl *ctl, wf_time *now, struct wf_error *error) WF_MUST_CHECK;
+/* A new object with the latest {"words", "timeMs"} of "relay" or "portal/<id>" that any courier remembers, or NULL. */
+json_t *ctl_last_refusal(struct ctl *ctl, const char *speaker);
 
 #endif

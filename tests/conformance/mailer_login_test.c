@@ -66,7 +66,7 @@ static void set_up(void)
 {
     static const char *const files[] = {"token-requests.jsonl", "logins.jsonl", "google",
                                         "mailbox-closed",       "lifetime",     "lenient",
-                                        "token-silent",         "token-down"};
+                                        "token-silent",         "token-down",   "quotes"};
     g_autofree char *token_url = contents("token-url");
     for (size_t i = 0; i < G_N_ELEMENTS(files); i++)
         put(files[i], NULL);
@@ -150,6 +150,18 @@ START_LOOP_TEST(threads_share_a_token_and_its_renewal, 0, 2)
     ck_assert_uint_eq(lines("token-requests.jsonl"), 2);
     put("mailbox-closed", "");
     fails_at(WF_MAIL_STEP_LOGIN, WF_FAULT_TOKEN_REFUSED, is_google ? "login refused" : "535 5.7.3");
+}
+END_TEST
+
+START_TEST(a_refused_login_keeps_its_words_unless_they_may_quote_it)
+{
+    put("mailbox-closed", "");
+    ck_assert_uint_eq(send_at_once(1), 0);
+    ck_assert_str_eq(last.text, "535 5.7.3 Authentication unsuccessful");
+    put("quotes", "");
+    ck_assert_uint_eq(send_at_once(1), 0);
+    ck_assert_str_eq(last.detail, "501 5.5.2");
+    ck_assert_str_eq(last.text, "");
 }
 END_TEST
 

@@ -6,6 +6,7 @@ token in that file is valid, so removing the file revokes all.  Files in FOLDER 
   token-down                     it answers 503                  token-silent   it never answers
   mailbox-closed                 every token is rejected         google     a rejection begins with a 334 challenge
   lenient                        new tokens outlast their lifetime
+  quotes                         a rejection quotes the login, as a syntax error
   token-huge                     its answer is larger than 64 KiB"""
 import base64
 import http.server
@@ -81,6 +82,8 @@ class Provider(http.server.ThreadingHTTPServer):
         self.keep("logins.jsonl", {"valid": is_valid, "tls": server.session.ssl is not None})
         if is_valid:
             return None
+        if self.has("quotes"):
+            return f"501 5.5.2 Cannot parse {' '.join(words)}"
         if not self.has("google"):
             return "535 5.7.3 Authentication unsuccessful"
         await server.challenge_auth('{"status":"400","schemes":"Bearer","scope":"https://mail.google.com/"}')

@@ -51,16 +51,15 @@ static curl_socket_t open_socket(void *context, curlsocktype purpose, struct cur
     return socket(address->family, address->socktype | SOCK_CLOEXEC, address->protocol);
 }
 
-/* Keeps the response body only if it is wanted, and cuts off a receiver that keeps sending. */
+/* Keeps as much of the response body as is wanted, and cuts off a receiver that keeps sending. */
 static size_t take_body(char *data, size_t size, size_t count, void *context)
 {
     struct transfer *transfer = context;
-    transfer->received += size * count;
-    if (transfer->received <= transfer->kept_max)
-        wf_buffer_append(&transfer->kept, data, size * count);
-    else if (transfer->received > ANSWER_MAX)
-        return 0;
-    return size * count;
+    size_t length = size * count, room = transfer->kept_max - transfer->kept.length;
+    transfer->received += length;
+    if (room)
+        wf_buffer_append(&transfer->kept, data, length < room ? length : room);
+    return transfer->received > transfer->kept_max && transfer->received > ANSWER_MAX ? 0 : length;
 }
 
 static void judge(const struct transfer *transfer, CURLcode code, struct wf_http_answer *answer)

@@ -6,6 +6,7 @@
 
 #include "courier_acts.h"
 #include "effect_codec.h"
+#include "last_refusals.h"
 #include "wf_archive.h"
 #include "wf_config.h"
 #include "wf_entry.h"
@@ -263,6 +264,8 @@ static wf_time turn_unsent(struct mail_erasure *erasure, wf_time now)
 {
     struct wf_error error = {0};
     GQueue *unsent = &erasure->unsent;
+    if (now >= erasure->round_at) /* no record says whom the other side's words concern */
+        last_refusals_forget(erasure->courier->refusals, now);
     if (now < erasure->unsent_at)
         return erasure->unsent_at;
     int result =

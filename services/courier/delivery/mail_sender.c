@@ -8,6 +8,7 @@
 #include "courier_acts.h"
 #include "courier_codec.h"
 #include "effect_codec.h"
+#include "last_refusals.h"
 #include "mail_letter.h"
 #include "mail_probe.h"
 #include "missing_settings.h"
@@ -45,10 +46,11 @@ enum { SLOWDOWNS_MAX = 3 };
 struct job {
     struct mail_sender *sender;
     char id[WF_ID_MAX + 1];
-    char address[WF_EMAIL_SMTP];      /* of the recipient, while it is on the way */
-    wf_time begun, progress_reported; /* monotonic */
-    bool has_turn;                    /* the queue (pace_queue.c) has released it */
-    bool is_link;                     /* it carries a link that someone waits for */
+    char address[WF_EMAIL_SMTP];       /* of the recipient, while it is on the way */
+    char names[2 * (WF_NAME_MAX + 1)]; /* those in the letter, which the relay may repeat */
+    wf_time begun, progress_reported;  /* monotonic */
+    bool has_turn;                     /* the queue (pace_queue.c) has released it */
+    bool is_link;                      /* it carries a link that someone waits for */
     struct effect effect;
     struct news_verdict news;
     wf_mail_done_f *test_done; /* only of a test email, which has no effect */
@@ -171,6 +173,18 @@ static void note_answer(struct mail_sender *sender, const struct job *job,
     }
 }
 
+/* A confidential letter neither leaves words nor takes any away, so nothing shows that there was one. */
+static void note_words(struct mail_sender *sender, const struct job *job,
+                       const struct wf_mail_answer *answer)
+{
+    if (!job->test_done && !last_refusals_may_show(job->effect.mail.template_name))
+        return;
+    if (answer->result != WF_MAIL_ACCEPTED && !relay_refusals_is_about_us(&sender->history, answer))
+        return;
+    g_autofree char *personal = g_strconcat(job->address, " ", job->names, NULL);
+    last_refusals_note_relay(sender->courier, answer, personal, job->begun);
+}
+
 /* Returns when to check again. */
 static wf_time judge_trouble(struct mail_sender *sender, wf_time now)
 {
@@ -211,6 +225,7 @@ static void answered(void *context, const char *id, uint32_t attempt,
     answer.result = relay_refusals_judge(&sender->history, id, job->address, given);
     pace_queue_answered(sender->release, id, &answer);
     note_answer(sender, job, &answer);
+    note_words(sender, job, &answer);
     if (answer.result == WF_MAIL_REJECTED && answer.is_unfit) /* worded as for a bounce */
         (void)snprintf(answer.detail, sizeof answer.detail, "letter refused %.20s", given->detail);
     Endorse__V1__NamedDays named = effect_news_named(news_facts_named(&job->effect.mail));
@@ -297,8 +312,7 @@ static int open_about(struct courier *courier, const struct effect_mail *mail,
 }
 
 /* False if the letter cannot be written.  The failed attempt is then already reported. */
-static bool write_letter(const struct job *job, struct mail_letter letter,
-                         struct wf_buffer *message)
+static bool write_letter(struct job *job, struct mail_letter letter, struct wf_buffer *message)
 {
     struct courier *courier = job->sender->courier;
     struct wf_error error = {0};
@@ -323,6 +337,7 @@ static bool write_letter(const struct job *job, struct mail_letter letter,
     letter.check_writer = wf_buffer_string(&writer);
     if (is_typed)
         letter.about_name = wf_buffer_string(&typed);
+    (void)g_snprintf(job->names, sizeof job->names, "%s %s", letter.name, letter.about_name);
     bool is_written = is_read && mail_letter_write(courier, &letter, message);
     wf_buffer_fini(&writer);
     wf_buffer_fini(&number);
@@ -504,6 +519,7 @@ static void test_answered(void *context, const char *id, uint32_t attempt,
         pace_queue_answered(sender->release, "", answer);
         note_answer(sender, job, answer);
     }
+    note_words(sender, job, answer);
     job->test_done(job->test, id, attempt, answer);
     (void)g_queue_remove(&sender->on_the_way, job);
     free(job);
@@ -518,6 +534,7 @@ int mail_sender_send_test(struct mail_sender *sender, const struct wf_mail *mail
     WF_ASSERT(job);
     job->sender = sender;
     (void)g_strlcpy(job->address, mail->to, sizeof job->address);
+    job->begun = monotonic(sender);
     job->test_done = done;
     job->test = context;
     if (wf_mailer_send(sender->courier->mailer, mail, test_answered, job, error)) {

@@ -112,3 +112,11 @@ bool relay_refusals_is_sure(const struct relay_refusals *history,
     return !answer->is_unsure || history->alike.count > 1 ||
            history->closed.count == RELAY_REFUSALS_DOMAINS;
 }
+
+bool relay_refusals_is_about_us(const struct relay_refusals *history,
+                                const struct wf_mail_answer *answer)
+{
+    bool is_shared = history->alike.count > 1 && strcmp(history->refusal, answer->detail) == 0;
+    return answer->result == WF_MAIL_REFUSED_US &&
+           (!answer->may_be_narrow || answer->fault || is_shared);
+}

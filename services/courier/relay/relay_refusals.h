@@ -34,5 +34,8 @@ enum wf_mail_result relay_refusals_judge(struct relay_refusals *history, const c
 /* Whether this refusal is reason enough to say that no mail leaves. */
 bool relay_refusals_is_sure(const struct relay_refusals *history,
                             const struct wf_mail_answer *answer);
+/* Whether a judged answer refuses us, and not perhaps one recipient alone. */
+bool relay_refusals_is_about_us(const struct relay_refusals *history,
+                                const struct wf_mail_answer *answer);
 
 #endif

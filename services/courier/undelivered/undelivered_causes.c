@@ -6,6 +6,7 @@
 
 #include "courier.h"
 #include "effect_codec.h"
+#include "last_refusals.h"
 #include "pace_wait.h"
 #include "undelivered_of_person.h"
 #include "wf_arena.h"
@@ -203,6 +204,9 @@ int mail_causes_answer(void *service, struct wf_worker *worker, const ProtobufCM
     json_auto_t *answer = json_pack("{s:O,s:O,s:O,s:I}", "causes", causes, "letters", letters,
                                     "run", fates, "now", (json_int_t)wf_worker_now(worker));
     wf_put_number(answer, "paced", tally.paced);
+    json_t *refusal = last_refusals_of_relay(tally.courier->refusals);
+    if (refusal && !asked->association[0]) /* a coordinator always asks for an association */
+        wf_put(answer, "refusal", json_incref(refusal));
     wf_json_dump(answer, reply);
     return 0;
 }

@@ -6,6 +6,7 @@
 #include "cards.h"
 #include "courier_acts.h"
 #include "deliveries.h"
+#include "last_refusals.h"
 #include "mail_preview.h"
 #include "mail_probe.h"
 #include "pace_wait.h"
@@ -140,6 +141,7 @@ const struct wf_question effect_questions[] = {
     {WF_MESSAGE_MAIL_RESEND, NULL, NULL, mail_resend_answer},
     {WF_MESSAGE_MAIL_TEST, NULL, NULL, mail_probe_answer},
     {WF_MESSAGE_MAIL_TEST_OWN, NULL, NULL, mail_probe_answer_own},
+    {WF_MESSAGE_LAST_REFUSALS, NULL, NULL, last_refusals_answer},
     {WF_MESSAGE_LETTERS_ASKED, NULL, NULL, mail_answer_letters},
     {WF_MESSAGE_LETTER_PREVIEW, NULL, NULL, mail_answer_preview},
     {WF_MESSAGE_DELIVERIES_WANTED, &endpoint_machine, NULL, webhook_deliveries_answer},

@@ -6,6 +6,7 @@
 
 #include "courier_acts.h"
 #include "courier_codec.h"
+#include "last_refusals.h"
 #include "webhook_source.h"
 #include "wf_clock.h"
 #include "wf_keyring.h"
@@ -122,6 +123,10 @@ static void report(struct call *call, Endorse__V1__AttemptResult result,
 static void end_call(struct call *call, Endorse__V1__AttemptResult result,
                      const struct wf_http_answer *answer)
 {
+    if (!call->job.test_id[0])
+        last_refusals_note_webhook(
+            call->sender->courier, call->portal,
+            result == ATTEMPT(ACCEPTED) ? (struct wf_bytes){0} : answer->body, call->posted);
     report(call, result, answer);
     call->sender->on_the_way--;
     take_out(call->sender, call);
@@ -208,7 +213,8 @@ static int post(struct call *call, const struct webhook_push *push, struct wf_er
     struct wf_http_post what = {.url = push->url,
                                 .headers = headers,
                                 .header_count = sizeof headers / sizeof headers[0],
-                                .body = wf_buffer_bytes(&push->body)};
+                                .body = wf_buffer_bytes(&push->body),
+                                .answer_max = LAST_REFUSALS_BODY_MAX};
     int result = wf_http_client_post(courier->client, &what, answered, call, error);
     wf_buffer_fini(&signatures);
     if (result && !call->job.test_id[0])

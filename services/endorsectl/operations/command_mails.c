@@ -149,15 +149,19 @@ static void print(struct ctl *ctl, const json_t *rows, const json_t *weeks, cons
         "association", "association", "asker", "for",   "id",   "id",   NULL};
     size_t i = 0;
     const json_t *week = NULL;
+    json_auto_t *refusal = ctl_last_refusal(ctl, "relay");
     if (ctl->json) {
-        ctl_json_new(json_pack("{s:O,s:O,s:O*}", "mails", rows, "examDesk", weeks, "pace",
-                               json_object_size(pace) ? pace : NULL));
+        ctl_json_new(json_pack("{s:O,s:O,s:O*,s:O*}", "mails", rows, "examDesk", weeks, "pace",
+                               json_object_size(pace) ? pace : NULL, "lastRefusal", refusal));
         return;
     }
     ctl_table(ctl, rows,
               has_filter ? "No undelivered email matches."
                          : "No undelivered email is listed. One that failed is listed for 30 days.",
               columns);
+    if (refusal)
+        ctl_print_text(TEXT_RELAY_SAID, {"time", ctl_moment(wf_number_in(refusal, "timeMs"))},
+                       {"words", wf_text_in(refusal, "words")});
     print_pace(pace);
     json_auto_t *courier = ctl_row_of(ctl, WF_COURIER, 0);
     if (strcmp(wf_text_in(json_object_get(courier, "halt"), "mode"), "paused") == 0)

@@ -7,6 +7,7 @@
 #include "ctl_installation.h"
 #include "ctl_portals.h"
 #include "ctl_record.h"
+#include "ctl_rows.h"
 
 #include "wf_email.h"
 #include "wf_outcomes.h"
@@ -163,6 +164,9 @@ static void print_webhook(const json_t *row, const json_t *endpoint)
         (void)printf("  failing       since %s: \"%s\"; next attempt at %s\n",
                      ctl_moment(wf_number_in(endpoint, "failingSinceMs")),
                      wf_text_in(endpoint, "detail"), ctl_moment(wf_number_in(endpoint, "dueMs")));
+    if (json_object_get(row, "last_refusal"))
+        (void)printf("  it answered   %s\n",
+                     wf_text_in(json_object_get(row, "last_refusal"), "words"));
     if (wf_number_in(row, "former_secret_until_ms"))
         (void)printf("  signed with   its newest secret, and the one before until %s\n",
                      ctl_moment(wf_number_in(row, "former_secret_until_ms")));
@@ -200,6 +204,12 @@ static int portals_show(struct ctl *ctl, const char *portal, struct wf_error *er
     if (!endpoint && error->code != WF_INVALID)
         return -1;
     wf_put(row, "endpoint", endpoint ? endpoint : json_object());
+    bool is_failing = wf_flag_in(row, "webhook_off") || wf_number_in(endpoint, "failures");
+    json_t *refusal = is_failing && wf_text_in(row, "webhook")[0]
+                          ? ctl_last_refusal(ctl, ctl_format("portal/%s", portal))
+                          : NULL;
+    if (refusal)
+        wf_put(row, "last_refusal", refusal);
     if (ctl->json)
         ctl_json(row);
     else

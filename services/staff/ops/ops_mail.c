@@ -111,6 +111,9 @@ static void merge(json_t *all, const json_t *answer)
     add_counts(json_object_get(all, "run"), json_object_get(answer, "run"));
     wf_put_more(all, "paced", wf_number_in(answer, "paced"));
     (void)json_array_extend(json_object_get(all, "letters"), json_object_get(answer, "letters"));
+    json_t *refusal = json_object_get(answer, "refusal");
+    if (wf_number_in(refusal, "timeMs") > wf_number_in(json_object_get(all, "refusal"), "timeMs"))
+        wf_put(all, "refusal", json_incref(refusal));
     (void)json_object_set(all, "now", json_object_get(answer, "now"));
 }
 
@@ -243,6 +246,9 @@ static const char *mail_part(struct page *page, const struct wf_health *health)
                lacks_setting(health) ? wf_condition_row(WF_CONDITION_MAIL_SETTING_MISSING)->sentence
                                      : TEXT_OUTAGE_FOR_OPERATIONS,
                model);
+    const json_t *refusal = json_object_get(all, "refusal");
+    wf_put_text(model, "refusal", wf_text_in(refusal, "words"));
+    wf_put_text(model, "refused_at", ops_moment(page, wf_number_in(refusal, "timeMs")));
     if (health->findings[WF_CONDITION_DESK_MAILS_FAILED].applies)
         ops_add_weeks(page, ask_exam_weeks(page), model);
     return page_render(page, "ops_mail.html", model);
