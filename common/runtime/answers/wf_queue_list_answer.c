@@ -15,11 +15,10 @@ static int add_dead_letters(struct wf_worker *worker, struct wf_queue_list *list
         g_autofree char *record = wf_timeline_record(&letter->aggregate);
         if (!record || letter->is_confidential)
             continue;
-        /* A dead letter has the machine's time. */
+        json_int_t at = letter->since + worker->offset; /* A dead letter has the machine's time. */
         json_auto_t *rows =
-            json_pack("[{s:I s:s s:s s:s}]", "at", (json_int_t)(letter->since + worker->offset),
-                      "what", wf_timeline_name(letter->type), "cause", TEXT_IS_DEAD_LETTER,
-                      "column", wf_column_word(WF_COLUMN_GIVEN_UP));
+            json_pack("[{s:I s:s s:s s:s}]", "at", at, "what", wf_timeline_name(letter->type),
+                      "cause", TEXT_IS_DEAD_LETTER, "column", wf_column_word(WF_COLUMN_GIVEN_UP));
         wf_queue_list_offer(list, record, rows);
     }
     return 0;
