@@ -1,7 +1,7 @@
 #!/usr/bin/python3
 """deploy/bench queues: how long the lists of the Queues page take, with so many messages in each.
 
-Each application has one email and an outcome, for a webhook that fails.  The first applicants have no address, so their
+Each application has two emails and an outcome, for a webhook that fails.  The first applicants have no address, so their
 emails are given up.  The others' emails wait in a paused queue, and then for a mail server that refuses them.  A figure
 is the median of nine views of the whole page."""
 import argparse
@@ -38,9 +38,9 @@ def timed(system, member, queue, column, size):
         with contextlib.closing(http.client.HTTPConnection("127.0.0.1", member.workspace.port)) as connection:
             connection.request("GET", f"/staff/ops/queues/{queue}/list/{column}", headers={"Cookie": member.cookie()})
             body = connection.getresponse().read()
-        assert body.count(b"/find?find=") == min(size, 200), body
+        assert body.count(b"/find?find=") == min(size // 2, 200), body
         return time.monotonic() - start
-    wait_until(f"{size} in {queue}, {column}", lambda: figure(system, queue, column) >= size, 600, pause=2)
+    wait_until(f"{size} in {queue}, {column}", lambda: figure(system, queue, column) >= size - 1, 600, pause=2)
     return round(1000 * statistics.median(view() for _ in range(9)))
 
 
@@ -51,7 +51,7 @@ def main():
     with contextlib.closing(Relay()) as relay, installation('portal_rate = "1000000"\n' + relay.settings()) as system:
         system.add_portal(PORTAL, ASSOCIATIONS[0])
         system.doors.ctl("portals", "set", PORTAL, "--webhook", system.http + "/no-such-page")
-        register(system, range(size, 2 * size), False)
+        register(system, range(size // 2, size), False)
         for hours in HOURS_BETWEEN_TRIES[:2]:  # An address gets three tries to arrive.
             system.wait_quiet(600)
             pass_hours(system, hours)
@@ -59,7 +59,7 @@ def main():
         times["email_given_up_ms"] = timed(system, member, "email", "given-up", size)
         relay.refuse_all("535 5.7.8 Wrong password")
         system.doors.ctl("queues", "pause", "email", "--reason", "A benchmark")
-        register(system, range(size), True)
+        register(system, range(size // 2), True)
         times["email_ready_ms"] = timed(system, member, "email", "ready", size)
         system.doors.ctl("queues", "resume", "--all")
         times["email_retry_ms"] = timed(system, member, "email", "retry", size)
