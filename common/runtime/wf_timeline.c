@@ -62,7 +62,7 @@ bool wf_timeline_gives_reason(const char *code)
 {
     static const char *const codes[] = {
 #define WF_TECHNICAL(its_code) its_code,
-#include "wf_timeline_reasons.def"
+#include "wf_timeline_codes.def"
 #undef WF_TECHNICAL
         NULL};
     return g_strv_contains(codes, code);

@@ -32,7 +32,7 @@ char *wf_timeline_record(const struct wf_address *aggregate);
 const char *wf_timeline_kind(const char *name);
 /* That name, or words that fit any other message. */
 const char *wf_timeline_name(const char *type);
-/* Whether wf_timeline_reasons.def allows this reason for a refusal. */
+/* Whether wf_timeline_codes.def allows this reason for a refusal. */
 bool wf_timeline_gives_reason(const char *code);
 /* A new row, for an email that has not reached the courier. */
 json_t *wf_timeline_email(const char *id, const char *template_name, uint32_t rater, wf_time at);
