@@ -123,7 +123,12 @@ static int add_rows(struct courier *courier, const char *record, json_t *rows,
 
 /* ---- a list of the queue Email ---- */
 
-enum { LOADED_AT_ONCE = 250, LOADED_MAX = 20 * LOADED_AT_ONCE };
+/* Letters are spread evenly, so twice a partition's share holds all that it has of the oldest. */
+enum {
+    LOADED_AT_ONCE = 50,
+    LOADED_MAX = 10 * WF_QUEUE_LIST_MAX,
+    OLDEST_OF_PARTITION = 2 * LOADED_MAX / WF_PARTITIONS
+};
 
 struct failure {
     wf_time at;
@@ -143,13 +148,14 @@ static gint earliest_first(gconstpointer one, gconstpointer other)
     return (a->at > b->at) - (a->at < b->at);
 }
 
-/* Adds the IDs of the letters that the column Given up counts.  They point into `failures`. */
+/* Adds the IDs of the oldest letters that the column Given up counts.  They point into `failures`. */
 static int find_failed(struct wf_store *store, GArray *failures, GPtrArray *ids,
                        struct wf_error *error)
 {
     static const char *const indexes[] = {"watch:mails-failed", "watch:mails-misaddressed"};
     for (size_t i = 0; i < G_N_ELEMENTS(indexes); i++) {
-        if (wf_store_zsets(store, NULL, indexes[i], 0, SIZE_MAX, take_failure, failures, error))
+        if (wf_store_zsets(store, NULL, indexes[i], 0, OLDEST_OF_PARTITION, take_failure, failures,
+                           error))
             return -1;
     }
     g_array_sort(failures, earliest_first);
