@@ -15,6 +15,9 @@ enum wf_message {
     WF_MESSAGE_COUNT
 };
 
+/* A bit of a row's `from`.  The other bits then say who used to send it. */
+enum { WF_RETIRED = WF_FROM_PORTAL << 1 };
+
 struct wf_message_row {
     const char *type;
     const ProtobufCMessageDescriptor *descriptor;

@@ -125,7 +125,7 @@ static void report_reason(const struct standing_case *at, const struct standing_
     bool is_applied = reason_index == STANDING_BECAUSE_NONE;
     if (event->fact_event[0] == '\0' || (is_applied && !standing_is_awaited(event)))
         return;
-    Endorse__V1__StandingFactRefused message = ENDORSE__V1__STANDING_FACT_REFUSED__INIT;
+    Endorse__V1__StandingFactAnswered message = ENDORSE__V1__STANDING_FACT_ANSWERED__INIT;
     message.association = event->association;
     message.type = event->fact_type;
     message.event_id = event->fact_event;
@@ -144,7 +144,7 @@ static void report_reason(const struct standing_case *at, const struct standing_
         message.not_counted_json = refusal.not_counted;
         message.edition = refusal.edition;
     }
-    wf_plan_send(plan, WF_MESSAGE_STANDING_FACT_REFUSED, event->person, &message.base);
+    wf_plan_send(plan, WF_MESSAGE_STANDING_FACT_ANSWERED, event->person, &message.base);
     wf_buffer_fini(&text);
     free(refusal.requirements);
     free(refusal.not_counted);
@@ -181,13 +181,13 @@ static void report_sent_back(const struct standing *before, const struct standin
 static void report_form_applied(const struct standing *standing,
                                 const struct standing_designation *was, struct wf_plan *plan)
 {
-    Endorse__V1__StandingFactRefused message = ENDORSE__V1__STANDING_FACT_REFUSED__INIT;
+    Endorse__V1__StandingFactAnswered message = ENDORSE__V1__STANDING_FACT_ANSWERED__INIT;
     message.association = standing->association;
     message.type = wf_message_row(WF_MESSAGE_RENEWAL_SUBMITTED)->type;
     message.event_id = was->short_form.event;
     message.portal = was->short_form.portal;
     message.applied = true;
-    wf_plan_send(plan, WF_MESSAGE_STANDING_FACT_REFUSED, standing->person, &message.base);
+    wf_plan_send(plan, WF_MESSAGE_STANDING_FACT_ANSWERED, standing->person, &message.base);
 }
 
 /* Reports each form that became received or accepted, whichever fact completed it. */

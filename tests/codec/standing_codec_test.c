@@ -600,7 +600,8 @@ START_TEST(spec_4_refused_fact_is_told_to_who_named_it)
     fact_event = "";
     ck_assert_int_eq(run(&event, at("2025-10-02")), WF_REFUSED);
     ck_assert_uint_eq(plan.send_count, 1);
-    const Endorse__V1__StandingFactRefused *told = sent(0, WF_MESSAGE_STANDING_FACT_REFUSED, "p1");
+    const Endorse__V1__StandingFactAnswered *told =
+        sent(0, WF_MESSAGE_STANDING_FACT_ANSWERED, "p1");
     ck_assert_str_eq(told->event_id, "event-7");
     ck_assert_str_eq(told->portal, "sc-portal");
     ck_assert_str_eq(told->type, "org.endorse.renewal.ethics.attested.v1");

@@ -129,7 +129,8 @@ START_TEST(spec_4_a_refusal_lists_what_was_judged_and_fits)
     strcpy(event.fact_portal, "portal/A");
     strcpy(event.fact_type, "org.endorse.renewal.submitted.v1");
     plan_it(&state, &event, noon("2024-11-02"));
-    const Endorse__V1__StandingFactRefused *refused = sent(WF_MESSAGE_STANDING_FACT_REFUSED, "p1");
+    const Endorse__V1__StandingFactAnswered *refused =
+        sent(WF_MESSAGE_STANDING_FACT_ANSWERED, "p1");
     ck_assert_str_eq(refused->reason, "training-short");
     ck_assert_str_eq(refused->edition, "2024-01-01");
     json_t *rows = json_loads(refused->requirements_json, 0, NULL);

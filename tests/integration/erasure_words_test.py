@@ -38,7 +38,7 @@ PROTO = pathlib.Path(ROOT, "proto", "endorse", "v1")
 ROWS = [[cell.strip() for cell in row.split(",")] for row in re.findall(r"^WF_\w*FIELD\((.*?)\)", (PROTO / "fields.def").read_text(), re.M)]
 PERSONAL = {f"{row[0]}.{row[1]}" for row in ROWS if len(row) == 8 and row[-1] != "IMPERSONAL"}
 EVENTS = re.findall(r'"org\.endorse\.(\S+)\.v1",\s+\w+, (\w+),\s+WF_FROM_PORTAL, WF_INTAKE, "(\w+)"', (PROTO / "messages.def").read_text())
-# Only an older endorsectl sends the first, so operator_test.c looks for it.  The others need a finished paper, so
+# The first is of a retired type.  The others need a finished paper, so
 # exam_feedback_test.py does.  The last is always a fixed text of the workspace.
 NOT_SENT = {"dead_act.reason", "feedback_edited.text", "feedback_edited.sealed_text", "refunds_withdrawn.reason"}
 # Besides names, email addresses, and the details of entries.  The one "why" of a file that it has is a note, and not the reason for a decision.

@@ -29,9 +29,6 @@ OF_FORMS = {"form", "personId", "is_amount", "is_date", "is_flag", "is_person", 
 NOT_OF_RECORDS = {"count", "rows", "hasNamesake", "isOnlyNamed", "linked", "person", "is_applicants", "joinedTo", "data", "message", "alike", "answer"}
 # Names that a renewal's pages of hours read of the models that they share with an application's.
 OF_HOURS_PAGES = {"doubt", "fromOn", "untilOn", "is_in_question", "is_partial", "is_unconfirmed", "seen_fields", "supervisors", "text", "value"}
-# Messages that only the endorsectl of an earlier release sends.
-OF_OLDER_ENDORSECTL = {"CORRECTION_APPROVED", "DEAD_RETRY", "DEAD_DISCARD", "PERSON_NAMED", "PERSON_ADDRESSED", "IMPORT_ORDERED", "IMPORT_RELEASE_ORDERED",
-                       "IMPORT_WITHDRAWAL_ORDERED"}
 # The name in a call that reads a member.
 READING = r'\b(?:wf_\w+_in|json_object_get|staff_is|staff_find|staff_date_in|people_int)\((?:[^(),]|\((?:[^()]|\([^()]*\))*\))*,\s*"(\w+)"'
 # Views whose members become sentences before they are in a person's copy.
@@ -260,8 +257,13 @@ def messages():
     table = rows(r"proto/.*/messages\w*.def", "WF_MESSAGE")
     for symbol, _, _, _, senders, receiver, kind, _ in table:
         programs = re.findall(r"WF_FROM_(\w+)", senders)
-        is_sent_elsewhere = programs == ["PORTAL"] or symbol in OF_OLDER_ENDORSECTL
-        if not is_sent_elsewhere and not any(f"WF_MESSAGE_{symbol}" in traffic(program)[0] for program in programs):
+        is_sent = any(f"WF_MESSAGE_{symbol}" in traffic(program)[0] for program in programs if program != "PORTAL")
+        if "WF_RETIRED" in senders:
+            if is_sent:
+                yield f"messages.def: {symbol} is retired, but still sent"
+            if not kind:
+                continue  # no machine replays a question
+        elif not is_sent and programs != ["PORTAL"]:
             yield f"messages.def: nothing sends {symbol}"
         is_alone = [row[5:7] for row in table].count([receiver, kind]) == 1
         if receiver == "WF_INTAKE" and is_alone and f'.kind = "{kind}"' in code(r"services/intake/.*\.c"):

@@ -47,7 +47,7 @@ START_TEST(every_row_has_a_sender_a_message_and_a_size_that_fits_a_frame)
 {
     const uint32_t known = WF_FROM_INTAKE | WF_FROM_REFERENCE | WF_FROM_EXAM | WF_FROM_DESK |
                            WF_FROM_RENEWAL | WF_FROM_COURIER | WF_FROM_GATEWAY |
-                           WF_FROM_ENDORSECTL | WF_FROM_STAFF | WF_FROM_PORTAL;
+                           WF_FROM_ENDORSECTL | WF_FROM_STAFF | WF_FROM_PORTAL | WF_RETIRED;
     for (int i = 1; i < WF_MESSAGE_COUNT; i++) {
         ck_assert_msg(row(i)->descriptor != NULL, "%s", row(i)->type);
         ck_assert_msg(row(i)->from != 0 && (row(i)->from & ~known) == 0, "%s", row(i)->type);

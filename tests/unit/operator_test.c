@@ -9,11 +9,15 @@
 #include "wf_config.h"
 
 #include "endorse/v1/internal.pb-c.h"
+#include "endorse/v1/ops.pb-c.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
+
+#define RETRY ENDORSE__V1__MEND_STEP__MEND_RETRY
+#define DISCARD ENDORSE__V1__MEND_STEP__MEND_DISCARD
 
 static struct toy_world world;
 static struct toy_program *intake, *asker;
@@ -62,12 +66,21 @@ static const Endorse__V1__DeadPage *list(uint32_t limit, const char *cursor)
     return page;
 }
 
-static enum wf_reply repair(enum wf_message message, const char *id, const char *key)
+/* Whether the step succeeds with every message that it frees. */
+static bool mends(Endorse__V1__MendStep step, const char *id, const char *key)
 {
-    Endorse__V1__DeadAct act = ENDORSE__V1__DEAD_ACT__INIT;
+    Endorse__V1__DeadMend act = ENDORSE__V1__DEAD_MEND__INIT;
     act.id = id;
+    act.step = step;
     act.reason = "mended";
-    toy_ask(&world, asker, message, "intake", key, &act.base, &answer);
+    toy_ask(&world, asker, WF_MESSAGE_DEAD_MEND, "intake", key, &act.base, &answer);
+    return answer.reply == WF_REPLY_OK &&
+           strstr(wf_buffer_string(&answer.payload), "\"stuck\":false");
+}
+
+static enum wf_reply reply_to(Endorse__V1__MendStep step, const char *id, const char *key)
+{
+    (void)mends(step, id, key);
     return answer.reply;
 }
 
@@ -108,7 +121,8 @@ START_TEST(a_retry_without_a_cure_changes_nothing)
     const char *id = park();
     int64_t since = list(0, "")->letters[0]->time_ms;
     virtual_clock_advance(&world.clock, WF_MINUTE);
-    ck_assert_int_eq(repair(WF_MESSAGE_DEAD_RETRY, id, "r1"), WF_REPLY_REFUSED);
+    ck_assert(!mends(RETRY, id, "r1"));
+    ck_assert_int_eq(answer.reply, WF_REPLY_OK);
     ck_assert_int_eq(list(0, "")->letters[0]->time_ms, since);
     ck_assert_uint_eq(paid("MA-1"), 0);
     ck_assert_uint_eq(list(0, "")->n_letters, 1);
@@ -120,7 +134,7 @@ START_TEST(a_retry_after_the_cure_steps_all_in_order)
 {
     const char *id = park();
     toy_is_cured = true;
-    ck_assert_int_eq(repair(WF_MESSAGE_DEAD_RETRY, id, "r1"), WF_REPLY_OK);
+    ck_assert(mends(RETRY, id, "r1"));
     ck_assert_uint_eq(paid("MA-1"), 3);
     ck_assert_uint_eq(list(0, "")->n_letters, 0);
     ck_assert_int_eq(toy_world_figure(intake, "parked"), 0);
@@ -139,7 +153,7 @@ START_TEST(a_retry_survives_a_restart)
     ck_assert_int_eq(toy_world_figure(intake, "dead"), 1);
     ck_assert_int_eq(toy_world_figure(intake, "parked"), 3);
     toy_is_cured = true;
-    ck_assert_int_eq(repair(WF_MESSAGE_DEAD_RETRY, id, "r1"), WF_REPLY_OK);
+    ck_assert(mends(RETRY, id, "r1"));
     ck_assert_uint_eq(paid("MA-1"), 3);
 }
 END_TEST
@@ -154,12 +168,11 @@ static bool lacks_the_reason(void *lines, uint64_t ms, uint64_t n, struct wf_byt
 START_TEST(a_discard_drops_the_first_and_steps_the_rest)
 {
     const char *id = park();
-    ck_assert_int_eq(repair(WF_MESSAGE_DEAD_DISCARD, id, "d1"), WF_REPLY_OK);
-    assert_logged(
-        "OPERATOR actor=operator/* type=*.discard.v1 aggregate=application/MA-1 dead=??*;");
+    ck_assert(mends(DISCARD, id, "d1"));
+    assert_logged("OPERATOR actor=operator/* type=*.mend.v1 aggregate=application/MA-1 dead=??*;");
     ck_assert_uint_eq(paid("MA-1"), 2);
     ck_assert_uint_eq(list(0, "")->n_letters, 0);
-    ck_assert_int_eq(repair(WF_MESSAGE_DEAD_DISCARD, id, "d1"), WF_REPLY_NOT_FOUND);
+    ck_assert_int_eq(reply_to(DISCARD, id, "d1"), WF_REPLY_NOT_FOUND);
     int lines = 0;
     ck_assert(!wf_store_journal(intake->store, wf_partition("MA-1"), 0, lacks_the_reason, &lines,
                                 &(struct wf_error){0}));
@@ -171,13 +184,14 @@ START_TEST(a_second_broken_one_becomes_a_letter_of_its_own)
 {
     const char *first = park();
     ck_assert_int_eq(pay("MA-1", "e4", TOY_AMOUNT_BREAKS), WF_REPLY_OK);
-    ck_assert_int_eq(repair(WF_MESSAGE_DEAD_DISCARD, first, "d1"), WF_REPLY_REFUSED);
+    ck_assert(!mends(DISCARD, first, "d1"));
+    ck_assert_int_eq(answer.reply, WF_REPLY_OK);
     ck_assert_uint_eq(paid("MA-1"), 2);
     const Endorse__V1__DeadPage *page = list(0, "");
     ck_assert_uint_eq(page->n_letters, 1);
     ck_assert_str_ne(page->letters[0]->id, first);
     toy_is_cured = true;
-    ck_assert_int_eq(repair(WF_MESSAGE_DEAD_RETRY, page->letters[0]->id, "r1"), WF_REPLY_OK);
+    ck_assert(mends(RETRY, page->letters[0]->id, "r1"));
     ck_assert_uint_eq(paid("MA-1"), 3);
 }
 END_TEST
@@ -190,7 +204,7 @@ START_TEST(a_deadline_of_a_parked_aggregate_waits)
     virtual_clock_advance(&world.clock, WF_HOUR + WF_MINUTE);
     ck_assert_uint_eq(paid("MA-1"), 1);
     toy_is_cured = true;
-    ck_assert_int_eq(repair(WF_MESSAGE_DEAD_RETRY, id, "r1"), WF_REPLY_OK);
+    ck_assert(mends(RETRY, id, "r1"));
     ck_assert(toy_world_settle(&world, 60000));
     struct toy_state state;
     ck_assert(toy_world_state(&world, WF_INTAKE, "application", "MA-1", &state));
@@ -225,10 +239,19 @@ END_TEST
 START_TEST(operators_need_a_name_a_key_and_an_id)
 {
     const char *id = park();
-    ck_assert_int_eq(repair(WF_MESSAGE_DEAD_RETRY, "nonsense", "r1"), WF_REPLY_INVALID);
-    ck_assert_int_eq(repair(WF_MESSAGE_DEAD_RETRY, id, ""), WF_REPLY_INVALID);
-    ck_assert_int_eq(repair(WF_MESSAGE_DEAD_RETRY, "00000000000000000000000000", "r1"),
-                     WF_REPLY_NOT_FOUND);
+    ck_assert_int_eq(reply_to(RETRY, "nonsense", "r1"), WF_REPLY_INVALID);
+    ck_assert_int_eq(reply_to(RETRY, id, ""), WF_REPLY_INVALID);
+    ck_assert_int_eq(reply_to(RETRY, "00000000000000000000000000", "r1"), WF_REPLY_NOT_FOUND);
+}
+END_TEST
+
+START_TEST(no_one_may_send_a_retired_type)
+{
+    Endorse__V1__DeadAct act = ENDORSE__V1__DEAD_ACT__INIT;
+    act.id = park();
+    toy_ask(&world, asker, WF_MESSAGE_DEAD_DISCARD, "intake", "d1", &act.base, &answer);
+    ck_assert_str_eq(answer.text, "the type is retired");
+    ck_assert_uint_eq(list(0, "")->n_letters, 1);
 }
 END_TEST
 

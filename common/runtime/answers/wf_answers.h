@@ -68,9 +68,6 @@ int wf_operator_set_flow(struct wf_worker *worker, const struct wf_ask_in *ask,
 /* Answers a DeadMend. Returns 1 if the question was suspended until old lines arrive. */
 int wf_repair_answer(struct wf_worker *worker, const struct wf_ask_in *ask, struct wf_buffer *reply,
                      struct wf_error *error) WF_MUST_CHECK;
-/* Retries or discards for a DeadAct, which fails if any message stays parked. */
-int wf_repair_plainly(struct wf_worker *worker, const struct wf_ask_in *ask,
-                      struct wf_error *error) WF_MUST_CHECK;
 /* Resumes retries of parked messages that were interrupted, as by a crash or a full store. */
 int wf_repair_turn(struct wf_worker *worker, struct wf_error *error) WF_MUST_CHECK;
 

@@ -171,13 +171,11 @@ static void prepare_restore(struct repair *repair, struct wf_work *work)
  * Record keeps the reason. */
 static struct wf_bytes without_reason(struct wf_worker *worker, const struct wf_ask_in *ask)
 {
-    void *act = wf_unpack(wf_message_row(ask->message)->descriptor, ask->payload, &worker->frames);
+    Endorse__V1__DeadMend *act =
+        (void *)wf_unpack(&endorse__v1__dead_mend__descriptor, ask->payload, &worker->frames);
     WF_ASSERT(act); /* it was read before */
-    if (ask->message == WF_MESSAGE_DEAD_MEND)
-        ((Endorse__V1__DeadMend *)act)->reason = "";
-    else
-        ((Endorse__V1__DeadAct *)act)->reason = "";
-    return wf_pool_pack(&worker->pool, act);
+    act->reason = "";
+    return wf_pool_pack(&worker->pool, &act->base);
 }
 
 /* Commits the operator's act. Returns 1 if it repeats an earlier one. */
@@ -261,22 +259,6 @@ static int run(struct repair *repair, bool may_wait, struct wf_error *error)
 }
 
 /* ---- requests ---- */
-
-int wf_repair_plainly(struct wf_worker *worker, const struct wf_ask_in *ask, struct wf_error *error)
-{
-    struct repair repair = {.worker = worker, .ask = ask};
-    repair.step = ask->message == WF_MESSAGE_DEAD_DISCARD ? STEP(DISCARD) : STEP(RETRY);
-    const Endorse__V1__DeadAct *wanted = wf_operator_payload(worker, ask, error);
-    if (!wanted ||
-        wf_letter_find(worker, wanted->id, /* is_discarded */ false, &repair.letter, error) ||
-        run(&repair, /* may_wait */ false, error))
-        return -1;
-    if (!repair.obstacle.code)
-        return 0;
-    if (repair.obstacle.code == REPAIR_BUSY)
-        return wf_fail(error, WF_AGAIN, "it cannot be applied just now");
-    return wf_fail(error, WF_BROKEN, "it still cannot be applied: %s", repair.obstacle.detail);
-}
 
 /* Repairs all confidential dead letters. The answer says whether any succeeded and whether any
  * failed, but not how many. */

@@ -166,10 +166,8 @@ void wf_operator_run(struct wf_worker *worker, const struct wf_ask_in *ask)
         result = wf_timeline_events(worker, ask, &reply, &error);
     else if (ask->message == WF_MESSAGE_DEAD_MEND)
         result = wf_repair_answer(worker, ask, &reply, &error);
-    else if (ask->message == WF_MESSAGE_FLOW_SET)
+    else /* WF_MESSAGE_FLOW_SET */
         result = wf_operator_set_flow(worker, ask, &error);
-    else /* WF_MESSAGE_DEAD_RETRY or WF_MESSAGE_DEAD_DISCARD */
-        result = wf_repair_plainly(worker, ask, &error);
     /* A suspended question (result 1) has no answer yet, so a failed walk does not fail it. */
     if (wf_store_end_walk(worker->store, result, &error) < 0 && result <= 0)
         result = -1;
@@ -184,8 +182,7 @@ void wf_operator_run(struct wf_worker *worker, const struct wf_ask_in *ask)
 bool wf_operator_answers(enum wf_message message)
 {
     return message == WF_MESSAGE_SHOW || message == WF_MESSAGE_STATUS ||
-           message == WF_MESSAGE_DEAD_LIST || message == WF_MESSAGE_DEAD_RETRY ||
-           message == WF_MESSAGE_DEAD_DISCARD || message == WF_MESSAGE_CLOCK_SET ||
+           message == WF_MESSAGE_DEAD_LIST || message == WF_MESSAGE_CLOCK_SET ||
            message == WF_MESSAGE_RELOAD || message == WF_MESSAGE_REPLAY ||
            message == WF_MESSAGE_DEAD_CARDS || message == WF_MESSAGE_DEAD_MEND ||
            message == WF_MESSAGE_FLOW_SET || message == WF_MESSAGE_TIMELINE_EVENTS ||

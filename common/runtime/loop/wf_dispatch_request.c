@@ -146,6 +146,8 @@ static const char *refusal(struct wf_worker *worker, const Endorse__V1__Request 
     if (request->dry_key[0] && !is_event)
         return "only a portal's event can have a dry run";
     *status = WF_REPLY_DENIED;
+    if (row->from & WF_RETIRED)
+        return "the type is retired";
     if (!(row->from & (1u << from)) && !is_event)
         return "this program may not ask for that";
     return NULL;

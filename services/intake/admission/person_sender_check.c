@@ -74,7 +74,7 @@ struct checking {
 static bool is_a_report(enum wf_message message)
 {
     return message == WF_MESSAGE_STANDING_CHANGED || message == WF_MESSAGE_RENEWAL_NOTED ||
-           message == WF_MESSAGE_STANDING_FACT_REFUSED || message == WF_MESSAGE_PERSON_SAID;
+           message == WF_MESSAGE_STANDING_FACT_ANSWERED || message == WF_MESSAGE_PERSON_SAID;
 }
 
 static bool is_of_application(enum wf_message message)

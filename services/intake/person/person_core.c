@@ -156,8 +156,8 @@ static void finish_staff_act(struct person_work *work, const struct person_state
     if (is_erasure || work->after->pick.by[0] ||
         !wf_actor_association(person_actor_of(event), association)[0])
         return;
-    /* PERSON_EVENT_FACT_REFUSED is renewal's answer to an act, and its `applied` says whether the act took effect. */
-    if (event->kind == PERSON_EVENT_FACT_REFUSED ? event->is.refusal.applied : !is_unchanged)
+    /* PERSON_EVENT_FACT_ANSWERED is renewal's answer to an act, and its `applied` says whether the act took effect. */
+    if (event->kind == PERSON_EVENT_FACT_ANSWERED ? event->is.answer.applied : !is_unchanged)
         person_notify_portals(work, PERSON_NOTIFY_STAFF_ACT, 0, association);
     bool changes_identity = event->kind == PERSON_EVENT_NAME ||
                             event->kind == PERSON_EVENT_ADDRESS ||

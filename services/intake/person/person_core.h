@@ -436,7 +436,7 @@ struct person_event {
             uint32_t size;
             uint8_t data[PERSON_DATA]; /* the event as it came, for renewal */
         } fact;
-        struct { /* FACT_REFUSED: what renewal answered to a fact, as it came */
+        struct { /* FACT_ANSWERED: what renewal answered to a fact, as it came */
             char portal[WF_ID_MAX + 1];
             char event[WF_ID_MAX + 1];
             char type[PERSON_TYPE];
@@ -446,7 +446,7 @@ struct person_event {
             bool applied;   /* not refused, and it counts */
             char edition[32];
             char requirements[PERSON_NOTE], not_counted[PERSON_NOTE]; /* JSON, or "" */
-        } refusal;
+        } answer;
         struct { /* NOTED: what renewal has to tell, as it came */
             char association[32];
             char about[16];
@@ -525,7 +525,7 @@ enum person_effect_id {
     PERSON_END_LISTING_LINKS,
     PERSON_PASS_ON,          /* the current fact, to the standing of its association */
     PERSON_NOTIFY_STANDING,  /* the current standing, portal */
-    PERSON_NOTIFY_REFUSAL,   /* the current refusal, to the portal it names */
+    PERSON_NOTIFY_ANSWER,    /* renewal's answer to a fact, to the portal it names */
     PERSON_NOTIFY_UNCHANGED, /* tells the sending portal that nothing changed */
     PERSON_NOTIFY_REFUSED,   /* the record keeps only who sent the event */
     PERSON_NOTIFY_STAFF_ACT, /* portal */

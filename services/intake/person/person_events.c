@@ -162,18 +162,18 @@ DECODING(sanction_told, SanctionTold)
     event->is.sanction.as_of = from->as_of_ms;
 }
 
-DECODING(fact_refused, StandingFactRefused)
+DECODING(fact_answered, StandingFactAnswered)
 {
-    PAYLOAD_TEXT(reader, event->is.refusal.portal, from, portal);
-    PAYLOAD_TEXT(reader, event->is.refusal.event, from, event_id);
-    PAYLOAD_TEXT(reader, event->is.refusal.type, from, type);
-    PAYLOAD_TEXT(reader, event->is.refusal.reason, from, reason);
-    PAYLOAD_TEXT(reader, event->is.refusal.text, from, text);
-    event->is.refusal.unchanged = from->unchanged;
-    event->is.refusal.applied = from->applied;
-    PAYLOAD_TEXT(reader, event->is.refusal.edition, from, edition);
-    PAYLOAD_TEXT(reader, event->is.refusal.requirements, from, requirements_json);
-    PAYLOAD_TEXT(reader, event->is.refusal.not_counted, from, not_counted_json);
+    PAYLOAD_TEXT(reader, event->is.answer.portal, from, portal);
+    PAYLOAD_TEXT(reader, event->is.answer.event, from, event_id);
+    PAYLOAD_TEXT(reader, event->is.answer.type, from, type);
+    PAYLOAD_TEXT(reader, event->is.answer.reason, from, reason);
+    PAYLOAD_TEXT(reader, event->is.answer.text, from, text);
+    event->is.answer.unchanged = from->unchanged;
+    event->is.answer.applied = from->applied;
+    PAYLOAD_TEXT(reader, event->is.answer.edition, from, edition);
+    PAYLOAD_TEXT(reader, event->is.answer.requirements, from, requirements_json);
+    PAYLOAD_TEXT(reader, event->is.answer.not_counted, from, not_counted_json);
 }
 
 /* Renewal gets the event as it came. */
@@ -585,7 +585,7 @@ static const struct decoding decodings[WF_MESSAGE_COUNT] = {
     [WF_MESSAGE_APPLICATION_LINKED] = {decode_linked, PERSON_EVENT_LINKED},
     [WF_MESSAGE_STANDING_CHANGED] = {decode_standing, PERSON_EVENT_STANDING_CHANGED},
     [WF_MESSAGE_SANCTION_TOLD] = {decode_sanction_told, PERSON_EVENT_SANCTION_TOLD},
-    [WF_MESSAGE_STANDING_FACT_REFUSED] = {decode_fact_refused, PERSON_EVENT_FACT_REFUSED},
+    [WF_MESSAGE_STANDING_FACT_ANSWERED] = {decode_fact_answered, PERSON_EVENT_FACT_ANSWERED},
 };
 
 static int decode_as(enum wf_message message, const ProtobufCMessage *payload,

@@ -860,14 +860,14 @@ static void report_erased(struct person_planning *person, const struct person_ef
 
 static json_t *fact_refusal_json(const struct person_event *event)
 {
-    json_t *data = outcome_plan_refusal(event->is.refusal.event, event->is.refusal.type,
-                                        event->is.refusal.reason, event->is.refusal.text);
-    if (event->is.refusal.edition[0])
-        wf_put(data, "edition", json_string(event->is.refusal.edition));
-    if (event->is.refusal.requirements[0])
-        wf_put(data, "requirements", json_loads(event->is.refusal.requirements, 0, NULL));
-    if (event->is.refusal.not_counted[0])
-        wf_put(data, "notCounted", json_loads(event->is.refusal.not_counted, 0, NULL));
+    json_t *data = outcome_plan_refusal(event->is.answer.event, event->is.answer.type,
+                                        event->is.answer.reason, event->is.answer.text);
+    if (event->is.answer.edition[0])
+        wf_put(data, "edition", json_string(event->is.answer.edition));
+    if (event->is.answer.requirements[0])
+        wf_put(data, "requirements", json_loads(event->is.answer.requirements, 0, NULL));
+    if (event->is.answer.not_counted[0])
+        wf_put(data, "notCounted", json_loads(event->is.answer.not_counted, 0, NULL));
     return data;
 }
 
@@ -875,11 +875,11 @@ static json_t *fact_refusal_json(const struct person_event *event)
 static void report_renewals_answer(struct person_planning *person)
 {
     const struct person_event *event = person->event;
-    const char *portal = event->is.refusal.portal, *id = event->is.refusal.event;
+    const char *portal = event->is.answer.portal, *id = event->is.answer.event;
     enum intake_outcome outcome =
-        event->is.refusal.unchanged ? INTAKE_OUTCOME_EVENT_UNCHANGED : INTAKE_OUTCOME_EVENT_REFUSED;
-    if (event->is.refusal.applied)
-        outcome_plan_applied(&person->outcomes, portal, id, event->is.refusal.type);
+        event->is.answer.unchanged ? INTAKE_OUTCOME_EVENT_UNCHANGED : INTAKE_OUTCOME_EVENT_REFUSED;
+    if (event->is.answer.applied)
+        outcome_plan_applied(&person->outcomes, portal, id, event->is.answer.type);
     else
         add_outcome(person, outcome, portal, id, fact_refusal_json(event));
 }
@@ -946,8 +946,8 @@ static void report_staff_act(struct person_planning *person, const char *portal)
                                   ? WF_MESSAGE_PERSON_JOINED
                                   : (enum wf_message)event->meta.message;
     outcome_plan_staff_act(&person->outcomes, portal, person_actor_of(event),
-                           event->kind == PERSON_EVENT_FACT_REFUSED
-                               ? event->is.refusal.type
+                           event->kind == PERSON_EVENT_FACT_ANSWERED
+                               ? event->is.answer.type
                                : wf_message_row(message)->type);
 }
 
@@ -1022,7 +1022,7 @@ static void carry_out(struct person_planning *person, const struct person_effect
         add_outcome(person, INTAKE_OUTCOME_STANDING_CHANGED, effect->portal, "",
                     person_standing_json(&person->event->is.standing));
         break;
-    case PERSON_NOTIFY_REFUSAL:
+    case PERSON_NOTIFY_ANSWER:
         report_renewals_answer(person);
         break;
     case PERSON_NOTIFY_UNCHANGED:

@@ -198,7 +198,7 @@ void person_notify_portals(struct person_work *work, enum person_effect_id kind,
                            const char *association);
 person_rule person_rule_standing_changed;
 person_rule person_rule_standing_handed;
-person_rule person_rule_fact_refused;
+person_rule person_rule_fact_answered;
 person_rule person_rule_noted;
 
 /* Records whether the application has a negative rating of the person.  True if that changed. */

@@ -258,12 +258,12 @@ void person_format_event(const void *event, const char *locale, struct wf_buffer
     case PERSON_EVENT_STANDING_FACT:
         format_fact(person_event, out);
         break;
-    case PERSON_EVENT_FACT_REFUSED:
-        if (person_event->is.refusal.applied)
-            wf_format_text(out, TEXT_FACT_APPLIED, {"event", person_event->is.refusal.event});
+    case PERSON_EVENT_FACT_ANSWERED:
+        if (person_event->is.answer.applied)
+            wf_format_text(out, TEXT_FACT_APPLIED, {"event", person_event->is.answer.event});
         else
-            wf_format_text(out, TEXT_FACT_REFUSED, {"event", person_event->is.refusal.event},
-                           {"reason", person_event->is.refusal.text});
+            wf_format_text(out, TEXT_FACT_REFUSED, {"event", person_event->is.answer.event},
+                           {"reason", person_event->is.answer.text});
         break;
     case PERSON_EVENT_NOTED:
         wf_format_text(out, note_text(person_event->is.note.about),

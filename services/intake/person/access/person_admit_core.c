@@ -208,7 +208,7 @@ enum person_reason_id person_admit(const struct person_state *state,
         return PERSON_REASON_ERASED;
     if (wf_is_applicant(actor))
         return applicant_may(state, event) ? PERSON_REASON_NONE : PERSON_REASON_NOT_OWN_WORD;
-    if (event->kind == PERSON_EVENT_FACT_REFUSED) /* renewal reports it in the sender's name */
+    if (event->kind == PERSON_EVENT_FACT_ANSWERED) /* renewal reports it in the sender's name */
         return PERSON_REASON_NONE;
     if (is_staff && association[0] && !wf_is_staff_of(actor, association))
         return foreign;

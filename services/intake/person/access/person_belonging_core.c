@@ -286,7 +286,7 @@ const char *person_actor_of(const struct person_event *event)
 {
     if (event->kind == PERSON_EVENT_JOINING)
         return event->is.join.portal;
-    return event->kind == PERSON_EVENT_FACT_REFUSED ? event->is.refusal.portal : event->meta.actor;
+    return event->kind == PERSON_EVENT_FACT_ANSWERED ? event->is.answer.portal : event->meta.actor;
 }
 
 bool person_speaks_for(const struct person_state *state, const struct person_event *event,

@@ -158,7 +158,7 @@ static bool leaves_untouched(enum person_event_id kind)
 {
     return kind == PERSON_EVENT_TICK || kind == PERSON_EVENT_STANDING_FACT ||
            kind == PERSON_EVENT_STANDING_CHANGED || kind == PERSON_EVENT_SANCTION_TOLD ||
-           kind == PERSON_EVENT_FACT_REFUSED || kind == PERSON_EVENT_NOTED ||
+           kind == PERSON_EVENT_FACT_ANSWERED || kind == PERSON_EVENT_NOTED ||
            kind == PERSON_EVENT_ACTIVITY || kind == PERSON_EVENT_ACTIVITY_WITHDRAWN ||
            kind == PERSON_EVENT_PROVIDER_ASKED || kind == PERSON_EVENT_PROVIDER_TOLD ||
            kind == PERSON_EVENT_BOUNCED || kind == PERSON_EVENT_IMPORT_UNDONE;

@@ -422,9 +422,9 @@ struct wf_verdict person_rule_standing_handed(struct person_work *work)
 }
 
 /* Nothing changes here: the portal hears what renewal decided about its event. */
-struct wf_verdict person_rule_fact_refused(struct person_work *work)
+struct wf_verdict person_rule_fact_answered(struct person_work *work)
 {
-    person_push(work, PERSON_NOTIFY_REFUSAL, 0);
+    person_push(work, PERSON_NOTIFY_ANSWER, 0);
     return wf_applied();
 }
 
