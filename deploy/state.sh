@@ -167,6 +167,10 @@ mark_new_store() {
     admin_redis HSET '{intake:0}:x:h:materials:change' marks-samples 1 >/dev/null
 }
 
+run_in_store() { # run_in_store SCRIPT [ARGUMENT]
+    admin_redis -e EVAL "$(<"$share/$1")" 0 "${@:2}" >/dev/null || { stop_all; fail 78 "Redis refused $share/$1"; }
+}
+
 # Makes a store that has loaded its data ready for the programs of this release.
 open_store() {
     local limit build_id stored_format is_listed="" stored_build=""
@@ -178,15 +182,10 @@ open_store() {
     admin_redis -e FUNCTION LOAD REPLACE "$(<"$share/redis/endorse.lua")" >/dev/null ||
         { stop_all; fail 78 "Redis refused $share/redis/endorse.lua"; }
     [ -n "$is_listed" ] || [ -n "$(admin_redis KEYS '{*')" ] || mark_new_store
-    [ -n "$is_listed" ] ||
-        admin_redis -e EVAL "$(<"$share/redis/list-applications.lua")" 0 >/dev/null ||
-        { stop_all; fail 78 "Redis refused $share/redis/list-applications.lua"; }
-    admin_redis -e EVAL "$(<"$share/redis/list-had-work.lua")" 0 >/dev/null ||
-        { stop_all; fail 78 "Redis refused $share/redis/list-had-work.lua"; }
+    [ -n "$is_listed" ] || run_in_store migrations/list-applications.lua
+    run_in_store migrations/list-had-work.lua
     build_id=$("$bin/endorse-intake" --build-id)
-    [ "$stored_build" = "$build_id" ] ||
-        admin_redis -e EVAL "$(<"$share/redis/list-upgrade.lua")" 0 "$build_id" >/dev/null ||
-        { stop_all; fail 78 "Redis refused $share/redis/list-upgrade.lua"; }
+    [ "$stored_build" = "$build_id" ] || run_in_store redis/list-upgrade.lua "$build_id"
     mark_format
     admin_redis CONFIG SET maxmemory "$limit" >/dev/null
 }

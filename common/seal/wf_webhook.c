@@ -84,8 +84,7 @@ static bool unseal(const uint8_t webhook_key[static 32], const char *portal, con
     return opens;
 }
 
-/* Secret number 0 is derived as in the first release, so that existing portals keep their
- * secret. */
+/* The derivation must never change, not even for number 0, since portals keep their secrets. */
 void wf_webhook_derived_secret(const uint8_t ring_key[static 32], const char *portal,
                                uint32_t number, char text[static WF_WEBHOOK_SECRET_TEXT])
 {

@@ -14,6 +14,6 @@ wf_library(
   wf_desk
   SOURCES ${sources}
   DEPENDS desk_core wf_check wf_materials wf_record wf_wire wf_port wf_page
-  PRIVATE wf_names wf_policy wf_reader_form PkgConfig::SODIUM PkgConfig::GLIB)
+  PRIVATE wf_names wf_policy wf_reader_form wf_record_words PkgConfig::SODIUM PkgConfig::GLIB)
 wf_embed(wf_desk desk_assets ${templates})
 wf_program(endorse-desk LINKS wf_desk wf_program_main)

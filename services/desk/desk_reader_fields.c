@@ -48,15 +48,7 @@ void desk_reader_write(const void *state, struct wf_fields *fields)
     record_write_collections(lists, LISTS, &counted, fields);
 }
 
-/* Format 1: words, sessions in "s0" to "s3", and each line in "c<code>". */
-static const uint32_t head_words[] = {RECORD_FORMAT, 2, 3, 4};
-static const uint32_t session_words[] = {1, 2};
-static const uint32_t line_words[] = {1 | RECORD_KEY, 2, 3, 4};
-static const struct record_words format_1[] = {
-    RECORD_WORDS("head", head_rows, head_words, NULL),
-    RECORD_WORDS("s", session_rows, session_words, &lists[1]),
-    RECORD_WORDS("c", line_rows, line_words, &lists[0]),
-};
+#include "migrations/desk_reader_format1.def"
 
 int desk_reader_read(const struct wf_fields *fields, void *state, struct wf_error *error)
 {

@@ -71,10 +71,7 @@ void desk_seat_write(const void *state, struct wf_fields *fields)
         record_write_field(RECORD_TABLE(head_rows), "head", seat, fields);
 }
 
-/* Format 1: words in this order. */
-static const uint32_t head_words[] = {
-    RECORD_FORMAT, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20, 21};
-static const struct record_words format_1[] = {RECORD_WORDS("head", head_rows, head_words, NULL)};
+#include "migrations/desk_seat_format1.def"
 
 int desk_seat_read(const struct wf_fields *fields, void *state, struct wf_error *error)
 {

@@ -11,7 +11,7 @@ target_include_directories(wf_exam PUBLIC assignment scoring statistics)
 file(GLOB cores CONFIGURE_DEPENDS exam_*_core.c */*_core.c)
 wf_library(wf_exam_core SOURCES ${cores} DEPENDS wf_adjudicate_core wf_core)
 target_include_directories(wf_exam_core PUBLIC office operator paper pool seat)
-file(GLOB shell CONFIGURE_DEPENDS exam_*.c office/*.c operator/*.c paper/*.c pool/*.c seat/*.c statistics/exam_*.c)
+file(GLOB shell CONFIGURE_DEPENDS exam_*.c migrations/*.c office/*.c operator/*.c paper/*.c pool/*.c seat/*.c statistics/exam_*.c)
 list(FILTER shell EXCLUDE REGEX "_core\\.c$")
 wf_library(
   wf_exam_service

@@ -21,5 +21,9 @@ int pool_read(const struct wf_fields *fields, void *state, struct wf_error *erro
 void pool_write(const void *state, struct wf_fields *fields);
 int exam_operator_read(const struct wf_fields *fields, void *state, struct wf_error *error);
 void exam_operator_write(const void *state, struct wf_fields *fields);
+/* migrations/pool_legacy.c */
+bool pool_is_legacy(struct wf_bytes head);
+int pool_read_legacy(const struct wf_fields *fields, struct pool *pool,
+                     struct wf_error *error) WF_MUST_CHECK;
 
 #endif

@@ -15,5 +15,5 @@ wf_library(
           ${CMAKE_CURRENT_SOURCE_DIR}/ratings_service.c
           ${CMAKE_CURRENT_SOURCE_DIR}/ratings_words.c
   DEPENDS ratings_core wf_materials wf_record wf_wire wf_port wf_runtime
-  PRIVATE PkgConfig::JANSSON)
+  PRIVATE wf_record_words PkgConfig::JANSSON)
 wf_program(endorse-reference LINKS wf_reference wf_policy_rules wf_program_main)

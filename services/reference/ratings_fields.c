@@ -71,16 +71,7 @@ static const struct record_collection requests[] = {
                       request, NULL),
 };
 
-/* ---- format 1, which stored enums as words ---- */
-
-static const uint32_t head_words[] = {RECORD_FORMAT, 1, 2, 3, 4};
-static const uint32_t request_words[] = {
-    RECORD_FORMAT,    1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19,
-    20 | RECORD_MAYBE};
-static const struct record_words format_1[] = {
-    RECORD_WORDS("head", head, head_words, NULL),
-    RECORD_WORDS("r", request, request_words, &requests[0]),
-};
+#include "migrations/ratings_format1.def"
 
 /* Rejects damaged records that the core could not handle safely. */
 static int check(const struct ratings_state *ratings, struct wf_error *error)

@@ -8,5 +8,5 @@ wf_library(
   wf_renewal
   SOURCES ${shell}
   DEPENDS standing_core wf_locale_choice wf_materials wf_record wf_renewal_hours wf_wire wf_port wf_mirror wf_runtime PkgConfig::GLIB
-  PRIVATE PkgConfig::JANSSON)
+  PRIVATE wf_record_words PkgConfig::JANSSON)
 wf_program(endorse-renewal LINKS wf_renewal wf_policy_rules wf_program_main)

@@ -3,10 +3,10 @@
  * is said to be broken. */
 #include "check_main.h"
 #include "courier.h"
-#include "courier_format1.h"
 #include "effect_codec.h"
 #include "endpoint_codec.h"
 #include "mail_template.h"
+#include "migrations/courier_format1.h"
 
 #include "endorse/v1/internal.pb-c.h"
 

@@ -1,7 +1,7 @@
 /* links: wf_exam_service */
 /* A pool in one of its two earliest formats is read member by member, or not at all. */
 #include "check_main.h"
-#include "pool_legacy.h"
+#include "exam_stored_fields.h"
 
 #include <string.h>
 

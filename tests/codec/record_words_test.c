@@ -1,4 +1,4 @@
-/* links: wf_record wf_port wf_base */
+/* links: wf_record_words wf_port wf_base */
 /* What format 1 kept as words is read into the structs of today's tables; what only looks like it is refused. */
 #include "check_main.h"
 #include "record_words.h"

@@ -39,7 +39,7 @@ DECLARED = [
     Declared("api_webhook.c", r"(?m)^ +(\w+)\?? +(?:string|boolean|integer) ", "requests.yaml"),  # what portals send
     Declared("assignment_problem.c", "demand eligible excluded tokens"),  # the operator's file for `endorsectl exam assign`
     # Stored JSON that nothing writes any more
-    Declared("command_import_list.c", "imported_ms undone_ms"),  # imports/ID.json in the state folder
+    Declared("import_old_files.c", "imported_ms undone_ms"),  # imports/ID.json in the state folder
     # Lists of intake, in one table with those that renewal counts
     Declared("people_lines.c", "died unreachable"),
     # Names that a writer takes from a table while it runs

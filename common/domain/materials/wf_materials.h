@@ -40,7 +40,7 @@ enum {
 #define WF_MATERIALS_INDEX "materials:"        /* and a kind's code: ID -> packed MaterialIndexed */
 #define WF_MATERIALS_OWNERS "materials:owners" /* ID -> association, unless it is for everyone */
 /* Its member "last" is new at each change.  deploy/state.sh gives a new store the member "marks-samples", and
- * deploy/redis/list-had-work.lua writes "had-work". */
+ * deploy/migrations/list-had-work.lua writes "had-work". */
 #define WF_MATERIALS_CHANGE "materials:change"
 
 /* The ID of a new version.  The same seed gives the same ID, so a form that is sent twice makes one version. */

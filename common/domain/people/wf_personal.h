@@ -72,14 +72,14 @@ int wf_personal_show(struct wf_store *intake, const uint8_t master_key[static 32
                      const struct wf_about *about, const char *stored, struct wf_buffer *text,
                      struct wf_error *error) WF_MUST_CHECK;
 
-/* Appends a coordinator's note or words, or nothing after an erasure.  Earlier releases stored those in hexadecimal,
- * sealed under the person's own key for the scope `what`. */
+/* Appends a coordinator's note or words, or nothing after an erasure.  `what` is the scope of an older
+ * encoding, which common/migrations/personal_encodings.c reads. */
 int wf_personal_open_words(struct wf_store *intake, const uint8_t master_key[static 32],
                            const struct wf_about *about, const char *what, const char *stored,
                            struct wf_buffer *text, struct wf_error *error) WF_MUST_CHECK;
 
-/* Appends the location beside a name on the registry.  Earlier releases stored it in base64, under the person's own
- * key. */
+/* Appends the location beside a name on the registry.  common/migrations/personal_encodings.c also reads its older
+ * encoding. */
 int wf_personal_open_location(struct wf_store *intake, const uint8_t master_key[static 32],
                               const char *person, const char *stored, struct wf_buffer *location,
                               struct wf_error *error) WF_MUST_CHECK;

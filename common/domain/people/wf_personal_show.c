@@ -1,19 +1,17 @@
-/* Opens stored free text about a person for those who read it, on top of wf_personal.c.  A text may be sealed, or may
- * be in the clear or in an older encoding from an earlier release; an erasure hides each of them.  wf_personal_show()
- * puts WF_ERASED_TEXT in place of an erased text.  The "reveal" functions do that for the reasons and the payment
- * references within a JSON tree or an outcome. */
+/* Opens stored free text about a person for those who read it, on top of wf_personal.c.  A text is sealed or in the clear,
+ * and an erasure hides both.  wf_personal_show() puts WF_ERASED_TEXT in place of an erased text.  The "reveal" functions
+ * do that for the reasons and the payment references within a JSON tree or an outcome. */
 #include "wf_personal.h"
 
 #include "wf_arena.h"
 #include "wf_json.h"
 #include "wf_member.h"
-#include "wf_people.h"
 #include "wf_validate.h"
 
 #include "endorse/v1/door.pb-c.h"
 
 #include <glib.h>
-#include <sodium.h>
+#include <string.h>
 
 int wf_personal_show(struct wf_store *intake, const uint8_t master_key[static 32],
                      const struct wf_about *about, const char *stored, struct wf_buffer *text,
@@ -36,41 +34,6 @@ int wf_personal_show(struct wf_store *intake, const uint8_t master_key[static 32
     if (text->length == before)
         wf_buffer_text(text, WF_ERASED_TEXT);
     return 0;
-}
-
-int wf_personal_open_words(struct wf_store *intake, const uint8_t master_key[static 32],
-                           const struct wf_about *about, const char *what, const char *stored,
-                           struct wf_buffer *text, struct wf_error *error)
-{
-    size_t length = strlen(stored) / 2;
-    bool is_erased = false;
-    if (!length || wf_sealed_head(stored))
-        return wf_personal_open(intake, master_key, stored, text, error);
-    if (wf_personal_is_erased(intake, about, &is_erased, error))
-        return -1;
-    if (is_erased)
-        return 0;
-    uint8_t *sealed = g_malloc(length);
-    int result = sodium_hex2bin(sealed, length, stored, strlen(stored), NULL, NULL, NULL) != 0
-                     ? wf_fail(error, WF_BROKEN, "the sealed %s are not hexadecimal", what)
-                     : wf_people_open(intake, master_key, about->person, what,
-                                      (struct wf_bytes){sealed, length}, text, error);
-    g_free(sealed);
-    return result;
-}
-
-int wf_personal_open_location(struct wf_store *intake, const uint8_t master_key[static 32],
-                              const char *person, const char *stored, struct wf_buffer *location,
-                              struct wf_error *error)
-{
-    gsize length = 0;
-    if (!stored[0] || wf_sealed_head(stored))
-        return wf_personal_open(intake, master_key, stored, location, error);
-    uint8_t *sealed = g_base64_decode(stored, &length);
-    int result = wf_people_open(intake, master_key, person, "place",
-                                (struct wf_bytes){sealed, length}, location, error);
-    g_free(sealed);
-    return result;
 }
 
 /* Adds the reasons that a person wrote, and the sealed references and check writers of payments. */

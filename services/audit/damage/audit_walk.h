@@ -60,7 +60,7 @@ struct audit_mark {
     struct audit_point point; /* for REACHED: how far the copy went */
     uint64_t alarms;          /* for REACHED: how many alarms about journals were open */
 };
-/* A note is written as an acknowledgement of alarm 0, so that earlier releases accept it. */
+/* A note is written as an acknowledgement of alarm 0. */
 void audit_note_text(const struct audit_mark *note, wf_time time, const char *by,
                      struct wf_buffer *text);
 bool audit_note_read(const struct audit_record *record, struct audit_mark *note);

@@ -5,8 +5,8 @@
 
 #include "courier.h"
 #include "courier_codec.h"
-#include "courier_format1.h"
 #include "mail_template.h"
+#include "migrations/courier_format1.h"
 #include "record_collection.h"
 #include "wf_format_text.h"
 #include "wf_mail_return.h"

@@ -7,10 +7,10 @@
 #include "mail_letter.h"
 
 #include "cards.h"
-#include "mail_format1.h"
 #include "mail_html.h"
 #include "mail_message.h"
 #include "mail_template.h"
+#include "migrations/courier_format1.h"
 #include "relay_settings.h"
 #include "wf_category_names.h"
 #include "wf_entry.h"
@@ -578,9 +578,10 @@ struct mail_filled *mail_letter_fill(const struct courier *courier,
     wf_date day = wf_time_to_utc_date(date_of(letter));
     struct mail_filled *filled = g_new0(struct mail_filled, 1);
     filled->mail = letter->effect->mail;
-    mail_format1_reword(&filled->mail,
-                        look->association ? wf_policy_edition(look->association, day) : NULL,
-                        look->locale);
+    if (mail_is_format1(&filled->mail))
+        mail_format1_reword(&filled->mail,
+                            look->association ? wf_policy_edition(look->association, day) : NULL,
+                            look->locale);
 #define MAIL_VALUE(symbol, placeholder, in_subject)                                                \
     filled->values[filled->count++].name = placeholder;
 #include "mail_placeholders.def"

@@ -4,8 +4,8 @@
 #include "endpoint_codec.h"
 
 #include "courier_codec.h"
-#include "courier_format1.h"
 #include "courier_pending.h"
+#include "migrations/courier_format1.h"
 #include "record_collection.h"
 #include "webhook_deliveries.h"
 #include "wf_format_text.h"

@@ -1,9 +1,8 @@
 /* endorsectl import list, release, and undo.  Releasing an import lets its emails go out, and undoing takes it back;
  * both are planned by the shared import code and carried out by intake as a bulk act.  What is known of an import
- * comes from three sources.  `import` is renewal's view of an import of endorsements, wherever it was made.
- * `history` sums up intake's bulk acts of the last month, for any kind of import.  "old" is the file that an earlier
- * version of Endorse kept.  After one question fails, the run asks no more, and callers check run->is_unanswered at
- * the end. */
+ * comes from two sources.  `import` is renewal's view of an import of endorsements, wherever it was made.
+ * `history` sums up intake's bulk acts of the last month, for any kind of import.  After one question fails, the run
+ * asks no more, and callers check run->is_unanswered at the end. */
 #include "import.h"
 
 #include "ctl_installation.h"
@@ -41,35 +40,20 @@ static json_t *ask_histories(struct import_run *run)
     return histories;
 }
 
-/* Reads the file that earlier releases kept for each import from the terminal, or returns NULL.
- * Only that file has such an import's time, and whether it was undone. */
-static json_t *read_old_record(const struct import_run *run)
-{
-    json_auto_t *record =
-        json_load_file(ctl_format("%s/imports/%s.json", run->ctl->state_dir, run->id), 0, NULL);
-    return strcmp(wf_text_in(record, "association"), run->association) == 0 ? json_incref(record)
-                                                                            : NULL;
-}
-
 /* Renewal's view "imports" of the run's import.  It has "at" if there is such an import. */
 static const json_t *ask_import(struct import_run *run, bool must_be_whole)
 {
     json_t *import =
         import_ask(run, WF_MESSAGE_RENEWALS_READ, "imports",
                    json_pack("{s:s s:b}", "import", run->id, "mustBeWhole", must_be_whole));
-    json_auto_t *old = import ? read_old_record(run) : NULL;
-    if (old) {
-        wf_put_number(import, "at", wf_number_in(old, "imported_ms"));
-        (void)json_object_set(import, "old", old);
-    }
+    if (import)
+        import_take_old_file(run, import);
     return import;
 }
 
 static bool is_undone(const json_t *import)
 {
-    return !wf_number_in(import, "endorsements") &&
-           (wf_number_in(import, "undone") ||
-            wf_number_in(json_object_get(import, "old"), "undone_ms"));
+    return !wf_number_in(import, "endorsements") && wf_number_in(import, "undone");
 }
 
 bool import_is_undone(struct import_run *run)
@@ -136,37 +120,31 @@ static json_t *row_of_entries(const struct import_run *run, const json_t *histor
  * are on record or, if there are none, those that were undone. */
 static json_t *row_of(struct import_run *run, const json_t *history)
 {
-    const json_t *import = ask_import(run, false), *old = json_object_get(import, "old");
+    const json_t *import = ask_import(run, false), *file = json_object_get(import, "file");
     int64_t on_record = wf_number_in(import, "endorsements"),
             count = on_record ? on_record : wf_number_in(import, "undone");
     if (!wf_number_in(import, "at"))
         return row_of_entries(run, history);
-    /* Prefer an earlier release's file, which has the people in the order of the imported list. */
-    bool uses_old_file = old && (count == 0 || count == wf_number_in(old, "endorsements"));
-    json_auto_t *people = uses_old_file ? json_incref(json_object_get(old, "people"))
-                                        : ask_ids(run, on_record ? "ids" : "imports",
-                                                  json_pack("{s:s}", "import", run->id));
-    return json_pack(
-        "{s:s s:s s:I s:i s:I s:s s:O* s:s*}", "import", run->id, "association", run->association,
-        "at", (json_int_t)wf_number_in(import, "at"), "count", (int)json_array_size(people),
-        "endorsements", (json_int_t)(uses_old_file ? wf_number_in(old, "endorsements") : count),
-        "state", wf_flag_in(history, "isRunning") ? "in progress" : state_of(import, history),
-        "people", run->ctl->json ? people : NULL, "kind",
-        run->ctl->json ? NULL : import_kind_name(IMPORT_ENDORSEMENTS));
+    json_auto_t *people =
+        file ? json_incref(json_object_get(file, "people"))
+             : ask_ids(run, on_record ? "ids" : "imports", json_pack("{s:s}", "import", run->id));
+    return json_pack("{s:s s:s s:I s:i s:I s:s s:O* s:s*}", "import", run->id, "association",
+                     run->association, "at", (json_int_t)wf_number_in(import, "at"), "count",
+                     (int)json_array_size(people), "endorsements",
+                     (json_int_t)(file ? wf_number_in(file, "endorsements") : count), "state",
+                     wf_flag_in(history, "isRunning") ? "in progress" : state_of(import, history),
+                     "people", run->ctl->json ? people : NULL, "kind",
+                     run->ctl->json ? NULL : import_kind_name(IMPORT_ENDORSEMENTS));
 }
 
-/* Adds a row for each import of the run's association. Their IDs come from all three sources, and can repeat. */
+/* Adds a row for each import of the run's association. Their IDs come from several sources, and can repeat. */
 static void add_rows(struct import_run *run, json_t *rows)
 {
     json_auto_t *ids = ask_ids(run, "imports", json_object()), *seen = json_object();
     json_auto_t *histories = ask_histories(run);
     for (void *at = json_object_iter(histories); at; at = json_object_iter_next(histories, at))
         wf_append(ids, json_string(json_object_iter_key(at)));
-    g_autoptr(GDir) folder = g_dir_open(ctl_format("%s/imports", run->ctl->state_dir), 0, NULL);
-    for (const char *name; folder && (name = g_dir_read_name(folder));) {
-        if (g_str_has_suffix(name, ".json") && g_str_has_prefix(name, run->association))
-            wf_append(ids, json_stringn(name, strlen(name) - strlen(".json")));
-    }
+    import_list_old_files(run, ids);
     for (size_t i = 0; i < json_array_size(ids); i++) {
         const char *id = json_string_value(json_array_get(ids, i));
         if (!wf_id_is_valid(id) || json_object_get(seen, id))

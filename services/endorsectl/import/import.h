@@ -44,4 +44,9 @@ bool import_is_on_registry(struct import_run *run);
 /* The time from which the period for undoing the import counts, if rows are imported `now`. */
 wf_time import_begun_at(struct import_run *run, wf_time now);
 
+/* ---- migrations/import_old_files.c ---- */
+/* Completes renewal's view of the run's import.  It gets a "file" if that still has the right people. */
+void import_take_old_file(const struct import_run *run, json_t *import);
+void import_list_old_files(const struct import_run *run, json_t *ids);
+
 #endif

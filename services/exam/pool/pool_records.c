@@ -1,7 +1,6 @@
 /* Stored fields <-> the pool: "head", "seed:000" and up, and one field per reader ("r0000") and
  * paper ("p0000").  A list uses as many rows of its table as it has items. */
 #include "exam_stored_fields.h"
-#include "pool_legacy.h"
 
 #include <stdio.h>
 

@@ -23,7 +23,7 @@ intake_decode_f application_decode;
 /* Whether the application's lists are stored compressed. */
 bool application_is_folded(const struct application_state *state);
 
-#define APPLICATION_INDEX "applications" /* deploy/redis/list-applications.lua names it too */
+#define APPLICATION_INDEX "applications" /* list-applications.lua names it too */
 static inline bool application_is_registered(const struct application_state *state)
 {
     return state->state != APPLICATION_NONE && state->state != APPLICATION_HELD;

@@ -22,6 +22,6 @@ int person_read_activity(struct wf_bytes bytes, struct person_activity *activity
 /* Kept payload -> event (wf_handler.decode). */
 intake_decode_f person_decode;
 
-#define PERSON_PORTALS_INDEX "person-portals" /* deploy/redis/list-applications.lua names it too */
+#define PERSON_PORTALS_INDEX "person-portals" /* list-applications.lua names it too */
 
 #endif

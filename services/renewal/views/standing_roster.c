@@ -91,7 +91,7 @@ static int take_standings(void *context, const struct wf_load *loads, size_t cou
     return 0;
 }
 
-/* deploy/redis/list-applications.lua names the index too. */
+/* deploy/migrations/list-applications.lua names the index too. */
 static const struct wf_mirror_source source = {
     .kind = "standing", .index = "standings", .take = take_standings, .gradual = "endorsements"};
 

@@ -1,8 +1,7 @@
 /* Rewords the arguments of a letter that a release with data format 1 requested, so that the current templates can
  * print them.  Codes become words, dates and amounts are formatted, and one-line lists get one item on each line.
- * mail_letter.c passes every letter through here; one whose categories are not in an old form stays as it is.  Each
- * argument is built in `older->text`, and put_text then stores it. */
-#include "mail_format1.h"
+ * Each argument is built in `older->text`, and put_text then stores it. */
+#include "courier_format1.h"
 
 #include "wf_category_names.h"
 #include "wf_format_text.h"
@@ -33,16 +32,8 @@ static const char *value_of(const struct older *older, const char *name)
 /* Moves the text into an argument, unless it is empty or would be cut. */
 static void put_text(struct older *older, const char *name)
 {
-    struct effect_mail *mail = older->mail;
-    int32_t at = 0;
-    while (at < mail->argument_count && strcmp(mail->arguments[at].name, name) != 0)
-        at++;
-    if (at < EFFECT_ARGUMENTS_MAX && older->text.length && older->text.length <= EFFECT_VALUE_MAX) {
-        struct effect_argument *argument = &mail->arguments[at];
-        mail->argument_count += at == mail->argument_count;
-        (void)g_strlcpy(argument->name, name, sizeof argument->name);
-        (void)g_strlcpy(argument->value, wf_buffer_string(&older->text), sizeof argument->value);
-    }
+    if (older->text.length && older->text.length <= EFFECT_VALUE_MAX)
+        effect_set_value(older->mail, name, wf_buffer_string(&older->text));
     wf_buffer_clear(&older->text);
 }
 
@@ -121,6 +112,11 @@ static void format_items(struct older *older, const char *separator, const char 
 
 /* ---- categories ---- */
 
+static const ProtobufCEnumValue *category_named(const char *code)
+{
+    return protobuf_c_enum_descriptor_get_value_by_name(&endorse__v1__category__descriptor, code);
+}
+
 static int age_line_of(const char *words)
 {
     return words[0] == 'E' ? ENDORSE__V1__AGE_LINE__ECMH : ENDORSE__V1__AGE_LINE__IMH;
@@ -165,8 +161,7 @@ static bool reword_labels(struct older *older, const char *name, const char *pat
 
 static void reword_application(struct older *older)
 {
-    const ProtobufCEnumValue *category = protobuf_c_enum_descriptor_get_value_by_name(
-        &endorse__v1__category__descriptor, value_of(older, "category"));
+    const ProtobufCEnumValue *category = category_named(value_of(older, "category"));
     int age_line = age_line_of(value_of(older, "age-line"));
     struct wf_buffer title = {0};
     if (!category || !value_of(older, "age-line")[0])
@@ -203,6 +198,14 @@ static void reword_standing(struct older *older)
         return;
     format_items(older, ", (?!signed again|satisfied)", value_of(older, "needs"));
     put_text(older, "missing-items");
+}
+
+bool mail_is_format1(const struct effect_mail *mail)
+{
+    const char *one = effect_value(mail, "category"), *several = effect_value(mail, "categories");
+    if (several && strstr(several, "MH-E)"))
+        return true;
+    return one && (g_str_has_suffix(one, " Mental Health") || category_named(one));
 }
 
 void mail_format1_reword(struct effect_mail *mail, const struct wf_edition *edition,

@@ -1,33 +1,26 @@
 /* Storage format 1 kept JSON texts.  They are still read, but never written. */
 #include "courier_format1.h"
 
+#include "effect_codec.h"
+
 #include <glib.h>
 #include <jansson.h>
 #include <stdlib.h>
 #include <string.h>
 
-static const char *const effect_states[] = {
-#define EFFECT_STATE(symbol, name) name,
-#include "effect_states.def"
-#undef EFFECT_STATE
-};
 static const char *const endpoint_states[] = {
 #define ENDPOINT_STATE(symbol, name) name,
 #include "endpoint_states.def"
 #undef ENDPOINT_STATE
 };
 
-/* The field's object as a new reference, or NULL. */
-static json_t *object_of(const struct wf_fields *fields, const char *name)
+/* The field's JSON as a new reference, or NULL. */
+static json_t *json_of(const struct wf_fields *fields, const char *name)
 {
     const struct wf_field *field = wf_fields_find(fields, name);
-    json_t *object = field ? json_loadb((const char *)field->value.data, field->value.length,
-                                        JSON_REJECT_DUPLICATES, NULL)
-                           : NULL;
-    if (json_is_object(object))
-        return object;
-    json_decref(object);
-    return NULL;
+    return field ? json_loadb((const char *)field->value.data, field->value.length,
+                              JSON_REJECT_DUPLICATES, NULL)
+                 : NULL;
 }
 
 /* Copies a text that fits with its NUL. */
@@ -52,7 +45,7 @@ static bool read_effect_head(json_t *head, struct effect *effect)
     effect->requested = requested;
     effect->due = due;
     for (unsigned i = 0; i < EFFECT_STATE_COUNT; i++) {
-        if (strcmp(effect_states[i], state) == 0) {
+        if (strcmp(effect_state_name(i), state) == 0) {
             effect->state = (enum effect_state)i;
             return copy(effect->detail, sizeof effect->detail, detail);
         }
@@ -104,10 +97,8 @@ static bool read_mail(json_t *object, struct effect_mail *mail)
 int courier_read_json_mail(const struct wf_fields *fields, struct effect *effect,
                            struct wf_error *error)
 {
-    json_t *head = object_of(fields, "h"), *mail = object_of(fields, "m");
+    json_auto_t *head = json_of(fields, "h"), *mail = json_of(fields, "m");
     bool fits = head && mail && read_effect_head(head, effect) && read_mail(mail, &effect->mail);
-    json_decref(head);
-    json_decref(mail);
     return fits ? 0 : wf_fail(error, WF_BROKEN, "a stored mail has an unknown shape");
 }
 
@@ -156,9 +147,8 @@ static bool read_item(const struct wf_field *field, struct endpoint *endpoint)
 int courier_read_json_endpoint(const struct wf_fields *fields, struct endpoint *endpoint,
                                struct wf_error *error)
 {
-    json_t *head = object_of(fields, "h");
+    json_auto_t *head = json_of(fields, "h");
     bool fits = head && read_endpoint_head(head, endpoint);
-    json_decref(head);
     for (size_t i = 0; fits && i < fields->count; i++) {
         if (fields->rows[i].name.data[0] == 'i')
             fits = read_item(&fields->rows[i], endpoint);

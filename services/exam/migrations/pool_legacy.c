@@ -1,7 +1,7 @@
-/* Reads a pool that an earlier release stored in format 1 or 2; pool_records.c writes the current format.  The fields
+/* Reads a pool that an earlier release stored in format 1, or in format 2, which adds calibrations.  The fields
  * are "head", one for each reader ("r000"), and one for each paper ("p000").  Each starts with the number of its
  * format, and its values follow without tags, so the order of the calls below is the format. */
-#include "pool_legacy.h"
+#include "exam_stored_fields.h"
 
 #include <stdio.h>
 #include <string.h>
