@@ -1,2 +1,2 @@
-# Files of rows or of prose, as people save them.
-wf_library(wf_table DEPENDS wf_base PRIVATE PkgConfig::GLIB PkgConfig::ZIP PkgConfig::EXPAT PkgConfig::XLSXWRITER)
+# Files of rows, as people save them.
+wf_library(wf_table DEPENDS wf_base PRIVATE PkgConfig::GLIB PkgConfig::ZIP PkgConfig::EXPAT)

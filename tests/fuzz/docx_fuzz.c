@@ -1,4 +1,4 @@
-/* links: wf_outline wf_table wf_base */
+/* links: wf_outline wf_office_files wf_base */
 /* The XML parts of a Word document.  Each "@@" becomes a deleted and a hidden run with a word that must not show. */
 #include "fuzz_files.h"
 #include "fuzz_outline.h"

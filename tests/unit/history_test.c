@@ -1,4 +1,4 @@
-/* links: wf_health */
+/* links: wf_history */
 /* Samples of health become incidents and series. */
 #include "check_main.h"
 #include "wf_history.h"

@@ -1,4 +1,4 @@
-/* links: wf_outline wf_import wf_table */
+/* links: wf_outline wf_import wf_office_files */
 /* Documents as associations bring them become materials, and each mistake is reported at its line. */
 #include "check_main.h"
 

@@ -1,4 +1,4 @@
-/* links: wf_outline wf_import wf_table */
+/* links: wf_outline wf_import wf_office_files */
 /* A Word document's outline says what Word shows, or the upload names the place where it may not. */
 #include "check_main.h"
 

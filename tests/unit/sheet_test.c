@@ -1,4 +1,4 @@
-/* links: wf_table */
+/* links: wf_office_files */
 /* A written list reads back as it was, and people's text never becomes a formula or markup. */
 #include "check_main.h"
 #include "wf_sheet.h"

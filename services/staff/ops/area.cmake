@@ -1,1 +1,3 @@
-list(APPEND staff_libraries wf_health wf_mail)
+add_subdirectory(ops/history)
+list(FILTER sources EXCLUDE REGEX "/ops/history/")
+list(APPEND staff_libraries wf_health wf_history wf_mail)

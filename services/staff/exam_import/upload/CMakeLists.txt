@@ -1,1 +1,1 @@
-wf_library(wf_exam_import DEPENDS wf_import wf_forms PRIVATE PkgConfig::ZLIB m)
+wf_library(wf_exam_import DEPENDS wf_import wf_forms wf_office_files PRIVATE PkgConfig::ZLIB m)

@@ -2,7 +2,7 @@
 #ifndef DOCX_READER_H
 #define DOCX_READER_H
 
-#include "table_zip.h"
+#include "table_docx.h"
 
 #include <expat.h>
 

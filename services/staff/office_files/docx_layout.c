@@ -4,7 +4,7 @@
  * counted here.  A short paragraph that is all bold counts as a heading.
  *
  * An essay gets only its items' numbers from here, by the plainest of the rules. */
-#include "table_zip.h"
+#include "table_docx.h"
 
 enum {
     LEVELS = 9,

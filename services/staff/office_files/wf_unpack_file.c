@@ -5,7 +5,7 @@
 #include "wf_unpack_file.h"
 
 #include "table_inner.h"
-#include "table_zip.h"
+#include "table_docx.h"
 #include "wf_format_text.h"
 
 #include "unpack_texts.def"

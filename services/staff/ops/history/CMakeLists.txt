@@ -1,0 +1,1 @@
+wf_library(wf_history DEPENDS wf_health)
