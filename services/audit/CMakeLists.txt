@@ -1,3 +1,4 @@
+add_subdirectory(journals)
 # The copy itself, which endorsectl reads too.
 file(GLOB copy CONFIGURE_DEPENDS copy/*.c damage/*.c)
 wf_library(audit_copy SOURCES ${copy} DEPENDS wf_wire wf_runtime PRIVATE PkgConfig::SODIUM)
@@ -10,7 +11,7 @@ list(FILTER shell EXCLUDE REGEX "_core\\.c$")
 wf_library(
   wf_audit
   SOURCES ${shell}
-  DEPENDS audit_copy audit_core wf_port wf_runtime
+  DEPENDS audit_copy audit_core wf_journals wf_runtime
   PRIVATE PkgConfig::JANSSON PkgConfig::SODIUM PkgConfig::SQLITE)
 target_include_directories(wf_audit PUBLIC index trim)
-wf_program(endorse-audit LINKS wf_audit wf_program_main wf_redis_store)
+wf_program(endorse-audit LINKS wf_audit wf_program_main wf_redis_journals)

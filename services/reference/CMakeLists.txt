@@ -14,6 +14,7 @@ wf_library(
           ${CMAKE_CURRENT_SOURCE_DIR}/ratings_seal.c
           ${CMAKE_CURRENT_SOURCE_DIR}/ratings_service.c
           ${CMAKE_CURRENT_SOURCE_DIR}/ratings_words.c
+          ${CMAKE_CURRENT_SOURCE_DIR}/wf_form_message.c
   DEPENDS ratings_core wf_materials wf_record wf_wire wf_port wf_runtime
   PRIVATE wf_record_words PkgConfig::JANSSON)
 wf_program(endorse-reference LINKS wf_reference wf_policy_rules wf_program_main)

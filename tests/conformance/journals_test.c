@@ -1,4 +1,4 @@
-/* links: wf_kit wf_redis_store wf_audit_kit */
+/* links: wf_kit wf_redis_store wf_redis_journals wf_audit_kit */
 /* What a copier is told of streams, by a real Redis: pages, lengths, exact entries, and whatever else
  * somebody may have put under the key of a journal. */
 #include "audit_streams.h"

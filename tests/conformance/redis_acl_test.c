@@ -1,4 +1,4 @@
-/* links: wf_kit wf_redis_store wf_port */
+/* links: wf_kit wf_redis_store wf_redis_journals wf_port */
 /* Who may do what in Redis (deploy/redis/acl.def): the matrix as it is meant, written down a second
  * time and asked of Redis; and each program's own client trying what it must not. */
 #include "check_main.h"

@@ -1,6 +1,7 @@
 /* A private redis-server for a test: redis_fixture.h. */
 #include "redis_fixture.h"
 
+#include "redis_install.h"
 #include "redis_store.h"
 
 #include <dirent.h>

@@ -65,7 +65,7 @@ FORBIDDEN = [
     (r"services/admin/(?!command_line).*\.py", r"\bArgumentParser\(", "options of a Python program: admin/command_line.py"),
 ]
 # Only tests and benchmarks call these, but they need what their file keeps private.
-FOR_TESTS = {"pool_replay_event", "redis_store_install", "wf_http_port", "wf_worker_create", "zmq_portal_fd"}
+FOR_TESTS = {"pool_replay_event", "wf_http_port", "wf_worker_create", "zmq_portal_fd"}
 
 
 def without_comments(code):

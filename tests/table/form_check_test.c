@@ -1,4 +1,4 @@
-/* links: wf_forms */
+/* links: wf_reference */
 /* wf_form_check and the message check: one row, one problem. */
 #include "check_main.h"
 #include "wf_form_message.h"

@@ -1,6 +1,7 @@
-/* links: wf_policy wf_port */
+/* links: endorsectl_commands wf_policy wf_port */
 /* Figures with their places: value, file, edition, line and source, and that they are what decides. */
 #include "check_main.h"
+#include "policy_authoring.h"
 #include "wf_fees.h"
 #include "wf_policy_figures.h"
 

@@ -1,7 +1,8 @@
-/* links: wf_policy wf_conf wf_runtime */
+/* links: endorsectl_commands wf_policy wf_conf wf_runtime */
 /* No key without an effect: each is read by a decision, or by the words and pages that it is for, or the check
  * says which values change nothing. */
 #include "check_main.h"
+#include "policy_authoring.h"
 #include "policy_plain.h"
 #include "wf_policy_figures.h"
 

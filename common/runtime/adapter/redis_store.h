@@ -23,9 +23,4 @@ int redis_store_open(struct wf_store **store, enum wf_service service, const cha
 int redis_store_confirm(struct wf_store **store, unsigned replicas,
                         struct wf_error *error) WF_MUST_CHECK;
 
-/* Loads the function library at `path` (deploy/redis/endorse.lua) with the administrator's credential,
- * replacing any other version.  WF_AGAIN as above. */
-int redis_store_install(const char *socket, const char *user, const char *password, int timeout_ms,
-                        const char *path, struct wf_error *error) WF_MUST_CHECK;
-
 #endif

@@ -6,6 +6,7 @@
 
 #include "ctl_installation.h"
 #include "ctl_rows.h"
+#include "policy_authoring.h"
 #include "wf_conf_folder.h"
 
 #include <errno.h>

@@ -4,8 +4,8 @@
  * files, their unpacked size, and the nesting of archives are limited. */
 #include "wf_unpack_file.h"
 
-#include "table_inner.h"
 #include "table_docx.h"
+#include "table_inner.h"
 #include "wf_format_text.h"
 
 #include "unpack_texts.def"

@@ -1,6 +1,7 @@
 /* Finds the values in policy files that have no effect, for the warnings of `endorsectl policy check`.  policy_idle.def
  * lists two kinds: keys of which only certain values work, and keys that another key makes ineffective.  It is included
  * three times: for a function for each condition, and for a table of each kind. */
+#include "policy_authoring.h"
 #include "policy_layers.h"
 #include "policy_words.h"
 

@@ -1,5 +1,6 @@
 /* The file that `endorsectl policy new` writes: a line for each key of policy_template.def, and for each rule
  * that it copies from another association. */
+#include "policy_authoring.h"
 #include "policy_layers.h"
 #include "policy_plain.h"
 #include "wf_category_names.h"

@@ -1,4 +1,6 @@
 /* Loading the function library: redis_store_install. */
+#include "redis_install.h"
+
 #include "redis_inner.h"
 
 #include <errno.h>
