@@ -1,4 +1,4 @@
-/* links: wf_mail wf_base */
+/* links: wf_curl_login wf_base */
 /* The token server's answers, and when it is asked again. */
 #include "check_main.h"
 #include "wf_mail_token.h"

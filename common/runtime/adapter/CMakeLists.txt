@@ -5,5 +5,4 @@ wf_library(wf_zmq_bus SOURCES ${CMAKE_CURRENT_SOURCE_DIR}/zmq_bus.c ${CMAKE_CURR
            ${CMAKE_CURRENT_SOURCE_DIR}/zmq_connections.c
            DEPENDS wf_port PRIVATE PkgConfig::ZMQ)
 wf_library(wf_zmq_portal SOURCES ${CMAKE_CURRENT_SOURCE_DIR}/zmq_portal.c DEPENDS wf_wire PRIVATE PkgConfig::ZMQ)
-wf_library(wf_curl SOURCES curl_engine.c curl_http_client.c DEPENDS wf_port PRIVATE PkgConfig::CURL Threads::Threads)
 wf_library(wf_sys_clock SOURCES ${CMAKE_CURRENT_SOURCE_DIR}/sys_clock.c DEPENDS wf_port)
