@@ -3,7 +3,7 @@ file(GLOB_RECURSE cores CONFIGURE_DEPENDS *_core.c standing_registry.c)
 file(GLOB_RECURSE shell CONFIGURE_DEPENDS standing_*.c)
 list(REMOVE_ITEM shell ${cores})
 wf_library(standing_core SOURCES ${cores} DEPENDS wf_core wf_ethics wf_policy)
-target_include_directories(standing_core PUBLIC cycle fees figures letters registry reports requirements views)
+target_include_directories(standing_core PUBLIC cycle fees figures letters migrations registry reports requirements views)
 wf_library(
   wf_renewal
   SOURCES ${shell}

@@ -3,7 +3,7 @@
  * letters and reports. It works on a copy, `work->after`. The table in standing_transitions.def picks the rule for the event
  * and the phase. If that rule applies, a fixed series of follow-ups adjusts audits, paused deadlines, and letters. Most
  * rules are in the *_core.c files of the subfolders. This file ends with the invariants of a stored state. */
-#include "standing_rules.h"
+#include "standing_migrations.h"
 
 #include "wf_grid.h"
 

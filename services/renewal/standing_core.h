@@ -194,8 +194,7 @@ struct standing_designation {
     bool is_last_redated; /* its last renewal was judged by a corrected date */
     /* The first day of a lapse that the last renewal ended; 0: none. */
     wf_date last_lapsed_on;
-    /* Hours that end after its form count.  A form or a lapse sets this, so only a lapse that was stored up to format 6
-     * lacks it. */
+    /* Hours that end after its form count.  A form or a lapse sets this; a lapse without it needs a new form. */
     bool takes_later_hours;
     struct { /* a portal's form that was short of hours, until the portal hears that it is enough */
         char portal[WF_ID_MAX + 1], event[WF_ID_MAX + 1];
@@ -255,7 +254,7 @@ struct standing_payment {
     wf_date decided_on;                   /* the day of the gift, or of setting `is_freed` */
     wf_date after_due;                    /* it pays no renewal due on or before this day */
     wf_date counts_on;                    /* only standing_convert_money() reads it */
-    bool is_by_staff;       /* false: a portal sent it, or an earlier release stored it */
+    bool is_by_staff;                     /* false: a portal sent it, or it is not known */
     bool is_freed;          /* the coordinator said that what is left of it is a credit */
     bool is_refund_undated; /* a renewal that was complete stands, whatever the refund's date */
     bool is_notice_unsent;  /* the receipt or returned-check notice is still unsent */

@@ -1,6 +1,7 @@
 /* Writes a standing to its stored fields, and reads it back. The field "head" holds the single members, and each list,
  * such as the payments, is a collection. A RECORD row gives one member its stored number and type. Never change a
  * number or a name, and reuse none that a file in migrations/ reads. A missing date is 0, as in the state. */
+#include "standing_migrations.h"
 #include "standing_service.h"
 
 #include "record_words.h"
@@ -373,76 +374,15 @@ void standing_write(const void *state, struct wf_fields *fields)
     wf_fields_sort(fields);
 }
 
-/* ---- what releases before format 2 stored, as words ---- */
-
-static const uint32_t head_words[] = {RECORD_FORMAT, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10};
-static const uint32_t more_words[] = {RECORD_FORMAT, 11, 12, 13, 14 | RECORD_HEX, 15};
-static const uint32_t designation_words[] = {RECORD_FORMAT, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11};
-static const uint32_t payment_words[] = {RECORD_FORMAT, 1, 2, 3};
-static const uint32_t activity_words[] = {
-    RECORD_FORMAT, 1, 2, 3, 4, 5, 6, 7 | RECORD_BIT, 8 | RECORD_BIT, 9 | RECORD_BIT, 10};
-static const struct record_words format_1[] = {
-    RECORD_WORDS("head", head, head_words, NULL),
-    RECORD_WORDS("more", head, more_words, NULL),
-    RECORD_WORDS("d", designation, designation_words, &collections[0]),
-    RECORD_WORDS("p", payment, payment_words, &collections[1]),
-    RECORD_WORDS("a", activity, activity_words, &collections[2]),
-};
-
-/* Fills in the members that format 1 did not store. That format cleared the payments with each cycle, so those
- * still stored belong to the current cycle, and earlier ones must not count again. */
-static void convert_format_1(struct standing *standing)
-{
-    FOR_EACH (one, designations, standing) {
-        one->active_since = one->status == STANDING_IS_ACTIVE ? one->since : one->endorsed_on;
-        one->term.gives_rsc = one->term.renewal_on != 0 && standing->gives_rsc;
-        if (one->status == STANDING_IS_SANCTIONED)
-            one->sanctioned_on = one->since;
-        if (one->status == STANDING_IS_EMERITUS)
-            one->retired_on = one->since;
-        if (one->status == STANDING_IS_ON_LEAVE) {
-            one->leave_on = one->since;
-            one->leave_until = standing->leave_until;
-        }
-        if (one->status == STANDING_IS_ACTIVE && one->term.due == standing->cycle.due)
-            standing->cycle.paid_from = one->term.hours_from;
-    }
-    FOR_EACH (one, payments, standing) {
-        one->kind = standing->phase == STANDING_RETURNING ? STANDING_FEE_REINSTATEMENT
-                                                          : STANDING_FEE_RENEWAL;
-        if (one->paid_on < standing->cycle.paid_from)
-            standing->cycle.paid_from = one->paid_on;
-    }
-}
-
-static int read_fields(const struct wf_fields *fields, void *state, struct wf_error *error)
+int standing_read(const struct wf_fields *fields, void *state, struct wf_error *error)
 {
     const struct wf_field *field = wf_fields_find(fields, "head");
-    if (record_is_words(fields, "head")) {
-        if (record_read_words(format_1, sizeof format_1 / sizeof format_1[0], fields, state,
-                              error) != 0)
-            return -1;
-        convert_format_1(state);
-        return 0;
-    }
     if (field == NULL)
         return record_read_headless(fields, error);
+    if (record_is_words(fields, "head"))
+        return standing_read_format_1(RECORD_TABLE(head), collections, fields, state, error);
     if (record_read(RECORD_TABLE(head), field->value, state, error) != 0 ||
         record_read_collections(collections, COLLECTIONS, fields, state, error) != 0)
         return -1;
-    return standing_convert_deadlines(fields, state, error);
-}
-
-int standing_read(const struct wf_fields *fields, void *state, struct wf_error *error)
-{
-    struct standing *standing = state;
-    if (read_fields(fields, state, error) != 0)
-        return -1;
-    if (standing->person[0] == '\0' || standing->has_ledger)
-        return 0;
-    standing_convert_money(standing);
-    /* Before format 5, letters about an open renewal named the calendar day as the end of any late period. */
-    wf_date due = standing->phase == STANDING_CURRENT ? 0 : standing->cycle.due;
-    standing->long_grace_through = due > standing->last.due ? due : standing->last.due;
-    return 0;
+    return standing_convert(fields, state, error);
 }

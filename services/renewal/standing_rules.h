@@ -316,13 +316,16 @@ struct standing_line standing_fee_line(const struct standing_work *work,
                                        const struct standing_designation *one, bool is_ready);
 /* The fee of a return, whether or not it was requested. */
 struct standing_line standing_return_line(const struct standing_work *work);
+/* The case by which the fees of the renewal due on `due` are looked up. A renewal keeps the fees of the day it
+ * opened (`began`). Where there is no window, an earlier form opens it. */
+struct wf_fee_case standing_fee_case(const struct standing_work *work, wf_date due);
+/* The highest fee of the designations that have completed the renewal due on a day; -1: none has. */
+int64_t standing_fee_of_renewed(const struct standing_work *work, wf_date due);
 /* What being late adds to the renewal that is due on a day. */
 int64_t standing_late_fee(const struct standing_work *work, wf_date due);
 /* Gives a charge the waivers of the fee that were granted for a due date. */
 void standing_apply_waivers(const struct standing *standing, wf_date due,
                             struct standing_charge *charge);
-/* Called before each step. Works out the real fee of charges converted from earlier releases. */
-void standing_price_stored(struct standing_work *work);
 /* The last stored charge for the renewal due on `due` (0: for a return), or NULL. */
 struct standing_charge *standing_find_charge(const struct standing *standing, wf_date due);
 void standing_keep_charge(struct standing_work *work, const struct standing_charge *charge);
@@ -645,8 +648,6 @@ void standing_notify_sanctioned(struct standing_work *work, const struct standin
 struct standing_sanction *standing_sanction_instead(struct standing *standing,
                                                     struct standing_designation *one,
                                                     wf_date sanctioned_on);
-/* Earlier releases stored no list of sanctions. Rebuilds its one entry from the designations. */
-void standing_list_old_sanction(struct standing *standing);
 /* The index of a sanction that the last lift ended, if no sanction began since; else -1. */
 int32_t standing_last_lifted(const struct standing *standing);
 /* Refused if something was granted since the lift, because ending that could not be undone. */

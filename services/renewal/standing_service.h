@@ -50,13 +50,6 @@ extern const size_t standing_handler_count;
 int standing_read(const struct wf_fields *fields, void *state, struct wf_error *error);
 void standing_write(const void *state, struct wf_fields *fields);
 
-/* ---- standing_old_money.c ---- */
-void standing_convert_money(struct standing *standing);
-
-/* ---- migrations/standing_old_deadline.c ---- */
-int standing_convert_deadlines(const struct wf_fields *fields, struct standing *standing,
-                               struct wf_error *error);
-
 /* ---- standing_codec.c: messages -> events ---- */
 int standing_decode(void *service, const ProtobufCMessage *payload, void *event,
                     struct wf_error *error);

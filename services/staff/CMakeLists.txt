@@ -1,5 +1,5 @@
-# The kit is here and in office_files/.  Each other folder with sources is an area (staff_areas.def), and its area.cmake may
-# add libraries and files to embed.
+# The kit is here and in office_files/.  Each other folder with sources, but migrations/, is an area (staff_areas.def), and
+# its area.cmake may add libraries and files to embed.
 add_subdirectory(office_files)
 file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*.c)
 list(FILTER sources EXCLUDE REGEX "/main\\.c$|/office_files/")

@@ -15,7 +15,7 @@ TOP = len(TIERS)
 
 def height(path):
     folder, *rest = path.relative_to(INTAKE).parts
-    return TIERS.index(folder) if rest else TOP
+    return TIERS.index(path.name.split("_")[0] if folder == "migrations" else folder) if rest else TOP
 
 
 def compilations():

@@ -44,7 +44,7 @@ struct account_grant {
     char association[STAFF_SCOPE_MAX + 1];
     uint32_t role;
     char person[WF_ID_MAX + 1];              /* "": the account's own id */
-    char given_by[STAFF_ACCOUNT_LENGTH + 1]; /* "": the terminal, or before release 0.4 */
+    char given_by[STAFF_ACCOUNT_LENGTH + 1]; /* "": the terminal, or not known */
     wf_time since;
     wf_time visit, visit_before; /* to Today: the latest visit, and the last before a long pause */
     wf_date notified_on;         /* of the latest daily email */

@@ -422,7 +422,6 @@ static const struct record_collection collections[] = {
 };
 enum { COLLECTIONS = sizeof collections / sizeof collections[0] };
 
-/* Only applications with details are compressed, so those of earlier releases stay as written. */
 bool application_is_folded(const struct application_state *state)
 {
     bool has_details = false;

@@ -64,6 +64,8 @@ application_rule_f application_rule_part_withdrawn, application_rule_lapse_undon
 application_rule_f application_rule_exam_recorded, application_rule_exam_unrecorded;
 /* application_exam_essay_results_core.c */
 application_rule_f application_rule_paper_result;
+/* migrations/: the state before a withdrawal, which format 1 did not store. */
+enum application_state_id application_infer_left(const struct application_state *state);
 /* Restores the exam after a reopening.  The closing destroyed the current paper, and an earlier
  * attempt's paper may have been scored since. */
 void application_resume_exam(struct application_work *work);

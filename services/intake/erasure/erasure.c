@@ -1,8 +1,8 @@
 /* Erases a person's data outside their record, also in ended applications, at one association or (with "") everywhere.
- * Personal texts are sealed, so erasing them means destroying their keys.  destroy() does that for the person, their
- * applications, and the reasons that they share with others, and deletes their documents.  It then submits an order
- * to the erasure machine at the end of this file.  That machine decides nothing: its commit makes the messages to
- * the applications, the documents, the reference service, and the courier durable. */
+ * Personal texts are sealed, so erasing them means destroying their keys.  erasure_destroy() does that for the person,
+ * their applications, and the reasons that they share with others, and deletes their documents.  It then submits an
+ * order to the erasure machine at the end of this file.  That machine decides nothing: its commit makes the messages
+ * to the applications, the documents, the reference service, and the courier durable. */
 #include "erasure.h"
 
 #include "application_briefs.h"
@@ -13,9 +13,6 @@
 #include "wf_current.h"
 
 #include "endorse/v1/internal.pb-c.h"
-
-/* The ID of an order that completes an erasure of an earlier release. */
-#define BY_UPGRADE "upgrade"
 
 /* The ID of an order that lists other people's applications, which the person may have declined to rate. */
 #define AS_RATER "rater"
@@ -196,8 +193,8 @@ static int delete_proof(struct intake *intake, const char *person, const char *a
     return result;
 }
 
-static int destroy(struct intake *intake, const char *person, const char *association,
-                   const char *cause, struct wf_error *error)
+int erasure_destroy(struct intake *intake, const char *person, const char *association,
+                    const char *cause, struct wf_error *error)
 {
     struct wf_store *store = wf_worker_store(intake->worker);
     g_autoptr(GPtrArray) ids = g_ptr_array_new_with_free_func(g_free);
@@ -225,17 +222,11 @@ static int destroy(struct intake *intake, const char *person, const char *associ
     return is_complete ? 0 : wf_fail(error, WF_AGAIN, "a damaged application waits for its repair");
 }
 
-int erasure_destroy(struct intake *intake, const char *person, const char *association,
-                    struct wf_error *error)
-{
-    return destroy(intake, person, association, BY_UPGRADE, error);
-}
-
 int erasure_carry_out(struct intake *intake, const char *person, const char *association,
                       struct wf_error *error)
 {
     struct wf_error cause = {0};
-    if (destroy(intake, person, association, "erasure", error))
+    if (erasure_destroy(intake, person, association, "erasure", error))
         return -1;
     if (wf_store_rewrite(wf_worker_store(intake->worker), wf_partition(person), &cause) == 0)
         return 0;
@@ -290,7 +281,7 @@ static void plan_as_rater(const struct erasure_event *erasure, struct wf_plan *p
  *   an order with the ID AS_RATER  tells the listed applications that their rater was erased
  *   no order                       erases the ratings and documents of the application with this aggregate's ID
  *   any other order                erases the person's documents and emails and their applications' ratings,
- *                                  and removes those applications unless the ID is BY_UPGRADE */
+ *                                  and removes those applications unless the ID is ERASURE_BY_UPGRADE */
 static int erasure_plan(void *service, const void *before, const void *event,
                         struct wf_verdict verdict, const void *after, const void *effects,
                         struct wf_plan *plan, struct wf_error *error)
@@ -313,7 +304,7 @@ static int erasure_plan(void *service, const void *before, const void *event,
     for (size_t i = 0; erasure->order && i < erasure->order->n_application_ids; i++) {
         wf_plan_send(plan, WF_MESSAGE_RATINGS_ERASED, erasure->order->application_ids[i],
                      &empty.base);
-        if (strcmp(erasure->meta.message_id, BY_UPGRADE) != 0)
+        if (strcmp(erasure->meta.message_id, ERASURE_BY_UPGRADE) != 0)
             wf_plan_send(plan, WF_MESSAGE_APPLICATION_REMOVAL, erasure->order->application_ids[i],
                          &removal.base);
     }

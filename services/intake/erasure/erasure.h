@@ -11,10 +11,10 @@
  * after a failure.  What other programs must do is committed before any act that is submitted later. */
 int erasure_carry_out(struct intake *intake, const char *person, const char *association,
                       struct wf_error *error) WF_MUST_CHECK;
-/* The same for someone whom an earlier release erased.  Their applications keep their evidence, which an upgrade
- * must not take, and the store's log is not rewritten at once. */
+/* The same without rewriting the store's log.  With this `cause`, the applications keep their evidence. */
+#define ERASURE_BY_UPGRADE "upgrade"
 int erasure_destroy(struct intake *intake, const char *person, const char *association,
-                    struct wf_error *error) WF_MUST_CHECK;
+                    const char *cause, struct wf_error *error) WF_MUST_CHECK;
 
 /* Registers a reason that several people share: from this commit on, erasing any person or
  * applicant in `ids` destroys the secret of `group`.  An erasure at another association does not,
@@ -35,9 +35,7 @@ wf_time erasure_removed_turn(struct intake *intake, wf_time now);
 void erasure_rewrite_soon(struct intake *intake);
 wf_time erasure_rewrite_turn(struct intake *intake, wf_time now);
 
-/* ---- erasure_sweep.c ---- */
-
-/* Completes the erasures of earlier releases, one a turn.  Returns when it wants the next turn. */
+/* migrations/: completes the erasures of earlier releases, one a turn.  Returns when it wants the next turn. */
 wf_time erasure_sweep_turn(struct intake *intake, wf_time now);
 void erasure_sweep_close(struct intake *intake);
 

@@ -163,8 +163,7 @@ void person_pass_activities(struct person_work *work, const char *association);
 void person_forget_activities(struct person_work *work);
 /* Withdraws the hours of the paper renewal that the event undoes. */
 void person_withdraw_paper_hours(struct person_work *work);
-/* Starts following the providers of hours stored by an earlier release, which asked only once. */
-void person_follow_providers(struct person_work *work);
+void person_follow_providers(struct person_work *work); /* in migrations/ */
 person_rule person_rule_activity;
 /* Adds the hours of a joined record, without duplicates, and archives the oldest of both if they do not all fit.  Returns
  * the index of the first entry that it added. */

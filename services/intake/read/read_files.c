@@ -180,8 +180,8 @@ static bool view_list(struct listing *listing, const struct row *row)
     return is_picked;
 }
 
-/* True if a step dated `on` is from the day `first` or later, and was entered (`at`) after `since`.  `at` is 0 for
- * steps of earlier releases, which kept only the day. */
+/* True if a step dated `on` is from the day `first` or later, and was entered (`at`) after `since`.  `at` is 0 if
+ * only the day is known. */
 static bool is_step_since(wf_date on, wf_time at, wf_date first, wf_time since)
 {
     return on != WF_NO_DATE && on >= first && (at == 0 || at > since);

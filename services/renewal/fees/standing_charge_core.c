@@ -3,7 +3,7 @@
  * a line for each charge of both kinds, and standing_settle() spreads the payments over the lines. Designations with
  * one due date share one charge, the highest. When the stored list is full, its oldest charge is summed into the
  * opening line (STANDING_CHARGE_EARLIER). Amounts are in minor units, such as cents. */
-#include "standing_rules.h"
+#include "standing_migrations.h"
 
 #include "wf_fees.h"
 
@@ -11,9 +11,7 @@
 
 /* ---- what a renewal costs ---- */
 
-/* The case by which the fees of the renewal due on `due` are looked up. A renewal keeps the fees of the day it
- * opened (`began`). Where there is no window, an earlier form opens it. */
-static struct wf_fee_case fee_case(const struct standing_work *work, wf_date due)
+struct wf_fee_case standing_fee_case(const struct standing_work *work, wf_date due)
 {
     const struct wf_edition *edition = standing_edition(work->association, due);
     /* A view may have no date. Use the due date then, or fees set in the workspace are missed. */
@@ -29,14 +27,13 @@ static struct wf_fee_case fee_case(const struct standing_work *work, wf_date due
 
 int64_t standing_late_fee(const struct standing_work *work, wf_date due)
 {
-    struct wf_fee_case fees = fee_case(work, due);
+    struct wf_fee_case fees = standing_fee_case(work, due);
     return wf_fee_of(&fees, WF_FEE_LATE, 0).minor;
 }
 
-/* The highest fee of the designations that have completed the renewal due on a day; -1: none has. */
-static int64_t fee_of_renewed(const struct standing_work *work, wf_date due)
+int64_t standing_fee_of_renewed(const struct standing_work *work, wf_date due)
 {
-    struct wf_fee_case fees = fee_case(work, due);
+    struct wf_fee_case fees = standing_fee_case(work, due);
     int64_t max = -1;
     for (int32_t i = 0; i < work->after->designation_count; i++) {
         struct standing_designation one = work->after->designations[i];
@@ -74,7 +71,7 @@ static struct standing_charge charge_of(const struct standing_work *work,
                                         const struct standing_designation *one)
 {
     wf_date due = one->term.due;
-    struct wf_fee_case fees = fee_case(work, due);
+    struct wf_fee_case fees = standing_fee_case(work, due);
     struct standing_charge charge = {.kind = STANDING_CHARGE_RENEWAL,
                                      .due = due,
                                      .opens = fees.began,
@@ -107,29 +104,12 @@ static wf_date ready_on(const struct standing_work *work, const struct standing_
 
 /* ---- the account ---- */
 
-/* Prices a charge from an earlier release, which stored what was paid and not the fee. The charge
- * is more than was paid only if there was a waiver, or a payment was removed while the person was
- * out. */
-static void price_stored(const struct standing_work *work, struct standing_charge *charge)
-{
-    int64_t paid = charge->fee_minor, fee = fee_of_renewed(work, charge->due);
-    bool is_short = charge->waived_on != 0 || ANY(one, designations, work->after,
-                                                  one->lost_while_out >> STANDING_LOST_PAYMENT & 1);
-    charge->is_unpriced = false;
-    charge->opens = fee_case(work, charge->due).began;
-    charge->fee_minor = fee >= 0 && (fee < paid || is_short) ? fee : paid;
-    charge->late_minor = is_short && !charge->is_late ? 0 : standing_late_fee(work, charge->due);
-    if (charge->is_late && !is_short && paid - charge->fee_minor < charge->late_minor)
-        charge->late_minor = paid - charge->fee_minor;
-}
-
 static void begin_account(const struct standing_work *work, struct standing_account *account)
 {
     account->line_count = work->after->charge_count;
     for (int32_t i = 0; i < account->line_count; i++) {
         account->lines[i] = (struct standing_line){.charge = work->after->charges[i]};
-        if (account->lines[i].charge.is_unpriced)
-            price_stored(work, &account->lines[i].charge);
+        standing_price_old_charge(work, &account->lines[i].charge);
     }
 }
 
@@ -200,7 +180,7 @@ struct standing_account standing_account(const struct standing_work *work)
     begin_account(work, &account);
     add_missed(work, &account);
     if (due != 0 &&
-        (standing->phase != STANDING_CURRENT || work->today >= fee_case(work, due).began))
+        (standing->phase != STANDING_CURRENT || work->today >= standing_fee_case(work, due).began))
         add_renewal(work, &account, due);
     if (standing_is_returning(work))
         (void)add_open(work, &account, standing_return_charge(work));
@@ -226,7 +206,7 @@ static bool find_complete(const struct standing_work *work, const struct standin
     const struct standing_line *line = standing_line_of(&account, one->term.due);
     if (line == NULL || line->is_open)
         return false;
-    int64_t spared = fee_of_renewed(work, one->term.due) - charge_of(work, one).fee_minor;
+    int64_t spared = standing_fee_of_renewed(work, one->term.due) - charge_of(work, one).fee_minor;
     wf_date in_time_until = line->charge.in_time_until;
     /* A designation that was sent and paid in time does not owe another's late fee. */
     if (line->charge.is_late && standing_form_day(&one->term) <= in_time_until &&
@@ -259,14 +239,6 @@ struct standing_line standing_fee_line(const struct standing_work *work,
 }
 
 /* ---- the stored charges ---- */
-
-void standing_price_stored(struct standing_work *work)
-{
-    FOR_EACH (one, charges, work->after) {
-        if (one->is_unpriced)
-            price_stored(work, one);
-    }
-}
 
 static wf_date day_of(const struct standing_charge *charge)
 {
@@ -314,7 +286,7 @@ void standing_uncharge(struct standing_work *work, wf_date due)
     struct standing_charge *charge = standing_find_charge(work->after, due);
     if (charge == NULL)
         return;
-    int64_t fee = fee_of_renewed(work, due);
+    int64_t fee = standing_fee_of_renewed(work, due);
     bool is_late =
         ANY(one, designations, work->after,
             one->last.due == due && standing_form_day(&one->last) > charge->in_time_until);

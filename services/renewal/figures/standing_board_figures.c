@@ -5,7 +5,7 @@
  * counts. figures_view() counts the rows and figures_list() lists them, so a figure and its list agree. */
 #include "standing_roster.h"
 
-#include "standing_rules.h"
+#include "standing_migrations.h"
 
 #include "wf_member.h"
 #include "wf_views.h"
@@ -377,18 +377,6 @@ static void report_point(void *context, enum standing_figure figure,
         walk->each(walk, &walk->row);
 }
 
-/* Makes a point from a lapse in a yearly index, which stored only the lapse's first day. The missed
- * due date is taken to be the one before that day. Those releases indexed no leave or sanction, so a return from one
- * of that time counts as a reinstatement, without the time before it. */
-static struct standing_point old_lapse(const struct walk *walk,
-                                       const struct roster_designation *designation, wf_date since)
-{
-    wf_date due = standing_due_after(walk->roster->at.association, wf_date_add_months(since, -12));
-    return (struct standing_point){
-        STANDING_IS_LAPSED,       since, STANDING_FIGURE_LAPSED,        MIN(due, since - 1),
-        designation->point.began, 0,     designation->point.imported_on};
-}
-
 /* Whether a point belongs to the designation that is at `index` after all the points up to `end`. */
 static bool is_point_of(const struct kept *point, const struct kept *end, int64_t index)
 {
@@ -522,7 +510,8 @@ static GArray *kept_history(const struct walk *walk, const struct roster_entry *
         if (one->kind == KEPT_YEAR && numbers[IS_LAPSE] &&
             numbers[CATEGORY] == designation->category &&
             numbers[AGE_LINE] == designation->age_line)
-            add_point(history, old_lapse(walk, designation, (wf_date)numbers[DATE]));
+            add_point(history, standing_old_lapse(walk->roster->at.association, &designation->point,
+                                                  (wf_date)numbers[DATE]));
         if (!is_point_of(one, kept + count, index))
             continue;
         if (numbers[ORDER] == AT_JOIN) {

@@ -3,7 +3,7 @@
  * exception that comes over remembers its old record and ID in `former`. An event that was sent to the ended record
  * names that record in `sent_to`. standing_follow_join() rewrites its IDs before any rule runs, or refuses it if it
  * could hit the other record's entry or form. */
-#include "standing_rules.h"
+#include "standing_migrations.h"
 
 #include "wf_id_numbered.h"
 

@@ -1,9 +1,10 @@
 /* Converts the deadlines of formats 2 to 7, which stored the last extension, the days that were given, and what an Undo
  * would put back. Each becomes a list with the same dates, in which the same things can be undone. */
-#include "standing_rules.h"
-#include "standing_service.h"
+#include "standing_migrations.h"
 
 #include "record_collection.h"
+
+#include <glib.h>
 
 struct old_deadline {
     wf_date extended_until;
@@ -62,19 +63,14 @@ static void add(struct standing_cycle *cycle, struct standing_time time)
     standing_deadline_add(&cycle->deadline, cycle->due, time);
 }
 
-static wf_date at_most(wf_date day, wf_date limit)
-{
-    return day < limit ? day : limit;
-}
-
 /* Adds the items of `is`, but for its days `given`.  No date may come to lie after that of `limit`. */
 static void add_dates(const struct old *old, struct standing_cycle *cycle, struct old_deadline is,
                       struct standing_time limit)
 {
     struct standing_time time = {
         .on_time_until =
-            at_most(is.extended_late ? is.on_time_until : is.extended_until, limit.on_time_until),
-        .held_until = at_most(is.extended_until, limit.held_until)};
+            MIN(is.extended_late ? is.on_time_until : is.extended_until, limit.on_time_until),
+        .held_until = MIN(is.extended_until, limit.held_until)};
     const struct before_import *gave =
         FIRST(one, releases, old,
               one->due == cycle->due && one->until == is.extended_until &&
@@ -98,7 +94,7 @@ static void add_dates(const struct old *old, struct standing_cycle *cycle, struc
         add(cycle, time);
         return;
     }
-    int32_t days = at_most(was.given, standing_later(0, time.on_time_until - cycle->due));
+    int32_t days = MIN(was.given, standing_later(0, time.on_time_until - cycle->due));
     was.late_given -= days;
     add_dates(old, cycle, was,
               (struct standing_time){.on_time_until = time.on_time_until - days,
@@ -119,8 +115,8 @@ static void convert(const struct old *old, const struct standing *standing,
     add(cycle, (struct standing_time){.cause = STANDING_FOR_LEAVE, .days = of_leave});
 }
 
-int standing_convert_deadlines(const struct wf_fields *fields, struct standing *standing,
-                               struct wf_error *error)
+int standing_convert(const struct wf_fields *fields, struct standing *standing,
+                     struct wf_error *error)
 {
     struct old old = {0};
     if (record_read(RECORD_TABLE(head), wf_fields_find(fields, "head")->value, &old, error) != 0 ||
@@ -130,5 +126,6 @@ int standing_convert_deadlines(const struct wf_fields *fields, struct standing *
     convert(&old, standing, &old.cycle, &standing->cycle);
     convert(&old, standing, &old.last, &standing->last);
     convert(&old, standing, &old.aside_last, &standing->aside.last);
+    standing_convert_money(standing);
     return 0;
 }

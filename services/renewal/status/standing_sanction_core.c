@@ -3,7 +3,7 @@
  * active: the person must still be reinstated. Each entry of `sanctions` keeps what its own Undo needs. Its `spared`
  * has the bits of the designations that an earlier sanction accounts for, or is ALL_SPARED if another sanction was in
  * force when it came. */
-#include "standing_rules.h"
+#include "standing_migrations.h"
 
 #include <string.h>
 
@@ -19,22 +19,6 @@ static void notify_inactive(struct standing_work *work, enum standing_template t
             work, template,
             standing_with_status(work->after, STANDING_BIT(LAPSED) | STANDING_BIT(SANCTIONED)),
             day);
-}
-
-void standing_list_old_sanction(struct standing *standing)
-{
-    bool is_in_force = standing->phase == STANDING_SANCTIONED;
-    if (standing->sanction_count != 0)
-        return;
-    wf_date on = 0;
-    FOR_EACH (one, designations, standing) {
-        if (one->status != STANDING_IS_ARCHIVED)
-            on = (wf_date)wf_earlier(on, one->sanctioned_on);
-    }
-    wf_date lifted_on = standing->lifted_on != 0 ? standing->lifted_on : on;
-    if (is_in_force || lifted_on != 0)
-        standing->sanctions[standing->sanction_count++] =
-            (struct standing_sanction){.on = on, .lifted_on = is_in_force ? 0 : lifted_on};
 }
 
 /* Whether a sanction dated `on` would be a repeat. A sanction is identified by its date. Only one that is lifted

@@ -100,8 +100,7 @@ json_t *standing_view_book(void *roster, const json_t *asked, struct wf_error *e
 void standing_plan_dropped_payments(struct wf_plan *plan, const struct standing_event *event,
                                     const struct standing *before, const struct standing *after);
 /* Each member of the index "paid:<association>:<year>" is a person's ID and these numbers, and stands for one line of
- * such a payment.  The figures read the first four, where only the payment's own line has an amount.  Earlier releases
- * stored no more than those. */
+ * such a payment.  The figures read the first four, where only the payment's own line has an amount. */
 enum {
     PAID_ON,
     PAID_NET,

@@ -2,8 +2,8 @@
  * and their audiences are the rows of standing_members.def, which is included near the end and expands into view
  * functions, with head_view() at the top. The static functions above that line are called from those rows, for values
  * that do not fit one. standing_shown() first computes what the rows share, into a struct showing. */
+#include "standing_migrations.h"
 #include "standing_payable.h"
-#include "standing_rules.h"
 #include "standing_statement.h"
 #include "standing_summary.h"
 

@@ -22,7 +22,6 @@ static wf_time start_of(const struct page *page, const json_t *object, const cha
     return wf_policy_midnight(page->book, page->policy, (wf_date)wf_number_in(object, name));
 }
 
-/* Empty for an older entry, which lacks the kind. */
 static const char *appeal_of(const json_t *entry)
 {
     return staff_is(entry, "appeal", "clerical")  ? TEXT_STORY_CLERICAL

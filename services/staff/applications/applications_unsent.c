@@ -45,7 +45,7 @@ static void mark_resent(json_t *emails, const json_t *resent)
 
 void applications_mark_as(json_t *line, const json_t *letter)
 {
-    const char *mark = "unsent"; /* Rows of format 5 name no mark. */
+    const char *mark = "unsent";
     if (wf_flag_in(letter, "waiting"))
         mark = "is_queued";
     else if (wf_flag_in(letter, "failed"))

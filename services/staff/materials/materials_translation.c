@@ -10,7 +10,7 @@
 static const struct wf_value pairs[] = {
     {"outline", "spanish"}, {"scale", "spanishScale"}, {"title", "spanishTitle"}};
 
-/* A file's fields have never been prepared, and an earlier release may have prepared a version's otherwise. */
+/* A file's fields have never been prepared, and a version's may have been prepared by other rules. */
 static const json_t *prepared(struct page *page, const struct materials_version *version)
 {
     json_t *typed = materials_typed(page, version);

@@ -48,29 +48,13 @@ static void show(struct page *page)
     page_show(page, "people_inactive.html", TEXT_INACTIVE_REGISTRY, model);
 }
 
-/* Earlier releases did not write inactive endorsements to the registry's index.  Those standings
- * are indexed first, so that the list is complete when it opens.  True once all are. */
-static bool index_older(struct page *page)
-{
-    g_autoptr(GPtrArray) ids =
-        people_ids(page, WF_MESSAGE_RENEWALS_READ, json_pack("{s:s}", "list", "unindexed"));
-    bool are_done = ids != NULL && ids->len <= PEOPLE_BULK_MAX;
-    for (guint i = 0; ids && i < MIN(ids->len, (guint)PEOPLE_BULK_MAX); i++) {
-        struct page_call call = {.message = WF_MESSAGE_STANDING_INDEXED,
-                                 .data = json_object(),
-                                 .to = page_format(page, "renewal/standing/%s~%s",
-                                                   page->association, (const char *)ids->pdata[i])};
-        are_done &= page_side_act(page, &call)->is_ok;
-    }
-    if (!are_done && !page_is_waiting(page))
-        page_problem(page, NULL, TEXT_INACTIVE_NOT_WHOLE);
-    return are_done;
-}
-
 static bool decide(struct page *page, bool shows)
 {
-    if (shows && !index_older(page))
+    if (shows && !staff_index_old_standings(page)) {
+        if (!page_is_waiting(page))
+            page_problem(page, NULL, TEXT_INACTIVE_NOT_WHOLE);
         return false;
+    }
     staff_record(page, &(struct staff_record_entry){.what = shows ? TEXT_RECORD_SHOW_INACTIVE
                                                                   : TEXT_RECORD_HIDE_INACTIVE});
     struct page_call call = {.message = shows ? WF_MESSAGE_INACTIVE_LIST_SHOWN

@@ -29,6 +29,7 @@ GPtrArray *people_ids(struct page *page, enum wf_message owner, json_t *argument
 /* The same, and sets the flag if the owner says that a damaged record may be missing. */
 GPtrArray *people_ids_noting(struct page *page, enum wf_message owner, json_t *arguments,
                              bool *is_incomplete);
+bool staff_index_old_standings(struct page *page); /* in migrations/; true once all are indexed */
 /* Splits IDs that are separated by spaces. */
 void people_split(struct page *page, const char *text, GPtrArray *ids);
 /* Both owners' rows for some of the IDs, without anyone of another association. */

@@ -48,18 +48,10 @@ static inline int32_t exam_parts_in(const struct application_exam *exam)
     return exam->id[0] ? (has_one ? EXAM_ONE : 0) | (has_two ? EXAM_TWO : 0) : 0;
 }
 
-/* The parts that an earlier release failed because they did not arrive in time. */
-static inline int32_t exam_parts_lapsed(const struct application_exam *exam)
-{
-    int32_t failed = (exam->part_one == EXAM_NOT_PASSED ? EXAM_ONE : 0) |
-                     (exam->part_two == EXAM_NOT_PASSED && !exam->paper[0] ? EXAM_TWO : 0);
-    bool has_sat = exam->id[0] && (exam->step == EXAM_SCORING || exam->step == EXAM_FAILED);
-    return has_sat && !exam->parts && !exam->spared ? failed & ~exam_parts_in(exam) & ~exam->missed
-                                                    : 0;
-}
+/* migrations/: the parts that an earlier release failed because they did not arrive in time. */
+int32_t exam_parts_lapsed(const struct application_exam *exam);
 
-/* Whether an earlier release failed a late part, or expired the application while both were
- * missing. */
+/* Whether a part has lapsed, or the application expired while both were missing. */
 static inline bool exam_has_lapsed(const struct application_exam *exam,
                                    enum application_state_id state)
 {
@@ -67,7 +59,7 @@ static inline bool exam_has_lapsed(const struct application_exam *exam,
            (state == APPLICATION_EXPIRED && exam->step == EXAM_SCHEDULED);
 }
 
-/* The parts that an earlier release failed as late, and that are still accepted.  After a retake,
+/* The missed or lapsed parts that are still accepted.  After a retake,
  * only a person can tell to which attempt a late part belongs. */
 static inline int32_t exam_parts_taken_late(const struct application_exam *exam)
 {

@@ -55,7 +55,7 @@ static bool has_scored(const struct application_state *state, const char *handle
 }
 
 /* Forms share a rubric if their criteria have the same titles and ranges.  A sample, or a file with a pack that was
- * written for it, goes by the pack's name, so that the groups which earlier releases began still fill. */
+ * written for it, goes by the pack's name, under which its groups are stored. */
 static char *rubric_key(const struct intake *intake, const struct wf_exam_form *form)
 {
     const struct adjudicate_pack *pack = rule_pack_named(intake->policy.packs, form->rule_pack);

@@ -221,16 +221,6 @@ void application_relink_people(struct application_work *work)
     application_ask_again(work);
 }
 
-/* Data format 1 does not store the state before a withdrawal, so it is inferred. */
-static enum application_state_id state_left(const struct application_state *state)
-{
-    if (state->left.state != APPLICATION_NONE)
-        return state->left.state;
-    if (state->eligible_until != WF_NO_DATE || state->exam.attempt > 0)
-        return APPLICATION_EXAM_ELIGIBLE;
-    return state->round > 0 ? APPLICATION_UNDER_REVIEW : APPLICATION_REGISTERED;
-}
-
 /* Reopens the application in its former state.  Its deadlines move by the `days` it was closed. */
 static void restore(struct application_work *work, struct application_left left, wf_date days)
 {
@@ -258,7 +248,8 @@ static void reopen(struct application_work *work)
     struct application_left left = after->left;
     wf_date days =
         application_today(work) - application_day(work->policy, work->after, after->since);
-    left.state = state_left(after);
+    if (left.state == APPLICATION_NONE)
+        left.state = application_infer_left(after);
     memset(&after->left, 0, sizeof after->left);
     restore(work, left, days);
     /* Reopened beside another open application, it must pass "one at a time" at its approval. */

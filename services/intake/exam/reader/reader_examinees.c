@@ -127,8 +127,8 @@ static void count_application(void *context, const char *id, const struct read_b
 
 /* Rechecks all readers' tokens if their open applications have changed.  This has to be polled, because an invited
  * reader applies under another record, which sends no message to the reader.  A recheck is slow, so a checksum over
- * the lists in memory first says whether it is needed.  The first look after a start always rechecks, since an
- * earlier release may have made fewer tokens. */
+ * the lists in memory first says whether it is needed.  The first look after a start always rechecks, since the
+ * rules for tokens may have changed. */
 int examinee_recheck_readers(struct intake *intake, struct wf_error *error)
 {
     bool has_secret = has_secret_exam(intake);

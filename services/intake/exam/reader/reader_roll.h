@@ -22,8 +22,7 @@ const GPtrArray *reader_roll(struct intake *intake, struct wf_error *error);
 const struct reader_entry *reader_roll_find(struct intake *intake, const char *id,
                                             struct wf_error *error);
 void reader_roll_touch(struct wf_plan *plan, const char *id);
-/* Tells the roll that a reader exists.  Earlier releases did not stamp or index their readers, so
- * the roll cannot find those by itself. */
+/* Tells the roll that a reader exists.  By itself, it finds only those that are stamped or indexed. */
 void reader_roll_meet(struct intake *intake, const char *id);
 void reader_roll_close(struct intake *intake);
 

@@ -269,8 +269,7 @@ void conflict_of_school(struct conflict_set *set, const char *name)
     add_normal(set, EMPLOYER, "", name);
 }
 
-/* Returns false if the name has no short name.  The prefix keeps the token from matching a whole name's, so that a
- * reader's short names change nothing for the papers of earlier releases. */
+/* Returns false if the name has no short name.  The prefix keeps the token from matching a whole name's. */
 static bool find_short_name(const struct conflict_set *set, const char *name,
                             struct intake_paper_token *token)
 {

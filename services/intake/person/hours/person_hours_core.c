@@ -300,22 +300,6 @@ static void ask_or_pass(struct person_work *work, int32_t index)
         pass_to_all(work, index);
 }
 
-void person_follow_providers(struct person_work *work)
-{
-    struct person_state *after = work->after;
-    for (int32_t i = 0; i < after->activity_count; i++) {
-        struct person_activity *activity = &after->activities[i];
-        if (activity->is_followed || activity->rsc == 0 || !activity->provider[0])
-            continue;
-        person_push(work, PERSON_ASK_PROVIDER, i);
-        for (int32_t j = i; j < after->activity_count; j++) { /* one answer covers all entries */
-            if (after->activities[j].rsc > 0 &&
-                strcmp(after->activities[j].provider, activity->provider) == 0)
-                after->activities[j].is_followed = true;
-        }
-    }
-}
-
 static bool is_bulk_step(const struct person_work *work)
 {
     return wf_is_bulk_step(work->event->meta.actor, work->event->meta.message_id);

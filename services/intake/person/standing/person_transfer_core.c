@@ -33,7 +33,7 @@ void person_note_arrival(struct person_state *state, const struct person_event *
     arrival->other_count = state->other_count;
 }
 
-/* Earlier releases noted no arrivals.  But a transfer never brings the first standing, and adds only one portal. */
+/* An arrival may not be noted.  But a transfer never brings the first standing, and adds only one portal. */
 static enum person_tie tie_before(struct person_state *state, const char *association)
 {
     const struct person_arrival *arrival = arrival_at(state, association);

@@ -1,7 +1,5 @@
-/* The letters of a vignette's questions, such as "a)", and how an answer is known again without them. */
+/* The letters of a vignette's questions, such as "a)". */
 #include "exam_reading.h"
-
-#include "wf_exam_answer_mark.h"
 
 const char *exam_after_letter(const char *text)
 {
@@ -28,21 +26,4 @@ char *exam_without_letters(const char *text, enum exam_letters which)
         g_string_append(bare, which == EXAM_ALL_LETTERS || !*rest ? rest : *line);
     }
     return g_string_free(bare, FALSE);
-}
-
-GStrv exam_marks_of(const char *text)
-{
-    g_autofree char *fewer = exam_without_letters(text, EXAM_LONE_LETTERS),
-                    *none = exam_without_letters(text, EXAM_ALL_LETTERS);
-    const char *const variants[] = {text, fewer, none};
-    GStrv marks = g_new0(char *, G_N_ELEMENTS(variants) + 1);
-    size_t count = 0;
-    for (size_t i = 0; i < G_N_ELEMENTS(variants); i++) {
-        char mark[WF_EXAM_MARK + 1];
-        if (i > 0 && strcmp(variants[i], variants[i - 1]) == 0)
-            continue;
-        wf_exam_answer_mark(variants[i], mark);
-        marks[count++] = g_strdup(mark);
-    }
-    return marks;
 }

@@ -187,8 +187,11 @@ char exam_letter_in(const char *heading); /* the "b" of "Vignette 1b", or 0 */
 /* Letters that are a line of their own, or all that begin a line. */
 enum exam_letters { EXAM_LONE_LETTERS, EXAM_ALL_LETTERS };
 char *exam_without_letters(const char *text, enum exam_letters which); /* a new text */
-/* A new list of the text's mark, and those that it had in releases that dropped letters. */
+/* migrations/: a new list of the text's marks with and without its letters, and whether the essays on record lack
+ * only those. */
 GStrv exam_marks_of(const char *text);
+bool exam_lack_only_letters(const struct examinee *examinee, const char *const *texts,
+                            const char *language);
 
 /* ---- exam_essay.c ---- */
 void exam_read_document(struct exam_reading *reading, const json_t *file);

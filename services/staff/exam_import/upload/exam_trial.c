@@ -272,22 +272,6 @@ static const char *language_of(struct exam_reading *reading, const struct examin
                                             .options = options});
 }
 
-/* Whether the essays on record are these without their letters, as earlier releases imported them. */
-static bool lack_only_letters(const struct examinee *examinee, const char *const *texts,
-                              const char *language)
-{
-    bool lack = false;
-    for (size_t i = 0; texts[i]; i++) {
-        g_auto(GStrv) marks = exam_marks_of(texts[i]);
-        const char *stored = exam_text_at(examinee->record.answer_marks, i);
-        if (!g_strv_contains((const char *const *)marks, stored))
-            return false;
-        lack |= strcmp(marks[0], stored) != 0;
-    }
-    return lack && strcmp(language, examinee->record.essays_language) == 0 &&
-           strcmp(examinee->form->name, examinee->record.form) == 0;
-}
-
 /* The trial's rows for the answers that were chosen. */
 static json_t *answer_rows(struct exam_reading *reading, const struct exam_form *form,
                            const struct exam_piece *answers)
@@ -321,7 +305,7 @@ static bool add_essays(struct exam_reading *reading, const struct examinee *exam
     bool is_on_record = examinee->record.essays.is_on_record;
     wf_exam_essays_mark(form, language, texts, (size_t)examinee->form->prompt_count, mark);
     if (is_on_record && (g_strcmp0(mark, examinee->record.essays_mark) == 0 ||
-                         lack_only_letters(examinee, texts, language))) {
+                         exam_lack_only_letters(examinee, texts, language))) {
         (void)exam_note(reading, "known", examinee->name, TEXT_EXAM_ESSAYS);
         return true;
     }

@@ -1,11 +1,9 @@
 /* Converts the money of records from before format 5. They had no charges: each cycle stored the date range of its
- * payments. This makes charges from those ranges, and invents no credit. standing_read() calls standing_convert_money()
- * for each such record. Payments from before the cycles that are still kept are summed into the account's opening
- * line. */
-#include "standing_rules.h"
-#include "standing_service.h"
+ * payments. This makes charges from those ranges, and invents no credit. Payments from before the cycles that are
+ * still kept are summed into the account's opening line. */
+#include "standing_migrations.h"
 
-#include <string.h>
+#include "wf_fees.h"
 
 static wf_date day_of(const struct standing_payment *payment)
 {
@@ -104,6 +102,8 @@ static void add_return(struct standing *standing, wf_date from)
 
 void standing_convert_money(struct standing *standing)
 {
+    if (standing->person[0] == '\0' || standing->has_ledger)
+        return;
     struct standing_cycle *cycle = &standing->cycle, *last = &standing->last,
                           *aside = &standing->aside.last;
     bool has_last = last->due != 0 && (cycle->due == 0 || last->due < cycle->due);
@@ -143,4 +143,29 @@ void standing_convert_money(struct standing *standing)
     standing->has_ledger = true;
     cycle->paid_from = cycle->paid_until = last->paid_from = last->paid_until = 0;
     aside->paid_from = aside->paid_until = 0;
+    /* Letters about an open renewal named the calendar day as the end of any late period. */
+    wf_date due = standing->phase == STANDING_CURRENT ? 0 : cycle->due;
+    standing->long_grace_through = standing_later(due, last->due);
+}
+
+/* The charge is more than was paid only if there was a waiver, or a payment was removed while the person was out. */
+void standing_price_old_charge(const struct standing_work *work, struct standing_charge *charge)
+{
+    if (!charge->is_unpriced)
+        return;
+    int64_t paid = charge->fee_minor, fee = standing_fee_of_renewed(work, charge->due);
+    bool is_short = charge->waived_on != 0 || ANY(one, designations, work->after,
+                                                  one->lost_while_out >> STANDING_LOST_PAYMENT & 1);
+    charge->is_unpriced = false;
+    charge->opens = standing_fee_case(work, charge->due).began;
+    charge->fee_minor = fee >= 0 && (fee < paid || is_short) ? fee : paid;
+    charge->late_minor = is_short && !charge->is_late ? 0 : standing_late_fee(work, charge->due);
+    if (charge->is_late && !is_short && paid - charge->fee_minor < charge->late_minor)
+        charge->late_minor = paid - charge->fee_minor;
+}
+
+void standing_price_stored(struct standing_work *work)
+{
+    FOR_EACH (one, charges, work->after)
+        standing_price_old_charge(work, one);
 }

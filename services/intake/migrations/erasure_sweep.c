@@ -1,5 +1,5 @@
-/* Releases before 0.4 destroyed only a person's own key.  This finds whom they erased, and does the rest.  A mark
- * in the store ends the search for good, once a start has found nobody left. */
+/* Releases before 0.4 destroyed only a person's own key.  This finds whom they erased, and does the rest, but
+ * takes no evidence.  A mark in the store ends the search for good, once a start has found nobody left. */
 #include "erasure.h"
 
 #include "application_codec.h"
@@ -10,26 +10,20 @@
 
 #define SWEPT "texts:swept"
 
-struct erasure_sweep {
-    GPtrArray *left; /* IDs; NULL: not searched yet */
-    wf_time again_at;
-};
-
 struct search {
     GHashTable *people; /* those of this instance */
     int64_t instance, instances;
 };
 
-static void take_person(void *context, struct wf_bytes id, struct wf_bytes unused)
+static void take_person(void *context, struct wf_bytes id, struct wf_bytes)
 {
     const struct search *search = context;
     g_autofree char *person = g_strndup((const char *)id.data, id.length);
-    (void)unused;
     if (wf_partition(person) % search->instances == search->instance)
         (void)g_hash_table_add(search->people, g_steal_pointer(&person));
 }
 
-/* A row of APPLICATION_INDEX ends in "person/<ID>".  The last argument of take_person() is not used. */
+/* A row of APPLICATION_INDEX ends in "person/<ID>". */
 static void take_applicant(void *context, struct wf_bytes id, struct wf_bytes owner_text)
 {
     const uint8_t *slash = memrchr(owner_text.data, '/', owner_text.length);
@@ -59,11 +53,10 @@ static int add_if_half_erased(struct wf_store *store, const char *id, GPtrArray 
     return result;
 }
 
-static void drop_person(void *context, struct wf_bytes id, struct wf_bytes unused)
+static void drop_person(void *context, struct wf_bytes id, struct wf_bytes)
 {
     const struct search *search = context;
     g_autofree char *person = g_strndup((const char *)id.data, id.length);
-    (void)unused;
     (void)g_hash_table_remove(search->people, person);
 }
 
@@ -80,10 +73,8 @@ static int find_left(struct wf_store *store, struct search *search, GPtrArray *l
     GHashTableIter all;
     void *id = NULL;
     for (size_t i = 0; i < G_N_ELEMENTS(lists); i++) {
-        for (unsigned partition = 0; partition < WF_PARTITIONS; partition++) {
-            if (wf_store_hash(store, partition, lists[i].index, lists[i].take, search, error))
-                return -1;
-        }
+        if (wf_store_hashes(store, NULL, lists[i].index, lists[i].take, search, error))
+            return -1;
     }
     g_hash_table_iter_init(&all, search->people);
     while (g_hash_table_iter_next(&all, &id, NULL)) {
@@ -93,7 +84,7 @@ static int find_left(struct wf_store *store, struct search *search, GPtrArray *l
     return 0;
 }
 
-/* Fills `sweep->left` with this instance's half-erased people, and stores the mark SWEPT if there are none.  If the
+/* Fills `unswept` with this instance's half-erased people, and stores the mark SWEPT if there are none.  If the
  * mark is there already, the list stays empty. */
 static int begin_sweep(struct intake *intake, struct wf_error *error)
 {
@@ -112,7 +103,7 @@ static int begin_sweep(struct intake *intake, struct wf_error *error)
                                           (struct wf_bytes){(const uint8_t *)"1", 1}, &mark.value,
                                           error);
     if (!result)
-        intake->erasure->sweep->left = g_steal_pointer(&left);
+        intake->erasure->unswept = g_steal_pointer(&left);
     wf_buffer_fini(&mark.value);
     return result;
 }
@@ -122,18 +113,15 @@ static int begin_sweep(struct intake *intake, struct wf_error *error)
 wf_time erasure_sweep_turn(struct intake *intake, wf_time now)
 {
     struct wf_error error = {0};
-    if (!intake->erasure->sweep)
-        intake->erasure->sweep = g_new0(struct erasure_sweep, 1);
-    struct erasure_sweep *sweep = intake->erasure->sweep;
-    GPtrArray *left = sweep->left;
+    GPtrArray *left = intake->erasure->unswept;
     if (left && !left->len)
         return WF_NEVER;
-    if (now < sweep->again_at)
-        return sweep->again_at;
-    if (left ? erasure_destroy(intake, left->pdata[left->len - 1], "", &error)
+    if (now < intake->erasure->sweep_again_at)
+        return intake->erasure->sweep_again_at;
+    if (left ? erasure_destroy(intake, left->pdata[left->len - 1], "", ERASURE_BY_UPGRADE, &error)
              : begin_sweep(intake, &error)) {
         wf_log(WF_LOG_ERASURE, "cause=%s", error.text);
-        return sweep->again_at = now + WF_MINUTE;
+        return intake->erasure->sweep_again_at = now + WF_MINUTE;
     }
     if (left)
         (void)g_ptr_array_remove_index(left, left->len - 1);
@@ -143,7 +131,5 @@ wf_time erasure_sweep_turn(struct intake *intake, wf_time now)
 
 void erasure_sweep_close(struct intake *intake)
 {
-    if (intake->erasure->sweep && intake->erasure->sweep->left)
-        g_ptr_array_unref(intake->erasure->sweep->left);
-    g_clear_pointer(&intake->erasure->sweep, g_free);
+    g_clear_pointer(&intake->erasure->unswept, g_ptr_array_unref);
 }
