@@ -207,9 +207,9 @@ def check_causes_agree(system, relay, sam):
 def check_limit_is_named(system, relay, sam):
     """Status, Health, and History name the limit too, and History has one line for it."""
     with remedy("mail-daily-limit", system) as shown:
-        assert shown["detail"] == "550 5.4.5" and "mail-refused" in system.conditions(), shown
+        assert shown["detail"] == "550 5.4.5" and "mail-refused" not in system.conditions(), shown
         for text in (run(system, "status")[1], sam.get("/staff/ops").text):
-            assert re.search("daily sending limit.*mails_per_day.*the relay refuses us", text, re.DOTALL), text
+            assert re.search("daily sending limit.*mails_per_day", text, re.DOTALL), text
         wait_until("the incident", lambda: "daily sending limit" in sam.get("/staff/ops/history").text)
         lasting = [row for row in rows(sam.get("/staff/ops/history")) if "No email went out" in row and "Not yet" in row]
         assert len(lasting) == 1 and "daily sending limit" in lasting[0], lasting

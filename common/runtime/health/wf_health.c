@@ -391,20 +391,17 @@ const char *wf_health_remedy(enum wf_condition condition, bool is_container)
                                                    : wf_condition_row(condition)->remedy;
 }
 
-/* The order of the list: trouble, then the general mail-refused (after the condition that names its
- * cause), then watch, then notes. */
-enum rank { TROUBLE, GENERAL_TROUBLE, WATCH, NOTE, RANKS };
+/* The order of the list. */
+enum rank { TROUBLE, WATCH, NOTE, RANKS };
 
 static enum rank rank_of(enum wf_condition condition)
 {
-    if (condition == WF_CONDITION_MAIL_REFUSED)
-        return GENERAL_TROUBLE;
     if (wf_condition_row(condition)->is_note)
         return NOTE;
     return wf_condition_row(condition)->is_trouble ? TROUBLE : WATCH;
 }
 
-/* The detail of a pause names programs, and scripts rely on that. People read the names of their queues. */
+/* The detail of a pause names programs, as the manual promises to scripts. People read the names of their queues. */
 static json_t *paused_queues(const struct wf_finding *paused)
 {
     unsigned programs = 0;

@@ -141,8 +141,6 @@ static void report_trouble(struct mail_sender *sender, const struct wf_mail_answ
         if (wf_mail_conditions[i] == WF_CONDITION_MAIL_SETTING_MISSING)
             continue; /* a test email that leaves does not end this one */
         bool holds = refusal && wf_mail_condition(refusal) == wf_mail_conditions[i];
-        /* Alert rules from earlier releases know only the general condition. */
-        holds |= refusal && !refusal->is_silence && i == WF_FAULT_NONE;
         wf_worker_condition(sender->courier->worker, wf_mail_conditions[i],
                             holds ? refusal->detail : NULL);
     }

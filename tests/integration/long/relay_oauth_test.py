@@ -87,9 +87,7 @@ def check_old_secrets(system, relay, good):
     restart(system, good)
     address = write(system)
     with remedy("mail-secret-refused", system) as shown:
-        assert "AADSTS7000222" in shown["detail"] and "mail-refused" in system.conditions(), shown
-        order = list(system.conditions())
-        assert order.index("mail-secret-refused") < order.index("mail-refused"), order
+        assert "AADSTS7000222" in shown["detail"] and "mail-refused" not in system.conditions(), shown
         with open(pathlib.Path(system.state, "secrets/courier.secrets"), "a", encoding="ascii") as secrets:
             secrets.write("smtp-client-secret invented~secret-2\n")  # The old line stays above it.
         restart(system, good)

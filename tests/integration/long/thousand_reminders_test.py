@@ -63,10 +63,10 @@ def unknown_limits_are_learned():
     people = PEOPLE[:300]
     with open_season(people, "", 200) as season:
         season.send_until(100)
-        assert "mail-refused" not in season.system.conditions()
+        assert "mail-daily-limit" not in season.system.conditions()
         season.send_until(200)
         season.advance("2m")
-        wait_until("a word in the status", lambda: "mail-refused" in season.system.conditions())
+        wait_until("a word in the status", lambda: "mail-daily-limit" in season.system.conditions())
         season.allow(201)
         season.ask_for_link()
         season.advance("1m")

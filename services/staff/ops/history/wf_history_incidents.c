@@ -129,20 +129,6 @@ static bool is_in_a_heartbeat(const struct wf_health *health, const char *id)
                       wf_array_find(json_object_get(row, "earlier"), "id", id));
 }
 
-/* Whether this is the general mail-refused, and another condition of the relay names its cause. One incident is
- * enough. */
-static bool is_explained(const struct wf_health *health, enum wf_condition condition)
-{
-    if (condition != WF_CONDITION_MAIL_REFUSED)
-        return false;
-    for (enum wf_condition other = 0; other < WF_CONDITION_COUNT; other++) {
-        const char *id = wf_condition_row(other)->id;
-        if (other != condition && is_of_relay(id) && is_in_a_heartbeat(health, id))
-            return true;
-    }
-    return false;
-}
-
 /* Confirms an incident for each condition that is recorded. Only details that name programs are kept, since others
  * may name a record. */
 static void confirm_conditions(struct sample *sample)
@@ -151,8 +137,7 @@ static void confirm_conditions(struct sample *sample)
     for (enum wf_condition condition = 0; condition < WF_CONDITION_COUNT; condition++) {
         const struct wf_finding *finding = &health->findings[condition];
         const char *id = wf_condition_row(condition)->id;
-        if (!(finding->applies || is_in_a_heartbeat(health, id)) ||
-            !is_recorded(health, condition) || is_explained(health, condition))
+        if (!(finding->applies || is_in_a_heartbeat(health, id)) || !is_recorded(health, condition))
             continue;
         confirm(sample, id, g_str_has_prefix(id, "program-") ? finding->detail : "",
                 finding->since);
