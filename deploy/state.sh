@@ -107,8 +107,7 @@ write_run_file() { # write_run_file NAME [OWNER] <CONTENT
 
 data_is_free() {
     [ -d "$state_dir/redis" ] || return 0
-    (exec 9>>"$state_dir/redis/lock" && flock -n 9) 2>/dev/null &&
-        ! "$(redis_program cli)" -s "$state_dir/run/redis.sock" PING >/dev/null 2>&1 # the first release held no lock
+    (exec 9>>"$state_dir/redis/lock" && flock -n 9) 2>/dev/null
 }
 
 # In MiB: the setting, or half of the memory of the machine or of our cgroup.
@@ -191,8 +190,7 @@ open_store() {
 }
 
 # ---- the format of the data ----
-# It is recorded in Redis and in the folder's own endorse.conf, even when --config names another file.  The first
-# release checks no format, but it refuses a settings file with an unknown name.
+# It is recorded in Redis and in the folder's own endorse.conf, even when --config names another file.
 format_line='^[[:space:]]*data_format[[:space:]]*=[[:space:]]*'
 
 check_format() {

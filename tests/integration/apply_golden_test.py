@@ -277,7 +277,7 @@ def mistakes_are_explained(house, robin):
     lou.add("training", completedOn="soon")
     apply_trainings.paste(lou, f"Title\tDate\tHours\n\t2025-01-09\t1\n{'x' * 161}\t2025-01-08\t1")
     lou.add("education", level="EDUCATION_LICENCE", licenseState="MA", licenseNumber="X-1")
-    for fields in {}, {"ethics": "1999", "agreement": "yes"}:
+    for fields in {}, {"ethics": "1999", "agreement": "own-pages-1"}:
         lou.post(lou.url + "/sign", **fields)
     for fields in {}, {"note": "Does Ada qualify?"}, {"ends": "yes"}:
         lou.post(lou.url + "/message", topic="NOTICE_SUPERVISION", **fields), lou.get(lou.url + "/message?topic=NOTICE_SUPERVISION")
@@ -307,8 +307,8 @@ def decide(house, robin, ada, **fields):
 
 
 def from_the_last_rating_to_the_registry(house, ada, robin, raters):
-    sees(ada.get(ada.url + "/sign").submit("Sign", ethics=re.search(r'name="ethics" value="([^"]+)', ada.get(ada.url + "/sign").html)[1],
-                                           agreement="yes"), "signature is saved")
+    page = ada.get(ada.url + "/sign")
+    sees(page.submit("Sign", **dict(re.findall(r'name="(ethics|agreement)" value="([^"]+)', page.html))), "signature is saved")
     file = robin.get(ada.staff_url)
     file.follow("Confirm the provider").submit("Confirm", reason="On their registry")
     robin.get(ada.staff_url + "/documents").submit("Mark as official")

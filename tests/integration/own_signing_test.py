@@ -39,7 +39,7 @@ def an_own_file_replaces_the_sample(house):
     older = sees(signing(bea), SAMPLE, "invented sample")
     assert rules(house)["agreement"]["sample"] and rules(house)["ethics"]["sample"]
     house.letter(ada.email, "invented sample")
-    sees(signing(ada).submit("Sign", **boxes(older) | {"agreement": "yes"}), "signature is saved")
+    sees(signing(ada).submit("Sign", **boxes(older)), "signature is saved")
     pathlib.Path(house.system.state, "own", "ethics", f"{MASS}.agreement").write_text("Version: a2\nTitle: Our Terms\n\n1.\tI pay on time.\n")
     house.system.doors.ctl("policy", "reload")
     for value in "yes", boxes(older)["agreement"]:

@@ -59,7 +59,7 @@ def the_released_form_is_still_taken(office):
     second = {"form": "two", "topic": "Advising or reviewing applications", "amount": "2", "from": f"{year}-03-02", "until": f"{year}-03-03"}
     asked = sees(own.send(link + "/hours", second), status=422)
     answer = next(box.attributes["value"] for box in asked.all("input") if box.attributes["name"] == "other_hours")
-    page = sees(own.send(link + "/hours", second | {"another": answer}), "Your hours are saved", "Total: 3 hours")
+    page = sees(own.send(link + "/hours", second | {"other_hours": answer}), "Your hours are saved", "Total: 3 hours")
     assert page.path.startswith(link.partition(str(office.system.port))[2] + "?"), page.path
     sees(own.send(link, {"remove": entry}), "The hours are removed", "Total: 2 hours")
 

@@ -145,7 +145,7 @@ class Rules(unittest.TestCase):
             ("a program fails there", group(A={"failing": ["exam"]}), True),
             ("none starts there", group(A={"is_active": False, "problem": "no space"}, B={"files": FilesState("C", 3)}), True),
             ("a file is damaged there", group(B={"spared": ["door.public"]}), True),
-            *((f"first: {fault}", group(A=fault), False) for fault in (UNCONFIRMED, {"release": ""}, {"problem": "a mistake"})),
+            *((f"first: {fault}", group(A=fault), False) for fault in (UNCONFIRMED, {"problem": "a mistake"})),
             *((f"second: {fault}", group(B=fault), False) for fault in (
                 GONE, CUT, {"is_electable": False}, {"data_format": -1}, {"files": FilesState("A", 3)}, {"problem": "no space"})),
             *((f"third: {fault}", group(C=fault), False) for fault in (

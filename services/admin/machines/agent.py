@@ -33,7 +33,7 @@ class Agent:
     def __init__(self, here: Machine) -> None:
         self.here, self.store, self.sentinel, self.duty = here, Store(here, here.address()), Sentinel(here, here.address()), Duty(here)
         self.members, self.members_lock = here.members(), threading.RLock()
-        self.me = Report(here.address(), self.members, data_format=here.data_format(), copies_documents=True, release=release())
+        self.me = Report(here.address(), self.members, data_format=here.data_format(), release=release())
         self.mover = Mover(here, self.store, self.sentinel, self.duty, self.reports)
         self.peers: dict[str, Peer] = {}
         self.heard: dict[str, tuple[float, Report | None]] = {}
@@ -128,7 +128,7 @@ class Agent:
                 if is_confirmed and held.checkpoint:
                     put(self.here.run / "audit-held", held.checkpoint, 0o644)
                 listed_at = self.duty.listed_at.get(held.beat)
-                if is_confirmed and held.source and listed_at and all(each.copies_documents for each in self.reports().values()):
+                if is_confirmed and held.source and listed_at:
                     put(self.here.run / "documents-held", str(listed_at), 0o644)
                 return is_confirmed
         return self.store.is_confirmed()

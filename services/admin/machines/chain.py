@@ -3,7 +3,7 @@ import contextlib
 
 from ..command_line import Result, note
 from ..installation import Refused
-from . import conditions, moves, rules, terminal
+from . import conditions, rules, terminal
 from .channel import Declined, Peer, gather
 from .members import WHOLE, Machine, Members
 from .reports import Reports
@@ -80,27 +80,21 @@ def wait_until_over(here: Machine, *names: str) -> None:
     terminal.wait(missing)
 
 
-def wait_for_order(here: Machine, yes: bool = True) -> None:
-    """The active machine's agent brings it about, unless that is of an earlier release."""
+def wait_for_order(here: Machine) -> None:
+    """The active machine's agent brings it about."""
     terminal.wait(lambda: conditions.against_order(here.members(), gather(here)))
-    reports = gather(here)
-    if (primary := rules.primary_of(reports)) and not primary.release and (order := conditions.order_due(primary, reports)):
-        terminal.agree([f"Keep {order[0]} active and {order[1]} behind it. Work goes on.", f"Put {order[2]} behind {order[1]}.",
-                        "Have each machine learn this order. For a few seconds, no machine can take over."], yes)
-        if conditions.order_due(primary, gather(here)) != order:  # the question may have taken long
-            raise Refused("The machines have changed their roles meanwhile. Run the command again.")
-        moves.arrange(here, order, contextlib.nullcontext())
     wait_until_over(here, "copies-unconfirmed", "two-machines", "chain-disordered", "copy-lags")
 
 
 def put_in_order(here: Machine, yes: bool) -> Result:
+    """It asks nothing, and takes `yes` because its help offers that."""
     members = here.members()
     refuse_outsider(here)
     if len(members.addresses) < WHOLE:
         raise Refused("A chain takes three machines. On the active one, run: endorsectl machines invite ADDRESS")
     terminal.wait(lambda: conditions.unmovable(members, gather(here)), 30)
     if any(conditions.disorder(members, reports := gather(here))) or any(conditions.unconfirmed(members, reports)):
-        wait_for_order(here, yes)
+        wait_for_order(here)
     return status(here)
 
 

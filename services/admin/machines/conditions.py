@@ -120,8 +120,6 @@ def against_switch(members: Members, reports: Reports) -> list[str]:
                    or list(disorder(members, reports)) or against_order(members, reports)):
         return reasons
     first, second, third = (reports[address] for address in rules.wanted_order(reports))
-    if not first.release:
-        reasons.append(f"the release on {first.address} cannot hand over, so stop Endorse there instead")
     if second.data_format < first.data_format:
         reasons.append(f"{second.address} {OLDER}")
     if first.is_active:  # otherwise it may offer no files, and changes none

@@ -85,7 +85,7 @@ class DocumentMirror:
     def run(self, digests: dict[str, str], listed: Listed, now: float) -> None:
         for digit in FOLDERS:
             ours, last = self.documents.folder(digit).digest, self.compared.get(digit, ("", "", 0.0))
-            if digests.get(digit) in (None, ours):  # an earlier release offers none
+            if digests[digit] == ours:
                 self.lacking.pop(digit, None)
                 self.doubts.pop(digit, None)
             elif last[:2] != (digests[digit], ours) or now - last[2] >= ASK_AGAIN:

@@ -39,7 +39,7 @@ class Copier:
         wanted = {name: File(*row) for name, row in offer["listing"].items()} if offer["listing"] else self.listing
         self.mirror.run(wanted, CHECKED if offer["mistake"] else ())
         self.listing, self.is_checked = wanted, not offer["mistake"]
-        self.documents.run(offer.get("documents", {}), listed, time.monotonic())
+        self.documents.run(offer["documents"], listed, time.monotonic())
         return FilesState(self.peer.address, offer["beat"], self.checkpoint(), secrets_of(self.mirror.have))
 
     def checkpoint(self) -> str:

@@ -54,8 +54,8 @@ class Report:
     is_serving: bool = False  # ... and their doors are open
     is_proxy_up: bool = True
     data_format: int = 0
-    copies_documents: bool = False  # an earlier release does not
-    release: str = ""  # an earlier release tells none, and neither orders the chain nor switches
+    copies_documents: bool = True  # during an upgrade, release 0.7 confirms no upload unless all say so
+    release: str = ""
     failing: list[str] = field(default_factory=list)  # programs that cannot start
     spared: list[str] = field(default_factory=list)  # good here, and damaged or missing on `files.source`
     backups: dict[str, str] = field(default_factory=dict)  # the detail of each condition of its backups

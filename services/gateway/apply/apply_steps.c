@@ -45,13 +45,12 @@ static void offer_waiting_note(struct visit *visit)
 
 /* ---- signing ---- */
 
-/* The checkbox carries the version that was shown.  An earlier release's page sends "yes" for the sample agreement. */
+/* The checkbox carries the version that was shown. */
 static void check_box(struct page *page, const struct wf_material *text, const char *unchecked,
                       const char *changed)
 {
     const char *field = wf_material_kind_code(text->kind), *shown = page_field(page, field);
-    bool takes_yes = text->kind == WF_MATERIAL_AGREEMENT && text->origin == WF_MATERIAL_SAMPLE;
-    if (strcmp(shown, text->name) != 0 && !(takes_yes && strcmp(shown, "yes") == 0))
+    if (strcmp(shown, text->name) != 0)
         page_problem(page, field, shown[0] ? changed : unchecked);
 }
 
@@ -371,8 +370,6 @@ static bool ask_for_retake(struct visit *visit, const json_t *exam)
         return false;
     const char *wish = page_format_text(page, apply_in(visit, TEXT_RETAKE_NOTE),
                                         {"date", wf_day(page->web.locale, sitting)});
-    /* An earlier release's form lacks the box. */
-    apply_fill(page, "note", wf_text_in(visit->model, "typed_note"));
     const char *note =
         page_field(page, "note")[0]
             ? page_required(page, "note", NOTE_MAX - strlen(wish) - 1, TEXT_WRITE_NOTE)

@@ -277,8 +277,7 @@ static void put_overlap(struct renewal *renewal, const json_t *overlap, const ch
     wf_put_text(renewal->visit.model, "overlap_answer", wf_text_in(overlap, "answer"));
 }
 
-/* True if nothing like these hours is on record, or the person has said that they are others.  An older form says that in
- * the field "another". */
+/* True if nothing like these hours is on record, or the person has said that they are others. */
 static bool confirm_not_duplicate(struct renewal *renewal, const struct import_row *hours)
 {
     struct page *page = renewal->page;
@@ -288,8 +287,7 @@ static bool confirm_not_duplicate(struct renewal *renewal, const struct import_r
     if (!overlap && !page_is_waiting(page) && !page_has_problems(page))
         page_problem(page, "send", TEXT_RENEW_REFUSED);
     put_overlap(renewal, overlap, kind_of(hours->topic));
-    if (!import_is_another(overlap, page_field(page, "other_hours")) &&
-        !import_is_another(overlap, page_field(page, "another")))
+    if (!import_is_another(overlap, page_field(page, "other_hours")))
         page_problem(page, "other_hours", TEXT_HOURS_OVERLAP);
     return overlap && !page_has_problems(page);
 }
