@@ -15,15 +15,6 @@ NOT_FOR_OPERATORS = re.compile(r"state_dir|run_dir|redis_socket|instances?|secre
 # The default of these is worked out at each start, as the manual page's introduction says.
 DERIVED = re.compile(r"(policy|forms|ethics|mail|rules|exam_forms)_dir|door_endpoint")
 LINK = re.compile(r"(?P<picture>!?)\[(?P<text>[^][]*)\]\((?P<path>[^):#]+)(?P<anchor>(#[^)]*)?)\)")  # to another file, in Markdown
-# A document that a release installed under reference/ keeps its path, as a pointer to the page that has its subject.
-MOVED = {
-    "services/admin/README.md": ["services/admin/canary/SPEC.md"],
-    "services/courier/SPEC.md": ["services/courier/SPEC-mail.md"],
-    "services/intake/SPEC.md": ["common/domain/import/SPEC.md", "services/intake/account/SPEC.md", "services/intake/bulk/SPEC.md",
-                                "services/intake/person/SPEC-identity.md", "services/intake/staff/branding/SPEC.md"],
-    "deploy/manual/rulebook/renewals.md": ["services/renewal/SPEC.md", "services/renewal/docs/delays.md"],
-    **{f"deploy/manual/help/{page}.md": [f"services/renewal/docs/{page}.md"] for page in ("account", "leaving", "transfers", "undo")},
-}
 
 Files = Iterator[tuple[str, str | bytes]]  # path below the prefix, and content
 
@@ -158,12 +149,6 @@ def manual() -> Files:
         for link in LINK.finditer(page.read_text(encoding="utf-8")):
             target = (page.parent / link["path"]).resolve()
             places.setdefault(target, f"reference/{target.relative_to(DEPLOY.parent)}")
-
-    for source, former_paths in MOVED.items():
-        goal = places.setdefault(DEPLOY.parent / source, f"reference/{source}")
-        for former in former_paths:
-            path = os.path.relpath(goal, os.path.dirname(f"reference/{former}"))
-            yield f"share/doc/endorse/reference/{former}", f"This subject is now part of [{source}]({path}).\n"
 
     for page, place in places.items():
         def installed(link: re.Match[str]) -> str:

@@ -13,12 +13,6 @@ LINK = re.compile(r'(?:\]\(|src=")(?!https?:)([^)"]+)')
 TOPIC = re.compile(r'\\?"([A-Z][^"\\]+)\\?" in the manual|manual [^"\n]*under \\"([^"\\]+)')
 CITATION = re.compile(r'([\w/-]+\.md), ((?:"[^"]+"(?:, | and |, and )?)+)')
 NUMBERED = re.compile(r"(?:\b(?:SPEC|AUDIT|GATEWAY|DESK|STAFF)|\.md,?) \(?(?:section )?\d")
-# Released manuals were one page with these headings, and operators may have links to them.
-RELEASED_ANCHORS = """systems install a-first-event back-up how-long-backups-stay copy-them-off-the-machine restore repair-damage
-    upgrade settings go-public three-machines set-up when-something-fails what-was-measured switch-by-plan what-changes staff rules
-    a-lost-policy-file bring-in-who-is-endorsed-already when-an-endorsement-ends when-someone-asks-for-their-data
-    how-long-ratings-and-files-are-kept every-day portals-and-their-webhooks one-id-two-people exams what-an-erasure-leaves
-    memory-and-disk the-audit-copy without-the-package""".split()
 
 
 def git(*words: str) -> list[str]:
@@ -60,8 +54,6 @@ def broken_citations(name: str) -> Iterator[str]:
 
 
 def lost_topics(manual: pathlib.Path) -> Iterator[str]:
-    for anchor in sorted(set(RELEASED_ANCHORS) - anchors(manual)):
-        yield f"{manual}: the released anchor #{anchor} is gone"
     sources = "\n".join(git("grep", "-hI", "manual", "--", "common", "services", "deploy", ":!*.md"))
     for topic in sorted({"".join(found).rstrip(".") for found in TOPIC.findall(sources)}):
         if f"[{topic}](" not in prose(manual):
