@@ -241,7 +241,7 @@ def a_refusal_leaves_no_one_behind(system, cora):
          "your own email address", status=422)
     over = list_of(("", "Nora Nobody")).replace(day(-400).encode(), b"2021-12-31")
     for words in ["--dry-run"], []:
-        assert in_terminal(system, MASS, over, "--passed", "import", *words)["leftOut"][0]["why"].startswith("over")
+        assert in_terminal(system, MASS, over, "--passed", "import", *words)["leftOut"][0]["why"].startswith("This endorsement has ended")
     sees(trial_of(cora, list_of(("", cora.name))), "nothing to import", "has your name")
     form = sees(on_paper(cora, cora.name, email="twin@home.example"), "The applicant has your name", status=422)
     assert not records_of(cora, "Nobody") + records_of(cora, cora.name) + records_of(cora, cora.email)

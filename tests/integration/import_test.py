@@ -51,7 +51,7 @@ def check_list(system):
     code, told = run(system, *words, "--dry-run")
     assert code == 1 and not told["imported"], told
     assert [(q["row"], q["question"]) for q in told["questions"]] == [(5, "which-mentor")], dump(told["questions"])
-    assert [row["why"] for row in told["leftOut"]] == ["no name"], dump(told["leftOut"])
+    assert [row["why"] for row in told["leftOut"]] == ["This row has no name. Add one."], dump(told["leftOut"])
     assert run(system, *words)[1]["imported"] is False and not entries(system), "a question is open"
     words += ("--read", "IMHM=IMHM-C")
     code, told = run(system, *words, "--dry-run")

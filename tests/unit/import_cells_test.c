@@ -172,7 +172,7 @@ static const struct {
     {IMPORT_PAYMENTS,
      PAYMENTS ",Description\nB" PAID ",Endorse order 0123456789abcdef0123456789abcdef\n" PAID
               ",Endorse order fedcba9876543210fedcba9876543210\nC" PAID ",Endorse order 17",
-     NULL, "2 - paid by card in Endorse*; 3 - paid by card in Endorse*; 4 ? Description: *"},
+     NULL, "2 - Paid by card in Endorse*; 3 - Paid by card in Endorse*; 4 ? Description: *"},
     /* PayPal, Stripe, Wild Apricot, and MemberClicks */
     {IMPORT_PAYMENTS,
      "Date,Time,TimeZone,Name,Type,Status,Currency,Gross,Fee,Net,From Email Address,To Email "
@@ -187,7 +187,7 @@ static const struct {
      "Refund,Completed,USD,-25.00,0,-25.00,us@x.example,b@x.example,T3,,,,T2,22.56,,\n",
      NULL,
      "2 Ada Mock a@x.example renewal T1 2026-12-01 2500; 3 - Row 4 pays this payment back.; 4 - "
-     "money that went "
+     "This is money that went "
      "out* # *\"Fee\", \"Net\", \"To Email*"},
     {IMPORT_PAYMENTS,
      "id,Created date (UTC),Amount,Amount Refunded,Currency,Captured,Converted Amount,Converted "
@@ -210,8 +210,8 @@ static const struct {
      "4,Di,Mock,d@x.example,yes,yes,2019-07-02,0.00,yes,Member,Active,2019-08-16,2027-08-01,2026-"
      "07-02,\n",
      NULL,
-     "2 Ada Mock a@x.example 2027-08-01; 3 Ben Mock b@x.example 2025-08-01; 4 - no last day of "
-     "membership; 5 ? Archived: yes # *"},
+     "2 Ada Mock a@x.example 2027-08-01; 3 Ben Mock b@x.example 2025-08-01; 4 - *no last day of "
+     "membership*; 5 ? Archived: yes # *"},
     {IMPORT_ENDORSEMENTS,
      "[Profile ID],[Name | First],[Name | Last],[Email | Primary],[Member Type],[Member "
      "Status],[Expiration Date],"
@@ -345,7 +345,7 @@ static const struct {
     {0, "Roster 2026\n" HEAD "\nInactive\nB,IFS" DAYS "\nRoster 2026\n" HEAD "\nC,IFS" DAYS, NULL,
      "4 B IFS inactive" READ "; 7 C IFS inactive" READ " #*"},
     {0, "Lapsed in 2025\n" HEAD "\nB,IFS" DAYS, "under Lapsed in 2025=leave-out",
-     "3 - left out, as you said"},
+     "3 - This row is left out, as you said."},
     {0,
      HEAD "\nAda Mock (deceased)"
           ",IFS" DAYS "\nBen Mock*,IFS" DAYS "\nCy Mock,IFS" DAYS " (lapsed)",
@@ -494,7 +494,8 @@ static const struct {
     {IMPORT_HOURS, TITLES,
      "Training titled DEI workshop=DEI|Training titled Giving reflective supervision=Training|"
      "Reflective supervision titled Peer group=leave-out",
-     "2 B Training on diversity*; 3 C Training Giving *; 4 - left out, as you said; 5 E *"},
+     "2 B Training on diversity*; 3 C Training Giving *; 4 - This row is left out, as you said.; 5 "
+     "E *"},
     {IMPORT_HOURS, "Name,Title,Date,Hours\nB,Racial equity,2026-12-01,1\nC,DEI,2026-12-01,1",
      "kind of hours=Training|DEI=Training",
      "2 ? Training titled Racial equity; 3 C Training DEI *"},
@@ -588,7 +589,7 @@ static const struct {
      PAYMENTS ",Credit Debit Indicator,Card Funding\nB" PAID ",Credit,debit\nC" PAID ",D,credit",
      NULL, "2 B" TAKEN "*; 3 ? Credit Debit Indicator: D*"},
     {IMPORT_PAYMENTS, "Name,Date,Debit,Credit\nB,2026-12-01,,25\nC,2026-12-01,25,", NULL,
-     "2 B" TAKEN "; 3 - money that went out*"},
+     "2 B" TAKEN "; 3 - This is money that went out*"},
     /* PayPal's references and days */
     {IMPORT_PAYMENTS,
      PAYMENTS ",Type,Transaction ID,Reference Txn ID\nB" PAID ",Payment,T1,\nB" PAID
@@ -762,7 +763,8 @@ static const struct {
     {0, "Robin's master list\n" HEAD "\nB,IFS" DAYS, NULL,
      "3 B IFS" READ " # \"Robin's master list\" is a title, so we skip it."},
     {0, "Roster\n" HEAD "\nB,IFS" DAYS, "whole-list/under Roster=ask", "3 ? under Roster"},
-    {0, "Robin's\n" HEAD "\nB,IFS" DAYS, "under Robin's=leave-out", "3 - left out, as you said"},
+    {0, "Robin's\n" HEAD "\nB,IFS" DAYS, "under Robin's=leave-out",
+     "3 - This row is left out, as you said."},
     {0, "Lapsed members\n" HEAD "\nB,IFS" DAYS, NULL, "3 ? under Lapsed members"},
     {0, "Not for the registry\n" HEAD "\nB,IFS" DAYS, NULL, "3 ? under Not for the registry"},
     {IMPORT_PAYMENTS, "Robin's\n" PAYMENTS "\nB" PAID, NULL, "3 ? under Robin's"},
@@ -796,7 +798,7 @@ static const struct {
     {IMPORT_PAYMENTS, "Ada Mock,2026-12-01,$25\nBen Mock,2026-12-01,$25", NULL, "The list needs*"},
     {IMPORT_PAYMENTS, "Checks\n" SLIP, "headings=2", "3 Ada Mock" TAKEN "; 4 Ben Mock*"},
     {IMPORT_PAYMENTS, PAYMENTS "\nCenter" PAID "\nCenter" PAID, "row 3 for=Jo 10, Lu",
-     "2 Center" TAKEN "; 3 - the same *; 3 - the same *"},
+     "2 Center" TAKEN "; 3 - This row is the same *; 3 - This row is the same *"},
     {IMPORT_PAYMENTS, PAYMENTS "\nCenter,2026-12-01,75",
      "row 2 for=Jo $25, and Al $25 AND Sandy $25", "2 Jo" TAKEN "; 2 Al" TAKEN "; 2 Sandy" TAKEN},
     {IMPORT_PAYMENTS, PAYMENTS ",For\nAda Mock,2026-12-01,50,\"Renewals for Jo Mock, Al Mock\"",
@@ -1288,8 +1290,7 @@ static const struct {
     {"MassAIMH", CONSENT("Listed", "Y", ""), "Listed: empty=unlisted", "*; 3 C IFS" UNLISTED},
     {"MassAIMH", CONSENT("Listed", "x", "first name only"), NULL,
      "2 ? Listed: x; 3 ? Listed: first name only"},
-    {"MassAIMH", CONSENT("Do not list", "", "x"), "status-unclear/Do not list: x=leave-out",
-     "*; 3 - left out*"},
+    {"MassAIMH", CONSENT("Do not list", "", "x"), "Do not list: x=leave-out", "*; 3 - *left out*"},
     {"MassAIMH", CONSENT("Mailing list", "Yes", "No"), NULL, "2 ? *; 3 ? *"},
     {"MassAIMH", CONSENT("Consent", "Yes", "No"), NULL, "2 B IFS" READ "; 3 ? Consent: No*"},
     {"MassAIMH", CONSENT("Notes", "Keep her off the site", "Consent: No"), NULL,

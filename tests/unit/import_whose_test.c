@@ -62,7 +62,10 @@ static const struct test {
     {"an exact name", PAYMENT, "p1 renewal.fee.paid 3", .matches = DANA "," ANA},
     {"a similar name", PAYMENT, "? person-known p2 new", .matches = DANA},
     {"and its answer", PAYMENT, "p2 renewal.fee.paid 3", .matches = DANA, .person = "2=p2"},
-    {"no one", PAYMENT, "- no such person is on record here", .matches = ""},
+    {"no one", PAYMENT,
+     "- No such person is on record here. Check the name and the email address, or import the "
+     "person first.",
+     .matches = ""},
     {"two of a name", PAYMENT, "? person-known p1 p3 new",
      .matches = ANA ",'p3':{'name':'Ana Sample'}"},
     {"the same words in another order", PAYMENT, "? person-known p3 new",
@@ -108,8 +111,9 @@ static const struct test {
      .matches = ANA_AT, .standing = "{}", .entries = "{'memberUntil':21184}",
      .row.member_until = 21183},
     {"and ends no endorsement", ENDORSED("ana@home.example"),
-     "- has this endorsement on record already, with another status", .matches = ANA_AT,
-     .row.standing = IMPORT_LAPSED},
+     "- This endorsement is on record already, with another status. You can change that on their "
+     "page.",
+     .matches = ANA_AT, .row.standing = IMPORT_LAPSED},
 
     {"a status of death", IMPORT_MEMBERSHIPS, "Name,Until,Status\nAna Sample,2027-12-31,Deceased",
      "- Under \"Status\", the list says \"Deceased\". † p1", .matches = ANA},
@@ -130,8 +134,8 @@ static const struct test {
      "p1 renewal.activity.added", .matches = ANA},
 
     {"the latest membership", MEMBERSHIPS("Ana Sample,2025-12-31\nAna Sample,2027-12-31"),
-     "- row 3 has this person's latest date; p1 membership.verified", .matches = ANA},
-    {"one that is on record", MEMBERSHIPS("Ana Sample,2027-12-31"), "- already on record",
+     "- Row 3 has this person's latest date.; p1 membership.verified", .matches = ANA},
+    {"one that is on record", MEMBERSHIPS("Ana Sample,2027-12-31"), "- This is already on record.",
      .entries = "{'memberUntil':21183}"},
     {"an earlier one", MEMBERSHIPS("Ana Sample,2027-06-30"), "? on-record skip take skip-rest",
      .entries = "{'memberUntil':21183}"},
@@ -190,8 +194,8 @@ static const struct test {
      .payments = "{'alike':[{'id':'x','on':20790,'amount':2500}]}"},
     {"is another", PAYMENT, "p1 renewal.fee.paid 3", .on_record = "2=take",
      .payments = "{'alike':[{'id':'x','on':20790,'amount':2500}]}"},
-    {"or the same, as all others", PAYMENT, "- already on record", .on_record = "7=skip-rest",
-     .payments = "{'alike':[{'id':'x','on':20790,'amount':2500}]}"},
+    {"or the same, as all others", PAYMENT, "- This is already on record.",
+     .on_record = "7=skip-rest", .payments = "{'alike':[{'id':'x','on':20790,'amount':2500}]}"},
     {"one that an application has", PAYMENT, "? on-record skip take skip-rest",
      .entries = "{'alike':[{'id':'x','on':20797,'amount':2500}]}"},
     {"also for another fee", PAYMENT, ASKED, .row.purpose = IMPORT_FOR_PROCESSING,
@@ -228,7 +232,7 @@ static const struct test {
      "Ana Sample,11/30/2026 09:00:00 AM,11/30/2026 11:00:00 AM,120,Training",
      "? times-overlap; " ADDED, .matches = ANA},
     {"count once", TIMED("9:00,11:00,2", "9:05,10:55,1.75"),
-     ADDED "; - row 2 already counts this time", .reading = "overlapping times=once"},
+     ADDED "; - Row 2 already counts this time.", .reading = "overlapping times=once"},
     {"or each", TIMED("9:00,11:00,2", "9:00,11:00,2"), ADDED "; " ADDED,
      .reading = "overlapping times=each"},
     {"only the rest of a row counts", TIMED("1:00,3:00,2", "11am,1:30 PM,2.5"),
@@ -281,7 +285,9 @@ static const struct test {
     {"a fee comes after a withdrawal", PAYMENT, "? which-fee A1:processing skip",
      .entries = CLOSED("9900", "true"), .row.purpose = IMPORT_FOR_PROCESSING},
     {"for an application that is not there", PAYMENT,
-     "- has no application here that asks for a fee", .row.purpose = IMPORT_FOR_APPLICATION},
+     "- This person has no application here that asks for a fee. Enter the application first, or "
+     "check what the payment is for.",
+     .row.purpose = IMPORT_FOR_APPLICATION},
     {"a fee of an application by its name, whatever the amount", PAYMENT,
      "A1 application.fee.paid 1", .entries = OWES, .row.purpose = IMPORT_FOR_REGISTRATION},
     {"someone lapsed pays", PAYMENT, "p1 renewal.fee.paid 3", .payments = RETURNS("")},
@@ -293,8 +299,8 @@ static const struct test {
      "? which-fee A1:registration A1:processing renewal skip", .entries = OWES,
      .payments = "{'lastDay':20797,'wayBack':{'isByApplication':true}}"},
     {"whose fee the row names", PAYMENT,
-     "- not active, and a reinstatement takes an application, so please enter one first, marked as "
-     "a reinstatement",
+     "- Their endorsement is not active, and a reinstatement takes an application. Enter one "
+     "first, marked as a reinstatement.",
      .payments = RETURNS(",'isByApplication':true"), .row.purpose = IMPORT_FOR_REINSTATEMENT},
     {"for a reinstatement", PAYMENT, "p1 renewal.fee.paid 5", .payments = RETURNS(""),
      .row.purpose = IMPORT_FOR_REINSTATEMENT},
@@ -507,9 +513,9 @@ START_TEST(only_the_same_file_or_the_same_title_is_surely_on_record)
 #define ROW "Ana Sample,Training,3,2026-12-10"
     static const struct {
         const char *first_title, *csv, *title, *outcome;
-    } pairs[] = {{"", ROW, "", "- already on record"},
+    } pairs[] = {{"", ROW, "", "- This is already on record."},
                  {"", ROW "\n,,,x", "", "? on-record"},
-                 {"Morning", ROW "\n,,,x", "morning", "- already on record"},
+                 {"Morning", ROW "\n,,,x", "morning", "- This is already on record."},
                  {"Morning", ROW, "Afternoon", "? on-record"}};
     char entry[WF_ID_MAX + 1];
     for (size_t i = 0; i < G_N_ELEMENTS(pairs); i++) {
@@ -534,12 +540,12 @@ START_LOOP_TEST(a_row_that_a_join_counted_once_is_asked_about, 0, 5)
     static const struct {
         enum import_kind kind;
         const char *csv, *member, *outcome;
-    } lists[] = {{PAYMENTS(TWO), "alike", ASKED "; - already on record"},
+    } lists[] = {{PAYMENTS(TWO), "alike", ASKED "; - This is already on record."},
                  {PAYMENTS(TWO), "removed", ASKED "; " ASKED},
-                 {CHECKS(""), "alike", ASKED "; - already on record"},
-                 {CHECKS("501"), "alike", ASKED "; - already on record"},
+                 {CHECKS(""), "alike", ASKED "; - This is already on record."},
+                 {CHECKS("501"), "alike", ASKED "; - This is already on record."},
                  {HOURS("Ana Sample,Training,25,2026-12-10\nAna Sample,Training,25,2026-12-10"),
-                  "alike", ASKED "; - already on record"}};
+                  "alike", ASKED "; - This is already on record."}};
     char entry[WF_ID_MAX + 1];
     struct test test = {"", lists[_i].kind, lists[_i].csv, .matches = ANA};
     g_free(judged(&test, entry));
@@ -608,13 +614,13 @@ START_LOOP_TEST(an_entry_with_other_details_is_not_surely_this_row, 0, 9)
     static const struct {
         enum import_kind kind;
         const char *csv, *more, *answer, *outcome, *question;
-    } lists[] = {{RSC, "", NULL, "- already on record", ""},
+    } lists[] = {{RSC, "", NULL, "- This is already on record.", ""},
                  {RSC, JOY, NULL, DIFFERS, "supervisor is Joy Sample"},
                  {RSC, JOY, "rest=skip", DIFFERS, ""},
-                 {RSC, JOY, "2=skip", "- already on record", ""},
-                 {RSC, JOY, "2=correct", "- a correction*", ""},
+                 {RSC, JOY, "2=skip", "- This is already on record.", ""},
+                 {RSC, JOY, "2=correct", "- *is a correction*", ""},
                  {RSC, JOY, "2=take", "p1 renewal.activity.added", ""},
-                 {PAYMENT, ",'kind':4", NULL, "- already on record", ""},
+                 {PAYMENT, ",'kind':4", NULL, "- This is already on record.", ""},
                  {PAYMENT, ",'kind':3,'refunded':500", NULL, DIFFERS, "refund of $5"},
                  {PAYMENT, ",'kind':3", "2=take", "p1 renewal.fee.paid 4", ""}};
     char entry[WF_ID_MAX + 1], second[WF_ID_MAX + 1];
@@ -638,7 +644,7 @@ START_LOOP_TEST(an_entry_with_other_details_is_not_surely_this_row, 0, 9)
                         lists[_i].more, second);
     test.entries = both;
     g_autofree char *again = judged(&test, second);
-    ck_assert_str_eq(again, "- already on record");
+    ck_assert_str_eq(again, "- This is already on record.");
 }
 END_TEST
 
@@ -650,12 +656,12 @@ START_LOOP_TEST(money_that_went_back_leads_to_an_account, 0, 6)
 {
     static const struct {
         const char *row, *outcome;
-    } later[] = {{BACK("R1", ""), "- money that went out* @p1"},
+    } later[] = {{BACK("R1", ""), "- This is money that went out* @p1"},
                  {"Ana Sample,25,2026-12-11,,Bounced,", "- *\"Bounced\". @p1"},
                  {"Ana Sample,25,2026-12-10,T1,Refunded,", "- * @p7"},
                  {"Ana Sample,25,2026-12-10,T1,Failed,", "- * @p7"},
                  {"Ana Sample,25,2026-12-10,T2,Failed,", "- *\"Failed\"."},
-                 {"Kim Other,-25,2026-12-15,,Paid,", "- *such as a refund"}};
+                 {"Kim Other,-25,2026-12-15,,Paid,", "- *such as a refund*"}};
     char entry[WF_ID_MAX + 1], other[WF_ID_MAX + 1];
     g_free(
         judged(&(struct test){"", IMPORT_PAYMENTS, .csv = HEAD "Ana Sample,25,2026-12-10,T1,Paid,"},
@@ -681,7 +687,7 @@ START_TEST(a_transaction_on_record_says_who_paid)
     test.payments = payments;
     g_autofree char *after = judged(&test, entry);
     ck_assert(g_str_has_prefix(before, "? person-known"));
-    ck_assert_str_eq(after, "- already on record");
+    ck_assert_str_eq(after, "- This is already on record.");
 }
 END_TEST
 
@@ -700,7 +706,7 @@ START_LOOP_TEST(a_transaction_that_was_given_to_someone_is_on_record, 0, 2)
     coras = entry;
     g_autofree char *said = judged(&test, other);
     coras = NULL;
-    ck_assert_msg((strcmp(said, "- already on record") == 0) == !_i, "%s", said);
+    ck_assert_msg((strcmp(said, "- This is already on record.") == 0) == !_i, "%s", said);
 }
 END_TEST
 
@@ -718,7 +724,7 @@ START_TEST(a_sanction_or_a_death_has_a_true_answer)
     test.csv = NOTED "passed away";
     test.reading = "Notes: passed away=deceased";
     g_autofree char *said = judged(&test, entry);
-    ck_assert_msg(g_str_has_prefix(said, "- has died"), "%s", said);
+    ck_assert_msg(g_str_has_prefix(said, "- You said that this person has died"), "%s", said);
 }
 END_TEST
 
@@ -816,14 +822,15 @@ static const struct test against_records[] = {
      HELD_AS(18036, 20818, "'status':2,'isReplaceable':true")},
     {COMES "(replaces 18036 20818 3)*", HERS_AGAIN,
      HELD_AS(18036, 20818, "'status':6,'isReplaceable':true")},
-    {"- *the correction stays*", HERS_AGAIN, GRANTED(1, 1, 18036)},
+    {"- *a list does not change it*", HERS_AGAIN, GRANTED(1, 1, 18036)},
     {COMES "the others stay.", HERS_AGAIN, GRANTED(1, 1, 18035)},
     {COMES, HERS_AGAIN, GRANTED(1, 2, 18036)},
     {COMES, HERS_AGAIN, GRANTED(3, 1, 18036)},
     /* Another category may be a correction. */
     {"? on-record skip take |*", HERS_AGAIN, BESIDE("'status':1,'endorsedOn':18036")},
     {"? on-record skip take |*", HERS_AGAIN, BESIDE("'status':1,'isReplaceable':true")},
-    {"- a correction*", HERS_AGAIN, BESIDE("'status':1,'endorsedOn':18036"), .on_record = "2=skip"},
+    {"- *is a correction*", HERS_AGAIN, BESIDE("'status':1,'endorsedOn':18036"),
+     .on_record = "2=skip"},
     {COMES, HERS_AGAIN, BESIDE("'status':1,'endorsedOn':18036"), .on_record = "2=take"},
     /* These follow the table of endings in the SPEC. */
     {"*| *resigned*", HERS_AGAIN, BESIDE("'status':5,'endedBy':2,'since':18035")},
@@ -854,8 +861,8 @@ static const struct test against_records[] = {
      .entries = "{'sanctionEnded':18036}", .reading = "row 2 after a sanction=active"},
     /* Hours with one supervisor cannot share a day. */
     {ADDED "; " ADDED "*", SUPERVISED("2026-11-21,2026-11-30"), SUE},
-    {ADDED "; - row 2 has hours*", SUPERVISED("2026-11-20,2026-11-30"), SUE},
-    {ADDED "; - row 2 has hours*", SUPERVISED("2026-11-01,2026-11-10"), SUE},
+    {ADDED "; - Row 2 has hours*", SUPERVISED("2026-11-20,2026-11-30"), SUE},
+    {ADDED "; - Row 2 has hours*", SUPERVISED("2026-11-01,2026-11-10"), SUE},
     {ADDED "; " ADDED "*", SUPERVISED("2026-11-01,2026-11-09"), SUE},
     {"*| Several endorsed*", SUPERVISED("2026-12-01,"), .provider = "{'count':2,'id':'p9'}"},
     {"*| *If you mean Su Mock,*", SUPERVISED("2026-12-01,"), .provider = "{'similar':'Su Mock'}"},
@@ -897,7 +904,7 @@ static const struct test against_records[] = {
      .matches = ANA "," DANA},
     /* Renewal has the last word on a payment. */
     {"- We cannot record this payment. Too late. |*", PAYMENT, .fees = "{'text':'Too late.'}"},
-    {"- already on record |*", PAYMENT, .fees = "{}"},
+    {"- This is already on record. |*", PAYMENT, .fees = "{}"},
 };
 
 START_LOOP_TEST(a_row_is_compared_with_what_is_on_record, 0,

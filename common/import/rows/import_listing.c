@@ -77,13 +77,6 @@ void import_listing_survey(struct import_reading *reading)
     reading->has_consent |= has_any && !has_refusal;
 }
 
-/* Whether an answer leaves the row out.  A script may give it under the code of a question about a note or a status. */
-static bool is_left_out(const struct import_reading *reading, const char *about)
-{
-    return g_strcmp0(import_answer_for(reading, "note-unclear", about), IMPORT_LEAVE_OUT) == 0 ||
-           g_strcmp0(import_answer_for(reading, "status-unclear", about), IMPORT_LEAVE_OUT) == 0;
-}
-
 static void read_column(const struct import_reading *reading, struct import_row *row,
                         enum import_column column)
 {
@@ -92,7 +85,7 @@ static void read_column(const struct import_reading *reading, struct import_row 
                *about = import_form(reading, heading, text);
     enum choice choice = choice_of(text, column);
     row->is_unlisted |= choice == UNLISTED;
-    if (is_left_out(reading, about)) {
+    if (g_strcmp0(import_answer_for(reading, "listing-unclear", about), IMPORT_LEAVE_OUT) == 0) {
         import_leave_out(row, TEXT_OUT_ASKED);
     } else if (choice == UNCLEAR ||
                (choice == EMPTY && column == IMPORT_LISTED && reading->has_consent)) {

@@ -187,7 +187,7 @@ static json_t *row_model(struct trial *trial, const struct import_row *row)
                      row->whose.account, "name", row->name[0] ? row->name : row->email, "record",
                      row->is_left_out ? "" : import_row_record(&trial->list, row), "note",
                      note && note[0] ? note : NULL, "text",
-                     row->is_left_out ? trial_why(trial, row) : trial_reading(trial, row));
+                     row->is_left_out ? row->why : trial_reading(trial, row));
 }
 
 static void show_trial(struct page *page, struct trial *trial, json_t *model,

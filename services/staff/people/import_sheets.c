@@ -67,7 +67,7 @@ static const char *why_not(const struct trial *trial, const struct import_row *r
     g_autofree char *number = g_strdup_printf(" %u ", row->number);
     g_autofree char *refused = g_strdup_printf(" %s ", trial->refused);
     if (row->is_left_out)
-        return trial_why(trial, row);
+        return row->why;
     if (row->questions)
         return g_hash_table_lookup(questions, GUINT_TO_POINTER(row->number));
     return strstr(refused, number) ? TEXT_OUT_REFUSED : NULL;

@@ -50,10 +50,6 @@ const char *trial_reading(struct trial *trial, const struct import_row *row);
 /* Writes the `download`: the rows that do not come in, or what becomes of every row. */
 void trial_write_sheet(struct trial *trial);
 
-/* ---- import_why.c ---- */
-/* Why a row is left out, in whole sentences. */
-const char *trial_why(const struct trial *trial, const struct import_row *row);
-
 /* ---- import_questions.c ---- */
 /* Adds "questions", each with its field, and "given", the earlier answers that are not asked again. */
 void trial_add_questions(struct page *page, const struct trial *trial, json_t *model);
