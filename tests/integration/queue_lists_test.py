@@ -76,6 +76,7 @@ def check_emails(system, relay, sam):
     name_raters(system, "gone", FILES[2:])
     lists(system, sam, "email", "given-up", FILES[2:], "It bounced")
     assert not ids(system, "email", "retry")
+    assert FILES[2] in sam.get("/staff/ops/mail").follow("were given up").text
 
 
 def check_webhooks(system, receiver, sam):
@@ -89,7 +90,7 @@ def check_webhooks(system, receiver, sam):
     assert PORTAL in lists(system, sam, "webhooks", "retry", FILES, "The webhook is failing. Last result: 503").text
     receiver.answer_with(410)
     system.doors.ctl("clock", "advance", "1h")
-    lists(system, sam, "webhooks", "given-up", FILES, "The webhook is off")
+    lists(system, sam, "webhooks", "given-up", FILES, "gave up on the webhook")
     assert not ids(system, "webhooks", "retry") and not ids(system, "webhooks", "ready")
 
 

@@ -59,7 +59,7 @@ def check_outage(system, relay, receiver, sam):
     assert sam.get(f"/staff/ops/portals/{PORTAL}").submit("Send the waiting outcomes again").status == 422
     receiver.answer_with(410)  # The webhook stops, so only a retry can deliver anything.
     page.submit("Retry from the oldest outcome")
-    page = comes_to_show(sam, "The webhook is off. Last result: 410")
+    page = comes_to_show(sam, "Endorse gave up on the webhook. Last result: 410")
     relay.mend()
     receiver.answer_with(200)
     assert re.search(f"rater 2 {MOMENT} Sent {MOMENT}", page.submit("Retry this email").text)
@@ -123,6 +123,7 @@ def check_searches(sam):
     for words in ("person/", "intake/person/", f"standing/{ASSOCIATION}~", f"renewal/standing/{ASSOCIATION}~"):
         assert "Contact details" in find(sam, f"{words}P-{FILE}").text, words
     assert "The event you searched for" in find(sam, f"portal/{PORTAL} named-R-2").text
+    assert "The event you searched for: named-R-2" in find(sam, "named-R-2").text
     assert "for several records" in find(sam, f"{PORTAL} name").text
     for words in ("2026", PORTAL, f"{PORTAL} R-2", "other named-R-2", "<b>", "a " + "é" * 90, "a é b", "a~", "a~b~c",
                   "/", "application/", f"person/{FILE}", f"paper/{FILE}", f"reader/P-{FILE}", "standing/a~", "a/b/c/d", "portal/ a"):
@@ -149,11 +150,11 @@ def check_what_became_of_events(system, sam):
     says(wrong, "Refused. Reason: hours-impossible. This entry has more hours .*")
     after(training("once-more", "2026-900"), "Changed nothing. .*")
     after(cloud_event("left", "application.withdrawn", "application/2026-900"), "Applied.")
-    after(training("too-late", "2026-900", "T-3"), "Refused. A rule refused it. Its sender was told why.")
+    after(training("too-late", "2026-900", "T-3"), "Refused. A rule refused it. Only its sender can read why, in the event's result.")
     # Renewal refuses this, after intake has passed it on.
     after(cloud_event("no-standing", "renewal.submitted", "person/P-900", association=ASSOCIATION, category="FA", ageLine="IMH",
                       submittedOn=day(0)),
-          "Refused. A rule refused it. Its sender was told why.")
+          "Refused. A rule refused it. Only its sender can read why, in the event's result.")
     assert not re.search("(?i)ended|closed|withdr", find(sam, "2026-900").text)
 
 
@@ -170,6 +171,7 @@ def check_blindness(system, sam):
                     languages=["en"], capacity=6, windowDays=90, active=True)])
     system.wait_quiet()
     assert (rows(find(sam, f"{PORTAL} e-1")), rows(find(sam))) == before
+    assert NOTHING in find(sam, "e-2").text and "searched for" in find(sam, "e-1").text
     assert all(NOTHING in find(sam, f"{PORTAL} {event}").text for event in ("e-2", "e-3"))
 
 

@@ -68,7 +68,7 @@ static void add_outboxes(struct timeline *timeline)
     }
 }
 
-static void find_event(struct timeline *timeline, char *portal, char *event)
+static void find_event(struct timeline *timeline, const char *portal, const char *event)
 {
     Endorse__V1__TimelineAsked question = ENDORSE__V1__TIMELINE_ASKED__INIT;
     question.portal = portal;
@@ -82,6 +82,16 @@ static void find_event(struct timeline *timeline, char *portal, char *event)
             wf_timeline_merge(timeline->rows, answer);
         }
     }
+}
+
+/* Whoever is asked about "our event e-17" may not know the portal's name. */
+static void find_event_of_any_portal(struct timeline *timeline, const char *event)
+{
+    const char *tried = g_steal_pointer(&timeline->record);
+    const json_t *portals = ops_portals_progress(timeline->page);
+    FOR_EACH_IN (portal, portals)
+        find_event(timeline, wf_text_in(portal, "id"), event);
+    timeline->record = timeline->record ? timeline->record : tried;
 }
 
 /* Adds the events of the record <kind>/<id>, and makes it the timeline's record if it has any.  If no kind has
@@ -136,6 +146,9 @@ static void find_record(struct timeline *timeline)
             find_id(timeline, "application", words[0]);
         if (!json_array_size(timeline->rows) && !page_is_waiting(timeline->page))
             find_id(timeline, "person", tilde ? tilde + 1 : words[0]);
+        if (!json_array_size(timeline->rows) && !page_is_waiting(timeline->page) &&
+            strlen(words[0]) <= WF_ID_MAX)
+            find_event_of_any_portal(timeline, words[0]);
     }
 }
 
