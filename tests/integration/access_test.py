@@ -316,6 +316,10 @@ class House:
             assert reply.word == "ok", reply
             self.system.wait_quiet()
 
+    def step_notices(self, person):
+        reply = self.owners.give_notice(HOME, person, aboutFee=True, aboutMembership=True)
+        assert reply.word == "ok", reply
+
     def step_sign_in(self, who):
         self.staff[who].sign_in()
 

@@ -2,7 +2,8 @@
 """Renewals wait for the office to confirm payments and memberships.  It can say no only after the last day, January 31."""
 import re
 
-from renewal_office import open_office, sees, stranger
+from owners import give_fee_notices
+from renewal_office import ASSOCIATION, open_office, sees, stranger
 from system import wait_until
 
 AVERY, BLAKE, CASEY = "Avery Instance", "Blake Specimen", "Casey Mockup"
@@ -28,10 +29,6 @@ def send_form(office, name):
 
 def answer(office, **answers):
     return office.get("/renewals/notices").submit("Save the answers", **answers)
-
-
-def give_notice(office, name, notice):
-    return sees(stranger(office).send(office.link(name), {"notice": notice}))
 
 
 def come_back(office, *day, hour=16):
@@ -100,8 +97,7 @@ def main():
             assert page.named("a", "Join or renew your membership").attributes["href"] == JOIN
             sees(page, "Next: pay $25.", "Also join", "does not lapse before the coordinator has checked")
             assert not re.search("nothing more|I have paid|I am a member|Send my renewal", page.text), page
-        for name in CROWD:
-            give_notice(office, name, "paid")
+        give_fee_notices(office.system, ASSOCIATION, map(office.id_of, CROWD))
         a_slip_about_supervision_has_a_way_back(office, CROWD[0])
         office.advance("16m")
         for name in people:

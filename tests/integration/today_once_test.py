@@ -4,7 +4,8 @@ import collections
 import html
 import re
 
-from renewal_office import BASE, open_office, sees, stranger
+from owners import give_fee_notices
+from renewal_office import ASSOCIATION, BASE, open_office, sees, stranger
 
 IDLE, IDLE_TOO, SENT, SENT_TOO = "Avery Instance", "Blake Specimen", "Casey Mockup", "Devon Fixture"
 SAYS, SAYS_TOO, REOPENED, NO_EMAIL = "Emery Sample", "Finley Dummy", "Gray Placeholder", "Harper Example"
@@ -78,9 +79,8 @@ def main():
             send_form(office, name)
         for name in SAYS_TOO, PROVIDER:
             name_a_provider(office, name)
-        for name in SAYS, SAYS_TOO:
-            for notice in ("paid", "member")[:1 + (name == SAYS)]:
-                sees(stranger(office).send(office.link(name), {"notice": notice}))
+        sees(stranger(office).get(office.link(SAYS)).submit("Send my renewal"))
+        give_fee_notices(office.system, ASSOCIATION, [office.id_of(SAYS_TOO)])
         office.person(REOPENED).follow("Enter a membership").submit("Save", until=office.due)
         paid = sees(office.person(REOPENED).follow("Enter a payment").submit("Save", amount="25"), "Up to date")
         sees(paid.follow("Remove the payment").submit("Remove", reason="Wrong person"))

@@ -1,6 +1,7 @@
 """The owners of an installation, asked as the workspace asks them, so that a test can tell what an owner refuses from
 what a page only leaves out."""
 import collections
+import contextlib
 import functools
 import importlib
 import json
@@ -113,6 +114,11 @@ class Owners:
         """As the gateway would for someone who is signed in."""
         return self.send_as_program("gateway", f"self/{association}/{person}", name, to, data)
 
+    def give_notice(self, association, person, **about):
+        """What the gateway sends ahead of a renewer's form, without the form.  `about`: aboutFee, aboutMembership."""
+        return self.send_as_program("gateway", "self", "RENEWAL_NOTICE_GIVEN", f"renewal/standing/{association}~{person}",
+                                    {"association": association} | about)
+
     def ask_as_applicant(self, association, person, name, to, arguments):
         question = packed("StaffQuestion", {"association": association, "person": person, "json": json.dumps(arguments)})
         request = proto("Request")(request=1, type=MESSAGES[name].type, to=to, actor=f"self/{association}/{person}", payload=question,
@@ -133,6 +139,15 @@ class Owners:
 
         return told(self.ask(member, name, to, data, key, is_dry)) or wait_until(f"the result of {name}", lambda: told(
             self.ask(member, "RESULT_ASKED", to, {"subject": to.removeprefix("intake/"), "key": key})), pause=0.003)
+
+
+def give_fee_notices(system, association, people):
+    """Their renewals then wait for the office to confirm a payment, although they have sent no form."""
+    with contextlib.closing(Owners(system)) as owners:
+        for person in people:
+            reply = owners.give_notice(association, person, aboutFee=True)
+            assert reply.word == "ok", reply
+        owners.wait_quiet()
 
 
 def word_of(message, field):

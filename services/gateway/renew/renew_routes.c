@@ -393,26 +393,19 @@ static bool require_box(struct renewal *renewal, bool is_needed, const char *fie
     return is_needed;
 }
 
-/* NULL while the answer has not come.  A refusal only means that the page was out of date. */
-static const struct page_answer *give_notice(struct renewal *renewal, bool about_fee,
-                                             bool about_membership)
+/* Makes the renewal wait for whichever of its fee and membership the office has not entered.  This goes before the
+ * form, since that may complete the renewal, and a notice would then be for the next.  A refusal only means that the
+ * page was out of date.  False: not yet. */
+static bool ask_to_wait(struct renewal *renewal)
 {
     Endorse__V1__RenewalNotice notice = ENDORSE__V1__RENEWAL_NOTICE__INIT;
     notice.association = renewal->association->id;
-    notice.about_fee = about_fee;
-    notice.about_membership = about_membership;
-    return renew_act(
-        renewal, renewal->link.id,
-        (struct page_call){.message = WF_MESSAGE_RENEWAL_NOTICE_GIVEN, .payload = &notice.base});
-}
-
-/* Makes the renewal wait for whichever of its fee and membership the office has not entered.  This goes before the
- * form, since that may complete the renewal, and a notice would then be for the next.  False: not yet. */
-static bool ask_to_wait(struct renewal *renewal)
-{
-    bool about_fee = wf_flag_in(renewal->standing, "takesFeeNotice"),
-         about_membership = wf_flag_in(renewal->standing, "takesMemberNotice");
-    return !(about_fee || about_membership) || give_notice(renewal, about_fee, about_membership);
+    notice.about_fee = wf_flag_in(renewal->standing, "takesFeeNotice");
+    notice.about_membership = wf_flag_in(renewal->standing, "takesMemberNotice");
+    if (!notice.about_fee && !notice.about_membership)
+        return true;
+    struct page_call call = {.message = WF_MESSAGE_RENEWAL_NOTICE_GIVEN, .payload = &notice.base};
+    return renew_act(renewal, renewal->link.id, call) != NULL;
 }
 
 static void send_renewal(struct renewal *renewal)
@@ -461,15 +454,6 @@ static void pay_by_card(struct renewal *renewal)
         renew_lead_back(renewal, ""); /* it was paid in another tab */
 }
 
-/* No page has these buttons any more, but their address is released. */
-static void give_one_notice(struct renewal *renewal, const char *topic)
-{
-    const struct page_answer *answer =
-        give_notice(renewal, strcmp(topic, "paid") == 0, strcmp(topic, "member") == 0);
-    if (answer)
-        renew_lead_back(renewal, answer->is_ok ? "sent" : "");
-}
-
 void serve_renew(struct page *page)
 {
     struct renewal renewal;
@@ -478,8 +462,6 @@ void serve_renew(struct page *page)
         renew_remove_hours(&renewal, page_field(page, "remove"));
     else if (is_posted && page_field(page, "pay")[0])
         pay_by_card(&renewal);
-    else if (is_posted && page_field(page, "notice")[0])
-        give_one_notice(&renewal, page_field(page, "notice"));
     else if (is_posted && page_field(page, "correct")[0])
         correct_form(&renewal);
     else if (is_posted && renew_can_send(&renewal))

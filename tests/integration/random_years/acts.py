@@ -152,6 +152,13 @@ def message_sender(world, act):
     return send
 
 
+def notice_sender(world, act):
+    def send():
+        reply = world.owners.give_notice(association_of(act), act.places[0], **act.fields)
+        return Result(reply.word == "ok", reply.text)
+    return send
+
+
 # ---- steps ----
 
 def open_offices(world):

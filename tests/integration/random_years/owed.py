@@ -18,7 +18,7 @@ from .words import signer_of
 OF_WHAT_IS_OWED = re.compile("lacks .*|.* short|next .*|finish by|last day|deadline waits|renews off the registry")
 ABOUT_RENEWING = re.compile("renewal-(?!link)|standing-|payment-|reinstatement-|leave-|sanction-|Your receipt for [$]")
 CONCERNS_EVERYONE = re.compile(r"/more/fees/|\+ rule|\+ late-period")
-KEEPS_THE_MONEY = re.compile(r"gateway POST /renew/|\+ (office|compare|pays)|/membership$|/link$|/note$")
+KEEPS_THE_MONEY = re.compile(r"gateway POST /renew/|RENEWAL_NOTICE_GIVEN|\+ (office|compare|pays)|/membership$|/link$|/note$")
 # By these, staff give time or take something back, or another record's endorsement comes in.
 MAY_BRING_BACK = re.compile("/extend$|/bring-back$|/undo|/put-back$|/due-on$|/join$|EXTENDED|_WITHDRAWN|_JOINED")
 

@@ -59,6 +59,8 @@ def send(world, act):
         for program in (flag[6:] for flag in act.flags if flag.startswith("!kill:")):
             acts.post(world, acts.association_of(act), event)
             mishaps.kill(world, program)
+    elif act.what == "RENEWAL_NOTICE_GIVEN":
+        once = acts.notice_sender(world, act)
     elif act.what in MESSAGES:
         return acts.message_sender(world, act)()
     else:
