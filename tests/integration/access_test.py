@@ -449,7 +449,7 @@ class Trial:
         def by_workspace():
             owner = message.receiver.replace("any", "intake")
             reply = house.owners.ask(house.staff["coordinator"], self.row.what, owner, {}, "closed")
-            return Answer("closed" if "may not ask" in reply.text else "open", str(reply))
+            return Answer("closed" if re.search("may not ask|the type is retired", reply.text) else "open", str(reply))
         if "staff" not in message.senders:
             yield Attempt("coordinator", "at the owner", by_workspace)
 
