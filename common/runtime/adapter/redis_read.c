@@ -254,15 +254,22 @@ static void put_scores(struct redis_store *redis, unsigned partition, const char
                        const char *name, int64_t from, int64_t until, size_t limit)
 {
     struct redis_link *link = redis_link_of(redis, partition);
-    redis_put_head(link, 9);
+    bool is_limited = limit < INT32_MAX;
+    /* Most reads find nothing in most partitions, so parsing the words is most of their cost. */
+    redis_put_head(link, is_limited ? 9 : 6);
     redis_put_text(link, "ZRANGE");
     redis_put_key(redis, partition, letters, name);
     redis_put_number(link, from);
-    redis_put_number(link, until);
+    if (until == INT64_MAX)
+        redis_put_text(link, "+inf");
+    else
+        redis_put_number(link, until);
     redis_put_text(link, "BYSCORE");
-    redis_put_text(link, "LIMIT");
-    redis_put_text(link, "0");
-    redis_put_number(link, limit < INT32_MAX ? (int64_t)limit : INT32_MAX);
+    if (is_limited) {
+        redis_put_text(link, "LIMIT");
+        redis_put_text(link, "0");
+        redis_put_number(link, (int64_t)limit);
+    }
     redis_put_text(link, "WITHSCORES");
 }
 

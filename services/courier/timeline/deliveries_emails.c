@@ -40,8 +40,14 @@ void deliveries_plan(const struct effect_event *event, const struct effect *afte
 struct letter {
     char id[WF_ID_MAX + 1];
     wf_time written;
-    struct effect effect;
+    struct wf_fields fields; /* as stored, because a struct effect is large */
 };
+
+static void free_letter(void *letter)
+{
+    wf_fields_fini(&((struct letter *)letter)->fields);
+    g_free(letter);
+}
 
 static void take_id(void *letters, struct wf_bytes id, int64_t written)
 {
@@ -58,29 +64,23 @@ static int load_letters(struct wf_store *store, GPtrArray *letters, struct wf_er
         loads[i] = (struct wf_load){.kind = effect_machine.kind,
                                     .id = ((struct letter *)letters->pdata[i])->id};
     int result = wf_store_load(store, loads, letters->len, error);
-    for (guint i = 0; i < letters->len; i++) {
-        struct letter *letter = letters->pdata[i];
-        if (!result && loads[i].fields.count)
-            result = effect_machine.read(&loads[i].fields, &letter->effect, error);
-        wf_fields_fini(&loads[i].fields);
-    }
+    for (guint i = 0; i < letters->len; i++)
+        ((struct letter *)letters->pdata[i])->fields = loads[i].fields;
     return result;
 }
 
-static gboolean replaces(gconstpointer letter, gconstpointer id)
+/* A letter that is gone has the state EFFECT_NONE. */
+static int read_letter(const struct letter *letter, struct effect *effect, struct wf_error *error)
 {
-    return strcmp(((const struct letter *)letter)->effect.mail.instead_of, id) == 0;
+    memset(effect, 0, sizeof *effect);
+    return letter->fields.count ? effect_machine.read(&letter->fields, effect, error) : 0;
 }
 
-static json_t *row_of(struct courier *courier, GPtrArray *letters, struct letter *letter)
+static json_t *row_of(struct courier *courier, const struct letter *letter, struct effect *effect)
 {
-    struct effect *effect = &letter->effect;
     json_t *row =
         wf_timeline_email(letter->id, effect->mail.template_name, effect->mail.link_request,
                           letter->written ? letter->written : effect->requested);
-    /* A replaced letter is stored with the result of the new one, although it never left. */
-    if (g_ptr_array_find_with_equal_func(letters, letter->id, replaces, NULL))
-        effect->state = EFFECT_ASKED_ANEW;
     /* After an outage, a refused letter may be waiting only for the sending limit. */
     g_autofree char *state = g_strdup(effect_state_name(effect->state));
     mail_pace_correct_row(courier,
@@ -105,8 +105,10 @@ static int add_rows(struct courier *courier, const char *record, json_t *rows,
                     struct wf_error *error)
 {
     struct wf_store *store = wf_worker_store(courier->worker);
-    g_autoptr(GPtrArray) letters = g_ptr_array_new_with_free_func(g_free);
+    g_autoptr(GPtrArray) letters = g_ptr_array_new_with_free_func(free_letter);
     g_autofree char *name = index_of(record);
+    json_auto_t *replaced = json_object();
+    struct effect effect;
     if (g_str_has_prefix(record, "effect/"))
         take_id(letters, wf_bytes_of(strchr(record, '/') + 1), 0);
     else if (wf_store_zsets(store, NULL, name, 0, SIZE_MAX, take_id, letters, error))
@@ -114,9 +116,20 @@ static int add_rows(struct courier *courier, const char *record, json_t *rows,
     if (load_letters(store, letters, error))
         return -1;
     for (guint i = 0; i < letters->len; i++) {
-        struct letter *letter = letters->pdata[i];
-        if (letter->effect.state != EFFECT_NONE)
-            wf_append(rows, row_of(courier, letters, letter));
+        if (read_letter(letters->pdata[i], &effect, error))
+            return -1;
+        wf_put_flag(replaced, effect.mail.instead_of, true);
+    }
+    for (guint i = 0; i < letters->len; i++) {
+        const struct letter *letter = letters->pdata[i];
+        if (read_letter(letter, &effect, error))
+            return -1;
+        if (effect.state == EFFECT_NONE)
+            continue;
+        /* A replaced letter is stored with the result of the new one, although it never left. */
+        if (wf_flag_in(replaced, letter->id))
+            effect.state = EFFECT_ASKED_ANEW;
+        wf_append(rows, row_of(courier, letter, &effect));
     }
     return 0;
 }
@@ -168,8 +181,11 @@ static int find_failed(struct wf_store *store, GArray *failures, GPtrArray *ids,
 static int offer_records(struct courier *courier, GPtrArray *letters, struct wf_queue_list *list,
                          struct wf_error *error)
 {
+    struct effect effect;
+    const struct effect_mail *mail = &effect.mail;
     for (guint i = 0; i < letters->len && !wf_queue_list_is_full(list); i++) {
-        const struct effect_mail *mail = &((struct letter *)letters->pdata[i])->effect.mail;
+        if (read_letter(letters->pdata[i], &effect, error))
+            return -1;
         g_autofree char *record = wf_timeline_record(&mail->asker);
         if (!record || json_object_get(list->rows, record) ||
             wf_template_is_of_exam(mail->template_name))
@@ -191,7 +207,7 @@ static int list_emails(struct courier *courier, struct wf_queue_list *list, stru
         return -1;
     list->is_cut = ids->len > LOADED_MAX;
     for (guint at = 0; at < MIN(ids->len, LOADED_MAX) && !wf_queue_list_is_full(list);) {
-        g_autoptr(GPtrArray) letters = g_ptr_array_new_with_free_func(g_free);
+        g_autoptr(GPtrArray) letters = g_ptr_array_new_with_free_func(free_letter);
         for (; at < ids->len && letters->len < LOADED_AT_ONCE; at++)
             take_id(letters, wf_bytes_of(ids->pdata[at]), 0);
         if (load_letters(store, letters, error) || offer_records(courier, letters, list, error))
