@@ -316,7 +316,6 @@ static void write_values(const struct courier *courier, const struct mail_letter
     wf_buffer_text(&out[VALUE_ASSOCIATION], mail->association);
     wf_buffer_text(&out[VALUE_ASSOCIATION_NAME], look->branding.name);
     write_code(courier, letter, out);
-    wf_buffer_format(&out[VALUE_GUIDE_LINK], "%s/docs", courier->public_url);
     if (look->association)
         write_public_links(courier, letter, out);
     bool shows_inactive = look->branding.inactive_list == WF_INACTIVE_LIST_SHOWN;

@@ -75,6 +75,8 @@ int webhook_notice_prepare(struct courier *courier, struct effect_mail *mail,
     if (*is_outdated)
         return 0;
     fill_in(&endpoint, mail);
+    g_autofree char *guide = g_strconcat(courier->public_url, "/docs/guide#webhooks", NULL);
+    effect_set_value(mail, "guide-link", guide);
     struct wf_buffer address = {0};
     int result = wf_personal_open(courier->people, courier->person_key, card.sealed_contact,
                                   &address, error);
