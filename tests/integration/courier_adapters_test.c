@@ -175,7 +175,7 @@ static const struct kept_case {
 } kept_cases[] = {{"/method", true, 3, "GET"},
                   {"/method", false, 100, "POST"},
                   {"/method", false, 0, ""},
-                  {"/method", true, 2, ""},
+                  {"/method", true, 2, "GE"},
                   {"/endless", true, 1000000, "xxxxxxx"}};
 
 START_LOOP_TEST(a_body_is_kept_as_far_as_it_is_wanted, 0, sizeof kept_cases / sizeof kept_cases[0])

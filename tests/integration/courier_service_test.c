@@ -509,7 +509,8 @@ START_TEST(spec_3_3_three_days_of_failures_switch_off)
 {
     courier_bench_endpoint(&bench, "MA", "/status/500");
     courier_bench_push(&bench, "MA", 1);
-    for (unsigned i = 1; lane_peer_count(bench.intake, WF_MESSAGE_WEBHOOK_REPORTED) < 2; i++) {
+    /* It reports the third failure, the first hour of failures, and the end. */
+    for (unsigned i = 1; lane_peer_count(bench.intake, WF_MESSAGE_WEBHOOK_REPORTED) < 3; i++) {
         char shown[32];
         ck_assert_uint_lt(i, 50);
         (void)snprintf(shown, sizeof shown, "\"attempt\":%u,", i);
@@ -518,7 +519,8 @@ START_TEST(spec_3_3_three_days_of_failures_switch_off)
         courier_bench_advance(&bench, 150 * WF_MINUTE); /* the longest wait, with its jitter */
     }
     ck_assert(courier_bench_webhook_report(&bench, 0)->failing);
-    ck_assert(courier_bench_webhook_report(&bench, 1)->disabled);
+    ck_assert(courier_bench_webhook_report(&bench, 1)->failing);
+    ck_assert(courier_bench_webhook_report(&bench, 2)->disabled);
 }
 END_TEST
 

@@ -41,6 +41,7 @@ EVENTS = re.findall(r'"org\.endorse\.(\S+)\.v1",\s+\w+, (\w+),\s+WF_FROM_PORTAL,
 # The first is of a retired type.  The others need a finished paper, so
 # exam_feedback_test.py does.  The last is always a fixed text of the workspace.
 NOT_SENT = {"dead_act.reason", "feedback_edited.text", "feedback_edited.sealed_text", "refunds_withdrawn.reason"}
+NOT_SENT.add("portal_set.contact")  # It is about no one on record, so webhook_contact_test.py searches for it.
 # Besides names, email addresses, and the details of entries.  The one "why" of a file that it has is a note, and not the reason for a decision.
 IN_WORKBOOK = ["activity_added.presenter", "activity_added.provider_name", "activity_added.title",
                "fee_paid.reference payment_returned.check_key", "file_act.why",

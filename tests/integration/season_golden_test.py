@@ -33,10 +33,10 @@ def check_import(office):
     rows = [HEADINGS, office.row(MENTOR, "IMHM"), [CASEY, email_of(CASEY), "IFA", "2/30/2019", office.due],
             office.row(AVERY), office.row(BLAKE, "IFS"), office.row(JOSE), office.row(NO_EMAIL, email=""),
             office.row(BOUNCES), office.row(FORMULA), office.row("", email="lost@home.example"), office.row("x" * 200, email="")]
-    trial = sees(office.trial(*rows), "6 ready", "2 with a question", "2 left out", "Clinical, Policy, or", "This row has no name. Add one.")
+    trial = sees(office.trial(*rows), "5 ready", "3 with a question", "2 left out", "Clinical, Policy, or", "This row has no name. Add one.")
     sees(office.get("/people"), "No one is on record")
-    assert trial.submit("Download the leftovers", format="csv").body.count(b"\r\n") == 5
-    trial = sees(answer(trial, "Try again", {3: "2/28/2019"}), "7 ready")
+    assert trial.submit("Download the leftovers", format="csv").body.count(b"\r\n") == 6
+    trial = sees(answer(trial, "Try again", {3: "2/28/2019", 9: trial.named("option", "Import").attributes["value"]}), "7 ready")
     clinical = trial.named("option", "Clinical").attributes["value"]
     trial = sees(answer(trial, "Try again", {2: clinical}), "8 ready", "since February 28, 2019")
     imported = sees(trial.submit("Import 8 rows"), "8 rows imported")
