@@ -246,7 +246,9 @@ static char *text_of(size_t row, const char *language, const char *keys)
         effect.mail.asker = (struct wf_address){.service = WF_RENEWAL, .id = "X~p-1"};
     for (const char *at = rows[row].arguments;
          mail_template_next_argument(&at, name, sizeof name, &optional);) {
-        if (!g_str_has_prefix(name, "by-"))
+        if (strcmp(name, "guide-link") == 0)
+            add_argument(&effect, name, "https://endorse.example/docs");
+        else if (!g_str_has_prefix(name, "by-"))
             add_argument(&effect, name, strcmp(name, "designation") == 0 ? "FS-IMH" : "x");
     }
     char *message = message_of(&effect, keys, NULL);
