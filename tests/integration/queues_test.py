@@ -223,7 +223,7 @@ def a_dead_letter_is_given_up(system, sam):
     wait_until("the dead letter", lambda: row_of(system, "Applications")["given_up"] == 1)
     crash(system, "intake.0")
     wait_until("the page", lambda: "1 given up in Applications" in sam.get(QUEUES).text)
-    assert 'href="/staff/ops/dead">1<' in sam.get(QUEUES).html
+    assert "could not be applied" in sam.get(QUEUES).follow("1 given up in Applications").follow("Retry or discard").text
     letter, = system.doors.ctl("dead", "list")
     system.doors.ctl("dead", "discard", letter["id"], "--reason", "A trial")
     wait_until("its end", lambda: row_of(system, "Applications")["given_up"] == 0)

@@ -83,7 +83,8 @@ class House:
         rows = [f"{name}\t{email}\t{category}\t{day}\t{self.year + years}-12-31" for name, email, day in zip(names, emails, days)]
         path = self.save("list.csv", "\n".join(["Name\tEmail\tEndorsement\tEndorsed on\tRenewed until", *rows]).encode())
         count = len(self.entries(association))
-        told = self.system.doors.ctl("import", "endorsed", path, "--association", association)
+        answers = [word for name in names if "<" in name for word in ("--read", f"name-invalid/{name}=import")]
+        told = self.system.doors.ctl("import", "endorsed", path, "--association", association, *answers)
         self.system.wait_quiet()
         assert len(self.entries(association)) == count + len(names)
         self.system.doors.ctl("import", "release", told["import"])
