@@ -26,7 +26,7 @@ def switch(page, button, **typed):
     """Types into the form of this button, and changes the language.  The form must come back as it was sent."""
     form, sent = page.form_of(page.named("button", button)), page.fields(button) | typed
     sent.pop(page.named("button", button).attributes.get("name"), None)
-    control, = (box.attributes for box in page.all("submit") if box.attributes.get("name") == "keep-typed")
+    control, = (box.attributes for box in page.all("button") if box.attributes.get("name") == "keep-typed")
     assert control["form"] == form.attributes["id"] and re.fullmatch(r"[^?]*\?lang=e[ns]", control["formaction"]), control
     other = page.member.send(control["formaction"], sent | {control["name"]: control["value"]}, multipart="enctype" in form.attributes)
     assert f'<html lang="{control["lang"]}">' in other.html, other

@@ -53,7 +53,7 @@ class Applicant(Member):
     def post(self, path, /, **fields):
         """Sends a form that no page drew, with a fresh token."""
         page = self.get(self.home)
-        return self.send(path, page.fields(page.all("button")[0].text) | fields)
+        return self.send(path, page.fields(next(button for button in page.all("button") if button.form).text) | fields)
 
     def start(self, name, category, region="MA", **fields):
         page = self.post(self.home + "/start", name=name, category=category, region=region, **fields)

@@ -56,6 +56,8 @@ class Page(markup.Parser):
 
     def handle_starttag(self, tag, attrs):
         element = Element("submit" if tag == "input" and attrs.get("type") == "submit" else tag, attrs, self.inside.get("form"))
+        if element.tag == "submit" and not {"hidden", "aria-hidden"} & attrs.keys():  # A visitor sees a button.
+            element.tag, element.raw = "button", attrs["value"]
         self.elements.append(element)
         self.words.append("" if tag in self.INLINE else " ")
         if tag == "option" and "select" in self.inside:
