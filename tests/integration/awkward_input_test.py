@@ -139,6 +139,14 @@ def check_numbers(office):
     sees(office.robin.get(link.replace("&amp;", "&")), *names)
     rows = [[SUPERVISOR, email_of(SUPERVISOR), amount, f"{office.year}-10-0{day}", number] for amount, day, number in (("5", 1, "9002"), ("6", 2, "#9002"))]
     sees(office.trial(["Name", "Email", "Amount", "Paid on", "Check number"], *rows, kind="payments"), "Row 2 has the same reference")
+    headings = ["Name", "Email", "Amount", "Paid on", "Check number"]
+    for number, (first, later) in enumerate((("{}", "#{}"), ("#{}", "{}"), ("No. {}", "00{}"), ("000{}", "#{}")), 9101):
+        office.endorse(office.row(name := f"{('Ann', 'Bea', 'Cleo', 'Dina')[number - 9101]} Respelled"))
+        row = [name, email_of(name), "10", f"{office.year}-10-09", first.format(number)]
+        sees(office.trial(headings, row, kind="payments").submit("Import"), "1 imported")
+        office.system.wait_quiet()
+        corrected = [*row[:2], "12", f"{office.year}-09-01", later.format(number)]
+        sees(office.trial(headings, corrected, kind="payments"), "has a payment of $10", "on record with the same reference")
 
 
 def check_returned_fees(office):

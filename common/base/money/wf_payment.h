@@ -29,6 +29,9 @@ const char *wf_method_name(enum wf_method method);
 
 /* People write a check's number with or without "#" or "No.", and a bank adds zeros.  This is the rest of it. */
 const char *wf_check_number_bare(const char *number);
+/* Lists the usual texts before a bare number, for comparing with a number of which only a digest is known.  NULL after
+ * the last. */
+const char *wf_check_number_prefix(unsigned index);
 /* False if either has no number. */
 bool wf_is_same_check_number(const char *one, const char *other);
 

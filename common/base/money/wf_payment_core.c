@@ -193,6 +193,16 @@ const char *wf_check_number_bare(const char *number)
     return number + strspn(number, "#0 ");
 }
 
+const char *wf_check_number_prefix(unsigned index)
+{
+    static const char *const marks[] = {"#", "# ", "No. ", "No.", "No "};
+    static const char zeros[] = "00000000";
+    enum { MARKS = sizeof marks / sizeof *marks };
+    if (index < MARKS)
+        return marks[index];
+    return index - MARKS < sizeof zeros ? &zeros[index - MARKS] : NULL;
+}
+
 bool wf_is_same_check_number(const char *one, const char *other)
 {
     if (!one[0] || !other[0])

@@ -20,6 +20,26 @@ struct correction_search {
     const json_t *own; /* has the key "<person> <entry ID>" for the entries of this list's rows */
 };
 
+static bool is_named_as(struct import_row *row, const json_t *entry)
+{
+    import_name_entry(row, "", 0);
+    return strcmp(row->whose.entry, wf_text_in(entry, "id")) == 0;
+}
+
+/* The entry's ID was made from the check's number as its own list spelled it. */
+static bool is_named_as_respelled(const struct import_row *row, const json_t *entry)
+{
+    struct import_row same = *row;
+    for (unsigned i = 0; wf_check_number_prefix(i); i++) {
+        g_autofree char *spelled =
+            g_strconcat(wf_check_number_prefix(i), wf_check_number_bare(row->title), NULL);
+        same.title = spelled;
+        if (is_named_as(&same, entry))
+            return true;
+    }
+    return false;
+}
+
 /* Whether the entry has the row's reference or title: a copy of the row with the entry's days and amount gets the
  * entry's ID.  For hours, each topic is tried. */
 static bool has_same_reference(const struct import_row *row, const json_t *entry)
@@ -32,10 +52,10 @@ static bool has_same_reference(const struct import_row *row, const json_t *entry
     if (row->topic && same.hundredths != row->hundredths &&
         (same.on > row->until || same.until < row->on))
         return false;
-    for (same.topic = IMPORT_NO_TOPIC; same.topic <= (row->topic ? IMPORT_PEER : IMPORT_NO_TOPIC);
-         same.topic++) {
-        import_name_entry(&same, "", 0);
-        if (strcmp(same.whose.entry, wf_text_in(entry, "id")) == 0)
+    if (!row->topic)
+        return is_named_as(&same, entry) || is_named_as_respelled(&same, entry);
+    for (same.topic = IMPORT_NO_TOPIC; same.topic <= IMPORT_PEER; same.topic++) {
+        if (is_named_as(&same, entry))
             return true;
     }
     return false;
