@@ -314,6 +314,22 @@ def the_test_of_cards_says_what_stripe_did(office):
     assert "code parameter_unknown, parameter automatic_tax[enabled]" in str(cards_test(office.system)["steps"])
 
 
+def one_persons_entries_of_a_check_start_checked(office):
+    hers, other = "Nia Twice", "Oz Other"
+    office.endorse(office.row(hers), office.row(other))
+    office.system.add_portal("bank", ASSOCIATION)
+    people = {name: office.person(name).path.rsplit("/", 1)[1] for name in (hers, other)}
+    for payment, name, day, number in ("early", hers, 2, "9002"), ("late", hers, 6, "#9002"), ("own", other, 2, "No. 9002"):
+        event = cloud_event(payment, "renewal.fee.paid", f"person/{people[name]}", association=ASSOCIATION, paymentId=payment, kind="FEE_RENEWAL",
+                            amountMinor=4000, currency="USD", paidOn=f"{office.year}-10-0{day}", method="METHOD_CHECK", reference=number)
+        assert (sent := HttpPortal(office.system, "bank").post(event)).status == 202, sent
+    office.system.wait_quiet()
+    form = sees(office.get(f"/payments/returned?of={people[hers]}&entry=late&paid={office.year}-10-06"), hers, other)
+    assert sorted(checked := form.fields("Save")["part"]) == [f"{people[hers]}/early", f"{people[hers]}/late"], checked
+    sees(form, "may have paid", "uncheck the rest")
+    sees(form.submit("Save"), "We recorded $80 as returned")
+
+
 def main():
     with card_office() as office:
         office.endorse(*map(office.row, RENEWERS + GRANTEES))
@@ -324,7 +340,7 @@ def main():
         link = an_invoice_lets_its_holder_pay_and_no_more(office)
         for check in (a_fund_pays_for_many, a_fund_pays_for_renewals_too, an_import_sets_dues_aside_and_sends_nothing,
                       a_portal_cannot_make_a_card_payment, stripe_has_not_always_moved_the_money, the_workbook_adds_up_to_what_each_page_shows,
-                      the_test_of_cards_says_what_stripe_did):
+                      the_test_of_cards_says_what_stripe_did, one_persons_entries_of_a_check_start_checked):
             office.robin.sign_in()
             check(office)
         office.advance("121d")

@@ -78,7 +78,7 @@ bool book_offers_whole_check(struct page *page, const char *person, const json_t
 }
 
 /* Adds what the page shows of a part, and whether it is chosen. Two people's own checks can have one number, so only
- * parts of the same day as `first` start out chosen. */
+ * parts of the same person or the same day as `first` start out chosen. */
 static void add_words(struct page *page, json_t *part, const json_t *first)
 {
     /* The first line is the payment itself, as [kind, day, amount, set aside]. */
@@ -90,9 +90,11 @@ static void add_words(struct page *page, json_t *part, const json_t *first)
     wf_put_text(part, "day", people_day(page, part, "paidOn"));
     wf_put_number(part, "minor", json_integer_value(json_array_get(paid, 2)));
     wf_put_text(part, "amount", book_money(page, wf_required_number(part, "minor")));
+    const char *person = wf_text_in(first, "person");
+    bool is_likely = (person[0] && staff_is(part, "person", person)) ||
+                     people_int(part, "paidOn") == people_int(first, "paidOn");
     wf_put_flag(part, "is_chosen",
-                page->web.is_post ? wf_array_has(page_fields(page, "part"), key)
-                                  : people_int(part, "paidOn") == people_int(first, "paidOn"));
+                page->web.is_post ? wf_array_has(page_fields(page, "part"), key) : is_likely);
 }
 
 void book_put_check_key(json_t *data, const char *number)
