@@ -7,6 +7,7 @@
  * question to the row, and a row with an open question is not imported. */
 #include "import_reading.h"
 
+#include "import_spelling.h"
 #include "wf_card.h"
 
 #include <stdio.h>
@@ -115,7 +116,7 @@ const char *import_question_key(const struct import_list *list,
 bool import_question_is_of_file(const struct import_question *question)
 {
     return g_strv_contains((const char *const[]){"whole-list", "column-unclear", "unit-unclear",
-                                                 "month-or-day-first", NULL},
+                                                 "month-or-day-first", IMPORT_SPELLING, NULL},
                            scope_of(question));
 }
 
@@ -485,6 +486,7 @@ int import_list_read(struct wf_table *table, const struct import_answers *answer
         import_payments_survey(&reading);
     for (size_t row = list->header + 1; row < wf_table_rows(table); row++)
         read_row(&reading, row);
+    import_spelling_judge(&reading);
     import_remark_comments_and_colors(&reading);
     if (answers->kind == IMPORT_PAYMENTS)
         import_paybacks_judge(&reading);

@@ -29,7 +29,6 @@ int table_text(struct wf_bytes file, const char *encoding, const char *remedy,
 
 /* What the later bytes of a UTF-8 character look like in Windows-1252. */
 #define LATER_BYTE "[\\x{80}-\\x{bf}€‚ƒ„…†‡ˆ‰Š‹ŒŽ‘’“”•–—˜™š›œžŸ]"
-#define SIGN "[¡¢¤¯¸¿÷ˆ˘˙˚˜˝†‡…‰ƒ]"
 
 bool wf_text_is_garbled(const char *text, bool is_name)
 {
@@ -37,13 +36,8 @@ bool wf_text_is_garbled(const char *text, bool is_name)
     static const char any[] =
         "[ÂÃÄÅ]" LATER_BYTE "|â€|[á-í]" LATER_BYTE "{2}(?=\\pL)|[ÐÑ]" LATER_BYTE "[ÐÑ]|"
         "√[^\\s\\d(]|[\\x{80}-\\x{9f}\\x{fffd}]|\\p{Ll}[Ž‡¢¤]|ci[—?]n\\b|\\bni[–?]o";
-    /* Prose has such signs between its words, but a name does not.  They are what a Mac's accented letters look like
-     * on Windows, and the other way around.  A Mac's í and ö pass, since they become the ’ of
-     * "Ka’iulani" and the š of "Miloš". */
-    static const char in_name[] =
-        "\\pL[–—?]\\p{Ll}|\\p{Ll}[À-ÖØ-ÞŠŸ]|\\p{Lu}[ÕŠŽŸ]\\p{Lu}?\\p{Ll}|\\p{Ll}‘(?!\\pL)|" SIGN
-        "\\pL|\\pL[ˆ˙˜¸‰‡ƒ]|\\pL„\\pL|\\p{Lu}…|"
-        "[^lL\\s]·\\pL|œ(?![iu])|\\b[çêîò][lnrs]|\\b[DO]í\\p{Lu}";
+    /* Prose has such signs between its words, but a name does not. */
+    static const char in_name[] = "\\pL[–—?]\\p{Ll}|\\p{Ll}[À-ÖØ-Þ]|\\p{Lu}[ÕŽ]\\p{Lu}?\\p{Ll}";
     if (g_str_is_ascii(text) && !strchr(text, '?'))
         return false;
     return g_regex_match_simple(any, text, 0, 0) ||

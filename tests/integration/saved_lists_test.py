@@ -2,11 +2,14 @@
 """Lists of people and of payments, saved in the ways that people save them, are read as the clean one is, or say why not."""
 import csv
 import io
+import pathlib
+import subprocess
 
 from renewal_office import open_office, sees
 
 NAMES = "José Muñoz", "Zoë O’Example"
 OTHER_ENCODINGS = {"cp1252": "WINDOWS-1252", "mac_roman": "MACINTOSH", "utf-16": "UTF-16"}
+QUESTION = "Is every letter right?"
 
 
 def as_text(rows, **dialect):
@@ -19,6 +22,29 @@ def trial(office, kind, content, **fields):
     return office.get("/import").submit("Start the trial run", kind=kind, file=("list.csv", content), **fields)
 
 
+def spelling_field(page):
+    field, = (select.attributes["name"] for select in page.all("select")
+              if "right" in [option.attributes["value"] for option in select.options])
+    return field
+
+
+def check_wrong_choices(office, headings):
+    """No name is ready in a wrong encoding, however real it looks, and one question covers them all."""
+    names = [f"{first} Example" for first in "María Díaz João Noël López Óscar Chávez Raúl Müller Zoë Jäger Ángel Émile JOSÉ Peña O’Brien".split()]
+    rows = [headings, *(office.row(name, email=f"named{number}@home.example") for number, name in enumerate([*names, "Plain Example"]))]
+    path = pathlib.Path(office.system.state, "named.csv")
+    for saved, read in ("mac_roman", "cp1252"), ("cp1252", "mac_roman"):
+        content, named = as_text(rows).encode(saved), OTHER_ENCODINGS[read]
+        page = sees(trial(office, "endorsed", content, encoding=named), "1 ready", f"{len(names)} waiting for your answer", "About the whole file")
+        assert page.text.count(QUESTION) == 1, page
+        sees(page, 'such as "{}", "{}"'.format(*(name.encode(saved).decode(read) for name in names[:2])))
+        path.write_bytes(content)
+        for encoding, answer, is_asked in (named, [], True), (OTHER_ENCODINGS[saved], ["--read", "spelling/names=right"], False):
+            done = subprocess.run([office.system.doors.endorsectl, "--state", office.system.state, "import", "endorsed", path, "--dry-run",
+                                   "--association", "VAIMH", "--encoding", encoding, *answer], capture_output=True, text=True, check=False)
+            assert (done.returncode != 0, " ".join(done.stdout.split()).count(QUESTION)) == (is_asked, is_asked), done
+
+
 def check(office, kind, rows):
     clean = sees(trial(office, kind, as_text(rows).encode()), "2 ready", *NAMES).text
     for dialect in {"delimiter": ";"}, {"delimiter": "\t"}, {"quoting": csv.QUOTE_ALL}, {"lineterminator": "\r"}:
@@ -26,7 +52,8 @@ def check(office, kind, rows):
     for encoding, named in OTHER_ENCODINGS.items():
         content = as_text(rows).encode(encoding)
         sees(trial(office, kind, content), "list.csv: its encoding is not UTF-8", "CSV UTF-8", status=422)
-        assert (right := trial(office, kind, content, encoding=named)).text == clean, encoding
+        asked = sees(trial(office, kind, content, encoding=named), "0 ready", QUESTION)
+        right = sees(asked.submit("Try again with my answers", **{spelling_field(asked): "right"}), "2 ready", *NAMES)
     sees(trial(office, kind, as_text(rows).encode().decode("cp1252").encode()), "0 ready", "2 with a question", "look garbled")
     sees(trial(office, kind, as_text(rows).encode("mac_roman"), encoding="WINDOWS-1252"), "0 ready", "another encoding")
     sees(trial(office, kind, as_text(rows).encode("cp1252"), encoding="MACINTOSH"), '"JosÈ MuÒoz" look garbled')
@@ -40,6 +67,7 @@ def main():
         headings = ["Name", "Email", "Endorsement", "Endorsed since", "Renewed until"]
         for from_a_website in "<b>Ada Sample</b>", "Ada Sample&nbsp;", "Ada O&#39;Example", "Ren&eacute;e Sample":
             sees(office.trial(headings, office.row(from_a_website, email="")), "0 ready", "1 with a question")
+        check_wrong_choices(office, headings)
         check(office, "endorsed", [headings, *people])
         sees(office.get("/renewals"), *NAMES)
         check(office, "payments", [["Name", "Email", "Amount", "Date", "Purpose"],

@@ -134,24 +134,6 @@ START_TEST(a_name_that_was_read_in_a_wrong_encoding_is_garbled)
 }
 END_TEST
 
-START_TEST(a_wrong_choice_of_windows_or_mac_shows_in_a_name)
-{
-    static const char *const names[] = {"Chávez", "Raúl",  "Müller", "Zoë",  "Jäger",
-                                        "Ángel",  "Émile", "JOSÉ",   "Peña", "O’Brien"};
-    static const char *const encodings[] = {"MACINTOSH", "WINDOWS-1252"};
-    for (size_t i = 0; i < G_N_ELEMENTS(names); i++) {
-        ck_assert_msg(!wf_text_is_garbled(names[i], true), "%s", names[i]);
-        for (size_t k = 0; k < 2; k++) {
-            g_autofree char *saved =
-                g_convert(names[i], -1, encodings[k], "UTF-8", NULL, NULL, NULL);
-            g_autofree char *opened =
-                g_convert(saved, -1, "UTF-8", encodings[1 - k], NULL, NULL, NULL);
-            ck_assert_msg(wf_text_is_garbled(opened, true), "%s", opened);
-        }
-    }
-}
-END_TEST
-
 START_TEST(a_rare_name_is_not_garbled)
 {
     static const char *const names[] = {

@@ -8,6 +8,7 @@
 #include "ctl_rows.h"
 #include "import.h"
 
+#include "import_spelling.h"
 #include "wf_category_names.h"
 
 #include <stdio.h>
@@ -412,6 +413,9 @@ static int import_file(struct ctl *ctl, struct import_answers answers, struct wf
 {
     g_autoptr(GPtrArray) columns = take_all(ctl, "--column"), readings = take_all(ctl, "--read"),
                          people = take_all(ctl, "--person");
+    g_autofree char *encoding =
+        g_strconcat(IMPORT_ENCODING "=", ctl_value_or(ctl, "--encoding", ""), NULL);
+    g_ptr_array_add(readings, encoding);
     answers.columns = columns;
     answers.readings = readings;
     answers.people = people;

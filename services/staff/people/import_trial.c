@@ -7,6 +7,7 @@
  * keyed by what it is about, such as "dates" or "cell 57 email"; import_questions.c makes those keys. */
 #include "import_trial.h"
 
+#include "import_spelling.h"
 #include "wf_validate.h"
 
 #include "import_page_texts.def"
@@ -359,6 +360,7 @@ static struct trial *open_trial(struct page *page, enum import_kind kind, bool i
     trial->answers.on_record = trial->on_record = g_ptr_array_new_with_free_func(g_free);
     trial->answers.fees = trial->fees = g_ptr_array_new_with_free_func(g_free);
     trial->answers.sharings = trial->sharings = g_ptr_array_new_with_free_func(g_free);
+    g_ptr_array_add(trial->readings, g_strconcat(IMPORT_ENCODING "=", trial->encoding, NULL));
     trial->left_out = g_string_new(NULL);
     trial->given = json_object();
     page_stash(page, trial, free_trial);
