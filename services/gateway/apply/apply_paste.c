@@ -151,8 +151,10 @@ static void read_day(struct paste *paste)
     }
     if (read == IMPORT_DAY_EITHER)
         paste->lacks_order = true;
-    else if (read != IMPORT_DAY_GOOD || day < FIRST_DAY)
+    else if (read != IMPORT_DAY_GOOD)
         complain(paste, "day", TEXT_ROW_NO_DAY);
+    else if (day < FIRST_DAY)
+        complain(paste, "day", TEXT_DAY_TOO_EARLY);
     else if (day > visit->today)
         complain(paste, "day", TEXT_DAY_AHEAD);
     else
