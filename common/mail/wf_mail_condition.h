@@ -3,7 +3,6 @@
 #define WF_MAIL_CONDITION_H
 
 #include "wf_condition.h"
-#include "wf_mail_cause.h"
 #include "wf_mailer.h"
 
 static const enum wf_condition wf_mail_conditions[] = {
@@ -20,7 +19,7 @@ enum { WF_MAIL_CONDITIONS = sizeof wf_mail_conditions / sizeof wf_mail_condition
 /* The condition that explains an answer of WF_MAIL_REFUSED_US. */
 static inline enum wf_condition wf_mail_condition(const struct wf_mail_answer *answer)
 {
-    if (wf_mail_cause_of("refused-us", answer->detail) == WF_CAUSE_LIMIT)
+    if (answer->limit == WF_MAIL_LIMIT_DAY)
         return WF_CONDITION_MAIL_DAILY_LIMIT;
     return answer->is_silence ? WF_CONDITION_MAIL_UNREACHABLE : wf_mail_conditions[answer->fault];
 }
