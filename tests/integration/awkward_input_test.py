@@ -78,6 +78,53 @@ def check_names(office, ada):
     assert entry not in registry.submit("Search", name="Iris Louise Reyes").html
 
 
+def check_search_boxes(office):
+    """A page that offers her must not begin by saying that it found no one."""
+    name, email = "Sofía Núñez", "sofia@home.example"
+    office.endorse(office.row(name, email=email))
+    record = office.id_of(name)
+    file = sees(office.get(f"/paper?person={record}").submit("Open the file", category="FS-IMH")).path.split("/")[4]
+    wait_until("her file", lambda: file in office.get("/applications").submit("Show", name=name).html)
+    join = act(office, "Glen Glade", "join")
+    for typed in ("Dr Sofia Nunez", "Dra. Sofía Núñez", "Sofia Nunez, IMH-E®", "Sofia Nunez, LCSW", "Sofia M. Nunez", "Sofia Maria Nunez",
+                  f"Sofia Nunez <{email}>", "Sofia Nunez <sofia@work.example>", f"Fia <{email}>", f"mailto:{email}"):
+        page = office.get("/today").submit("Find", find=typed)
+        assert record in page.html and "0 people" not in page.text and "No one" not in page.text, (typed, page)
+        assert join.submit("Search", find=typed).html.count(f"other={record}") == 1, typed
+        assert file in (page := office.get("/applications").submit("Show", name=typed)).html + page.path, typed
+    hours = send(act(office, "Glen Glade", "hours"), topic="Reflective supervision", amount="1", on=f"{office.year}-04-01",
+                 supervisor=f"{SUPERVISOR} <another@work.example>")
+    assert hours.status == 422, "a near match decided who the supervisor is"
+
+
+def check_newcomers(office, ada):
+    """Each form of the office that can make a record asks first."""
+    office.endorse(office.row("Zoë Gagné", email="zoe@old.example"), office.row("Ms. Lan Do"), office.row("Mei Ma"), office.row("Inés Peña", email=""))
+    sees(send(act(office, "Zoë Gagné", "contact"), name="Zoë Harper", email="zoe@new.example", reason="Her request"), "are saved")
+    supervisor, endorsed = office.get("/supervisor"), {"category": "MHS-IMH", "fromOn": "2020-01-01"}
+    file = ada.staff_url + "/do/"
+    forms = ((supervisor, endorsed),
+             (office.robin.get(file + "supervision"), {"hoursHundredths": "2", "fromOn": f"{office.year}-01-05", "untilOn": f"{office.year}-02-05"}),
+             (office.robin.get(file + "rater"), {"role": "RATER_TEACHER"}),
+             (office.robin.get(file + "rating"), {"role": "RATER_TEACHER", "recommended": "yes"}),
+             (office.robin.get(file + "advisor"), {}))
+    for (form, more), (typed, known) in itertools.product(forms, (("Dr. Mei Ma, IMH-E®", "Mei Ma"), ("Mei Ling Ma", "Mei Ma"),
+                                                                 ("Zoe Gagne", "Zoë Harper"), ("LAN DO", "Ms. Lan Do"))):
+        sees(send(form, name=typed, email="new@work.example", **more), f"{known} is on record", status=422)
+    for typed, known in ("Mei Ma", "Mei Ma"), ("Ines Pena", "Inés Peña"), ("Zoe Gagne", "Zoë Harper"):
+        record = office.id_of(known)
+        asked = sees(send(office.get("/supervisor"), name=typed, **endorsed), f"{known} is on record", status=422)
+        sees(send(asked, name="Lan Do", newcomer=record), "Ms. Lan Do is on record", status=422)
+        assert record in sees(send(asked, newcomer=record), "Endorsed elsewhere").path
+    record = office.id_of("Ms. Lan Do")
+    asked = sees(send(office.get("/supervisor"), name="Lan Do", **endorsed), status=422)
+    assert record not in sees(send(asked, newcomer="yes"), "Endorsed elsewhere").path
+    other = office.workspace.add("coordinator", "VAIMH")
+    for former in "Zoe Gagne", "zoe@old.example":
+        sees(office.search(former), "Did you mean", "Zoë Harper")
+        assert "Harper" not in sees(other.send("/staff/VAIMH/people", {"find": former}), "No one matches").text
+
+
 def check_years(office, ada):
     far, early = f"{office.year + 45}-03-02", f"{office.year - 20}-03-02"
     file = ada.staff_url + "/do/"
@@ -126,6 +173,8 @@ def check_known(office):
     sees(act(office, "Erin Late", "erase").submit("Erase in 30 minutes", reason="She wrote", checked="yes"), "will be erased")
     office.advance("31m")
     sees(send(act(office, "Cal Check", "contact"), name="Erin Early", email=email_of("Erin Early"), reason="A list"), "are saved")
+    for former in "Erin Early", email_of("Erin Early"):
+        assert "Erin Late" not in office.search(former).text
 
 
 def check_numbers(office):
@@ -243,6 +292,8 @@ def main():
         ada.start("Ada Example", "FS-IMH", "SC")
         check_addresses(office, ada)
         check_names(office, ada)
+        check_search_boxes(office)
+        check_newcomers(office, ada)
         check_years(office, ada)
         check_dots(office)
         check_numbers(office)

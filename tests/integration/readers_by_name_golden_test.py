@@ -107,6 +107,8 @@ def check_others(seen, chief, other, ann):
     assert "already works" in invite(other, ann.name, ann.address, "/staff/VAIMH").text
     page = network.get("/staff/network/readers").submit("Search", find=ann.address).found(ann.name)
     assert "of 4 in" in page.follow("Change details").submit("Save", capacity="4").text
+    for typed in f"Prof. {ann.name}, IMH-E®", ann.name.replace(" ", " Louise "), f"{ann.name} <ann@work.example>":
+        assert ann.address in network.unseen.get("/staff/network/readers").submit("Search", find=typed).text, typed
     coordinator = seen.member("coordinator", ASSOCIATION).unseen
     assert "No one matches" in coordinator.get(BASE + "/people").submit("Search", find=ann.address).text
     assert ann.name not in coordinator.get(BASE + "/record").text

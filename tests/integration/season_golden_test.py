@@ -76,7 +76,7 @@ def check_sheets_and_shared_questions(office):
 def check_search_and_text(office):
     for typed in "lopez, jose", "oexample", email_of(JOSE).upper(), office.id_of(JOSE):
         assert "/people/" in sees(office.search(typed), JOSE).path
-    sees(office.search("Blake Speciman"), "No one matches", "Did you mean", BLAKE)
+    sees(office.search("Blake Speciman"), "No exact match", "Did you mean", BLAKE)
     with untold():
         sees(office.search("é" * 5000), "No one matches")
     assert "<b>Pattern" not in sees(office.get("/renewals"), FORMULA).html

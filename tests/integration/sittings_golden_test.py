@@ -180,6 +180,9 @@ def the_network_sees_all_but_its_own(office):
     page = says(member.get(f"/staff/network/sittings/{day(3)}"), "is left out")
     assert office.sitter.id not in page.html
     assert member.get(f"/staff/network/examinees/{office.sitter.id}").status == 403
+    for typed in f"{office.absent.name}, IMH-E®", office.absent.name.replace(" ", " Louise "):
+        page = member.unseen.get("/staff/network/examinees").submit("Find", name=typed)
+        assert office.absent.id in page.html + page.path, typed
     page = member.get("/staff/network/examinees").submit("Find", name=office.absent.name).found(office.absent.name)
     for ahead, passed in ((10, "part-one"), (20, "part-two")):
         page = page.follow("from elsewhere").submit("Save the result", untilOn=day(ahead), requirement=passed, reason="A letter")

@@ -5,6 +5,7 @@
 #include "name_words.h"
 
 #include "hash/wf_fnv.h"
+#include "wf_name_found.h"
 #include "wf_name_letters.h"
 
 #include <glib.h>
@@ -296,12 +297,21 @@ struct searching {
 };
 enum look { AS_TYPED, SHORTENED, COVERED };
 
+enum { COVERING_WORDS_MIN = 3 };
+
+/* Writes the search without its titles and letters, and returns whether that is another search. */
+static bool shorten(const char *search, char bare[static WF_NAME_READ_MAX])
+{
+    wf_name_bare(wf_name_after_titles(search), bare, WF_NAME_READ_MAX);
+    return bare[0] && strcmp(bare, search) != 0;
+}
+
 static void look(struct searching *searching, const char *text, enum look how)
 {
     struct name_search typed;
     name_search_read(&typed, text);
     g_autofree struct name_words *words = typed.words;
-    if (how == COVERED && words->count < 3)
+    if (how == COVERED && words->count < COVERING_WORDS_MIN)
         return;
     g_autofree uint64_t *candidates = (how == COVERED ? listed_twice : candidates_of)(
         searching->names, &typed, searching->blocks);
@@ -336,8 +346,7 @@ static size_t search_index(const struct wf_names *names, const char *search, boo
         return 0;
     look(&searching, search, AS_TYPED);
     if (is_loose) {
-        wf_name_bare(wf_name_after_titles(search), bare, sizeof bare);
-        if (bare[0] && strcmp(bare, search) != 0)
+        if (shorten(search, bare))
             look(&searching, bare, SHORTENED);
         look(&searching, search, COVERED);
     }
@@ -354,4 +363,15 @@ size_t wf_names_find(const struct wf_names *names, const char *search, wf_names_
                      void *context)
 {
     return search_index(names, search, true, found, context);
+}
+
+bool wf_name_is_found(const char *search, const char *name)
+{
+    char bare[WF_NAME_READ_MAX];
+    struct name_search typed;
+    name_search_read(&typed, search);
+    g_autofree struct name_words *typed_words = typed.words, *words = name_words_read(name);
+    return name_search_match(&typed, words) != WF_NAME_OTHER ||
+           (shorten(search, bare) && wf_name_compare(bare, name) != WF_NAME_OTHER) ||
+           (typed_words->count >= COVERING_WORDS_MIN && name_search_covers(&typed, words));
 }

@@ -10,6 +10,7 @@
 #include "person_directory.h"
 #include "person_visible_names.h"
 #include "report_forms.h"
+#include "wf_name_found.h"
 #include "wf_show.h"
 #include "wf_slice.h"
 #include "wf_views.h"
@@ -184,8 +185,8 @@ static bool picks_found(const struct listing *listing, const struct row *row)
     const struct intake *intake = listing->asked.intake;
     const char *name = person_directory_name(
         intake, person_directory_continued(intake, row->brief->applicant), row->brief->association);
-    return !row->is_earlier && (!find[0] || g_ascii_strcasecmp(find, row->id) == 0 ||
-                                wf_name_compare(find, name) != WF_NAME_OTHER);
+    return !row->is_earlier &&
+           (!find[0] || g_ascii_strcasecmp(find, row->id) == 0 || wf_name_is_found(find, name));
 }
 
 static const struct view {

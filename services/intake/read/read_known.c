@@ -130,6 +130,13 @@ static void take_renamed(void *context, const char *person, const char *name)
                    WF_NAME_OTHER);
 }
 
+/* A typed middle name hides a record from the strict search.  Such a find proves nothing, so only the fit counts. */
+static void take_shorter(void *context, void *owner, enum wf_name_match match)
+{
+    (void)match;
+    take_candidate(context, owner, WF_NAME_OTHER);
+}
+
 static int find_candidates(struct person_search *search, struct wf_error *error)
 {
     struct intake *intake = search->asked->intake;
@@ -144,8 +151,10 @@ static int find_candidates(struct person_search *search, struct wf_error *error)
     }
     for (const GSList *one = person_directory_ever_at(intake, search->email); one; one = one->next)
         take_candidate(search, one->data, WF_NAME_OTHER);
-    if (bare[0])
+    if (bare[0]) {
         person_earlier_names_search(intake, bare, take_renamed, search);
+        person_directory_find(intake, bare, take_shorter, search);
+    }
     return 0;
 }
 

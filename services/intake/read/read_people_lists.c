@@ -71,9 +71,31 @@ static GPtrArray *entries_on_no_list(const struct viewing *viewing)
     return entries;
 }
 
+/* Those with a similar name.  For a coordinator, someone who had the typed name or address comes first.  NULL: see
+ * the error. */
+static GPtrArray *entries_near(const struct viewing *viewing, const char *typed,
+                               struct wf_error *error)
+{
+    g_autoptr(GPtrArray) entries = viewing_find(viewing, viewing->association, typed, WF_NAME_NEAR);
+    bool is_address = strchr(typed, '@');
+    struct read_asked asked;
+    if (!viewing->is_staff || viewing->question->role != STAFF_COORDINATOR)
+        return g_steal_pointer(&entries);
+    if (read_asked_begin(&asked, viewing->intake, viewing->question, error))
+        return NULL;
+    wf_put_text(asked.arguments, is_address ? "email" : "find", typed);
+    json_auto_t *known = read_recognize(&asked, error);
+    json_decref(asked.arguments);
+    const struct person_entry *entry =
+        viewing_entry(viewing, wf_text_in(known, is_address ? "addressed" : "named"));
+    if (entry && !g_ptr_array_find(entries, entry, NULL))
+        g_ptr_array_insert(entries, 0, (void *)entry);
+    return known ? g_steal_pointer(&entries) : NULL;
+}
+
 /* "ids": the IDs of the association's people.  The first of these arguments that is given selects them:
  *   {find}           those who match the typed text
- *   {near}           up to NEAR_MAX with a similar name
+ *   {near}           up to NEAR_MAX of entries_near()
  *   {quoted}         those whose application or invoice has the typed number
  *   {besides}        viewing_other_records() of that person
  *   {onNoList}       the raters and others whom its portal entered, who have a page but are on none of its lists
@@ -93,7 +115,7 @@ json_t *viewing_ids(void *context, const json_t *asked, struct wf_error *error)
     g_autoptr(GPtrArray) ids = g_ptr_array_new();
     g_autoptr(GPtrArray) entries =
         typed[0]     ? viewing_find(viewing, viewing->association, typed, WF_NAME_MATCHES)
-        : near[0]    ? viewing_find(viewing, viewing->association, near, WF_NAME_NEAR)
+        : near[0]    ? entries_near(viewing, near, error)
         : quoted[0]  ? viewing_quoted(viewing, quoted, error)
         : besides[0] ? viewing_other_records(viewing, besides)
         : wf_flag_in(asked, "onNoList") ? entries_on_no_list(viewing)

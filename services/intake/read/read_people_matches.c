@@ -46,7 +46,8 @@ json_t *viewing_provider(void *viewing, const json_t *asked, struct wf_error *er
 {
     const char *typed = wf_text_in(asked, "find");
     g_autoptr(GPtrArray) entries = viewing_find(viewing, NULL, typed, WF_NAME_MATCHES);
-    g_ptr_array_extend_and_steal(entries, viewing_find(viewing, NULL, typed, WF_NAME_NEAR));
+    if (!strchr(typed, '@')) /* Whoever is found by an address counts as named exactly. */
+        g_ptr_array_extend_and_steal(entries, viewing_find(viewing, NULL, typed, WF_NAME_NEAR));
     const char *id = "", *similar = "";
     int count = 0, tried = 0;
     for (guint i = 0; i < entries->len && count < 2; i++) {

@@ -123,7 +123,8 @@ static bool hides_supervisor(const struct staff_form *form)
 }
 
 /* Reads the fields "name" and "email", and puts the ID of that person's record, or of a newcomer, in the act. The
- * row's `source` is "emailed" if the address is required, and "by name" if the look-up may go by the name. */
+ * row's `source` is "emailed" if the address is required, "by name" if the look-up may go by the name, and "confirmed"
+ * if a name needs the coordinator's word.  With the last two, the field "newcomer" may choose the only namesake. */
 static void read_person(struct staff_form *form, const struct staff_row *row)
 {
     struct page *page = form->page;
@@ -141,11 +142,17 @@ static void read_person(struct staff_form *form, const struct staff_row *row)
         page, "email", EMAIL_MAX, strcmp(row->source, "emailed") == 0 ? TEXT_ENTER_EMAIL : NULL);
     if (!name[0] || page_has_problems(page))
         return;
-    json_t *known = look_up(form, name, email, strcmp(row->source, "by name") == 0);
+    bool by_name = strcmp(row->source, "by name") == 0;
+    json_t *known = look_up(form, name, email, by_name);
+    bool may_choose =
+        (by_name || strcmp(row->source, "confirmed") == 0) && wf_number_in(known, "namesakes") == 1;
     wf_put(form->facts, "entered_person",
-           json_pack("{s:s s:s s:O*}", "name", name, "email", email, "known", known));
+           json_pack("{s:s s:s s:O* s:b}", "name", name, "email", email, "known", known,
+                     "may_choose", may_choose));
     if (wf_text_in(known, "person")[0])
         wf_put_text(form->data, row->name, wf_text_in(known, "person"));
+    else if (may_choose && staff_is(known, "named", page_field(page, "newcomer")))
+        wf_put_text(form->data, row->name, wf_text_in(known, "named"));
     else
         add_newcomer(form, row);
     if (strcmp(form->kind, "person") == 0)
@@ -483,7 +490,7 @@ static bool check_not_own_case(struct staff_form *form, const json_t *newcomer,
     return all && !page_has_problems(page) && !page_is_waiting(page);
 }
 
-/* Asks whether a newcomer is really new if a record has their address or, for an applicant, their name. They would
+/* Asks whether a newcomer is really new if a record has or had their address or their name. They would
  * otherwise get a second record, without their endorsements and sanctions. It does not ask if the coordinator has
  * answered this question, or one about a namesake or an earlier rating. */
 static bool check_no_other_record(struct staff_form *form, const json_t *newcomer,
@@ -491,18 +498,26 @@ static bool check_no_other_record(struct staff_form *form, const json_t *newcome
 {
     struct page *page = form->page;
     const json_t *known = known_of(form);
-    bool matches_by_name = is_applicant && wf_number_in(known, "namesakes");
+    bool matches_by_name =
+        wf_number_in(known, "namesakes") && (is_applicant || !wf_text_in(known, "addressed")[0]);
+    bool may_choose =
+        matches_by_name && wf_flag_in(json_object_get(form->facts, "entered_person"), "may_choose");
     const char *id = wf_text_in(known, matches_by_name ? "named" : "addressed");
-    if (!id[0] || strcmp(id, wf_text_in(newcomer, "id")) == 0 || page_field(page, "newcomer")[0] ||
+    if (!id[0] || strcmp(id, wf_text_in(newcomer, "id")) == 0 ||
+        strcmp(page_field(page, "newcomer"), "yes") == 0 ||
         json_object_get(form->facts, "asks_namesake") ||
         strcmp(page_field(page, "same"), "other") == 0)
         return true;
     wf_put(form->facts, "same_name",
-           json_pack("{s:s}", "same_person",
-                     matches_by_name && wf_number_in(known, "namesakes") > 1 ? "" : id));
+           json_pack("{s:s s:b}", "same_person",
+                     matches_by_name && wf_number_in(known, "namesakes") > 1 ? "" : id,
+                     "may_choose", may_choose));
     page_problem(page, "newcomer",
                  page_format_text(page,
-                                  matches_by_name ? TEXT_NAME_ON_RECORD : TEXT_ADDRESS_ON_RECORD,
+                                  !matches_by_name ? TEXT_ADDRESS_ON_RECORD
+                                  : is_applicant   ? TEXT_NAME_ON_RECORD
+                                  : may_choose     ? TEXT_NAME_TO_CHOOSE
+                                                   : TEXT_NAME_TO_RETYPE,
                                   {"name", staff_name(page, id)}));
     return false;
 }

@@ -41,6 +41,20 @@ static GPtrArray *search(struct page *page, const char *how, bool is_once, bool 
                              json_pack("{s:s s:b}", how, typed, "once", is_once), is_incomplete);
 }
 
+/* The near matches that are not among `found`.  A linked record or a former name can lead to one who is. */
+static GPtrArray *search_near(struct page *page, const GPtrArray *found, bool is_once,
+                              bool *is_incomplete)
+{
+    GPtrArray *near = page_field(page, "find")[0] ? search(page, "near", is_once, is_incomplete)
+                                                  : g_ptr_array_new();
+    for (guint i = 0; near && found && i < found->len; i++) {
+        guint index = 0;
+        if (g_ptr_array_find_with_equal_func(near, found->pdata[i], g_str_equal, &index))
+            (void)g_ptr_array_remove_index(near, index);
+    }
+    return near;
+}
+
 static const char *table_of(struct page *page, const json_t *people, bool with_files)
 {
     json_t *rows = people_row_models(page, people);
@@ -58,15 +72,7 @@ void people_page(struct page *page)
     const char *typed = page_field(page, "find");
     bool is_incomplete = false;
     g_autoptr(GPtrArray) found = search(page, "find", true, &is_incomplete);
-    g_autoptr(GPtrArray) near =
-        typed[0] ? search(page, "near", true, &is_incomplete) : g_ptr_array_new();
-    for (guint i = 0; near && found && i < found->len; i++) {
-        /* A similar name on a linked record can lead to a person who is already among the exact
-         * matches. */
-        guint index = 0;
-        if (g_ptr_array_find_with_equal_func(near, found->pdata[i], g_str_equal, &index))
-            (void)g_ptr_array_remove_index(near, index);
-    }
+    g_autoptr(GPtrArray) near = search_near(page, found, true, &is_incomplete);
     /* What is no one's name may be the number of an application, or of a renewal's invoice. */
     bool is_nameless = found && near && found->len + near->len == 0 && typed[0] &&
                        strlen(typed) <= PEOPLE_TYPED_MAX;
@@ -91,6 +97,7 @@ void people_page(struct page *page)
     wf_put_text(model, "near", table_of(page, near_rows, false));
     wf_put_text(model, "pages", typed[0] ? "" : staff_pages(page, found->len));
     wf_put_flag(model, "is_incomplete", is_incomplete);
+    wf_put_flag(model, "is_only_near", found->len == 0 && near->len > 0);
     wf_put_flag(model, "is_cut", typed[0] && found->len > staff_page_rows(page));
     page_show(page, "people_list.html", TEXT_PEOPLE_TITLE, model);
 }
@@ -416,6 +423,11 @@ static void offer_others(struct page *page, const json_t *person)
         typed[0] ? search(page, "find", false, &(bool){false})
                  : people_ids(page, WF_MESSAGE_PEOPLE_READ,
                               json_pack("{s:s}", "find", people_name(page, person)));
+    GPtrArray *near = search_near(page, ids, false, &(bool){false});
+    if (ids && near)
+        g_ptr_array_extend_and_steal(ids, near);
+    else if (near)
+        g_ptr_array_unref(near);
     guint own = 0;
     if (ids && g_ptr_array_find_with_equal_func(ids, page->id, g_str_equal, &own))
         (void)g_ptr_array_remove_index(ids, own);

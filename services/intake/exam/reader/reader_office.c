@@ -10,6 +10,7 @@
 #include "reader_roll.h"
 #include "reader_staff.h"
 #include "wf_category_names.h"
+#include "wf_name_found.h"
 #include "wf_slice.h"
 #include "wf_views.h"
 
@@ -144,7 +145,7 @@ static json_t *view_list(void *context, const json_t *asked, struct wf_error *er
         if (is_theirs(viewing, entry) &&
             (!status[0] || strcmp(status, status_of(viewing->intake, &entry->state)) == 0) &&
             (!find[0] || reader_has_address(entry, find) ||
-             g_str_match_string(find, entry->card.name, true))) {
+             wf_name_is_found(find, entry->card.name))) {
             g_ptr_array_add(found, entry);
             mark = wf_slice_mark(mark, entry->id);
         }

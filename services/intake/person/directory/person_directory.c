@@ -1040,8 +1040,33 @@ void person_directory_search(const struct intake *intake, const char *search, wf
     search_directory(intake, search, wf_names_search, found, context);
 }
 
+struct pasted_search {
+    wf_names_found *found;
+    void *context;
+    GHashTable *seen;
+};
+
+static void report_as_near(void *context, void *entry, enum wf_name_match match)
+{
+    const struct pasted_search *search = context;
+    (void)match;
+    if (g_hash_table_add(search->seen, entry))
+        search->found(search->context, entry, WF_NAME_NEAR);
+}
+
 void person_directory_find(const struct intake *intake, const char *search, wf_names_found *found,
                            void *context)
 {
-    search_directory(intake, search, wf_names_find, found, context);
+    if (!strchr(search, '@') || !strpbrk(search, "<:")) {
+        search_directory(intake, search, wf_names_find, found, context);
+        return;
+    }
+    /* A mail program copies "Ana Ruiz <ana@one.example>" or "mailto:ana@one.example".  Either part may be on record. */
+    g_auto(GStrv) parts = g_strsplit_set(search, "<>:", -1);
+    g_autoptr(GHashTable) seen = g_hash_table_new(NULL, NULL);
+    for (char **part = parts; *part; part++) {
+        if (strchr(*part, '@') || strchr(g_strstrip(*part), ' '))
+            search_directory(intake, *part, wf_names_find, report_as_near,
+                             &(struct pasted_search){found, context, seen});
+    }
 }
