@@ -59,7 +59,7 @@ def asks(page, *phrases):
 def a_sheet_is_asked_about_and_saved_once(pia):
     pia.add("training")
     page = asks(paste(pia, SHEET), "Which day is 3/4/25?", "April 3, 2025", "Topic of the rows", "Row 6: Please choose the topic",
-                "Row 7: Please enter one day", "Row 7: Please enter a number", "repeats an earlier row", "in your application already",
+                "Row 7: Please check the year and the day", "Row 7: Please enter a number", "repeats an earlier row", "in your application already",
                 "looks like a total", "August 5, 2024 · 2 hours")
     page = page.submit("Check again", dates="month", topic="TRAINING_IMH", topic6="TRAINING_DEI", day7="1/2/2199", hours7="1")
     page = sees(asks(page, "Row 7: This day has not come").submit("Check again", day7="May 1, 2025"), "4 ready to add", "That is 6 hours")
