@@ -187,6 +187,8 @@ void staff_gate(struct page *page)
         visit->association[0] = '\0';
         visit->route = NULL;
     }
+    if (visit->route && !changes_something(visit->route))
+        page->web.stops_when_gone = true;
     if (page->web.is_post && page->web.is_from_elsewhere)
         staff_show_again(page, 403, TEXT_TITLE_STALE, TEXT_STALE);
     else if (is_public)

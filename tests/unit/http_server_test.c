@@ -391,6 +391,25 @@ START_TEST(a_client_that_leaves_is_no_error)
 }
 END_TEST
 
+START_LOOP_TEST(a_request_is_awaited_until_its_client_hangs_up, 0, 2)
+{
+    bool ended;
+    int fd = dial();
+    say(fd, "GET /later HTTP/1.1\r\nHost: x\r\n\r\n");
+    (void)hear(fd, &ended);
+    if (_i == 1) /* more input is no hang-up, and must not hide one */
+        say(fd, "GET /next");
+    (void)hear(fd, &ended);
+    ck_assert(wf_http_is_awaited(http, waiting));
+    ck_assert_int_eq(shutdown(fd, SHUT_WR), 0);
+    (void)hear(fd, &ended);
+    ck_assert(!wf_http_is_awaited(http, waiting));
+    wf_http_answer(http, waiting, &(struct wf_http_response){.status = 202});
+    ck_assert_int_eq(strncmp(hear(fd, &ended), "HTTP/1.1 202 ", 13), 0);
+    (void)close(fd);
+}
+END_TEST
+
 START_TEST(a_chunked_body_is_bounded)
 {
     bool ended;

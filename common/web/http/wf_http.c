@@ -54,6 +54,7 @@ struct connection {
     bool is_queued;        /* in http->queued */
     bool has_unread_input; /* the rest of this request will not be read */
     bool keeps;            /* stays open behind this answer */
+    bool has_hung_up;      /* the client has closed its side */
     struct http_address peer;
     wf_time until;       /* when sweep() drops the connection */
     wf_time body_until;  /* the deadline for the whole body */
@@ -219,6 +220,12 @@ static struct connection *find_ticket(struct wf_http *http, uint64_t ticket)
 {
     struct connection *connection = &http->connections[ticket % HTTP_SLOTS_MAX];
     return ticket && connection->ticket == ticket ? connection : NULL;
+}
+
+bool wf_http_is_awaited(struct wf_http *http, uint64_t ticket)
+{
+    const struct connection *connection = find_ticket(http, ticket);
+    return connection && !connection->has_hung_up;
 }
 
 void wf_http_answer(struct wf_http *http, uint64_t ticket, const struct wf_http_response *response)
@@ -507,6 +514,14 @@ static void receive(struct wf_http *http, struct connection *connection)
     }
 }
 
+/* While a request is being handled, the next one can wait, and only a hang-up is news.  The connection stays, because
+ * a client that has closed only its sending side looks the same, and may still read the answer. */
+static void watch_for_hang_up(struct wf_http *http, struct connection *connection, uint32_t events)
+{
+    connection->has_hung_up |= (events & EPOLLRDHUP) != 0;
+    listen_for(http, connection, connection->has_hung_up ? 0 : EPOLLRDHUP);
+}
+
 static void serve_event(struct wf_http *http, struct connection *connection, uint32_t events)
 {
     if (events & (EPOLLERR | EPOLLHUP))
@@ -516,7 +531,7 @@ static void serve_event(struct wf_http *http, struct connection *connection, uin
     else if (connection->out.length)
         send_out(http, connection);
     else if (connection->phase == HANDLED)
-        listen_for(http, connection, 0); /* the next request can wait */
+        watch_for_hang_up(http, connection, events);
     else
         receive(http, connection);
 }

@@ -97,6 +97,8 @@ int wf_http_fd(const struct wf_http *http);
 /* Does pending work and returns the latest time for the next call.  Times are monotonic. */
 wf_time wf_http_turn(struct wf_http *http, wf_time now);
 void wf_http_answer(struct wf_http *http, uint64_t ticket, const struct wf_http_response *response);
+/* False once the request is answered, or its client has hung up. */
+bool wf_http_is_awaited(struct wf_http *http, uint64_t ticket);
 struct wf_http_counts wf_http_counts(const struct wf_http *http);
 /* Takes no new connection; those in service are answered and closed. */
 void wf_http_quiesce(struct wf_http *http);

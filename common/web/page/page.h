@@ -64,6 +64,9 @@ struct page_base {
     /* The program sets these. */
     const char *locale; /* of templates; NULL is English */
     const char *owner;  /* whom a form's token and the sentence after an act are bound to */
+    /* The page only reads, so it ends before its next run once its visitor has gone.  A page that has sent an act
+     * goes on regardless. */
+    bool stops_when_gone;
 
     unsigned acts_ok, acts_failed, acts_unsure;
     struct page_run run;

@@ -121,11 +121,28 @@ void page_give_up(struct page *page)
     page_free(page);
 }
 
+/* A page cannot be freed while a call is under way, since the reply refers to it. */
+static bool is_abandoned(const struct page_base *web)
+{
+    if (!web->stops_when_gone || web->acts_ok || web->acts_failed || web->flying ||
+        web->unsent.length)
+        return false;
+    for (size_t i = 0; i < web->ticket_count; i++) {
+        if (wf_http_is_awaited(web->site->http, web->tickets[i]))
+            return false;
+    }
+    return web->ticket_count > 0;
+}
+
 void page_run(struct page *page)
 {
     struct page_base *web = page_base(page);
     const struct page_style *style = web->site->style;
     wf_forget_missing();
+    if (is_abandoned(web)) {
+        page_give_up(page);
+        return;
+    }
     begin_run(page);
     if (web->runs++ < RUNS_MAX)
         web->serve(page);

@@ -1,0 +1,80 @@
+#!/usr/bin/python3
+"""What long downloads cost.  One that nobody waits for stops, while a form that nobody waits for still acts."""
+import contextlib
+import http.client
+import os
+import signal
+import socket
+import urllib.parse
+
+from applications_house import MASS, applications_house
+from renewal_office import sees
+from system import PATIENCE, wait_until
+
+BASE = f"/staff/{MASS}"
+
+
+@contextlib.contextmanager
+def frozen(system, program):
+    pid = system.running_pid(program)
+    os.kill(pid, signal.SIGSTOP)
+    try:
+        yield
+    finally:
+        os.kill(pid, signal.SIGCONT)
+
+
+def begin(member, method, path, body=None):
+    connection = http.client.HTTPConnection("127.0.0.1", member.workspace.port, timeout=PATIENCE)
+    connection.request(method, path, body, {"Cookie": member.cookie(), "Content-Type": "application/x-www-form-urlencoded"})
+    return connection
+
+
+def hang_up(member, connection):
+    """Closes only the sending side, so that the test can still read how the request ended."""
+    connection.sock.shutdown(socket.SHUT_WR)
+    for _ in range(3):  # each is a turn of the server, in which it hears more of the other connection
+        assert member.get("/livez").status == 200
+
+
+def check_an_abandoned_download_stops(house, robin):
+    def threads():
+        return len(os.listdir(f"/proc/{house.system.running_pid('staff.0')}/task"))
+
+    idle = threads()
+    with frozen(house.system, "renewal.0"):
+        download = begin(robin, "GET", BASE + "/everything")
+        wait_until("the download's thread", lambda: threads() > idle)
+        hang_up(robin, download)
+    assert download.getresponse().status == 503
+    wait_until("the end of its thread", lambda: threads() == idle)
+    assert "Downloaded everything" not in sees(robin.get(BASE + "/record")).text
+    assert robin.get(BASE + "/everything").status == 200
+    sees(robin.get(BASE + "/record"), "Downloaded everything")
+
+    with frozen(house.system, "intake.0"):
+        download = begin(robin, "GET", BASE + "/applications?format=csv")
+        hang_up(robin, download)
+    assert download.getresponse().status == 503
+
+
+def check_an_abandoned_form_acts(house, robin, case):
+    fields = robin.get("/staff/account").fields("Sign out") | {"note": "Written while leaving."}
+    with frozen(house.system, "intake.0"):
+        form = begin(robin, "POST", case.url, urllib.parse.urlencode(fields, doseq=True))
+        hang_up(robin, form)
+    assert form.getresponse().status == 303
+    sees(robin.get(case.url), "Written while leaving.")
+
+
+def main():
+    with applications_house() as house:
+        robin = house.workspace.add("coordinator", MASS)
+        case = house.draft("Dana Draft")
+        house.system.wait_quiet()
+        check_an_abandoned_download_stops(house, robin)
+        check_an_abandoned_form_acts(house, robin, case)
+
+
+if __name__ == "__main__":
+    main()
