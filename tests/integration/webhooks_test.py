@@ -2,6 +2,7 @@
 """Webhooks out of the whole installation: signed as Standard Webhooks says, in order, none twice, as polling shows them;
 an endpoint that is dead, failing or gone delays only itself, loses nothing, and holds no sandbox's clock."""
 import base64
+import contextlib
 import hashlib
 import hmac
 import json
@@ -228,6 +229,19 @@ def check_refused():
             assert (answer.status, answer.json["reason"]) == (403, "not-a-sandbox"), answer
 
 
+def check_short_outage():
+    """`push --all` does not wait for the third failure, at which the portal is listed as failing."""
+    with contextlib.ExitStack() as stack, System(settings='sandbox = "yes"\n') as system:
+        stack.callback((receiver := Receiver()).stop)
+        receiver.answer_with(503)
+        system.doors.ctl("portals", "add", "brief", "--associations", "MassAIMH", "--webhook", receiver.url + "/switch")
+        publish(system, "brief")
+        assert run(system, "clock", "advance", "1m")[0] == 0
+        wait_until("two failures", lambda: system.doors.ctl("portals", "show", "brief")["endpoint"].get("failures") == 2)
+        receiver.answer_with(200)
+        assert system.doors.ctl("portals", "push", "--all") == {"sentAgain": OUTCOMES, "arrived": OUTCOMES}
+
+
 def main():
     receiver = Receiver()
     receiver.answer_with(500)
@@ -248,6 +262,7 @@ def main():
             assert row_of(system, "hanging")["undelivered_from"] == 1, "and nothing of it is forgotten"
             check_one_unreadable(system)
         check_refused()
+        check_short_outage()
     finally:
         receiver.stop()
 

@@ -194,18 +194,31 @@ static void print_portal(const json_t *row, const json_t *endpoint)
     print_webhook(row, endpoint);
 }
 
+/* Adds the courier's state of the webhook to the row, and returns it.  NULL: see the error. */
+static json_t *add_endpoint(struct ctl *ctl, json_t *row, struct wf_error *error)
+{
+    /* The courier refuses the question if the portal has never had a webhook. */
+    json_t *endpoint =
+        ctl_state_of(ctl, ctl_address(WF_COURIER, "endpoint", wf_text_in(row, "id")), error);
+    if (!endpoint && error->code != WF_INVALID)
+        return NULL;
+    wf_put(row, "endpoint", endpoint ? endpoint : json_object());
+    return json_object_get(row, "endpoint");
+}
+
+/* The courier knows of a failure at once, and intake only after several. */
+static bool is_failing(const json_t *row, const json_t *endpoint)
+{
+    return wf_flag_in(row, "webhook_off") || wf_number_in(endpoint, "failures");
+}
+
 static int portals_show(struct ctl *ctl, const char *portal, struct wf_error *error)
 {
     json_auto_t *row = ctl_portal_row(ctl, portal, error);
-    if (!row)
+    const json_t *endpoint = row ? add_endpoint(ctl, row, error) : NULL;
+    if (!endpoint)
         return -1;
-    /* The courier refuses the question if the portal has never had a webhook. */
-    json_t *endpoint = ctl_state_of(ctl, ctl_address(WF_COURIER, "endpoint", portal), error);
-    if (!endpoint && error->code != WF_INVALID)
-        return -1;
-    wf_put(row, "endpoint", endpoint ? endpoint : json_object());
-    bool is_failing = wf_flag_in(row, "webhook_off") || wf_number_in(endpoint, "failures");
-    json_t *refusal = is_failing && wf_text_in(row, "webhook")[0]
+    json_t *refusal = is_failing(row, endpoint) && wf_text_in(row, "webhook")[0]
                           ? ctl_last_refusal(ctl, ctl_format("portal/%s", portal))
                           : NULL;
     if (refusal)
@@ -519,7 +532,12 @@ static int push_all(struct ctl *ctl, struct wf_error *error)
     FOR_EACH_IN (row, rows) {
         const char *portal = wf_text_in(row, "id");
         json_int_t from = wf_number_in(row, "undelivered_from");
-        if (!from || !(wf_flag_in(row, "webhook_off") || wf_flag_in(row, "webhook_failing")))
+        if (!from)
+            continue;
+        const json_t *endpoint = add_endpoint(ctl, row, error);
+        if (!endpoint)
+            return -1;
+        if (!is_failing(row, endpoint))
             continue;
         if (push_from(ctl, portal, from, error))
             return -1;
