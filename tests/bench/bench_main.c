@@ -68,7 +68,12 @@ static void run_store(size_t chains)
     start_shipped(&redis);
     struct bench_result ours = bench_store(&redis, chains);
     redis_fixture_stop(&redis);
+    start_bare(&redis);
+    struct bench_result plain = bench_store_plain(&redis, chains);
+    redis_fixture_stop(&redis);
     bench_report(line, "", &ours);
+    bench_report(line, "plain_", &plain);
+    add_ratio(line, "plain_gain", plain.chains_per_s, ours.chains_per_s);
     (void)json_object_set_new(line, "limit_chains_per_s",
                               json_integer((json_int_t)limit.chains_per_s));
     add_ratio(line, "ratio", ours.chains_per_s, limit.chains_per_s);

@@ -2,11 +2,13 @@
  * runtime makes them, by one client that waits for each batch.  No programs, no sockets but Redis'. */
 #include "bench.h"
 
+#include "bench_plain.h"
+
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-enum { STAGES = 3, HEAD = 120, JOURNAL_EXTRA = 180, ENVELOPE_EXTRA = 200 };
+enum { STAGES = 3, HEAD = 120, JOURNAL_EXTRA = 180, ENVELOPE_EXTRA = 200, TIMEOUT_MS = 20000 };
 
 /* What one stage of a chain needs to stay in place during a batch. */
 struct slot {
@@ -19,7 +21,10 @@ struct slot {
     uint8_t bytes[768]; /* journal line, envelope, fields: different in every commit */
 };
 
+static const enum wf_service services[STAGES] = {WF_INTAKE, WF_REFERENCE, WF_RENEWAL};
+
 struct run {
+    struct redis_link *plain; /* NULL: our commits, through `stores` */
     struct wf_store *stores[STAGES];
     struct bench_chains chains;
     uint64_t versions[STAGES][BENCH_AGGREGATES];
@@ -49,7 +54,6 @@ static void fill(struct slot *slot)
 static void shape(struct run *run, struct slot *slot, struct wf_commit *commit)
 {
     fill(slot);
-    static const enum wf_service services[] = {WF_INTAKE, WF_REFERENCE, WF_RENEWAL};
     unsigned stage = slot->stage;
     size_t aggregate = slot->chain % BENCH_AGGREGATES;
     uint64_t version = run->versions[stage][aggregate];
@@ -122,9 +126,12 @@ static void commit_stage(struct run *run, size_t flying, unsigned stage)
         shape(run, slot, &run->commits[count]);
         taken[count++] = slot;
     }
-    WF_ASSERT(!wf_store_commit(run->stores[stage], run->commits, count, &error));
+    if (run->plain && count)
+        bench_plain_commit(run->plain, services[stage], run->commits, count);
+    else if (count)
+        WF_ASSERT(!wf_store_commit(run->stores[stage], run->commits, count, &error));
     for (size_t i = 0; i < count; i++) {
-        WF_ASSERT(run->commits[i].result == WF_COMMIT_OK);
+        WF_ASSERT(run->plain || run->commits[i].result == WF_COMMIT_OK);
         advance(run, taken[i]);
     }
 }
@@ -157,22 +164,38 @@ static void run_chains(struct run *run)
     }
 }
 
-struct bench_result bench_store(struct redis_fixture *redis, size_t chains)
+static struct bench_result measure(struct redis_fixture *redis, struct run *run, size_t chains)
 {
-    static const enum wf_service services[] = {WF_INTAKE, WF_REFERENCE, WF_RENEWAL};
-    struct run *run = calloc(1, sizeof *run);
-    WF_ASSERT(run);
     bench_chains_init(&run->chains, chains);
-    for (size_t i = 0; i < STAGES; i++)
-        run->stores[i] = redis_fixture_store(redis, services[i]);
     struct bench_meter meter = {
         .processes = {redis->pid}, .process_count = 1, .folder = redis->folder};
     bench_meter_begin(&meter);
     run_chains(run);
     struct bench_result result = bench_meter_end(&meter, &run->chains);
+    bench_chains_fini(&run->chains);
+    return result;
+}
+
+struct bench_result bench_store(struct redis_fixture *redis, size_t chains)
+{
+    g_autofree struct run *run = g_new0(struct run, 1);
+    for (size_t i = 0; i < STAGES; i++)
+        run->stores[i] = redis_fixture_store(redis, services[i]);
+    struct bench_result result = measure(redis, run, chains);
     for (size_t i = 0; i < STAGES; i++)
         wf_store_destroy(&run->stores[i]);
-    bench_chains_fini(&run->chains);
-    free(run);
+    return result;
+}
+
+struct bench_result bench_store_plain(struct redis_fixture *redis, size_t chains)
+{
+    g_autofree struct run *run = g_new0(struct run, 1);
+    struct redis_link link;
+    struct wf_error error;
+    redis_link_init(&link, redis->socket, NULL, NULL, TIMEOUT_MS);
+    WF_ASSERT(!redis_link_connect(&link, &error));
+    run->plain = &link;
+    struct bench_result result = measure(redis, run, chains);
+    redis_link_fini(&link);
     return result;
 }
