@@ -17,6 +17,9 @@ if(NOT WF_SANITIZE)
   set_target_properties(endorse-bench PROPERTIES EXCLUDE_FROM_ALL FALSE)
   add_test(NAME store_size_test COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/store.py 2000 --journals 20)
   set_tests_properties(store_size_test PROPERTIES LABELS integration TIMEOUT 900 ENVIRONMENT "${script_environment}")
+  # It needs no installation.
+  add_test(NAME width_rows_test COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/width.py --rows)
+  set_tests_properties(width_rows_test PROPERTIES LABELS unit TIMEOUT 60)
   # No figure is judged: every chain must arrive once, with and without replicas.
   add_test(NAME bench_path_runs COMMAND endorse-bench path 2000)
   set_tests_properties(bench_path_runs PROPERTIES LABELS integration TIMEOUT 300)

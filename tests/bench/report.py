@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""Runs the benchmarks, and writes their rows and plots into tests/bench/README.md.  All of them take 30 to 45 minutes."""
+"""Runs the benchmarks, and writes their rows and plots into tests/bench/README.md.  All of them take about an hour."""
 import argparse
 import json
 import math
@@ -43,6 +43,12 @@ BENCHES = {bench.command.split()[0]: bench for bench in (
           "{steps[1][first_s]} s, {first_growth}"),
     Bench("queues", 1, "lists of {messages} messages. Email: ready {email_ready_ms} ms, for a retry {email_retry_ms} ms, given up "
           "{email_given_up_ms} ms. Webhooks: {webhooks_retry_ms} ms"),
+    Bench("width", 1, "{timed} routes and commands and {links} links timed, {not_timed} commands not. With {people} people: slowest page "
+          "{page_ms} ms, download {download_ms} ms; worst growth {growth} times. CPU seconds at both sizes: everything "
+          "{jobs[everything][usual_cpu_s]} and {jobs[everything][large_cpu_s]}; applications as CSV {jobs[applications_csv][usual_cpu_s]} "
+          "and {jobs[applications_csv][large_cpu_s]}; trial run of people {jobs[trial_endorsed][usual_cpu_s]} and "
+          "{jobs[trial_endorsed][large_cpu_s]}, of payments {jobs[trial_payments][usual_cpu_s]} and {jobs[trial_payments][large_cpu_s]}, "
+          "of single letters {jobs[letters][usual_cpu_s]} and {jobs[letters][large_cpu_s]}, while others wait {jobs[letters_wait][large_ms]} ms"),
     Bench("path", 3, "{chains_per_s} chains a second, {ratio~} of the limit. At half load: p99 {p99_ms} ms, {p99_ratio~} times "
           "the limit's. {cpu_s_per_10k} s of CPU per 10,000, "
           "{redis_cpu_s_per_10k} s of it in Redis; {flushes_per_1k} flushes per 1,000. With `WAIT 1`: {wait_ratio~} of one machine, "
@@ -73,6 +79,10 @@ GOALS = {
     "start": (Goal("versions_share", "at most {} times as long", most=1.25),),
     "today": (Goal("again_growth", "at most {} of their growth", most=1), Goal("first_growth", "the first at most {}", most=1)),
     "queues": (Goal("slowest_ms", "at most {} ms", most=200),),
+    "width": (Goal("page_ms", "pages at most {} ms", most=200), Goal("download_ms", "downloads at most {} ms", most=10_000),
+              Goal("growth", "growth at most {} times", most=12),
+              Goal("jobs[everything][large_cpu_s]", "everything at most {} s", most=8),
+              Goal("jobs[letters_wait][large_ms]", "others wait at most {} ms", most=200)),
     "path": (Goal("ratio", "at least {} of the limit", least=0.7), Goal("p99_ratio", "p99 at most {} times the limit's", most=3),
              Goal("wait_ratio", "with `WAIT 1`, at least {} of one machine", least=0.5)),
     "doors": (Goal("whole_http_share", "whole files at least {} over HTTP", least=0.7),

@@ -11,7 +11,7 @@ import pathlib
 import sys
 import time
 import uuid
-from collections.abc import Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 from typing import Any
 
 from staff import ROOT, name_of
@@ -26,7 +26,7 @@ HOME, PORTAL, BATCH, PATIENCE = "MassAIMH", "home", 500, 3600
 YEAR = datetime.date.today().year + 4
 YEARS = range(YEAR - 3, YEAR + 1)
 SETTINGS = 'sandbox = "yes"\ncalibration_percent = "0"\nportal_rate = "1000000"\nredis_memory_mib = "4096"\n'
-RULES = {"2026-02-01": ['category "every" {\n    renewal_fee = 25 # assumed\n  }']}
+RULES = {"2026-02-01": ["draft_expiry_days = 365", 'category "every" {\n    renewal_fee = 25 # assumed\n  }']}
 TRAININGS = [{"entryId": f"train-{10 + number}", "topic": "TRAINING_IMH", "hoursHundredths": 150, **cast.TRAININGS[number % 4]}
              for number in range(12)]
 
@@ -125,9 +125,10 @@ class History:
 
     def bring(self, files: list[Any], stages: int) -> None:
         """Through so many of: opened, submitted, assigned, and approved."""
-        steps = [self.opening, lambda file: file.submission(),
-                 lambda file: [file.event("application.reviewer.assigned", {"reviewerId": self.reviewer(file)})],
-                 lambda file: [file.decision(self.reviewer(file), "DECISION_APPROVE")]]
+        steps: list[Callable[[Any], Iterable[Event]]] = [
+            self.opening, lambda file: list(file.submission()),
+            lambda file: [file.event("application.reviewer.assigned", {"reviewerId": self.reviewer(file)})],
+            lambda file: [file.decision(self.reviewer(file), "DECISION_APPROVE")]]
         for step in steps[:stages]:
             publish(self.system, (event for file in files for event in step(file)))
 
