@@ -13,7 +13,7 @@
 
 enum { DAYS_1900_TO_1970 = 25569, WIDTH_MAX = 60, WIDTH_MARGIN = 4, COLUMNS_FITTED = 64 };
 
-enum cell_kind { CELL_TEXT, CELL_NUMBER, CELL_DATE };
+enum cell_kind { CELL_TEXT, CELL_NUMBER, CELL_DATE, CELL_KINDS };
 struct cell {
     enum cell_kind kind;
     uint32_t row;
@@ -29,6 +29,7 @@ struct wf_sheet {
     uint32_t row;
     uint16_t column, columns;
     long widths[COLUMNS_FITTED];
+    bool has_numbers[COLUMNS_FITTED]; /* or dates */
 };
 
 struct wf_sheet *wf_sheet_create(const char *title)
@@ -59,6 +60,8 @@ static void add_cell(struct wf_sheet *sheet, enum cell_kind kind, const char *te
     g_array_append_val(sheet->cells, cell);
     if (cell.column < COLUMNS_FITTED && width > sheet->widths[cell.column])
         sheet->widths[cell.column] = MIN(width, WIDTH_MAX);
+    if (cell.column < COLUMNS_FITTED && kind != CELL_TEXT)
+        sheet->has_numbers[cell.column] = true;
     if (++sheet->column > sheet->columns)
         sheet->columns = sheet->column;
     g_free(valid);
@@ -120,19 +123,37 @@ static void write_csv(const struct wf_sheet *sheet, struct wf_buffer *file)
 
 /* ---- xlsx ---- */
 
-static lxw_error write_cells(const struct wf_sheet *sheet, lxw_workbook *book, lxw_worksheet *page)
+/* A book's sheets share these.  libxlsxwriter would search for the twin of a repeated format at every cell. */
+struct formats {
+    lxw_format *heading, *of[CELL_KINDS];
+};
+
+static struct formats add_formats(lxw_workbook *book)
 {
-    lxw_format *heading = workbook_add_format(book);
-    lxw_format *formats[] = {[CELL_TEXT] = workbook_add_format(book),
-                             [CELL_NUMBER] = NULL,
-                             [CELL_DATE] = workbook_add_format(book)};
+    struct formats formats = {
+        workbook_add_format(book),
+        {[CELL_TEXT] = workbook_add_format(book), [CELL_DATE] = workbook_add_format(book)}};
+    format_set_bold(formats.heading);
+    format_set_num_format(formats.of[CELL_TEXT], "@");      /* also after someone edits the cell */
+    format_set_num_format_index(formats.of[CELL_DATE], 14); /* the reader's own short date */
+    return formats;
+}
+
+/* A column of texts has their format, so its empty cells need not be written. */
+static bool is_of_texts(const struct wf_sheet *sheet, uint16_t column)
+{
+    return column < COLUMNS_FITTED && !sheet->has_numbers[column];
+}
+
+static lxw_error write_cells(const struct wf_sheet *sheet, const struct formats *formats,
+                             lxw_worksheet *page)
+{
     lxw_error result = LXW_NO_ERROR;
-    format_set_bold(heading);
-    format_set_num_format(formats[CELL_TEXT], "@");      /* also after someone edits the cell */
-    format_set_num_format_index(formats[CELL_DATE], 14); /* the reader's own short date */
     for (guint i = 0; i < sheet->cells->len && result == LXW_NO_ERROR; i++) {
         const struct cell *cell = &g_array_index(sheet->cells, struct cell, i);
-        lxw_format *format = cell->row == 0 ? heading : formats[cell->kind];
+        lxw_format *format = cell->row == 0 ? formats->heading : formats->of[cell->kind];
+        if (!cell->text[0] && cell->column > 0 && is_of_texts(sheet, cell->column))
+            continue;
         if (cell->kind == CELL_TEXT)
             result = worksheet_write_string(page, cell->row, cell->column, cell->text, format);
         else
@@ -141,18 +162,20 @@ static lxw_error write_cells(const struct wf_sheet *sheet, lxw_workbook *book, l
     return result;
 }
 
-static lxw_error write_page(const struct wf_sheet *sheet, lxw_workbook *book)
+static lxw_error write_page(const struct wf_sheet *sheet, const struct formats *formats,
+                            lxw_workbook *book)
 {
     bool is_named = workbook_validate_sheet_name(book, sheet->title) == LXW_NO_ERROR;
     lxw_worksheet *page = workbook_add_worksheet(book, is_named ? sheet->title : NULL);
     if (!page)
         return LXW_ERROR_CREATING_TMPFILE;
     for (uint16_t i = 0; i < sheet->columns && i < COLUMNS_FITTED; i++)
-        (void)worksheet_set_column(page, i, i, (double)(sheet->widths[i] + WIDTH_MARGIN), NULL);
+        (void)worksheet_set_column(page, i, i, (double)(sheet->widths[i] + WIDTH_MARGIN),
+                                   is_of_texts(sheet, i) ? formats->of[CELL_TEXT] : NULL);
     worksheet_freeze_panes(page, 1, 0);
     if (sheet->row > 0 && sheet->columns > 0)
         (void)worksheet_autofilter(page, 0, 0, sheet->row - 1, (lxw_col_t)(sheet->columns - 1));
-    return write_cells(sheet, book, page);
+    return write_cells(sheet, formats, page);
 }
 
 static lxw_error write_book(const struct wf_sheet *const *sheets, size_t count, const char *path)
@@ -162,8 +185,9 @@ static lxw_error write_book(const struct wf_sheet *const *sheets, size_t count, 
     lxw_workbook *book = workbook_new_opt(path, &options);
     lxw_error written = LXW_NO_ERROR;
     WF_ASSERT(book);
+    struct formats formats = add_formats(book);
     for (size_t i = 0; i < count && written == LXW_NO_ERROR; i++)
-        written = write_page(sheets[i], book);
+        written = write_page(sheets[i], &formats, book);
     lxw_error closed = workbook_close(book);
     return written != LXW_NO_ERROR ? written : closed;
 }
