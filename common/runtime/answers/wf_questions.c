@@ -191,6 +191,7 @@ bool wf_operator_answers(enum wf_message message)
 
 void wf_questions_run(struct wf_worker *worker)
 {
+    worker->question_round++;
     for (size_t i = 0; i < worker->ask_count; i++) {
         const struct wf_ask_in *ask = &worker->asks[i];
         struct wf_error error = {0};

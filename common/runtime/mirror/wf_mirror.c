@@ -6,6 +6,7 @@
 
 #include "wf_format_text.h"
 #include "wf_loading.h"
+#include "wf_worker_state.h"
 
 #include <glib.h>
 #include <inttypes.h>
@@ -26,6 +27,9 @@ struct wf_mirror {
     GHashTable *doubted;    /* IDs to reload whatever their stamp; the value is "damaged" or "" */
     uint64_t marks[WF_PARTITIONS];
     unsigned seeded; /* how many partitions have been read once */
+    uint64_t round;  /* the round of questions in which the view was last brought up to date */
+    void *stash;
+    void (*release_stash)(void *thing);
 };
 
 static GHashTable *stamps_create(void)
@@ -47,10 +51,24 @@ void wf_mirror_destroy(struct wf_mirror **mirror)
 {
     if (!*mirror)
         return;
+    wf_mirror_stash(*mirror, NULL, NULL);
     g_hash_table_destroy((*mirror)->stamps);
     g_hash_table_destroy((*mirror)->doubted);
     g_free(*mirror);
     *mirror = NULL;
+}
+
+void wf_mirror_stash(struct wf_mirror *mirror, void *thing, void (*release)(void *thing))
+{
+    if (mirror->stash)
+        mirror->release_stash(mirror->stash);
+    mirror->stash = thing;
+    mirror->release_stash = release;
+}
+
+void *wf_mirror_stashed(const struct wf_mirror *mirror)
+{
+    return mirror->stash;
 }
 
 void wf_mirror_touch(struct wf_plan *plan, const struct wf_mirror_source *source, const char *id)
@@ -109,6 +127,7 @@ static int load_batch(struct wf_mirror *mirror, struct wf_store *store, GHashTab
                       void *const *ids, size_t count, struct wf_error *error)
 {
     struct wf_load loads[BATCH] = {0};
+    wf_mirror_stash(mirror, NULL, NULL);
     for (size_t i = 0; i < count; i++)
         loads[i] = (struct wf_load){.kind = mirror->source->kind, .id = ids[i]};
     int result = wf_store_load(store, loads, count, error);
@@ -184,6 +203,14 @@ static int refresh_doubted(struct wf_mirror *mirror, struct wf_store *store, str
     return -1;
 }
 
+/* The questions of one round all arrived before it began, so one look at the marks serves them all.  0: no question
+ * is being answered. */
+static uint64_t round_of(const struct wf_store *store)
+{
+    const struct wf_worker *worker = store->worker;
+    return worker && worker->asking ? worker->question_round : 0;
+}
+
 /* Searches the partitions in ranges, until enough changes are found for one call.  Partitions that were read before
  * go PARTITIONS_AT_ONCE at a time, because a bulk act changes a few aggregates in each.  One that was never read may
  * hold any number, so those ranges have 1, 2, 4, ... partitions, up to the same limit. */
@@ -194,8 +221,11 @@ int wf_mirror_refresh(struct wf_mirror *mirror, struct wf_store *store, struct w
     uint64_t marks[WF_PARTITIONS];
     unsigned end = 0;
     mirror->store = store;
-    if (refresh_doubted(mirror, store, error) ||
-        wf_store_counts(store, mirror->source->index, marks, error))
+    if (refresh_doubted(mirror, store, error))
+        return -1;
+    if (mirror->round && mirror->round == round_of(store))
+        return 0;
+    if (wf_store_counts(store, mirror->source->index, marks, error))
         return -1;
     while (end < WF_PARTITIONS &&
            g_hash_table_size(changed) < (title ? GRADUAL_LOADS_MAX : LOADS_MAX)) {
@@ -209,6 +239,7 @@ int wf_mirror_refresh(struct wf_mirror *mirror, struct wf_store *store, struct w
         return -1;
     memcpy(mirror->marks, marks, end * sizeof *marks);
     mirror->seeded = MAX(mirror->seeded, end);
+    mirror->round = end == WF_PARTITIONS ? round_of(store) : 0;
     return end < WF_PARTITIONS
                ? wf_fail_loading(error, title ? title : "data", 100 * end / WF_PARTITIONS)
                : 0;

@@ -24,6 +24,9 @@ struct wf_mirror;
 /* Borrows the source and the context. */
 struct wf_mirror *wf_mirror_create(const struct wf_mirror_source *source, void *context);
 void wf_mirror_destroy(struct wf_mirror **mirror);
+/* Keeps one thing that was drawn from the view, until the view changes. */
+void wf_mirror_stash(struct wf_mirror *mirror, void *thing, void (*release)(void *thing));
+void *wf_mirror_stashed(const struct wf_mirror *mirror);
 
 /* Within a plan: the view of this aggregate changes. */
 void wf_mirror_touch(struct wf_plan *plan, const struct wf_mirror_source *source, const char *id);

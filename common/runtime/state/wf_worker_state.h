@@ -222,6 +222,7 @@ struct wf_worker {
     char rules_error[200];
     struct wf_replay *replay;              /* the one under way, or NULL */
     const struct wf_ask_in *asking;        /* being answered; NULL once it waits for old lines */
+    uint64_t question_round;               /* counts the calls of wf_questions_run */
     struct wf_archive_kept *archive_ready; /* questions whose old lines have come */
     struct wf_buffer over_share;           /* names of the portals that are held back (wf_share) */
     wf_time next_share;

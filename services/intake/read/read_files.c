@@ -12,7 +12,7 @@
 #include "wf_category_names.h"
 #include "wf_email.h"
 #include "wf_invoice_number.h"
-#include "wf_slice.h"
+#include "wf_sorted_list.h"
 #include "wf_staff.h"
 #include "wf_views.h"
 
@@ -29,14 +29,17 @@ struct row {
     struct read_progress progress;
     enum own_kind own;
 };
+struct listing;
+typedef bool view_f(struct listing *listing, const struct row *row);
 struct listing {
     const struct read_asked *asked;
     GHashTable *found; /* the people whom a search matches */
     json_t *counts;
     const struct own *own;
     GHashTable *shelf;
+    view_f *view;
+    GArray *picked;
 };
-typedef bool view_f(struct listing *listing, const struct row *row);
 
 static void count(json_t *counts, const char *name, int64_t more)
 {
@@ -359,50 +362,6 @@ static json_t *row_json(const struct listing *listing, const struct row *row)
     return application_view(at, READ_HEAD);
 }
 
-static GArray *pick_rows(struct listing *listing)
-{
-    GArray *rows = g_array_new(false, false, sizeof(struct row));
-    view_f *view = view_of(listing->asked);
-    GHashTableIter files;
-    void *id, *brief;
-    g_hash_table_iter_init(&files, listing->shelf);
-    while (g_hash_table_iter_next(&files, &id, &brief)) {
-        struct row row = {id, brief, read_progress_of(listing->asked, brief),
-                          own_person(listing->own, ((const struct read_brief *)brief)->applicant)};
-        if (row.own == OWN_TIED || row.own == OWN_NAMESAKE)
-            mask_own_case(listing, &row);
-        if (row.own != OWN_OUTSIDE && view(listing, &row))
-            g_array_append_val(rows, row);
-    }
-    g_array_sort(rows, by_wait);
-    return rows;
-}
-
-static json_t *page_json(const struct listing *listing, const GArray *rows)
-{
-    const struct read_asked *asked = listing->asked;
-    json_t *figures;
-    const char *code;
-    uint32_t mark = 0;
-    for (size_t i = 0; i < rows->len; i++)
-        mark = wf_slice_mark(mark, g_array_index(rows, struct row, i).id);
-    struct wf_slice slice = wf_slice_of(asked->arguments, rows->len, ROWS_MAX, mark);
-    for (size_t i = slice.from; i < slice.to; i++)
-        wf_append(slice.rows, row_json(listing, &g_array_index(rows, struct row, i)));
-    if (view_of(asked) == view_figures) {
-        json_object_foreach(listing->counts, code, figures)
-        {
-            (void)json_array_append(slice.rows, figures);
-        }
-        /* A damaged application does not say at which association it is. */
-        if (read_files_are_incomplete(asked->intake))
-            wf_put_flag(slice.answer, "isIncomplete", true);
-    }
-    wf_put_number(slice.answer, "total", rows->len);
-    wf_put(slice.answer, "counts", json_incref(listing->counts));
-    return slice.answer;
-}
-
 /* Keeps a match only if the association may see what matched, or a search would confirm a guess. */
 static void take_found(void *context, void *owner, enum wf_name_match match)
 {
@@ -420,9 +379,77 @@ static void take_found(void *context, void *owner, enum wf_name_match match)
         (void)g_hash_table_add(listing->found, (char *)entry->id);
 }
 
+static struct row row_of(const struct listing *listing, const char *id,
+                         const struct read_brief *brief)
+{
+    struct row row = {id, brief, read_progress_of(listing->asked, brief),
+                      own_person(listing->own, brief->applicant)};
+    if (row.own == OWN_TIED || row.own == OWN_NAMESAKE)
+        mask_own_case(listing, &row);
+    return row;
+}
+
+static void pick_row(void *context, const char *id, const struct read_brief *brief)
+{
+    struct listing *listing = context;
+    struct row row = row_of(listing, id, brief);
+    if (row.own != OWN_OUTSIDE && listing->view(listing, &row))
+        g_array_append_val(listing->picked, row);
+}
+
+static int pick_rows(void *context, struct wf_sorted_list *list, struct wf_error *error)
+{
+    struct listing *listing = context;
+    struct intake *intake = listing->asked->intake;
+    const char *here = listing->asked->association->id, *person = argument(listing, "person");
+    g_autoptr(GHashTable) found = listing->found = g_hash_table_new(g_str_hash, g_str_equal);
+    g_autoptr(GArray) picked = listing->picked = g_array_new(false, false, sizeof(struct row));
+    listing->counts = list->counts;
+    if (argument(listing, "find")[0])
+        person_directory_find(intake, argument(listing, "find"), take_found, listing);
+    if (listing->view == view_list && person[0]
+            ? read_files_of(intake, here, person, pick_row, listing, error)
+            : read_files_each(intake, here, pick_row, listing, error))
+        return -1;
+    g_array_sort(picked, by_wait);
+    for (guint i = 0; i < picked->len; i++)
+        wf_sorted_list_add(list, g_array_index(picked, struct row, i).id, 0);
+    return 0;
+}
+
+/* Each row is judged again for its slice, so it shows only what the asker may see by then. */
+static json_t *page_json(struct listing *listing, struct wf_error *error)
+{
+    const struct read_asked *asked = listing->asked;
+    json_t *figures;
+    const char *code;
+    struct wf_slice slice;
+    g_autoptr(wf_sorted_list) list = read_files_slice(
+        asked, (struct wf_sorted_source){.max = ROWS_MAX, pick_rows, listing}, &slice, error);
+    if (!list)
+        return NULL;
+    for (size_t i = slice.from; i < slice.to; i++) {
+        const char *id = wf_sorted_list_at(list, i)->key;
+        struct row row = row_of(listing, id, g_hash_table_lookup(listing->shelf, id));
+        if (row.own != OWN_OUTSIDE)
+            wf_append(slice.rows, row_json(listing, &row));
+    }
+    if (listing->view == view_figures) {
+        json_object_foreach(list->counts, code, figures)
+        {
+            (void)json_array_append(slice.rows, figures);
+        }
+        /* A damaged application does not say at which association it is. */
+        if (read_files_are_incomplete(asked->intake))
+            wf_put_flag(slice.answer, "isIncomplete", true);
+    }
+    wf_put_number(slice.answer, "total", list->rows->len);
+    wf_put(slice.answer, "counts", json_incref(list->counts));
+    return slice.answer;
+}
+
 static json_t *list_files(const struct read_asked *asked, struct wf_error *error)
 {
-    const char *find = wf_text_in(asked->arguments, "find");
     struct own own;
     if (!view_of(asked)) {
         (void)wf_fail(error, WF_INVALID, "there is no such view");
@@ -432,16 +459,9 @@ static json_t *list_files(const struct read_asked *asked, struct wf_error *error
     if (!shelf ||
         own_open(&own, asked->intake, asked->question->account, asked->association->id, error) < 0)
         return NULL;
-    struct listing listing = {asked, g_hash_table_new(g_str_hash, g_str_equal), json_object(), &own,
-                              shelf};
     own_find_namesakes(&own);
-    if (find[0])
-        person_directory_find(asked->intake, find, take_found, &listing);
-    GArray *rows = pick_rows(&listing);
-    json_t *answer = page_json(&listing, rows);
-    g_array_unref(rows);
-    g_hash_table_destroy(listing.found);
-    json_decref(listing.counts);
+    json_t *answer = page_json(
+        &(struct listing){asked, .own = &own, .shelf = shelf, .view = view_of(asked)}, error);
     own_close(&own);
     return answer;
 }

@@ -7,17 +7,11 @@
 #include "own_case.h"
 #include "person_directory.h"
 #include "wf_cash_row.h"
-#include "wf_slice.h"
+#include "wf_sorted_list.h"
 #include "wf_staff.h"
 #include "wf_views.h"
 
 #include <string.h>
-
-/* One payment or scholarship of an application. */
-struct source {
-    const char *id;
-    int32_t index;
-};
 
 static bool asks_for(const struct read_asked *asked, enum wf_view view)
 {
@@ -40,14 +34,10 @@ static int32_t count_in(const struct read_asked *asked, const struct read_brief 
                : 0;
 }
 
-/* GLib's sort is stable, so an application's sources stay in their order. */
-static int by_id(const void *left, const void *right)
+/* A row is an application, with the index of one of its payments or scholarships. */
+static int find_sources(void *context, struct wf_sorted_list *sources, struct wf_error *error)
 {
-    return strcmp(((const struct source *)left)->id, ((const struct source *)right)->id);
-}
-
-static int find_sources(const struct read_asked *asked, GArray *sources, struct wf_error *error)
-{
+    const struct read_asked *asked = context;
     struct own own;
     GHashTableIter files;
     void *id, *item;
@@ -61,10 +51,10 @@ static int find_sources(const struct read_asked *asked, GArray *sources, struct 
         if (count == 0 || own_person(&own, brief->applicant) == OWN_OUTSIDE)
             continue;
         for (int32_t i = 0; i < count; i++)
-            g_array_append_val(sources, ((struct source){id, i}));
+            wf_sorted_list_add(sources, id, i);
     }
     own_close(&own);
-    g_array_sort(sources, by_id);
+    wf_sorted_list_by_key(sources);
     return 0;
 }
 
@@ -127,26 +117,26 @@ static int load(const struct read_asked *asked, const char *id, struct applicati
 
 json_t *read_money(const struct read_asked *asked, struct wf_error *error)
 {
-    g_autoptr(GArray) sources = g_array_new(FALSE, FALSE, sizeof(struct source));
-    g_autofree struct application_state *state = g_new0(struct application_state, 1);
     const char *loaded = NULL;
-    uint32_t mark = 0;
-    if (find_sources(asked, sources, error))
+    struct wf_slice slice;
+    struct wf_sorted_source from = {.max = WF_CASH_ROWS_MAX, find_sources, (void *)asked};
+    if (!read_files_shelf(asked, error) || person_directory_refresh(asked->intake, error))
         return NULL;
-    for (guint i = 0; i < sources->len; i++)
-        mark = wf_slice_mark(mark, g_array_index(sources, struct source, i).id);
-    struct wf_slice slice = wf_slice_of(asked->arguments, sources->len, WF_CASH_ROWS_MAX, mark);
+    g_autoptr(wf_sorted_list) sources = read_files_slice(asked, from, &slice, error);
+    if (!sources)
+        return NULL;
     json_auto_t *answer = slice.answer;
+    g_autofree struct application_state *state = g_new0(struct application_state, 1);
     for (size_t i = slice.from; i < slice.to; i++) {
-        const struct source *source = &g_array_index(sources, struct source, i);
-        if (source->id != loaded && load(asked, loaded = source->id, state, error))
+        const struct wf_sorted_row *source = wf_sorted_list_at(sources, i);
+        if (g_strcmp0(source->key, loaded) != 0 && load(asked, loaded = source->key, state, error))
             return NULL;
         json_t *row = asks_for(asked, WF_VIEW_FILES_BOOK)
                           ? payment_row(asked, state, source->index)
                           : scholarship_row(asked, state, source->index);
         if (!row)
             continue;
-        wf_put_text(row, "application", source->id);
+        wf_put_text(row, "application", source->key);
         const char *person = person_directory_continued(asked->intake, state->registration.person);
         wf_put_text(row, "person", person);
         wf_append(slice.rows, row);

@@ -56,41 +56,29 @@ const char *viewing_email(const struct viewing *viewing, const struct person_ent
                : person_entry_withheld(entry, viewing->association);
 }
 
-/* The context of note_return() and note_applicant(), which add members about `person` to `opened`. */
-struct applicant_notes {
-    struct intake *intake;
-    const char *person;
-    json_t *opened;
-};
-
 /* Notes the person's applications for reinstatement that were not granted, since a separate request
  * would duplicate them. */
-static void note_return(void *context, const char *id, const struct read_brief *brief)
+static void note_return(void *opened, const char *id, const struct read_brief *brief)
 {
-    const struct applicant_notes *applicant_notes = context;
     json_int_t paid = 0;
-    if (!brief->is_return || brief->state == APPLICATION_ENDORSED ||
-        strcmp(person_directory_continued(applicant_notes->intake, brief->applicant),
-               applicant_notes->person) != 0)
+    if (!brief->is_return || brief->state == APPLICATION_ENDORSED)
         return;
     for (int i = 0; i < APPLICATION_FEES; i++)
         paid += brief->payments[i].minor;
     if (!application_state_is_final(brief->state))
-        wf_put_text(applicant_notes->opened, "openReturn", id);
-    if (paid > 0 && !json_object_get(applicant_notes->opened, "paidReturns"))
-        wf_put(applicant_notes->opened, "paidReturns", json_array());
+        wf_put_text(opened, "openReturn", id);
+    if (paid > 0 && !json_object_get(opened, "paidReturns"))
+        wf_put(opened, "paidReturns", json_array());
     if (paid > 0)
-        wf_append(json_object_get(applicant_notes->opened, "paidReturns"),
+        wf_append(json_object_get(opened, "paidReturns"),
                   json_pack("{s:s s:I s:i}", "id", id, "paid", paid, "on", brief->registered_on));
 }
 
 /* Sets "hasApplied" from the briefs, since a person's record forgets ended applications. */
-static void note_applicant(void *context, const char *id, const struct read_brief *brief)
+static void note_applicant(void *opened, const char *id, const struct read_brief *brief)
 {
-    const struct applicant_notes *who = context;
-    (void)id;
-    if (strcmp(person_directory_continued(who->intake, brief->applicant), who->person) == 0)
-        wf_put_flag(who->opened, "hasApplied", true);
+    (void)id, (void)brief;
+    wf_put_flag(opened, "hasApplied", true);
 }
 
 /* Adds the numbers of the renewal invoices that may be on their way: today's, and that of the year before. */
@@ -112,13 +100,9 @@ json_t *viewing_show(const struct viewing *viewing, const struct person_entry *e
     if (viewing->is_staff &&
         person_open(viewing->intake, viewing->association, entry, state, opened, error))
         return NULL;
-    if (state &&
-        read_files_each(viewing->intake, viewing->association, note_return,
-                        &(struct applicant_notes){viewing->intake, entry->id, opened}, error))
-        return NULL;
-    if (!state && person_entry_is_named_at(entry, viewing->association) &&
-        read_files_each(viewing->intake, viewing->association, note_applicant,
-                        &(struct applicant_notes){viewing->intake, entry->id, opened}, error))
+    if ((state || person_entry_is_named_at(entry, viewing->association)) &&
+        read_files_of(viewing->intake, viewing->association, entry->id,
+                      state ? note_return : note_applicant, opened, error))
         return NULL;
     if (state && viewing->is_staff)
         add_invoice_numbers(viewing, entry->id, opened);

@@ -7,7 +7,7 @@
 #include "standing_rules.h"
 
 #include "wf_cash_row.h"
-#include "wf_slice.h"
+#include "wf_sorted_list.h"
 
 #include <string.h>
 
@@ -57,30 +57,23 @@ void standing_plan_dropped_payments(struct wf_plan *plan, const struct standing_
 
 /* ---- the view ---- */
 
-/* A payment on an account, or a member of the index. */
-struct source {
-    const char *key;   /* the person, or the whole member */
-    int payment_index; /* among the person's payments; -1: it is a member */
-};
-
 struct book {
     const struct roster *roster;
     const json_t *asked;
-    GArray *sources;
-    GStringChunk *members;
+    /* Each is a person with the index of one of their payments, or a whole member of the index with -1. */
+    struct wf_sorted_list *sources;
 };
 
 static void take_member(void *context, struct wf_bytes member, struct wf_bytes value)
 {
     const struct book *book = context;
-    const char *text =
-        g_string_chunk_insert_len(book->members, (const char *)member.data, (gssize)member.length);
+    g_autofree char *text = g_strndup((const char *)member.data, member.length);
     g_autofree char *person = g_strndup(text, strcspn(text, " "));
     wf_date on = (wf_date)g_ascii_strtoll(text + strlen(person), NULL, 10);
     (void)value;
     if (wf_cash_is_asked(book->asked, on, on) &&
         g_hash_table_contains(book->roster->entries, person))
-        g_array_append_val(book->sources, ((struct source){text, -1}));
+        wf_sorted_list_add(book->sources, text, -1);
 }
 
 static void take_entry(void *person, void *item, void *context)
@@ -90,14 +83,8 @@ static void take_entry(void *person, void *item, void *context)
     for (guint i = 0; i < payments->len; i++) {
         const struct roster_payment *one = &g_array_index(payments, struct roster_payment, i);
         if (wf_cash_is_asked(book->asked, one->first_on, one->last_on))
-            g_array_append_val(book->sources, ((struct source){person, (int)i}));
+            wf_sorted_list_add(book->sources, person, (int32_t)i);
     }
-}
-
-/* GLib's sort is stable, so a person's payments stay in their order. */
-static int by_key(const void *left, const void *right)
-{
-    return strcmp(((const struct source *)left)->key, ((const struct source *)right)->key);
 }
 
 /* A member from an earlier release has only the net amount of the payment. */
@@ -122,12 +109,11 @@ static json_t *member_row(const char *member)
                      "lines", line.minor != 0 ? wf_cash_line_json(line) : NULL);
 }
 
-static json_t *payment_row(const struct book *book, const struct source *source)
+static json_t *payment_row(const struct book *book, const struct wf_sorted_row *source)
 {
     if (!roster_open(book->roster, source->key))
         return json_object();
-    const struct standing_payment *payment =
-        &book->roster->at.standing->payments[source->payment_index];
+    const struct standing_payment *payment = &book->roster->at.standing->payments[source->index];
     struct wf_payment money = standing_money(payment);
     json_t *row = wf_cash_row(book->asked, payment->id, standing_method(payment), &money);
     wf_put_text(row, "person", source->key);
@@ -137,8 +123,10 @@ static json_t *payment_row(const struct book *book, const struct source *source)
     return row;
 }
 
-static int find_sources(struct book *book, struct wf_error *error)
+static int find_sources(void *context, struct wf_sorted_list *sources, struct wf_error *error)
 {
+    struct book *book = context;
+    book->sources = sources;
     const struct roster *roster = book->roster;
     wf_date until =
                 (wf_date)CLAMP(wf_required_number(book->asked, "until"), 0, roster->at.today + 1),
@@ -150,25 +138,23 @@ static int find_sources(struct book *book, struct wf_error *error)
             return -1;
     }
     g_hash_table_foreach(roster->entries, take_entry, book);
-    g_array_sort(book->sources, by_key);
+    wf_sorted_list_by_key(sources);
     return 0;
 }
 
 json_t *standing_view_book(void *roster, const json_t *asked, struct wf_error *error)
 {
-    g_autoptr(GArray) sources = g_array_new(FALSE, FALSE, sizeof(struct source));
-    g_autoptr(GStringChunk) members = g_string_chunk_new(4096);
-    struct book book = {roster, asked, sources, members};
-    uint32_t mark = 0;
-    if (find_sources(&book, error))
+    struct book book = {roster, asked, NULL};
+    struct wf_sorted_source from = {book.roster->mirror, book.roster->at.association->id,
+                                    WF_CASH_ROWS_MAX, find_sources, &book};
+    struct wf_slice slice;
+    g_autoptr(wf_sorted_list) sources = wf_sorted_list_slice(&from, asked, &slice, error);
+    if (!sources)
         return NULL;
-    for (guint i = 0; i < sources->len; i++)
-        mark = wf_slice_mark(mark, g_array_index(sources, struct source, i).key);
-    struct wf_slice slice = wf_slice_of(asked, sources->len, WF_CASH_ROWS_MAX, mark);
     for (size_t i = slice.from; i < slice.to; i++) {
-        const struct source *source = &g_array_index(sources, struct source, i);
+        const struct wf_sorted_row *source = wf_sorted_list_at(sources, i);
         wf_append(slice.rows,
-                  source->payment_index < 0 ? member_row(source->key) : payment_row(&book, source));
+                  source->index < 0 ? member_row(source->key) : payment_row(&book, source));
     }
     if (book.roster->is_incomplete)
         wf_put_flag(slice.answer, "isIncomplete", true);

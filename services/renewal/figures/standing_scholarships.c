@@ -7,7 +7,7 @@
 #include "standing_rules.h"
 
 #include "wf_cash_row.h"
-#include "wf_slice.h"
+#include "wf_sorted_list.h"
 
 #include <string.h>
 
@@ -92,24 +92,11 @@ void standing_plan_dropped_scholarships(struct wf_plan *plan, const struct stand
 
 /* ---- the view ---- */
 
-/* A waiver on an account, or a member of the index. */
-struct source {
-    const char *key;  /* the person, or the whole member */
-    int waiver_index; /* among the person's exceptions; -1: it is a member */
-};
-
-struct report {
-    GArray *sources;
-    GStringChunk *members;
-};
-
-static void take_member(void *context, struct wf_bytes member, struct wf_bytes value)
+static void take_member(void *sources, struct wf_bytes member, struct wf_bytes value)
 {
-    const struct report *report = context;
-    const char *text = g_string_chunk_insert_len(report->members, (const char *)member.data,
-                                                 (gssize)member.length);
+    g_autofree char *text = g_strndup((const char *)member.data, member.length);
     (void)value;
-    g_array_append_val(report->sources, ((struct source){text, -1}));
+    wf_sorted_list_add(sources, text, -1);
 }
 
 static void take_entry(void *person, void *item, void *sources)
@@ -117,14 +104,20 @@ static void take_entry(void *person, void *item, void *sources)
     const struct roster_entry *entry = item;
     for (int i = 0; i < STANDING_EXCEPTIONS_MAX; i++) {
         if (entry->funded >> i & 1)
-            g_array_append_val(sources, ((struct source){person, i}));
+            wf_sorted_list_add(sources, person, i);
     }
 }
 
-/* GLib's sort is stable, so a person's waivers stay in their order. */
-static int by_key(const void *left, const void *right)
+/* A row is a person with the index of one of their exceptions, or a whole member of the index with -1. */
+static int find_sources(void *context, struct wf_sorted_list *sources, struct wf_error *error)
 {
-    return strcmp(((const struct source *)left)->key, ((const struct source *)right)->key);
+    const struct roster *roster = context;
+    g_autofree char *index = index_of(roster->at.association->id);
+    if (roster_index_read(roster, index, take_member, sources, error))
+        return -1;
+    g_hash_table_foreach(roster->entries, take_entry, sources);
+    wf_sorted_list_by_key(sources);
+    return 0;
 }
 
 static json_t *row_of(const char *person, const char *fund, wf_date on, int64_t minor,
@@ -158,12 +151,13 @@ static void add_member(json_t *rows, const struct roster *roster, const char *me
                            numbers[FUNDED_IS_OPEN] ? "closed" : "renewed"));
 }
 
-static void add_waiver(json_t *rows, const struct roster *roster, const struct source *source)
+static void add_waiver(json_t *rows, const struct roster *roster,
+                       const struct wf_sorted_row *source)
 {
     if (!roster_open(roster, source->key))
         return;
     const struct standing *standing = roster->at.standing;
-    const struct standing_exception *waiver = &standing->exceptions[source->waiver_index];
+    const struct standing_exception *waiver = &standing->exceptions[source->index];
     struct standing_account account = standing_account(VIEW_OF(&roster->at));
     FOR_EACH (line, lines, &account) {
         int64_t minor = standing_funded(standing, waiver, line);
@@ -179,20 +173,15 @@ static void add_waiver(json_t *rows, const struct roster *roster, const struct s
 json_t *standing_view_scholarships(void *context, const json_t *asked, struct wf_error *error)
 {
     const struct roster *roster = context;
-    g_autoptr(GArray) sources = g_array_new(FALSE, FALSE, sizeof(struct source));
-    g_autoptr(GStringChunk) members = g_string_chunk_new(4096);
-    g_autofree char *index = index_of(roster->at.association->id);
-    uint32_t mark = 0;
-    if (roster_index_read(roster, index, take_member, &(struct report){sources, members}, error))
+    struct wf_sorted_source from = {roster->mirror, roster->at.association->id, WF_CASH_ROWS_MAX,
+                                    find_sources, context};
+    struct wf_slice slice;
+    g_autoptr(wf_sorted_list) sources = wf_sorted_list_slice(&from, asked, &slice, error);
+    if (!sources)
         return NULL;
-    g_hash_table_foreach(roster->entries, take_entry, sources);
-    g_array_sort(sources, by_key);
-    for (guint i = 0; i < sources->len; i++)
-        mark = wf_slice_mark(mark, g_array_index(sources, struct source, i).key);
-    struct wf_slice slice = wf_slice_of(asked, sources->len, WF_CASH_ROWS_MAX, mark);
     for (size_t i = slice.from; i < slice.to; i++) {
-        const struct source *source = &g_array_index(sources, struct source, i);
-        if (source->waiver_index < 0)
+        const struct wf_sorted_row *source = wf_sorted_list_at(sources, i);
+        if (source->index < 0)
             add_member(slice.rows, roster, source->key);
         else
             add_waiver(slice.rows, roster, source);

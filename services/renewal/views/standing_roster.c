@@ -125,8 +125,10 @@ int roster_read(struct standing_service *service, struct wf_store *store, wf_tim
         service->rosters->associations = g_hash_table_new_full(
             g_str_hash, g_str_equal, g_free, (GDestroyNotify)g_hash_table_destroy);
     }
-    *roster = (struct roster){
-        .store = store, .now = now, .entries = entries_of(service->rosters, association)};
+    *roster = (struct roster){.store = store,
+                              .mirror = service->rosters->mirror,
+                              .now = now,
+                              .entries = entries_of(service->rosters, association)};
     roster->at =
         (struct standing_case){&service->policy, known, &service->rosters->standing,
                                wf_policy_local_date(service->policy.book, known, roster->now)};

@@ -46,6 +46,7 @@ struct roster_entry {
 struct roster {
     struct standing_case at; /* of the standing that was opened last */
     struct wf_store *store;
+    struct wf_mirror *mirror;
     wf_time now;
     GHashTable *entries;       /* person -> struct roster_entry, each summarized as of today */
     enum wf_audience audience; /* of its rows */

@@ -6,8 +6,9 @@
 
 #include "application_codec.h"
 #include "application_tier.h"
+#include "person_directory.h"
 #include "wf_loading.h"
-#include "wf_mirror.h"
+#include "wf_sorted_list.h"
 #include "wf_staff.h"
 
 #include <string.h>
@@ -17,6 +18,8 @@ struct read_shelves {
     struct wf_mirror *mirror;
     wf_time go_on_at;               /* monotonic; WF_NEVER once all have been read */
     GHashTable *shelves;            /* association -> application ID -> brief */
+    GHashTable *applicants;         /* person ID -> the IDs of their applications, as a GStrv */
+    GHashTable *judged;             /* shelf -> the day on which its judgements were last checked */
     struct application_state state; /* room to read one */
 };
 
@@ -30,6 +33,18 @@ static GHashTable *shelf_of(struct read_shelves *all, const char *association)
     return shelf;
 }
 
+static void note_applicant(struct read_shelves *all, const char *person, const char *id)
+{
+    const char **known = g_hash_table_lookup(all->applicants, person);
+    if (known && g_strv_contains(known, id))
+        return;
+    g_autoptr(GStrvBuilder) ids = g_strv_builder_new();
+    if (known)
+        g_strv_builder_addv(ids, known);
+    g_strv_builder_add(ids, id);
+    (void)g_hash_table_replace(all->applicants, g_strdup(person), g_strv_builder_end(ids));
+}
+
 /* A damaged application keeps its last brief.  Operations sees it among the dead letters. */
 static int take_files(void *context, const struct wf_load *loads, size_t count,
                       struct wf_error *error)
@@ -39,13 +54,15 @@ static int take_files(void *context, const struct wf_load *loads, size_t count,
     for (size_t i = 0; i < count; i++) {
         struct wf_error damage = {0};
         wf_sparse_clear(&application_layout, &all->state);
-        if (application_read(&loads[i].fields, &all->state, &damage))
+        if (application_read(&loads[i].fields, &all->state, &damage)) {
             wf_mirror_damaged(all->mirror, loads[i].id);
-        else
-            (void)g_hash_table_replace(shelf_of(all, all->state.registration.association),
-                                       g_strdup(loads[i].id),
-                                       read_brief_new(&all->intake->policy, &all->state,
-                                                      wf_worker_now(all->intake->worker)));
+            continue;
+        }
+        struct read_brief *brief =
+            read_brief_new(&all->intake->policy, &all->state, wf_worker_now(all->intake->worker));
+        (void)g_hash_table_replace(shelf_of(all, all->state.registration.association),
+                                   g_strdup(loads[i].id), brief);
+        note_applicant(all, brief->applicant, loads[i].id);
     }
     return 0;
 }
@@ -80,6 +97,9 @@ static int refresh(struct intake *intake, struct wf_error *error)
         intake->application->files->intake = intake;
         intake->application->files->shelves =
             g_hash_table_new_full(g_str_hash, g_str_equal, g_free, free_shelf);
+        intake->application->files->applicants =
+            g_hash_table_new_full(g_str_hash, g_str_equal, g_free, (GDestroyNotify)g_strfreev);
+        intake->application->files->judged = g_hash_table_new(NULL, NULL);
         intake->application->files->mirror = wf_mirror_create(&source, intake->application->files);
     }
     return wf_mirror_refresh(intake->application->files->mirror, wf_worker_store(intake->worker),
@@ -94,7 +114,11 @@ static void invalidate_old_judgements(const struct read_asked *asked)
     void *id, *brief;
     if (!all)
         return;
-    g_hash_table_iter_init(&files, shelf_of(all, asked->association->id));
+    GHashTable *shelf = shelf_of(all, asked->association->id);
+    if (g_hash_table_lookup(all->judged, shelf) == GINT_TO_POINTER(asked->today))
+        return;
+    (void)g_hash_table_insert(all->judged, shelf, GINT_TO_POINTER(asked->today));
+    g_hash_table_iter_init(&files, shelf);
     while (g_hash_table_iter_next(&files, &id, &brief)) {
         wf_date on = ((const struct read_brief *)brief)->judged_on;
         if (on != 0 && on != asked->today)
@@ -108,6 +132,18 @@ GHashTable *read_files_shelf(const struct read_asked *asked, struct wf_error *er
     return refresh(asked->intake, error) < 0
                ? NULL
                : shelf_of(asked->intake->application->files, asked->association->id);
+}
+
+struct wf_sorted_list *read_files_slice(const struct read_asked *asked,
+                                        struct wf_sorted_source from, struct wf_slice *slice,
+                                        struct wf_error *error)
+{
+    const Endorse__V1__StaffQuestion *question = asked->question;
+    g_autofree char *asker = g_strdup_printf("%s %s %s %u", question->association,
+                                             question->account, question->person, question->role);
+    from.mirror = asked->intake->application->files->mirror;
+    from.asker = asker;
+    return wf_sorted_list_slice(&from, asked->arguments, slice, error);
 }
 
 bool read_files_are_incomplete(const struct intake *intake)
@@ -138,6 +174,8 @@ void read_files_close(struct intake *intake)
         return;
     wf_mirror_destroy(&intake->application->files->mirror);
     g_hash_table_destroy(intake->application->files->shelves);
+    g_hash_table_destroy(intake->application->files->applicants);
+    g_hash_table_destroy(intake->application->files->judged);
     g_clear_pointer(&intake->application->files, g_free);
 }
 
@@ -155,6 +193,30 @@ int read_files_each(struct intake *intake, const char *association, read_brief_f
         g_hash_table_iter_init(&files, shelf);
         while (g_hash_table_iter_next(&files, &id, &brief))
             each(context, id, brief);
+    }
+    return 0;
+}
+
+static void each_of_record(struct read_shelves *all, const char *association, const char *record,
+                           read_brief_f *each, void *context)
+{
+    for (char **id = g_hash_table_lookup(all->applicants, record); id && *id; id++) {
+        const struct read_brief *brief = g_hash_table_lookup(shelf_of(all, association), *id);
+        if (brief && strcmp(brief->applicant, record) == 0)
+            each(context, *id, brief);
+    }
+}
+
+int read_files_of(struct intake *intake, const char *association, const char *person,
+                  read_brief_f *each, void *context, struct wf_error *error)
+{
+    if (refresh(intake, error) < 0)
+        return -1;
+    g_autoptr(GPtrArray) joined = person_directory_joined(intake, person, NULL);
+    each_of_record(intake->application->files, association, person, each, context);
+    for (guint i = 0; i < joined->len; i++) {
+        const struct person_entry *entry = joined->pdata[i];
+        each_of_record(intake->application->files, association, entry->id, each, context);
     }
     return 0;
 }

@@ -24,6 +24,10 @@ void read_files_close(struct intake *intake);
 typedef void read_brief_f(void *context, const char *id, const struct read_brief *brief);
 int read_files_each(struct intake *intake, const char *association, read_brief_f *each,
                     void *context, struct wf_error *error) WF_MUST_CHECK;
+/* The same for the applications of one person, also under a record that was joined into theirs.  It is for one
+ * association only, and needs a fresh directory. */
+int read_files_of(struct intake *intake, const char *association, const char *person,
+                  read_brief_f *each, void *context, struct wf_error *error) WF_MUST_CHECK;
 /* Appends {application, request} for each request that the person may have declined at the association, or with ""
  * anywhere.  Only reference knows whether they did, and in rare cases one is even another rater's. */
 int read_files_declined(struct intake *intake, const char *person, const char *association,
@@ -48,6 +52,12 @@ int read_asked_begin(struct read_asked *asked, struct intake *intake,
                      struct wf_error *error) WF_MUST_CHECK;
 /* The briefs of its association by ID, judged as of today.  NULL: see the error. */
 GHashTable *read_files_shelf(const struct read_asked *asked, struct wf_error *error);
+/* After read_files_shelf: wf_sorted_list_slice() for a list of briefs.  It fills in the mirror and the asker. */
+struct wf_sorted_source;
+struct wf_slice;
+struct wf_sorted_list *read_files_slice(const struct read_asked *asked,
+                                        struct wf_sorted_source from, struct wf_slice *slice,
+                                        struct wf_error *error);
 /* After read_files_shelf: whether any application, at any association, is damaged. */
 bool read_files_are_incomplete(const struct intake *intake);
 /* Packs the answer into the reply and releases it.  NULL means that the caller's error is set. */

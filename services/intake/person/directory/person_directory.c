@@ -486,7 +486,7 @@ GPtrArray *person_directory_joined(const struct intake *intake, const char *id,
         for (char **other = entry->others; other && *other && all->len < JOINED_MAX; other++)
             g_ptr_array_add(all, (void *)person_directory_get(intake, *other));
     }
-    for (guint i = all->len; i-- > 0;) {
+    for (guint i = all->len; association && i-- > 0;) {
         entry = all->pdata[i];
         if (!entry->ended || !has_word(entry->ended->known_at, association))
             (void)g_ptr_array_remove_index(all, i);

@@ -82,7 +82,8 @@ void person_directory_find(const struct intake *intake, const char *search, wf_n
 /* The people whom the association had under this name, address, or ID, in a record that ended in theirs. */
 void person_directory_search_ended(const struct intake *intake, const char *search,
                                    const char *association, wf_names_found *found, void *context);
-/* A new list of the entries that ended in this record, also by way of another, and that the association had. */
+/* A new list of the entries that ended in this record, also by way of another, and that the association had.
+ * Without an association, it has them all. */
 GPtrArray *person_directory_joined(const struct intake *intake, const char *id,
                                    const char *association);
 /* Whether a record that was joined into this one had this name or email address. */
