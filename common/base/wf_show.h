@@ -28,6 +28,7 @@ enum wf_audience {
     TO_OPERATOR = 1 << 8, /* references only */
     TO_OPERATOR_LIST = 1 << 9,
     TO_RENEWING = 1 << 10, /* a person's renewal page */
+    TO_WORKBOOK = 1 << 11, /* the part of a coordinator's members that "Download everything" has */
     TO_ADVISOR = 1 << 12,  /* also in their list */
     TO_SELF = 1 << 13,     /* an applicant's own pages */
     TO_REGISTRAR = 1 << 14,

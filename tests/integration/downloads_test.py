@@ -67,6 +67,25 @@ def check_an_abandoned_form_acts(house, robin, case):
     sees(robin.get(case.url), "Written while leaving.")
 
 
+def questions_for(system, member, path):
+    def asked():
+        system.wait_quiet()
+        return system.row("staff.0")["metrics"]["asked_total"]
+
+    before = asked()
+    assert member.get(path).status == 200
+    return asked() - before
+
+
+def check_an_application_takes_one_question(house, robin):
+    """The workbook also asks four questions about its applicant, and one about each of the four people that it names."""
+    few, added = questions_for(house.system, robin, BASE + "/everything"), 10
+    for number in range(added):
+        house.draft(f"Morgan More{chr(ord('a') + number)}")
+    more = questions_for(house.system, robin, BASE + "/everything") - few
+    assert added <= more < added * (1 + 4 + 4 + 1), (few, more)
+
+
 def main():
     with applications_house() as house:
         robin = house.workspace.add("coordinator", MASS)
@@ -74,6 +93,7 @@ def main():
         house.system.wait_quiet()
         check_an_abandoned_download_stops(house, robin)
         check_an_abandoned_form_acts(house, robin, case)
+        check_an_application_takes_one_question(house, robin)
 
 
 if __name__ == "__main__":

@@ -818,7 +818,7 @@ json_t *application_view(struct application_showing at, enum read_part part)
     if (part == READ_EVIDENCE || is_own || (part == READ_ENTRIES && at.audience & TO_READERS))
         judge_for_staff(&at, &list);
     g_autofree struct application_statement *statement = NULL;
-    if (part == READ_EVIDENCE && at.audience == TO_COORDINATOR) {
+    if (part == READ_EVIDENCE && at.audience & (TO_COORDINATOR | TO_WORKBOOK)) {
         at.statement = statement = g_new(struct application_statement, 1);
         application_statement_of(at.policy, at.state, &list, statement);
     }

@@ -8,10 +8,13 @@
 #include "application_words.h"
 #include "person_directory.h"
 #include "person_sender_check.h"
+#include "wf_prelude.h"
 #include "wf_staff.h"
 
 #include <glib.h>
 #include <string.h>
+
+enum { WORKBOOK_BYTES = WF_FRAME_MAX - 1024 }; /* leaves room for the Reply around it */
 
 /* ---- what a decision would lead to ---- */
 
@@ -139,10 +142,31 @@ static const struct part {
              {"competencies", READ_COMPETENCIES, false},
              {"advice", READ_ADVICE, false},
              {"log", READ_LOG, false},
+             {"workbook", READ_LOG, false}, /* for those who may read the log */
              {"written", READ_WRITTEN, false},
              {"held", READ_HEAD, true},
              {"held-entries", READ_ENTRIES, true},
              {0}};
+
+/* Five parts in one answer, each with only the members that "Download everything" has.  A damaged part is left out, and so
+ * are all of them if they do not fit a frame together.  The workspace asks for such a part alone. */
+static json_t *workbook_json(struct application_showing at)
+{
+    static const struct part wanted[] = {{"competencies", READ_COMPETENCIES, false},
+                                         {"head", READ_HEAD, false},
+                                         {"evidence", READ_EVIDENCE, false},
+                                         {"log", READ_LOG, false},
+                                         {"entries", READ_ENTRIES, false}};
+    json_auto_t *answer = json_object();
+    at.audience = TO_WORKBOOK;
+    for (size_t i = 0; i < G_N_ELEMENTS(wanted); i++) {
+        json_t *part = application_view(at, wanted[i].part);
+        if (!part && at.error->code != WF_BROKEN)
+            return NULL;
+        wf_put(answer, wanted[i].name, part);
+    }
+    return json_incref(answer);
+}
 
 static json_t *part_json(struct application_showing *file)
 {
@@ -179,7 +203,7 @@ static json_t *part_json(struct application_showing *file)
     at.brief = brief;
     at.progress = read_progress_of(file->asked, brief);
     at.after = wf_text_in(file->asked->arguments, "after");
-    return application_view(at, row->part);
+    return strcmp(part, "workbook") == 0 ? workbook_json(at) : application_view(at, row->part);
 }
 
 int read_one_file(void *service, struct wf_worker *worker, const ProtobufCMessage *payload,
@@ -199,5 +223,11 @@ int read_one_file(void *service, struct wf_worker *worker, const ProtobufCMessag
                                        .log = log,
                                        .now = asked.now,
                                        .error = error};
-    return read_asked_reply(&asked, part_json(&file), reply);
+    bool is_workbook = strcmp(wf_text_in(asked.arguments, "part"), "workbook") == 0;
+    int result = read_asked_reply(&asked, part_json(&file), reply);
+    if (is_workbook && reply->length > WORKBOOK_BYTES) {
+        wf_buffer_clear(reply);
+        wf_buffer_text(reply, "{}");
+    }
+    return result;
 }

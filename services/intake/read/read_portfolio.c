@@ -100,7 +100,7 @@ json_t *read_entries(struct application_showing *at, wf_show_f *view)
         return NULL;
     }
     size_t max = MIN((size_t)count, at->limit ? at->limit : PAGE_ENTRIES), bytes = 0, n = 0;
-    at->competencies = list_of(at);
+    at->competencies = at->audience == TO_WORKBOOK ? NULL : list_of(at);
     at->details = application_details_open(at->intake, at->id, at->state, indexes, max, at->error);
     if (!at->details)
         return NULL;
@@ -136,11 +136,23 @@ static json_t *codes_in(const json_t *details)
     return set;
 }
 
+/* Many applications share a list, so the workbook gets a name for it, and asks for each list once. */
+static json_t *name_list(const struct application_showing *at)
+{
+    const struct application_registration *known = &at->state->registration;
+    const struct wf_material *material = material_of(at);
+    return material ? json_sprintf("%s %s %d %d %d", material->association, material->name,
+                                   (int)material->origin, known->category, known->age_line)
+                    : json_string("");
+}
+
 /* Returns the list of competencies.  For a portal, or with {counted} (see apply_competencies.c), each item also gets
  * the number of entries that name it.  That is optional because counting opens every entry. */
 json_t *read_competencies(struct application_showing *at)
 {
     int32_t indexes[APPLICATION_ENTRIES];
+    if (at->audience == TO_WORKBOOK)
+        return name_list(at);
     at->competencies = list_of(at);
     if (at->audience != TO_PORTAL && !wf_flag_in(at->asked->arguments, "counted"))
         return json_incref(at->competencies);

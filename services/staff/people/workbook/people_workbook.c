@@ -164,47 +164,99 @@ static void add_people_notes(struct page *page, struct workbook *book)
 
 /* ---- applications ---- */
 
-/* NULL for the asker's own application, which intake refuses them. */
-static json_t *ask_file(struct page *page, const json_t *listed, const char *part)
+/* The parts of an application.  Each is NULL for the asker's own, which intake refuses them. */
+struct contents {
+    const json_t *head, *evidence, *log, *entries, *competencies;
+};
+
+struct begun {
+    struct page *page;
+    json_t *first_slice; /* NULL: it must be asked for */
+};
+
+static json_t *ask_on(void *context, enum wf_message message, const char *to, json_t *arguments)
 {
-    const struct page_answer *answer = applications_try(page, wf_text_in(listed, "id"), part, 0);
-    if (answer->reply == WF_REPLY_BUSY)
-        page->web.run.failure = PAGE_UNAVAILABLE;
-    return answer->json;
+    struct begun *begun = context;
+    if (!begun->first_slice)
+        return ask(begun->page, message, to, arguments);
+    json_decref(arguments);
+    return g_steal_pointer(&begun->first_slice);
 }
 
-static void add_contents(struct page *page, struct workbook *book, const json_t *file,
-                         const json_t *head)
+/* One answer has the parts of most applications.  What it lacks of a part is asked for with these arguments. */
+static json_t *part_of(struct page *page, const char *address, const json_t *whole,
+                       const char *name, json_t *arguments)
+{
+    struct begun begun = {page, json_object_get(whole, name)};
+    return page_keep(page,
+                     wf_slices_ask(ask_on, &begun, WF_MESSAGE_FILE_ASKED, address, arguments));
+}
+
+/* The texts of the application's competencies, by code.  Intake gives each list a name, so it is asked for once. */
+static const json_t *competencies_of(struct page *page, struct workbook *book, const char *address,
+                                     const json_t *whole)
+{
+    const char *name = json_string_value(json_object_get(whole, "competencies"));
+    json_t *texts = json_object_get(book->competencies, name);
+    if (texts)
+        return texts;
+    const json_t *list =
+        ask(page, WF_MESSAGE_FILE_ASKED, address, json_pack("{s:s}", "part", "competencies"));
+    texts = page_keep(page, json_object());
+    FOR_EACH_IN (item, json_object_get(list, "items"))
+        wf_put_text(texts, wf_text_in(item, "code"), wf_text_in(item, "text"));
+    if (list && name)
+        wf_put(book->competencies, name, json_incref(texts));
+    return texts;
+}
+
+static struct contents ask_contents(struct page *page, struct workbook *book, const json_t *file)
 {
     const char *address = applications_address(page, wf_text_in(file, "id"));
-    const json_t *list = ask_file(page, file, "competencies");
-    const json_t *log = ask_rows(page, WF_MESSAGE_FILE_ASKED, address,
-                                 json_pack("{s:s s:b}", "part", "log", "as_rows", true));
-    const json_t *entries =
-        ask_rows(page, WF_MESSAGE_FILE_ASKED, address,
-                 json_pack("{s:s s:b}", "part", "entries", "all_as_sent", true));
-    /* Each answer runs the batch again, and these rows are most of its work. */
-    if (page_is_waiting(page))
-        return;
+    const json_t *whole =
+        ask(page, WF_MESSAGE_FILE_ASKED, address,
+            json_pack("{s:s s:b s:b}", "part", "workbook", "as_rows", true, "all_as_sent", true));
+    if (!whole)
+        return (struct contents){0};
+    return (struct contents){
+        .head = part_of(page, address, whole, "head", json_object()),
+        .evidence =
+            part_of(page, address, whole, "evidence", json_pack("{s:s}", "part", "evidence")),
+        .log = part_of(page, address, whole, "log",
+                       json_pack("{s:s s:b}", "part", "log", "as_rows", true)),
+        .entries = part_of(page, address, whole, "entries",
+                           json_pack("{s:s s:b}", "part", "entries", "all_as_sent", true)),
+        .competencies = competencies_of(page, book, address, whole)};
+}
+
+static void add_file(struct page *page, struct workbook *book, const json_t *file,
+                     const struct contents *contents)
+{
+    const json_t *head = contents->head, *log = json_object_get(contents->log, "rows");
+    ADD_ROW(book, APPLICATIONS, "[s ss ss iiii o ss]", wf_text_in(file, "id"), APPLICANT(file),
+            wf_text_in(file, "endorsement"), applications_stage_name(file),
+            people_int(file, "registered_on"), people_int(file, "submitted_on"),
+            people_int(head, "decided_on"), people_int(head, "endorsed_on"),
+            workbook_owed(contents->evidence), wf_text_in(file, "sector"),
+            wf_text_in(file, "discipline"));
     workbook_add_decisions(page, book, file, head, log);
-    workbook_add_entries(page, book, file, entries, json_object_get(list, "items"));
+    workbook_add_entries(page, book, file, json_object_get(contents->entries, "rows"),
+                         contents->competencies);
     workbook_add_file_notes(page, book, file, log);
+    workbook_add_fees(page, book, file, contents->evidence);
 }
 
 static void add_files(struct page *page, struct workbook *book)
 {
-    for (size_t i = book->next; i < MIN(book->next + RECORDS_AT_ONCE, json_array_size(book->files));
-         i++) {
-        const json_t *file = json_array_get(book->files, i), *head = ask_file(page, file, NULL);
-        ADD_ROW(book, APPLICATIONS, "[s ss ss iiii o ss]", wf_text_in(file, "id"), APPLICANT(file),
-                wf_text_in(file, "endorsement"), applications_stage_name(file),
-                people_int(file, "registered_on"), people_int(file, "submitted_on"),
-                people_int(head, "decided_on"), people_int(head, "endorsed_on"),
-                workbook_owed(ask_file(page, file, "evidence")), wf_text_in(file, "sector"),
-                wf_text_in(file, "discipline"));
-        add_contents(page, book, file, head);
-        workbook_add_fees(page, book, file, ask_file(page, file, "evidence"));
-    }
+    struct contents contents[RECORDS_AT_ONCE];
+    size_t count = MIN((size_t)RECORDS_AT_ONCE, json_array_size(book->files) - book->next);
+    for (size_t i = 0; i < count; i++)
+        contents[i] = ask_contents(page, book, json_array_get(book->files, book->next + i));
+    /* The rows are most of the work, so they wait for the run that has all answers. */
+    if (page_is_waiting(page))
+        return;
+    for (size_t i = 0; i < count; i++)
+        add_file(page, book, json_array_get(book->files, book->next + i), &contents[i]);
 }
 
 /* ---- the thread ---- */
@@ -297,6 +349,7 @@ static void free_workbook(void *thing)
     json_decref(book->known);
     json_decref(book->files);
     json_decref(book->barred);
+    json_decref(book->competencies);
     wf_buffer_fini(&book->file);
     g_free(book);
 }
@@ -324,6 +377,7 @@ static struct workbook *open_workbook(struct page *page)
         {TEXT_SHEET_NOTES, TEXT_NOTES_COLUMNS},
         {TEXT_SHEET_LEFT_OUT, TEXT_LEFT_OUT_COLUMNS}};
     struct workbook *book = g_new0(struct workbook, 1);
+    book->competencies = json_object();
     for (enum sheet sheet = 0; sheet < SHEETS; sheet++) {
         book->rows[sheet] = json_array();
         book->sheets[sheet] = wf_sheet_create(sheets[sheet].name);

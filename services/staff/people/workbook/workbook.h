@@ -22,6 +22,7 @@ struct workbook {
     json_t *people, *files; /* the IDs, and the rows of the list of applications */
     json_t *known;          /* the IDs of all who have a page, so also of raters */
     json_t *barred;         /* people_barred() */
+    json_t *competencies;   /* a list's name -> its texts by code */
     size_t next;            /* the first record of the batch */
     /* The batch's rows.  A cell is a text, a date as an integer (0: empty), or a number as a real. */
     json_t *rows[SHEETS];
@@ -50,9 +51,9 @@ json_t *workbook_owed(const json_t *evidence);
 void workbook_add_decisions(struct page *page, struct workbook *book, const json_t *file,
                             const json_t *head, const json_t *log);
 
-/* workbook_entries.c.  `entries` are the rows of that part of the application, and `items` its list of competencies. */
+/* workbook_entries.c.  `entries` are the rows of that part of the application, and `texts` its competencies by code. */
 void workbook_add_entries(struct page *page, struct workbook *book, const json_t *file,
-                          const json_t *entries, const json_t *items);
+                          const json_t *entries, const json_t *texts);
 
 /* workbook_notes.c.  Each takes the steps of a log, newest first. */
 void workbook_add_person_notes(struct page *page, struct workbook *book, const char *person,

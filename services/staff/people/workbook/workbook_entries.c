@@ -24,10 +24,10 @@ static json_t *hours_cell(const json_t *entry, bool is_wanted)
 }
 
 /* A line for each.  A code that is not on the application's list stands alone. */
-static json_t *competencies_cell(const json_t *entry, const json_t *texts)
+static json_t *competencies_cell(const json_t *sent, const json_t *texts)
 {
     g_autoptr(GString) lines = g_string_new("");
-    FOR_EACH_IN (one, json_object_get(entry, "competencies")) {
+    FOR_EACH_IN (one, json_object_get(sent, "competencies")) {
         const char *code = json_string_value(one), *text = wf_text_in(texts, code);
         g_string_append_printf(lines, "%s%s%s%s", lines->len ? "\n" : "", code, text[0] ? ": " : "",
                                text);
@@ -50,11 +50,11 @@ static json_t *row_of(struct page *page, const json_t *file, const json_t *entry
     json_t *row = json_pack(
         "[s ss s s ss ii oo o ss ss ss s]", wf_text_in(file, "id"), APPLICANT(file),
         wf_text_in(entry, "entry"), applications_name("section", wf_text_in(entry, "section")),
-        wf_text_in(entry, "title"),
+        wf_text_in(sent, "title"),
         page_join(page, wf_text_in(entry, "text"), " ",
                   wf_flag_in(entry, "detailsLost") ? TEXT_CELL_DETAILS_LOST : ""),
         people_int(entry, "dated"), people_int(entry, "ended"), hours_cell(entry, !is_work),
-        hours_cell(entry, is_work), competencies_cell(entry, texts), yes_if(entry, "dropped"),
+        hours_cell(entry, is_work), competencies_cell(sent, texts), yes_if(entry, "dropped"),
         transcript_of(entry), staff_name(page, wf_text_in(entry, "provider_id")),
         wf_text_in(entry, "provided_as"), yes_if(entry, "is_of_group"),
         yes_if(sent, "aboutGivenRsc"), applications_name("format", wf_text_in(sent, "format")));
@@ -64,11 +64,8 @@ static json_t *row_of(struct page *page, const json_t *file, const json_t *entry
 }
 
 void workbook_add_entries(struct page *page, struct workbook *book, const json_t *file,
-                          const json_t *entries, const json_t *items)
+                          const json_t *entries, const json_t *texts)
 {
-    json_auto_t *texts = json_object();
-    FOR_EACH_IN (item, items)
-        wf_put_text(texts, wf_text_in(item, "code"), wf_text_in(item, "text"));
     FOR_EACH_IN (entry, entries)
         wf_append(book->rows[ENTRIES], row_of(page, file, entry, texts));
 }
