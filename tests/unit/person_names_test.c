@@ -1,6 +1,6 @@
 /* links: wf_names */
 #include "check_main.h"
-#include "wf_names.h"
+#include "wf_name_parsed.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -153,6 +153,34 @@ START_TEST(a_search_reads_only_similar_names)
         (void)wf_names_add(names, name, &seen);
     }
     ck_assert_uint_eq(wf_names_search(names, "1234 example", note, NULL), 1);
+    wf_names_destroy(&names);
+}
+END_TEST
+
+static const char *const shorts[] = {
+    "A",    "B",   "A B",     "B A",       "A. B.",     "AB",     "A B C", "Ana Bell", "Bea Ames",
+    "Ab C", "Al",  "Al Bell", "Albert",    "Dr. A",     "A de B", "Æ B",   "A Bell",   "Cab Bell",
+    "Jo",   "J B", "Jo Bell", "Josephine", "Ann Major", "B 7",    "7",     "Я",        "Яна Bell"};
+enum { SHORTS = sizeof shorts / sizeof *shorts, CROWD = 1000 };
+
+START_LOOP_TEST(a_short_name_finds_its_like_without_reading_everyone, 0, SHORTS)
+{
+    enum wf_name_match seen[SHORTS] = {0}, crowd = WF_NAME_OTHER;
+    const char *search = shorts[_i];
+    struct wf_names *names = wf_names_create();
+    for (size_t i = 0; i < SHORTS; i++)
+        (void)wf_names_add(names, shorts[i], &seen[i]);
+    for (size_t i = 0; i < CROWD; i++)
+        (void)wf_names_add(names, "Marjorie Walnutby", &crowd);
+    (void)wf_names_search(names, search, note, NULL);
+    for (size_t i = 0; i < SHORTS; i++)
+        ck_assert_int_eq(seen[i], wf_name_compare(search, shorts[i]));
+    memset(seen, 0, sizeof seen);
+    ck_assert_uint_le(wf_names_search_whole(names, search, note, NULL), SHORTS);
+    for (size_t i = 0; i < SHORTS; i++) {
+        if (seen[i] || strchr(search, ' ') || wf_names_are_alike(search, shorts[i]))
+            ck_assert_int_eq(seen[i], wf_name_compare(search, shorts[i]));
+    }
     wf_names_destroy(&names);
 }
 END_TEST

@@ -1,7 +1,7 @@
 /* An inverted index for searching people by name.  A name is listed under each run of two to four bytes of its letters
- * (a "gram"), which finds parts of words, and under each whole word, which finds nicknames and corrected typing errors.
- * A search intersects the lists of its words, the "postings", and has name_words.c judge each candidate.  Keys are
- * hashes, so a collision only adds a candidate. */
+ * (a "gram"), which finds parts of words, under each whole word, which finds nicknames and corrected typing errors, and
+ * under each initial.  A search intersects the lists of its words, the "postings", and has name_words.c judge each
+ * candidate.  Keys are hashes, so a collision only adds a candidate. */
 #include "name_words.h"
 
 #include "hash/wf_fnv.h"
@@ -16,7 +16,7 @@ enum {
     GRAM_MAX = 4,
     IDS_PER_MATCH = 64 /* about how many IDs can be read in the time it takes to judge a name */
 };
-enum key_kind { KEY_GRAM = 1, KEY_WORD };
+enum key_kind { KEY_GRAM = 1, KEY_WORD, KEY_INITIAL };
 
 struct postings {
     uint32_t key; /* first, for g_int_hash */
@@ -90,9 +90,12 @@ static void each_key(struct wf_names *names, const struct name_words *words,
     for (unsigned i = 0; i < words->count; i++) {
         unsigned last = name_after_particles(words, i);
         visit(names, key_of(KEY_WORD, name_run(words, i, i)));
+        visit(names, key_of(KEY_INITIAL, (struct name_span){words->letters + words->starts[i], 1}));
         if (last != i)
             visit(names, key_of(KEY_WORD, name_run(words, i, last)));
     }
+    if (words->count > 1 && words->starts[2] == GRAM_MIN) /* "A. J." is also "AJ" */
+        visit(names, key_of(KEY_WORD, name_run(words, 0, 1)));
 }
 
 static void list_newest(struct wf_names *names, uint32_t key)
@@ -120,6 +123,11 @@ uint32_t wf_names_add(struct wf_names *names, const char *name, void *owner)
     names->slots[id] = (struct slot){name_words_read(name), owner};
     each_key(names, names->slots[id].words, list_newest);
     return id;
+}
+
+const struct name_words *wf_names_words(const struct wf_names *names, uint32_t id)
+{
+    return names->slots[id].words;
 }
 
 /* Compacts a list once half of it is removed, so a removal takes constant time on average. */
@@ -212,15 +220,32 @@ static void choose_corrections(struct choice *choice, struct name_span word)
     }
 }
 
+static void choose_nicknames(struct choice *choice, const struct name_term *term)
+{
+    for (unsigned i = 0; i < term->nickname_count; i++)
+        choose_word(choice, term->nicknames[i]);
+}
+
 static struct choice choice_of(const struct wf_names *names, const struct name_term *term)
 {
     struct choice choice = {.names = names};
     choose_rarest_gram(&choice, term->word);
-    for (unsigned i = 0; i < term->nickname_count; i++)
-        choose_word(&choice, term->nicknames[i]);
+    choose_nicknames(&choice, term);
     if (term->may_be_mistyped)
         choose_corrections(&choice, term->word);
     return choice;
+}
+
+/* A word of one letter begins a word of the name, or else the name has it next to its neighbor in the search, as "Ana
+ * Bell" contains "A B". */
+static void choose_letter(struct choice *choice, const struct name_words *search, size_t at)
+{
+    const char *letter = search->letters + at;
+    choose(choice, postings_of(choice->names, key_of(KEY_INITIAL, (struct name_span){letter, 1})));
+    if (at > 0)
+        choose_rarest_gram(choice, (struct name_span){letter - 1, GRAM_MIN});
+    if (letter[1])
+        choose_rarest_gram(choice, (struct name_span){letter, GRAM_MIN});
 }
 
 /* A new set with a bit for each ID that the postings list. */
@@ -253,9 +278,12 @@ static uint64_t *candidates_of(const struct wf_names *names, const struct name_s
     candidates[blocks - 1] = (UINT64_C(1) << names->count % 64) - 1;
     for (unsigned i = 0; i < search->words->count; i++) {
         const struct name_term *term = &search->terms[i];
-        if (term->is_optional || term->word.length < GRAM_MIN)
+        bool is_letter = term->word.length < GRAM_MIN;
+        if ((search->words->optional >> i & 1) || (is_letter && search->words->count == 1))
             continue;
         choices[count] = choice_of(names, term);
+        if (is_letter)
+            choose_letter(&choices[count], search->words, search->words->starts[i]);
         fewest = MIN(fewest, choices[count].ids);
         count++;
     }
@@ -265,6 +293,19 @@ static uint64_t *candidates_of(const struct wf_names *names, const struct name_s
         g_slist_free(choices[i].postings);
     }
     return candidates;
+}
+
+static uint64_t *candidates_of_whole(const struct wf_names *names, const struct name_search *search,
+                                     size_t blocks)
+{
+    if (search->words->count != 1 || search->terms[0].word.length > GRAM_MIN)
+        return candidates_of(names, search, blocks);
+    struct choice choice = {.names = names};
+    choose_word(&choice, search->terms[0].word);
+    choose_nicknames(&choice, &search->terms[0]);
+    uint64_t *listed = listed_in(&choice, blocks);
+    g_slist_free(choice.postings);
+    return listed;
 }
 
 /* A bit for each ID that two words of the search lead to. */
@@ -295,7 +336,7 @@ struct searching {
     size_t blocks, judged;
     uint64_t *reported;
 };
-enum look { AS_TYPED, SHORTENED, COVERED };
+enum look { AS_TYPED, WHOLE, SHORTENED, COVERED };
 
 enum { COVERING_WORDS_MIN = 3 };
 
@@ -313,8 +354,10 @@ static void look(struct searching *searching, const char *text, enum look how)
     g_autofree struct name_words *words = typed.words;
     if (how == COVERED && words->count < COVERING_WORDS_MIN)
         return;
-    g_autofree uint64_t *candidates = (how == COVERED ? listed_twice : candidates_of)(
-        searching->names, &typed, searching->blocks);
+    g_autofree uint64_t *candidates =
+        (how == COVERED ? listed_twice
+         : how == WHOLE ? candidates_of_whole
+                        : candidates_of)(searching->names, &typed, searching->blocks);
     for (size_t block = 0; block < searching->blocks; block++) {
         for (uint64_t bits = candidates[block] & ~searching->reported[block]; bits;
              bits &= bits - 1) {
@@ -330,13 +373,13 @@ static void look(struct searching *searching, const char *text, enum look how)
                 continue;
             searching->reported[block] |= UINT64_C(1) << bit;
             searching->found(searching->context, slot->owner,
-                             how == AS_TYPED ? match : WF_NAME_NEAR);
+                             how == AS_TYPED || how == WHOLE ? match : WF_NAME_NEAR);
         }
     }
 }
 
-static size_t search_index(const struct wf_names *names, const char *search, bool is_loose,
-                           wf_names_found *found, void *context)
+static size_t search_index(const struct wf_names *names, const char *search, enum look first,
+                           bool is_loose, wf_names_found *found, void *context)
 {
     size_t blocks = names->count / 64 + 1;
     g_autofree uint64_t *reported = g_new0(uint64_t, blocks);
@@ -344,7 +387,7 @@ static size_t search_index(const struct wf_names *names, const char *search, boo
     char bare[WF_NAME_READ_MAX];
     if (names->count == 0)
         return 0;
-    look(&searching, search, AS_TYPED);
+    look(&searching, search, first);
     if (is_loose) {
         if (shorten(search, bare))
             look(&searching, bare, SHORTENED);
@@ -356,13 +399,19 @@ static size_t search_index(const struct wf_names *names, const char *search, boo
 size_t wf_names_search(const struct wf_names *names, const char *search, wf_names_found *found,
                        void *context)
 {
-    return search_index(names, search, false, found, context);
+    return search_index(names, search, AS_TYPED, false, found, context);
+}
+
+size_t wf_names_search_whole(const struct wf_names *names, const char *search,
+                             wf_names_found *found, void *context)
+{
+    return search_index(names, search, WHOLE, false, found, context);
 }
 
 size_t wf_names_find(const struct wf_names *names, const char *search, wf_names_found *found,
                      void *context)
 {
-    return search_index(names, search, true, found, context);
+    return search_index(names, search, AS_TYPED, true, found, context);
 }
 
 bool wf_name_is_found(const char *search, const char *name)

@@ -96,6 +96,26 @@ static void append_letter(GString *letters, gunichar c)
     g_string_append_unichar(letters, c);
 }
 
+static bool is_latin(struct name_span word)
+{
+    for (size_t i = 0; i < word.length; i++) {
+        if (!g_ascii_islower(word.text[i]))
+            return false;
+    }
+    return true;
+}
+
+/* A search that has only initials, titles, and particles needs them all. */
+static uint32_t optional_words(const struct name_words *words)
+{
+    uint32_t optional = words->particles;
+    for (unsigned i = 0; i < words->count; i++) {
+        struct name_span word = name_run(words, i, i);
+        optional |= (uint32_t)((word.length == 1 && is_latin(word)) || is_among(word, titles)) << i;
+    }
+    return optional == (1u << words->count) - 1 ? 0 : optional;
+}
+
 struct name_words *name_words_read(const char *name)
 {
     char *folded = g_strstrip(wf_name_folded(name));
@@ -123,6 +143,9 @@ struct name_words *name_words_read(const char *name)
     words->folded = memcpy(words->letters + letters->len + 1, folded, folded_size);
     for (unsigned i = 0; i < count; i++)
         words->particles |= (uint32_t)is_among(name_run(words, i, i), particles) << i;
+    words->optional = optional_words(words);
+    words->is_empty = !name[0];
+    words->has_space = strchr(name, ' ');
     (void)g_string_free(letters, TRUE);
     g_free(folded);
     return words;
@@ -255,15 +278,6 @@ char **wf_name_pairs(const char *name)
     return (char **)g_ptr_array_free(pairs, FALSE);
 }
 
-static bool is_latin(struct name_span word)
-{
-    for (size_t i = 0; i < word.length; i++) {
-        if (!g_ascii_islower(word.text[i]))
-            return false;
-    }
-    return true;
-}
-
 static void add_nicknames(struct name_term *term)
 {
     const char *end = nicknames + sizeof nicknames, *at = nicknames;
@@ -292,23 +306,23 @@ char **wf_name_nicknames(const char *given)
     return forms;
 }
 
+static const struct name_term *term_read(struct name_term *term, const struct name_words *words,
+                                         unsigned index)
+{
+    struct name_span word = name_run(words, index, index);
+    term->word = word;
+    term->may_be_mistyped =
+        word.length >= 3 && word.length <= NAME_TYPO_LETTERS_MAX && is_latin(word);
+    term->nickname_count = 0;
+    add_nicknames(term);
+    return term;
+}
+
 void name_search_read(struct name_search *search, const char *text)
 {
-    bool any_required = false;
-    *search = (struct name_search){.words = name_words_read(text)};
-    for (unsigned i = 0; i < search->words->count; i++) {
-        struct name_term *term = &search->terms[i];
-        struct name_span word = name_run(search->words, i, i);
-        term->word = word;
-        term->is_optional = (word.length == 1 && is_latin(word)) || is_among(word, particles) ||
-                            is_among(word, titles);
-        term->may_be_mistyped =
-            word.length >= 3 && word.length <= NAME_TYPO_LETTERS_MAX && is_latin(word);
-        add_nicknames(term);
-        any_required |= !term->is_optional;
-    }
+    search->words = name_words_read(text);
     for (unsigned i = 0; i < search->words->count; i++)
-        search->terms[i].is_optional &= any_required;
+        (void)term_read(&search->terms[i], search->words, i);
 }
 
 /* ---- matching ---- */
@@ -404,25 +418,35 @@ static uint32_t pair_equal_words(struct pairing *pairing, const struct name_word
     return missing;
 }
 
-enum wf_name_match name_search_match(const struct name_search *search,
-                                     const struct name_words *name)
+/* Without `terms`, it reads those that it needs.  The first often settles it. */
+static enum wf_name_match match(const struct name_words *search, const struct name_term *terms,
+                                const struct name_words *name)
 {
-    if (strstr(name->folded, search->words->folded))
+    if (strstr(name->folded, search->folded))
         return WF_NAME_MATCHES;
-    if (!search->words->count)
+    if (!search->count)
         return WF_NAME_OTHER;
     struct pairing pairing = {.name = name};
-    uint32_t missing = pair_equal_words(&pairing, search->words);
+    uint32_t missing = pair_equal_words(&pairing, search);
     bool has_typo = false;
-    for (unsigned i = 0; i < search->words->count; i++) {
-        const struct name_term *term = &search->terms[i];
-        if (!(missing >> i & 1) || term->is_optional || take_similar(&pairing, term, is_short_form))
+    for (unsigned i = 0; i < search->count; i++) {
+        if (!((missing & ~search->optional) >> i & 1))
+            continue;
+        struct name_term room;
+        const struct name_term *term = terms ? &terms[i] : term_read(&room, search, i);
+        if (take_similar(&pairing, term, is_short_form))
             continue;
         if (has_typo || !take_similar(&pairing, term, is_mistyped))
             return WF_NAME_OTHER;
         has_typo = true;
     }
     return missing ? WF_NAME_NEAR : WF_NAME_MATCHES;
+}
+
+enum wf_name_match name_search_match(const struct name_search *search,
+                                     const struct name_words *name)
+{
+    return match(search->words, search->terms, name);
 }
 
 static bool is_nicknamed(const struct name_search *search, struct name_span word)
@@ -464,32 +488,46 @@ bool wf_name_has_last_name(const char *name, const char *search)
            pairing.taken >> words->before_comma == 0;
 }
 
+enum wf_name_match name_words_compare(const struct name_words *search,
+                                      const struct name_words *name)
+{
+    return match(search, NULL, name);
+}
+
+bool name_words_are_alike(const struct name_words *one, const struct name_words *other)
+{
+    if (one->is_empty || other->is_empty)
+        return false;
+    enum wf_name_match there = match(one, NULL, other);
+    if (there == WF_NAME_MATCHES && one->has_space)
+        return true;
+    enum wf_name_match back = match(other, NULL, one);
+    return (there != WF_NAME_OTHER && back != WF_NAME_OTHER) ||
+           (back == WF_NAME_MATCHES && other->has_space);
+}
+
+bool name_words_are_same(const struct name_words *one, const struct name_words *other)
+{
+    return one->count > 0 && memcmp(one->starts, other->starts, sizeof one->starts) == 0 &&
+           strcmp(one->letters, other->letters) == 0;
+}
+
 enum wf_name_match wf_name_compare(const char *search, const char *name)
 {
-    struct name_search typed;
-    struct name_words *words = name_words_read(name);
-    name_search_read(&typed, search);
-    enum wf_name_match match = name_search_match(&typed, words);
-    g_free(typed.words);
-    g_free(words);
-    return match;
+    g_autofree struct name_words *typed = name_words_read(search), *words = name_words_read(name);
+    return name_words_compare(typed, words);
 }
 
 bool wf_names_are_alike(const char *one, const char *other)
 {
-    if (!one[0] || !other[0])
-        return false;
-    enum wf_name_match there = wf_name_compare(one, other), back = wf_name_compare(other, one);
-    return (there != WF_NAME_OTHER && back != WF_NAME_OTHER) ||
-           (there == WF_NAME_MATCHES && strchr(one, ' ')) ||
-           (back == WF_NAME_MATCHES && strchr(other, ' '));
+    g_autofree struct name_words *left = name_words_read(one), *right = name_words_read(other);
+    return name_words_are_alike(left, right);
 }
 
 bool wf_names_are_same(const char *one, const char *other)
 {
     g_autofree struct name_words *left = name_words_read(one), *right = name_words_read(other);
-    return left->count > 0 && memcmp(left->starts, right->starts, sizeof left->starts) == 0 &&
-           strcmp(left->letters, right->letters) == 0;
+    return name_words_are_same(left, right);
 }
 
 bool wf_names_lead_to_one(const char *one, const char *other)

@@ -2,7 +2,7 @@
 #ifndef NAME_WORDS_H
 #define NAME_WORDS_H
 
-#include "wf_names.h"
+#include "wf_name_parsed.h"
 
 enum {
     NAME_WORDS_MAX = 16, /* further words join the last one */
@@ -16,16 +16,16 @@ struct name_span {
     size_t length;
 };
 
-/* One allocation; release it with g_free(). */
 struct name_words {
     const char *folded; /* "sean o'sullivan" */
     unsigned count, before_comma;
+    bool is_empty, has_space;            /* as it was written */
     uint32_t particles;                  /* a bit for each word */
+    uint32_t optional;                   /* likewise: as a search, it needs no partner */
     uint32_t starts[NAME_WORDS_MAX + 1]; /* in letters: 0, 4, 5, 13 */
     char letters[];                      /* "seanosullivan" */
 };
 
-struct name_words *name_words_read(const char *name);
 /* The words from `first` through `last`, written as one. */
 struct name_span name_run(const struct name_words *words, unsigned first, unsigned last);
 /* The word that the particles starting at `first` belong to; `first` if it is no particle. */
@@ -33,7 +33,7 @@ unsigned name_after_particles(const struct name_words *words, unsigned first);
 
 struct name_term {
     struct name_span word;
-    bool is_optional, may_be_mistyped;
+    bool may_be_mistyped;
     unsigned nickname_count;
     struct name_span nicknames[NAME_NICKNAMES_MAX];
 };

@@ -55,7 +55,7 @@ bool wf_name_may_be_meant(const char *name, const char *typed);
 char **wf_name_nicknames(const char *given);
 
 /* An index gives the answers of wf_name_compare, but reads only names that resemble the search.  A search
- * without two letters or digits in a row reads them all. */
+ * without two letters or digits reads them all. */
 struct wf_names;
 
 struct wf_names *wf_names_create(void);

@@ -23,13 +23,14 @@ static bool is_asked_for(const json_t *asked, const struct person_entry *entry)
  * to whom it is linked.  If that person is not at this association, it is the first record that is linked to them. */
 static GHashTable *folded_entries(const struct viewing *viewing)
 {
-    g_autoptr(GPtrArray) entries = viewing_entries(viewing);
+    const GPtrArray *entries = person_directory_linked(viewing->intake);
     g_autoptr(GHashTable) firsts = g_hash_table_new(g_str_hash, g_str_equal);
     GHashTable *folded = g_hash_table_new(NULL, NULL);
     for (guint i = 0; i < entries->len; i++) {
         struct person_entry *entry = entries->pdata[i];
         const char *id = viewing_meant(viewing, entry);
-        if (id == entry->id || !person_entry_is_named_at(entry, viewing->association))
+        if (id == entry->id || !person_entry_is_at(entry, viewing->association) ||
+            !person_entry_is_named_at(entry, viewing->association))
             continue;
         const struct person_entry *under = person_directory_get(viewing->intake, id);
         if (!person_entry_is_at(under, viewing->association))
@@ -160,7 +161,7 @@ static bool has_namesake(const struct viewing *viewing, const struct person_entr
 static void add_linked(const struct viewing *viewing, json_t *rows)
 {
     g_autoptr(GHashTable) folded = folded_entries(viewing);
-    g_autoptr(GPtrArray) entries = viewing_entries(viewing);
+    const GPtrArray *entries = person_directory_linked(viewing->intake);
     for (guint i = 0; i < entries->len; i++) {
         const struct person_entry *entry = entries->pdata[i],
                                   *under = g_hash_table_lookup(folded, entry);

@@ -30,13 +30,12 @@ static bool may_provide(const struct viewing *viewing, bool is_exact)
 /* Whether a search result is exactly whom `typed` names: by address, ID, a joined record, or all words of the name
  * in any order.  The search alone would also find "Joann Leeds" by "Ann Lee". */
 static bool is_named_exactly(const struct viewing *viewing, const struct person_entry *entry,
-                             const char *typed)
+                             const char *typed, const struct name_words *words)
 {
-    g_autofree char *bare = wf_name_before_comma(entry->name);
     return strchr(typed, '@') || strcmp(typed, entry->id) == 0 ||
-           wf_names_are_same(typed, entry->name) ||
-           (wf_name_compare(typed, bare) == WF_NAME_MATCHES &&
-            wf_name_compare(bare, typed) == WF_NAME_MATCHES) ||
+           name_words_are_same(words, entry->words) ||
+           (name_words_compare(words, entry->bare_words) == WF_NAME_MATCHES &&
+            name_words_compare(entry->bare_words, words) == WF_NAME_MATCHES) ||
            person_directory_ended_as(viewing->intake, entry, viewing->association, typed);
 }
 
@@ -48,12 +47,14 @@ json_t *viewing_provider(void *viewing, const json_t *asked, struct wf_error *er
     g_autoptr(GPtrArray) entries = viewing_find(viewing, NULL, typed, WF_NAME_MATCHES);
     if (!strchr(typed, '@')) /* Whoever is found by an address counts as named exactly. */
         g_ptr_array_extend_and_steal(entries, viewing_find(viewing, NULL, typed, WF_NAME_NEAR));
+    g_autofree struct name_words *words = name_words_read(typed),
+                                 *whole = name_words_read(wf_text_in(asked, "whole"));
     const char *id = "", *similar = "";
     int count = 0, tried = 0;
     for (guint i = 0; i < entries->len && count < 2; i++) {
         const struct person_entry *entry = entries->pdata[i];
-        bool is_exact = is_named_exactly(viewing, entry, typed) ||
-                        wf_names_are_same(wf_text_in(asked, "whole"), entry->name);
+        bool is_exact = entry->words && (is_named_exactly(viewing, entry, typed, words) ||
+                                         name_words_are_same(whole, entry->words));
         if (!is_exact && (similar[0] || ++tried > PROVIDERS_MAX))
             continue;
         if (viewing_load(viewing, entry->id, error))
@@ -169,28 +170,32 @@ GPtrArray *viewing_quoted(const struct viewing *viewing, const char *typed, stru
 /* How a record matches a row, weakest first.  FITS_LISTED prefers a record with a case. */
 enum { FITS_LISTED = 1, FITS_ALIKE = 2, FITS_NAME = 4, FITS_EMAIL = 8, FITS_ALL = 15 };
 
+struct match {
+    const struct person_entry *entry;
+    unsigned fit, round;
+};
+
 struct matching {
     const struct viewing *viewing;
     const char *name, *email;
-    struct {
-        const struct person_entry *entry;
-        unsigned fit;
-    } best[MATCHES_MAX + 1]; /* in order; the last is room to move */
+    const struct name_words *words;     /* of the name */
+    unsigned round;                     /* counts the searches */
+    struct match best[MATCHES_MAX + 1]; /* in order; the last is room to move */
     size_t count;
 };
 
 /* The FITS_ bits for a search result.  If the current name does not fit, a former one was found. */
 static unsigned fit_of(const struct matching *matching, const struct person_entry *entry,
-                       const char *search)
+                       const struct name_words *search)
 {
-    g_autofree char *bare = wf_name_before_comma(entry->name);
     const struct viewing *viewing = matching->viewing;
     unsigned fit = person_entry_is_at(entry, viewing->association) ? FITS_LISTED : 0;
-    if (wf_names_are_same(matching->name, bare) || wf_names_are_same(matching->name, entry->name) ||
+    if (name_words_are_same(matching->words, entry->bare_words) ||
+        name_words_are_same(matching->words, entry->words) ||
         person_directory_ended_as(viewing->intake, entry, viewing->association, matching->name))
         fit |= FITS_NAME | FITS_ALIKE;
-    else if (wf_names_are_alike(matching->name, bare) ||
-             wf_name_compare(search, entry->name) == WF_NAME_OTHER)
+    else if (name_words_are_alike(matching->words, entry->bare_words) ||
+             name_words_compare(search, entry->words) == WF_NAME_OTHER)
         fit |= FITS_ALIKE;
     if (matching->email[0] &&
         (wf_email_is_same(viewing_email(viewing, entry), matching->email) ||
@@ -199,27 +204,37 @@ static unsigned fit_of(const struct matching *matching, const struct person_entr
     return fit;
 }
 
+/* Of those who fit equally, an earlier search's come first, and one search's are by last name. */
+static bool goes_before(const struct match *later, const struct match *earlier)
+{
+    if (later->fit != earlier->fit)
+        return later->fit > earlier->fit;
+    return later->round == earlier->round && person_entry_order(&later->entry, &earlier->entry) < 0;
+}
+
 /* Inserts the entry into `best` by its fit, unless it is there already.  A full list drops its weakest entry. */
 static void add_match(struct matching *matching, const struct person_entry *entry, unsigned fit)
 {
+    const struct match match = {entry, fit, matching->round};
     size_t index = 0;
     while (index < matching->count && matching->best[index].entry != entry)
         index++;
     if (index < matching->count)
         return;
-    for (; index > 0 && matching->best[index - 1].fit < fit; index--)
+    for (; index > 0 && goes_before(&match, &matching->best[index - 1]); index--)
         matching->best[index] = matching->best[index - 1];
-    matching->best[index].entry = entry;
-    matching->best[index].fit = fit;
+    matching->best[index] = match;
     matching->count = MIN(matching->count + 1, (size_t)MATCHES_MAX);
 }
 
 static void add_matches(struct matching *matching, const char *search)
 {
-    g_autoptr(GPtrArray) found =
-        viewing_find(matching->viewing, matching->viewing->association, search, WF_NAME_OTHER);
+    g_autoptr(GPtrArray) found = viewing_find_unsorted(
+        matching->viewing, matching->viewing->association, search, WF_NAME_OTHER);
+    g_autofree struct name_words *words = found->len ? name_words_read(search) : NULL;
+    matching->round++;
     for (guint i = 0; i < found->len; i++)
-        add_match(matching, found->pdata[i], fit_of(matching, found->pdata[i], search));
+        add_match(matching, found->pdata[i], fit_of(matching, found->pdata[i], words));
 }
 
 /* Adds those who ever had the row's address, since an old list has the address from before a correction. */
@@ -228,8 +243,9 @@ static void add_earlier_addresses(struct matching *matching)
     g_autoptr(GPtrArray) found = viewing_ever_at(matching->viewing, matching->email);
     for (guint i = 0; i < found->len; i++) {
         const struct person_entry *entry = found->pdata[i];
+        matching->round++;
         if (viewing_is_open(matching->viewing, entry))
-            add_match(matching, entry, fit_of(matching, entry, matching->name) | FITS_ALIKE);
+            add_match(matching, entry, fit_of(matching, entry, matching->words) | FITS_ALIKE);
     }
 }
 
@@ -257,7 +273,9 @@ static bool is_applying(const struct viewing *viewing, const struct person_entry
 static json_t *matches_json(const struct viewing *viewing, const json_t *row,
                             const struct person_entry *holder)
 {
-    struct matching matching = {viewing, person_row_name(row), .email = wf_text_in(row, "email")};
+    g_autofree struct name_words *words = name_words_read(person_row_name(row));
+    struct matching matching = {viewing, person_row_name(row), wf_text_in(row, "email"),
+                                .words = words};
     json_t *matches = json_object();
     add_matches(&matching, matching.email);
     if (matching.best[0].fit != FITS_ALL)
@@ -268,8 +286,9 @@ static json_t *matches_json(const struct viewing *viewing, const json_t *row,
         add_matches(&matching, *form);
     add_earlier_addresses(&matching);
     if (holder) {
+        matching.round++;
         matching.count = MIN(matching.count, (size_t)MATCHES_MAX - 1);
-        add_match(&matching, holder, fit_of(&matching, holder, matching.name));
+        add_match(&matching, holder, fit_of(&matching, holder, words));
     }
     for (size_t i = 0; i < matching.count; i++) {
         const struct person_entry *entry = matching.best[i].entry;

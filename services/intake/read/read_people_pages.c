@@ -122,7 +122,8 @@ struct search {
     const char *association; /* NULL: all */
     /* Staff typed an address, which must not find someone whose address they cannot see. */
     bool is_secret;
-    enum wf_name_match wanted; /* WF_NAME_OTHER: both matching and near names */
+    enum wf_name_match
+        wanted; /* WF_NAME_OTHER: both matching and near names, for a person's whole name */
     GPtrArray *entries;
 };
 
@@ -141,19 +142,28 @@ static void take_once(void *context, void *entry, enum wf_name_match match)
         take_found(context, entry, match);
 }
 
-GPtrArray *viewing_find(const struct viewing *viewing, const char *association, const char *typed,
-                        enum wf_name_match wanted)
+GPtrArray *viewing_find_unsorted(const struct viewing *viewing, const char *association,
+                                 const char *typed, enum wf_name_match wanted)
 {
     struct search search = {association, association && viewing->is_staff && strchr(typed, '@'),
                             wanted, g_ptr_array_new()};
     if (typed[0])
-        (wanted == WF_NAME_NEAR ? person_directory_find : person_directory_search)(
-            viewing->intake, typed, take_found, &search);
+        (wanted == WF_NAME_NEAR ? person_directory_find
+         : wanted == WF_NAME_OTHER
+             ? person_directory_search_whole
+             : person_directory_search)(viewing->intake, typed, take_found, &search);
     if (typed[0])
         person_directory_search_ended(viewing->intake, typed, viewing->association, take_once,
                                       &search);
-    g_ptr_array_sort(search.entries, person_entry_order);
     return search.entries;
+}
+
+GPtrArray *viewing_find(const struct viewing *viewing, const char *association, const char *typed,
+                        enum wf_name_match wanted)
+{
+    GPtrArray *entries = viewing_find_unsorted(viewing, association, typed, wanted);
+    g_ptr_array_sort(entries, person_entry_order);
+    return entries;
 }
 
 /* The ID of the person to whom the association has linked this record, or else its own. */

@@ -20,10 +20,12 @@ struct viewing {
 
 /* NULL: the association has no page for this ID. */
 const struct person_entry *viewing_entry(const struct viewing *viewing, const char *id);
-/* These three return a new array of entries. */
+/* These return a new array of entries. */
 GPtrArray *viewing_entries(const struct viewing *viewing);
 GPtrArray *viewing_find(const struct viewing *viewing, const char *association, const char *typed,
                         enum wf_name_match wanted);
+GPtrArray *viewing_find_unsorted(const struct viewing *viewing, const char *association,
+                                 const char *typed, enum wf_name_match wanted);
 GPtrArray *viewing_quoted(const struct viewing *viewing, const char *typed, struct wf_error *error);
 GPtrArray *viewing_ever_at(const struct viewing *viewing, const char *email);
 /* Reads a record into the viewing's state. */

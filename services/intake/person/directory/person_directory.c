@@ -574,6 +574,7 @@ static void free_entry(void *item)
         g_free((char *)texts[i]);
     }
     g_ptr_array_unref(entry->addresses);
+    g_free((void *)entry->bare_words);
     if (entry->former)
         g_array_unref(entry->former);
     g_strfreev(entry->others);
@@ -641,6 +642,8 @@ static void copy_lists(struct person_entry *entry, const struct person_state *st
     }
 }
 
+#define LINKED " linked" /* names a sorted list, and is no association's code */
+
 /* The index in the sorted list that the entry has, or would get. */
 static guint index_of(const GPtrArray *sorted, const struct person_entry *entry)
 {
@@ -657,7 +660,11 @@ static guint index_of(const GPtrArray *sorted, const struct person_entry *entry)
 
 static bool is_sorted_under(const struct person_entry *entry, const char *association)
 {
-    return entry && !entry->pick && (!association[0] || person_entry_is_at(entry, association));
+    if (!entry || entry->pick)
+        return false;
+    if (strcmp(association, LINKED) == 0)
+        return entry->recognized;
+    return !association[0] || person_entry_is_at(entry, association);
 }
 
 /* Moves one entry in the sorted lists.  A full sort for each change would slow an import's
@@ -716,6 +723,9 @@ static void put_entry(const struct intake *intake, const struct wf_person_card *
     }
     file_entry(directory, entry, with);
     entry->name_id = wf_names_add(directory->names, entry->name, entry);
+    entry->words = wf_names_words(directory->names, entry->name_id);
+    g_autofree char *bare = wf_name_before_comma(entry->name);
+    entry->bare_words = name_words_read(bare);
     keep_sorted(directory->sorted, old, entry);
     (void)g_hash_table_replace(directory->entries, (char *)entry->id, entry);
 }
@@ -1006,6 +1016,11 @@ GPtrArray *person_directory_sorted(const struct intake *intake, const char *asso
     return sorted;
 }
 
+GPtrArray *person_directory_linked(const struct intake *intake)
+{
+    return person_directory_sorted(intake, LINKED);
+}
+
 static void search_addresses(const struct intake *intake, const char *email, wf_names_found *found,
                              void *context)
 {
@@ -1038,6 +1053,12 @@ void person_directory_search(const struct intake *intake, const char *search, wf
                              void *context)
 {
     search_directory(intake, search, wf_names_search, found, context);
+}
+
+void person_directory_search_whole(const struct intake *intake, const char *search,
+                                   wf_names_found *found, void *context)
+{
+    search_directory(intake, search, wf_names_search_whole, found, context);
 }
 
 struct pasted_search {

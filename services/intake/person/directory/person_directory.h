@@ -7,7 +7,7 @@
 
 #include "wf_domain.h"
 #include "wf_mirror.h"
-#include "wf_names.h"
+#include "wf_name_parsed.h"
 
 #include <glib.h>
 #include <jansson.h>
@@ -37,6 +37,8 @@ struct person_entry {
     GPtrArray *addresses;          /* use person_directory_ever_at */
     wf_time addressed_at;          /* as in struct person_state */
     uint32_t name_id;
+    /* The name, and its part before any comma.  NULL for an unknown ID. */
+    const struct name_words *words, *bare_words;
     const char *erased, *erasing; /* associations where that is done, and where it waits */
     const char *withheld;         /* use person_entry_withheld */
     const char *mistaken;         /* associations that mean someone else */
@@ -76,6 +78,9 @@ const char *person_directory_name(const struct intake *intake, const char *id,
 /* By name, whole email address, or ID, over all associations.  Each owner is a struct person_entry. */
 void person_directory_search(const struct intake *intake, const char *search, wf_names_found *found,
                              void *context);
+/* The same for a person's whole name, as wf_names_search_whole(). */
+void person_directory_search_whole(const struct intake *intake, const char *search,
+                                   wf_names_found *found, void *context);
 /* The same, as loose as wf_names_find(). */
 void person_directory_find(const struct intake *intake, const char *search, wf_names_found *found,
                            void *context);
@@ -115,6 +120,8 @@ const char *person_directory_picked(const struct intake *intake, const char *id,
 int person_entry_order(const void *left, const void *right);
 /* The entries on an association's list, or with "" all, by last name.  The directory owns the array. */
 GPtrArray *person_directory_sorted(const struct intake *intake, const char *association);
+/* The same, of the entries that any association has linked to another person. */
+GPtrArray *person_directory_linked(const struct intake *intake);
 /* True for those on the association's list: the people who belong to it, and the reviewers whom its portal entered.
  * False once the record is erased or joined to another. */
 bool person_entry_is_at(const struct person_entry *entry, const char *association);

@@ -35,13 +35,6 @@ static bool has_address(const struct import_row *row, const char *id)
     return email[0] && wf_email_is_same(email, row->email);
 }
 
-bool person_has_name(const struct person_entry *entry, const char *name)
-{
-    g_autofree char *bare = wf_name_before_comma(entry->name);
-    return name[0] && wf_name_compare(name, entry->name) == WF_NAME_MATCHES &&
-           wf_name_compare(bare, name) != WF_NAME_OTHER;
-}
-
 const char *person_row_name(const json_t *row)
 {
     return wf_text_in(row, wf_text_in(row, "bare")[0] ? "bare" : "name");
@@ -191,8 +184,16 @@ static json_t *whose_json(const struct intake *intake, const char *association, 
 
 struct namesake {
     struct import_row row;
+    const struct name_words *words; /* of the row's name */
     const struct person_entry *best;
 };
+
+/* Whether a row's name is this person's, and not just a part of it. */
+static bool has_name(const struct person_entry *entry, const struct name_words *name)
+{
+    return name_words_compare(name, entry->words) == WF_NAME_MATCHES &&
+           name_words_compare(entry->bare_words, name) != WF_NAME_OTHER;
+}
 
 /* Picks a namesake at another association, preferring one who also has the row's address. */
 static void take_namesake(void *context, void *found, enum wf_name_match match)
@@ -201,8 +202,7 @@ static void take_namesake(void *context, void *found, enum wf_name_match match)
     const struct person_entry *entry = found;
     if (match == WF_NAME_MATCHES && !entry->joined[0] && !is_known_here(&search->row, entry->id) &&
         !person_entry_is_erased_at(entry, search->row.association) &&
-        (!search->best || has_address(&search->row, entry->id)) &&
-        person_has_name(entry, search->row.name))
+        (!search->best || has_address(&search->row, entry->id)) && has_name(entry, search->words))
         search->best = entry;
 }
 
@@ -221,10 +221,12 @@ static int put_whose(struct intake *intake, const char *association, json_t *ans
 static int answer_row(struct intake *intake, const char *association, const json_t *row,
                       json_t *answer, struct wf_error *error)
 {
+    g_autofree struct name_words *words = name_words_read(person_row_name(row));
     struct namesake search = {
-        .row = {intake, NULL, association, person_row_name(row), wf_text_in(row, "email")}};
+        .row = {intake, NULL, association, person_row_name(row), wf_text_in(row, "email")},
+        .words = words};
     if (wf_flag_in(row, "seeksNamesake") && search.row.name[0])
-        person_directory_search(intake, search.row.name, take_namesake, &search);
+        person_directory_search_whole(intake, search.row.name, take_namesake, &search);
     const char *id = search.best ? search.best->id : "";
     if (put_whose(intake, association, answer, "id", wf_text_in(row, "id"), error) ||
         put_whose(intake, association, answer, "answer", wf_text_in(row, "answer"), error) ||

@@ -21,8 +21,6 @@ int person_number_of(struct intake *intake, const char *association, const json_
                      struct person_number *number, struct wf_error *error) WF_MUST_CHECK;
 /* The row's "bare" name, which has no letters after it, or else its "name". */
 const char *person_row_name(const json_t *row);
-/* Whether a row's name is this person's, and not just a part of it. */
-bool person_has_name(const struct person_entry *entry, const char *name);
 /* What only an operator may know.  Answers {rows: [{id, answer, name, email, seeksNamesake}]} with {rows: [{id, answer,
  * namesake}]}, each of them {isThere, isListed, isOwn, isErased, others}.  A namesake is a stranger to the association, and
  * also has {id, hasEmail}. */
