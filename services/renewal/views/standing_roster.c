@@ -16,6 +16,7 @@
 struct standing_rosters {
     struct wf_mirror *mirror;
     GHashTable *associations; /* code -> its entries */
+    GHashTable *payers;       /* the hash of a payment's ID -> a list of entries */
     struct standing standing; /* room to read one */
     char changed[32];         /* the association that changed last */
     GHashTable *summarized;   /* an association's entries -> the day of all their summaries */
@@ -29,6 +30,7 @@ static void free_entry(void *item)
     g_free(entry->joined_to);
     g_array_unref(entry->designations);
     g_array_unref(entry->payments);
+    g_array_unref(entry->payment_ids);
     g_array_unref(entry->imports);
     g_free(entry);
 }
@@ -64,6 +66,40 @@ static GArray *imports_of(const struct standing *standing)
     return imports;
 }
 
+static GArray *payment_ids_of(const struct standing *standing)
+{
+    GArray *hashes = g_array_new(FALSE, FALSE, sizeof(guint));
+    FOR_EACH (one, payments, standing) {
+        guint hash = g_str_hash(one->id);
+        g_array_append_val(hashes, hash);
+    }
+    return hashes;
+}
+
+static int by_person(const void *one, const void *other)
+{
+    return strcmp(((const struct roster_entry *)one)->person,
+                  ((const struct roster_entry *)other)->person);
+}
+
+/* Lists the entry under each of its payments or, if it `is_gone`, takes it off. */
+static void index_payments(GHashTable *payers, struct roster_entry *entry, bool is_gone)
+{
+    for (guint i = 0; entry && i < entry->payment_ids->len; i++) {
+        void *key = GUINT_TO_POINTER(g_array_index(entry->payment_ids, guint, i)), *list = NULL;
+        (void)g_hash_table_steal_extended(payers, key, NULL, &list);
+        list =
+            is_gone ? g_slist_remove(list, entry) : g_slist_insert_sorted(list, entry, by_person);
+        if (list)
+            (void)g_hash_table_insert(payers, key, list);
+    }
+}
+
+const GSList *roster_payers(const struct roster *roster, const char *payment)
+{
+    return g_hash_table_lookup(roster->payers, GUINT_TO_POINTER(g_str_hash(payment)));
+}
+
 /* A damaged standing is left out.  Operations sees it among the dead letters. */
 static int take_standings(void *context, const struct wf_load *loads, size_t count,
                           struct wf_error *error)
@@ -79,12 +115,15 @@ static int take_standings(void *context, const struct wf_load *loads, size_t cou
         struct roster_entry *entry = g_new0(struct roster_entry, 1);
         entry->person = g_strdup(rosters->standing.person);
         entry->imports = imports_of(&rosters->standing);
+        entry->payment_ids = payment_ids_of(&rosters->standing);
         for (int32_t n = 0; n < rosters->standing.exception_count; n++)
             entry->funded |= (uint32_t)(rosters->standing.exceptions[n].fund[0] != '\0') << n;
         figures_note(entry, &rosters->standing);
         standing_write(&rosters->standing, &entry->fields);
         memcpy(rosters->changed, rosters->standing.association, sizeof rosters->changed);
         GHashTable *entries = entries_of(rosters, rosters->standing.association);
+        index_payments(rosters->payers, g_hash_table_lookup(entries, entry->person), true);
+        index_payments(rosters->payers, entry, false);
         (void)g_hash_table_replace(entries, entry->person, entry);
         (void)g_hash_table_remove(rosters->summarized, entries);
     }
@@ -122,13 +161,16 @@ int roster_read(struct standing_service *service, struct wf_store *store, wf_tim
         (void)g_strlcpy(service->rosters->changed, association, sizeof service->rosters->changed);
         service->rosters->mirror = wf_mirror_create(&source, service->rosters);
         service->rosters->summarized = g_hash_table_new(NULL, NULL);
+        service->rosters->payers =
+            g_hash_table_new_full(NULL, NULL, NULL, (GDestroyNotify)g_slist_free);
         service->rosters->associations = g_hash_table_new_full(
             g_str_hash, g_str_equal, g_free, (GDestroyNotify)g_hash_table_destroy);
     }
     *roster = (struct roster){.store = store,
                               .mirror = service->rosters->mirror,
                               .now = now,
-                              .entries = entries_of(service->rosters, association)};
+                              .entries = entries_of(service->rosters, association),
+                              .payers = service->rosters->payers};
     roster->at =
         (struct standing_case){&service->policy, known, &service->rosters->standing,
                                wf_policy_local_date(service->policy.book, known, roster->now)};
@@ -274,6 +316,7 @@ void roster_forget(struct standing_service *service)
         return;
     wf_mirror_destroy(&service->rosters->mirror);
     g_hash_table_destroy(service->rosters->summarized);
+    g_hash_table_destroy(service->rosters->payers);
     g_hash_table_destroy(service->rosters->associations);
     g_free(service->rosters);
     service->rosters = NULL;

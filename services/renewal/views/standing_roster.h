@@ -38,6 +38,7 @@ struct roster_entry {
     wf_date summarized_on;
     GArray *designations; /* struct roster_designation, by index */
     GArray *payments;     /* struct roster_payment */
+    GArray *payment_ids;  /* the hash of each, as a guint */
     GArray *imports;      /* struct roster_import */
     uint32_t funded;      /* bits by index: the exceptions that name a fund */
 };
@@ -49,6 +50,7 @@ struct roster {
     struct wf_mirror *mirror;
     wf_time now;
     GHashTable *entries;       /* person -> struct roster_entry, each summarized as of today */
+    GHashTable *payers;        /* use roster_payers */
     enum wf_audience audience; /* of its rows */
     bool is_incomplete;        /* one of the association's standings is damaged */
 };
@@ -65,6 +67,9 @@ int roster_require(const struct standing_service *service, const struct roster *
 wf_time roster_turn(void *service, struct wf_worker *worker, wf_time now);
 /* Reads the person's standing into roster->at.  False: there is none. */
 bool roster_open(const struct roster *roster, const char *person);
+
+/* The entries, of any association, that may have a payment with this ID, by person. */
+const GSList *roster_payers(const struct roster *roster, const char *payment);
 
 /* Writes and reads an index of past facts that the standings no longer show. */
 void roster_index_put(struct wf_plan *plan, const char *name, const char *member, int64_t number);

@@ -403,40 +403,23 @@ static json_t *view_payments(void *context, const json_t *asked, struct wf_error
     return json_pack("{s:o}", "rows", answers);
 }
 
-static void add_payer(const struct roster *roster, const char *person, const json_t *rows,
-                      json_t *answers)
-{
-    const struct standing *standing = roster->at.standing;
-    for (size_t i = 0; i < json_array_size(rows); i++) {
-        if (WITH_ID(payments, standing, wf_text_in(json_array_get(rows, i), "id")) != NULL)
-            wf_put_flag(json_object_get(json_array_get(answers, i), "people"), person, true);
-    }
-}
-
 /* "payers" {rows: [{id}]}: {rows}, with the {people} who have a payment of that ID, as keys. */
 static json_t *view_payers(void *context, const json_t *asked, struct wf_error *error)
 {
     const struct roster *roster = context;
     const json_t *rows = json_object_get(asked, "rows");
-    /* A filter on the hashes of the IDs, so that only standings that may have such a payment are decoded. */
-    enum { FILTER_SLOTS = 4096 };
-    bool is_asked[FILTER_SLOTS] = {false};
     json_t *answers = json_array();
-    GHashTableIter each;
-    struct roster_entry *entry = NULL;
     (void)error;
-    for (size_t i = 0; i < json_array_size(rows); i++) {
-        is_asked[figures_mark(wf_text_in(json_array_get(rows, i), "id")) % sizeof is_asked] = true;
-        wf_append(answers, json_pack("{s:{}}", "people"));
-    }
-    for (g_hash_table_iter_init(&each, roster->entries);
-         g_hash_table_iter_next(&each, NULL, (void **)&entry);) {
-        bool may_have = false;
-        for (guint k = 0; k < entry->payments->len; k++)
-            may_have |= is_asked[g_array_index(entry->payments, struct roster_payment, k).mark %
-                                 sizeof is_asked];
-        if (may_have && roster_open(roster, entry->person))
-            add_payer(roster, entry->person, rows, answers);
+    FOR_EACH_IN (row, rows) {
+        const char *id = wf_text_in(row, "id");
+        json_t *people = json_object();
+        for (const GSList *at = roster_payers(roster, id); at; at = at->next) {
+            const struct roster_entry *payer = at->data;
+            if (roster_open(roster, payer->person) &&
+                WITH_ID(payments, roster->at.standing, id) != NULL)
+                wf_put_flag(people, payer->person, true);
+        }
+        wf_append(answers, json_pack("{s:o}", "people", people));
     }
     return json_pack("{s:o}", "rows", answers);
 }
