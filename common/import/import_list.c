@@ -30,13 +30,6 @@ const char *import_answer(const GPtrArray *answers, const char *about)
     return NULL;
 }
 
-const char *import_row_answer(const GPtrArray *answers, unsigned row)
-{
-    char number[24];
-    (void)snprintf(number, sizeof number, "%u", row);
-    return import_answer(answers, number);
-}
-
 const char *import_format_values(struct import_list *list, const char *text,
                                  const struct wf_value *values, size_t count)
 {
@@ -423,7 +416,7 @@ const char *import_indexed_answer(GHashTable *index, unsigned row)
 {
     char number[24];
     (void)snprintf(number, sizeof number, "%u", row);
-    return g_hash_table_lookup(index, number);
+    return index ? g_hash_table_lookup(index, number) : NULL;
 }
 
 static GHashTable *index_rows(const char *rows)

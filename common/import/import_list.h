@@ -110,12 +110,12 @@ struct import_answers {
     const int32_t *positions; /* of each column, or -1: replaces what the headings say */
     const json_t
         *layouts; /* of earlier imports, newest first (import_layout.c); NULL for scripts */
-    const GPtrArray *cells;     /* "57 endorsed-on=2/28/2019": corrections */
-    const GPtrArray *sharings;  /* "34=one" or "34=two": like `shared`, for one row */
-    wf_date today;              /* by the installation's clock */
-    const GPtrArray *columns;   /* "Lvl=endorsement" */
-    const GPtrArray *readings;  /* "IMHM=MHM_C": what a word of the list means */
-    const GPtrArray *people;    /* "18=p-0100" or "18=new": who a row is */
+    const GPtrArray *cells;    /* "57 endorsed-on=2/28/2019": corrections */
+    const GPtrArray *sharings; /* "34=one" or "34=two": like `shared`, for one row */
+    wf_date today;             /* by the installation's clock */
+    const GPtrArray *columns;  /* "Lvl=endorsement" */
+    const GPtrArray *readings; /* "IMHM=MHM_C": what a word of the list means */
+    GHashTable *people;        /* import_answers_index() of "18=p-0100" or "18=new": who a row is */
     const GPtrArray *on_record; /* "18=take" or "18=skip": a row that may be on record already */
     const GPtrArray *fees;      /* "18=renewal" or "18=A-7:processing": what a payment is for */
     const char *left_out;       /* "12,18": rows */
@@ -339,8 +339,8 @@ const char *import_format_values(struct import_list *list, const char *text,
 void import_list_free(struct import_list *list);
 /* For `about` "18" and the answer "18=p-0100", returns "p-0100".  NULL if there is no answer. */
 const char *import_answer(const GPtrArray *answers, const char *about);
-const char *import_row_answer(const GPtrArray *answers, unsigned row);
-/* For a loop over the rows: a new table that borrows the answers, and the answer about a row from it. */
+/* For a loop over the rows: a new table that borrows the answers, and the answer about a row from it or
+ * from NULL. */
 GHashTable *import_answers_index(const GPtrArray *answers);
 const char *import_indexed_answer(GHashTable *index, unsigned row);
 

@@ -535,7 +535,7 @@ static int32_t import_money(struct ledger *ledger, const char *file, const char 
     if (wf_table_read(wf_bytes_of(file), NULL, &table, &error) ||
         import_list_read(table, &answers, &list, &error))
         ck_abort_msg("%s\n%s", error.text, file);
-    const struct import_source source = {ask_ledger, ledger, NULL, "USD", table};
+    const struct import_source source = {ask_ledger, ledger, NULL, "USD", .table = table};
     ck_assert(import_judge_people(&source, &answers, &list));
     for (guint i = 0; i < list.rows->len; i++)
         import_row_at(&list, i)->is_endorsed = true;

@@ -162,6 +162,8 @@ static json_t *match_of(const struct owners *owners, const json_t *row)
     return answer;
 }
 
+static GString *loaded; /* whose records were read: contacts as " 701", and standings as " ~701" */
+
 static json_t *ask(void *context, enum wf_message owner, const char *view, json_t *arguments)
 {
     const struct owners *owners = context;
@@ -169,6 +171,8 @@ static json_t *ask(void *context, enum wf_message owner, const char *view, json_
     json_t *answers = json_array(), *answer = json_pack("{s:o}", "rows", answers);
     const char *id = NULL;
     json_t *one = NULL;
+    if (loaded && owner == WF_MESSAGE_RENEWALS_READ)
+        g_string_append_printf(loaded, " ~%s", wf_text_in(asked, "ids"));
     json_object_foreach(owners->people, id, one)
     {
         if (strcmp(view, "ids") == 0 &&
@@ -180,6 +184,8 @@ static json_t *ask(void *context, enum wf_message owner, const char *view, json_
     for (size_t i = 0; i < json_array_size(json_object_get(asked, "rows")); i++) {
         const json_t *row = json_array_get(json_object_get(asked, "rows"), i),
                      *person = json_object_get(owners->people, wf_text_in(row, "person"));
+        if (loaded && person)
+            g_string_append_printf(loaded, " %s", wf_text_in(row, "person"));
         (void)json_array_append_new(answers,
                                     strcmp(view, "match") == 0
                                         ? match_of(owners, row)
@@ -229,15 +235,17 @@ static char *judged(enum import_kind kind, const char *csv, const char *on_recor
     if (answer)
         g_ptr_array_add(*on_record ? who : readings,
                         g_strconcat(*on_record ? "2=" : "row 3 person=", answer, NULL));
+    g_autoptr(GHashTable) by_row = import_answers_index(who);
     const struct import_answers answers = {
-        .kind = kind, .today = TODAY, .until = TODAY + 13, .readings = readings, .people = who};
+        .kind = kind, .today = TODAY, .until = TODAY + 13, .readings = readings, .people = by_row};
     struct wf_table *table = NULL;
     struct import_list list;
     struct wf_error error = {0};
     if (wf_table_read(wf_bytes_of(csv), NULL, &table, &error) ||
         import_list_read(table, &answers, &list, &error))
         ck_abort_msg("%s\n%s", error.text, csv);
-    const struct import_source source = {ask, &(struct owners){people, lent}, NULL, "USD", table};
+    const struct import_source source = {ask, &(struct owners){people, lent}, NULL, "USD",
+                                         .table = table};
     ck_assert(import_judge_people(&source, &answers, &list));
     import_add_notes(&list);
     GString *said = g_string_new(NULL);
@@ -259,6 +267,17 @@ START_LOOP_TEST(two_rows_are_one_person_two_people_or_a_question, 0, G_N_ELEMENT
                                        strstr(test->second, ",IF") ? "" : ",IFS,2020-03-15", NULL),
                     *said = judged(IMPORT_ENDORSEMENTS, csv, "", test->answer);
     ck_assert_msg(strcmp(said, test->outcome) == 0, "%s | %s: %s", test->first, test->second, said);
+}
+END_TEST
+
+START_LOOP_TEST(a_new_row_is_compared_only_with_people_of_its_first_name, 0, 2)
+{
+    g_autoptr(GString) seen = loaded = g_string_new(NULL);
+    g_autofree char *csv =
+        g_strconcat(ENDORSED ",Jan Newcomer,new@x.example,", _i ? "555-010-0100" : "", IFA, NULL);
+    g_free(judged(IMPORT_ENDORSEMENTS, csv, JANE ";703,Jan Mockup,jm@x.example,", NULL));
+    loaded = NULL;
+    ck_assert_str_eq(g_strstrip(seen->str), _i ? "703 ~703" : "~703");
 }
 END_TEST
 

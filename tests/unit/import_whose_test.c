@@ -434,9 +434,10 @@ static char *judged(const struct test *test, char entry[static WF_ID_MAX + 1])
 {
     g_autoptr(GPtrArray) people = words(test->person), on_record = words(test->on_record),
                          fees = words(test->fee), readings = words(test->reading);
+    g_autoptr(GHashTable) by_row = import_answers_index(people);
     struct import_answers answers = {.kind = test->kind,
                                      .today = TODAY,
-                                     .people = people,
+                                     .people = by_row,
                                      .on_record = on_record,
                                      .fees = fees,
                                      .readings = readings};
@@ -455,7 +456,7 @@ static char *judged(const struct test *test, char entry[static WF_ID_MAX + 1])
     first->standing = test->row.standing;
     first->member_until = test->row.member_until;
     first->purpose = test->row.purpose;
-    struct import_source source = {ask, (void *)(uintptr_t)test, NULL, "USD", table};
+    struct import_source source = {ask, (void *)(uintptr_t)test, NULL, "USD", .table = table};
     questions = 0;
     last_remark[0] = '\0';
     bool is_judged = import_judge_people(&source, &answers, &list) &&

@@ -31,6 +31,12 @@ enum { YEAR_2000 = 10957 }; /* the first day that an event takes as a renewal da
 
 #define STATUS(name) ENDORSE__V1__STANDING_STATUS__STANDING_##name
 
+static void show_progress(const struct import_source *source, size_t done, size_t all)
+{
+    if (source->show_progress)
+        source->show_progress(source->context, done, all);
+}
+
 json_t *import_ask_rows(const struct import_source *source, enum wf_message owner, const char *view,
                         json_t *arguments)
 {
@@ -43,6 +49,7 @@ json_t *import_ask_rows(const struct import_source *source, enum wf_message owne
         wf_put(part, "rows", some);
         (void)json_array_extend(
             all, json_object_get(source->ask(source->context, owner, view, part), "rows"));
+        show_progress(source, json_array_size(all), json_array_size(rows));
     }
     return json_array_size(all) == json_array_size(rows) ? json_incref(all) : NULL;
 }
@@ -544,7 +551,7 @@ void import_ask_corrections(struct import_list *list)
  * kind_key() of every row. */
 static void judge_addition(const struct import_source *source, const struct import_answers *answers,
                            struct import_list *list, struct import_row *row,
-                           const json_t *endorsements, GHashTable *listed)
+                           const json_t *endorsements, GHashTable *listed, GHashTable *on_record)
 {
     const json_t *dropped = NULL;
     FOR_EACH_IN (one, endorsements) {
@@ -556,7 +563,7 @@ static void judge_addition(const struct import_source *source, const struct impo
             (wf_number_in(one, "endorsedOn") == row->endorsed || wf_flag_in(one, "isReplaceable")))
             dropped = one;
     }
-    const char *answer = dropped ? import_row_answer(answers->on_record, row->number) : "take";
+    const char *answer = dropped ? import_indexed_answer(on_record, row->number) : "take";
     if (g_strcmp0(answer, "skip") == 0)
         import_leave_out(row, TEXT_OUT_CORRECTION);
     else if (g_strcmp0(answer, "take") != 0)
@@ -658,6 +665,7 @@ json_t *import_ask_by_id(const struct import_source *source, enum wf_message own
                                                            json_pack("{s:s s:b}", "ids", some->str,
                                                                      "mustBeWhole", true))) == 0;
         (void)g_string_truncate(some, 0);
+        show_progress(source, i, json_array_size(ids));
     }
     return is_answered ? json_incref(all) : NULL;
 }
@@ -690,7 +698,8 @@ bool import_judge_standings(const struct import_source *source,
                             const struct import_answers *answers, struct import_list *list)
 {
     json_auto_t *all = ask_standings(source, list);
-    g_autoptr(GHashTable) listed = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
+    g_autoptr(GHashTable) listed = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL),
+                          on_record = import_answers_index(answers->on_record);
     for (guint i = 0; i < list->rows->len; i++) {
         const struct import_row *row = import_row_at(list, i);
         if (row->is_there)
@@ -703,7 +712,7 @@ bool import_judge_standings(const struct import_source *source,
         if (answers->kind == IMPORT_ENDORSEMENTS && import_has_part(row, IMPORT_PART_FACT))
             judge_endorsement(source, list, row, endorsements, answers->today);
         if (answers->kind == IMPORT_ENDORSEMENTS && import_has_part(row, IMPORT_PART_FACT))
-            judge_addition(source, answers, list, row, endorsements, listed);
+            judge_addition(source, answers, list, row, endorsements, listed, on_record);
         if (answers->kind == IMPORT_ENDORSEMENTS && !row->is_on_record)
             note_ending(source, answers, list, row, endorsements);
         note_shared(answers, list, row);

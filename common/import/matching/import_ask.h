@@ -12,6 +12,8 @@ struct import_source {
     const struct wf_association *policy; /* may be NULL */
     const char *currency;
     const struct wf_table *table; /* the list's cells */
+    /* Is told how far each round of questions has come.  May be NULL. */
+    void (*show_progress)(void *context, size_t done, size_t all);
 };
 
 /* Takes `arguments`, and asks about its "rows" a few at a time.  Returns a new array with one answer for each, or

@@ -99,7 +99,7 @@ const char *import_row_record(struct import_list *list, const struct import_row 
 const char *import_person_answer_in(const struct import_answers *answers,
                                     const struct import_row *row, char id[static WF_ID_MAX + 1])
 {
-    const char *answer = import_row_answer(answers->people, row->number);
+    const char *answer = import_indexed_answer(answers->people, row->number);
     if (!answer || row->payer)
         return NULL;
     size_t length =
@@ -113,7 +113,8 @@ bool import_person_may_be(const struct import_answers *answers, const json_t *pe
     return answers->kind != IMPORT_ENDORSEMENTS || wf_flag_in(person, "hasName") ||
            wf_flag_in(person, "hasEmail") || wf_flag_in(person, "hasId") ||
            (wf_flag_in(person, "isAlike") &&
-            g_strcmp0(import_answer(answers->people, "similar"), "new") != 0);
+            (!answers->people ||
+             g_strcmp0(g_hash_table_lookup(answers->people, "similar"), "new") != 0));
 }
 
 /* Asks about a match in another association. It suggests only "new", so that no one takes over a
@@ -264,7 +265,7 @@ void import_person_decide(struct import_list *list, struct import_row *row,
         row->is_known = row->is_there = match->is_answer_there;
         note_record(list, row, match->found);
         row->whose.takes_address =
-            g_str_has_suffix(import_row_answer(answers->people, row->number), WITH_ADDRESS) &&
+            g_str_has_suffix(import_indexed_answer(answers->people, row->number), WITH_ADDRESS) &&
             row->whose.email && can_move(row, row->whose.email);
         if (row->is_known)
             return;

@@ -363,8 +363,7 @@ void import_namesakes_judge(const struct import_reading *reading)
     g_autoptr(GHashTable) names = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free),
                           ties = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL),
                           endorsements =
-                              g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL),
-                          person_answers = import_answers_index(reading->answers->people);
+                              g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
     const struct row_sorter sorter = {reading, people,       names,
                                       ties,    endorsements, find_town(reading)};
     for (guint from = 0, to = 0; from < list->rows->len; from = to) {
@@ -379,7 +378,7 @@ void import_namesakes_judge(const struct import_reading *reading)
         if (whose->pdata[i])
             unite(list, row, whose->pdata[i]);
         row->is_answered_new =
-            g_strcmp0(import_indexed_answer(person_answers, row->number), "new") == 0;
+            g_strcmp0(import_indexed_answer(reading->answers->people, row->number), "new") == 0;
     }
     share_listings(list, whose);
     g_array_sort(list->questions, by_row);
@@ -579,15 +578,31 @@ static json_t *ask_by_first_name(const struct import_source *source, json_t *fir
     return json_incref(ids);
 }
 
-/* A new object that has, for each of these people's traits, the first few with it as matches; or NULL. */
-static json_t *ask_traits(const struct import_source *source, const json_t *ids)
+/* A new array of those `ids` whose first name is a key of `firsts`.  A search for "Ann" also finds Joanna. */
+static json_t *with_first_name(const json_t *ids, const json_t *people, const json_t *firsts)
 {
+    json_t *kept = json_array();
+    FOR_EACH_IN (id, ids) {
+        g_autofree char *first =
+            first_name(wf_text_in(json_object_get(people, json_string_value(id)), "name"));
+        if (!first[0] || json_object_get(firsts, first))
+            (void)json_array_append(kept, id);
+    }
+    return kept;
+}
+
+/* A new object that has, for each of these people's traits, the first few with it as matches; or NULL.  Their records
+ * are read only if the list `has_contacts` to compare. */
+static json_t *ask_traits(const struct import_source *source, const json_t *found,
+                          const json_t *firsts, bool has_contacts)
+{
+    json_auto_t *people = import_ask_by_id(source, WF_MESSAGE_PEOPLE_READ, found),
+                *ids = with_first_name(found, people, firsts);
     json_t *asked = json_array();
-    for (size_t i = 0; i < json_array_size(ids); i++)
+    for (size_t i = 0; has_contacts && i < json_array_size(ids); i++)
         wf_append(asked, json_pack("{s:O}", "person", json_array_get(ids, i)));
     json_auto_t *kept = import_ask_rows(source, WF_MESSAGE_PEOPLE_READ, "entries",
                                         json_pack("{s:o s:s}", "rows", asked, "of", "memberships")),
-                *people = import_ask_by_id(source, WF_MESSAGE_PEOPLE_READ, ids),
                 *standings = import_ask_by_id(source, WF_MESSAGE_RENEWALS_READ, ids);
     json_t *all = kept && people && standings ? json_object() : NULL;
     for (size_t i = 0; all && i < json_array_size(ids); i++) {
@@ -614,6 +629,7 @@ bool import_find_renamed(const struct import_source *source, const struct import
                          json_t *found)
 {
     json_auto_t *named = json_object(), *firsts = json_object(), *row_indexes = json_array();
+    bool has_contacts = false;
     for (guint i = 0; i < list->rows->len; i++) {
         const struct import_row *row = import_row_at(list, i);
         if (!row->category || names_someone(json_array_get(found, i), named))
@@ -621,10 +637,11 @@ bool import_find_renamed(const struct import_source *source, const struct import
         g_autofree char *first = first_name(row->name);
         if (first[0])
             wf_put_flag(firsts, first, true);
+        has_contacts |= row->phone[0] || row->postal[0];
         wf_append(row_indexes, json_integer(i));
     }
     json_auto_t *ids = ask_by_first_name(source, firsts, named),
-                *all = ids ? ask_traits(source, ids) : NULL;
+                *all = ids ? ask_traits(source, ids, firsts, has_contacts) : NULL;
     for (size_t i = 0; json_object_size(all) > 0 && i < json_array_size(row_indexes); i++) {
         guint index = (guint)json_integer_value(json_array_get(row_indexes, i));
         const struct import_row *row = import_row_at(list, index);

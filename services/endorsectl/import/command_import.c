@@ -331,7 +331,8 @@ static int run_job(struct job *job, const struct wf_policy_book *book)
 {
     struct import_run *run = &job->run;
     struct import_source source = {
-        import_ask, run, .policy = book ? wf_policy_association(book, run->association) : NULL};
+        import_ask, run, .policy = book ? wf_policy_association(book, run->association) : NULL,
+        .show_progress = import_show_checking};
     wf_time now = 0;
     if (book && !source.policy)
         return wf_fail(run->error, WF_CONFIG, "%s",
@@ -418,7 +419,7 @@ static int import_file(struct ctl *ctl, struct import_answers answers, struct wf
     g_ptr_array_add(readings, encoding);
     answers.columns = columns;
     answers.readings = readings;
-    answers.people = people;
+    g_autoptr(GHashTable) by_row = answers.people = import_answers_index(people);
     struct job job = {
         .run = {.ctl = ctl, .association = ctl_value(ctl, "--association"), .error = error},
         .answers = answers};

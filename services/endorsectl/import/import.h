@@ -16,12 +16,15 @@ struct import_run {
     uint8_t key
         [32]; /* the installation's secret, so that no one else can derive the IDs of people and imports */
     bool is_unanswered; /* a question failed, and no more are asked */
+    unsigned rounds;    /* the long rounds of questions that are over */
     struct wf_error *error;
 };
 
 /* ---- import_send.c ---- */
 /* The `ask` of struct import_source, for a struct import_run.  Answers live until the program ends. */
 json_t *import_ask(void *run, enum wf_message owner, const char *view, json_t *arguments);
+/* Its `show_progress`. */
+void import_show_checking(void *run, size_t done, size_t all);
 struct wf_bulk_port import_port(struct import_run *run);
 /* Hands intake the bulk act, and waits for it.  Returns a new array of its "items", or NULL with the run's error.
  * `undo` is NULL for any other kind. */

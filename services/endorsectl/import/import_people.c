@@ -99,7 +99,8 @@ static void decide(const struct import_answers *answers, struct import_list *lis
 int import_people_find(struct import_run *run, const struct import_answers *answers,
                        struct import_list *list)
 {
-    const struct import_source source = {.ask = import_ask, .context = run};
+    const struct import_source source = {
+        .ask = import_ask, .context = run, .show_progress = import_show_checking};
     /* Other lists create no person, and match only the association's own. */
     if (answers->kind != IMPORT_ENDORSEMENTS)
         return import_judge_people(&source, answers, list) ? 0 : -1;

@@ -98,6 +98,7 @@ static void free_trial(void *thing)
     wf_table_free(&trial->table);
     g_ptr_array_unref(trial->readings);
     g_ptr_array_unref(trial->cells);
+    g_hash_table_unref(trial->answers.people);
     g_ptr_array_unref(trial->people);
     g_ptr_array_unref(trial->on_record);
     g_ptr_array_unref(trial->fees);
@@ -253,7 +254,7 @@ static bool judge(struct trial *trial, const struct wf_bulk_port *port)
     const struct import_answers *answers = &trial->answers;
     struct import_list *list = &trial->list;
     const struct import_source source = {port->ask, port->context, answers->policy,
-                                         trial->terms.currency, trial->table};
+                                         trial->terms.currency, .table = trial->table};
     if (!import_judge_people(&source, answers, list) ||
         !import_judge_standings(&source, answers, list) ||
         !judge_in_page(trial, import_ready_rows(list), judge_askers) ||
@@ -356,7 +357,7 @@ static struct trial *open_trial(struct page *page, enum import_kind kind, bool i
                                              .sheet = page_field(page, "other-sheet")};
     trial->answers.readings = trial->readings = g_ptr_array_new_with_free_func(g_free);
     trial->answers.cells = trial->cells = g_ptr_array_new_with_free_func(g_free);
-    trial->answers.people = trial->people = g_ptr_array_new_with_free_func(g_free);
+    trial->people = g_ptr_array_new_with_free_func(g_free);
     trial->answers.on_record = trial->on_record = g_ptr_array_new_with_free_func(g_free);
     trial->answers.fees = trial->fees = g_ptr_array_new_with_free_func(g_free);
     trial->answers.sharings = trial->sharings = g_ptr_array_new_with_free_func(g_free);
@@ -366,6 +367,7 @@ static struct trial *open_trial(struct page *page, enum import_kind kind, bool i
     page_stash(page, trial, free_trial);
     if (!trial->answers.sheet[0]) /* another sheet has other columns and rows */
         read_answers(page, trial);
+    trial->answers.people = import_answers_index(trial->people);
     return trial;
 }
 
@@ -373,5 +375,6 @@ struct trial *trial_run(struct page *page, enum import_kind kind, bool is_sent_b
 {
     struct trial *trial =
         page_stashed(page) ? page_stashed(page) : open_trial(page, kind, is_sent_before);
+    page->web.stops_when_gone = trial->step != TRIAL_IMPORT;
     return page_await_work(page, work_on, trial) ? trial : NULL;
 }
