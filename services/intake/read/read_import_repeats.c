@@ -25,7 +25,6 @@ struct lookup_state {
     struct intake *intake;
     const char *association;
     const json_t *row;
-    json_t *ended; /* by person: the IDs of their applications that have ended */
     struct person_state person;
     struct application_state file;
     struct requirement_list judged;
@@ -172,15 +171,11 @@ static void add_payment(const struct lookup_state *lookup, const char *id,
     (void)json_array_remove(alike, ALIKE_MAX); /* does nothing unless the list is too long */
 }
 
-/* Notes an application that has ended in lookup->ended, if a row is about its applicant.  A person's record forgets
- * such an application, but the money was paid all the same. */
-static void note_ended(void *context, const char *id, const struct read_brief *brief)
+/* A person's record forgets an application that has ended, but the money was paid all the same. */
+static void note_ended(void *ids, const char *id, const struct read_brief *brief)
 {
-    const struct lookup_state *lookup = context;
-    json_t *theirs = json_object_get(lookup->ended,
-                                     person_directory_continued(lookup->intake, brief->applicant));
-    if (theirs && application_state_is_final(brief->state))
-        wf_put_flag(theirs, id, true);
+    if (application_state_is_final(brief->state))
+        wf_put_flag(ids, id, true);
 }
 
 /* True if the application was read into lookup->file and belongs to the association.  A damaged one is skipped
@@ -230,8 +225,9 @@ static int put_applications(struct lookup_state *lookup, bool is_hours, json_t *
         wf_put_flag(ids, open->application, true);
     for (int32_t i = 0; i < lookup->person.standing_count; i++)
         wf_put_flag(ids, lookup->person.standings[i].application, true);
-    (void)json_object_update(ids,
-                             json_object_get(lookup->ended, wf_text_in(lookup->row, "person")));
+    if (!is_hours)
+        read_files_of_as_read(lookup->intake, lookup->association,
+                              wf_text_in(lookup->row, "person"), note_ended, ids);
     json_object_foreach(ids, id, mark)
     {
         bool is_included = !is_hours || strcmp(id, wf_text_in(lookup->row, "application")) == 0;
@@ -334,10 +330,15 @@ static int put_payers(struct lookup_state *lookup, const struct own *own, const 
                       json_t *answers, struct wf_error *error)
 {
     json_auto_t *files = json_object();
-    int result = read_files_each(lookup->intake, lookup->association, note_file_paid_on_row_day,
-                                 &(struct payer_search){rows, files}, error);
+    int result = 0;
+    if (read_files_refresh(lookup->intake, error))
+        return -1;
     for (size_t i = 0; i < json_array_size(rows); i++) {
         lookup->row = json_array_get(rows, i);
+        read_files_paid(lookup->intake, lookup->association,
+                        (wf_date)wf_required_number(lookup->row, "on"),
+                        wf_text_in(lookup->row, "id"), note_file_paid_on_row_day,
+                        &(struct payer_search){rows, files});
         json_t *people = json_object_get(lookup->row, "people");
         wf_append(answers, json_pack("{s:[]}", "payers"));
         for (void *one = json_object_iter(people); one; one = json_object_iter_next(people, one))
@@ -370,13 +371,9 @@ json_t *person_entries(struct intake *intake, const char *association, const cha
     struct lookup_state *lookup = g_new0(struct lookup_state, 1);
     lookup->intake = intake;
     lookup->association = association;
-    json_auto_t *ended = lookup->ended = json_object();
     int result = 0;
-    if (strcmp(wf_text_in(asked, "of"), "payments") == 0) {
-        for (size_t i = 0; i < json_array_size(rows); i++)
-            wf_put(ended, wf_text_in(json_array_get(rows, i), "person"), json_object());
-        result = read_files_each(intake, association, note_ended, lookup, error);
-    }
+    if (strcmp(wf_text_in(asked, "of"), "payments") == 0)
+        result = read_files_refresh(intake, error);
     if (strcmp(wf_text_in(asked, "of"), "payers") == 0)
         result = put_payers(lookup, &own, rows, answers, error);
     /* This answers the rows one by one.  For "payers", put_payers() has answered them all, so none is left. */

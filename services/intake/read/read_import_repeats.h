@@ -15,7 +15,7 @@
  *   "payments": {alike: [{id, on, amount, refunded, application, kind}], fees: [{application, kind, owed, isReturn, registeredOn}]},
  *            of applications, also of ended ones.  They are those of the row's days, or any if it has no amount.
  *   "payers", for rows of {id, on, amount, people}: {payers: [{person, name, application, id, on, amount}]}, those who have
- *            a payment of that ID on an application, and the `people` whom renewal named.
+ *            a payment of that ID and day on an application, and the `people` whom renewal named.
  * The directory must be fresh (person_directory.h). */
 json_t *person_entries(struct intake *intake, const char *association, const char *account,
                        const json_t *asked, struct wf_error *error);

@@ -19,6 +19,7 @@ struct read_shelves {
     wf_time go_on_at;               /* monotonic; WF_NEVER once all have been read */
     GHashTable *shelves;            /* association -> application ID -> brief */
     GHashTable *applicants;         /* person ID -> the IDs of their applications, as a GStrv */
+    GHashTable *paid;               /* paid_key() -> likewise */
     GHashTable *judged;             /* shelf -> the day on which its judgements were last checked */
     struct application_state state; /* room to read one */
 };
@@ -33,16 +34,22 @@ static GHashTable *shelf_of(struct read_shelves *all, const char *association)
     return shelf;
 }
 
-static void note_applicant(struct read_shelves *all, const char *person, const char *id)
+static void list_under(GHashTable *index, const char *key, const char *id)
 {
-    const char **known = g_hash_table_lookup(all->applicants, person);
+    const char **known = g_hash_table_lookup(index, key);
     if (known && g_strv_contains(known, id))
         return;
     g_autoptr(GStrvBuilder) ids = g_strv_builder_new();
     if (known)
         g_strv_builder_addv(ids, known);
     g_strv_builder_add(ids, id);
-    (void)g_hash_table_replace(all->applicants, g_strdup(person), g_strv_builder_end(ids));
+    (void)g_hash_table_replace(index, g_strdup(key), g_strv_builder_end(ids));
+}
+
+/* A portal may give the payments of all its applications one ID, so the day keeps each list short. */
+static char *paid_key(wf_date on, const char *payment)
+{
+    return g_strdup_printf("%d %s", (int)on, payment);
 }
 
 /* A damaged application keeps its last brief.  Operations sees it among the dead letters. */
@@ -62,7 +69,11 @@ static int take_files(void *context, const struct wf_load *loads, size_t count,
             read_brief_new(&all->intake->policy, &all->state, wf_worker_now(all->intake->worker));
         (void)g_hash_table_replace(shelf_of(all, all->state.registration.association),
                                    g_strdup(loads[i].id), brief);
-        note_applicant(all, brief->applicant, loads[i].id);
+        list_under(all->applicants, brief->applicant, loads[i].id);
+        for (int32_t k = 0; k < all->state.fee_count; k++) {
+            g_autofree char *key = paid_key(all->state.fees[k].paid_on, all->state.fees[k].payment);
+            list_under(all->paid, key, loads[i].id);
+        }
     }
     return 0;
 }
@@ -98,6 +109,8 @@ static int refresh(struct intake *intake, struct wf_error *error)
         intake->application->files->shelves =
             g_hash_table_new_full(g_str_hash, g_str_equal, g_free, free_shelf);
         intake->application->files->applicants =
+            g_hash_table_new_full(g_str_hash, g_str_equal, g_free, (GDestroyNotify)g_strfreev);
+        intake->application->files->paid =
             g_hash_table_new_full(g_str_hash, g_str_equal, g_free, (GDestroyNotify)g_strfreev);
         intake->application->files->judged = g_hash_table_new(NULL, NULL);
         intake->application->files->mirror = wf_mirror_create(&source, intake->application->files);
@@ -175,6 +188,7 @@ void read_files_close(struct intake *intake)
     wf_mirror_destroy(&intake->application->files->mirror);
     g_hash_table_destroy(intake->application->files->shelves);
     g_hash_table_destroy(intake->application->files->applicants);
+    g_hash_table_destroy(intake->application->files->paid);
     g_hash_table_destroy(intake->application->files->judged);
     g_clear_pointer(&intake->application->files, g_free);
 }
@@ -207,17 +221,40 @@ static void each_of_record(struct read_shelves *all, const char *association, co
     }
 }
 
-int read_files_of(struct intake *intake, const char *association, const char *person,
-                  read_brief_f *each, void *context, struct wf_error *error)
+int read_files_refresh(struct intake *intake, struct wf_error *error)
 {
-    if (refresh(intake, error) < 0)
-        return -1;
+    return refresh(intake, error) < 0 ? -1 : 0;
+}
+
+void read_files_paid(struct intake *intake, const char *association, wf_date on,
+                     const char *payment, read_brief_f *each, void *context)
+{
+    struct read_shelves *all = intake->application->files;
+    g_autofree char *key = paid_key(on, payment);
+    for (char **id = g_hash_table_lookup(all->paid, key); id && *id; id++) {
+        const struct read_brief *brief = g_hash_table_lookup(shelf_of(all, association), *id);
+        if (brief)
+            each(context, *id, brief);
+    }
+}
+
+void read_files_of_as_read(struct intake *intake, const char *association, const char *person,
+                           read_brief_f *each, void *context)
+{
     g_autoptr(GPtrArray) joined = person_directory_joined(intake, person, NULL);
     each_of_record(intake->application->files, association, person, each, context);
     for (guint i = 0; i < joined->len; i++) {
         const struct person_entry *entry = joined->pdata[i];
         each_of_record(intake->application->files, association, entry->id, each, context);
     }
+}
+
+int read_files_of(struct intake *intake, const char *association, const char *person,
+                  read_brief_f *each, void *context, struct wf_error *error)
+{
+    if (refresh(intake, error) < 0)
+        return -1;
+    read_files_of_as_read(intake, association, person, each, context);
     return 0;
 }
 

@@ -28,6 +28,13 @@ int read_files_each(struct intake *intake, const char *association, read_brief_f
  * association only, and needs a fresh directory. */
 int read_files_of(struct intake *intake, const char *association, const char *person,
                   read_brief_f *each, void *context, struct wf_error *error) WF_MUST_CHECK;
+/* For the many rows of one question: refresh once, and then look up by person or by payment.  read_files_paid() finds the
+ * applications that have or had a payment with this day and ID. */
+int read_files_refresh(struct intake *intake, struct wf_error *error) WF_MUST_CHECK;
+void read_files_of_as_read(struct intake *intake, const char *association, const char *person,
+                           read_brief_f *each, void *context);
+void read_files_paid(struct intake *intake, const char *association, wf_date on,
+                     const char *payment, read_brief_f *each, void *context);
 /* Appends {application, request} for each request that the person may have declined at the association, or with ""
  * anywhere.  Only reference knows whether they did, and in rare cases one is even another rater's. */
 int read_files_declined(struct intake *intake, const char *person, const char *association,
