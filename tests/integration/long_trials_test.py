@@ -1,16 +1,20 @@
 #!/usr/bin/python3
-"""Trial runs of long lists: they show progress, stop when no one waits, and offer the same people in any order of entry."""
+"""Trial runs of long lists: they read only what a row needs, show progress, and stop when no one waits."""
 import contextlib
 import http.client
 import os
 import pathlib
 import pty
+import re
 import subprocess
 
+from applications_house import MASS, applications_house
 from downloads_test import frozen, hang_up
 from renewal_office import ASSOCIATION, HEADINGS, as_csv, open_office, sees
 from system import PATIENCE, wait_until
 from workspace import as_multipart
+
+import cast
 
 LAST_NAMES = ["Abel", "Bogus", "Canned", "Dummy", "Example", "Fixture", "Guess", "Hollow"]
 
@@ -79,7 +83,34 @@ def check_who_is_offered(office):
     assert "Jo Sample" in short and "Marjorie" not in short, short
 
 
+def check_a_payment_loads_only_its_holders(house):
+    def trial(case, day, *options):
+        path = write(house, ["Name", "Email", "Amount", "Date paid", "Check number"], [case.name, case.email, "12", day, "4711"])
+        return house.system.doors.ctl("import", "payments", path, "--association", MASS, *options, may_fail=True)
+
+    def loads(day):
+        def count():
+            return int(re.search(r"hgetall:calls=(\d+)", house.system.redis("INFO", "commandstats"))[1])
+        before = count()
+        trial(cases[0], day, "--dry-run")
+        return count() - before
+
+    cases = [house.draft(f"Dana {last}") for last in LAST_NAMES]
+    house.system.wait_quiet()
+    # Everyone paid on the first of these days.  The fewest of three runs has no background work in it.
+    busy, quiet = (min(loads(cast.day(ago)) for _ in range(3)) for ago in (100, 99))
+    assert busy <= quiet, (busy, quiet)
+
+    said = trial(cases[1], cast.day(50), "--fee", f"2={cases[1].id}:processing", "--on-record", "2=take")
+    assert said["imported"], said
+    house.system.wait_quiet()
+    questions = str(trial(cases[2], cast.day(50), "--dry-run")["questions"])
+    assert cases[1].name in questions and cases[1].id in questions, questions
+
+
 def main():
+    with applications_house() as house:
+        check_a_payment_loads_only_its_holders(house)
     with open_office() as office:
         office.endorse(*(office.row(name) for name in ["Jo Sample", "Marjorie Mockup", *(f"Mary {last}" for last in reversed(LAST_NAMES))]))
         office.system.wait_quiet()
