@@ -8,8 +8,11 @@ import socket
 import urllib.parse
 
 from applications_house import MASS, applications_house
+from everything import sheets_of
 from renewal_office import sees
 from system import PATIENCE, wait_until
+
+import cast
 
 BASE = f"/staff/{MASS}"
 
@@ -86,6 +89,21 @@ def check_an_application_takes_one_question(house, robin):
     assert added <= more < added * (1 + 4 + 4 + 1), (few, more)
 
 
+def check_an_application_that_fits_no_answer_comes_whole(house, robin):
+    case, words = house.draft("Lola Long"), "long " * 380 + "end"
+    house.office.tell(*(case.event("application.training.added", {
+        "entryId": f"long-{number}", "topic": "TRAINING_IMH", "hoursHundredths": 100, "completedOn": cast.day(9), "description": words,
+        "competencies": ["plain-talk"]}) for number in range(40)))
+    for _ in range(30):
+        sees(robin.post(case.url, note=words * 2))
+    sheets = {name: [row for row in rows if row.get("Application") == case.id]
+              for name, rows in sheets_of(robin.get(BASE + "/everything").body).items()}
+    entries = [row for row in sheets["Entries"] if row["Description"] == words]
+    assert len(entries) == 40 and all(row["Competencies"].startswith("plain-talk: ") for row in entries)
+    assert [row["Note"] for row in sheets["Notes"]] == [words * 2] * 30
+    assert sheets["Accounts"] and sheets["Applications"][0]["Still owed"] is not None
+
+
 def main():
     with applications_house() as house:
         robin = house.workspace.add("coordinator", MASS)
@@ -94,6 +112,7 @@ def main():
         check_an_abandoned_download_stops(house, robin)
         check_an_abandoned_form_acts(house, robin, case)
         check_an_application_takes_one_question(house, robin)
+        check_an_application_that_fits_no_answer_comes_whole(house, robin)
 
 
 if __name__ == "__main__":

@@ -35,6 +35,9 @@ const struct page_answer *applications_try(struct page *page, const char *id, co
                                            unsigned number);
 /* Asks for a list, and takes the arguments.  The page may change the answer.  NULL: not yet. */
 json_t *applications_ask_list(struct page *page, json_t *arguments);
+/* For a download, which dresses a few rows at a time so that other pages come between. */
+json_t *applications_ask_bare_list(struct page *page, json_t *arguments);
+json_t *applications_dressed(struct page *page, const json_t *answer); /* a copy */
 /* Throughout the value, adds the words that application_members.def names for dates and people, and `verdict` and
  * `tone` beside a `decision`. */
 void applications_dress(struct page *page, json_t *value);

@@ -8,7 +8,7 @@
 
 #include "applications_texts.def"
 
-enum { FILTER_MAX = 254, FOUND_MAX = 150, LONG_WAIT_DAYS = 28 };
+enum { FILTER_MAX = 254, FOUND_MAX = 150, LONG_WAIT_DAYS = 28, ROWS_AT_ONCE = 200 };
 static const char *const filters[] = {"endorsement", "waits", "year", "event",
                                       "person",      "from",  "until"};
 
@@ -36,14 +36,13 @@ static const char *stage_wanted(struct page *page)
     return filter(page, "name")[0] || (!stage[0] && filter(page, "event")[0]) ? "any" : stage;
 }
 
-/* Takes the arguments, and adds the filters. */
-static json_t *ask_rows(struct page *page, json_t *arguments)
+static json_t *with_filters(struct page *page, json_t *arguments)
 {
     wf_put_text(arguments, "find", filter(page, "name"));
     wf_put_text(arguments, "stage", stage_wanted(page));
     for (size_t i = 0; i < G_N_ELEMENTS(filters); i++)
         wf_put_optional(arguments, filters[i], filter(page, filters[i]));
-    return applications_ask_list(page, arguments);
+    return arguments;
 }
 
 /* The list behind a figure of fees has the amounts that make up its sum. */
@@ -75,34 +74,87 @@ static void write_row(struct page *page, struct wf_sheet *sheet, const json_t *r
     wf_sheet_end_row(sheet);
 }
 
-static void download(struct page *page, bool is_csv)
+/* A thread has the page write a few rows at a time, so that other pages come between. */
+struct download {
+    enum wf_sheet_format format;
+    json_t *rows, *unlisted;
+    size_t next; /* the first row that is not written yet */
+    struct wf_sheet *sheet;
+    struct wf_buffer file;
+    bool is_written;
+};
+
+static void free_download(void *thing)
 {
-    enum wf_sheet_format format = is_csv ? WF_SHEET_CSV : WF_SHEET_XLSX;
-    const json_t *rows = json_object_get(ask_rows(page, json_object()), "rows"),
-                 *headings = page_keep(page, applications_choices("column", "")),
-                 *unlisted = people_unlisted(page);
-    struct wf_buffer bytes = {0};
-    struct wf_error error = {0};
-    if (page_is_waiting(page) || !unlisted)
+    struct download *download = thing;
+    json_decref(download->rows);
+    json_decref(download->unlisted);
+    wf_sheet_free(&download->sheet);
+    wf_buffer_fini(&download->file);
+    g_free(download);
+}
+
+static void begin_sheet(struct page *page, void *argument)
+{
+    struct download *download = argument;
+    json_t *list = applications_ask_bare_list(page, with_filters(page, json_object())),
+           *unlisted = people_unlisted(page);
+    if (page_is_waiting(page) || !list || !unlisted)
         return;
-    struct wf_sheet *sheet = wf_sheet_create(TEXT_APPLICATIONS);
+    download->rows = json_incref(json_object_get(list, "rows"));
+    download->unlisted = json_incref(unlisted);
+    const json_t *headings = page_keep(page, applications_choices("column", ""));
     FOR_EACH_IN (heading, headings)
-        wf_sheet_text(sheet, wf_text_in(heading, "label"));
+        wf_sheet_text(download->sheet, wf_text_in(heading, "label"));
     if (shows_fees(page))
-        wf_sheet_text(sheet, TEXT_PAID_COLUMN);
-    wf_sheet_text(sheet, people_unlisted_heading());
-    wf_sheet_end_row(sheet);
+        wf_sheet_text(download->sheet, TEXT_PAID_COLUMN);
+    wf_sheet_text(download->sheet, people_unlisted_heading());
+    wf_sheet_end_row(download->sheet);
+}
+
+static void write_some_rows(struct page *page, void *argument)
+{
+    struct download *download = argument;
+    size_t end = MIN(download->next + ROWS_AT_ONCE, json_array_size(download->rows));
+    json_t *rows = page_keep(page, json_array());
+    for (size_t i = download->next; i < end; i++)
+        (void)json_array_append(rows,
+                                applications_dressed(page, json_array_get(download->rows, i)));
+    if (page_is_waiting(page))
+        return;
     FOR_EACH_IN (row, rows)
-        write_row(page, sheet, row, unlisted);
-    if (wf_sheet_write(sheet, format, &bytes, &error) == 0)
+        write_row(page, download->sheet, row, download->unlisted);
+    download->next = end;
+}
+
+static void write_file(struct page_work *thread, void *context)
+{
+    struct download *download = context;
+    bool goes_on = page_work_call(thread, begin_sheet, download);
+    while (goes_on && download->next < json_array_size(download->rows))
+        goes_on = page_work_call(thread, write_some_rows, download);
+    download->is_written = goes_on && wf_sheet_write(download->sheet, download->format,
+                                                     &download->file, &(struct wf_error){0}) == 0;
+}
+
+static void send_file(struct page *page, bool is_csv)
+{
+    struct download *download = page_stashed(page);
+    if (!download) {
+        download = g_new(struct download, 1);
+        *download = (struct download){.format = is_csv ? WF_SHEET_CSV : WF_SHEET_XLSX,
+                                      .sheet = wf_sheet_create(TEXT_APPLICATIONS)};
+        page_stash(page, download, free_download);
+    }
+    if (!page_await_work(page, write_file, download))
+        return;
+    if (download->is_written)
         staff_download(page,
                        page_format(page, "applications-%s.%s", staff_iso(page, page->today),
                                    is_csv ? "csv" : "xlsx"),
-                       wf_sheet_media_type(format), wf_buffer_bytes(&bytes));
+                       wf_sheet_media_type(download->format), wf_buffer_bytes(&download->file));
     else
         page_done(page, list_url(page, stage_wanted(page)), TEXT_NO_DOWNLOAD);
-    wf_buffer_fini(&bytes);
-    wf_sheet_free(&sheet);
 }
 
 /* ---- as a page ---- */
@@ -137,11 +189,12 @@ void applications_list(struct page *page)
 {
     bool is_search = filter(page, "name")[0];
     if (page_field(page, "format")[0]) {
-        download(page, strcmp(page_field(page, "format"), "csv") == 0);
+        send_file(page, strcmp(page_field(page, "format"), "csv") == 0);
         return;
     }
-    json_t *list =
-        ask_rows(page, is_search ? json_pack("{s:i}", "limit", FOUND_MAX) : staff_this_page(page));
+    json_t *list = applications_ask_list(
+        page, with_filters(page, is_search ? json_pack("{s:i}", "limit", FOUND_MAX)
+                                           : staff_this_page(page)));
     json_t *rows = json_object_get(list, "rows");
     size_t total = (size_t)wf_number_in(list, "total");
     if (!list || page_is_waiting(page) ||

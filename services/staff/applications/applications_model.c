@@ -158,7 +158,7 @@ const char *applications_url(struct page *page, const char *rest)
 }
 
 /* Answers are kept from run to run, so a page gets a copy. */
-static json_t *dressed(struct page *page, const json_t *answer)
+json_t *applications_dressed(struct page *page, const json_t *answer)
 {
     if (!answer)
         return NULL;
@@ -180,18 +180,22 @@ static bool add_reviewers(struct page *page, json_t *arguments)
     return colleagues != NULL;
 }
 
-json_t *applications_ask_list(struct page *page, json_t *arguments)
+json_t *applications_ask_bare_list(struct page *page, json_t *arguments)
 {
     if (!add_reviewers(page, page_keep(page, arguments)))
         return NULL;
-    return dressed(page,
-                   staff_ask_list(page, WF_MESSAGE_FILES_ASKED, "intake", json_incref(arguments)));
+    return staff_ask_list(page, WF_MESSAGE_FILES_ASKED, "intake", json_incref(arguments));
+}
+
+json_t *applications_ask_list(struct page *page, json_t *arguments)
+{
+    return applications_dressed(page, applications_ask_bare_list(page, arguments));
 }
 
 json_t *applications_part(struct page *page, json_t *arguments)
 {
-    return dressed(page, page_ask(page, WF_MESSAGE_FILE_ASKED, applications_address(page, page->id),
-                                  arguments));
+    return applications_dressed(page, page_ask(page, WF_MESSAGE_FILE_ASKED,
+                                               applications_address(page, page->id), arguments));
 }
 
 const struct page_answer *applications_try(struct page *page, const char *id, const char *part,
@@ -214,7 +218,7 @@ json_t *applications_entries(struct page *page)
         staff_ask_list(page, WF_MESSAGE_FILE_ASKED, applications_address(page, page->id), asked);
     /* Dress the entries only when no answer is outstanding. Each answer runs the page again, and dressing a hundred
      * entries is most of its work. */
-    return page_is_waiting(page) ? NULL : json_object_get(dressed(page, all), "rows");
+    return page_is_waiting(page) ? NULL : json_object_get(applications_dressed(page, all), "rows");
 }
 
 json_t *applications_open(struct page *page)

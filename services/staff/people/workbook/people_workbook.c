@@ -164,9 +164,9 @@ static void add_people_notes(struct page *page, struct workbook *book)
 
 /* ---- applications ---- */
 
-/* The parts of an application.  Each is NULL for the asker's own, which intake refuses them. */
+/* An application's row in the list, and its parts.  The asker's own has no parts, since intake refuses them. */
 struct contents {
-    const json_t *head, *evidence, *log, *entries, *competencies;
+    const json_t *listed, *head, *evidence, *log, *entries, *competencies;
 };
 
 struct begun {
@@ -213,12 +213,14 @@ static const json_t *competencies_of(struct page *page, struct workbook *book, c
 static struct contents ask_contents(struct page *page, struct workbook *book, const json_t *file)
 {
     const char *address = applications_address(page, wf_text_in(file, "id"));
+    const json_t *listed = applications_dressed(page, file);
     const json_t *whole =
         ask(page, WF_MESSAGE_FILE_ASKED, address,
             json_pack("{s:s s:b s:b}", "part", "workbook", "as_rows", true, "all_as_sent", true));
     if (!whole)
-        return (struct contents){0};
+        return (struct contents){.listed = listed};
     return (struct contents){
+        .listed = listed,
         .head = part_of(page, address, whole, "head", json_object()),
         .evidence =
             part_of(page, address, whole, "evidence", json_pack("{s:s}", "part", "evidence")),
@@ -229,10 +231,10 @@ static struct contents ask_contents(struct page *page, struct workbook *book, co
         .competencies = competencies_of(page, book, address, whole)};
 }
 
-static void add_file(struct page *page, struct workbook *book, const json_t *file,
-                     const struct contents *contents)
+static void add_file(struct page *page, struct workbook *book, const struct contents *contents)
 {
-    const json_t *head = contents->head, *log = json_object_get(contents->log, "rows");
+    const json_t *file = contents->listed, *head = contents->head,
+                 *log = json_object_get(contents->log, "rows");
     ADD_ROW(book, APPLICATIONS, "[s ss ss iiii o ss]", wf_text_in(file, "id"), APPLICANT(file),
             wf_text_in(file, "endorsement"), applications_stage_name(file),
             people_int(file, "registered_on"), people_int(file, "submitted_on"),
@@ -256,7 +258,7 @@ static void add_files(struct page *page, struct workbook *book)
     if (page_is_waiting(page))
         return;
     for (size_t i = 0; i < count; i++)
-        add_file(page, book, json_array_get(book->files, book->next + i), &contents[i]);
+        add_file(page, book, &contents[i]);
 }
 
 /* ---- the thread ---- */
@@ -267,7 +269,7 @@ static void list_records(struct page *page, void *argument)
     g_autoptr(GPtrArray) ids = people_ids(page, WF_MESSAGE_PEOPLE_READ, NULL);
     const json_t *others =
         people_view_list(page, WF_MESSAGE_PEOPLE_READ, "ids", json_pack("{s:b}", "onNoList", true));
-    json_t *files = applications_ask_list(page, json_pack("{s:s}", "stage", "any")),
+    json_t *files = applications_ask_bare_list(page, json_pack("{s:s}", "stage", "any")),
            *barred = people_barred(page);
     if (page_is_waiting(page) || !ids || !others || !files || !barred)
         return;
