@@ -15,14 +15,14 @@ struct wf_slice wf_slice_of(const json_t *asked, size_t count, size_t max, uint3
 {
     int64_t limit = wf_number_in(asked, "limit"), page = wf_number_in(asked, "page");
     size_t size = limit > 0 ? MIN((size_t)limit, max) : max;
-    json_int_t from = 0, known = mark, anew = 0;
+    json_int_t skip = MAX(wf_number_in(asked, "skip"), 0), from = skip, known = mark, anew = 0;
     struct wf_slice slice = {.answer = json_object(), .rows = json_array()};
     if (json_unpack(json_object_get(asked, "after"), "[III]", &from, &known, &anew) && page > 1)
         from = (json_int_t)(MIN((size_t)page - 1, count) * size);
     /* The list has changed, so restart it. The count of restarts also makes each question differ
      * from earlier ones, whose answers a page has cached. */
     if (known != mark && anew < ANEW_MAX) {
-        from = 0;
+        from = skip;
         anew++;
         wf_put_flag(slice.answer, "isAnew", true);
     }

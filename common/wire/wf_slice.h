@@ -1,8 +1,8 @@
 /* wf_slice.h - the one way to ask for a list that may not fit one answer.
  *
  * An answer is {rows, next?}.  The asker sends `next` back unread as the argument `after`, until there is none.
- * Two more arguments are optional: `limit`, the most rows wanted, and with it `page`, which begins at that page of
- * so many rows, counted from 1.  An answer with `isAnew` begins the list again, because it has changed.
+ * Three more arguments are optional: `limit`, the most rows wanted, and either `page`, which begins at that page of
+ * so many rows, counted from 1, or `skip`, which begins after so many rows.  An answer with `isAnew` begins the list again, because it has changed.
  *
  * A list that stays in the store has an ID as its cursor: wf_store_after.h for its owner, and ctl_query_slices for
  * the terminal. */

@@ -2,9 +2,9 @@
 import re
 
 from card_office import card_office, cards_test, checkout_of
-from cash_book import WHY, book, erase, rows_of, save
+from cash_book import WHY, book, cents, erase, rows_of, save
 from everything import balance_on, missing_on, recount, sheets_of
-from portals import HttpPortal, cloud_event
+from portals import HttpPortal, cloud_event, registration
 from renewal_office import ASSOCIATION, answer, email_of, sees, stranger
 
 AVERY, BLAKE, CASEY, DEVON, EMERY, FINLEY, GRAY, HARPER = RENEWERS = [
@@ -330,6 +330,38 @@ def one_persons_entries_of_a_check_start_checked(office):
     sees(form.submit("Save"), "We recorded $80 as returned")
 
 
+def the_pages_of_a_long_book_are_its_download(office):
+    """Both owners have lines on each day, so every page begins in the middle of their lists."""
+    def pay(what, subject, number, **data):
+        return cloud_event(f"long-{number}", what, subject, paymentId=f"long-{number}", amountMinor=100 + number, currency="USD",
+                           paidOn=f"{office.year}-09-{1 + number * 5 % 7:02}", **data)
+
+    def questions_for(path):
+        office.system.wait_quiet()
+        before = office.system.row("staff.0")["metrics"]["asked_total"]
+        sees(office.get(path))
+        office.system.wait_quiet()
+        return office.system.row("staff.0")["metrics"]["asked_total"] - before
+
+    names = [f"Payer {letter}{letter.lower()}son" for letter in "ABCDEFGHIJKL"]
+    office.endorse(*map(office.row, names))
+    people, events = list(map(office.id_of, names)), []
+    for place, person in enumerate(people):
+        events.append(registration(f"long-file-{place}", f"LONG-{place}", f"long-{place}", ASSOCIATION))
+        for number in range(40 * place, 40 * place + 20):
+            events += [pay("renewal.fee.paid", f"person/{person}", number, association=ASSOCIATION, kind="FEE_RENEWAL"),
+                       pay("application.fee.paid", f"application/LONG-{place}", number + 20, kind="FEE_PROCESSING")]
+    office.system.doors.publish("bank", events)
+    lines = book(office, f"{office.year}-09-01", f"{office.year}-09-07")
+    assert len(lines) == 480 and [line.on for line in lines] == sorted(line.on for line in lines), lines
+    path, shown = f"/payments?from={office.year}-09-01&until={office.year}-09-07", []
+    for number in range(1, 11):
+        page = sees(office.get(f"{path}&page={number}"), "480 lines", f"${sum(line.cents for line in lines) / 100:.2f}")
+        shown += map(cents, re.findall(r'<td class="num">(\$[\d.]+)</td>', page.html.partition("oldest first")[2]))
+    assert shown == [line.cents for line in lines]
+    assert questions_for(f"{path}&page=2") < questions_for(f"{path}&page=all") - 3, "a page asks for the whole book"
+
+
 def main():
     with card_office() as office:
         office.endorse(*map(office.row, RENEWERS + GRANTEES))
@@ -340,7 +372,8 @@ def main():
         link = an_invoice_lets_its_holder_pay_and_no_more(office)
         for check in (a_fund_pays_for_many, a_fund_pays_for_renewals_too, an_import_sets_dues_aside_and_sends_nothing,
                       a_portal_cannot_make_a_card_payment, stripe_has_not_always_moved_the_money, the_workbook_adds_up_to_what_each_page_shows,
-                      the_test_of_cards_says_what_stripe_did, one_persons_entries_of_a_check_start_checked):
+                      the_test_of_cards_says_what_stripe_did, one_persons_entries_of_a_check_start_checked,
+                      the_pages_of_a_long_book_are_its_download):
             office.robin.sign_in()
             check(office)
         office.advance("121d")

@@ -19,6 +19,8 @@ static const struct story {
     {"{\"limit\":3}", {"abcde"}, "abc", 2},
     {"{\"limit\":2,\"page\":2}", {"abcde"}, "cd", 1},
     {"{\"limit\":2,\"page\":9223372036854775807}", {"abcde"}, "", 1},
+    {"{\"limit\":3,\"skip\":1}", {"abcde"}, "bcd", 2},
+    {"{\"skip\":1}", {"abcde", "xabcd"}, "abcd", 3},
     {"{}", {"abcde", "bcde"}, "bcde", 3},
     {"{}", {"abcde", "abcde", "eabcd"}, "eabcd", 5},
     {"{}", {"abc", "bac", "abc", "bac", "abc", "abd", "xyz"}, "abd", 6},

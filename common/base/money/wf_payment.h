@@ -73,7 +73,7 @@ struct wf_cash_line {
 struct wf_cash_lines {
     int32_t count;
     struct wf_cash_line each[WF_REFUNDS_MAX + 3];
-    wf_date first_on, last_on;
+    wf_date last_on;
 };
 /* The payment comes first.  A line depends on nothing that was entered after it.  What the list of refunds lacks
  * of their sum is one line, on the day of the latest. */

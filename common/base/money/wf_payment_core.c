@@ -148,8 +148,6 @@ int64_t wf_payment_net(const struct wf_payment *payment)
 
 static void add_line(struct wf_cash_lines *lines, struct wf_cash_line line)
 {
-    if (lines->count == 0 || line.on < lines->first_on)
-        lines->first_on = line.on;
     if (line.on > lines->last_on)
         lines->last_on = line.on;
     lines->each[lines->count++] = line;

@@ -1,4 +1,4 @@
-/* The applications' part of the cash book (wf_cash_row.h), and their scholarships.  The briefs say which applications
+/* The applications' part of the cash book (wf_cash_row.h), and their scholarships.  The mirror says which applications
  * have any, and only those of one slice are read from the store. */
 #include "read_view.h"
 
@@ -6,8 +6,7 @@
 #include "application_statement.h"
 #include "own_case.h"
 #include "person_directory.h"
-#include "wf_cash_row.h"
-#include "wf_sorted_list.h"
+#include "wf_cash_list.h"
 #include "wf_staff.h"
 #include "wf_views.h"
 
@@ -24,17 +23,20 @@ bool read_is_about_money(const struct read_asked *asked)
            (asked->question->role == STAFF_COORDINATOR || asked->question->role == STAFF_AUDITOR);
 }
 
-/* How many rows the application can add to the view: its scholarships, or its payments if their dates are asked for. */
-static int32_t count_in(const struct read_asked *asked, const struct read_brief *brief)
+/* Like the board's figures, the book leaves out what an earlier release took in another currency. */
+static void add_lines(const struct read_asked *asked, const char *id,
+                      const struct read_brief *brief, struct wf_cash_list *lines)
 {
-    if (asks_for(asked, WF_VIEW_FILES_SCHOLARSHIPS))
-        return brief->scholarship_count;
-    return wf_cash_is_asked(asked->arguments, brief->cash_first_on, brief->cash_last_on)
-               ? brief->payment_count
-               : 0;
+    const char *currency = wf_policy_edition(asked->association, asked->today)->currency;
+    const GArray *items = read_files_cash(asked->intake, id);
+    for (guint i = 0; i < items->len; i++) {
+        const struct wf_cash_item *item = &g_array_index(items, struct wf_cash_item, i);
+        if (strcmp(brief->payments[item->payment].currency, currency) == 0)
+            wf_cash_list_add(lines, id, item);
+    }
 }
 
-/* A row is an application, with the index of one of its payments or scholarships. */
+/* A row is a line of the book, or an application with the index of one of its scholarships. */
 static int find_sources(void *context, struct wf_sorted_list *sources, struct wf_error *error)
 {
     const struct read_asked *asked = context;
@@ -45,31 +47,33 @@ static int find_sources(void *context, struct wf_sorted_list *sources, struct wf
     if (!shelf ||
         own_open(&own, asked->intake, asked->question->account, asked->association->id, error) < 0)
         return -1;
+    bool is_book = asks_for(asked, WF_VIEW_FILES_BOOK);
+    struct wf_cash_list lines = is_book ? wf_cash_list_begin(sources, asked->arguments)
+                                        : (struct wf_cash_list){.list = sources};
     for (g_hash_table_iter_init(&files, shelf); g_hash_table_iter_next(&files, &id, &item);) {
         const struct read_brief *brief = item;
-        int32_t count = count_in(asked, brief);
-        if (count == 0 || own_person(&own, brief->applicant) == OWN_OUTSIDE)
+        int32_t count = is_book ? brief->payment_count : brief->scholarship_count;
+        if (count == 0 || own_is_outside(&own, brief->applicant))
             continue;
-        for (int32_t i = 0; i < count; i++)
+        if (is_book)
+            add_lines(asked, id, brief, &lines);
+        for (int32_t i = 0; !is_book && i < count; i++)
             wf_sorted_list_add(sources, id, i);
     }
     own_close(&own);
-    wf_sorted_list_by_key(sources);
+    wf_cash_list_end(&lines);
     return 0;
 }
 
-/* The cash book's row for fees[index], or NULL.  Like the board's figures, the book leaves out what an earlier
- * release took in another currency. */
-static json_t *payment_row(const struct read_asked *asked, const struct application_state *state,
-                           int32_t index)
+/* NULL: the application has changed since the list was made, and has no such line. */
+static json_t *payment_row(const struct application_state *state, struct wf_cash_source source)
 {
-    const struct application_fee *fee = &state->fees[index];
+    const struct application_fee *fee = &state->fees[source.payment];
     struct wf_payment money = application_fee_money(fee);
-    if (index >= state->fee_count ||
-        strcmp(fee->currency, wf_policy_edition(asked->association, asked->today)->currency) != 0)
-        return NULL;
-    json_t *row = wf_cash_row(asked->arguments, state->removed_on ? "" : fee->payment,
-                              application_fee_method(fee), &money);
+    json_t *row = source.payment < state->fee_count
+                      ? wf_cash_row(state->removed_on ? "" : fee->payment,
+                                    application_fee_method(fee), &money, source.position)
+                      : NULL;
     wf_put_number(row, "kind", fee->kind);
     wf_put_optional(row, "reference", fee->reference);
     return row;
@@ -127,20 +131,22 @@ json_t *read_money(const struct read_asked *asked, struct wf_error *error)
         return NULL;
     json_auto_t *answer = slice.answer;
     g_autofree struct application_state *state = g_new0(struct application_state, 1);
+    bool is_book = asks_for(asked, WF_VIEW_FILES_BOOK);
     for (size_t i = slice.from; i < slice.to; i++) {
         const struct wf_sorted_row *source = wf_sorted_list_at(sources, i);
-        if (g_strcmp0(source->key, loaded) != 0 && load(asked, loaded = source->key, state, error))
+        const char *id = is_book ? wf_cash_list_at(sources, i).record : source->key;
+        if (g_strcmp0(id, loaded) != 0 && load(asked, loaded = id, state, error))
             return NULL;
-        json_t *row = asks_for(asked, WF_VIEW_FILES_BOOK)
-                          ? payment_row(asked, state, source->index)
-                          : scholarship_row(asked, state, source->index);
+        json_t *row = is_book ? payment_row(state, wf_cash_list_at(sources, i))
+                              : scholarship_row(asked, state, source->index);
         if (!row)
             continue;
-        wf_put_text(row, "application", source->key);
+        wf_put_text(row, "application", id);
         const char *person = person_directory_continued(asked->intake, state->registration.person);
         wf_put_text(row, "person", person);
         wf_append(slice.rows, row);
     }
+    (void)json_object_update(answer, sources->counts);
     if (read_files_are_incomplete(asked->intake))
         wf_put_flag(answer, "isIncomplete", true);
     return json_incref(answer);

@@ -66,14 +66,9 @@ uint16_t figures_mark(const char *payment)
 /* What the roster keeps of a payment. Its mark, a short hash of the ID, tells equal payments of one day apart. */
 static struct roster_payment payment_of(const struct standing_payment *payment)
 {
-    struct wf_payment money = standing_money(payment);
-    struct wf_cash_lines lines = wf_cash_lines_of(&money);
-    return (struct roster_payment){payment->paid_on,
-                                   standing_payment_net(payment),
+    return (struct roster_payment){payment->paid_on, standing_payment_net(payment),
                                    figures_mark(payment->id),
-                                   payment->kind == STANDING_FEE_REINSTATEMENT,
-                                   lines.first_on,
-                                   lines.last_on};
+                                   payment->kind == STANDING_FEE_REINSTATEMENT};
 }
 
 /* A corrected category moves to another slot. Stores a START point that links the new slot to the

@@ -1,13 +1,12 @@
 /* Renewal's part of the cash book, which lists the money that came in and went out within a span of days. Most payments
  * are read from the standings. Those that an erasure or a full list takes off an account are first written to the index
  * "paid:<association>:<year>", which the board's figures read too. Each member of that index is a person's ID, followed
- * by the PAID_... numbers. standing_view_book() gathers both sources, sorts them by person, and answers one slice. */
+ * by the PAID_... numbers. standing_view_book() gathers both sources, sorts them by day, and answers one slice. */
 #include "standing_roster.h"
 
 #include "standing_rules.h"
 
-#include "wf_cash_row.h"
-#include "wf_sorted_list.h"
+#include "wf_cash_list.h"
 
 #include <string.h>
 
@@ -57,40 +56,37 @@ void standing_plan_dropped_payments(struct wf_plan *plan, const struct standing_
 
 /* ---- the view ---- */
 
+GArray *standing_cash_items(const struct standing *standing)
+{
+    GArray *items = g_array_new(FALSE, FALSE, sizeof(struct wf_cash_item));
+    FOR_EACH (payment, payments, standing) {
+        struct wf_payment money = standing_money(payment);
+        wf_cash_items_add(items,
+                          (struct wf_cash_item){.method = standing_method(payment),
+                                                .payment = (uint8_t)(payment - standing->payments),
+                                                .has_reference = payment->check[0] != '\0'},
+                          &money);
+    }
+    return items;
+}
+
+/* A record in its list is a person, or a whole member of the index. */
 struct book {
     const struct roster *roster;
     const json_t *asked;
-    /* Each is a person with the index of one of their payments, or a whole member of the index with -1. */
-    struct wf_sorted_list *sources;
+    struct wf_cash_list lines;
 };
 
-static void take_member(void *context, struct wf_bytes member, struct wf_bytes value)
-{
-    const struct book *book = context;
-    g_autofree char *text = g_strndup((const char *)member.data, member.length);
-    g_autofree char *person = g_strndup(text, strcspn(text, " "));
-    wf_date on = (wf_date)g_ascii_strtoll(text + strlen(person), NULL, 10);
-    (void)value;
-    if (wf_cash_is_asked(book->asked, on, on) &&
-        g_hash_table_contains(book->roster->entries, person))
-        wf_sorted_list_add(book->sources, text, -1);
-}
-
-static void take_entry(void *person, void *item, void *context)
-{
-    const struct book *book = context;
-    const GArray *payments = ((const struct roster_entry *)item)->payments;
-    for (guint i = 0; i < payments->len; i++) {
-        const struct roster_payment *one = &g_array_index(payments, struct roster_payment, i);
-        if (wf_cash_is_asked(book->asked, one->first_on, one->last_on))
-            wf_sorted_list_add(book->sources, person, (int32_t)i);
-    }
-}
+struct member {
+    struct wf_cash_item item;
+    int32_t fee_kind;
+    bool is_for_earlier;
+};
 
 /* A member from an earlier release has only the net amount of the payment. */
-static json_t *member_row(const char *member)
+static struct member parse_member(const char *text)
 {
-    g_auto(GStrv) words = g_strsplit(member, " ", 0);
+    g_auto(GStrv) words = g_strsplit(text, " ", 0);
     int64_t numbers[PAID_NUMBERS] = {0};
     for (int i = 0; i < PAID_NUMBERS && words[i + 1] != NULL; i++)
         numbers[i] = g_ascii_strtoll(words[i + 1], NULL, 10);
@@ -103,20 +99,47 @@ static json_t *member_row(const char *member)
     struct wf_cash_line line = {(enum wf_cash_kind)numbers[PAID_LINE_KIND],
                                 (wf_date)numbers[PAID_ON], numbers[PAID_MINOR],
                                 numbers[PAID_SET_ASIDE]};
-    return json_pack("{s:s s:i s:i s:b s:[o*]}", "person", words[0], "kind",
-                     (int)MAX(numbers[PAID_FEE_KIND], STANDING_FEE_RENEWAL), "method",
-                     (int)numbers[PAID_METHOD], "isForEarlier", numbers[PAID_IS_FOR_EARLIER] != 0,
-                     "lines", line.minor != 0 ? wf_cash_line_json(line) : NULL);
+    return (struct member){{.line = line, .method = (enum wf_method)numbers[PAID_METHOD]},
+                           (int32_t)numbers[PAID_FEE_KIND],
+                           numbers[PAID_IS_FOR_EARLIER] != 0};
 }
 
-static json_t *payment_row(const struct book *book, const struct wf_sorted_row *source)
+static void take_member(void *context, struct wf_bytes member, struct wf_bytes value)
 {
-    if (!roster_open(book->roster, source->key))
-        return json_object();
-    const struct standing_payment *payment = &book->roster->at.standing->payments[source->index];
+    struct book *book = context;
+    g_autofree char *text = g_strndup((const char *)member.data, member.length);
+    g_autofree char *person = g_strndup(text, strcspn(text, " "));
+    struct wf_cash_item item = parse_member(text).item;
+    (void)value;
+    if (item.line.minor != 0 && g_hash_table_contains(book->roster->entries, person))
+        wf_cash_list_add(&book->lines, text, &item);
+}
+
+static void take_entry(void *person, void *item, void *lines)
+{
+    const GArray *cash = ((const struct roster_entry *)item)->cash;
+    for (guint i = 0; i < cash->len; i++)
+        wf_cash_list_add(lines, person, &g_array_index(cash, struct wf_cash_item, i));
+}
+
+static json_t *member_row(const char *text)
+{
+    struct member member = parse_member(text);
+    json_t *row = wf_cash_line_json(member.item.line, member.item.method);
+    wf_put(row, "person", json_stringn(text, strcspn(text, " ")));
+    wf_put_number(row, "kind", MAX(member.fee_kind, STANDING_FEE_RENEWAL));
+    wf_put_flag(row, "isForEarlier", member.is_for_earlier);
+    return row;
+}
+
+static json_t *payment_row(const struct roster *roster, struct wf_cash_source source)
+{
+    if (!roster_open(roster, source.record))
+        return NULL;
+    const struct standing_payment *payment = &roster->at.standing->payments[source.payment];
     struct wf_payment money = standing_money(payment);
-    json_t *row = wf_cash_row(book->asked, payment->id, standing_method(payment), &money);
-    wf_put_text(row, "person", source->key);
+    json_t *row = wf_cash_row(payment->id, standing_method(payment), &money, source.position);
+    wf_put_text(row, "person", source.record);
     wf_put_number(row, "kind", MAX(payment->kind, STANDING_FEE_RENEWAL));
     wf_put_flag(row, "isForEarlier", payment->is_for_earlier);
     wf_put_optional(row, "reference", payment->check);
@@ -126,7 +149,7 @@ static json_t *payment_row(const struct book *book, const struct wf_sorted_row *
 static int find_sources(void *context, struct wf_sorted_list *sources, struct wf_error *error)
 {
     struct book *book = context;
-    book->sources = sources;
+    book->lines = wf_cash_list_begin(sources, book->asked);
     const struct roster *roster = book->roster;
     wf_date until =
                 (wf_date)CLAMP(wf_required_number(book->asked, "until"), 0, roster->at.today + 1),
@@ -137,14 +160,14 @@ static int find_sources(void *context, struct wf_sorted_list *sources, struct wf
         if (roster_index_read(roster, index, take_member, book, error))
             return -1;
     }
-    g_hash_table_foreach(roster->entries, take_entry, book);
-    wf_sorted_list_by_key(sources);
+    g_hash_table_foreach(roster->entries, take_entry, &book->lines);
+    wf_cash_list_end(&book->lines);
     return 0;
 }
 
 json_t *standing_view_book(void *roster, const json_t *asked, struct wf_error *error)
 {
-    struct book book = {roster, asked, NULL};
+    struct book book = {.roster = roster, .asked = asked};
     struct wf_sorted_source from = {book.roster->mirror, book.roster->at.association->id,
                                     WF_CASH_ROWS_MAX, find_sources, &book};
     struct wf_slice slice;
@@ -152,10 +175,11 @@ json_t *standing_view_book(void *roster, const json_t *asked, struct wf_error *e
     if (!sources)
         return NULL;
     for (size_t i = slice.from; i < slice.to; i++) {
-        const struct wf_sorted_row *source = wf_sorted_list_at(sources, i);
-        wf_append(slice.rows,
-                  source->index < 0 ? member_row(source->key) : payment_row(&book, source));
+        struct wf_cash_source source = wf_cash_list_at(sources, i);
+        wf_append(slice.rows, strchr(source.record, ' ') ? member_row(source.record)
+                                                         : payment_row(roster, source));
     }
+    (void)json_object_update(slice.answer, sources->counts);
     if (book.roster->is_incomplete)
         wf_put_flag(slice.answer, "isIncomplete", true);
     return slice.answer;

@@ -31,6 +31,7 @@ static void free_entry(void *item)
     g_array_unref(entry->designations);
     g_array_unref(entry->payments);
     g_array_unref(entry->payment_ids);
+    g_array_unref(entry->cash);
     g_array_unref(entry->imports);
     g_free(entry);
 }
@@ -116,6 +117,7 @@ static int take_standings(void *context, const struct wf_load *loads, size_t cou
         entry->person = g_strdup(rosters->standing.person);
         entry->imports = imports_of(&rosters->standing);
         entry->payment_ids = payment_ids_of(&rosters->standing);
+        entry->cash = standing_cash_items(&rosters->standing);
         for (int32_t n = 0; n < rosters->standing.exception_count; n++)
             entry->funded |= (uint32_t)(rosters->standing.exceptions[n].fund[0] != '\0') << n;
         figures_note(entry, &rosters->standing);

@@ -28,7 +28,6 @@ struct roster_payment {
     int64_t amount_minor; /* what is held of it for endorsement */
     uint32_t mark;
     bool is_for_return;
-    wf_date first_on, last_on; /* of its lines in the cash book */
 };
 
 struct roster_entry {
@@ -39,6 +38,7 @@ struct roster_entry {
     GArray *designations; /* struct roster_designation, by index */
     GArray *payments;     /* struct roster_payment */
     GArray *payment_ids;  /* the hash of each, as a guint */
+    GArray *cash;         /* struct wf_cash_item */
     GArray *imports;      /* struct roster_import */
     uint32_t funded;      /* bits by index: the exceptions that name a fund */
 };
@@ -102,6 +102,7 @@ json_t *figures_list(const struct roster *roster, const json_t *asked, struct wf
 
 /* standing_cash_book.c.  The view "book" (wf_cash_row.h). */
 json_t *standing_view_book(void *roster, const json_t *asked, struct wf_error *error);
+GArray *standing_cash_items(const struct standing *standing);
 /* Keeps the payments that an erasure or a full list takes off the account. */
 void standing_plan_dropped_payments(struct wf_plan *plan, const struct standing_event *event,
                                     const struct standing *before, const struct standing *after);

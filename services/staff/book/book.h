@@ -12,8 +12,19 @@ struct book_period {
 
 /* The fields "from" and "until", which it also puts in the model.  Without them, the last twelve months. */
 struct book_period book_read_period(struct page *page, json_t *model);
-/* Copies of both owners' rows (wf_cash_row.h).  Sets the model's "is_incomplete".  NULL: they have not come. */
-json_t *book_ask_payments(struct page *page, struct book_period period, json_t *model);
+/* Copies of both owners' rows (wf_cash_row.h), by day.  Sets the model's "is_incomplete".  NULL: they have not come. */
+json_t *book_ask_lines(struct page *page, struct book_period period, bool is_numbered,
+                       json_t *model);
+/* For one page of a long book: first its summary, and then at most `max` of those rows.  False or NULL: not yet. */
+struct book_summary {
+    struct book_period period;
+    size_t count;
+    json_t *sums, *days;
+};
+bool book_ask_summary(struct page *page, struct book_period period, struct book_summary *summary,
+                      json_t *model);
+json_t *book_ask_range(struct page *page, const struct book_summary *summary, size_t from,
+                       size_t max);
 /* Gives each payment its "number": a check's, Stripe's ID, or "".  False: they have not come. */
 bool book_open_numbers(struct page *page, const json_t *payments);
 /* Adds the "name" of a row's person and, unless they were erased, the "url" of the application or the account. */

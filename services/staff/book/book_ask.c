@@ -13,6 +13,7 @@
 #define FEE(name) ENDORSE__V1__FEE_KIND__FEE_##name
 
 enum { NUMBERS_AT_ONCE = 100 };
+enum book_owner { BOOK_RENEWAL, BOOK_INTAKE, BOOK_OWNERS };
 
 struct book_period book_read_period(struct page *page, json_t *model)
 {
@@ -34,24 +35,86 @@ struct book_period book_read_period(struct page *page, json_t *model)
     return period;
 }
 
-json_t *book_ask_payments(struct page *page, struct book_period period, json_t *model)
+/* Takes the further arguments. */
+static const json_t *ask_owner(struct page *page, enum book_owner owner, struct book_period period,
+                               json_t *asked)
 {
-    const json_t *parts[] = {
-        people_view_list(page, WF_MESSAGE_RENEWALS_READ, "book",
-                         json_pack("{s:i s:i}", "from", period.from, "until", period.until)),
-        staff_ask_list(page, WF_MESSAGE_FILES_ASKED, "intake",
-                       json_pack("{s:s s:i s:i}", "view", "book", "from", period.from, "until",
-                                 period.until))};
-    if (!parts[0] || !parts[1])
-        return NULL;
-    json_t *payments = page_keep(page, json_array());
-    for (size_t i = 0; i < G_N_ELEMENTS(parts); i++) {
-        FOR_EACH_IN (row, json_object_get(parts[i], "rows"))
-            wf_append(payments, json_copy(row));
-        if (wf_flag_in(parts[i], "isIncomplete"))
+    wf_put_number(asked, "from", period.from);
+    wf_put_number(asked, "until", period.until);
+    if (owner == BOOK_RENEWAL)
+        return people_view_list(page, WF_MESSAGE_RENEWALS_READ, "book", asked);
+    wf_put_text(asked, "view", "book");
+    return staff_ask_list(page, WF_MESSAGE_FILES_ASKED, "intake", asked);
+}
+
+/* Copies of both answers' rows, by day. */
+static json_t *merged(struct page *page, const json_t *const parts[static BOOK_OWNERS])
+{
+    json_t *lines = page_keep(page, json_array());
+    for (enum book_owner owner = 0; owner < BOOK_OWNERS; owner++) {
+        FOR_EACH_IN (row, json_object_get(parts[owner], "rows"))
+            wf_append(lines, json_copy(row));
+    }
+    return staff_sorted(page, lines, "on");
+}
+
+json_t *book_ask_lines(struct page *page, struct book_period period, bool is_numbered,
+                       json_t *model)
+{
+    const json_t *parts[BOOK_OWNERS];
+    for (enum book_owner owner = 0; owner < BOOK_OWNERS; owner++) {
+        parts[owner] = ask_owner(page, owner, period, json_pack("{s:b}", "numbered", is_numbered));
+        if (wf_flag_in(parts[owner], "isIncomplete"))
             wf_put_flag(model, "is_incomplete", true);
     }
-    return payments;
+    return parts[BOOK_RENEWAL] && parts[BOOK_INTAKE] ? merged(page, parts) : NULL;
+}
+
+bool book_ask_summary(struct page *page, struct book_period period, struct book_summary *summary,
+                      json_t *model)
+{
+    json_t *days = page_keep(page, json_array());
+    bool has_come = true;
+    *summary = (struct book_summary){.period = period, .sums = page_keep(page, json_array())};
+    for (enum book_owner owner = 0; owner < BOOK_OWNERS; owner++) {
+        const json_t *part =
+            ask_owner(page, owner, period, json_pack("{s:b s:i}", "summed", true, "limit", 1));
+        has_come &= part != NULL;
+        (void)json_array_extend(summary->sums, json_object_get(part, "sums"));
+        FOR_EACH_IN (day, json_object_get(part, "days"))
+            wf_append(days, json_pack("{s:O s:O s:i}", "on", json_array_get(day, 0), "count",
+                                      json_array_get(day, 1), "owner", owner));
+        if (wf_flag_in(part, "isIncomplete"))
+            wf_put_flag(model, "is_incomplete", true);
+    }
+    summary->days = staff_sorted(page, days, "on");
+    summary->count = (size_t)SUM_IN(day, days, wf_number_in(day, "count"));
+    return has_come;
+}
+
+/* The days tell which of each owner's lines fall into the range of the merged book. */
+json_t *book_ask_range(struct page *page, const struct book_summary *summary, size_t from,
+                       size_t max)
+{
+    size_t skip[BOOK_OWNERS] = {0}, limit[BOOK_OWNERS] = {0}, first = 0;
+    FOR_EACH_IN (day, summary->days) {
+        size_t end = first + (size_t)wf_number_in(day, "count");
+        skip[wf_number_in(day, "owner")] += CLAMP(from, first, end) - first;
+        limit[wf_number_in(day, "owner")] +=
+            CLAMP(from + max, first, end) - CLAMP(from, first, end);
+        first = end;
+    }
+    const json_t *parts[BOOK_OWNERS] = {0};
+    bool have_come = true;
+    for (enum book_owner owner = 0; owner < BOOK_OWNERS; owner++) {
+        if (limit[owner] == 0)
+            continue;
+        parts[owner] = ask_owner(page, owner, summary->period,
+                                 json_pack("{s:I s:I}", "skip", (json_int_t)skip[owner], "limit",
+                                           (json_int_t)limit[owner]));
+        have_come &= parts[owner] != NULL;
+    }
+    return have_come ? merged(page, parts) : NULL;
 }
 
 /* Has intake open up to NUMBERS_AT_ONCE check numbers, beginning at `from`, and puts each in its payment's "number".

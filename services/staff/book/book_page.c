@@ -1,7 +1,6 @@
 /* The page and the download of the cash book: each payment, refund, and returned check of a period on its own date,
- * with totals by method of payment.  book_ask.c gets the payments, each with its "lines" of money in or out, and this
- * file merges those by date.  Amounts are in minor units, and money that goes out is negative.  A POST searches for a
- * check's number. */
+ * with totals by method of payment.  book_ask.c gets the lines.  Amounts are in minor units, and money that goes out is
+ * negative.  A POST searches for a check's number. */
 #include "book.h"
 
 #include "people/people.h"
@@ -20,56 +19,34 @@ static const char *method_of(struct page *page, const json_t *payment)
     return name[0] ? page_format(page, "%c%s", g_ascii_toupper(name[0]), name + 1) : TEXT_NO_METHOD;
 }
 
-/* The lines of these payments by date, each as {cash_kind, on, minor, aside, payment}. */
-static json_t *lines_of(struct page *page, const json_t *payments)
-{
-    json_t *lines = page_keep(page, json_array());
-    FOR_EACH_IN (payment, payments) {
-        FOR_EACH_IN (line, json_object_get(payment, "lines"))
-            wf_append(lines, json_pack("{s:I s:O s:O s:O s:O}", "cash_kind",
-                                       json_integer_value(json_array_get(line, 0)), "on",
-                                       json_array_get(line, 1), "minor", json_array_get(line, 2),
-                                       "aside", json_array_get(line, 3), "payment", payment));
-    }
-    return staff_sorted(page, lines, "on");
-}
-
 static json_t *line_model(struct page *page, const json_t *line)
 {
-    json_t *payment = json_object_get(line, "payment"), *model = json_copy(payment);
+    json_t *model = json_copy((json_t *)line);
     book_add_person(page, model);
     bool is_named = wf_text_in(model, "url")[0],
-         is_payment = people_int(line, "cash_kind") == WF_CASH_PAYMENT;
-    bool can_return = is_named && is_payment && wf_text_in(payment, "id")[0] &&
-                      !people_int(payment, "returnedOn") &&
-                      people_int(payment, "method") == WF_METHOD_CHECK &&
-                      !wf_flag_in(payment, "hasRefund");
+         is_payment = people_int(line, "cashKind") == WF_CASH_PAYMENT;
+    bool can_return =
+        is_named && is_payment && wf_text_in(line, "id")[0] && !people_int(line, "returnedOn") &&
+        people_int(line, "method") == WF_METHOD_CHECK && !wf_flag_in(line, "hasRefund");
     (void)json_object_update_new(
         model,
-        json_pack("{s:s s:s s:s s:s s:s s:s s:s s:s s:s s:O s:O s:O}", "what",
-                  is_payment ? "" : kind_names[people_int(line, "cash_kind")], "day",
-                  people_short_day(page, people_int(line, "on")), "purpose", book_purpose(payment),
-                  "paid_by", method_of(page, payment), "number",
-                  is_named ? wf_text_in(payment, "number") : "", "application",
-                  is_named ? wf_text_in(payment, "application") : "", "amount",
+        json_pack("{s:s s:s s:s s:s s:s s:s s:s s:s s:s}", "what",
+                  is_payment ? "" : kind_names[people_int(line, "cashKind")], "day",
+                  people_short_day(page, people_int(line, "on")), "purpose", book_purpose(line),
+                  "paid_by", method_of(page, line), "number",
+                  is_named ? wf_text_in(line, "number") : "", "application",
+                  is_named ? wf_text_in(line, "application") : "", "amount",
                   book_money(page, wf_required_number(line, "minor")), "set_aside",
                   wf_number_in(line, "aside") ? book_money(page, wf_number_in(line, "aside")) : "",
-                  "return_url", can_return ? book_returned_url(page, payment) : "", "on",
-                  json_object_get(line, "on"), "minor", json_object_get(line, "minor"), "aside",
-                  json_object_get(line, "aside")));
+                  "return_url", can_return ? book_returned_url(page, line) : ""));
     return model;
 }
 
-/* The models of at most `max` lines, beginning at `from`. NULL: the names or the numbers have not come. */
-static json_t *line_models(struct page *page, const json_t *lines, size_t from, size_t max)
+/* NULL: the lines, the names, or the numbers have not come. */
+static json_t *line_models(struct page *page, const json_t *lines)
 {
-    json_t *shown = page_keep(page, json_array()), *payments = page_keep(page, json_array());
-    for (size_t i = from; i < MIN(json_array_size(lines), from + max); i++) {
-        (void)json_array_append(shown, json_array_get(lines, i));
-        (void)json_array_append(payments, json_object_get(json_array_get(lines, i), "payment"));
-    }
-    json_t *models = book_open_numbers(page, payments)
-                         ? page_keep(page, staff_models(page, shown, line_model))
+    json_t *models = lines && book_open_numbers(page, lines)
+                         ? page_keep(page, staff_models(page, lines, line_model))
                          : NULL;
     return page_is_waiting(page) ? NULL : models;
 }
@@ -116,7 +93,7 @@ static json_t *total_model(struct page *page, const char *label, struct total to
 static void add_to(struct total *total, const json_t *line)
 {
     /* A reversal of a refund counts among the refunds. */
-    int32_t kind = people_int(line, "cash_kind");
+    int32_t kind = people_int(line, "cashKind");
     *(kind == WF_CASH_PAYMENT    ? &total->received
       : kind == WF_CASH_RETURNED ? &total->returned
                                  : &total->refunded) += wf_required_number(line, "minor");
@@ -130,9 +107,8 @@ static void add_totals(struct page *page, json_t *model, const json_t *lines)
     json_t *methods = staff_put_list(model, "methods");
     int64_t aside = SUM_IN(line, lines, wf_number_in(line, "aside"));
     FOR_EACH_IN (line, lines) {
-        const json_t *payment = json_object_get(line, "payment");
-        int32_t method = CLAMP(people_int(payment, "method"), 0, WF_METHOD_UNKNOWN);
-        examples[method] = payment;
+        int32_t method = CLAMP(people_int(line, "method"), 0, WF_METHOD_UNKNOWN);
+        examples[method] = line;
         add_to(&by_method[method], line);
         add_to(&all, line);
     }
@@ -146,32 +122,42 @@ static void add_totals(struct page *page, json_t *model, const json_t *lines)
     wf_put_text(model, "aside_in_all", aside ? book_money(page, aside) : "");
 }
 
+static json_t *lines_with_number(struct page *page, struct book_period period, const char *wanted,
+                                 json_t *model)
+{
+    const json_t *lines = book_ask_lines(page, period, true, model);
+    if (!lines || !book_open_numbers(page, lines))
+        return NULL;
+    return page_keep(
+        page, THOSE_IN(one, lines, wf_is_same_check_number(wf_text_in(one, "number"), wanted)));
+}
+
 void book_page(struct page *page)
 {
     json_t *model = page_keep(page, json_object());
     const char *wanted = page->web.is_post ? page_field(page, "number") : "";
-    json_t *payments = book_ask_payments(page, book_read_period(page, model), model);
-    if (!payments || (wanted[0] && !book_open_numbers(page, payments)))
+    struct book_period period = book_read_period(page, model);
+    struct book_summary summary;
+    if (!book_ask_summary(page, period, &summary, model))
         return;
-    const json_t *lines =
-        lines_of(page, wanted[0] ? page_keep(page, THOSE_IN(one, payments,
-                                                            wf_is_same_check_number(
-                                                                wf_text_in(one, "number"), wanted)))
-                                 : payments);
     /* With a problem or an incomplete list, show the page instead, since a download has no place for a warning. */
     bool is_download = page_field(page, "format")[0] && !page_has_problems(page) &&
                        !wf_flag_in(model, "is_incomplete");
-    bool is_whole = is_download || wanted[0];
-    json_t *rows = line_models(page, lines, is_whole ? 0 : staff_offset(page),
-                               is_whole ? json_array_size(lines) : staff_page_rows(page));
+    const json_t *lines =
+        wanted[0]     ? lines_with_number(page, period, wanted, model)
+        : is_download ? book_ask_lines(page, period, false, model)
+                      : book_ask_range(page, &summary, staff_offset(page), staff_page_rows(page));
+    json_t *rows = line_models(page, lines);
+    is_download &= !wf_flag_in(model, "is_incomplete");
     if (rows && is_download)
         download(page, rows, model);
     if (!rows || is_download)
         return;
-    add_totals(page, model, lines);
+    size_t count = wanted[0] ? json_array_size(lines) : summary.count;
+    add_totals(page, model, wanted[0] ? lines : summary.sums);
     wf_put(model, "rows", json_incref(rows));
-    wf_put_text(model, "count", wf_counted(json_array_size(lines), TEXT_LINE, TEXT_LINES));
-    wf_put_text(model, "pages", is_whole ? "" : staff_pages(page, json_array_size(lines)));
+    wf_put_text(model, "count", wf_counted(count, TEXT_LINE, TEXT_LINES));
+    wf_put_text(model, "pages", wanted[0] ? "" : staff_pages(page, count));
     wf_put_text(model, "wanted", wanted);
     page_show(page, "book.html", TEXT_BOOK, json_incref(model));
 }

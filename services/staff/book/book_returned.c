@@ -51,16 +51,17 @@ static bool is_same_check(const json_t *one, const json_t *chosen)
 static json_t *parts_of(struct page *page, const char *owner, const char *id, wf_date paid_on)
 {
     json_t *parts = page_keep(page, json_array());
-    const json_t *payments = book_ask_payments(
-        page, (struct book_period){paid_on - NEAR_DAYS, paid_on + NEAR_DAYS}, NULL);
-    if (!payments || !book_open_numbers(page, payments))
+    const json_t *lines = book_ask_lines(
+        page, (struct book_period){paid_on - NEAR_DAYS, paid_on + NEAR_DAYS}, false, NULL);
+    const json_t *payments =
+        page_keep(page, THOSE_IN(one, lines, people_int(one, "cashKind") == WF_CASH_PAYMENT));
+    if (!lines || !book_open_numbers(page, payments))
         return NULL;
     json_t *chosen = FIRST_IN(
         one, payments, id[0] && staff_is(one, "id", id) && strcmp(owner_of(one), owner) == 0);
     (void)json_array_append(parts, chosen);
     FOR_EACH_IN (one, chosen ? payments : NULL) {
-        if (one != chosen && ABS(people_int(one, "paidOn") - paid_on) <= NEAR_DAYS &&
-            is_same_check(one, chosen))
+        if (one != chosen && is_same_check(one, chosen))
             (void)json_array_append(parts, one);
     }
     return parts;
@@ -81,14 +82,11 @@ bool book_offers_whole_check(struct page *page, const char *person, const json_t
  * parts of the same person or the same day as `first` start out chosen. */
 static void add_words(struct page *page, json_t *part, const json_t *first)
 {
-    /* The first line is the payment itself, as [kind, day, amount, set aside]. */
-    const json_t *paid = json_array_get(json_object_get(part, "lines"), 0);
     const char *key = page_format(page, "%s/%s", owner_of(part), wf_text_in(part, "id"));
     book_add_person(page, part);
     wf_put_text(part, "key", key);
     wf_put_text(part, "purpose", book_purpose(part));
     wf_put_text(part, "day", people_day(page, part, "paidOn"));
-    wf_put_number(part, "minor", json_integer_value(json_array_get(paid, 2)));
     wf_put_text(part, "amount", book_money(page, wf_required_number(part, "minor")));
     const char *person = wf_text_in(first, "person");
     bool is_likely = (person[0] && staff_is(part, "person", person)) ||

@@ -125,11 +125,8 @@ static void add_payments(struct read_brief *brief, const struct application_stat
         const struct application_fee *fee = &state->fees[i];
         brief->payments[i].on = fee->paid_on;
         struct wf_payment money = application_fee_money(fee);
-        struct wf_cash_lines lines = wf_cash_lines_of(&money);
         brief->payments[i].minor = (int32_t)MIN(wf_payment_net(&money), INT32_MAX);
         (void)g_strlcpy(brief->payments[i].currency, fee->currency, sizeof fee->currency);
-        brief->cash_first_on = (wf_date)wf_earlier(brief->cash_first_on, lines.first_on);
-        brief->cash_last_on = MAX(brief->cash_last_on, lines.last_on);
     }
     brief->payment_count = state->fee_count;
     brief->scholarship_count = 0;

@@ -7,6 +7,7 @@
 #include "application_codec.h"
 #include "application_tier.h"
 #include "person_directory.h"
+#include "wf_cash_list.h"
 #include "wf_loading.h"
 #include "wf_sorted_list.h"
 #include "wf_staff.h"
@@ -20,6 +21,7 @@ struct read_shelves {
     GHashTable *shelves;            /* association -> application ID -> brief */
     GHashTable *applicants;         /* person ID -> the IDs of their applications, as a GStrv */
     GHashTable *paid;               /* paid_key() -> likewise */
+    GHashTable *cash;               /* application ID -> GArray of struct wf_cash_item */
     GHashTable *judged;             /* shelf -> the day on which its judgements were last checked */
     struct application_state state; /* room to read one */
 };
@@ -52,6 +54,20 @@ static char *paid_key(wf_date on, const char *payment)
     return g_strdup_printf("%d %s", (int)on, payment);
 }
 
+static GArray *cash_items(const struct application_state *state)
+{
+    GArray *items = g_array_new(FALSE, FALSE, sizeof(struct wf_cash_item));
+    FOR_EACH (fee, fees, state) {
+        struct wf_payment money = application_fee_money(fee);
+        wf_cash_items_add(items,
+                          (struct wf_cash_item){.method = application_fee_method(fee),
+                                                .payment = (uint8_t)(fee - state->fees),
+                                                .has_reference = fee->reference[0] != '\0'},
+                          &money);
+    }
+    return items;
+}
+
 /* A damaged application keeps its last brief.  Operations sees it among the dead letters. */
 static int take_files(void *context, const struct wf_load *loads, size_t count,
                       struct wf_error *error)
@@ -74,6 +90,7 @@ static int take_files(void *context, const struct wf_load *loads, size_t count,
             g_autofree char *key = paid_key(all->state.fees[k].paid_on, all->state.fees[k].payment);
             list_under(all->paid, key, loads[i].id);
         }
+        (void)g_hash_table_replace(all->cash, g_strdup(loads[i].id), cash_items(&all->state));
     }
     return 0;
 }
@@ -112,6 +129,8 @@ static int refresh(struct intake *intake, struct wf_error *error)
             g_hash_table_new_full(g_str_hash, g_str_equal, g_free, (GDestroyNotify)g_strfreev);
         intake->application->files->paid =
             g_hash_table_new_full(g_str_hash, g_str_equal, g_free, (GDestroyNotify)g_strfreev);
+        intake->application->files->cash =
+            g_hash_table_new_full(g_str_hash, g_str_equal, g_free, (GDestroyNotify)g_array_unref);
         intake->application->files->judged = g_hash_table_new(NULL, NULL);
         intake->application->files->mirror = wf_mirror_create(&source, intake->application->files);
     }
@@ -159,6 +178,11 @@ struct wf_sorted_list *read_files_slice(const struct read_asked *asked,
     return wf_sorted_list_slice(&from, asked->arguments, slice, error);
 }
 
+const GArray *read_files_cash(const struct intake *intake, const char *id)
+{
+    return g_hash_table_lookup(intake->application->files->cash, id);
+}
+
 bool read_files_are_incomplete(const struct intake *intake)
 {
     return wf_mirror_is_incomplete(intake->application->files->mirror);
@@ -189,6 +213,7 @@ void read_files_close(struct intake *intake)
     g_hash_table_destroy(intake->application->files->shelves);
     g_hash_table_destroy(intake->application->files->applicants);
     g_hash_table_destroy(intake->application->files->paid);
+    g_hash_table_destroy(intake->application->files->cash);
     g_hash_table_destroy(intake->application->files->judged);
     g_clear_pointer(&intake->application->files, g_free);
 }

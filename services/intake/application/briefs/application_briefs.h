@@ -67,6 +67,8 @@ struct wf_sorted_list *read_files_slice(const struct read_asked *asked,
                                         struct wf_error *error);
 /* After read_files_shelf: whether any application, at any association, is damaged. */
 bool read_files_are_incomplete(const struct intake *intake);
+/* The cash book's lines of an application that is on a shelf, as struct wf_cash_item. */
+const GArray *read_files_cash(const struct intake *intake, const char *id);
 /* Packs the answer into the reply and releases it.  NULL means that the caller's error is set. */
 int read_asked_reply(struct read_asked *asked, json_t *answer,
                      struct wf_buffer *reply) WF_MUST_CHECK;
@@ -119,7 +121,6 @@ struct read_brief {
         char currency[4];
     } payments[APPLICATION_FEES];
     int32_t payment_count;
-    wf_date cash_first_on, cash_last_on; /* of their lines in the cash book */
     int32_t scholarship_count;
     struct application_tally tally;
     struct read_reviewer {

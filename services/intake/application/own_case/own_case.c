@@ -264,13 +264,17 @@ enum own_kind own_relation(const struct own *own, const char *person)
                                                                                  : OWN_OTHER;
 }
 
+bool own_is_outside(const struct own *own, const char *person)
+{
+    if (!own->served)
+        return false;
+    const char *id = person_directory_continued(own->intake, person);
+    return !g_hash_table_contains(own->served, id) && !g_hash_table_contains(own->tied, id);
+}
+
 enum own_kind own_person(const struct own *own, const char *person)
 {
-    const char *id = person_directory_continued(own->intake, person);
-    if (own->served && !g_hash_table_contains(own->served, id) &&
-        !g_hash_table_contains(own->tied, id))
-        return OWN_OUTSIDE;
-    return own_relation(own, id);
+    return own_is_outside(own, person) ? OWN_OUTSIDE : own_relation(own, person);
 }
 
 bool own_is_denied(const struct own *own, const char *person)

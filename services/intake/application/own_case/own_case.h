@@ -44,6 +44,8 @@ void own_close(struct own *own);
 /* Call it before judging many people: one search then replaces a comparison for each. */
 void own_find_namesakes(struct own *own);
 enum own_kind own_person(const struct own *own, const char *person);
+/* Whether own_person() is OWN_OUTSIDE.  It compares no names, so it is cheap. */
+bool own_is_outside(const struct own *own, const char *person);
 /* Like own_person(), but never OWN_OUTSIDE. */
 enum own_kind own_relation(const struct own *own, const char *person);
 /* True if the member has denied that the record is theirs, and no one else has confirmed that
