@@ -44,7 +44,7 @@ BENCHES = {bench.command.split()[0]: bench for bench in (
     Bench("queues", 1, "lists of {messages} messages. Email: ready {email_ready_ms} ms, for a retry {email_retry_ms} ms, given up "
           "{email_given_up_ms} ms. Webhooks: {webhooks_retry_ms} ms"),
     Bench("width", 1, "{timed} routes and commands and {links} links timed, {not_timed} commands not. With {people} people: slowest page "
-          "{page_ms} ms, download {download_ms} ms; worst growth {growth} times. CPU seconds at both sizes: everything "
+          "{page_ms} ms, with all rows {whole_list_ms} ms, download {download_ms} ms; worst growth {growth} times. CPU seconds at both sizes: everything "
           "{jobs[everything][usual_cpu_s]} and {jobs[everything][large_cpu_s]}; applications as CSV {jobs[applications_csv][usual_cpu_s]} "
           "and {jobs[applications_csv][large_cpu_s]}; trial run of people {jobs[trial_endorsed][usual_cpu_s]} and "
           "{jobs[trial_endorsed][large_cpu_s]}, of payments {jobs[trial_payments][usual_cpu_s]} and {jobs[trial_payments][large_cpu_s]}, "
@@ -79,7 +79,8 @@ GOALS = {
     "start": (Goal("versions_share", "at most {} times as long", most=1.25),),
     "today": (Goal("again_growth", "at most {} of their growth", most=1), Goal("first_growth", "the first at most {}", most=1)),
     "queues": (Goal("slowest_ms", "at most {} ms", most=200),),
-    "width": (Goal("page_ms", "pages at most {} ms", most=200), Goal("download_ms", "downloads at most {} ms", most=10_000),
+    "width": (Goal("page_ms", "pages at most {} ms", most=200), Goal("whole_list_ms", "with all rows at most {} ms", most=200),
+              Goal("download_ms", "downloads at most {} ms", most=10_000),
               Goal("growth", "growth at most {} times", most=12),
               Goal("jobs[everything][large_cpu_s]", "everything at most {} s", most=8),
               Goal("jobs[letters_wait][large_ms]", "others wait at most {} ms", most=200)),

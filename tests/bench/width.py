@@ -22,11 +22,13 @@ import width_commands
 import width_jobs
 import width_links
 import width_routes
+from today import is_whole
 from width_meter import Meter, Time
-from width_seed import PATIENCE, SETTINGS, say, seed
+from width_seed import HOME, PATIENCE, SETTINGS, say, seed
 
 from arguments import positive
 from system import System, wait_until
+from workspace import Workspace
 
 GROWTH, FLOOR_MS, SHOWN = 10, 20, 5
 KEPT_SECONDS = 20 * 3600  # A kept state's clock runs on, and must not pass the first morning of the story.
@@ -53,7 +55,9 @@ def seeded(folder: pathlib.Path, people: int) -> pathlib.Path:
 
 
 def settle(system: Any) -> None:
-    """After a start, the audit reads its whole copy, which would count as everyone's CPU time."""
+    """After a start, the audit reads its whole copy, and the programs load their lists. `deploy/bench start` times that."""
+    member = Workspace(system).add("coordinator", HOME)
+    wait_until("all of Today", lambda: is_whole(member.get(f"/staff/{HOME}/today")), PATIENCE)
     wait_until("the audit", lambda: (system.doors.ctl("audit", "status", may_fail=True) or {}).get("state") == "following", PATIENCE, 1)
     system.wait_quiet(PATIENCE)
 
@@ -91,7 +95,7 @@ def job_figure(size: str, took: Time) -> dict[str, float]:
 
 def summary(usual: Times, large: Times) -> dict[str, Any]:
     line: dict[str, Any] = {}
-    for kind in "page", "download", "command":
+    for kind in "page", "whole_list", "download", "command":
         line[f"{kind}s_ms"] = worst({name: each.ms for name, each in large.items() if each.kind == kind})
         line[f"{kind}_ms"] = max(line[f"{kind}s_ms"].values(), default=0)
     line["growths"] = worst(growths(usual, large))

@@ -17,7 +17,7 @@ Answer = tuple[http.client.HTTPResponse, bytes]
 
 
 class Time(NamedTuple):
-    kind: str  # page, download, command, or job
+    kind: str  # page, whole_list (a page with "Show all"), download, command, or job
     ms: float
     cpu_ms: float
 
@@ -73,7 +73,7 @@ class Meter:
                 response = connection.getresponse()
                 return response, response.read()
 
-        response, content = self.measure(name, "page", exchange, method == "GET")
+        response, content = self.measure(name, "whole_list" if "page=all" in path else "page", exchange, method == "GET")
         visitor.cookies.update(line.split(";")[0].split("=", 1) for line in response.headers.get_all("Set-Cookie", []))
         if name in self.times and "attachment" in response.headers.get("Content-Disposition", ""):
             self.times[name] = self.times[name]._replace(kind="download")
