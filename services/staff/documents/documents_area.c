@@ -363,35 +363,53 @@ static void todo_all_lost(struct page *page)
     }
 }
 
-static void todo_proof(struct page *page, const json_t *person)
+/* The documents that a person has lately uploaded. */
+struct proof {
+    int count;
+    wf_date latest;
+};
+
+static struct proof proof_of(struct page *page, const char *id)
 {
-    const char *id = wf_text_in(person, "id");
     const json_t *rows = rows_for_today(page, (struct wf_documents_of){"", id, page->policy->id});
-    wf_date latest = 0, day = 0;
-    int count = 0;
+    struct proof proof = {0};
+    wf_date day = 0;
     FOR_EACH_IN (row, rows) {
         if (wf_is_applicant(wf_text_in(row, "added_by")) && !wf_flag_in(row, "removed") &&
             wf_date_parse(wf_text_in(row, "addedOn"), &day) && day > page->today - PROOF_DAYS)
-            latest = MAX(latest, day), count++;
+            proof = (struct proof){proof.count + 1, MAX(proof.latest, day)};
     }
-    if (count)
-        staff_todo(page, &(struct staff_todo){
-                             .key = page_format(page, "proof/%s/%d", id, count), /* each is news */
-                             .title = page_format_text(page, TEXT_TODO_PROOF,
-                                                       {"name", people_name(page, person)}),
-                             .detail = TEXT_TODO_PROOF_DETAIL,
-                             .url = staff_url(page, "/people/%s", id),
-                             .button = TEXT_READ_PROOF,
-                             .person = id,
-                             .name = people_name(page, person),
-                             .button_url = staff_url(page, "/people/%s/documents", id),
-                             .since = wf_policy_midnight(page->book, page->policy, latest)});
+    return proof;
+}
+
+static void todo_proof(struct page *page, const json_t *person)
+{
+    const char *id = wf_text_in(person, "id");
+    struct proof proof = proof_of(page, id);
+    staff_todo(
+        page,
+        &(struct staff_todo){
+            .key = page_format(page, "proof/%s/%d", id, proof.count), /* each is news */
+            .title = page_format_text(page, TEXT_TODO_PROOF, {"name", people_name(page, person)}),
+            .detail = TEXT_TODO_PROOF_DETAIL,
+            .url = staff_url(page, "/people/%s", id),
+            .button = TEXT_READ_PROOF,
+            .person = id,
+            .name = people_name(page, person),
+            .button_url = staff_url(page, "/people/%s/documents", id),
+            .since = wf_policy_midnight(page->book, page->policy, proof.latest)});
 }
 
 static void documents_today(struct page *page)
 {
     g_autoptr(GPtrArray) ids = people_list(page, "audited");
-    const json_t *audited = people_rows(page, ids, 0, PEOPLE_BULK_MAX);
+    g_autoptr(GPtrArray) with_proof = g_ptr_array_new();
+    for (guint i = 0; ids && i < MIN(ids->len, PEOPLE_BULK_MAX); i++) {
+        if (proof_of(page, ids->pdata[i]).count > 0)
+            g_ptr_array_add(with_proof, ids->pdata[i]);
+    }
+    const json_t *audited =
+        page_is_waiting(page) ? NULL : people_rows(page, with_proof, 0, with_proof->len);
     FOR_EACH_IN (person, audited)
         todo_proof(page, person);
     todo_all_lost(page);

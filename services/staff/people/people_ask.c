@@ -8,7 +8,7 @@
 #include "import_person_and_events.h"
 #include "import_trial.h"
 
-enum { ROWS_AT_ONCE = 50, TRIES = 5, CATCH_UP_MS = 40 };
+enum { ROWS_AT_ONCE = 50, ONLY_MAX = 800, TRIES = 5, CATCH_UP_MS = 40 };
 
 /* Only intake knows whom a stand-in serves, and a question passes its gate if it is addressed to a standing.  This
  * address names the association and no person. */
@@ -279,15 +279,25 @@ static GPtrArray *unreachable_ids(struct page *page)
     return ids;
 }
 
+/* Intake is told the IDs if they fit a question.  Otherwise it lists everyone. */
+static GPtrArray *in_order_of_names(struct page *page, const GPtrArray *ids)
+{
+    json_t *only = ids->len <= ONLY_MAX ? json_object() : NULL;
+    for (guint i = 0; only && i < ids->len; i++)
+        wf_put_flag(only, ids->pdata[i], true);
+    g_autoptr(GPtrArray) all =
+        people_ids(page, WF_MESSAGE_PEOPLE_READ, json_pack("{s:o*}", "only", only));
+    return common_ids(all, ids);
+}
+
 GPtrArray *people_list(struct page *page, const char *list)
 {
     if (strcmp(list, "unreachable") == 0)
         return unreachable_ids(page);
     if (strcmp(list, "died") == 0)
         return people_ids(page, WF_MESSAGE_PEOPLE_READ, json_pack("{s:b}", "diedElsewhere", true));
-    g_autoptr(GPtrArray) all = people_ids(page, WF_MESSAGE_PEOPLE_READ, NULL);
     g_autoptr(GPtrArray) chosen = renewal_ids(page, list);
-    return common_ids(all, chosen);
+    return chosen ? in_order_of_names(page, chosen) : NULL;
 }
 
 static json_t *ask(void *page, enum wf_message owner, const char *view, json_t *arguments)
