@@ -112,6 +112,9 @@ struct wf_payload_search {
     bool (*is_candidate)(enum wf_message message); /* the same for all searches of one question */
     bool (*take)(void *context, enum wf_message message, struct wf_bytes payload); /* true: found */
     void *context;
+    /* A business time by which the message was applied, or 0.  It only saves time: if that is long ago, the audit
+     * copy is asked before Redis. */
+    wf_time applied_by;
 };
 /* Only inside wf_question.answer: searches the journal of the question's aggregate, in Redis and in the
  * audit copy.  WF_BROKEN: no line has it.  On WF_AGAIN the answer must fail at once; the question runs again

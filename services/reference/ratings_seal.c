@@ -270,7 +270,7 @@ int ratings_read_paper(struct ratings_service *service, const char *application,
     if (!request->answered_at) /* a commit with a newer draft came in between */
         return wf_fail(error, WF_AGAIN, "request %u of %s is being changed", request->number,
                        application);
-    const struct wf_payload_search search = {is_final_answer, take_payload, &wanted};
+    const struct wf_payload_search search = {is_final_answer, take_payload, .context = &wanted};
     return service->find_payload(service->journal, &search, error);
 }
 

@@ -267,7 +267,15 @@ static void wait_for_candidates(struct wf_worker *worker, struct search_state *s
     ask_page(kept);
 }
 
-/* Searches Redis first, so that recent lines never depend on endorse-audit. A line that has left
+/* Whether to begin with the audit copy.  Redis is searched by reading a whole partition's journal, and by default it
+ * no longer has a line of this age. */
+static bool is_long_ago(const struct wf_worker *worker, wf_time applied_by)
+{
+    return applied_by && wf_worker_now(worker) - applied_by > 30 * WF_DAY &&
+           wf_archive_is_there(worker);
+}
+
+/* Searches Redis first for recent lines, so that they never depend on endorse-audit. A line that has left
  * Redis is in the audit copy, because only signed lines are trimmed. Lines that no signed
  * checkpoint covers are searched too, since the caller knows the digest of the payload it wants. */
 int wf_worker_find_payload(struct wf_worker *worker, const struct wf_payload_search *search,
@@ -280,7 +288,7 @@ int wf_worker_find_payload(struct wf_worker *worker, const struct wf_payload_sea
     (void)snprintf(state.aggregate, sizeof state.aggregate, "%s/%s", ask->to.kind, ask->to.id);
     for (size_t i = 0; old && i < old->count && !state.is_found; i++)
         (void)search_line(&state, 0, 0, wf_archived_line(old, i));
-    if (!state.is_found &&
+    if (!state.is_found && (old || !is_long_ago(worker, search->applied_by)) &&
         wf_store_journal(worker->store, wf_partition(ask->to.id), 0, search_line, &state, error))
         return -1;
     if (state.is_found)

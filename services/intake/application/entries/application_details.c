@@ -433,13 +433,15 @@ static bool has_words(enum wf_message message)
 }
 
 /* A line that is in neither the journal nor the audit copy is not an error. */
-static int search_journal(const struct intake *intake, struct search *search,
-                          struct wf_error *error)
+static int search_journal(const struct intake *intake, const struct application_state *state,
+                          struct search *search, struct wf_error *error)
 {
     struct wf_error cause = {0};
+    wf_time ended = application_state_is_final(state->state) ? state->since : 0;
     if (json_object_size(search->missing) == 0 ||
-        !wf_worker_find_payload(
-            intake->worker, &(struct wf_payload_search){has_words, take_line, search}, &cause) ||
+        !wf_worker_find_payload(intake->worker,
+                                &(struct wf_payload_search){has_words, take_line, search, ended},
+                                &cause) ||
         cause.code == WF_BROKEN)
         return 0;
     *error = cause;
@@ -462,8 +464,9 @@ json_t *application_details_open(const struct intake *intake, const char *id,
     for (void *at = json_object_iter(rows); at; at = json_object_iter_next(rows, at))
         take_if_missing(&search, json_object_iter_key(at),
                         json_string_value(json_object_iter_value(at)));
-    return search_journal(intake, &search, error) ? NULL
-                                                  : erasure_texts_opened(intake, found, error);
+    return search_journal(intake, state, &search, error)
+               ? NULL
+               : erasure_texts_opened(intake, found, error);
 }
 
 json_t *application_supervision_open(const struct intake *intake, const char *id,
@@ -516,8 +519,9 @@ json_t *application_advice_find(const struct intake *intake, const struct applic
         else if (advice->digest)
             wf_put_text(missing, member, application_sections[i]);
     }
-    return search_journal(intake, &(struct search){missing, found}, error) ? NULL
-                                                                           : json_incref(found);
+    return search_journal(intake, state, &(struct search){missing, found}, error)
+               ? NULL
+               : json_incref(found);
 }
 
 int application_find_owner(const struct intake *intake, const char *id, bool is_current,
