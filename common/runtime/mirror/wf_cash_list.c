@@ -9,8 +9,9 @@ enum { DAY_DIGITS = 8, DAY_SHIFT = 10000000 /* days before 1970 are negative */,
 void wf_cash_items_add(GArray *items, struct wf_cash_item item, const struct wf_payment *money)
 {
     struct wf_cash_lines lines = wf_cash_lines_of(money);
-    for (item.position = 0; item.position < lines.count; item.position++) {
-        item.line = lines.each[item.position];
+    for (int32_t i = 0; i < lines.count; i++) {
+        item.line = lines.each[i];
+        item.position = (uint8_t)i;
         g_array_append_val(items, item);
     }
 }
