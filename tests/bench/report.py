@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""Runs the benchmarks, and writes their rows and plots into tests/bench/README.md.  All of them take about an hour."""
+"""Runs the benchmarks, and writes their rows and plots into tests/bench/README.md.  All of them take 70 to 90 minutes."""
 import argparse
 import json
 import math

@@ -4,7 +4,7 @@
 The usual size is 500 endorsed people and 1,000 applications, after four years. Routes and commands come from the
 product's own tables. One that is neither timed nor excused fails the benchmark. A quick read counts with the best of
 three times, and an act runs once. Growth is of the CPU time of all programs. Below 20 ms at the large size it is
-noise, and is ignored. The whole takes about 20 minutes, and seeding is half of that."""
+noise, and is ignored. The whole takes about 40 minutes, of which seeding takes ten."""
 # The test kit has no annotations.
 # mypy: allow-untyped-calls
 import argparse
@@ -138,6 +138,7 @@ def main() -> None:
     excused = {row.name: row.excuse for row in width_commands.rows() if row.excuse and large.wants(row.name)}
     wanted = set(filter(large.wants, width_routes.known() | width_commands.known())) - excused.keys()
     failures = dict.fromkeys(wanted - (usual.times.keys() & large.times.keys()), "It was not run.") | usual.failures | large.failures
+    large.times = {name: each for name, each in large.times.items() if name not in failures}
     if options.table:
         write_table(options.table, usual.times, large.times)
     for name, why in (excused | failures).items():
