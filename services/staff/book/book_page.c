@@ -45,10 +45,12 @@ static json_t *line_model(struct page *page, const json_t *line)
 /* NULL: the lines, the names, or the numbers have not come. */
 static json_t *line_models(struct page *page, const json_t *lines)
 {
-    json_t *models = lines && book_open_numbers(page, lines)
-                         ? page_keep(page, staff_models(page, lines, line_model))
-                         : NULL;
-    return page_is_waiting(page) ? NULL : models;
+    /* The names are asked for first, so that thousands of models are made in one run only. */
+    FOR_EACH_IN (line, lines)
+        (void)staff_name(page, wf_text_in(line, "person"));
+    if (!lines || !book_open_numbers(page, lines) || page_is_waiting(page))
+        return NULL;
+    return page_keep(page, staff_models(page, lines, line_model));
 }
 
 /* It has no row of totals, so that a spreadsheet can add up its columns. */
@@ -143,6 +145,8 @@ void book_page(struct page *page)
     /* With a problem or an incomplete list, show the page instead, since a download has no place for a warning. */
     bool is_download = page_field(page, "format")[0] && !page_has_problems(page) &&
                        !wf_flag_in(model, "is_incomplete");
+    if (is_download && !people_unlisted(page))
+        return;
     const json_t *lines =
         wanted[0]     ? lines_with_number(page, period, wanted, model)
         : is_download ? book_ask_lines(page, period, false, model)
