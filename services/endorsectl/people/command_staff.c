@@ -47,7 +47,8 @@ static int find_member(struct ctl *ctl, const char *typed, struct member *member
     member->email = ctl_format("%s", email);
     member->address = ctl_address(WF_INTAKE, "account", member->id);
     member->about = ctl_format("account/%s", member->id);
-    return account ? 0 : -1;
+    /* A damaged account refuses the question.  The command's own request then says how to mend it. */
+    return account || error->code == WF_INVALID ? 0 : -1;
 }
 
 struct team_request {
