@@ -357,8 +357,9 @@ enum {
     PERSON_ON_LEAVE = 3,
     PERSON_SANCTIONED = 4
 };
-enum { PERSON_EMERITUS = 6 };
-/* True if this period's endorsement is now emeritus, or staff recorded its end. */
+enum { PERSON_ARCHIVED = 5, PERSON_EMERITUS = 6 };
+/* True if this period's endorsement is now emeritus or archived.  Neither is a lapse, and an emerging status that ran
+ * out is archived too. */
 bool person_has_given_up(const struct person_state *state, const struct person_span *span);
 
 struct person_associations {

@@ -293,7 +293,7 @@ static int32_t find_standing(const struct person_state *state,
 
 static bool is_given_up(const struct person_standing *standing)
 {
-    return standing->status == PERSON_EMERITUS || standing->ended_by != 0;
+    return standing->status == PERSON_EMERITUS || standing->status == PERSON_ARCHIVED;
 }
 
 bool person_has_given_up(const struct person_state *state, const struct person_span *span)
