@@ -71,6 +71,7 @@ def measure(source: pathlib.Path, people: int, is_large: bool, only: list[str]) 
             has_story = any(map(meter.wants_some, (*width_routes.DOORS, "endorsectl ")))
             house = width_routes.House(meter) if has_story else None
             settle(system)
+            wait_until("the end of the programs' work after a start", meter.is_idle, PATIENCE)
             width_jobs.time_jobs(meter, people, is_large)
             width_links.time_links(meter)
             if house:

@@ -12,6 +12,7 @@ from typing import Any, NamedTuple
 from system import PATIENCE
 
 REPEATS, REPEATED_UNDER_MS = 3, 1000
+IDLE_MS_PER_S = 100
 
 Answer = tuple[http.client.HTTPResponse, bytes]
 
@@ -45,6 +46,11 @@ class Meter:
         """Of all programs, Redis, and the commands that have ended."""
         ended = resource.getrusage(resource.RUSAGE_CHILDREN)
         return 1000 * (sum(map(time.clock_gettime, self.clocks)) + ended.ru_utime + ended.ru_stime)
+
+    def is_idle(self) -> bool:
+        before = self.cpu_ms()
+        time.sleep(1)
+        return self.cpu_ms() - before < IDLE_MS_PER_S
 
     @contextlib.contextmanager
     def timing(self, kind: str, into: list[Time]) -> Iterator[None]:
