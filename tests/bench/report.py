@@ -55,7 +55,7 @@ BENCHES = {bench.command.split()[0]: bench for bench in (
           "{wait_flushes_per_1k} flushes. A receipt at 600 a second: median {light_receipt_p50_ms} ms, p99 {light_receipt_p99_ms} ms; "
           "with `WAIT 1`, {wait_light_receipt_p50_ms} and {wait_light_receipt_p99_ms} ms"),
     Bench("load", 1, "p99 {steps[2][p99_ms]} ms at half load, {steps[4][p99_ms]} ms at nine tenths"),
-    Bench("commits", 3, "{chains_per_s} chains a second, {ratio~} of the limit"),
+    Bench("commits", 3, "{chains_per_s} chains a second, {ratio~} of the limit. Plain transactions: {plain_gain~} times as many"),
     Bench("doors", 3, "HTTP: {http_per_s} events a second, whole files {whole_http_share~} of that. "
           "ZeroMQ: {zeromq_per_s}, and {whole_zeromq_share~}"),
     Bench("outcomes", 3, "a receipt takes {one_worker[receipt_ms]} ms, and its outcome {one_worker[outcome_ms]} ms more: {one_worker[share]~} "
