@@ -19,8 +19,8 @@ STEADY = ("2 emails could not", "A program crashed", "The journals match", " is 
 MASKS = [(r" Not over yet: \d+\.", ""),
          (r"less than a minute|\b\d+ (minutes?|min|s|percent|incidents?)\b", "<some>"),
          (r"\w+\s\d+,\s(?!2035)20\d\d(,\s\d+:\d\d\s.\.m\.)?|(?!2035)20\d\d-\d\d-\d\d[ T][\d:.]+", "<date>"),  # by the machine's clock
-         (r"\[(\d+) (ready|waiting) in \w+\]\(\S+\)", r"\1"),  # so that the next mask knows the row
          (r"(Running|record\)) \| \d+ [^[]*|(?<=record\)) \| \d+( \|.*)?$", r"\1 "),  # a queue, as of its last heartbeat
+         (r"\[(\d+) (ready|waiting) in \w+\]\(\S+\)", r"\1"),  # Masks run from the last, so the one above knows the row.
          (r"(given up in \w+\]\([\w/-]+\)) \|[^[]*", r"\1 "),  # the rest of such a row
          (r"^ *\d+ s  .*|(?<=Retried emails) The mail server.*|(?<=moved) in \d+ steps?|(?<=\d{13})-\d+$", ""),  # how far something has come
          (r"whsec_[\w+/=]+|(?<=key ) *\S{40}$|(?<=key\": \")\S{40}|(?<!http://)127.0.0.1:\d+", "<drawn>")]
