@@ -100,6 +100,22 @@ static void show(const void *state, struct wf_buffer *json)
                      toy->ticked);
 }
 
+static unsigned reads, wet_plans;
+
+static int counted_read(const struct wf_fields *fields, void *state, struct wf_error *error)
+{
+    reads++;
+    return toy_application.read(fields, state, error);
+}
+
+static int counted_plan(void *service, const void *before, const void *event,
+                        struct wf_verdict verdict, const void *after, const void *effects,
+                        struct wf_plan *plan, struct wf_error *error)
+{
+    wet_plans += !wf_plan_is_dry(plan);
+    return toy_application.plan(service, before, event, verdict, after, effects, plan, error);
+}
+
 static struct wf_machine machine;
 static struct wf_handler handlers[8];
 static struct wf_domain domain;
@@ -111,6 +127,8 @@ static void make_domain(void)
     machine.is_ruled = true;
     machine.step = step;
     machine.show = show;
+    machine.read = counted_read;
+    machine.plan = counted_plan;
     domain = toy_intake;
     memcpy(handlers, toy_intake.handlers, toy_intake.handler_count * sizeof *handlers);
     for (size_t i = 0; i < toy_intake.handler_count; i++) {
@@ -309,6 +327,17 @@ START_TEST(the_same_rules_change_nobodys_case)
     struct replayed all = replay("1000", "");
     ck_assert_uint_eq(all.lines, 0);
     ck_assert_uint_ge(all.read, 8);
+}
+END_TEST
+
+START_TEST(a_comparison_reads_a_state_once_for_each_way_and_its_plans_are_dry)
+{
+    enum { READS_AT_THE_END = 2 * 4 }; /* Two cases are each shown four times. */
+    pay_some();
+    reads = wet_plans = 0;
+    struct replayed all = replay("1000", "");
+    ck_assert_msg(reads <= 2 * all.read + READS_AT_THE_END && wet_plans == 0,
+                  "%u reads, and %u plans that are not dry", reads, wet_plans);
 }
 END_TEST
 

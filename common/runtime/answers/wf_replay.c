@@ -385,7 +385,7 @@ static void tick_until(struct slice *slice, struct replay_case *replayed, unsign
     struct wf_replay_result result;
     for (unsigned i = 0; i < TICKS_MAX; i++) {
         struct wf_replayed *state = &replayed->ways[way];
-        wf_time due = wf_replay_deadline(slice->worker, replayed->machine, state);
+        wf_time due = wf_replay_deadline(state);
         if (due > until)
             return;
         wf_replay_tick(slice->worker, &replayed->self, due, state, &result);
@@ -402,10 +402,9 @@ static bool is_tick(const Endorse__V1__JournalLine *line)
 
 /* Returns the time up to which deadlines fire before a line of time `now`. If a deadline was over
  * an hour overdue by then, the service must have been down, so both ways stop just before it. */
-static wf_time deadlines_ran_until(struct slice *slice, const struct replay_case *replayed,
-                                   wf_time now)
+static wf_time deadlines_ran_until(const struct replay_case *replayed, wf_time now)
 {
-    wf_time due = wf_replay_deadline(slice->worker, replayed->machine, &replayed->ways[IN_FORCE]);
+    wf_time due = wf_replay_deadline(&replayed->ways[IN_FORCE]);
     return !replayed->has_diverged && due <= now - tick_lag ? due - 1 : now;
 }
 
@@ -418,8 +417,7 @@ static void step_way(struct slice *slice, struct replay_case *replayed, unsigned
     struct wf_worker *worker = slice->worker;
     swap_rules_of_way(slice, way);
     tick_until(slice, replayed, way, MIN(ticks_until, line->time_ms - tick_lag));
-    if (is_tick(line) &&
-        wf_replay_deadline(worker, replayed->machine, &replayed->ways[way]) > line->time_ms)
+    if (is_tick(line) && wf_replay_deadline(&replayed->ways[way]) > line->time_ms)
         *result = (struct wf_replay_result){.step = WF_IGNORED, .reason = "", .edition = ""};
     else
         wf_replay_line(worker, &replayed->self, line, &replayed->ways[way], result);
@@ -448,7 +446,7 @@ static void compare_line(struct slice *slice, struct replay_case *replayed,
     struct wf_worker *worker = slice->worker;
     struct wf_replay_result results[2];
     wf_time ticks_until =
-        is_tick(line) ? line->happened_ms - 1 : deadlines_ran_until(slice, replayed, line->time_ms);
+        is_tick(line) ? line->happened_ms - 1 : deadlines_ran_until(replayed, line->time_ms);
     for (unsigned way = 0; way < 2; way++)
         step_way(slice, replayed, way, line, ticks_until, &results[way]);
     replayed->has_diverged |=
@@ -499,7 +497,7 @@ static void end_case(struct slice *slice, struct replay_case *replayed)
     struct wf_worker *worker = slice->worker;
     const char *shown[2];
     report_if_diverged(slice, replayed);
-    wf_time ticks_until = deadlines_ran_until(slice, replayed, worker->business);
+    wf_time ticks_until = deadlines_ran_until(replayed, worker->business);
     for (unsigned way = 0; way < 2; way++) {
         swap_rules_of_way(slice, way);
         tick_until(slice, replayed, way, ticks_until);

@@ -13,6 +13,7 @@
 struct wf_replayed {
     struct wf_fields fields; /* count 0: does not exist */
     uint64_t version;
+    wf_time due;  /* its deadline, under the rules that decided its last step */
     bool has_gap; /* the content of a line was erased, so what follows cannot be checked */
 };
 
@@ -37,9 +38,8 @@ void wf_replay_work(struct wf_worker *worker, struct wf_work *work, struct wf_re
 /* Steps the deadline that is due at `due`. */
 void wf_replay_tick(struct wf_worker *worker, const struct wf_address *self, wf_time due,
                     struct wf_replayed *state, struct wf_replay_result *result);
-/* When the state's deadline comes under the rules in force now; WF_NEVER: none. */
-wf_time wf_replay_deadline(struct wf_worker *worker, const struct wf_machine *machine,
-                           const struct wf_replayed *state);
+/* When the deadline comes of a state that was made by steps alone; WF_NEVER: none. */
+wf_time wf_replay_deadline(const struct wf_replayed *state);
 /* What operators are shown of the state, as JSON; "" if it does not exist. */
 const char *wf_replay_show(struct wf_worker *worker, const struct wf_machine *machine,
                            const struct wf_replayed *state);

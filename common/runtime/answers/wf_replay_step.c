@@ -27,7 +27,8 @@ static bool restore(struct wf_worker *worker, const struct wf_address *self,
                              .correlation = line->correlation_id,
                              .traceparent = "",
                              .happened = line->happened_ms,
-                             .is_kept = true};
+                             .is_kept = true,
+                             .is_dry = true};
     if (line->from[0] && !wf_address_parse(line->from, &work->from))
         return false;
     if (is_tick)
@@ -52,6 +53,7 @@ static void write_state(struct wf_worker *worker, const struct wf_machine *machi
         return;
     machine->write(worker->after, &state->fields);
     wf_fields_sort(&state->fields);
+    state->due = machine->next_deadline(worker->domain->policy(worker->service), worker->after);
 }
 
 /* Runs the machine's plan to get the edition and the judgement. Its messages are dropped. */
@@ -161,13 +163,9 @@ void wf_replay_tick(struct wf_worker *worker, const struct wf_address *self, wf_
     wf_replay_line(worker, self, &line, state, result);
 }
 
-wf_time wf_replay_deadline(struct wf_worker *worker, const struct wf_machine *machine,
-                           const struct wf_replayed *state)
+wf_time wf_replay_deadline(const struct wf_replayed *state)
 {
-    struct wf_error error = {0};
-    if (!state->fields.count || read_state(worker, machine, state, &error))
-        return WF_NEVER;
-    return machine->next_deadline(worker->domain->policy(worker->service), worker->before);
+    return state->fields.count ? state->due : WF_NEVER;
 }
 
 const char *wf_replay_show(struct wf_worker *worker, const struct wf_machine *machine,

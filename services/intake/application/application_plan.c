@@ -592,6 +592,19 @@ static void mark_transcript(struct wf_plan *plan, const char *application, const
     wf_plan_send(plan, WF_MESSAGE_DOCUMENT_OFFICIAL, shelf, &official.base);
 }
 
+/* These rows are much of a plan's work, and decide nothing, so dry runs and replays leave them out. */
+static void update_indexes(const struct planning *planning, const struct application_news *news)
+{
+    const struct application_state *before = planning->before, *after = planning->after;
+    struct wf_plan *plan = planning->outcomes.plan;
+    if (application_is_folded(after) && !application_is_folded(before))
+        application_log_fold(plan, wf_worker_store(planning->intake->worker), planning->id);
+    application_log_plan(news, planning->event);
+    application_details_plan(planning->intake, plan, planning->event, before, after);
+    report_note_result(planning->intake, plan, planning->event->kind, before, after);
+    read_files_plan(plan, news->policy, planning->id, before, after, wf_plan_now(plan));
+}
+
 static int application_plan(void *service, const void *before, const void *event,
                             struct wf_verdict verdict, const void *after, const void *effects,
                             struct wf_plan *plan, struct wf_error *error)
@@ -634,12 +647,8 @@ static int application_plan(void *service, const void *before, const void *event
         application_send_news(&news);
     outcome_plan_answer_retried(&planning.outcomes);
     application_notify_of_staff(&news, step_event);
-    if (application_is_folded(after) && !application_is_folded(before))
-        application_log_fold(plan, wf_worker_store(planning.intake->worker), planning.id);
-    application_log_plan(&news, step_event);
-    application_details_plan(service, plan, step_event, before, planning.after);
-    report_note_result(planning.intake, plan, step_event->kind, before, planning.after);
-    read_files_plan(plan, news.policy, planning.id, before, planning.after, wf_plan_now(plan));
+    if (!wf_plan_is_dry(plan))
+        update_indexes(&planning, &news);
     if (planning.after->edition[0])
         wf_plan_edition(plan, planning.after->edition);
     application_record(plan, &planning.intake->policy, planning.after, list);
