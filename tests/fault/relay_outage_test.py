@@ -2,6 +2,7 @@
 """A relay that refuses us for ten days of the sandbox's clock and is mended: nobody is told "bounced", every letter leaves,
 and people get the lost days back.  Then letters that failed for good are listed and sent again."""
 import datetime
+import subprocess
 
 from portals import cloud_event
 from relay import Relay
@@ -117,6 +118,20 @@ def what_failed_is_sent_again(system, relay):
     print("what failed was listed, sent again and counted")
 
 
+def a_later_try_is_not_waited_for(system):
+    say(system, "nowhere-registered", "application.registered", "application/nowhere", association="MassAIMH",
+        personId="nowhere-a", category="MHS", ageLine="IMH", registeredOn=system.doors.today().isoformat())
+    waiting = wait_until("a letter without an address", lambda: [m["id"] for m in mails(system) if m["state"] == "waiting"])
+    before = system.metric("endorse_questions_total")
+    said = subprocess.check_output([system.doors.endorsectl, "--state", system.state, "mails", "retry", waiting[0]], text=True)
+    asked = system.metric("endorse_questions_total") - before
+    assert asked < 2000, f"{asked} questions, though a look at the list takes one for each partition"
+    assert said == "1 retried, 0 sent, 1 waiting for another try\n", said
+    person(system, "nowhere-a", "ok.found@mail.example")
+    system.wait_quiet()
+    system.doors.ctl("mails", "retry", "--all")
+
+
 def the_exam_desk_is_counted_by_week(system):
     """Which of its letters failed would tell who reads: two are "a few", and no list or filter has them."""
     def fail(name, partition):
@@ -140,6 +155,7 @@ def main():
             all_leave_when_it_is_mended(system, relay, first)
             the_others_leave_by_themselves(system, relay)
             what_failed_is_sent_again(system, relay)
+            a_later_try_is_not_waited_for(system)
             the_exam_desk_is_counted_by_week(system)
     finally:
         relay.close()

@@ -1,7 +1,7 @@
 /* endorsectl mails list and retry: the emails that the courier has not delivered.  They are known by ID, never by
  * name or address, and those to exam readers are only counted by week.  A retry sends the courier an act for each
- * chosen email.  follow() then reads the list again until each has been sent or has failed again, for at most
- * TIMEOUT_S, and print_outcome() prints the counts.  A "paced" email waits for its turn under the sending limit, and
+ * chosen email.  follow() then reads the list again until each has been sent, has failed again, or cannot leave
+ * within TIMEOUT_S, and print_outcome() prints the counts.  A "paced" email waits for its turn under the sending limit, and
  * "refused-us" means that the mail server takes no email from us. */
 #include "ctl_record.h"
 #include "ctl_rows.h"
@@ -224,7 +224,7 @@ static void take_retry_answer(void *context, size_t index, const struct ctl_answ
 /* ---- what became of them ---- */
 
 struct outcome {
-    size_t retried, sent, underway, paced, passed_over, withdrawn, code_count;
+    size_t retried, sent, underway, paced, postponed, passed_over, withdrawn, code_count;
     struct {
         char code[48];
         size_t count;
@@ -289,6 +289,7 @@ static void judge(struct ctl *ctl, struct outcome *outcome, json_t *original, co
     } else {
         outcome->underway++;
         outcome->paced += strcmp(state, "paced") == 0;
+        outcome->postponed += strcmp(state, "waiting") == 0;
         outcome->is_refusing |= strcmp(state, "refused-us") == 0;
         if (strcmp(state, "refused-us") == 0)
             (void)snprintf(outcome->refusal, sizeof outcome->refusal, "%s",
@@ -336,6 +337,7 @@ static void print_outcome(const struct ctl *ctl, const struct outcome *outcome)
         (void)printf(", %zu %s", outcome->underway,
                      outcome->is_refusing ? "waiting"
                      : outcome->paced     ? "waiting for the sending limit"
+                     : outcome->postponed ? "waiting for another try"
                                           : "on the way");
     if (outcome->withdrawn)
         (void)printf(", %zu not sent: outdated or no longer needed", outcome->withdrawn);
@@ -362,8 +364,10 @@ static int follow(struct ctl *ctl, const struct retry *retry, struct outcome *ou
     for (;;) {
         if (count_outcomes(ctl, retry, outcome, error) < 0)
             return -1;
-        /* A relay that refuses us is retried only after minutes, so do not wait for it. */
-        if (!outcome->underway || outcome->is_refusing || time(NULL) >= until)
+        /* The next try of a postponed email, or of a relay that refuses us, is about a minute away or more. */
+        bool is_turn_far = wf_number_in(outcome->pace, "waitMs") > TIMEOUT_S * WF_SECOND;
+        size_t later = outcome->postponed + (is_turn_far ? outcome->paced : 0);
+        if (outcome->underway == later || outcome->is_refusing || time(NULL) >= until)
             return 0;
         size_t settled = outcome->retried - outcome->underway;
         if (!ctl->json && settled >= last_printed + 100) {
