@@ -176,6 +176,8 @@ const char *ctl_fill_values(const char *text, const struct wf_value *values, siz
 /* Prints a filled text as a line of its own, or nothing if no sentence is left. */
 #define ctl_print_text(text, ...) ctl_line(0, ctl_fill(text, __VA_ARGS__))
 void ctl_line(int margin, const char *text);
+/* Tells a person at a terminal how far the command is.  Each line replaces the one before, and "" clears it. */
+void ctl_progress(const struct ctl *ctl, const char *line);
 /* Prints indented text, wrapped between words. */
 void ctl_prose(FILE *out, int margin, const char *text);
 const char *ctl_format(const char *format, ...) __attribute__((format(printf, 1, 2)));

@@ -9,6 +9,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 void ctl_json(const json_t *value)
 {
@@ -79,6 +80,12 @@ void ctl_line(int margin, const char *text)
 {
     if (*text)
         (void)printf("%*s%s\n", margin, "", text);
+}
+
+void ctl_progress(const struct ctl *ctl, const char *line)
+{
+    if (!ctl->json && isatty(STDERR_FILENO))
+        (void)fprintf(stderr, "%s\033[K\r", line);
 }
 
 void ctl_prose(FILE *out, int margin, const char *text)

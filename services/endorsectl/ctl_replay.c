@@ -6,9 +6,9 @@
 
 #include "endorse/v1/journal.pb-c.h"
 
+#include <glib.h>
 #include <stdio.h>
 #include <string.h>
-#include <unistd.h>
 
 /* ---- judgements as JSON ---- */
 
@@ -106,12 +106,10 @@ static void take_row(json_t *rows, json_t *total, enum wf_service service, bool 
 static void print_progress(const struct ctl *ctl, enum wf_service service,
                            const Endorse__V1__ReplayPage *page)
 {
-    if (ctl->json || !isatty(STDERR_FILENO))
-        return;
-    (void)fprintf(stderr, "%s: %u of %u partitions, %llu lines\r", wf_service_name(service),
-                  page->partitions_done, page->partitions, (unsigned long long)page->lines);
-    if (!page->session[0])
-        (void)fputs("\033[K", stderr);
+    g_autofree char *line =
+        g_strdup_printf("%s: %u of %u partitions, %llu lines", wf_service_name(service),
+                        page->partitions_done, page->partitions, (unsigned long long)page->lines);
+    ctl_progress(ctl, page->session[0] ? line : "");
 }
 
 /* One slice; *session becomes that of the next, empty at the end. */

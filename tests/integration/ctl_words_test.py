@@ -80,6 +80,25 @@ class Words(unittest.TestCase):
                     server.send_multipart([peer, door.DoorReply(request=request.request, outcomes=page).SerializeToString()])
             self.assertEqual([row["sequence"] for row in json.load(child.stdout)], [1, 2, 3, 4, 5])
 
+    def test_outcomes_asks_once_for_each_page_and_prints_it_before_the_next(self):
+        server, door = self.open_door()
+        asked, printed, output = [], [], self.state / "output"
+        with output.open("w") as out, subprocess.Popen([CTL, "--state", self.state, "outcomes", "--portal", "P", "--json"], stdout=out) as child:
+            while child.poll() is None:
+                if not server.poll(20):
+                    continue
+                peer, frame = server.recv_multipart()
+                after = door.DoorRequest.FromString(frame).outcomes.after
+                asked.append(after)
+                printed.append(output.stat().st_size)
+                page = {"last": 2000, "outcomes": [{"sequence": n + 1} for n in range(after, min(after + 100, 2000))]}
+                for _ in range(1 if after else 2):
+                    server.send_multipart([peer, door.DoorReply(outcomes=page).SerializeToString()])
+        self.assertEqual([row["sequence"] for row in json.loads(output.read_text())], list(range(1, 2001)))
+        with self.subTest("questions"):
+            self.assertLess(len(asked), 25)  # There are 20 pages, and a slow reply is asked for again.
+        self.assertTrue(printed[-1], "nothing was printed before the last page")
+
     def test_publish_gives_up_on_a_busy_subject_alone(self):
         server, door = self.open_door()
         (self.state / "events").write_text("\n".join(json.dumps(

@@ -4,7 +4,6 @@
 #include "import.h"
 
 #include <stdio.h>
-#include <unistd.h>
 
 #include "import_texts.def"
 
@@ -30,17 +29,11 @@ static bool send_act(void *context, enum wf_message message, const char *to,
     return ctl_send(run->ctl, message, to, payload, run->error) == 0;
 }
 
-/* Each line replaces the one before. */
-static void show_line(const struct import_run *run, const char *line)
+static void show_progress(void *context, int64_t done, int64_t items)
 {
-    if (!run->ctl->json && isatty(STDERR_FILENO))
-        (void)fprintf(stderr, "%s\033[K\r", line);
-}
-
-static void show_progress(void *run, int64_t done, int64_t items)
-{
+    const struct import_run *run = context;
     if (done > 0)
-        show_line(run, ctl_format("%lld of %lld", (long long)done, (long long)items));
+        ctl_progress(run->ctl, ctl_format("%lld of %lld", (long long)done, (long long)items));
 }
 
 void import_show_checking(void *context, size_t done, size_t all)
@@ -49,10 +42,10 @@ void import_show_checking(void *context, size_t done, size_t all)
     if (all < LONG_ROUND)
         return;
     run->rounds += done == all;
-    show_line(run, done == all || run->is_unanswered
-                       ? ""
-                       : ctl_fill(TEXT_CHECKING, {"round", wf_number(run->rounds + 1)},
-                                  {"done", wf_number(done)}, {"all", wf_number(all)}));
+    ctl_progress(run->ctl, done == all || run->is_unanswered
+                               ? ""
+                               : ctl_fill(TEXT_CHECKING, {"round", wf_number(run->rounds + 1)},
+                                          {"done", wf_number(done)}, {"all", wf_number(all)}));
 }
 
 struct wf_bulk_port import_port(struct import_run *run)

@@ -12,7 +12,6 @@
 #include <poll.h>
 #include <stdio.h>
 #include <string.h>
-#include <unistd.h>
 
 #include "ctl_staff_texts.def"
 
@@ -177,8 +176,7 @@ int ctl_clock_advance(struct ctl *ctl, struct wf_error *error)
             return fail_at(round.offset, error);
         if (wait_at_stop(ctl, &round, error) < 0)
             return fail_at(offset, error);
-        if (!ctl->json && isatty(STDERR_FILENO))
-            (void)fprintf(stderr, "%s\r", ctl_moment(ctl_wall_clock() + offset));
+        ctl_progress(ctl, ctl_moment(ctl_wall_clock() + offset));
     }
     if (!ctl->json)
         (void)printf("It is now %s. The clock moved in %s.\n",

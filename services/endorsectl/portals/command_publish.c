@@ -11,6 +11,7 @@
 #include "zmq_portal.h"
 
 #include <glib.h>
+#include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -363,20 +364,32 @@ int ctl_publish(struct ctl *ctl, struct wf_error *error)
 }
 
 /* Adds the outcomes that follow `*after`, and advances it.  A page comes twice if its request was sent again. */
-static void add_outcomes(json_t *rows, const Endorse__V1__OutcomesPage *page, uint64_t *after)
+static void add_outcomes(const struct ctl *ctl, json_t *rows, const Endorse__V1__OutcomesPage *page,
+                         uint64_t *after)
 {
     for (size_t i = 0; i < page->n_outcomes; i++) {
         const Endorse__V1__Outcome *outcome = page->outcomes[i];
         if (outcome->sequence <= *after)
             continue;
         *after = outcome->sequence;
-        json_t *data = json_loads(outcome->data_json, 0, NULL);
+        json_t *data = ctl->json ? json_loads(outcome->data_json, 0, NULL) : NULL;
         wf_append(rows, json_pack("{s:I,s:s,s:s,s:s,s:I,s:s,s:o}", "sequence",
                                   (json_int_t)outcome->sequence, "time",
                                   ctl_moment(outcome->time_ms), "type", outcome->type, "subject",
                                   outcome->subject, "number", (json_int_t)outcome->number, "cause",
                                   outcome->cause, "data", data ? data : json_object()));
     }
+}
+
+/* Prints the rows as the next part of one JSON array, and drops them.  Years of outcomes would take gigabytes. */
+static void print_part(json_t *rows, bool *has_begun)
+{
+    if (!json_array_size(rows))
+        return;
+    g_autofree char *text = json_dumps(rows, JSON_INDENT(2) | JSON_EMBED);
+    (void)printf("%c%s", *has_begun ? ',' : '[', g_strchomp(text));
+    *has_begun = true;
+    (void)json_array_clear(rows);
 }
 
 int ctl_outcomes(struct ctl *ctl, struct wf_error *error)
@@ -396,21 +409,33 @@ int ctl_outcomes(struct ctl *ctl, struct wf_error *error)
     json_auto_t *rows = json_array();
     wf_arena_init(&arena, 1024 * WF_KIB);
     int failed = open_portal(ctl, id, &portal, error) < 0;
-    bool more = !failed;
+    bool more = !failed, is_asked = false, has_begun = false;
     for (int tries = 0; more && !failed;) {
         wf_arena_clear(&arena);
-        failed = zmq_portal_send(portal, &request, error) < 0 && error->code != WF_LIMIT;
+        const uint64_t before = body.after;
+        failed =
+            !is_asked && zmq_portal_send(portal, &request, error) < 0 && error->code != WF_LIMIT;
         Endorse__V1__DoorReply *reply =
             failed ? NULL : zmq_portal_receive(portal, 1000, &arena, error);
+        is_asked = false;
         if (reply && reply->body_case == ENDORSE__V1__DOOR_REPLY__BODY_OUTCOMES) {
             const Endorse__V1__OutcomesPage *page = reply->outcomes;
-            add_outcomes(rows, page, &body.after);
+            add_outcomes(ctl, rows, page, &body.after);
+            is_asked =
+                body.after == before; /* Asking again would bring every later page twice too. */
+            tries = is_asked ? tries : 0;
+            if (ctl->json)
+                print_part(rows, &has_begun);
+            ctl_progress(ctl, ctl_format("%" PRIu64 " of %" PRIu64, body.after, page->last));
             more = page->n_outcomes > 0 && body.after < page->last;
         } else if (error->code == WF_DENIED || ++tries == 5) {
             failed = 1;
         }
     }
-    if (!failed)
+    ctl_progress(ctl, "");
+    if (!failed && has_begun)
+        (void)puts("\n]");
+    else if (!failed)
         ctl_table(ctl, rows, "There are no outcomes for this portal yet.", columns);
     zmq_portal_close(&portal);
     wf_arena_fini(&arena);
