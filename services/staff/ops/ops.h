@@ -11,8 +11,13 @@
 #include "ops_texts.def"
 #include "wf_queue_texts.def"
 
-/* After an act, a page looks this often and this long for what became of it. */
-enum { OPS_LOOKS = 12, OPS_LOOK_MS = 400 };
+/* After an act, a page looks this often for what became of it.  Most acts end at once, so the pauses begin short. */
+enum { OPS_LOOKS = 17, OPS_LOOK_MS = 5, OPS_LOOK_MAX_MS = 400 };
+
+static inline wf_time ops_pause_before(unsigned look)
+{
+    return look ? MIN(OPS_LOOK_MS << look, OPS_LOOK_MAX_MS) : 0;
+}
 
 /* A page says "Unknown" rather than wait longer for a program. */
 enum { OPS_TIMEOUT_MS = 4000 };

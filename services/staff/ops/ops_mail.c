@@ -126,7 +126,7 @@ static json_t *ask_causes(struct page *page, const char *run, unsigned look)
                              .to = "courier",
                              .payload = &question.base,
                              .number = look,
-                             .delay = look ? OPS_LOOK_MS : 0,
+                             .delay = ops_pause_before(look),
                              .timeout = OPS_TIMEOUT_MS,
                              .is_optional = true};
     bool is_whole = true;

@@ -39,7 +39,7 @@ static GPtrArray *ask_portals(struct page *page, unsigned look)
                              .to = "intake",
                              .payload = &question.base,
                              .number = look,
-                             .delay = look ? OPS_LOOK_MS : 0,
+                             .delay = ops_pause_before(look),
                              .timeout = OPS_TIMEOUT_MS,
                              .is_optional = true};
     g_autoptr(GPtrArray) portals = g_ptr_array_new();
