@@ -21,6 +21,11 @@ def note(text: str) -> None:
     print(text, file=sys.stderr)
 
 
+def progress(step: str) -> None:
+    if sys.stderr.isatty():
+        note(step)
+
+
 def moment(milliseconds: int) -> str:
     return time.strftime("%B %-d, %Y, %H:%M UTC", time.gmtime(milliseconds / 1000))
 

@@ -66,7 +66,18 @@ def check_saving(system, state):
         (state / "log/unmounted").rename(state / "backups")
         assert "are gone" not in backup(system, "save")
     assert "Stop it first" in backup(system, "restore", file, code=1)
+    check_steps(system, state / "log/steps.age")
     return file
+
+
+def check_steps(system, file):
+    """A terminal is told of each long step, and none is done twice."""
+    screen, terminal = os.openpty()
+    subprocess.run([system.doors.endorsectl, "--state", system.state, "backup", "save", file], stderr=terminal, check=True)
+    os.close(terminal)
+    with open(screen, "rb", buffering=0) as shown:
+        steps = [line.split()[0] for line in shown.read(4096).decode().splitlines() if line.endswith(" ...")]
+    assert steps == ["Copying", "Unpacking", "Checking", "Comparing"], steps
 
 
 def check_bad_backups(system, safe, older, newer):

@@ -12,6 +12,7 @@ import time
 from pathlib import Path
 from typing import IO, Iterator
 
+from ..command_line import progress
 from ..installation import Installation, Refused, call, redis_program
 from ..repair import newer_server, small_files
 from ..repair.notes import Site
@@ -129,6 +130,7 @@ def damaged_small_files(source: Installation) -> dict[str, str]:
 
 def write(source: Installation, work: Path, out: IO[bytes]) -> int:
     """Returns the size before compression."""
+    progress("Copying the data ...")
     with tarfile.open(fileobj=out, mode="w|", dereference=True) as tar:
         add_text(tar, "backup.json", json.dumps({"layout": LAYOUT, "saved_ms": int(time.time() * 1000), "dated_by": dated_by(source),
                                                  "damaged": damaged_small_files(source)}))
@@ -224,6 +226,7 @@ def unpack_files(file: Path, key: Path, folder: Path, names: list[str]) -> None:
 
 def unpack(file: Path, key: Path, folder: Path) -> int:
     """Returns when the backup was begun, in milliseconds."""
+    progress("Unpacking the backup ...")
     extract(file, key, folder)
     described = json.loads((folder / "backup.json").read_bytes())
     if described["layout"] > LAYOUT:

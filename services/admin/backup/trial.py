@@ -1,5 +1,6 @@
 """Runs Redis and single programs on an unpacked backup, with no door and no courier."""
 import contextlib
+import functools
 import json
 import os
 import signal
@@ -9,6 +10,7 @@ import time
 from pathlib import Path
 from typing import Any, Callable, Iterator
 
+from ..command_line import progress
 from ..installation import SHARE, Installation, Refused, call
 from ..repair import damage, documents, newer_server
 
@@ -88,10 +90,15 @@ class Trial(Installation):
         dated_by = described.get("dated_by", "programs" if beat else "saving")  # earlier releases do not say
         return int(min(described["saved_ms"], times.get(dated_by) or described["saved_ms"]))
 
+    @functools.cached_property
+    def audit_report(self) -> dict[str, Any]:
+        progress("Checking the audit copy ...")
+        return damage.audit_report(self, self.audit())
+
     def lacks(self) -> tuple[damage.Damage, ...]:
         """The store judges the documents: it knows which are missing, and does not list an upload that was under way."""
         if self.found is None:
-            found = [each for each in damage.find(self.state, self.endorsectl) if not documents.shelf_of(each.path)]
+            found = [each for each in damage.find(self.state, self.audit_report) if not documents.shelf_of(each.path)]
             found += [damage.Damage(*each) for each in self.of_backup().get("damaged", {}).items()
                       if not each[0].endswith(".secrets")]  # proof.mend_secrets has seen to those
             self.found = tuple(dict.fromkeys(found + documents.check(self, self.state)))
@@ -101,17 +108,15 @@ class Trial(Installation):
         """Returns the number of journal lines that were proved.  Damage that `lacks` names does not fail the proof, and
         neither does a block that the audit was still writing."""
         is_damaged = any(Path(each.path).match("audit/*.log") for each in self.lacks())
-        report = {"lines": 0, "alarms": 0}
-        if any(self.audit().glob("*.log")):  # a new installation has none
-            report = self.ctl("audit", "verify")
+        progress("Comparing the store with the audit copy ...")
         self.start_program("audit", "--audit-reread-lines=10000", "--journal-days=36500")
         self.wait_for(self.has_audited)
-        alarms = self.ctl("audit", "status")["alarms"][report["alarms"]:]
+        alarms = self.ctl("audit", "status")["alarms"][self.audit_report["alarms"]:]
         alarms = [alarm for alarm in alarms if not (is_damaged and alarm["kind"] == "copy-altered")]
         self.stop("audit")
         if alarms:
             raise Refused(f"The store does not match the audit copy in {alarms[0]['stream']}. {alarms[0]['meaning']}")
-        return report["lines"]
+        return int(self.audit_report["lines"])
 
 
 @contextlib.contextmanager

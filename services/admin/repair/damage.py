@@ -6,7 +6,7 @@ import re
 from pathlib import Path
 from typing import Any, NamedTuple
 
-from ..installation import ENDORSECTL, Installation
+from ..installation import Installation
 
 MISSING, CHANGED = "missing", "damaged"
 DOCUMENT = re.compile("[0-9a-f]{32}-[0-9a-f]{32}")
@@ -86,15 +86,16 @@ def of_audit_report(report: dict[str, Any]) -> list[Damage]:
                    row["givenUp"]) for row in report["damage"]]
 
 
-def in_audit(here: Installation, folder: Path) -> list[Damage]:
+def audit_report(here: Installation, folder: Path) -> dict[str, Any]:
     if not any(folder.glob("*.log")) and not (folder / "reached").exists():  # a new installation
-        return []
-    return of_audit_report(here.ctl("audit", "verify", "--folder", str(folder)))
+        return {"lines": 0, "alarms": 0, "damage": []}
+    return dict(here.ctl("audit", "verify", "--folder", str(folder)))
 
 
-def find(state: Path, endorsectl: Path = ENDORSECTL) -> list[Damage]:
-    """Reads every byte of a state folder, or of an unpacked backup.  Missing documents take a Redis: documents.check."""
+def find(state: Path, report: dict[str, Any]) -> list[Damage]:
+    """With its audit_report, this reads every byte of a state folder or an unpacked backup.  Missing documents take a
+    Redis: documents.check."""
     secrets = [Damage(f"secrets/{path.name}", CHANGED) for path in sorted(state.glob("secrets/*.secrets"))
                if not is_whole_secrets(read(path) or b"")]
     lost = [Damage(path, MISSING, True) for path in map(path_of_document, sorted(lost_documents(state))) if not (state / path).exists()]
-    return secrets + in_audit(Installation(state, endorsectl), state / "audit") + in_documents(state) + lost
+    return secrets + of_audit_report(report) + in_documents(state) + lost

@@ -116,7 +116,7 @@ class Mending:
         was_lost = self.is_lost("audit")
         if not was_lost:
             self.small(of_audit=True)
-        found = [Damage("audit", MISSING)] if was_lost else damage.in_audit(self.here, self.here.audit())
+        found = [Damage("audit", MISSING)] if was_lost else damage.of_audit_report(damage.audit_report(self.here, self.here.audit()))
 
         def names() -> set[str]:
             paths = self.wanted(found)
