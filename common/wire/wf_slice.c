@@ -42,27 +42,37 @@ size_t wf_slice_page(const char *parameter)
     return number;
 }
 
+json_t *wf_slices_add(json_t *whole, const json_t *first, json_t *slice)
+{
+    json_t *rows = json_incref(json_object_get(whole, "rows"));
+    size_t limit = (size_t)wf_number_in(first, "limit");
+    if (!rows || wf_flag_in(slice, "isAnew")) {
+        json_decref(rows);
+        rows = json_array();
+    }
+    (void)json_array_extend(rows, json_object_get(slice, "rows"));
+    (void)json_object_update(whole, slice);
+    (void)json_object_del(whole, "next");
+    wf_put(whole, "rows", rows);
+    if (!json_object_get(slice, "next") || (limit && json_array_size(rows) >= limit))
+        return NULL;
+    json_t *asked = json_copy((json_t *)first);
+    (void)json_object_set(asked, "after", json_object_get(slice, "next"));
+    if (limit)
+        wf_put_number(asked, "limit", (int64_t)(limit - json_array_size(rows)));
+    return asked;
+}
+
 json_t *wf_slices_ask(wf_ask_f *ask, void *context, enum wf_message message, const char *to,
                       json_t *arguments)
 {
-    json_auto_t *first = arguments, *whole = json_object(), *rows = json_array();
-    size_t limit = (size_t)wf_number_in(first, "limit");
-    json_t *next = NULL;
+    json_auto_t *first = arguments, *whole = json_object();
+    json_t *asked = json_copy(first);
     do {
-        json_t *asked = json_copy(first);
-        wf_put(asked, "after", json_incref(next));
-        if (limit)
-            wf_put_number(asked, "limit", (int64_t)(limit - json_array_size(rows)));
         json_t *slice = ask(context, message, to, asked);
         if (!slice)
             return NULL;
-        if (wf_flag_in(slice, "isAnew"))
-            (void)json_array_clear(rows);
-        (void)json_array_extend(rows, json_object_get(slice, "rows"));
-        (void)json_object_update(whole, slice);
-        next = json_object_get(slice, "next");
-    } while (next && (!limit || json_array_size(rows) < limit));
-    (void)json_object_del(whole, "next");
-    (void)json_object_set(whole, "rows", rows);
+        asked = wf_slices_add(whole, first, slice);
+    } while (asked);
     return json_incref(whole);
 }

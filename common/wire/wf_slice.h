@@ -33,5 +33,7 @@ typedef json_t *wf_ask_f(void *context, enum wf_message message, const char *to,
  * answer is missing. */
 json_t *wf_slices_ask(wf_ask_f *ask, void *context, enum wf_message message, const char *to,
                       json_t *arguments);
+/* One step of that, where `whole` begins as an empty object.  Returns the next arguments, or NULL at the list's end. */
+json_t *wf_slices_add(json_t *whole, const json_t *first, json_t *slice);
 
 #endif

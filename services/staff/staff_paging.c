@@ -3,15 +3,14 @@
 
 #include "wf_slice.h"
 
-static json_t *ask(void *page, enum wf_message message, const char *to, json_t *arguments)
-{
-    return page_ask(page, message, to, arguments);
-}
-
+/* Answers are kept from run to run, so the page gets a list of its own. */
 json_t *staff_ask_list(struct page *page, enum wf_message message, const char *to,
                        json_t *arguments)
 {
-    return page_keep(page, wf_slices_ask(ask, page, message, to, arguments));
+    struct page_call call = {.message = message, .to = to, .data = arguments, .is_list = true};
+    json_t *list = page_keep(page, json_copy(page_query(page, &call)->json));
+    wf_put(list, "rows", json_copy(json_object_get(list, "rows")));
+    return list;
 }
 
 json_t *staff_ask_rows(struct page *page, enum wf_message message, const char *to,

@@ -106,6 +106,7 @@ struct page_call {
     bool is_dry;      /* an act is judged and nothing is written */
     bool is_optional; /* the page deals with a failure itself, as in bulk acts */
     bool is_eager;    /* a question that does not wait for the acts before it */
+    bool is_list;     /* a StaffQuestion whose slices (wf_slice.h) come as one answer */
     bool
         is_unwatched; /* an act for this program itself is ok at once, and retried until it is done */
     const char *field; /* of the form: where an act's refusal is shown; NULL: only on top */

@@ -13,6 +13,7 @@
 #include "wf_log.h"
 #include "wf_results.h"
 #include "wf_seal.h"
+#include "wf_slice.h"
 
 #include <sodium.h>
 
@@ -45,6 +46,7 @@ struct call {
     struct wf_buffer result_question; /* packed in the run, since only a run knows who asks */
     struct wf_arena arena;
     const void *unpacked;
+    json_t *first, *list; /* of a list: its arguments, and the slices so far */
     bool is_of_work;
     bool is_pending; /* stored; its result is being asked for */
     wf_time timeout, send_at, pause, deadline;
@@ -63,6 +65,8 @@ static void free_call(gpointer pointer)
 {
     struct call *call = pointer;
     json_decref(call->answer.json);
+    json_decref(call->first);
+    json_decref(call->list);
     wipe(&call->bytes);
     wf_buffer_fini(&call->result_question);
     if (call->arena.memory)
@@ -90,15 +94,21 @@ static wf_time monotonic(const struct page *page)
 
 /* ---- payloads ---- */
 
+static void pack_signed(Endorse__V1__StaffQuestion question, const json_t *arguments,
+                        struct wf_buffer *packed)
+{
+    char *json = json_dumps(arguments, JSON_COMPACT | JSON_ENSURE_ASCII);
+    question.json = json ? json : "{}";
+    wf_pack(&question.base, packed);
+    free(json);
+}
+
 static void pack_question(const struct page *page, const json_t *arguments,
                           struct wf_buffer *packed)
 {
     Endorse__V1__StaffQuestion question = ENDORSE__V1__STAFF_QUESTION__INIT;
-    char *json = json_dumps(arguments, JSON_COMPACT | JSON_ENSURE_ASCII);
     page_base(page)->site->style->sign(page, &question);
-    question.json = json ? json : "{}";
-    wf_pack(&question.base, packed);
-    free(json);
+    pack_signed(question, arguments, packed);
 }
 
 static int pack(struct page *page, const struct page_call *wanted, struct wf_buffer *packed,
@@ -201,6 +211,29 @@ static void keep_payload(struct call *call, struct wf_bytes payload)
         call->answer.json = json_loadb((const char *)payload.data, payload.length, 0, NULL);
 }
 
+/* Asks for the next slice without running the page, since a run for each slice would take quadratic time. */
+static void take_slice(struct call *call, struct wf_bytes payload)
+{
+    Endorse__V1__StaffQuestion *question =
+        endorse__v1__staff_question__unpack(NULL, call->bytes.length, call->bytes.data);
+    keep_payload(call, payload);
+    json_auto_t *slice = g_steal_pointer(&call->answer.json),
+                *next = wf_slices_add(call->list, call->first, slice);
+    wipe(&call->bytes);
+    call->answer.payload = (struct wf_bytes){0};
+    if (!next) {
+        call->answer.json = slice ? json_incref(call->list) : NULL;
+        settle(call, WF_REPLY_OK, "", "");
+    } else if (page_is_unwanted(call->page)) {
+        give_up(call);
+    } else {
+        pack_signed(*question, next, &call->bytes);
+        call->deadline = call->pause = 0;
+        g_queue_push_tail(&page_base(call->page)->unsent, call);
+    }
+    endorse__v1__staff_question__free_unpacked(question, NULL);
+}
+
 static bool is_event(const struct call *call)
 {
     return g_str_has_prefix(call->to, "intake/application/") ||
@@ -273,6 +306,8 @@ static void on_reply(void *context, const struct wf_outcome *outcome)
         /* The form was sent before, and its act then carried another time. */
         settle(call, call->kind == SIDE_ACT ? WF_REPLY_OK : reply, outcome->reason,
                TEXT_SENT_BEFORE);
+    } else if (call->list && reply == WF_REPLY_OK) {
+        take_slice(call, outcome->payload);
     } else {
         keep_payload(call, outcome->payload);
         settle(call, reply, outcome->reason, outcome->text);
@@ -357,6 +392,7 @@ static void make_key(struct page *page, const struct page_call *wanted, enum cal
         wf_pack(wanted->payload, &text);
     else if (kind != ACT && kind != SIDE_ACT && wanted->data)
         wf_json_dump(wanted->data, &text);
+    wf_buffer_text(&text, wanted->is_list ? " list" : "");
     wf_sha256(wf_buffer_bytes(&text), digest);
     (void)sodium_bin2hex(key, PAGE_HEX + 1, digest, PAGE_HEX / 2);
     wipe(&text);
@@ -380,6 +416,8 @@ static struct call *begin_call(struct page *page, const struct page_call *wanted
         .actor = g_strdup(web->site->style->actor ? web->site->style->actor(page) : ""),
         .given_key = g_strdup(wanted->key),
         .instance = wanted->instance,
+        .first = wanted->is_list ? json_copy(wanted->data) : NULL,
+        .list = wanted->is_list ? json_object() : NULL,
         .is_of_work = web->is_in_work && kind != SIDE_ACT,
         .timeout = wanted->timeout ? wanted->timeout : timeout,
         .send_at = monotonic(page) + wanted->delay};

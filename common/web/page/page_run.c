@@ -121,11 +121,10 @@ void page_give_up(struct page *page)
     page_free(page);
 }
 
-/* A page cannot be freed while a call is under way, since the reply refers to it. */
-static bool is_abandoned(const struct page_base *web)
+bool page_is_unwanted(const struct page *page)
 {
-    if (!web->stops_when_gone || web->acts_ok || web->acts_failed || web->flying ||
-        web->unsent.length)
+    const struct page_base *web = page_base(page);
+    if (!web->stops_when_gone || web->acts_ok || web->acts_failed)
         return false;
     for (size_t i = 0; i < web->ticket_count; i++) {
         if (wf_http_is_awaited(web->site->http, web->tickets[i]))
@@ -139,7 +138,8 @@ void page_run(struct page *page)
     struct page_base *web = page_base(page);
     const struct page_style *style = web->site->style;
     wf_forget_missing();
-    if (is_abandoned(web)) {
+    /* A page cannot be freed while a call is under way, since the reply refers to it. */
+    if (!web->flying && !web->unsent.length && page_is_unwanted(page)) {
         page_give_up(page);
         return;
     }

@@ -77,6 +77,8 @@ bool page_read(struct page *page, const struct wf_http_request *request, bool tr
 void page_run(struct page *page);
 /* Frees a page that still waits, and tells its visitor to try again. */
 void page_give_up(struct page *page);
+/* True if the page only reads, and its visitor has gone. */
+bool page_is_unwanted(const struct page *page);
 void page_free(struct page *page);
 /* A second click on a button waits for the answer to the first.  True: free this page. */
 bool page_joins_its_twin(struct page *page);
