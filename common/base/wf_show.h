@@ -36,6 +36,8 @@ enum wf_audience {
     TO_ROSTER = 1 << 16,       /* enough to tell whether what was imported is still on record */
     TO_SITTING_LIST = 1 << 17, /* examinees to schedule, move, or hold */
     TO_RESULT_LIST = 1 << 18,  /* results to release */
+    TO_BULK_CHECK =
+        1 << 19, /* the part of a coordinator's list that tells whom an act applies to */
     TO_EXAM_LISTS = TO_SITTING_LIST | TO_RESULT_LIST,
     TO_PORTALS = TO_PORTAL | TO_PORTAL_LIST,
     TO_COORDINATORS = TO_COORDINATOR | TO_COORDINATOR_LIST | TO_OWN_LIST,

@@ -51,6 +51,32 @@ START_LOOP_TEST(the_answer_is_right, 0, cases.count)
 }
 END_TEST
 
+/* The check before a bulk act leaves out the words of what a renewal lacks, which take longest. */
+START_LOOP_TEST(a_bulk_check_gets_the_facts_of_a_list_and_no_more, 0, cases.count)
+{
+    static const char *const facts[] = {"stage",   "due",       "lastDay",       "missedUntil",
+                                        "feeOwed", "bouncedAt", "whyNoReminder", "isUrgent"};
+    static const char *const own_facts[] = {"isOverdue", "isPastRenewing", "leaveEndsOn"};
+    const struct case_row *row = &cases.rows[_i];
+    struct standing_case at = play(row);
+    json_auto_t *list = standing_shown(&at, TO_COORDINATOR_LIST, noon(row->column[2]));
+    json_auto_t *bulk = standing_shown(&at, TO_BULK_CHECK, noon(row->column[2]));
+    json_auto_t *expected = json_pack("{s:[]}", "endorsements");
+    for (size_t i = 0; i < G_N_ELEMENTS(facts); i++)
+        wf_put(expected, facts[i], json_incref(json_object_get(list, facts[i])));
+    if (!json_object_get(list, "due"))
+        wf_put(expected, "missing", json_incref(json_object_get(list, "missing")));
+    FOR_EACH_IN (one, json_object_get(list, "endorsements")) {
+        json_t *part = json_object();
+        for (size_t i = 0; i < G_N_ELEMENTS(own_facts); i++)
+            wf_put(part, own_facts[i], json_incref(json_object_get(one, own_facts[i])));
+        wf_append(json_object_get(expected, "endorsements"), part);
+    }
+    ck_assert_msg(json_equal(bulk, expected), "standing_owing.cases:%d: got %s", row->line,
+                  json_dumps(bulk, 0));
+}
+END_TEST
+
 START_LOOP_TEST(the_copy_and_the_story_agree_with_the_pages, 0, cases.count)
 {
     const struct case_row *row = &cases.rows[_i];

@@ -328,7 +328,7 @@ json_t *standing_shown(const struct standing_case *of, enum wf_audience audience
 {
     SHOWING at = {.audience = audience, .of = of, .standing = of->standing, .now = now};
     at.owing = &at.summary.owing;
-    if (audience & (TO_COORDINATORS | TO_RENEWING | TO_APPLICANT)) {
+    if (audience & (TO_COORDINATORS | TO_BULK_CHECK | TO_RENEWING | TO_APPLICANT)) {
         at.summary = standing_summarize(of);
         at.missed_due = standing_missed_due(of);
         at.work = standing_view(of->policy, of->standing, of->today);

@@ -332,17 +332,19 @@ static json_t *view_ids(void *context, const json_t *asked, struct wf_error *err
     return wf_view_ids(asked, (const char *const *)people->pdata, people->len);
 }
 
-/* ---- "rows" {ids} and "fees" ---- */
+/* ---- "rows" {ids, forBulk} and "fees" ---- */
 
 static json_t *view_rows(void *context, const json_t *asked, struct wf_error *error)
 {
     const struct roster *roster = context;
     g_auto(GStrv) ids = g_strsplit(wf_text_in(asked, "ids"), " ", 0);
     json_t *rows = json_object();
+    bool is_for_bulk = roster->audience == TO_COORDINATOR_LIST && wf_flag_in(asked, "forBulk");
+    enum wf_audience audience = is_for_bulk ? TO_BULK_CHECK : roster->audience;
     (void)error;
     for (char **id = ids; *id; id++) {
         if (roster_open(roster, *id))
-            wf_put(rows, *id, standing_shown(&roster->at, roster->audience, roster->now));
+            wf_put(rows, *id, standing_shown(&roster->at, audience, roster->now));
     }
     return rows;
 }

@@ -34,6 +34,8 @@ bool staff_index_old_standings(struct page *page); /* in migrations/; true once 
 void people_split(struct page *page, const char *text, GPtrArray *ids);
 /* Both owners' rows for some of the IDs, without anyone of another association. */
 json_t *people_rows(struct page *page, const GPtrArray *ids, size_t from, size_t max);
+/* All of them, with only the members of a standing that TO_BULK_CHECK has. */
+json_t *people_bulk_rows(struct page *page, const GPtrArray *ids);
 /* Everything about one person, or {"joinedTo"}. */
 json_t *people_one(struct page *page, const char *id);
 /* Adds their titles and other details to the hours of such a person.  False: they have not come. */

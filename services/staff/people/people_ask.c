@@ -87,7 +87,8 @@ static json_t *merged(json_t *person, json_t *standing)
     return json_incref(standing ? standing : person);
 }
 
-static bool add_rows(struct page *page, void *const *ids, size_t count, json_t *rows)
+static bool add_rows(struct page *page, void *const *ids, size_t count, bool is_for_bulk,
+                     json_t *rows)
 {
     g_autoptr(GString) text = g_string_new(NULL);
     for (size_t i = 0; i < count; i++)
@@ -95,7 +96,8 @@ static bool add_rows(struct page *page, void *const *ids, size_t count, json_t *
     json_t *people =
         people_view(page, WF_MESSAGE_PEOPLE_READ, "rows", json_pack("{s:s}", "ids", text->str));
     json_t *standings =
-        people_view(page, WF_MESSAGE_RENEWALS_READ, "rows", json_pack("{s:s}", "ids", text->str));
+        people_view(page, WF_MESSAGE_RENEWALS_READ, "rows",
+                    json_pack("{s:s s:b}", "ids", text->str, "forBulk", is_for_bulk));
     for (size_t i = 0; standings && i < count; i++) {
         json_t *person = json_object_get(people, ids[i]);
         if (person)
@@ -104,7 +106,8 @@ static bool add_rows(struct page *page, void *const *ids, size_t count, json_t *
     return people && standings;
 }
 
-json_t *people_rows(struct page *page, const GPtrArray *ids, size_t from, size_t max)
+static json_t *rows_of(struct page *page, const GPtrArray *ids, size_t from, size_t max,
+                       bool is_for_bulk)
 {
     if (!ids)
         return NULL;
@@ -112,8 +115,19 @@ json_t *people_rows(struct page *page, const GPtrArray *ids, size_t from, size_t
     size_t end = MIN(ids->len, from + max);
     bool have_come = true;
     for (size_t at = from; at < end; at += ROWS_AT_ONCE)
-        have_come &= add_rows(page, ids->pdata + at, MIN(end - at, (size_t)ROWS_AT_ONCE), rows);
+        have_come &=
+            add_rows(page, ids->pdata + at, MIN(end - at, (size_t)ROWS_AT_ONCE), is_for_bulk, rows);
     return have_come ? rows : NULL;
+}
+
+json_t *people_rows(struct page *page, const GPtrArray *ids, size_t from, size_t max)
+{
+    return rows_of(page, ids, from, max, false);
+}
+
+json_t *people_bulk_rows(struct page *page, const GPtrArray *ids)
+{
+    return rows_of(page, ids, 0, SIZE_MAX, true);
 }
 
 /* True if renewal's standing does not yet show what the person's record has.  Hours, their removal, and a death
@@ -297,7 +311,7 @@ GPtrArray *people_list(struct page *page, const char *list)
     if (strcmp(list, "died") == 0)
         return people_ids(page, WF_MESSAGE_PEOPLE_READ, json_pack("{s:b}", "diedElsewhere", true));
     g_autoptr(GPtrArray) chosen = renewal_ids(page, list);
-    return chosen ? in_order_of_names(page, chosen) : NULL;
+    return chosen && chosen->len > 0 ? in_order_of_names(page, chosen) : g_steal_pointer(&chosen);
 }
 
 static json_t *ask(void *page, enum wf_message owner, const char *view, json_t *arguments)

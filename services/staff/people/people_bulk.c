@@ -92,10 +92,9 @@ static bool choose(struct page *page, struct staff_bulk *bulk)
 {
     const struct staff_row *form = bulk->form.row;
     g_autoptr(GPtrArray) ids = chosen_ids(page, &bulk->form);
-    const json_t *rows = people_rows(page, ids, 0, ids ? ids->len : 0);
+    const json_t *rows = people_bulk_rows(page, ids);
     const json_t *barred = page->web.is_post ? NULL : people_barred(page);
-    FOR_EACH_IN (row, rows) {
-        json_auto_t *person = json_copy(row);
+    FOR_EACH_IN (person, rows) {
         const char *why = wf_text_in(barred, wf_text_in(person, "id"));
         /* The form's why_*() function applies only on the check page, and never to the waiver of a debt. */
         if (!why[0] && form->why_not && !page->web.is_post && !waives_debt(&bulk->form))
