@@ -360,6 +360,8 @@ def the_pages_of_a_long_book_are_its_download(office):
         shown += map(cents, re.findall(r'<td class="num">(\$[\d.]+)</td>', page.html.partition("oldest first")[2]))
     assert shown == [line.cents for line in lines]
     assert questions_for(f"{path}&page=2") < questions_for(f"{path}&page=all") - 3, "a page asks for the whole book"
+    returned = f"/payments/returned?of=LONG-0&entry=long-20&paid={office.year}-09-03"
+    assert questions_for(returned) < questions_for(f"{path}&page=2"), "one payment's page asks for all that have no number"
 
 
 def main():

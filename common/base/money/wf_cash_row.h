@@ -4,6 +4,7 @@
  * {cashKind, on, minor, aside, method}, and of its payment {person, application?, id?, kind, reference?, isForEarlier?,
  * paidOn, returnedOn?, hasRefund?}.  The reference is sealed.
  *   numbered   leaves out the payments that have no check number and no ID of Stripe's
+ *   besides    is an application or a person whose payments `numbered` keeps all the same
  *   summed     adds "days" as [[day, count of lines]], and "sums" as one line for each method and kind */
 #ifndef WF_CASH_ROW_H
 #define WF_CASH_ROW_H

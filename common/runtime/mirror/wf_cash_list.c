@@ -3,6 +3,7 @@
 #include "wf_cash_list.h"
 
 #include <stdlib.h>
+#include <string.h>
 
 enum { DAY_DIGITS = 8, DAY_SHIFT = 10000000 /* days before 1970 are negative */, POSITIONS = 256 };
 
@@ -21,6 +22,7 @@ struct wf_cash_list wf_cash_list_begin(struct wf_sorted_list *list, const json_t
     return (struct wf_cash_list){.list = list,
                                  .from = (wf_date)wf_required_number(asked, "from"),
                                  .until = (wf_date)wf_required_number(asked, "until"),
+                                 .besides = wf_text_in(asked, "besides"),
                                  .is_numbered = wf_flag_in(asked, "numbered"),
                                  .is_summed = wf_flag_in(asked, "summed")};
 }
@@ -30,7 +32,8 @@ void wf_cash_list_add(struct wf_cash_list *book, const char *record,
 {
     const struct wf_cash_line *line = &item->line;
     bool has_number = item->has_reference || item->method == WF_METHOD_CHECKOUT;
-    if (line->on < book->from || line->on > book->until || (book->is_numbered && !has_number))
+    if (line->on < book->from || line->on > book->until ||
+        (book->is_numbered && !has_number && strcmp(record, book->besides) != 0))
         return;
     g_autofree char *key = g_strdup_printf("%0*d %s", DAY_DIGITS, line->on + DAY_SHIFT, record);
     wf_sorted_list_add(book->list, key, item->payment * POSITIONS + item->position);

@@ -21,6 +21,7 @@ void wf_cash_items_add(GArray *items, struct wf_cash_item item, const struct wf_
 struct wf_cash_list {
     struct wf_sorted_list *list;
     wf_date from, until;
+    const char *besides;
     bool is_numbered, is_summed;
     struct wf_cash_line sums[WF_METHOD_UNKNOWN + 1][WF_CASH_RETURNED + 1];
 };

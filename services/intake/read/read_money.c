@@ -108,20 +108,50 @@ static json_t *scholarship_row(const struct read_asked *asked,
     return NULL;
 }
 
-static int load(const struct read_asked *asked, const char *id, struct application_state *state,
-                struct wf_error *error)
+static const char *record_at(bool is_book, const struct wf_sorted_list *sources, size_t index)
 {
-    struct wf_load wanted = {.kind = "application", .id = id};
-    memset(state, 0, sizeof *state);
-    int result = wf_store_load(wf_worker_store(asked->intake->worker), &wanted, 1, error) ||
-                 application_read(&wanted.fields, state, error);
-    wf_fields_fini(&wanted.fields);
-    return result ? -1 : 0;
+    return is_book ? wf_cash_list_at(sources, index).record
+                   : wf_sorted_list_at(sources, index)->key;
+}
+
+/* Adds the slice's rows, whose applications it loads in one round trip. */
+static int add_rows(const struct read_asked *asked, const struct wf_sorted_list *sources,
+                    struct wf_slice slice, struct wf_error *error)
+{
+    struct application_state *state = g_new0(struct application_state, 1);
+    struct wf_load loads[WF_CASH_ROWS_MAX] = {0};
+    bool is_book = asks_for(asked, WF_VIEW_FILES_BOOK);
+    size_t count = 0;
+    for (size_t i = slice.from; i < slice.to; i++) {
+        const char *id = record_at(is_book, sources, i);
+        if (count == 0 || strcmp(id, loads[count - 1].id) != 0)
+            loads[count++] = (struct wf_load){.kind = "application", .id = id};
+    }
+    int result =
+        count ? wf_store_load(wf_worker_store(asked->intake->worker), loads, count, error) : 0;
+    size_t i = slice.from;
+    for (struct wf_load *load = loads; load < loads + count; load++) {
+        wf_sparse_clear(&application_layout, state);
+        result = result ? result : application_read(&load->fields, state, error);
+        for (; !result && i < slice.to && strcmp(record_at(is_book, sources, i), load->id) == 0;
+             i++) {
+            json_t *row = is_book
+                              ? payment_row(state, wf_cash_list_at(sources, i))
+                              : scholarship_row(asked, state, wf_sorted_list_at(sources, i)->index);
+            wf_put_text(row, "application", load->id);
+            const char *person =
+                person_directory_continued(asked->intake, state->registration.person);
+            wf_put_text(row, "person", person);
+            wf_append(slice.rows, row);
+        }
+        wf_fields_fini(&load->fields);
+    }
+    g_free(state);
+    return result;
 }
 
 json_t *read_money(const struct read_asked *asked, struct wf_error *error)
 {
-    const char *loaded = NULL;
     struct wf_slice slice;
     struct wf_sorted_source from = {.max = WF_CASH_ROWS_MAX, find_sources, (void *)asked};
     if (!read_files_shelf(asked, error) || person_directory_refresh(asked->intake, error))
@@ -130,22 +160,8 @@ json_t *read_money(const struct read_asked *asked, struct wf_error *error)
     if (!sources)
         return NULL;
     json_auto_t *answer = slice.answer;
-    g_autofree struct application_state *state = g_new0(struct application_state, 1);
-    bool is_book = asks_for(asked, WF_VIEW_FILES_BOOK);
-    for (size_t i = slice.from; i < slice.to; i++) {
-        const struct wf_sorted_row *source = wf_sorted_list_at(sources, i);
-        const char *id = is_book ? wf_cash_list_at(sources, i).record : source->key;
-        if (g_strcmp0(id, loaded) != 0 && load(asked, loaded = id, state, error))
-            return NULL;
-        json_t *row = is_book ? payment_row(state, wf_cash_list_at(sources, i))
-                              : scholarship_row(asked, state, source->index);
-        if (!row)
-            continue;
-        wf_put_text(row, "application", id);
-        const char *person = person_directory_continued(asked->intake, state->registration.person);
-        wf_put_text(row, "person", person);
-        wf_append(slice.rows, row);
-    }
+    if (add_rows(asked, sources, slice, error))
+        return NULL;
     (void)json_object_update(answer, sources->counts);
     if (read_files_are_incomplete(asked->intake))
         wf_put_flag(answer, "isIncomplete", true);

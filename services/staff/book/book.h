@@ -12,8 +12,9 @@ struct book_period {
 
 /* The fields "from" and "until", which it also puts in the model.  Without them, the last twelve months. */
 struct book_period book_read_period(struct page *page, json_t *model);
-/* Copies of both owners' rows (wf_cash_row.h), by day.  Sets the model's "is_incomplete".  NULL: they have not come. */
-json_t *book_ask_lines(struct page *page, struct book_period period, bool is_numbered,
+/* Copies of both owners' rows (wf_cash_row.h), by day.  Sets the model's "is_incomplete".  NULL: they have not come.
+ * With `besides`, which may be "", it has only the payments with a number, and those of that application or person. */
+json_t *book_ask_lines(struct page *page, struct book_period period, const char *besides,
                        json_t *model);
 /* For one page of a long book: first its summary, and then at most `max` of those rows.  False or NULL: not yet. */
 struct book_summary {

@@ -47,23 +47,29 @@ static const json_t *ask_owner(struct page *page, enum book_owner owner, struct 
     return staff_ask_list(page, WF_MESSAGE_FILES_ASKED, "intake", asked);
 }
 
-/* Copies of both answers' rows, by day. */
+/* Copies of both answers' rows, each of which comes sorted by day. */
 static json_t *merged(struct page *page, const json_t *const parts[static BOOK_OWNERS])
 {
     json_t *lines = page_keep(page, json_array());
-    for (enum book_owner owner = 0; owner < BOOK_OWNERS; owner++) {
-        FOR_EACH_IN (row, json_object_get(parts[owner], "rows"))
-            wf_append(lines, json_copy(row));
+    const json_t *renewals = json_object_get(parts[BOOK_RENEWAL], "rows"),
+                 *fees = json_object_get(parts[BOOK_INTAKE], "rows");
+    for (size_t r = 0, f = 0; r + f < json_array_size(renewals) + json_array_size(fees);) {
+        json_t *renewal = json_array_get(renewals, r), *fee = json_array_get(fees, f);
+        bool is_fee = !renewal || (fee && wf_number_in(fee, "on") < wf_number_in(renewal, "on"));
+        wf_append(lines, json_copy(is_fee ? fee : renewal));
+        ++*(is_fee ? &f : &r);
     }
-    return staff_sorted(page, lines, "on");
+    return lines;
 }
 
-json_t *book_ask_lines(struct page *page, struct book_period period, bool is_numbered,
+json_t *book_ask_lines(struct page *page, struct book_period period, const char *besides,
                        json_t *model)
 {
     const json_t *parts[BOOK_OWNERS];
     for (enum book_owner owner = 0; owner < BOOK_OWNERS; owner++) {
-        parts[owner] = ask_owner(page, owner, period, json_pack("{s:b}", "numbered", is_numbered));
+        parts[owner] =
+            ask_owner(page, owner, period,
+                      json_pack("{s:b s:s*}", "numbered", besides != NULL, "besides", besides));
         if (wf_flag_in(parts[owner], "isIncomplete"))
             wf_put_flag(model, "is_incomplete", true);
     }

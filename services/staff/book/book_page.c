@@ -21,7 +21,7 @@ static const char *method_of(struct page *page, const json_t *payment)
 
 static json_t *line_model(struct page *page, const json_t *line)
 {
-    json_t *model = json_copy((json_t *)line);
+    json_t *model = json_incref((json_t *)line); /* it is this run's copy */
     book_add_person(page, model);
     bool is_named = wf_text_in(model, "url")[0],
          is_payment = people_int(line, "cashKind") == WF_CASH_PAYMENT;
@@ -127,7 +127,7 @@ static void add_totals(struct page *page, json_t *model, const json_t *lines)
 static json_t *lines_with_number(struct page *page, struct book_period period, const char *wanted,
                                  json_t *model)
 {
-    const json_t *lines = book_ask_lines(page, period, true, model);
+    const json_t *lines = book_ask_lines(page, period, "", model);
     if (!lines || !book_open_numbers(page, lines))
         return NULL;
     return page_keep(
@@ -149,7 +149,7 @@ void book_page(struct page *page)
         return;
     const json_t *lines =
         wanted[0]     ? lines_with_number(page, period, wanted, model)
-        : is_download ? book_ask_lines(page, period, false, model)
+        : is_download ? book_ask_lines(page, period, NULL, model)
                       : book_ask_range(page, &summary, staff_offset(page), staff_page_rows(page));
     json_t *rows = line_models(page, lines);
     is_download &= !wf_flag_in(model, "is_incomplete");

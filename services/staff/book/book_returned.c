@@ -52,7 +52,7 @@ static json_t *parts_of(struct page *page, const char *owner, const char *id, wf
 {
     json_t *parts = page_keep(page, json_array());
     const json_t *lines = book_ask_lines(
-        page, (struct book_period){paid_on - NEAR_DAYS, paid_on + NEAR_DAYS}, false, NULL);
+        page, (struct book_period){paid_on - NEAR_DAYS, paid_on + NEAR_DAYS}, owner, NULL);
     const json_t *payments =
         page_keep(page, THOSE_IN(one, lines, people_int(one, "cashKind") == WF_CASH_PAYMENT));
     if (!lines || !book_open_numbers(page, payments))
