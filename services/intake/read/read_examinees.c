@@ -12,7 +12,7 @@
 #include "report_forms.h"
 #include "wf_name_found.h"
 #include "wf_show.h"
-#include "wf_slice.h"
+#include "wf_sorted_list.h"
 #include "wf_views.h"
 
 #include <glib.h>
@@ -29,6 +29,7 @@ struct row {
     struct application_attempt attempt;
     wf_date today; /* at the association */
     bool is_earlier;
+    int32_t place; /* among all rows of its application */
     int32_t
         earlier_number; /* among the earlier attempts, from 1; 0 for the current one or an absence */
 };
@@ -202,6 +203,7 @@ static const struct view {
 static void offer(struct listing *listing, struct row *row)
 {
     const struct intake *intake = listing->asked.intake;
+    row->place++;
     if (!listing->view->picks(listing, row))
         return;
     if (listing->view->picks != picks_finished &&
@@ -308,22 +310,6 @@ static int by_name(const void *left, const void *right)
     return order ? order : other->attempt.sitting_on - one->attempt.sitting_on;
 }
 
-static json_t *rows_json(const struct listing *listing)
-{
-    GArray *rows = listing->rows;
-    bool is_brief = audience_of(listing) & (TO_ROSTER | TO_SITTING_LIST);
-    uint32_t mark = 0;
-    g_array_sort(rows, by_name);
-    for (guint i = 0; i < rows->len; i++)
-        mark = wf_slice_mark(mark, g_array_index(rows, struct row, i).id);
-    struct wf_slice slice = wf_slice_of(listing->asked.arguments, rows->len,
-                                        is_brief ? BRIEF_ROWS_MAX : ROWS_MAX, mark);
-    for (size_t i = slice.from; i < slice.to; i++)
-        wf_append(slice.rows, row_json(listing, &g_array_index(rows, struct row, i)));
-    wf_put_number(slice.answer, "total", rows->len);
-    return slice.answer;
-}
-
 /* The day since which a slow row waits for its readers. */
 static wf_date waits_since(const struct row *row)
 {
@@ -383,17 +369,35 @@ static void count_forms(const struct listing *listing, json_t *answer)
     wf_put(answer, "forms", forms);
 }
 
+static void count_all(const struct listing *listing, json_t *counts)
+{
+    wf_put_number(counts, "own", listing->own_count);
+    for (guint i = 0; i < listing->rows->len; i++)
+        count_row(counts, &g_array_index(listing->rows, struct row, i));
+    if (wf_flag_in(listing->asked.arguments, "withForms"))
+        count_forms(listing, counts);
+}
+
+static int find_rows(struct listing *listing, GCompareFunc order, struct wf_error *error)
+{
+    int result = read_files_each(listing->asked.intake, listing->asked.question->association,
+                                 add_rows_of_application, listing, error);
+    g_array_sort(listing->rows, order);
+    return result;
+}
+
 static int by_day(const void *left, const void *right)
 {
     return ((const struct row *)right)->attempt.sitting_on -
            ((const struct row *)left)->attempt.sitting_on;
 }
 
-static json_t *sittings_json(const struct listing *listing)
+static json_t *sittings_json(struct listing *listing, struct wf_error *error)
 {
     json_auto_t *all = json_array();
     json_t *sitting = NULL;
-    g_array_sort(listing->rows, by_day);
+    if (find_rows(listing, by_day, error))
+        return NULL;
     for (guint i = 0; i < listing->rows->len; i++) {
         const struct row *row = &g_array_index(listing->rows, struct row, i);
         if (i == 0 || by_day(row, row - 1) != 0) {
@@ -408,6 +412,48 @@ static json_t *sittings_json(const struct listing *listing)
     for (size_t i = slice.from; i < slice.to; i++)
         (void)json_array_append(slice.rows, json_array_get(all, i));
     wf_put_number(slice.answer, "total", (int64_t)count);
+    count_all(listing, slice.answer);
+    return slice.answer;
+}
+
+static int list_by_name(void *context, struct wf_sorted_list *list, struct wf_error *error)
+{
+    struct listing *listing = context;
+    if (find_rows(listing, by_name, error))
+        return -1;
+    for (guint i = 0; i < listing->rows->len; i++) {
+        const struct row *row = &g_array_index(listing->rows, struct row, i);
+        wf_sorted_list_add(list, row->id, row->place);
+    }
+    wf_put_number(list->counts, "total", listing->rows->len);
+    count_all(listing, list->counts);
+    return 0;
+}
+
+/* Each row is judged again for its slice, so it shows only what the asker may see by then. */
+static json_t *rows_json(struct listing *listing, struct wf_error *error)
+{
+    bool is_brief = audience_of(listing) & (TO_ROSTER | TO_SITTING_LIST);
+    struct wf_sorted_source from = {
+        .max = is_brief ? BRIEF_ROWS_MAX : ROWS_MAX, list_by_name, listing};
+    struct wf_slice slice;
+    if (read_files_refresh(listing->asked.intake, error))
+        return NULL;
+    g_autoptr(wf_sorted_list) list = read_files_slice(&listing->asked, from, &slice, error);
+    if (!list)
+        return NULL;
+    for (size_t i = slice.from; i < slice.to; i++) {
+        const struct wf_sorted_row *listed = wf_sorted_list_at(list, i);
+        g_array_set_size(listing->rows, 0);
+        add_rows_of_application(listing, listed->key,
+                                read_files_brief(listing->asked.intake, listed->key));
+        for (guint k = 0; k < listing->rows->len; k++) {
+            if (g_array_index(listing->rows, struct row, k).place == listed->index)
+                wf_append(slice.rows,
+                          row_json(listing, &g_array_index(listing->rows, struct row, k)));
+        }
+    }
+    (void)json_object_update(slice.answer, list->counts);
     return slice.answer;
 }
 
@@ -420,7 +466,6 @@ static wf_date day_in(const json_t *arguments, const char *name, wf_date otherwi
 static json_t *answer_listing(struct listing *listing, struct wf_error *error)
 {
     const struct read_asked *asked = &listing->asked;
-    json_t *answer = NULL;
     listing->on = day_in(asked->arguments, "on", 0);
     listing->from = day_in(asked->arguments, "from", 0);
     listing->until = day_in(asked->arguments, "until", INT32_MAX);
@@ -428,17 +473,8 @@ static json_t *answer_listing(struct listing *listing, struct wf_error *error)
                  asked->question->association, error))
         return NULL;
     own_find_namesakes(&listing->own);
-    if (read_files_each(asked->intake, asked->question->association, add_rows_of_application,
-                        listing, error) == 0) {
-        answer = listing->view->picks == picks_sat ? sittings_json(listing) : rows_json(listing);
-        wf_put_number(answer, "own", listing->own_count);
-        bool is_first_slice =
-            !json_object_get(asked->arguments, "after") || wf_flag_in(answer, "isAnew");
-        for (guint i = 0; is_first_slice && i < listing->rows->len; i++)
-            count_row(answer, &g_array_index(listing->rows, struct row, i));
-        if (wf_flag_in(asked->arguments, "withForms"))
-            count_forms(listing, answer);
-    }
+    json_t *answer = listing->view->picks == picks_sat ? sittings_json(listing, error)
+                                                       : rows_json(listing, error);
     own_close(&listing->own);
     return answer;
 }

@@ -7,7 +7,7 @@
 
 #include "person_log.h"
 #include "wf_email.h"
-#include "wf_slice.h"
+#include "wf_sorted_list.h"
 #include "wf_staff.h"
 
 enum { NEAR_MAX = 10, DOUBLES_MAX = 20, ERASURES_MAX = 200, JOINS_MAX = 100, ENDED_AT_ONCE = 20 };
@@ -259,35 +259,44 @@ json_t *viewing_doubles(void *viewing, const json_t *asked, struct wf_error *err
     return json_pack("{s:o}", "pairs", pairs);
 }
 
-/* "ended": a slice of {id, into, at}, of the records that ended in one of the association's.  `at` is the last join
- * of the one that continues. */
-json_t *viewing_ended(void *context, const json_t *asked, struct wf_error *error)
+/* A key is the ID of the record that continues, a space, and the ID of one that ended in it. */
+static int find_ended(void *context, struct wf_sorted_list *list, struct wf_error *error)
 {
     const struct viewing *viewing = context;
-    g_autoptr(GPtrArray) entries = viewing_entries(context);
-    json_auto_t *all = json_array();
+    g_autoptr(GPtrArray) entries = viewing_entries(viewing);
+    (void)error;
     for (guint i = 0; i < entries->len; i++) {
         const struct person_entry *entry = entries->pdata[i];
         g_autoptr(GPtrArray) ended =
             entry->others
                 ? person_directory_joined(viewing->intake, entry->id, viewing->association)
                 : NULL;
-        for (guint k = 0; ended && k < ended->len; k++)
-            wf_append(all, json_pack("{s:s s:s}", "id",
-                                     ((const struct person_entry *)ended->pdata[k])->id, "into",
-                                     entry->id));
+        for (guint k = 0; ended && k < ended->len; k++) {
+            g_autofree char *key =
+                g_strjoin(" ", entry->id, ((const struct person_entry *)ended->pdata[k])->id, NULL);
+            wf_sorted_list_add(list, key, 0);
+        }
     }
-    struct wf_slice slice =
-        wf_slice_of(asked, json_array_size(all), ENDED_AT_ONCE, (uint32_t)json_array_size(all));
+    return 0;
+}
+
+/* "ended": a slice of {id, into, at}, of the records that ended in one of the association's.  `at` is the last join
+ * of the one that continues. */
+json_t *viewing_ended(void *context, const json_t *asked, struct wf_error *error)
+{
+    const struct viewing *viewing = context;
+    struct wf_sorted_source from = {person_directory_mirror(viewing->intake), viewing->association,
+                                    ENDED_AT_ONCE, find_ended, context};
+    struct wf_slice slice;
+    g_autoptr(wf_sorted_list) list = wf_sorted_list_slice(&from, asked, &slice, error);
     json_auto_t *answer = slice.answer;
     for (size_t i = slice.from; i < slice.to; i++) {
-        json_t *row = json_array_get(all, i);
+        g_auto(GStrv) ids = g_strsplit(wf_sorted_list_at(list, i)->key, " ", 2);
         wf_time at = 0;
-        if (person_log_joined_at(wf_worker_store(viewing->intake->worker), wf_text_in(row, "into"),
-                                 &at, error))
+        if (person_log_joined_at(wf_worker_store(viewing->intake->worker), ids[0], &at, error))
             return NULL;
-        wf_put_number(row, "at", at);
-        (void)json_array_append(slice.rows, row);
+        wf_append(slice.rows,
+                  json_pack("{s:s s:s s:I}", "id", ids[1], "into", ids[0], "at", (json_int_t)at));
     }
     return json_incref(answer);
 }

@@ -178,6 +178,16 @@ struct wf_sorted_list *read_files_slice(const struct read_asked *asked,
     return wf_sorted_list_slice(&from, asked->arguments, slice, error);
 }
 
+const struct read_brief *read_files_brief(const struct intake *intake, const char *id)
+{
+    GHashTableIter shelves;
+    void *shelf, *brief = NULL;
+    g_hash_table_iter_init(&shelves, intake->application->files->shelves);
+    while (!brief && g_hash_table_iter_next(&shelves, NULL, &shelf))
+        brief = g_hash_table_lookup(shelf, id);
+    return brief;
+}
+
 const GArray *read_files_cash(const struct intake *intake, const char *id)
 {
     return g_hash_table_lookup(intake->application->files->cash, id);

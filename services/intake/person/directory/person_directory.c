@@ -867,6 +867,11 @@ int person_directory_require(const struct intake *intake, const char *id, const 
                              &(struct sought){intake, id, search}, error);
 }
 
+struct wf_mirror *person_directory_mirror(const struct intake *intake)
+{
+    return intake->person->directory->mirror;
+}
+
 bool person_directory_is_incomplete(const struct intake *intake)
 {
     return wf_mirror_is_incomplete(intake->person->directory->mirror);

@@ -68,6 +68,7 @@ int person_directory_require(const struct intake *intake, const char *id, const 
                              struct wf_error *error) WF_MUST_CHECK;
 /* Whether anyone's record is damaged, at whichever association. */
 bool person_directory_is_incomplete(const struct intake *intake);
+struct wf_mirror *person_directory_mirror(const struct intake *intake); /* for wf_sorted_list.h */
 /* Never NULL: for an unknown ID, every text is "". */
 const struct person_entry *person_directory_get(const struct intake *intake, const char *id);
 /* The ID of the record in which this one continues after joins. */
