@@ -194,13 +194,17 @@ const char *page_restore_choices(struct page *page, const char *html)
     const char *select = NULL;
     if (!json_object_size(page_base(page)->fields))
         return html;
-    for (const char *at = strchr(html, '<'); at; at = strchr(html, '<')) {
+    for (const char *at = strchr(html, '<'); at; at = strchr(at + 1, '<')) {
+        bool is_select = g_str_has_prefix(at, "<select") || g_str_has_prefix(at, "</select");
+        if (!g_str_has_prefix(at, "<input") && !g_str_has_prefix(at, "<option ") && !is_select)
+            continue;
         g_autofree char *tag = g_strndup(at, strcspn(at, ">"));
         wf_buffer_append(&out, html, (size_t)(at - html));
-        if (g_str_has_prefix(tag, "<select") || g_str_has_prefix(tag, "</select"))
+        if (is_select)
             select = attribute(page, tag, "name");
         append_choice(page, sets, tag, select, &out);
         html = at + strlen(tag);
+        at = html - 1;
     }
     wf_buffer_text(&out, html);
     return page_own_buffer(page, &out);

@@ -116,14 +116,12 @@ static void write_some_rows(struct page *page, void *argument)
 {
     struct download *download = argument;
     size_t end = MIN(download->next + ROWS_AT_ONCE, json_array_size(download->rows));
-    json_t *rows = page_keep(page, json_array());
     for (size_t i = download->next; i < end; i++)
-        (void)json_array_append(rows,
-                                applications_dressed(page, json_array_get(download->rows, i)));
+        applications_dress(page, json_array_get(download->rows, i));
     if (page_is_waiting(page))
         return;
-    FOR_EACH_IN (row, rows)
-        write_row(page, download->sheet, row, download->unlisted);
+    for (size_t i = download->next; i < end; i++)
+        write_row(page, download->sheet, json_array_get(download->rows, i), download->unlisted);
     download->next = end;
 }
 
@@ -192,11 +190,12 @@ void applications_list(struct page *page)
         send_file(page, strcmp(page_field(page, "format"), "csv") == 0);
         return;
     }
-    json_t *list = applications_ask_list(
+    json_t *list = applications_ask_bare_list(
         page, with_filters(page, is_search ? json_pack("{s:i}", "limit", FOUND_MAX)
                                            : staff_this_page(page)));
     json_t *rows = json_object_get(list, "rows");
     size_t total = (size_t)wf_number_in(list, "total");
+    applications_dress(page, rows); /* in place, since each run adds the same members */
     if (!list || page_is_waiting(page) ||
         (is_search && staff_open_only(page, rows, "applications", "id")))
         return;
