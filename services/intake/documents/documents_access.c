@@ -304,6 +304,9 @@ int documents_answer(void *service, struct wf_worker *worker, const ProtobufCMes
                           .reviewer = question->role & assigned ? question->person : NULL,
                           .role = question->role};
     (void)worker;
+    /* Today asks about many shelves.  With {ifAny}, an empty one is refused without reading its owner's record. */
+    if (wf_flag_in(asked, "ifAny") && (!state || ((const struct documents *)state)->count == 0))
+        return refuse(error);
     if (admit(&visit, id, error))
         return -1;
     if (is_of_one ? describe_one(

@@ -314,13 +314,13 @@ static const json_t *rows_for_today(struct page *page, struct wf_documents_of of
 {
     char shelf[WF_DOCUMENT_HEX + 1];
     wf_documents_shelf(of, shelf);
-    const struct page_answer *answer =
-        page_query(page, &(struct page_call){.message = WF_MESSAGE_DOCUMENTS_ASKED,
-                                             .to = page_format(page, "intake/documents/%s", shelf),
-                                             .data = json_pack("{s:s s:s s:s}", "application",
-                                                               of.application, "person", of.person,
-                                                               "association", of.association),
-                                             .is_optional = true});
+    const struct page_answer *answer = page_query(
+        page, &(struct page_call){.message = WF_MESSAGE_DOCUMENTS_ASKED,
+                                  .to = page_format(page, "intake/documents/%s", shelf),
+                                  .data = json_pack("{s:s s:s s:s s:b}", "application",
+                                                    of.application, "person", of.person,
+                                                    "association", of.association, "ifAny", true),
+                                  .is_optional = true});
     return json_object_get(answer->json, "documents");
 }
 

@@ -1,6 +1,6 @@
 /* Hides the names and email addresses that an association's staff may not read.  Staff can name any ID, as a rater for
- * example, and must not learn from that who another association's person is.  person_cards_limit() takes rows of {id,
- * name, email}, reads each person's record, and blanks or replaces what is withheld.  A name that is "in doubt",
+ * example, and must not learn from that who another association's person is.  person_cards_fill() reads each
+ * person's record for their name and address, and blanks or replaces what is withheld.  A name that is "in doubt",
  * because the ID may be mistyped or mean someone else, is replaced by the ID. */
 #include "person_visible_names.h"
 
@@ -10,6 +10,7 @@
 #include "person_codec.h"
 #include "person_directory.h"
 #include "person_sender.h"
+#include "wf_people.h"
 #include "wf_staff.h"
 
 #include <glib.h>
@@ -32,8 +33,8 @@ static int read_person(struct intake *intake, const char *association, const str
 {
     struct wf_error damage = {0};
     char joined[WF_ID_MAX + 1];
-    memset(state, 0, sizeof *state);
-    if (person_read(&load->fields, state, &damage))
+    wf_sparse_clear(&person_layout, state);
+    if (strcmp(load->kind, "person") != 0 || person_read(&load->fields, state, &damage))
         memset(state, 0, sizeof *state);
     memcpy(joined, state->joined, sizeof joined);
     return joined[0] && !person_is_erased_at(state, association)
@@ -71,22 +72,25 @@ const char *person_cards_name(struct intake *intake, const char *id, const char 
     return name;
 }
 
-int person_cards_limit(struct intake *intake, const char *association, json_t *rows,
-                       struct wf_error *error)
+int person_cards_fill(struct intake *intake, const char *association, json_t *rows,
+                      struct wf_error *error)
 {
     size_t count = json_array_size(rows);
     struct wf_load *loads = g_new0(struct wf_load, count + 1);
     struct person_state *state = g_malloc0(sizeof *state);
-    for (size_t i = 0; i < count; i++)
-        loads[i] =
-            (struct wf_load){.kind = "person", .id = wf_text_in(json_array_get(rows, i), "id")};
+    struct wf_person_card *cards = g_new0(struct wf_person_card, count + 1);
+    FOR_EACH_IN (row, rows)
+        (void)g_strlcpy(cards[row_at].id, wf_text_in(row, "id"), sizeof cards->id);
     int result = person_check_refresh(intake, error);
-    if (result == 0 && count > 0)
-        result = wf_store_load(wf_worker_store(intake->worker), loads, count, error);
+    if (result == 0)
+        result = wf_people_load(wf_worker_store(intake->worker), intake->person_key, cards, loads,
+                                count, error);
     for (size_t i = 0; i < count; i++) {
         struct person_associations keeper_serves;
         json_t *row = json_array_get(rows, i);
-        if (wf_is_staff_account(loads[i].id)) {
+        wf_put(row, "name", json_string(cards[i].name));
+        wf_put(row, "email", json_string(cards[i].email));
+        if (wf_is_staff_account(cards[i].id)) {
             /* A staff account shows its name, but not its address. */
             hide_name_and_email(row, true, false, false);
         } else if (result == 0 &&
@@ -103,5 +107,6 @@ int person_cards_limit(struct intake *intake, const char *association, json_t *r
     }
     g_free(state);
     g_free(loads);
+    g_free(cards);
     return result;
 }

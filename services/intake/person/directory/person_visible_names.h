@@ -9,9 +9,9 @@
 
 struct intake;
 
-/* Takes out of each row {id, name, email} what the association may not see. */
-int person_cards_limit(struct intake *intake, const char *association, json_t *rows,
-                       struct wf_error *error) WF_MUST_CHECK;
+/* Adds to each row {id} the {name, email} that the association may see. */
+int person_cards_fill(struct intake *intake, const char *association, json_t *rows,
+                      struct wf_error *error) WF_MUST_CHECK;
 /* The name as the association may see it, from a fresh directory.  The ID stands in its place while it is in doubt
  * whom the association means, or if the record cannot be read. */
 const char *person_cards_name(struct intake *intake, const char *id, const char *association);

@@ -249,8 +249,7 @@ int account_names_answer(void *service, struct wf_worker *worker, const Protobuf
             wf_append(rows, json_pack("{s:s}", "id", person));
     }
     if (follow_picks(service, question->association, rows, error) ||
-        add_names(service, rows, "id", error) ||
-        person_cards_limit(service, question->association, rows, error))
+        person_cards_fill(service, question->association, rows, error))
         return -1;
     FOR_EACH_IN (row, rows) {
         if (json_object_get(row, "pick"))
