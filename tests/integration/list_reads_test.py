@@ -7,7 +7,7 @@ import types
 
 from desk_house import Trace
 from portals import registration
-from renewal_office import ASSOCIATION, email_of, open_office, sees
+from renewal_office import ASSOCIATION, HEADINGS, email_of, open_office, sees
 from system import wait_until
 
 AVERY, BLAKE, CASEY, DEVON = NAMES = ["Avery Example", "Blake Sample", "Casey Invented", "Devon Madeup"]
@@ -69,13 +69,27 @@ def a_payment_is_found_on_the_record_that_has_it(office):
 
 def today_reads_no_audited_person_without_documents(office):
     start_audit(office, DEVON)
+    office.system.kill("intake.0")  # Otherwise it has the record in its cache.
+    office.system.wait_quiet()
     sees(office.get("/renewals?list=audited"), DEVON)
     assert not reads_for(office, "/today")[office.id_of(DEVON)]
 
 
+def a_fee_that_counts_at_once_is_in_the_rows_at_once(office):
+    """Until the first import is released, a new fee covers the open season too."""
+    imported = office.trial(HEADINGS, *map(office.row, NAMES)).submit("Import")
+    office.system.wait_quiet()
+    waiver = f"/renewals/waive?person={office.id_of(AVERY)}"
+    sees(office.get(waiver), "Amount forgiven $25")
+    sees(office.robin.post(office.base + "/more/fees/change", version="0", reason="The board.",
+                           **{"from": f"{office.year}-10-11", "fee-3-0": "45"}))
+    wait_until("the new fee", lambda: "Amount forgiven $45" in office.get(waiver).text)
+    sees(imported.follow("Release").submit("Release the import"), "The import is released")
+
+
 def main():
     with open_office() as office:
-        office.endorse(*map(office.row, NAMES))
+        a_fee_that_counts_at_once_is_in_the_rows_at_once(office)
         office.system.add_portal("portal", ASSOCIATION)
         a_payment_is_found_on_the_record_that_has_it(office)
         today_reads_no_audited_person_without_documents(office)

@@ -19,7 +19,7 @@ struct standing_rosters {
     GHashTable *payers;       /* the hash of a payment's ID -> a list of entries */
     struct standing standing; /* room to read one */
     char changed[32];         /* the association that changed last */
-    GHashTable *summarized;   /* an association's entries -> the day of all their summaries */
+    GHashTable *summarized;   /* an association's entries -> the key of all their summaries */
 };
 
 static void free_entry(void *item)
@@ -142,14 +142,20 @@ bool roster_open(const struct roster *roster, const char *person)
     return entry != NULL && read_standing(&entry->fields, (struct standing *)roster->at.standing);
 }
 
+/* A change of fees can count at once (wf_fees.h), so it outdates the summaries as a new day does. */
+static int32_t summary_key(const struct roster *roster)
+{
+    return roster->at.today * (WF_FEE_CHANGES_MAX + 1) + roster->at.association->fees.count;
+}
+
 static void summarize(void *person, void *item, void *context)
 {
     const struct roster *roster = context;
     struct roster_entry *entry = item;
-    if (entry->summarized_on == roster->at.today || !roster_open(roster, person))
+    if (entry->summary_key == summary_key(roster) || !roster_open(roster, person))
         return;
     entry->summary = standing_summarize(&roster->at);
-    entry->summarized_on = roster->at.today;
+    entry->summary_key = summary_key(roster);
 }
 
 int roster_read(struct standing_service *service, struct wf_store *store, wf_time now,
@@ -180,10 +186,10 @@ int roster_read(struct standing_service *service, struct wf_store *store, wf_tim
         return -1;
     /* Skip the walk if all summaries are of today and nothing has changed. An Undo asks about its people a few at a
      * time, and each question would otherwise go through all entries. */
-    void *today = GINT_TO_POINTER(roster->at.today);
-    if (g_hash_table_lookup(service->rosters->summarized, roster->entries) != today)
+    void *key = GINT_TO_POINTER(summary_key(roster));
+    if (g_hash_table_lookup(service->rosters->summarized, roster->entries) != key)
         g_hash_table_foreach(roster->entries, summarize, roster);
-    (void)g_hash_table_insert(service->rosters->summarized, roster->entries, today);
+    (void)g_hash_table_insert(service->rosters->summarized, roster->entries, key);
     return 0;
 }
 

@@ -34,7 +34,7 @@ struct roster_entry {
     char *person, *joined_to; /* the second may be NULL */
     struct wf_fields fields;  /* as stored */
     struct standing_summary summary;
-    wf_date summarized_on;
+    int32_t summary_key;  /* of the day and the fees for which the summary holds */
     GArray *designations; /* struct roster_designation, by index */
     GArray *payments;     /* struct roster_payment */
     GArray *payment_ids;  /* the hash of each, as a guint */
@@ -67,6 +67,9 @@ int roster_require(const struct standing_service *service, const struct roster *
 wf_time roster_turn(void *service, struct wf_worker *worker, wf_time now);
 /* Reads the person's standing into roster->at.  False: there is none. */
 bool roster_open(const struct roster *roster, const char *person);
+/* standing_shown(), but with a summary that is made already, unless that is NULL. */
+json_t *standing_shown_with(const struct standing_case *of, const struct standing_summary *summary,
+                            enum wf_audience audience, wf_time now);
 
 /* The entries, of any association, that may have a payment with this ID, by person. */
 const GSList *roster_payers(const struct roster *roster, const char *payment);

@@ -4,8 +4,8 @@
  * that do not fit one. standing_shown() first computes what the rows share, into a struct showing. */
 #include "standing_migrations.h"
 #include "standing_payable.h"
+#include "standing_roster.h"
 #include "standing_statement.h"
-#include "standing_summary.h"
 
 #include "wf_category_names.h"
 #include "wf_format_text.h"
@@ -324,12 +324,13 @@ static void judge(SHOWING *at)
     }
 }
 
-json_t *standing_shown(const struct standing_case *of, enum wf_audience audience, wf_time now)
+json_t *standing_shown_with(const struct standing_case *of, const struct standing_summary *summary,
+                            enum wf_audience audience, wf_time now)
 {
     SHOWING at = {.audience = audience, .of = of, .standing = of->standing, .now = now};
     at.owing = &at.summary.owing;
     if (audience & (TO_COORDINATORS | TO_BULK_CHECK | TO_RENEWING | TO_APPLICANT)) {
-        at.summary = standing_summarize(of);
+        at.summary = summary ? *summary : standing_summarize(of);
         at.missed_due = standing_missed_due(of);
         at.work = standing_view(of->policy, of->standing, of->today);
     }
@@ -346,6 +347,11 @@ json_t *standing_shown(const struct standing_case *of, enum wf_audience audience
         of->standing->payment_count == 0 && of->standing->sanction_count == 0)
         (void)json_object_clear(shown);
     return shown;
+}
+
+json_t *standing_shown(const struct standing_case *of, enum wf_audience audience, wf_time now)
+{
+    return standing_shown_with(of, NULL, audience, now);
 }
 
 json_t *standing_renewal_shown(const struct standing_case *of, int32_t index)

@@ -343,8 +343,10 @@ static json_t *view_rows(void *context, const json_t *asked, struct wf_error *er
     enum wf_audience audience = is_for_bulk ? TO_BULK_CHECK : roster->audience;
     (void)error;
     for (char **id = ids; *id; id++) {
+        const struct roster_entry *entry = g_hash_table_lookup(roster->entries, *id);
         if (roster_open(roster, *id))
-            wf_put(rows, *id, standing_shown(&roster->at, audience, roster->now));
+            wf_put(rows, *id,
+                   standing_shown_with(&roster->at, &entry->summary, audience, roster->now));
     }
     return rows;
 }

@@ -111,6 +111,30 @@ static bool choose(struct page *page, struct staff_bulk *bulk)
     return rows != NULL;
 }
 
+static void release_choice(void *choice)
+{
+    json_decref(choice);
+}
+
+/* The check page runs again for its letter and its pace, so it keeps its choice.  A POST needs the stash for its acts. */
+static bool choose_once(struct page *page, struct staff_bulk *bulk)
+{
+    const json_t *kept = page->web.is_post ? NULL : page_stashed(page);
+    if (kept) {
+        bulk->chosen = json_object_get(kept, "chosen");
+        bulk->in = json_object_get(kept, "in");
+        wf_put_text(bulk->form.facts, "back", wf_text_in(kept, "back"));
+        return true;
+    }
+    bool has_come = choose(page, bulk);
+    if (has_come && !page->web.is_post && !page_is_waiting(page))
+        page_stash(page,
+                   json_pack("{s:O* s:O* s:s}", "chosen", bulk->chosen, "in", bulk->in, "back",
+                             wf_text_in(bulk->form.facts, "back")),
+                   release_choice);
+    return has_come;
+}
+
 /* ---- the check page ---- */
 
 static const char *whom(struct page *page, const json_t *people)
@@ -196,7 +220,7 @@ void people_bulk_page(struct page *page)
         page_not_found(page);
         return;
     }
-    if (!choose(page, &bulk))
+    if (!choose_once(page, &bulk))
         return;
     size_t in = json_array_size(bulk.in);
     const json_t *done = in > 0 ? staff_bulk_send(&bulk, false) : NULL;
