@@ -82,8 +82,14 @@ void staff_download(struct page *page, const char *file_name, const char *type,
         return;
     g_autofree char *plain =
         g_strcanon(g_strdup(file_name), G_CSET_A_2_Z G_CSET_a_2_z G_CSET_DIGITS ". -", '_');
-    visit_of(page)->run.is_download = true;
-    if (!visit_of(page)->run.logged.what)
+    struct staff_visit *visit = visit_of(page);
+    visit->run.is_download = true;
+    if (!visit->run.logged.what && !page->web.is_post && !visit->download.name) {
+        visit->download.name = g_strdup(file_name);
+        visit->download.type = g_strdup(type);
+        wf_buffer_append(&visit->download.bytes, bytes.data, bytes.length);
+    }
+    if (!visit->run.logged.what)
         staff_record(page, &(struct staff_record_entry){
                                .what = page_format_text(page, TEXT_DOWNLOADED, {"file", plain})});
     http_field(&page->web.run.response, "Content-Disposition",

@@ -173,6 +173,9 @@ static void serve_signed_in(struct page *page)
         staff_show_again(page, 403, TEXT_TITLE_STALE, TEXT_STALE);
     else if (earlier_redirect[0])
         page_done(page, earlier_redirect, TEXT_SENT_BEFORE);
+    else if (visit->download.name)
+        staff_download(page, visit->download.name, visit->download.type,
+                       wf_buffer_bytes(&visit->download.bytes));
     else
         visit->route->serve(page);
 }

@@ -4,6 +4,7 @@
 #include "staff_visit.h"
 
 #include "staff_assets.h"
+#include "wf_wipe.h"
 
 struct staff_visit *staff_visit_create(struct staff_server *server, page_f *serve)
 {
@@ -24,6 +25,9 @@ struct staff_visit *staff_visit_create(struct staff_server *server, page_f *serv
 
 static void release(struct page *page)
 {
+    g_free(visit_of(page)->download.name);
+    g_free(visit_of(page)->download.type);
+    wf_buffer_wipe(&visit_of(page)->download.bytes);
     json_decref(visit_of(page)->names);
     g_ptr_array_unref(visit_of(page)->name_answers);
 }

@@ -48,6 +48,10 @@ struct staff_visit {
     json_t *names;
     GPtrArray *name_answers; /* not yet in `names` */
     bool lacks_names;
+    struct {
+        char *name, *type;
+        struct wf_buffer bytes;
+    } download; /* a file that waits for its entry in the Record, so that it is made only once */
     struct staff_run run;
 };
 
