@@ -214,13 +214,18 @@ static void add_would_count(struct standing_items *items, struct wf_buffer *row,
 
 /* Lists the hours that are missing even if every provider who waits for the coordinator is confirmed. */
 static void list_entered_hours(struct standing_items *items, const struct standing_case *at,
-                               const struct standing_mail *about)
+                               const struct standing_mail *about,
+                               const Endorse__V1__Judgement *judgement)
 {
-    struct standing trusting = *at->standing;
+    struct standing trusting;
     struct standing_case then = *at;
-    then.standing = &trusting;
-    standing_trust_providers(&trusting);
-    Endorse__V1__Judgement *judgement = standing_judge_cycle(&then, about);
+    Endorse__V1__Judgement *trusted = NULL;
+    if (standing_has_unchecked(at->standing)) {
+        trusting = *at->standing;
+        then.standing = &trusting;
+        standing_trust_providers(&trusting);
+        judgement = trusted = standing_judge_cycle(&then, about);
+    }
     size_t first_row = items->count;
     list_renewal_hours(items, judgement,
                        standing_has_unchecked(at->standing) ? TEXT_RSC_BESIDES : TEXT_RSC);
@@ -232,7 +237,8 @@ static void list_entered_hours(struct standing_items *items, const struct standi
         add_would_count(items, &items->rows[first_row], &then, about, judgement, false);
     if (first_rsc_row < items->count)
         add_would_count(items, &items->rows[first_rsc_row], &then, about, judgement, true);
-    wf_judgement_free(judgement);
+    if (trusted)
+        wf_judgement_free(trusted);
 }
 
 /* Lists the form. If the form attests the hours, they are named in its item, and not separately. */
@@ -350,7 +356,7 @@ static struct standing_items list_renewal(const struct standing_case *at,
         list_form(&items, at, about, judgement);
     if (!edition->renewal_attested &&
         (about->missing & (WF_NEED_SUBMISSION | WF_NEED_TRAINING | WF_NEED_RSC)) != 0)
-        list_entered_hours(&items, at, about);
+        list_entered_hours(&items, at, about, judgement);
     list_ethics(&items, at, judgement, about->cycle_due);
     list_text(&items, gap_of(judgement, STANDING_NEED_NO_SANCTION), TEXT_NO_SANCTION);
     list_text(&items, gap_of(judgement, STANDING_NEED_AUDIT), TEXT_AUDIT);
