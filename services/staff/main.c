@@ -34,7 +34,8 @@ static bool is_engaged(void *service)
 {
     const struct staff_server *server = service;
     for (const GList *link = server->site.pages.head; link; link = link->next) {
-        if (((const struct staff_visit *)link->data)->page.web.is_post)
+        const struct page_base *web = link->data;
+        if (web->is_post && web->ticket_count)
             return true;
     }
     return false;

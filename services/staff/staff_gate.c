@@ -176,6 +176,8 @@ static void serve_signed_in(struct page *page)
     else if (visit->download.name)
         staff_download(page, visit->download.name, visit->download.type,
                        wf_buffer_bytes(&visit->download.bytes));
+    else if (!page->web.is_post && page_field(page, PAGE_WAITING)[0])
+        staff_show_waiting(page);
     else
         visit->route->serve(page);
 }

@@ -103,6 +103,9 @@ void staff_frame(struct page *page, json_t *frame, const json_t *model);
 void staff_show_again(struct page *page, unsigned status, const char *title, const char *sentence);
 void staff_show_failure(struct page *page, enum page_failure failure);
 
+/* ---- progress/waiting.c ---- */
+page_f staff_show_waiting;
+
 /* ---- today/ ---- */
 void staff_daily_turn(struct staff_server *server, wf_time monotonic);
 bool staff_was_signed_in(const struct staff_server *server, const struct wf_http_request *request);

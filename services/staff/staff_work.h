@@ -15,6 +15,7 @@ struct staff_work {
     struct page_work *thread;
     json_t *answers; /* that were lent */
     unsigned acts;
+    unsigned rounds; /* of a trial run's checks, as far as they have ended */
     char *problem;   /* why an act did not go through */
     size_t begun;    /* the items of the bulk act, once intake has it */
     json_t *results; /* its "items", if it is small and has finished */

@@ -9,7 +9,7 @@ import urllib.parse
 from collections.abc import Callable, Iterator
 from typing import Any, NamedTuple
 
-from system import PATIENCE
+from system import PATIENCE, wait_until
 
 REPEATS, REPEATED_UNDER_MS = 3, 1000
 IDLE_MS_PER_S = 100
@@ -73,11 +73,18 @@ class Meter:
 
     def request(self, name: str, visitor: Any, method: str, path: str, body: Any = None, headers: dict[str, str] | None = None) -> Answer:
         """Member.request would also parse the page, which takes longer than making it."""
-        def exchange() -> Answer:
+        def send(method: str, path: str, body: Any = None) -> Answer:
             with contextlib.closing(http.client.HTTPConnection("127.0.0.1", visitor.workspace.port, timeout=4 * PATIENCE)) as connection:
                 connection.request(method, urllib.parse.urldefrag(path).url, body, {"Cookie": visitor.cookie()} | (headers or {}))
                 response = connection.getresponse()
                 return response, response.read()
+
+        def exchange() -> Answer:
+            """Long work leads to a page that shows its progress. The time counts until the result has come."""
+            answer = send(method, path, body)
+            if "waiting=" not in (waiting := answer[0].headers.get("Location", "")):
+                return answer
+            return send("GET", wait_until("the result", lambda: send("GET", waiting)[0].headers["Refresh"].partition("url=")[2], 10 * PATIENCE))
 
         response, content = self.measure(name, "whole_list" if "page=all" in path else "page", exchange, method == "GET")
         visitor.cookies.update(line.split(";")[0].split("=", 1) for line in response.headers.get_all("Set-Cookie", []))

@@ -61,6 +61,46 @@ def check_an_abandoned_download_stops(house, robin):
     assert download.getresponse().status == 503
 
 
+def detached(house, member, path):
+    """Returns the page that stands in for a download while its owner does not answer."""
+    with frozen(house.system, "renewal.0"):
+        led = member.request("GET", path, follow=False)
+        assert led.status == 303, led
+        return member.get(led.headers["Location"])
+
+
+def check_a_long_download_shows_progress(house, robin):
+    def downloads():
+        return sees(robin.get(BASE + "/record")).text.count("Downloaded everything")
+
+    before, at_once = downloads(), sheets_of(robin.get(BASE + "/everything").body)
+    waiting = sees(detached(house, robin, BASE + "/everything"), "Step 1 of 4, people: 0 of ")
+    assert waiting.headers["Refresh"] == "1"
+    over = wait_until("its end", lambda: "The wait is over" in (page := robin.get(waiting.path)).text and page)
+    fetch = over.headers["Refresh"].removeprefix("0; url=")
+    assert downloads() == before + 1, "nothing has left yet"
+
+    colleague = house.workspace.add("coordinator", MASS, name="Casey Colleague")
+    assert colleague.get(fetch).status == 410
+    assert robin.get(fetch.replace("/everything", "/people")).status == 410
+    assert sheets_of(robin.get(fetch).body) == at_once
+    assert downloads() == before + 2
+    again = robin.get(fetch)
+    assert again.status == 410 and f'href="{BASE}/everything"' in again.body.decode()
+
+
+def check_a_download_whose_page_was_left_ends(house, robin):
+    path = detached(house, robin, BASE + "/everything").path
+    house.system.doors.ctl("clock", "advance", "4m")
+    gone = robin.get(path)
+    assert gone.status == 410 and "no longer here" in gone.text, gone
+
+
+def check_a_long_download_tells_its_failure(house, robin):
+    with frozen(house.system, "renewal.0"):
+        assert robin.get(BASE + "/everything").status == 503
+
+
 def check_an_abandoned_form_acts(house, robin, case):
     fields = robin.get("/staff/account").fields("Sign out") | {"note": "Written while leaving."}
     with frozen(house.system, "intake.0"):
@@ -110,6 +150,9 @@ def main():
         case = house.draft("Dana Draft")
         house.system.wait_quiet()
         check_an_abandoned_download_stops(house, robin)
+        check_a_long_download_shows_progress(house, robin)
+        check_a_download_whose_page_was_left_ends(house, robin)
+        check_a_long_download_tells_its_failure(house, robin)
         check_an_abandoned_form_acts(house, robin, case)
         check_an_application_takes_one_question(house, robin)
         check_an_application_that_fits_no_answer_comes_whole(house, robin)

@@ -51,6 +51,16 @@ def check_only_a_trial_stops(office):
     sees(office.search("Nora Newcomer"), "Nora Newcomer")
 
 
+def check_the_page_shows_progress(office):
+    rows = [HEADINGS, office.row("Mary Abel"), office.row("Olive Patient")]
+    body, kind = as_multipart(office.import_form().fields("Start the trial run") | {"kind": "endorsed", "file": ("list.csv", as_csv(*rows))})
+    with frozen(office.system, "renewal.0"):
+        path = office.robin.request("POST", office.base + "/import", body, {"Content-Type": kind}, follow=False).headers["Location"]
+        sees(office.robin.get(path), "Checking the list, round ", ": 2 of 2")
+    sees(office.robin.await_result(path).submit("Import"))
+    sees(office.search("Olive Patient"), "Olive Patient")
+
+
 def check_the_terminal_shows_progress(office):
     def shown(count):
         path = write(office, HEADINGS, *(office.row(f"Listed Person{chr(97 + i // 26)}{chr(97 + i % 26)}") for i in range(count)))
@@ -116,6 +126,7 @@ def main():
         office.system.wait_quiet()
         check_who_is_offered(office)
         check_the_terminal_shows_progress(office)
+        check_the_page_shows_progress(office)
         check_only_a_trial_stops(office)
 
 

@@ -12,7 +12,7 @@ import urllib.parse
 import uuid
 
 import markup
-from system import PATIENCE
+from system import PATIENCE, wait_until
 
 
 @dataclasses.dataclass
@@ -179,7 +179,18 @@ class Member:
         self.cookies.update(line.split(";")[0].split("=", 1) for line in page.headers.get_all("Set-Cookie", []))
         if self.witness:
             self.witness.saw(method, page)
+        if follow and page.status == 303 and "waiting=" in page.headers["Location"]:
+            return self.await_result(page.headers["Location"])
         return self.get(page.headers["Location"]) if follow and page.status == 303 else page
+
+    def await_result(self, path):
+        """Stays on the page of a long download or trial run, as a browser does."""
+        def result_url():
+            page = self.get(path)
+            assert page.status == 200, page
+            return page.headers["Refresh"].partition("url=")[2]
+
+        return self.get(wait_until("the end of the wait", result_url, 10 * PATIENCE))
 
     def get(self, path):
         return self.request("GET", path)

@@ -158,12 +158,14 @@ struct page_work;
 typedef void page_work_f(struct page_work *work, void *context);
 /* Runs the function once, on a thread of its own, and returns false until it has finished.  A page
  * can have one such thread.  `context` must be the page's stash, which only the thread may touch
- * meanwhile.  Of this header, the thread may call only page_work_call(). */
+ * meanwhile.  Of this header, the thread may call only page_work_call() and page_work_report(). */
 bool page_await_work(struct page *page, page_work_f *function, void *context);
 /* Waits while the page runs `call`, as often as it takes to get all its answers, which are dropped afterward.  False: the
  * page has ended, and the thread must return. */
 typedef void page_work_call_f(struct page *page, void *argument);
 bool page_work_call(struct page_work *work, page_work_call_f *call, void *argument);
+/* Says how far the work is, for a visitor who has to wait long.  With `all` 0, the step has no count. */
+void page_work_report(struct page_work *work, const char *step, size_t done, size_t all);
 
 /* ---- what was sent.  Control characters are spaces, and a broken escape stands for itself. ---- */
 

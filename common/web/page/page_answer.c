@@ -43,7 +43,7 @@ void page_done_undo(struct page *page, const char *url, const char *sentence, co
     if (!page_may_answer(page))
         return;
     web->run.response.status = 303;
-    web->run.leads_to = page_own(page, g_uri_escape_string(url, "/?&=%#+:,", FALSE));
+    web->run.leads_to = page_own(page, g_uri_escape_string(url, PAGE_URL_MARKS, FALSE));
     http_field(&web->run.response, "Location", web->run.leads_to);
     if (!sentence || !sentence[0])
         return;

@@ -73,6 +73,13 @@ bool page_joins_its_twin(struct page *page)
     return false;
 }
 
+void page_answer_tickets(struct page_base *web, const struct wf_http_response *response)
+{
+    for (size_t i = 0; i < web->ticket_count; i++)
+        wf_http_answer(web->site->http, web->tickets[i], response);
+    web->ticket_count = 0;
+}
+
 static void answer(struct page *page)
 {
     struct page_base *web = page_base(page);
@@ -89,8 +96,7 @@ static void answer(struct page *page)
     }
     if (style->before_answer)
         style->before_answer(page);
-    for (size_t i = 0; i < web->ticket_count; i++)
-        wf_http_answer(web->site->http, web->tickets[i], &web->run.response);
+    page_answer_tickets(web, &web->run.response);
 }
 
 static void begin_run(struct page *page)
@@ -121,16 +127,21 @@ void page_give_up(struct page *page)
     page_free(page);
 }
 
+bool page_is_awaited(const struct page_base *web)
+{
+    for (size_t i = 0; i < web->ticket_count; i++) {
+        if (wf_http_is_awaited(web->site->http, web->tickets[i]))
+            return true;
+    }
+    return false;
+}
+
 bool page_is_unwanted(const struct page *page)
 {
     const struct page_base *web = page_base(page);
     if (!web->stops_when_gone || web->acts_ok || web->acts_failed)
         return false;
-    for (size_t i = 0; i < web->ticket_count; i++) {
-        if (wf_http_is_awaited(web->site->http, web->tickets[i]))
-            return false;
-    }
-    return web->ticket_count > 0;
+    return web->ticket_count ? !page_is_awaited(web) : page_work_is_forgotten(page);
 }
 
 void page_run(struct page *page)

@@ -102,7 +102,8 @@ wf_time page_site_turn_pages(struct page_site *site, wf_time monotonic)
     wf_time next = WF_NEVER;
     for (GList *link = site->pages.head, *after = NULL; link; link = after) {
         struct page_base *web = link->data;
-        wf_time wanted = page_calls_send(link->data);
+        wf_time detaches = page_work_turn(link->data, monotonic);
+        wf_time wanted = MIN(page_calls_send(link->data), detaches);
         after = link->next;
         next = MIN(next,
                    MIN(wanted, web->resume_at)); /* a page that resumes gets another turn at once */

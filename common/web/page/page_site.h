@@ -83,6 +83,19 @@ void page_free(struct page *page);
 /* A second click on a button waits for the answer to the first.  True: free this page. */
 bool page_joins_its_twin(struct page *page);
 
+/* A detached page (page_work.c) has led its visitor to its own address, with this field at the end of the query. */
+#define PAGE_WAITING "waiting"
+struct page_progress {
+    char step[80];
+    size_t done, all;
+    bool is_over;
+};
+/* Finds the page that this field names, if it has the same owner and path, and keeps it working.  NULL: there is none. */
+struct page *page_visit_detached(struct page *page, const char *id);
+struct page_progress page_work_progress(const struct page *page);
+/* The detached page, whose work must be over, answers this page's request. */
+void page_hand_over(struct page *page, struct page *detached);
+
 /* Zeroes and frees what malloc gave, or NULL.  A page, its texts, and its answers end this way. */
 void page_wipe(void *memory);
 
@@ -101,6 +114,11 @@ void page_calls_open(struct page *page);
 wf_time page_calls_send(struct page *page); /* returns when the next call is due */
 void page_forget_work(struct page *page);   /* drops the answers to page_work_call() */
 void page_end_work(struct page *page);
+wf_time page_work_turn(struct page *page, wf_time monotonic); /* returns when the next is due */
+bool page_work_is_forgotten(const struct page *page); /* detached, and not visited for minutes */
+bool page_is_awaited(const struct page_base *web);
+void page_answer_tickets(struct page_base *web, const struct wf_http_response *response);
+#define PAGE_URL_MARKS "/?&=%#+:," /* what stays unescaped in a redirect's address */
 const char *page_restore_choices(struct page *page, const char *html);
 json_t *page_main_form(struct page *page, const char *html); /* see page_show() */
 

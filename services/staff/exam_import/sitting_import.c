@@ -253,6 +253,7 @@ static void take_files(struct page *page)
     }
     if (!import && sitting_roster_read(page, ROSTER_WHOLE, NULL, &roster))
         import = open_import(page, &roster);
+    page->web.stops_when_gone = !page_field(page, "import")[0];
     if (!import || !page_await_work(page, work_on, import) ||
         !staff_work_settle(page, &import->work))
         return;

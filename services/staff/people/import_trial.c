@@ -249,12 +249,26 @@ static GPtrArray *rows_to_try(struct trial *trial)
     return rows;
 }
 
+static void report_checking(void *context, size_t done, size_t all)
+{
+    struct staff_work *work = context;
+    struct wf_buffer step = {0};
+    wf_format_text(&step, TEXT_CHECKING_ROUND, {"round", wf_number(work->rounds + 1)});
+    page_work_report(work->thread, wf_buffer_string(&step), done, all);
+    work->rounds += done == all;
+    wf_buffer_fini(&step);
+}
+
 static bool judge(struct trial *trial, const struct wf_bulk_port *port)
 {
     const struct import_answers *answers = &trial->answers;
     struct import_list *list = &trial->list;
-    const struct import_source source = {port->ask, port->context, answers->policy,
-                                         trial->terms.currency, .table = trial->table};
+    const struct import_source source = {port->ask,
+                                         port->context,
+                                         answers->policy,
+                                         trial->terms.currency,
+                                         .table = trial->table,
+                                         .show_progress = report_checking};
     if (!import_judge_people(&source, answers, list) ||
         !import_judge_standings(&source, answers, list) ||
         !judge_in_page(trial, import_ready_rows(list), judge_askers) ||

@@ -314,10 +314,11 @@ static void write_rows(const json_t *rows, struct wf_sheet *sheet)
     }
 }
 
-static bool add_all(struct page_work *thread, struct batch batch, size_t count)
+static bool add_all(struct page_work *thread, const char *step, struct batch batch, size_t count)
 {
     struct workbook *book = batch.book;
     for (book->next = 0; book->next < count; book->next += RECORDS_AT_ONCE) {
+        page_work_report(thread, step, book->next, count);
         if (!page_work_call(thread, add_batch, &batch))
             return false;
         for (enum sheet sheet = 0; sheet < SHEETS; sheet++)
@@ -329,13 +330,17 @@ static bool add_all(struct page_work *thread, struct batch batch, size_t count)
 static void write_workbook(struct page_work *thread, void *context)
 {
     struct workbook *book = context;
-    /* `book->file` stays empty if a step fails.  wf_sheet_write_book() returns nonzero on failure, unlike the
-     * others. */
-    if (page_work_call(thread, list_records, book) &&
-        add_all(thread, (struct batch){book, add_people}, json_array_size(book->people)) &&
-        add_all(thread, (struct batch){book, add_people_notes}, json_array_size(book->known)) &&
-        add_all(thread, (struct batch){book, add_files}, json_array_size(book->files)) &&
-        wf_sheet_write_book((const struct wf_sheet *const *)book->sheets, SHEETS, &book->file,
+    if (!page_work_call(thread, list_records, book) ||
+        !add_all(thread, TEXT_STEP_PEOPLE, (struct batch){book, add_people},
+                 json_array_size(book->people)) ||
+        !add_all(thread, TEXT_STEP_NOTES, (struct batch){book, add_people_notes},
+                 json_array_size(book->known)) ||
+        !add_all(thread, TEXT_STEP_FILES, (struct batch){book, add_files},
+                 json_array_size(book->files)))
+        return;
+    page_work_report(thread, TEXT_STEP_WRITING, 0, 0);
+    /* An empty file tells the page of a failure. */
+    if (wf_sheet_write_book((const struct wf_sheet *const *)book->sheets, SHEETS, &book->file,
                             &(struct wf_error){0}))
         wf_buffer_clear(&book->file);
 }
