@@ -74,7 +74,7 @@ def check_a_long_download_shows_progress(house, robin):
         return sees(robin.get(BASE + "/record")).text.count("Downloaded everything")
 
     before, at_once = downloads(), sheets_of(robin.get(BASE + "/everything").body)
-    waiting = sees(detached(house, robin, BASE + "/everything"), "Step 1 of 4, people: 0 of ")
+    waiting = sees(detached(house, robin, BASE + "/everything"), "step 1 of 4 (people): 0 of ")
     assert waiting.headers["Refresh"] == "1"
     over = wait_until("its end", lambda: "The wait is over" in (page := robin.get(waiting.path)).text and page)
     fetch = over.headers["Refresh"].removeprefix("0; url=")
@@ -93,7 +93,7 @@ def check_a_download_whose_page_was_left_ends(house, robin):
     path = detached(house, robin, BASE + "/everything").path
     house.system.doors.ctl("clock", "advance", "4m")
     gone = robin.get(path)
-    assert gone.status == 410 and "no longer here" in gone.text, gone
+    assert gone.status == 410 and "is not here" in gone.text, gone
 
 
 def check_a_long_download_tells_its_failure(house, robin):
