@@ -169,6 +169,15 @@ class Member:
                 yield page
 
     def request(self, method, url, body=None, headers=None, follow=True):
+        page = self.exchange(method, url, body, headers)
+        if follow and page.status == 303 and "waiting=" in page.headers["Location"]:
+            path, page = page.path, self.await_result(page.headers["Location"])
+            page.path = path  # A story reads the same on a busy machine.
+        if self.witness:
+            self.witness.saw(method, page)
+        return self.get(page.headers["Location"]) if follow and page.status == 303 else page
+
+    def exchange(self, method, url, body=None, headers=None):
         path = urllib.parse.urlsplit(url)._replace(scheme="", netloc="", fragment="").geturl()
         connection = http.client.HTTPConnection("127.0.0.1", self.workspace.port, timeout=PATIENCE)
         connection.request(method, path, body, {"Cookie": self.cookie()} | (headers or {}))
@@ -177,20 +186,16 @@ class Member:
         connection.close()
         page.check_one_form_has_the_text_boxes()
         self.cookies.update(line.split(";")[0].split("=", 1) for line in page.headers.get_all("Set-Cookie", []))
-        if self.witness:
-            self.witness.saw(method, page)
-        if follow and page.status == 303 and "waiting=" in page.headers["Location"]:
-            return self.await_result(page.headers["Location"])
-        return self.get(page.headers["Location"]) if follow and page.status == 303 else page
+        return page
 
     def await_result(self, path):
         """Stays on the page of a long download or trial run, as a browser does."""
         def result_url():
-            page = self.get(path)
+            page = self.exchange("GET", path)
             assert page.status == 200, page
             return page.headers["Refresh"].partition("url=")[2]
 
-        return self.get(wait_until("the end of the wait", result_url, 10 * PATIENCE))
+        return self.exchange("GET", wait_until("the end of the wait", result_url, 10 * PATIENCE))
 
     def get(self, path):
         return self.request("GET", path)
