@@ -4,7 +4,7 @@
 The usual size is 500 endorsed people and 1,000 applications, after four years. Routes and commands come from the
 product's own tables. One that is neither timed nor excused fails the benchmark. A quick read counts with the best of
 three times, and an act runs once. Growth is of the CPU time of all programs. Below 20 ms at the large size it is
-noise, and is ignored. The whole takes about 40 minutes, of which seeding takes ten."""
+noise, and is ignored. The whole takes about 20 minutes, of which seeding takes ten."""
 # The test kit has no annotations.
 # mypy: allow-untyped-calls
 import argparse
