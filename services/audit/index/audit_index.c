@@ -325,31 +325,43 @@ int audit_index_portals(struct audit_index *index, wf_date since, audit_portal_f
 
 /* ---- reading lines ---- */
 
-bool audit_table_line(struct audit_index *index, int64_t location, int64_t digest,
-                      struct audit_line *line)
+void audit_table_close(struct audit_opened *opened)
+{
+    if (opened->is_open)
+        (void)close(opened->descriptor);
+    opened->is_open = false;
+}
+
+bool audit_table_line(struct audit_index *index, struct audit_opened *opened, int64_t location,
+                      int64_t digest, struct audit_line *line)
 {
     struct audit_record record = {.size = FIRST_PIECE};
     enum audit_reading reading = AUDIT_READ_SHORT;
-    int file = audit_file_open(index->folder, audit_table_file(location));
-    if (file < 0)
+    if (!opened->is_open || opened->file != audit_table_file(location)) {
+        audit_table_close(opened);
+        opened->file = audit_table_file(location);
+        opened->descriptor = audit_file_open(index->folder, opened->file);
+        opened->is_open = opened->descriptor >= 0;
+    }
+    if (!opened->is_open)
         return false;
     /* Read FIRST_PIECE bytes.  If the record is longer, record.size then has its real size for a second read. */
     for (int piece = 0; piece < 2 && reading == AUDIT_READ_SHORT; piece++) {
-        audit_file_read(file, (uint64_t)location & ((UINT64_C(1) << AUDIT_OFFSET_BITS) - 1),
-                        record.size, &index->record);
+        audit_file_read(opened->descriptor,
+                        (uint64_t)location & ((UINT64_C(1) << AUDIT_OFFSET_BITS) - 1), record.size,
+                        &index->record);
         reading = audit_record_read(wf_buffer_bytes(&index->record), &record);
     }
-    (void)close(file);
     return reading == AUDIT_READ_WHOLE && audit_table_short_hash(record.digest) == digest &&
            audit_line_read(record.body, line);
 }
 
 /* If the line is no longer in its file, drops it from the index and has the file rechecked. */
-static bool read_row(struct audit_index *index, unsigned stream, sqlite3_stmt *row,
-                     struct audit_line *line)
+static bool read_row(struct audit_index *index, struct audit_opened *opened, unsigned stream,
+                     sqlite3_stmt *row, struct audit_line *line)
 {
     int64_t location = sqlite3_column_int64(row, 2);
-    if (audit_table_line(index, location, sqlite3_column_int64(row, 3), line)) {
+    if (audit_table_line(index, opened, location, sqlite3_column_int64(row, 3), line)) {
         line->is_unproved = !sqlite3_column_int(row, 4);
         return true;
     }
@@ -373,6 +385,7 @@ int audit_index_lines(struct audit_index *index, const struct audit_query *query
     int64_t line = which == ONE_BACKWARD && !query->after.line ? INT64_MAX : query->after.line;
     sqlite3_stmt *row = AUDIT_BIND(index, which, query->stream, number, line);
     struct audit_location last = {0};
+    struct audit_opened opened = {0};
     size_t count = 0;
     *is_all = true;
     while (*is_all && sqlite3_step(row) == SQLITE_ROW) {
@@ -382,11 +395,12 @@ int audit_index_lines(struct audit_index *index, const struct audit_query *query
         char name[WF_ADDRESS_MAX + 1];
         /* Several generations may have a line.  The first that can be read is given. */
         if ((location.aggregate == last.aggregate && location.line == last.line) ||
-            !read_row(index, query->stream, row, &found) || !audit_table_name(found.line, name) ||
-            (is_one && strcmp(name, query->aggregate) != 0))
+            !read_row(index, &opened, query->stream, row, &found) ||
+            !audit_table_name(found.line, name) || (is_one && strcmp(name, query->aggregate) != 0))
             continue;
         last = location;
         *is_all = count++ < query->max && each(context, &found, &location);
     }
+    audit_table_close(&opened);
     return sqlite3_reset(row) == SQLITE_OK ? 0 : audit_table_fails(index, "read", error);
 }

@@ -126,15 +126,17 @@ static int read_step(struct audit_index *index, const struct numbers *numbers, i
                      int64_t version, struct audit_line *line)
 {
     sqlite3_stmt *row = AUDIT_BIND(index, ONE_STEP, portal, version);
+    struct audit_opened opened = {0};
     bool is_found = false;
     while (!is_found && sqlite3_step(row) == SQLITE_ROW) {
         int64_t location = sqlite3_column_int64(row, 0), chain = sqlite3_column_int64(row, 3);
         if (!sqlite3_column_int(row, 2) && !g_hash_table_contains(numbers->vouched, &chain))
             continue;
-        is_found = audit_table_line(index, location, sqlite3_column_int64(row, 1), line);
+        is_found = audit_table_line(index, &opened, location, sqlite3_column_int64(row, 1), line);
         if (!is_found && !index->survey.damage->len)
             (void)audit_table_doubt(index, location);
     }
+    audit_table_close(&opened);
     return sqlite3_reset(row) == SQLITE_OK ? is_found : -1;
 }
 

@@ -93,9 +93,16 @@ int64_t audit_table_short_hash(const uint8_t *hash);
 int64_t audit_table_number(const char *text);
 /* Copies the aggregate's name, which is the first field of a packed line. */
 bool audit_table_name(struct wf_bytes line, char name[static WF_ADDRESS_MAX + 1]);
+/* The file of the last line, which stays open for one query.  It begins as zeros. */
+struct audit_opened {
+    uint64_t file;
+    int descriptor;
+    bool is_open;
+};
+void audit_table_close(struct audit_opened *opened);
 /* Reads the line at `location`. False if the file no longer has a block with that digest there. */
-bool audit_table_line(struct audit_index *index, int64_t location, int64_t digest,
-                      struct audit_line *line);
+bool audit_table_line(struct audit_index *index, struct audit_opened *opened, int64_t location,
+                      int64_t digest, struct audit_line *line);
 /* Schedules a recheck of the file that contains `location`. */
 bool audit_table_doubt(struct audit_index *index, int64_t location);
 void audit_table_free_numbers(void *numbers);
