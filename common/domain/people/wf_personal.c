@@ -146,8 +146,7 @@ static int derive(struct wf_store *intake, const uint8_t *master_key, const stru
 {
     uint8_t own[KEY_SIZE];
     bool is_erased = false;
-    if (fresh)
-        wf_personal_foresee(intake, about);
+    wf_personal_foresee(intake, about);
     if (fresh && wf_personal_is_erased(intake, about, &is_erased, error))
         return -1;
     if (is_erased)

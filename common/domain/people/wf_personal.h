@@ -34,7 +34,7 @@ int wf_personal_seal(struct wf_store *intake, const uint8_t master_key[static 32
                      const struct wf_about *about, const char *text, const uint8_t fresh[static 32],
                      struct wf_buffer *sealed, struct wf_error *error) WF_MUST_CHECK;
 
-/* Does wf_store_foresee() for every secret and mark that sealing reads. */
+/* Does wf_store_foresee() for every secret and mark that sealing or opening reads. */
 void wf_personal_foresee(struct wf_store *intake, const struct wf_about *about);
 
 /* Appends the text, or nothing where its key was destroyed.  What is not sealed is appended as it is. */

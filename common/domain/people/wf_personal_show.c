@@ -62,6 +62,11 @@ int wf_personal_reveal(struct wf_store *intake, const uint8_t master_key[static 
     g_autoptr(GPtrArray) found = g_ptr_array_new();
     int result = 0;
     find_texts(json, found);
+    for (guint i = 0; i < found->len; i++) {
+        struct wf_about owner;
+        if (wf_personal_owner(json_string_value(found->pdata[i]), &owner))
+            wf_personal_foresee(intake, &owner);
+    }
     for (guint i = 0; !result && i < found->len; i++) {
         json_t *stored = found->pdata[i];
         struct wf_buffer text = {0};

@@ -5,6 +5,7 @@
 #include "wf_answers.h"
 #include "wf_archive.h"
 #include "wf_member.h"
+#include "wf_store_round.h"
 #include "wf_validate.h"
 
 static enum wf_reply reply_of(enum wf_error_code code)
@@ -66,8 +67,13 @@ static int answer(struct wf_worker *worker, const struct wf_ask_in *ask, struct 
         return -1;
     wf_forget_missing();
     wf_store_begin_walk(worker->store);
+    bool has_round = worker->instances == 1;
+    if (has_round)
+        wf_store_begin_round(worker->store, false);
     int result = question->answer(worker->service, worker, payload, entity ? ask->to.id : "",
                                   entity ? worker->before : NULL, reply, error);
+    if (has_round && wf_store_end_round(worker->store, error))
+        result = -1;
     if (result == 0 && wf_missing_member()) {
         wf_buffer_clear(reply);
         result = wf_fail(error, WF_INVALID, "the member \"%s\" is missing", wf_missing_member());

@@ -1,5 +1,5 @@
-/* Saves round trips to the store while one batch is decided, which is called a round.  It temporarily replaces four of
- * the adapter's functions with versions that cache encryption keys and counters.  Keys that the batch has "foreseen"
+/* Saves round trips to the store while one batch is decided or one question is answered, which is called a round.  It
+ * temporarily replaces four of the adapter's functions with versions that cache encryption keys and counters.  Keys that the batch has "foreseen"
  * are read together, and most new keys are written together when the round ends, before the commits that depend on
  * them. */
 #include "wf_store_round.h"

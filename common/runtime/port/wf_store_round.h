@@ -1,4 +1,4 @@
-/* wf_store_round.h - saves round trips while a batch is decided.
+/* wf_store_round.h - saves round trips while a batch is decided, or a question is answered.
  * See proto/SPEC.md, "Commits in flight".
  *
  * Within a round, each key and each row of change marks is read once, and new keys wait to share one write.  So only a
