@@ -182,6 +182,8 @@ const struct read_brief *read_files_brief(const struct intake *intake, const cha
 {
     GHashTableIter shelves;
     void *shelf, *brief = NULL;
+    if (!intake->application->files)
+        return NULL;
     g_hash_table_iter_init(&shelves, intake->application->files->shelves);
     while (!brief && g_hash_table_iter_next(&shelves, NULL, &shelf))
         brief = g_hash_table_lookup(shelf, id);

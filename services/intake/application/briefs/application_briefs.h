@@ -67,7 +67,7 @@ struct wf_sorted_list *read_files_slice(const struct read_asked *asked,
                                         struct wf_error *error);
 /* After read_files_shelf: whether any application, at any association, is damaged. */
 bool read_files_are_incomplete(const struct intake *intake);
-/* After a refresh: the brief at whichever association, or NULL. */
+/* As of the last refresh: the brief at whichever association, or NULL. */
 const struct read_brief *read_files_brief(const struct intake *intake, const char *id);
 /* The cash book's lines of an application that is on a shelf, as struct wf_cash_item. */
 const GArray *read_files_cash(const struct intake *intake, const char *id);

@@ -7,6 +7,7 @@
  * under which they continue after a join. */
 #include "own_case.h"
 
+#include "application_briefs.h"
 #include "application_codec.h"
 #include "application_details.h"
 #include "application_judge.h"
@@ -318,9 +319,15 @@ static int load_application(const struct own *own, const char *id, struct applic
     return result;
 }
 
+/* An application never changes its applicant, so its brief need not be fresh. */
 static int judge_application(const struct own *own, const char *id, enum own_kind *kind,
                              struct wf_error *error)
 {
+    const struct read_brief *brief = read_files_brief(own->intake, id);
+    if (brief && brief->applicant[0]) {
+        *kind = own_person(own, brief->applicant);
+        return 0;
+    }
     struct application_state *state = g_new0(struct application_state, 1);
     int result = load_application(own, id, state, error);
     if (result == 0)
