@@ -233,6 +233,27 @@ START_LOOP_TEST(an_index_is_read_in_many_partitions_at_once, 0, 2)
 }
 END_TEST
 
+START_LOOP_TEST(the_hashes_of_many_records_are_found_at_once, 0, 2)
+{
+    const char *const ids[] = {"A-1", "A-2", "A-3"};
+    const struct wf_index puts[] = {
+        {WF_INDEX_HASH_PUT, text("notes:A-2"), text("m"), text("v"), 0},
+        {WF_INDEX_HASH_PUT, text("other:A-3"), text("m"), text("v"), 0}};
+    bool are_there[] = {true, false, true};
+    open_store(_i);
+    for (size_t i = 0; i < 2; i++) {
+        struct wf_commit one = base(ids[i + 1], 0);
+        one.indexes = &puts[i];
+        one.index_count = 1;
+        ck_assert_int_eq(commit(&one), WF_COMMIT_OK);
+    }
+    ck_assert_int_eq(wf_store_find_hashes(store, "notes", ids, 3, are_there, &error), 0);
+    ck_assert(!are_there[0] && are_there[1] && !are_there[2]);
+    ck_assert_int_eq(wf_store_find_hashes(store, "notes", ids, 0, are_there, &error), 0);
+    close_store(_i);
+}
+END_TEST
+
 START_LOOP_TEST(indexes_of_every_kind_are_written_and_read, 0, 2)
 {
     open_store(_i);

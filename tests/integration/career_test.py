@@ -7,6 +7,7 @@ import types
 import uuid
 
 from applicant import Applicant
+from everything import sheets_of
 from own_pages import switch_on_own_pages
 from portals import HttpPortal, cloud_event
 from renewal_office import ASSOCIATION, email_of, open_office, sees, stranger
@@ -139,6 +140,8 @@ def a_career_is_in_every_copy(office, vera):
     is_whole(vera.copy())
     is_readable(subprocess.check_output([f"{BUILD}/bin/endorsectl", "--state", office.system.state, "people", "export", vera.id,
                                          "--association", ASSOCIATION], text=True))
+    in_workbook = [row["Title"] for row in sheets_of(office.get("/everything").body)["Hours"] if row["Person ID"] == vera.id]
+    assert sorted(in_workbook) == sorted(one["title"] for one in vera.sent)
     offer = office.get(f"/people/{vera.id}").follow("Download what we hold")
     is_whole(json.loads(sees(offer.follow("JSON")).body))
     is_readable(sees(offer.follow("Download to read")).text)

@@ -121,12 +121,13 @@ def questions_for(system, member, path):
 
 
 def check_an_application_takes_one_question(house, robin):
-    """The workbook also asks four questions about its applicant, and one about each of the four people that it names."""
+    """The workbook asks about its applicant, and the four people that it names, together with many others.  Only
+    the first batch asks for the list of competencies too."""
     few, added = questions_for(house.system, robin, BASE + "/everything"), 10
     for number in range(added):
         house.draft(f"Morgan More{chr(ord('a') + number)}")
     more = questions_for(house.system, robin, BASE + "/everything") - few
-    assert added <= more < added * (1 + 4 + 4 + 1), (few, more)
+    assert added <= more <= 2 * added, (few, more)
 
 
 def check_an_application_that_fits_no_answer_comes_whole(house, robin):

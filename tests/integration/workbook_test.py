@@ -1,10 +1,13 @@
 #!/usr/bin/python3
 """An association leaves.  "Download everything" has its decisions, entries, and notes, and none of what it names as left out."""
+import contextlib
 import csv
 import io
+import types
 
 import openpyxl
 from applications_house import MASS, VIRGINIA, applications_house
+from owners import Owners
 from renewal_office import as_csv, email_of, sees
 from system import wait_until
 from uploads import pdf, upload
@@ -129,6 +132,12 @@ def check_her_own_case_stays_out(house, robin):
         for name in "Entries", "Decisions", "Notes":
             assert {row["Person ID"] == case.person for row in sheets[name]} == {False, has_it}, (member.name, name)
         assert str(sheets).count("Hers:") == 2 * has_it
+        asker = types.SimpleNamespace(association=MASS, account=member.account, person="", role="coordinator")
+        with contextlib.closing(Owners(house.system)) as owners:
+            for name, to, view in ("PEOPLE_READ", "intake", "workbook"), ("PEOPLE_READ", "intake", "logged"), (
+                    "RENEWAL_READ", f"renewal/standing/{MASS}~", "accounts"):
+                reply = owners.ask(asker, name, to, {"view": view, "cases": [case.raters[0].id, case.person]})
+                assert ("your own" in reply.text) != has_it, (member.name, view, reply)
 
 
 def check_downloads_mark_the_unlisted(house, robin, applicant):

@@ -11,7 +11,7 @@ static const struct wf_label labels[] = {
 const struct wf_label *wf_label_next(const char *group, const struct wf_label *after)
 {
     for (const struct wf_label *row = after ? after + 1 : labels; row->group; row++) {
-        if (strcmp(row->group, group) == 0)
+        if (row->group[0] == group[0] && strcmp(row->group, group) == 0)
             return row;
     }
     return NULL;

@@ -109,8 +109,8 @@ int redis_log(struct wf_store *store, unsigned partition, const char *name, uint
               struct wf_error *error);
 int redis_hash(struct wf_store *store, unsigned partition, const char *name, wf_store_hash_f *each,
                void *context, struct wf_error *error);
-int redis_hashes(struct wf_store *store, const bool *wanted, const char *name,
-                 wf_store_hash_f *each, void *context, struct wf_error *error);
+int redis_hashes(struct wf_store *store, const struct wf_hash_read *reads, size_t count,
+                 wf_store_hash_f *each, struct wf_error *error);
 int redis_zsets(struct wf_store *store, const bool *wanted, const char *name, int64_t from,
                 size_t limit, wf_store_zset_f *each, void *context, struct wf_error *error);
 int redis_zset(struct wf_store *store, unsigned partition, const char *name, int64_t from,

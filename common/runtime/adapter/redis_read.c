@@ -143,25 +143,33 @@ static int expect_each(struct redis_store *redis, const bool *wanted,
     return 0;
 }
 
-int redis_hashes(struct wf_store *store, const bool *wanted, const char *name,
-                 wf_store_hash_f *each, void *context, struct wf_error *error)
+/* Reads all replies before any is processed, because a callback may send commands of its own. */
+int redis_hashes(struct wf_store *store, const struct wf_hash_read *reads, size_t count,
+                 wf_store_hash_f *each, struct wf_error *error)
 {
+    static const char doing[] = "read an index";
     struct redis_store *redis = redis_of(store);
-    redisReply *replies[WF_PARTITIONS] = {NULL};
-    for (unsigned p = 0; p < WF_PARTITIONS; p++) {
-        if (wanted[p])
-            put_scan(redis, p, "x:h:", name, "0");
+    redisReply **replies = calloc(count + 1, sizeof(redisReply *));
+    int status = 0;
+    WF_ASSERT(replies);
+    for (size_t i = 0; i < count; i++)
+        put_scan(redis, reads[i].partition, "x:h:", reads[i].name, "0");
+    redis_send_all(redis);
+    for (size_t i = 0; !status && i < count; i++) {
+        replies[i] =
+            redis_expect(redis, reads[i].partition, REDIS_REPLY_ARRAY, false, doing, error);
+        status = replies[i] ? 0 : -1;
     }
-    int status = expect_each(redis, wanted, replies, error);
-    for (unsigned p = 0; p < WF_PARTITIONS; p++) {
+    for (size_t i = 0; i < count; i++) {
         char cursor[24] = "0";
-        if (!status && replies[p])
-            status = take_page(replies[p], "read an index", each, context, cursor, error);
+        if (!status)
+            status = take_page(replies[i], doing, each, reads[i].context, cursor, error);
         if (!status && strcmp(cursor, "0") != 0)
-            status =
-                scan_from(redis, p, "x:h:", name, cursor, "read an index", each, context, error);
-        freeReplyObject(replies[p]);
+            status = scan_from(redis, reads[i].partition, "x:h:", reads[i].name, cursor, doing,
+                               each, reads[i].context, error);
+        freeReplyObject(replies[i]);
     }
+    free((void *)replies);
     return status;
 }
 

@@ -3,6 +3,7 @@
 #include "wf_bus.h"
 #include "wf_store.h"
 
+#include <glib.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -272,18 +273,47 @@ static const bool *or_all(const bool *wanted, bool all[static WF_PARTITIONS])
     return wanted ? wanted : all;
 }
 
-int wf_store_hashes(struct wf_store *store, const bool *wanted, const char *name,
-                    wf_store_hash_f *each, void *context, struct wf_error *error)
+static int read_hashes(struct wf_store *store, const struct wf_hash_read *reads, size_t count,
+                       wf_store_hash_f *each, struct wf_error *error)
 {
-    bool all[WF_PARTITIONS];
-    wanted = or_all(wanted, all);
     if (store->ops->hashes)
-        return store->ops->hashes(store, wanted, name, each, context, error);
-    for (unsigned p = 0; p < WF_PARTITIONS; p++) {
-        if (wanted[p] && wf_store_hash(store, p, name, each, context, error))
+        return store->ops->hashes(store, reads, count, each, error);
+    for (size_t i = 0; i < count; i++) {
+        if (wf_store_hash(store, reads[i].partition, reads[i].name, each, reads[i].context, error))
             return -1;
     }
     return 0;
+}
+
+int wf_store_hashes(struct wf_store *store, const bool *wanted, const char *name,
+                    wf_store_hash_f *each, void *context, struct wf_error *error)
+{
+    struct wf_hash_read reads[WF_PARTITIONS];
+    size_t count = 0;
+    for (unsigned p = 0; p < WF_PARTITIONS; p++) {
+        if (!wanted || wanted[p])
+            reads[count++] = (struct wf_hash_read){p, name, context};
+    }
+    return read_hashes(store, reads, count, each, error);
+}
+
+static void note_member(void *is_there, struct wf_bytes member, struct wf_bytes value)
+{
+    (void)member, (void)value;
+    *(bool *)is_there = true;
+}
+
+int wf_store_find_hashes(struct wf_store *store, const char *kind, const char *const *ids,
+                         size_t count, bool *are_there, struct wf_error *error)
+{
+    g_autofree struct wf_hash_read *reads = g_new(struct wf_hash_read, count);
+    g_auto(GStrv) names = g_new0(char *, count + 1);
+    for (size_t i = 0; i < count; i++) {
+        are_there[i] = false;
+        names[i] = g_strconcat(kind, ":", ids[i], NULL);
+        reads[i] = (struct wf_hash_read){wf_partition(ids[i]), names[i], &are_there[i]};
+    }
+    return read_hashes(store, reads, count, note_member, error);
 }
 
 int wf_store_zsets(struct wf_store *store, const bool *wanted, const char *name, int64_t from,

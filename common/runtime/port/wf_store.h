@@ -240,6 +240,9 @@ int wf_store_zset(struct wf_store *store, unsigned partition, const char *name, 
  * but in one round trip. Each of 128 separate reads might wait for another program's disk write. */
 int wf_store_hashes(struct wf_store *store, const bool *wanted, const char *name,
                     wf_store_hash_f *each, void *context, struct wf_error *error) WF_MUST_CHECK;
+/* Tells for each ID, in one round trip, whether the hash "<kind>:<ID>" in its partition has a member. */
+int wf_store_find_hashes(struct wf_store *store, const char *kind, const char *const *ids,
+                         size_t count, bool *are_there, struct wf_error *error) WF_MUST_CHECK;
 int wf_store_zsets(struct wf_store *store, const bool *wanted, const char *name, int64_t from,
                    size_t limit, wf_store_zset_f *each, void *context,
                    struct wf_error *error) WF_MUST_CHECK;
@@ -330,6 +333,12 @@ int wf_store_reconnect(struct wf_store *store, struct wf_error *error) WF_MUST_C
 int wf_store_fd(const struct wf_store *store);
 void wf_store_destroy(struct wf_store **store);
 
+struct wf_hash_read {
+    unsigned partition;
+    const char *name;
+    void *context; /* for the callback */
+};
+
 /* The adapters' table; each opens a store with its own function (redis_store.h, mem_store.h). */
 struct wf_store_ops {
     int (*load)(struct wf_store *, struct wf_load *, size_t, struct wf_error *);
@@ -357,7 +366,7 @@ struct wf_store_ops {
     /* These three are NULL where a round trip costs nothing. */
     int (*values)(struct wf_store *, const char *prefix, struct wf_secret_read *, size_t,
                   struct wf_error *);
-    int (*hashes)(struct wf_store *, const bool *, const char *, wf_store_hash_f *, void *,
+    int (*hashes)(struct wf_store *, const struct wf_hash_read *, size_t, wf_store_hash_f *,
                   struct wf_error *);
     int (*zsets)(struct wf_store *, const bool *, const char *, int64_t, size_t, wf_store_zset_f *,
                  void *, struct wf_error *);

@@ -405,6 +405,8 @@ int person_views_answer(void *service, struct wf_worker *worker, const ProtobufC
         {WF_VIEW_PEOPLE_JOINED, view_joined},
         {WF_VIEW_PEOPLE_JOINED_HOURS, view_joined_hours},
         {WF_VIEW_PEOPLE_ENDED, viewing_ended},
+        {WF_VIEW_PEOPLE_WORKBOOK, viewing_workbook},
+        {WF_VIEW_PEOPLE_LOGGED, viewing_logged},
         {0}};
     const Endorse__V1__StaffQuestion *question = (const Endorse__V1__StaffQuestion *)payload;
     (void)worker, (void)id, (void)state;

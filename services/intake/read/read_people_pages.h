@@ -43,5 +43,6 @@ viewing_f viewing_ids, viewing_rows, viewing_doubles, viewing_ended, viewing_joi
     viewing_erasures;                                     /* read_people_lists.c */
 viewing_f viewing_provider, viewing_named, viewing_match; /* read_people_matches.c */
 viewing_f viewing_supervisors;                            /* read_people_supervisors.c */
+viewing_f viewing_workbook, viewing_logged;               /* read_people_workbook.c */
 
 #endif

@@ -116,7 +116,8 @@ json_t *read_entries(struct application_showing *at, wf_show_f *view)
                                              : json_pack("{s:o}", "rows", rows);
     for (; n < max && bytes < READ_PAGE_BYTES; n++) {
         json_t *row = view(at, indexes[n]);
-        bytes += json_dumpb(row, NULL, 0, JSON_COMPACT);
+        /* The workbook's answer is measured as a whole. */
+        bytes += at->audience == TO_WORKBOOK ? 0 : json_dumpb(row, NULL, 0, JSON_COMPACT);
         wf_append(rows, row);
     }
     if (n < (size_t)count) {

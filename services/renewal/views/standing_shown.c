@@ -336,7 +336,8 @@ json_t *standing_shown_with(const struct standing_case *of, const struct standin
     }
     if (audience & (TO_COORDINATOR | TO_RENEWING))
         judge(&at);
-    if (of->association && (audience & (TO_COORDINATOR | TO_PORTAL | TO_APPLICANT | TO_RENEWING)))
+    if (of->association &&
+        (audience & (TO_COORDINATOR | TO_PORTAL | TO_APPLICANT | TO_RENEWING | TO_WORKBOOK)))
         at.statement = standing_statement_new(of);
     json_t *shown = head_view(&at, 0);
     g_free(at.statement);

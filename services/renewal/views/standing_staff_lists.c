@@ -556,6 +556,37 @@ int standing_lists_answer(void *service, struct wf_worker *worker, const Protobu
     return wf_view_answer(views, &roster, question, reply, error);
 }
 
+/* "accounts" {cases}: a list of the lines of these people's accounts.  A slice has whole accounts, and its cursor counts
+ * people.  The question goes to the standing "<association>~", so that it passes intake's gate, which checks each case. */
+static int answer_accounts(void *service, struct wf_worker *worker, const char *id,
+                           const json_t *asked, struct wf_buffer *reply, struct wf_error *error)
+{
+    enum { LINES_MAX = 150 };
+    struct roster roster;
+    g_autofree char *association = g_strndup(id, strcspn(id, "~"));
+    /* The workbook would call someone whose standing is damaged "Not endorsed". */
+    if (roster_read(service, wf_worker_store(worker), wf_worker_now(worker), association, &roster,
+                    error) ||
+        roster_require(service, &roster, "", error))
+        return -1;
+    const json_t *cases = json_object_get(asked, "cases");
+    json_t *rows = json_array(), *answer = json_pack("{s:o}", "rows", rows);
+    for (size_t i = (size_t)wf_number_in(asked, "after"); i < json_array_size(cases); i++) {
+        const char *person = json_string_value(json_array_get(cases, i));
+        json_auto_t *shown = person && roster_open(&roster, person)
+                                 ? standing_shown(&roster.at, TO_WORKBOOK, roster.now)
+                                 : NULL;
+        json_t *lines = json_object_get(json_object_get(shown, "account"), "entries");
+        if (json_array_size(rows) > 0 &&
+            json_array_size(rows) + json_array_size(lines) > LINES_MAX) {
+            wf_put_number(answer, "next", (int64_t)i);
+            break;
+        }
+        (void)json_array_extend(rows, lines);
+    }
+    return wf_view_reply(answer, reply, error);
+}
+
 /* Without a standing, the answer is an empty object. The view "held" is the person's copy.
  * Otherwise, a question with a staff account is the workspace's, and one without is the renewal
  * page's. */
@@ -571,6 +602,8 @@ int standing_detail_answer(void *service, struct wf_worker *worker, const Protob
     enum wf_view view = wf_view_asked(WF_MESSAGE_RENEWAL_READ, asked);
     if (view == WF_VIEW_UNKNOWN)
         return wf_view_refuse(error);
+    if (question->account[0] && view == WF_VIEW_RENEWAL_ACCOUNTS)
+        return answer_accounts(service, worker, id, asked, reply, error);
     if (question->account[0] && view == WF_VIEW_RENEWAL_LOG) {
         json_t *log = standing_log_answer(wf_worker_store(worker), state, id, asked, error);
         return log != NULL ? wf_view_reply(log, reply, error) : -1;

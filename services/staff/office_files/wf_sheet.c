@@ -53,9 +53,11 @@ void wf_sheet_free(struct wf_sheet **sheet)
 
 static void add_cell(struct wf_sheet *sheet, enum cell_kind kind, const char *text, double number)
 {
-    char *valid = g_utf8_make_valid(text ? text : "", -1);
-    struct cell cell = {kind, sheet->row, sheet->column, g_string_chunk_insert(sheet->texts, valid),
-                        number};
+    text = text ? text : "";
+    g_autofree char *mended = g_utf8_validate(text, -1, NULL) ? NULL : g_utf8_make_valid(text, -1);
+    const char *valid = mended ? mended : text;
+    struct cell cell = {kind, sheet->row, sheet->column,
+                        valid[0] ? g_string_chunk_insert(sheet->texts, valid) : "", number};
     long width = g_utf8_strlen(valid, -1);
     g_array_append_val(sheet->cells, cell);
     if (cell.column < COLUMNS_FITTED && width > sheet->widths[cell.column])
@@ -64,7 +66,6 @@ static void add_cell(struct wf_sheet *sheet, enum cell_kind kind, const char *te
         sheet->has_numbers[cell.column] = true;
     if (++sheet->column > sheet->columns)
         sheet->columns = sheet->column;
-    g_free(valid);
 }
 
 void wf_sheet_text(struct wf_sheet *sheet, const char *text)

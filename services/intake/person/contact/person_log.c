@@ -15,7 +15,6 @@
 
 #include <string.h>
 
-#define LOG "steps"
 enum { LOG_STEPS = 1000, SLICE_ROWS = 20 }; /* 20 of the longest notes fit one answer */
 
 static bool is_replaced(const struct person_sealed *was, const struct person_sealed *is)
@@ -73,7 +72,7 @@ void person_log_plan(struct wf_plan *plan, const struct person_event *event,
     if (event->kind == PERSON_EVENT_JOINING && after->state == PERSON_JOINED &&
         before->state != PERSON_JOINED) {
         json_auto_t *joiner = json_pack("{s:s}", "joinedBy", event->is.join.portal);
-        wf_activity_put(plan, LOG, event->meta.self.id, NULL, LOG_STEPS, joiner);
+        wf_activity_put(plan, PERSON_LOG, event->meta.self.id, NULL, LOG_STEPS, joiner);
     }
     const char *did = after->state == PERSON_KNOWN ? step_of(event, before, after) : NULL;
     if (!did)
@@ -101,7 +100,7 @@ void person_log_plan(struct wf_plan *plan, const struct person_event *event,
         if (effects->list[i].kind == PERSON_NOTIFY_FORMER)
             wf_put_optional(entry, "writer", effects->list[i].association);
     }
-    wf_activity_put(plan, LOG, event->meta.self.id, member, LOG_STEPS, entry);
+    wf_activity_put(plan, PERSON_LOG, event->meta.self.id, member, LOG_STEPS, entry);
 }
 
 /* ---- reading ---- */
@@ -163,7 +162,7 @@ int person_log_joined_at(struct wf_store *store, const char *id, wf_time *at,
                          struct wf_error *error)
 {
     json_auto_t *steps = json_array();
-    int result = wf_activity_read(store, LOG, id, steps, error);
+    int result = wf_activity_read(store, PERSON_LOG, id, steps, error);
     *at = 0;
     for (size_t i = 0; i < json_array_size(steps); i++) {
         if (json_object_get(json_array_get(steps, i), "record"))
@@ -176,7 +175,7 @@ int person_log_letters(struct wf_store *store, const char *association, const ch
                        wf_time since, json_t *letters, struct wf_error *error)
 {
     json_auto_t *steps = json_array();
-    int result = wf_activity_read(store, LOG, id, steps, error);
+    int result = wf_activity_read(store, PERSON_LOG, id, steps, error);
     FOR_EACH_IN (step, steps) {
         if (wf_number_in(step, "at") >= since &&
             strcmp(wf_text_in(step, "writer"), association) == 0)
@@ -198,7 +197,7 @@ json_t *person_log_answer(const struct intake *intake, const char *association, 
     for (guint i = 0; i < records->len; i++) {
         json_auto_t *steps = json_array();
         const char *record = ((const struct person_entry *)records->pdata[i])->id;
-        if (wf_activity_read(wf_worker_store(intake->worker), LOG, record, steps, error))
+        if (wf_activity_read(wf_worker_store(intake->worker), PERSON_LOG, record, steps, error))
             return NULL;
         FOR_EACH_IN (step, steps) {
             if (json_object_get(step, "joinedBy"))

@@ -7,6 +7,8 @@
 
 #include <jansson.h>
 
+#define PERSON_LOG "steps" /* the kind of its hash */
+
 struct intake;
 
 void person_log_plan(struct wf_plan *plan, const struct person_event *event,

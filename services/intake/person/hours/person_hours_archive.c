@@ -11,7 +11,7 @@
 /* The index is "archived-hours:<person>".  Its members count from 0, so an erasure can drop them without reading it. */
 static char *index_name(const char *person)
 {
-    return g_strconcat("archived-hours:", person, NULL);
+    return g_strconcat(PERSON_ARCHIVE ":", person, NULL);
 }
 
 /* Without an entry, it drops the row. */

@@ -8,6 +8,8 @@
 
 #include <glib.h>
 
+#define PERSON_ARCHIVE "archived-hours" /* the kind of its hash */
+
 /* Stores the entries that the step archived, or drops all of them if it erased the person. */
 void person_archive_plan(struct wf_plan *plan, const struct person_event *event,
                          const struct person_state *before, const struct person_state *after,

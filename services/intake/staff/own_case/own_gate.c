@@ -62,6 +62,8 @@ static GPtrArray *subjects_of(const struct wf_staff_request *request, const json
         add_subject(subjects, "person", wf_text_in(arguments, "person"));
         add_subject(subjects, "person", wf_text_in(arguments, "other"));
         add_subject(subjects, "application", wf_text_in(arguments, "application"));
+        FOR_EACH_IN (id, json_object_get(arguments, "cases"))
+            add_subject(subjects, "person", json_is_string(id) ? json_string_value(id) : "");
     }
     return subjects;
 }

@@ -1,9 +1,10 @@
-/* "Download everything": a workbook of the association's records.  It asks the questions that the pages ask, so the
- * owners keep back what they keep back there.  A thread has the page ask about a few records at a time, so that other
- * pages come between. */
+/* "Download everything": a workbook of the association's records.  Its questions pass the same gate as those of the pages,
+ * so the owners keep back what they keep back there.  A thread has the page ask about one batch of records at a time, so
+ * that other pages come between. */
 #include "workbook.h"
 
 #include "applications/applications.h"
+#include "book/book.h"
 #include "wf_category_names.h"
 #include "wf_labels.h"
 #include "wf_slice.h"
@@ -11,7 +12,7 @@
 
 #include "workbook_texts.def"
 
-enum { RECORDS_AT_ONCE = 20 };
+enum { PEOPLE_AT_ONCE = 100, LOGS_AT_ONCE = 400, FILES_AT_ONCE = 20 };
 
 /* ---- people ---- */
 
@@ -114,51 +115,76 @@ static void add_hours(struct page *page, struct workbook *book, const json_t *pe
     }
 }
 
-static void add_person(struct page *page, struct workbook *book, const json_t *listed)
+/* The batch's part of these IDs, as a list that lasts for the run. */
+static json_t *batch_of(struct page *page, const struct workbook *book, const json_t *ids)
 {
-    const char *id = wf_text_in(listed, "id");
-    if (wf_flag_in(listed, "isOnlyNamed") &&
-        !json_array_size(json_object_get(listed, "endorsements")))
-        return; /* someone else's rater or supervisor */
-    if (json_object_get(book->barred, id)) {
-        add_endorsements(page, book, listed);
-        return;
-    }
-    const json_t *person = people_one(page, id);
-    bool has_hours = json_array_size(json_object_get(person, "hours")) > 0;
-    if (!person || json_object_get(person, "joinedTo"))
-        return;
+    json_t *some = page_keep(page, json_array());
+    for (size_t i = book->next; i < book->end; i++)
+        (void)json_array_append(some, json_array_get(ids, i));
+    return some;
+}
+
+/* Asks about several people at once.  Intake would refuse all of them if one were the asker's own case. */
+static json_t *about_cases(const struct workbook *book, const char *view, const json_t *ids)
+{
+    return json_pack("{s:s s:o}", "view", view, "cases",
+                     THOSE_IN(id, ids, !json_object_get(book->barred, json_string_value(id))));
+}
+
+/* Someone else's rater or supervisor. */
+static bool is_only_named(const json_t *listed)
+{
+    return wf_flag_in(listed, "isOnlyNamed") &&
+           !json_array_size(json_object_get(listed, "endorsements"));
+}
+
+static void add_person(struct page *page, struct workbook *book, const json_t *person)
+{
     add_endorsements(page, book, person);
     if (people_int(person, "memberUntil"))
         ADD_ROW(book, MEMBERSHIPS, "[ss s i]", WHO(person), email_of(person),
                 people_int(person, "memberUntil"));
-    if (has_hours)
+    if (wf_flag_in(person, "hasHours"))
         add_hours(page, book, person, "held-hours");
-    add_hours(page, book, person, "held-archive");
-    workbook_add_account(book, person);
+    if (wf_flag_in(person, "hasArchive"))
+        add_hours(page, book, person, "held-archive");
 }
 
 static void add_people(struct page *page, struct workbook *book)
 {
-    g_autoptr(GPtrArray) ids = g_ptr_array_new();
-    for (size_t i = book->next;
-         i < MIN(book->next + RECORDS_AT_ONCE, json_array_size(book->people)); i++)
-        g_ptr_array_add(ids, (char *)json_string_value(json_array_get(book->people, i)));
-    const json_t *rows = people_rows(page, ids, 0, ids->len);
-    FOR_EACH_IN (row, rows)
-        add_person(page, book, row);
+    const json_t *ids = batch_of(page, book, book->people);
+    g_autoptr(GPtrArray) texts = g_ptr_array_new();
+    FOR_EACH_IN (id, ids)
+        g_ptr_array_add(texts, (char *)json_string_value(id));
+    const char *standings = page_format(page, "renewal/standing/%s~", page->association);
+    const json_t *rows = people_rows(page, texts, 0, texts->len),
+                 *records = page_ask(page, WF_MESSAGE_PEOPLE_READ, "intake",
+                                     about_cases(book, "workbook", ids)),
+                 *lines = staff_ask_rows(page, WF_MESSAGE_RENEWAL_READ, standings,
+                                         about_cases(book, "accounts", ids));
+    if (!rows || !records || !lines)
+        return;
+    (void)book_open_numbers(page, lines);
+    json_t *people = page_keep(page, json_object());
+    FOR_EACH_IN (person, rows) {
+        if (is_only_named(person))
+            continue;
+        (void)json_object_update(person, json_object_get(records, wf_text_in(person, "id")));
+        (void)json_object_set(people, wf_text_in(person, "id"), person);
+        add_person(page, book, person);
+    }
+    workbook_add_accounts(book, people, lines);
 }
 
 static void add_people_notes(struct page *page, struct workbook *book)
 {
-    for (size_t i = book->next; i < MIN(book->next + RECORDS_AT_ONCE, json_array_size(book->known));
-         i++) {
-        const char *id = json_string_value(json_array_get(book->known, i));
-        if (!json_object_get(book->barred, id))
-            workbook_add_person_notes(
-                page, book, id,
-                ask_rows(page, WF_MESSAGE_PEOPLE_READ, "intake",
-                         json_pack("{s:s s:s}", "view", "log", "person", id)));
+    const json_t *logged = page_ask(page, WF_MESSAGE_PEOPLE_READ, "intake",
+                                    about_cases(book, "logged", batch_of(page, book, book->known)));
+    FOR_EACH_IN (one, json_object_get(logged, "rows")) {
+        const char *id = json_string_value(one);
+        workbook_add_person_notes(page, book, id,
+                                  ask_rows(page, WF_MESSAGE_PEOPLE_READ, "intake",
+                                           json_pack("{s:s s:s}", "view", "log", "person", id)));
     }
 }
 
@@ -210,17 +236,18 @@ static const json_t *competencies_of(struct page *page, struct workbook *book, c
     return texts;
 }
 
-static struct contents ask_contents(struct page *page, struct workbook *book, const json_t *file)
+static struct contents ask_contents(struct page *page, struct workbook *book, json_t *file)
 {
     const char *address = applications_address(page, wf_text_in(file, "id"));
-    const json_t *listed = applications_dressed(page, file);
+    wf_put_text(file, "applicant_name",
+                applications_person(page, wf_text_in(file, "applicant_id")));
     const json_t *whole =
         ask(page, WF_MESSAGE_FILE_ASKED, address,
             json_pack("{s:s s:b s:b}", "part", "workbook", "as_rows", true, "all_as_sent", true));
     if (!whole)
-        return (struct contents){.listed = listed};
+        return (struct contents){.listed = file};
     return (struct contents){
-        .listed = listed,
+        .listed = file,
         .head = part_of(page, address, whole, "head", json_object()),
         .evidence =
             part_of(page, address, whole, "evidence", json_pack("{s:s}", "part", "evidence")),
@@ -250,8 +277,8 @@ static void add_file(struct page *page, struct workbook *book, const struct cont
 
 static void add_files(struct page *page, struct workbook *book)
 {
-    struct contents contents[RECORDS_AT_ONCE];
-    size_t count = MIN((size_t)RECORDS_AT_ONCE, json_array_size(book->files) - book->next);
+    struct contents contents[FILES_AT_ONCE];
+    size_t count = book->end - book->next;
     for (size_t i = 0; i < count; i++)
         contents[i] = ask_contents(page, book, json_array_get(book->files, book->next + i));
     /* The rows are most of the work, so they wait for the run that has all answers. */
@@ -285,6 +312,7 @@ static void list_records(struct page *page, void *argument)
 struct batch {
     struct workbook *book;
     void (*add)(struct page *page, struct workbook *book);
+    size_t size;
 };
 
 /* The page runs this again whenever answers have come, so each run begins the rows anew. */
@@ -317,7 +345,8 @@ static void write_rows(const json_t *rows, struct wf_sheet *sheet)
 static bool add_all(struct page_work *thread, const char *step, struct batch batch, size_t count)
 {
     struct workbook *book = batch.book;
-    for (book->next = 0; book->next < count; book->next += RECORDS_AT_ONCE) {
+    for (book->next = 0; book->next < count; book->next = book->end) {
+        book->end = MIN(book->next + batch.size, count);
         page_work_report(thread, step, book->next, count);
         if (!page_work_call(thread, add_batch, &batch))
             return false;
@@ -331,11 +360,11 @@ static void write_workbook(struct page_work *thread, void *context)
 {
     struct workbook *book = context;
     if (!page_work_call(thread, list_records, book) ||
-        !add_all(thread, TEXT_STEP_PEOPLE, (struct batch){book, add_people},
+        !add_all(thread, TEXT_STEP_PEOPLE, (struct batch){book, add_people, PEOPLE_AT_ONCE},
                  json_array_size(book->people)) ||
-        !add_all(thread, TEXT_STEP_NOTES, (struct batch){book, add_people_notes},
+        !add_all(thread, TEXT_STEP_NOTES, (struct batch){book, add_people_notes, LOGS_AT_ONCE},
                  json_array_size(book->known)) ||
-        !add_all(thread, TEXT_STEP_FILES, (struct batch){book, add_files},
+        !add_all(thread, TEXT_STEP_FILES, (struct batch){book, add_files, FILES_AT_ONCE},
                  json_array_size(book->files)))
         return;
     page_work_report(thread, TEXT_STEP_WRITING, 0, 0);

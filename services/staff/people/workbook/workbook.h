@@ -23,7 +23,7 @@ struct workbook {
     json_t *known;          /* the IDs of all who have a page, so also of raters */
     json_t *barred;         /* people_barred() */
     json_t *competencies;   /* a list's name -> its texts by code */
-    size_t next;            /* the first record of the batch */
+    size_t next, end;       /* the batch's first record, and the one after its last */
     /* The batch's rows.  A cell is a text, a date as an integer (0: empty), or a number as a real. */
     json_t *rows[SHEETS];
     struct wf_sheet *sheets[SHEETS];
@@ -39,8 +39,9 @@ static inline double in_units(int64_t hundredths)
     return (double)hundredths / 100;
 }
 
-/* workbook_money.c.  `evidence` is that part of the application `file`, or NULL if intake keeps it back. */
-void workbook_add_account(struct workbook *book, const json_t *person);
+/* workbook_money.c.  `lines` are those of the view "accounts", and `people` has by ID whose lines are wanted. */
+void workbook_add_accounts(struct workbook *book, const json_t *people, const json_t *lines);
+/* `evidence` is that part of the application `file`, or NULL if intake keeps it back. */
 void workbook_add_fees(struct page *page, struct workbook *book, const json_t *file,
                        const json_t *evidence);
 /* The cell "Still owed", as a new reference.  It is empty without `evidence`. */

@@ -4,19 +4,18 @@
 
 #include "workbook_texts.def"
 
-void workbook_add_account(struct workbook *book, const json_t *person)
+void workbook_add_accounts(struct workbook *book, const json_t *people, const json_t *lines)
 {
-    const json_t *entries = json_object_get(json_object_get(person, "account"), "entries");
-    FOR_EACH_IN (entry, entries) {
-        const json_t *payment = staff_find(json_object_get(person, "payments"), "id",
-                                           json_object_get(entry, "paymentId"));
-        const char *item = person_account_item(wf_text_in(entry, "item"));
+    FOR_EACH_IN (line, lines) {
+        const json_t *person = json_object_get(people, wf_text_in(line, "person"));
+        const char *item = person_account_item(wf_text_in(line, "item"));
         if (!item)
-            item = staff_is(entry, "item", "returned") ? TEXT_CELL_RETURNED : TEXT_CELL_PAYMENT;
-        ADD_ROW(book, ACCOUNTS, "[ss i s i ss ff s]", WHO(person), people_int(entry, "on"), item,
-                people_int(payment ? payment : entry, "due"), "", wf_text_in(payment, "reference"),
-                in_units(wf_required_number(entry, "chargedMinor")),
-                in_units(wf_required_number(entry, "paidMinor")), wf_text_in(entry, "fund"));
+            item = staff_is(line, "item", "returned") ? TEXT_CELL_RETURNED : TEXT_CELL_PAYMENT;
+        if (person)
+            ADD_ROW(book, ACCOUNTS, "[ss i s i ss ff s]", WHO(person), people_int(line, "on"), item,
+                    people_int(line, "due"), "", wf_text_in(line, "number"),
+                    in_units(wf_required_number(line, "chargedMinor")),
+                    in_units(wf_required_number(line, "paidMinor")), wf_text_in(line, "fund"));
     }
 }
 
