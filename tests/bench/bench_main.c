@@ -240,6 +240,7 @@ static void print_list(FILE *stream)
         "  start    from a start until Today answers, with 15,000 people\n"
         "  today    how long Today takes with 3,000 and with 60,000 open applications\n"
         "  queues   how long a queue's list takes with 50,000 messages waiting\n"
+        "  everything what \"Download everything\" costs, with 5,000 people and 10,000 drafts\n"
         "  width    every page and command, with 500 endorsed people and with 5,000\n"
         "  staff    how long the pages of the workspace take, with ten people at work\n"
         "  applying the same for applicants and staff, among 1,000 full portfolios\n"

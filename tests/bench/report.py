@@ -43,6 +43,7 @@ BENCHES = {bench.command.split()[0]: bench for bench in (
           "{steps[1][first_s]} s, {first_growth}"),
     Bench("queues", 1, "lists of {messages} messages. Email: ready {email_ready_ms} ms, for a retry {email_retry_ms} ms, given up "
           "{email_given_up_ms} ms. Webhooks: {webhooks_retry_ms} ms"),
+    Bench("everything", 1, "{people} people and {applications} drafts: {cpu_s} s of CPU, in {wall_s} s"),
     Bench("width", 1, "{timed} routes and commands and {links} links timed, {not_timed} commands not. With {people} people: slowest page "
           "{page_ms} ms, with all rows {whole_list_ms} ms, download {download_ms} ms; worst growth {growth} times. CPU seconds at both sizes: everything "
           "{jobs[everything][usual_cpu_s]} and {jobs[everything][large_cpu_s]}; applications as CSV {jobs[applications_csv][usual_cpu_s]} "
@@ -79,10 +80,10 @@ GOALS = {
     "start": (Goal("versions_share", "at most {} times as long", most=1.25),),
     "today": (Goal("again_growth", "at most {} of their growth", most=1), Goal("first_growth", "the first at most {}", most=1)),
     "queues": (Goal("slowest_ms", "at most {} ms", most=200),),
+    "everything": (Goal("cpu_s", "at most {} s of CPU", most=8),),
     "width": (Goal("page_ms", "pages at most {} ms", most=200), Goal("whole_list_ms", "with all rows at most {} ms", most=200),
               Goal("download_ms", "downloads at most {} ms", most=10_000),
               Goal("growth", "growth at most {} times", most=12),
-              Goal("jobs[everything][large_cpu_s]", "everything at most {} s", most=8),
               Goal("jobs[letters_wait][large_ms]", "others wait at most {} ms", most=200)),
     "path": (Goal("ratio", "at least {} of the limit", least=0.7), Goal("p99_ratio", "p99 at most {} times the limit's", most=3),
              Goal("wait_ratio", "with `WAIT 1`, at least {} of one machine", least=0.5)),
