@@ -191,9 +191,10 @@ def people_read():
     known = set(re.findall(r'"(\w+)"', re.sub(READING, "", makers)))
     known |= {name for record in ("application", "person", "standing") for _, name, audiences in members(record) if "COORDINATOR" in " ".join(audiences)}
     for path in sorted(pathlib.Path("services/staff/people").rglob("*.c")):
-        for name in sorted(set(re.findall(READING, path.read_text())) - known):
+        own = shown_to("TO_WORKBOOK", "person", "standing") if path.parent.name == "workbook" else set()
+        for name in sorted(set(re.findall(READING, path.read_text())) - known - own):
             yield f"{path} reads {name}, which neither person_members.def nor standing_members.def declares for coordinators"
-        for name in sorted(set(re.findall(r'[( ]person, "(\w+)"\)', path.read_text())) - shown_to("TO_COORDINATOR", "person", "standing") - NOT_OF_RECORDS):
+        for name in sorted(set(re.findall(r'[( ]person, "(\w+)"\)', path.read_text())) - shown_to("TO_COORDINATOR", "person", "standing") - NOT_OF_RECORDS - own):
             yield f"{path} reads {name} of a person, which no table declares for coordinators"
     for path in sorted(pathlib.Path("services/gateway/renew").glob("*.c")):
         read = set(re.findall(READING, path.read_text())) - shown_to("TO_COORDINATOR", "person") - NOT_OF_RECORDS - OF_HOURS_PAGES

@@ -55,7 +55,7 @@ static int add_row(const struct viewing *viewing, const struct wf_load *load, bo
     if (person_read(&load->fields, viewing->state, error) ||
         person_open(viewing->intake, viewing->association, entry, viewing->state, opened, error))
         return -1;
-    wf_put_flag(opened, "hasArchive", has_archive || viewing->state->other_count > 0);
+    wf_put_flag(opened, "hasArchive", has_archive);
     wf_put(rows, load->id,
            person_view((struct person_showing){.audience = TO_WORKBOOK,
                                                .id = entry->id,
