@@ -28,7 +28,7 @@ def main() -> None:
     people = parser.parse_args().people
     with installation('portal_rate = "1000000"\n') as system:
         path = pathlib.Path(system.state, "people.csv")
-        office.write_list(path, [[name_of(number), f"person{number}@home.example", "IFS", "2020-05-14", DUE] for number in range(people)])
+        office.write_list(path, [[name_of(number), f"person{number}@home.example", "IFS", "2020-05-14", str(DUE)] for number in range(people)])
         system.doors.ctl("import", "release", system.doors.ctl("import", "endorsed", str(path), "--association", HOME)["import"])
         system.add_portal("bench", HOME)
         add_drafts(system, range(2 * people), bare_opening)

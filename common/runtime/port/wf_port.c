@@ -307,11 +307,11 @@ int wf_store_find_hashes(struct wf_store *store, const char *kind, const char *c
                          size_t count, bool *are_there, struct wf_error *error)
 {
     g_autofree struct wf_hash_read *reads = g_new(struct wf_hash_read, count);
-    g_auto(GStrv) names = g_new0(char *, count + 1);
+    g_autoptr(GPtrArray) names = g_ptr_array_new_with_free_func(g_free);
     for (size_t i = 0; i < count; i++) {
         are_there[i] = false;
-        names[i] = g_strconcat(kind, ":", ids[i], NULL);
-        reads[i] = (struct wf_hash_read){wf_partition(ids[i]), names[i], &are_there[i]};
+        g_ptr_array_add(names, g_strconcat(kind, ":", ids[i], NULL));
+        reads[i] = (struct wf_hash_read){wf_partition(ids[i]), names->pdata[i], &are_there[i]};
     }
     return read_hashes(store, reads, count, note_member, error);
 }
