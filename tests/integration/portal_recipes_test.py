@@ -77,13 +77,18 @@ def check_renewal_by_itself(system, portal, rules):
     def outcomes(kind):
         return [each["data"] for each in portal.outcomes(subject="person/ben", type=f"org.endorse.{kind}")]
 
+    def renewal_due():
+        return portal.call("getPerson", id="ben")["renewals"][0]["categories"][0]["renewalDue"]
+
     approve(system, portal, "ben", "FA", rules)
     due = outcomes("standing.changed")[-1]["renewalDue"]
+    assert renewal_due() == due
     portal.call("moveClock", {"to": f"{int(due[:4]) + 1}-01-02T17:00:00Z"})
     wait_until("the day after the due date", lambda: not portal.call("getClock")["movingTo"])
     system.wait_quiet()
     renewed = outcomes("standing.changed")[-1]
     assert renewed["status"] == "STANDING_ACTIVE" and renewed["renewalDue"] > due, renewed
+    assert renewal_due() > due
     assert not outcomes("renewal."), "neither renewal.opened nor renewal.judged"
 
 
