@@ -82,6 +82,32 @@ START_TEST(an_association_may_disclose_nothing)
 }
 END_TEST
 
+START_TEST(a_later_rule_does_not_break_a_promise_to_disclose_nothing)
+{
+    struct wf_policy_book *book = malloc(sizeof *book);
+    bool withheld = false;
+    ck_assert_ptr_nonnull(book);
+    *book = *trial.book;
+    decided("defer", "");
+    for (int32_t a = 0; a < book->count; a++) {
+        struct wf_association *association = &book->associations[a];
+        association->editions[0] =
+            *wf_policy_edition(association, trial.script.state.registration.on);
+        association->editions[1] = association->editions[0];
+        association->editions[0].waiver_disclosure = WF_DISCLOSE_NOTHING;
+        association->editions[1].from = trial.script.state.registration.on + 1;
+        association->edition_count = 2;
+    }
+    trial.script.policy.book = book;
+    ck_assert_str_eq(told(&withheld), "reference-rating training-short");
+    for (int32_t a = 0; a < book->count; a++)
+        book->associations[a].editions[1].from--;
+    ck_assert_str_ne(told(&withheld), "reference-rating training-short");
+    trial.script.policy.book = trial.book;
+    free(book);
+}
+END_TEST
+
 static json_t *outcome(enum intake_outcome kind)
 {
     struct application_effect effect = {.kind = APPLICATION_SEND_OUTCOME, .outcome.id = kind};

@@ -305,6 +305,19 @@ bool application_waived_any(const struct application_state *state)
     return ANY(rater, raters, state, rater->waived && !rater->replaced);
 }
 
+/* A rater was promised what the rules said when they were asked, which was some time after the registration. */
+bool application_may_disclose(const struct wf_association *association,
+                              const struct application_state *state, wf_date on)
+{
+    wf_date since = state->registration.on < on ? state->registration.on : on;
+    for (const struct wf_edition *edition = wf_policy_edition(association, since);
+         edition <= wf_policy_edition(association, on); edition++) {
+        if (edition->waiver_disclosure == WF_DISCLOSE_NOTHING)
+            return false;
+    }
+    return !application_waived_any(state);
+}
+
 json_t *application_sent_reasons(const struct intake_policy *policy,
                                  const struct application_state *state, bool *withheld)
 {
@@ -313,9 +326,8 @@ json_t *application_sent_reasons(const struct intake_policy *policy,
     const struct wf_association *association =
         wf_policy_association(policy->book, state->registration.association);
     wf_date decided = application_count_decisions(state).last;
-    bool discloses =
-        association && state->state == APPLICATION_DEFERRED && !application_waived_any(state) &&
-        wf_policy_edition(association, decided)->waiver_disclosure != WF_DISCLOSE_NOTHING;
+    bool discloses = association && state->state == APPLICATION_DEFERRED &&
+                     application_may_disclose(association, state, decided);
     json_t *reasons = application_decision_reasons(state);
     json_t *sent = json_array();
     /* Replaces each specific reason about a rating with the general one, unless it may be disclosed. */

@@ -23,6 +23,9 @@ json_t *application_rater_json(const struct application_rater *rater);
 /* Stands in for any reason about a rating that the applicant may not see. */
 #define REASON_RATING "reference-rating"
 bool application_waived_any(const struct application_state *state);
+/* Whether a deferral of that day may tell the applicant the reasons about ratings. */
+bool application_may_disclose(const struct wf_association *association,
+                              const struct application_state *state, wf_date on);
 /* The reason codes of the decisions that count, without duplicates. */
 json_t *application_decision_reasons(const struct application_state *state);
 /* The reasons that the applicant may see.  Codes about a rating ("reference-...") are disclosed

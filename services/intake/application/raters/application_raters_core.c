@@ -418,9 +418,12 @@ struct wf_verdict application_rule_waiver(struct application_work *work)
     if (*waived == wish->yes)
         return application_unchanged(work, APPLICATION_REASON_KNOWN);
     const struct application_rater *rater = index >= 0 ? &work->after->raters[index] : NULL;
-    /* The rater was promised that the applicant will not read the rating. */
-    if (rater && !wish->yes && wf_is_applicant(work->event->meta.actor) &&
-        (application_rating_is_open(rater) || rater->state == RATING_IS_COMPLETED))
+    /* The rater was promised that the applicant will not read the rating.  Staff and portals can correct the choice until
+     * the rater has answered, and at any time for a rating on paper. */
+    bool is_applicant = wf_is_applicant(work->event->meta.actor);
+    if (rater && !wish->yes &&
+        (rater->state == RATING_IS_COMPLETED ? is_applicant || rater->asked
+                                             : is_applicant && application_rating_is_open(rater)))
         return application_refuse(APPLICATION_REASON_WAIVER_STANDS);
     *waived = wish->yes;
     if (index >= 0 && work->after->raters[index].asked)
