@@ -5,11 +5,15 @@ import ctypes
 import hmac
 import json
 import pathlib
+import re
 import subprocess
+import types
 import urllib.parse
 import uuid
 
+from applicant import Applicant
 from desk_house import SODIUM, make_link, today
+from own_pages import switch_on_own_pages
 from portals import HttpPortal, ZmqPortal, cloud_event, fetch, registration
 from registry_house import BY_PLACE, registry_house
 from registry_test import VALID, credential, follow, upload
@@ -30,6 +34,12 @@ def secrets_of(system, program):
     return pathlib.Path(system.state, "secrets", f"{program}.secrets")
 
 
+def applicant(house, email):
+    def letters(address, words):
+        return [letter.text for letter in house.letters(address) if words in letter.text]
+    return Applicant(types.SimpleNamespace(system=house.system, letters=letters), email, BY_PLACE)
+
+
 class Issued:
     """One of everything that Endorse hands out, under the keys of the moment."""
 
@@ -41,8 +51,9 @@ class Issued:
         self.portal = HttpPortal(self.system, "office")
         self.secret = self.portal.get("/v1/webhook/secret").json["secret"]
         self.public_key = self.portal.get("/v1/webhook").json["publicKey"]
+        self.applicant = applicant(house, f"{label}@home.example").sign_in()
         self.links = {"rater": self.rater_link(), "reader": self.reader_link(), "staff": self.staff_link(), **self.own_links(),
-                      "watcher": follow(house, self.person, f"{label}@employer.example", "confirm")}
+                      "watcher": follow(house, self.person, f"{label}@employer.example", "confirm"), **self.applicant_links()}
 
     def rater_link(self):
         label = self.label
@@ -66,6 +77,17 @@ class Issued:
         self.house.post(self.person.path + "/listing").says("We are sending a link")
         self.house.post("/renew", email=self.person.email, association=BY_PLACE).says(status=303)
         return {kind: self.house.letter(self.person.email, f"/{kind}/").find(kind) for kind in ("listing", "renew")}
+
+    def applicant_links(self):
+        ada, moved = self.applicant, f"{self.label}@moved.example"
+        ada.start(f"Ada {self.label.title()} Sample", "FS-IMH")
+        invoice = re.search(r'/invoice/[^"]+', ada.get(ada.url + "/fees").html)[0]
+        ada.post(ada.home + "/details", email=moved)
+        return {"invoice": self.system.http + invoice, "new address": wait_until("the link", lambda: ada.links(moved)).pop(),
+                "applicant": applicant(self.house, f"{self.label}@unused.example").link()}
+
+    def is_signed_in(self):
+        return self.applicant.get(self.applicant.url).path == self.applicant.url
 
     def check(self, receiver, works):
         self.house.waits_for(self.person.path, self.name)
@@ -140,6 +162,10 @@ def restart_after_a_start_was_cut_short(system):
     system.start()
 
 
+def statuses(links):
+    return {kind: fetch(link).status for kind, link in links.items()}
+
+
 def retire_all_and_restore(system, old, new):
     """The backup holds the retirement before any start has put it in place."""
     for kind in KINDS:
@@ -147,12 +173,18 @@ def retire_all_and_restore(system, old, new):
     backup = system.doors.ctl("backup", "save")["file"]
     system.stop()
     system.start()  # A restore ends all sign-in links, so the retirement must show on them before it.
-    sign_ins = [issued.links.pop(kind) for issued in (old, new) for kind in ("reader", "staff")]
-    assert [fetch(link).status for link in sign_ins] == [404, 410, 200, 200]
+    dead = {"reader": 404, "staff": 410, "applicant": 404, "new address": 404}
+    old_links, new_links = ({kind: issued.links.pop(kind) for kind in dead} for issued in (old, new))
+    assert (found := statuses(old_links)) == dead, found
+    assert (found := statuses(new_links)) == dict.fromkeys(dead, 200), found
+    assert old.is_signed_in() and new.is_signed_in(), "the manual says that no key ends a session"
     system.stop()
     system.doors.ctl("backup", "restore", backup, "--keep-settings")
     system.start()
-    assert [fetch(link).status for link in sign_ins] == [404, 410, 404, 410]
+    assert statuses(old_links) == statuses(new_links) == dead
+    assert not new.is_signed_in()
+    new.applicant.sign_in()
+    assert new.is_signed_in()
     assert not any(row["old_keys"] or row["needs_restart"] for row in system.doors.ctl("keys", "list"))
 
 
@@ -171,6 +203,7 @@ def play(house, receiver):
     system = house.system
     set_up_webhooks(system, receiver)
     robin = Workspace(system).add("coordinator", BY_PLACE)
+    switch_on_own_pages(robin, BY_PLACE)
     old = Issued(house, "old")
     old_door = pathlib.Path(system.state, "door.public").read_text().strip()
     early_backup = system.doors.ctl("backup", "save", str(house.folder / "early.age"))["file"]

@@ -1,9 +1,12 @@
 /* Makes and opens the key in an applicant's sign-in link.  The key is the base64url of a 16-byte tag, followed by the
  * link's number, the email address, and perhaps a line with a "move" for a change of address.  The tag is an HMAC of
- * that content, which is then encrypted with the tag as the nonce.  Both keys are derived for one association. */
+ * that content, which is then encrypted with the tag as the nonce.  Both keys are derived for one association,
+ * from a key on the ring of person-key and the time of the last restore. */
 #include "wf_sign_in.h"
 
 #include "wf_entry.h"
+#include "wf_keyring.h"
+#include "wf_restored.h"
 #include "wf_seal.h"
 
 #include <glib.h>
@@ -20,27 +23,27 @@ char *wf_sign_in_watcher(const uint8_t person_key[static 32], const char *associ
     return wf_watcher_id(person_key, g_strdelimit(named, "+", ' '));
 }
 
-static void derive(const uint8_t *person_key, const char *use, const char *association,
+static void derive(const uint8_t *secret, const char *use, const char *association,
                    uint8_t key[static 32])
 {
     g_autofree char *name = g_strdup_printf("sign-in-%s %s", use, association);
-    wf_hmac(person_key, wf_bytes_of(name), key);
+    wf_hmac(secret, wf_bytes_of(name), key);
 }
 
-static void tag_of(const uint8_t *person_key, const char *association, struct wf_bytes plain,
+static void tag_of(const uint8_t *secret, const char *association, struct wf_bytes plain,
                    uint8_t tag[static 32])
 {
     uint8_t key[32];
-    derive(person_key, "tag", association, key);
+    derive(secret, "tag", association, key);
     wf_hmac(key, plain, tag);
 }
 
 /* URLs end up in logs and browser histories, so the email address is encrypted. The authentication
  * tag is the nonce. */
-static void mask(const uint8_t *person_key, const char *association, uint8_t *whole, size_t length)
+static void mask(const uint8_t *secret, const char *association, uint8_t *whole, size_t length)
 {
     uint8_t key[32], nonce[crypto_stream_xchacha20_NONCEBYTES] = {0};
-    derive(person_key, "mask", association, key);
+    derive(secret, "mask", association, key);
     memcpy(nonce, whole, TAG);
     (void)crypto_stream_xchacha20_xor(whole + TAG, whole + TAG, length - TAG, nonce, key);
 }
@@ -55,10 +58,10 @@ void wf_sign_in_move(const uint8_t person_key[static 32], const char *person, co
 }
 
 /* `move` is authenticated together with the address, so it cannot be copied into another link. */
-char *wf_sign_in_key(const uint8_t person_key[static 32], const char *association,
-                     const struct wf_sign_in *sign_in)
+char *wf_sign_in_key(int64_t restored_ms, const uint8_t person_key[static 32],
+                     const char *association, const struct wf_sign_in *sign_in)
 {
-    uint8_t whole[TAG + PLAIN_MAX], tag[32];
+    uint8_t whole[TAG + PLAIN_MAX], tag[32], secret[32];
     uint32_t number = GUINT32_TO_BE(sign_in->number);
     g_autofree char *lines =
         g_strconcat(sign_in->email, sign_in->move[0] ? "\n" : "", sign_in->move, NULL);
@@ -66,16 +69,18 @@ char *wf_sign_in_key(const uint8_t person_key[static 32], const char *associatio
     size_t size = sodium_base64_encoded_len(length, BASE64);
     memcpy(whole + TAG, &number, sizeof number);
     memcpy(whole + TAG + sizeof number, lines, bytes);
-    tag_of(person_key, association, (struct wf_bytes){whole + TAG, length - TAG}, tag);
+    wf_restored_key(restored_ms, wf_keyring_newest(person_key, WF_KEY_SIGNS), secret);
+    tag_of(secret, association, (struct wf_bytes){whole + TAG, length - TAG}, tag);
     memcpy(whole, tag, TAG);
-    mask(person_key, association, whole, length);
+    mask(secret, association, whole, length);
+    sodium_memzero(secret, sizeof secret);
     char *key = g_malloc(size);
     (void)sodium_bin2base64(key, size, whole, length, BASE64);
     return key;
 }
 
-bool wf_sign_in_open(const uint8_t person_key[static 32], const char *association, const char *key,
-                     struct wf_sign_in *sign_in)
+static bool open_with(const uint8_t *secret, const char *association, const char *key,
+                      struct wf_sign_in *sign_in)
 {
     uint8_t whole[TAG + PLAIN_MAX], tag[32];
     size_t length = 0, head = TAG + sizeof sign_in->number;
@@ -83,8 +88,8 @@ bool wf_sign_in_open(const uint8_t person_key[static 32], const char *associatio
             0 ||
         length <= head)
         return false;
-    mask(person_key, association, whole, length);
-    tag_of(person_key, association, (struct wf_bytes){whole + TAG, length - TAG}, tag);
+    mask(secret, association, whole, length);
+    tag_of(secret, association, (struct wf_bytes){whole + TAG, length - TAG}, tag);
     *sign_in = (struct wf_sign_in){0};
     memcpy(&sign_in->number, whole + TAG, sizeof sign_in->number);
     sign_in->number = GUINT32_FROM_BE(sign_in->number);
@@ -96,4 +101,18 @@ bool wf_sign_in_open(const uint8_t person_key[static 32], const char *associatio
     }
     (void)g_strlcpy(sign_in->email, lines, sizeof sign_in->email);
     return sodium_memcmp(tag, whole, TAG) == 0;
+}
+
+bool wf_sign_in_open(int64_t restored_ms, const uint8_t person_key[static 32],
+                     const char *association, const char *key, struct wf_sign_in *sign_in)
+{
+    struct wf_keyring ring = wf_keyring_of(person_key, WF_KEY_SIGNS);
+    uint8_t secret[32];
+    bool is_open = false;
+    for (unsigned i = 0; i < ring.count && !is_open; i++) {
+        wf_restored_key(restored_ms, ring.keys[i], secret);
+        is_open = open_with(secret, association, key, sign_in);
+    }
+    sodium_memzero(secret, sizeof secret);
+    return is_open;
 }

@@ -23,10 +23,11 @@ char *wf_sign_in_watcher(const uint8_t person_key[static 32], const char *associ
 void wf_sign_in_move(const uint8_t person_key[static 32], const char *person, const char *email,
                      char move[static WF_MOVE_TEXT]);
 /* The same input gives the same key, so an email sent twice carries one link. */
-char *wf_sign_in_key(const uint8_t person_key[static 32], const char *association,
-                     const struct wf_sign_in *sign_in);
-/* False unless we made the key for this association. */
-bool wf_sign_in_open(const uint8_t person_key[static 32], const char *association, const char *key,
-                     struct wf_sign_in *sign_in);
+char *wf_sign_in_key(int64_t restored_ms, const uint8_t person_key[static 32],
+                     const char *association, const struct wf_sign_in *sign_in);
+/* False unless we made the key for this association, since the last restore (wf_restored.h), and
+ * under a key of the ring that has not been retired. */
+bool wf_sign_in_open(int64_t restored_ms, const uint8_t person_key[static 32],
+                     const char *association, const char *key, struct wf_sign_in *sign_in);
 
 #endif

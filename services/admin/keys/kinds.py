@@ -21,8 +21,8 @@ KINDS = {
         rings=("link-key.signs", "desk-link-key.signs", "staff-link-key.signs", "person-key.signs"),
         rotated="After a restart, new links use it. Links that were already sent keep working.",
         when="After 120 days, or right away after a leak",
-        retired="links that were made with an old key stop working. Raters, exam readers, staff, people who renew, "
-                "and followers of the registry need new ones."),
+        retired="links that were made with an old key stop working. Applicants, raters, exam readers, staff, "
+                "people who renew, and followers of the registry need new ones."),
     "badges": Kind(
         rings=("badge-key.signs",),
         rotated="After a restart, it signs credentials and status lists. Credentials that were already issued stay valid.",

@@ -105,14 +105,12 @@ static void write_sign_in_link(const struct courier *courier, const struct mail_
                                struct wf_buffer *out)
 {
     const struct effect_mail *mail = &letter->effect->mail;
-    uint8_t secret[32];
-    wf_restored_key(courier->restored_ms, courier->person_key, secret);
     struct wf_sign_in sign_in = {.number = mail->link_request};
     (void)g_strlcpy(sign_in.email, letter->address, sizeof sign_in.email);
     if (strcmp(mail->template_name, "applicant-new-address") == 0)
         (void)g_strlcpy(sign_in.move, mail->link_application, sizeof sign_in.move);
-    g_autofree char *key = wf_sign_in_key(secret, mail->association, &sign_in);
-    explicit_bzero(secret, sizeof secret);
+    g_autofree char *key =
+        wf_sign_in_key(courier->restored_ms, courier->person_key, mail->association, &sign_in);
     wf_buffer_format(out, "%s/my/%s/enter?key=%s", courier->public_url, mail->association, key);
     const char *category = effect_value(mail, "wanted-category");
     if (category && wf_id_is_valid(category))

@@ -9,7 +9,6 @@
 #include "page_mail.h"
 #include "wf_applicant.h"
 #include "wf_json.h"
-#include "wf_restored.h"
 #include "wf_seal.h"
 
 #include "endorse/v1/internal.pb-c.h"
@@ -414,12 +413,8 @@ static void let_in(struct visit *visit, const struct wf_sign_in *sign_in, const 
 static bool open_link(const struct visit *visit, struct wf_sign_in *sign_in)
 {
     const struct gateway *gateway = visit->page->gateway;
-    uint8_t secret[32];
-    wf_restored_key(restored_ms(gateway), gateway->person_key, secret);
-    bool is_open =
-        wf_sign_in_open(secret, visit->association->id, page_field(visit->page, "key"), sign_in);
-    explicit_bzero(secret, sizeof secret);
-    return is_open;
+    return wf_sign_in_open(restored_ms(gateway), gateway->person_key, visit->association->id,
+                           page_field(visit->page, "key"), sign_in);
 }
 
 /* Whose address the link changes; "" if it only signs in, as at a second click.  NULL: not yet. */
