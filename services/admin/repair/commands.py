@@ -67,7 +67,9 @@ def advice(done: Mending) -> list[str]:
     lines += ["Coordinators see on Today which documents to ask for again."] * ("documents" in given_up)
     lines += ["A webhook that still needs a lost outcome waits. `endorsectl portals show ID` says how to skip the gap."] * ("audit" in given_up)
     lines += ["Redis may lack recent work, and portals have not been told. After the start, `endorsectl audit status` "
-              "says which journals are short."] * ("redis" in given_up)
+              "says which journals are short.",
+              "What was erased, revoked, or ended stays so only if the list of erasures had it. Check `endorsectl portals list`, "
+              "`endorsectl operators list`, and `endorsectl staff list`."] * ("redis" in given_up)
     lines += [f"{here.path(each.path)} was empty. If its disk is only not mounted, that disk has more: stop Endorse, mount it, "
               "and run this again." for each in done.lost_at_first]
     if done.is_running and done.lost_at_first:
@@ -89,11 +91,13 @@ def report(done: Mending) -> Result:
              *listing("Not repaired:" if done.sources else "Found:", [f"{each.path} is {each.why}" for each in done.left if not each.is_given_up]),
              *listing("Not checked:", [f"{folder}. {why}" for folder, why in done.unchecked.items()]), *listing("Problems:", problems)]
     lines += ["No other damage was found." if lines else "No damage was found."] * is_good
+    lines += done.repeated
     lines += [f"The damaged files are in {aside}. Delete that folder once all is well."] * bool(aside)
     return Result("\n".join(lines + advice(done)),
                   {"good": is_good, "repaired": [{"file": path, "source": source} for path, source in sorted(done.mended.items())],
                    "damage": [{"file": each.path, "why": each.why, "givenUp": each.is_given_up} for each in done.left],
-                   "unchecked": done.unchecked, "problems": problems, "replaced": aside, "advice": advice(done)}, is_good)
+                   "unchecked": done.unchecked, "problems": problems, "replaced": aside, "advice": advice(done),
+                   **done.repeated_values}, is_good)
 
 
 def refuse_newer_data(here: Site) -> None:

@@ -1,8 +1,8 @@
 """One run of `endorsectl repair`.  Secrets come first and documents last, since each part needs those before it.
 
 --give-up accepts as lost what no source has. It never gives up the programs' secrets, since the data is unreadable
-without them. It gives up Redis's files only if there is no backup and no other machine. If a lost folder's disk is not
-mounted, a repair changes nothing without --disk-gone.
+without them. It gives up Redis's files only if there is no backup and no other machine, and then repeats the erasures and
+revocations that they lack. If a lost folder's disk is not mounted, a repair changes nothing without --disk-gone.
 
 The audit copy is proved by its hashes and signatures. Secrets and keys are proved by a checksum, and mended by trying
 each single bit, or from a source. Settings, rules, imports, and the list of erasures are proved by the checksum of the
@@ -23,6 +23,7 @@ from .notes import Site
 from .sources import Sources
 
 HERE = "what is on this machine"
+ONLY_REDIS_KNOWS = "Only Redis knows which there are."  # of the documents
 
 
 def paths_of(damages: list[Damage]) -> set[str]:
@@ -39,6 +40,8 @@ class Mending:
         self.unchecked: dict[str, str] = {}  # folder: why
         self.problems: list[str] = []
         self.given_up_now: set[str] = set()  # paths; `left` also has what an earlier repair gave up
+        self.repeated: list[str] = []  # for the operator, once Redis's files are given up
+        self.repeated_values: dict[str, Any] = {}  # the same for --json
 
     @property
     def gives_up(self) -> bool:
@@ -156,21 +159,40 @@ class Mending:
         self.left += found
 
     @contextlib.contextmanager
-    def private_store(self) -> Iterator[Installation]:
+    def private_store(self, keeps: tuple[bool, bool] | None) -> Iterator[trial.Trial]:
+        """`keeps` says whether the snapshot and the log stay in a copy that is cut.  None: it is not cut."""
         copy = self.work / "state"
         shutil.rmtree(copy, ignore_errors=True)
-        for name in ("secrets", redis_files.FOLDER):
-            shutil.copytree(self.here.path(name), copy / name)
+        shutil.copytree(self.here.path("secrets"), copy / "secrets")
+        if not keeps or self.here.path(redis_files.FOLDER).exists():
+            shutil.copytree(self.here.path(redis_files.FOLDER), copy / redis_files.FOLDER)
+        if keeps:
+            redis_files.cut(Site(copy), *keeps)
         with trial.started(copy, self.here.endorsectl) as store:
             yield store
 
-    def try_store(self, stack: contextlib.ExitStack) -> Installation | None:
+    def try_store(self, stack: contextlib.ExitStack, keeps: tuple[bool, bool] | None = None) -> trial.Trial | None:
         try:
-            return stack.enter_context(self.private_store())
+            return stack.enter_context(self.private_store(keeps))
         except Refused as error:
             if not redis_files.COMPLAINT.search(str(error)):
                 raise
             return None
+
+    def give_up_store(self, copy: trial.Trial) -> None:
+        """The damaged files stay until the copy is ready, so Endorse cannot start on data that lacks an erasure."""
+        from . import repeating  # It loads the client of Redis, which would slow the start of every check.
+
+        note("Repeating erasures and revocations.")
+        try:
+            done = repeating.repeat(self.here, copy)
+        except Refused as error:
+            self.problems.append(f"Redis's files were not given up, because erasures and revocations could not be repeated: {error}")
+            raise Refused(ONLY_REDIS_KNOWS) from None
+        redis_files.replace(self.here, copy.state)
+        self.repeated, self.repeated_values = [f"Erasures that were repeated: {done.erased}.", *done.lines], done.values
+        self.given_up_now.add("redis")
+        self.left = [each._replace(is_given_up=True) if each.path.startswith("redis") else each for each in self.left]
 
     def open_store(self, stack: contextlib.ExitStack) -> Installation:
         """While Endorse is stopped, a private Redis runs on a copy.  That also proves that Redis takes its files."""
@@ -182,13 +204,11 @@ class Mending:
             self.left.append(Damage(redis_files.FOLDER, "damaged: Redis does not start on it"))
         # A backup loses less, and its restore tells the portals.  A member has the others.
         if self.gives_up and self.sources and not self.sources.backups() and not self.here.is_member():
-            for keeps_snapshot, keeps_log in ((True, True), (True, False), (False, False)):
-                redis_files.give_up(self.here, keeps_snapshot, keeps_log)
-                self.given_up_now.add("redis")
-                if store := self.try_store(stack):
-                    self.left = [each._replace(is_given_up=True) if each.path.startswith("redis") else each for each in self.left]
+            for keeps in ((True, True), (True, False), (False, False)):
+                if store := self.try_store(stack, keeps):
+                    self.give_up_store(store)
                     return store
-        raise Refused("Only Redis knows which there are.")
+        raise Refused(ONLY_REDIS_KNOWS)
 
     def check_documents(self, store: Installation) -> list[Damage]:
         shelves, found, told = documents.shelves(store), [], time.monotonic()

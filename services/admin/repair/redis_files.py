@@ -11,7 +11,8 @@ import tempfile
 import time
 from pathlib import Path
 
-from ..installation import Refused, redis_program
+from ..disk import sync_folder
+from ..installation import Installation, Refused, call, redis_program
 from . import newer_server, notes
 from .damage import CHANGED, MISSING, Damage
 from .notes import Site
@@ -118,13 +119,13 @@ def check(here: Site, takes_notes: bool = True) -> list[Damage]:
     return damages
 
 
-def await_rewrite(here: Site) -> bool:
+def await_rewrite(here: Installation) -> bool:
     while re.search("aof_rewrite_(in_progress|scheduled):1", info := here.redis("INFO", "persistence")):
         time.sleep(0.1)
     return "aof_last_bgrewrite_status:ok" in info
 
 
-def rewrite(here: Site) -> None:
+def rewrite(here: Installation) -> None:
     """A running Redis has all of the data in memory.  Its old files are not set aside: they hold keys that an erasure destroys."""
     await_rewrite(here)
     here.redis("BGREWRITEAOF")
@@ -143,11 +144,9 @@ def mend_manifest(here: Site) -> None:
         write_manifest(here)
 
 
-def give_up(here: Site, keeps_snapshot: bool, keeps_log: bool) -> None:
+def cut(here: Site, keeps_snapshot: bool, keeps_log: bool) -> None:
     """Leaves what Redis can still read, which may be nothing.  The audit then raises an alarm for each journal that is short."""
     here.make_folder(FOLDER)
-    if files(here) and not (here.aside / FOLDER).exists():
-        shutil.copytree(here.path(FOLDER), here.place_aside(FOLDER), symlinks=True)
     kept = files(here, "base")[-1:] * keeps_snapshot
     for path in files(here, "incr") * (keeps_log and len(kept)):
         kept.append(path)
@@ -159,5 +158,19 @@ def give_up(here: Site, keeps_snapshot: bool, keeps_log: bool) -> None:
     if not files(here, "incr"):
         here.write(f"{FOLDER}/appendonly.aof.1.incr.aof", b"", 0o600)
     write_manifest(here)
+
+
+def replace(here: Site, source: Path) -> None:
+    """With those of another state folder.  They arrive all at once, so that no start finds a part of them."""
+    new = here.path(f"{FOLDER}.new")
+    shutil.rmtree(new, ignore_errors=True)
+    here.make_folder(f"{FOLDER}.new")
+    for path in (source / FOLDER).iterdir():
+        shutil.copy(path, new)
+    call("sync", "--file-system", new)
+    if here.path(FOLDER).exists():
+        shutil.move(here.path(FOLDER), here.place_aside(FOLDER))
+    new.rename(here.path(FOLDER))
+    sync_folder(new.parent)
     with notes.changing(here, "redis") as note:
         note.clear()
