@@ -2,10 +2,8 @@
 """A paper that two of three readers fail goes to the committee, although its middle scores pass.  When the office then has it
 scored again, no one's words are lost.  The coordinator reads of each result only once the examinee is told, and a portal reads that
 an appellant waits for a result."""
-import datetime
 import re
 import types
-import zoneinfo
 
 from exam_installation import ASSOCIATION, PORTAL, ExamInstallation
 from portals import HttpPortal
@@ -90,9 +88,7 @@ def an_appellant_waits_for_a_result(exams, coordinator, registrar, done):
 
     retake = waiting()
     registrar.get(f"{BASE}/sittings/{exams.sitting_day()}").follow(exams.cases[0].name).follow("Enter an appeal").submit("Save the appeal", kind="APPEAL_RESCORE")
-    offset = datetime.timedelta(milliseconds=exams.doors.ctl("clock", "show")["offset_ms"])
-    today = (datetime.datetime.now(zoneinfo.ZoneInfo("America/New_York")) + offset).date()  # the association's day, not UTC's
-    assert (unread := waiting()) == {"for": "exam-result", "since": str(today)}, unread
+    assert (unread := waiting()) == {"for": "exam-result", "since": str(exams.today())}, unread
     assert "entered an appeal. It asks for a new reading" in (told := story(exams, coordinator)), told
     read(exams, done, FAILS, APPEAL_WORDS)
     assert waiting() == unread and story(exams, coordinator) == told

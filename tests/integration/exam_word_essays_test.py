@@ -57,7 +57,7 @@ def main():
     initialed, namesake = exams.cases
     initialed.name, namesake.name = "Ana Instance", "Marisol Placeholder"  # "A." above "I would ask" is not Ana's signature.
     with exams:
-        workspace, day = Workspace(exams), str(exams.doors.today())
+        workspace, day = Workspace(exams), str(exams.today())
         registrar, chief, coordinator = (workspace.add(role, ASSOCIATION) for role in ("registrar", "chief-reader", "coordinator"))
         materials.publish(chief, ASSOCIATION, "exam", file=SHEET, rubric_file="exam-rubric.xlsx", categories=["MHM_P"])
         materials.take_effect(exams)

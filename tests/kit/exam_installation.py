@@ -5,6 +5,7 @@ import pathlib
 import re
 import shutil
 import subprocess
+import zoneinfo
 
 from story import application, play, wait_until
 from system import ROOT, System
@@ -107,6 +108,11 @@ class ExamInstallation(System):
         """Outcomes of a type that the portal has, of one application or of all."""
         return [row for row in self.outcomes(PORTAL) if row["type"] == f"org.endorse.{kind}.v1" and
                 (case is None or row["subject"].endswith("/" + case.id))]
+
+    def today(self):
+        """At the association, by the installation's clock.  In the evening, that is a day before the day in UTC."""
+        offset = datetime.timedelta(milliseconds=self.doors.ctl("clock", "show")["offset_ms"])
+        return (datetime.datetime.now(zoneinfo.ZoneInfo("America/New_York")) + offset).date()
 
     def sitting_day(self):
         return datetime.date.today().isoformat()
