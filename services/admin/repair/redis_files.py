@@ -169,7 +169,7 @@ def replace(here: Site, source: Path) -> None:
         shutil.copy(path, new)
     call("sync", "--file-system", new)
     if here.path(FOLDER).exists():
-        shutil.move(here.path(FOLDER), here.place_aside(FOLDER))
+        here.path(FOLDER).rename(here.place_aside(FOLDER))
     new.rename(here.path(FOLDER))
     sync_folder(new.parent)
     with notes.changing(here, "redis") as note:
