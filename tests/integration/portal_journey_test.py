@@ -11,6 +11,8 @@ import shutil
 import subprocess
 import sys
 import tempfile
+import time
+import unittest.mock
 from pathlib import Path
 
 from documented_portal import DocumentedPortal
@@ -226,6 +228,15 @@ def check_outbox(system, portal, path):
     system.wait_quiet()
     assert sorted(outcome["data"]["personId"] for outcome in portal.outcomes(type="org.endorse.application.accepted")) == sorted(keys)
     assert not portal.outcomes(type="org.endorse.event."), "an event was judged twice"
+
+    # After a restore, an older event can be sent again behind a newer one.
+    reordered = outbox.connect(":memory:")
+    for language, ago in ("es", 120), ("en", 60):
+        with unittest.mock.patch("time.time", return_value=time.time() - ago):
+            outbox.record(reordered, f"person/{keys[0]}", "person.language.chosen", {"language": language})
+    bodies = [body for (body,) in reordered.execute("SELECT body FROM outbox ORDER BY position DESC")]
+    receipts = [outbox.Endorse(portal.url, portal.token).call("/v1/events", f"[{body}]") for body in bodies]
+    assert "unchanged" in str(receipts[1]), receipts
 
     sign_up(database, "MassAIMH", "Devon Sample", "no address", datetime.date(2199, 1, 1))
     assert command("outbox.py", "relay", ENDORSE_TOKEN="wrong").returncode == 2

@@ -9,6 +9,7 @@ ENDORSE_TOKEN set:
 
 Both end with 1 and list the events that someone has to look at, if there are any."""
 import argparse
+import datetime
 import http.client
 import json
 import os
@@ -94,12 +95,14 @@ def connect(path: str) -> sqlite3.Connection:
 
 
 def record(database: sqlite3.Connection, subject: str, name: str, data: dict[str, object]) -> None:
-    """Adds an event to the caller's transaction.  Its ID is fixed here, which makes resending safe."""
-    event_id = str(uuid.uuid4())
+    """Adds an event to the caller's transaction.  Its ID is fixed here, which makes resending safe.  Its time
+    keeps an event that is sent again from overwriting a later name or address."""
+    event_id, now = str(uuid.uuid4()), time.time()
     body = json.dumps({"specversion": "1.0", "id": event_id, "source": SOURCE, "subject": subject,
+                       "time": datetime.datetime.fromtimestamp(now, datetime.timezone.utc).isoformat(),
                        "type": f"org.endorse.{name}.v1", "data": data})
     database.execute("INSERT INTO outbox (id, subject, body, recorded_at) VALUES (?, ?, ?, ?)",
-                     (event_id, subject, body, time.time()))
+                     (event_id, subject, body, now))
 
 
 def next_batch(database: sqlite3.Connection) -> dict[str, str]:
