@@ -13,6 +13,7 @@ import uuid
 
 from applicant import Applicant
 from desk_house import SODIUM, make_link, today
+from ended_applications import seal, unseal
 from own_pages import switch_on_own_pages
 from portals import HttpPortal, ZmqPortal, cloud_event, fetch, registration
 from registry_house import BY_PLACE, registry_house
@@ -23,6 +24,7 @@ from webhooks_test import Receiver
 from workspace import Member, Workspace
 
 KINDS = ("door", "links", "badges", "webhooks", "persons")
+COOKIE = f"my-{BY_PLACE}"
 
 
 def refuses(system, words, *arguments):
@@ -166,8 +168,37 @@ def statuses(links):
     return {kind: fetch(link).status for kind, link in links.items()}
 
 
+def enters_with_first_key(issued, /, **changes):
+    """Whether the session's cookie works after someone with the first person-key has changed it.  None removes a member."""
+    held = dict(map(str.split, secrets_of(issued.system, "gateway").read_text().splitlines()))
+    key, scope = hmac.digest(bytes.fromhex(held["person-key"]), b"own-pages", "sha256"), f"session {BY_PLACE}".encode()
+    browser = applicant(issued.house, "")
+    session = json.loads(unseal(key, scope, base64.b64decode(issued.applicant.cookies[COOKIE]))) | changes
+    text = json.dumps({member: value for member, value in session.items() if value is not None})
+    browser.cookies[COOKIE] = base64.b64encode(seal(key, scope, text.encode())).decode()
+    return not browser.get(browser.home).path.endswith("/sign-in")
+
+
+def only_old_sessions_have_ended(old, new, form):
+    """`form` was opened in the old session."""
+    assert new.is_signed_in() and not old.is_signed_in()
+    assert enters_with_first_key(new)
+    for changes in {"proof": None}, {"email": old.applicant.email}, {"number": 2 ** 32 - 1}, {"until": 2 ** 50}:
+        assert not enters_with_first_key(new, **changes), changes
+    kept = form.submit("Save", name="Ada Typed Sample")
+    assert kept.status == 401 and "What you typed is kept" in kept.text, kept
+    old.applicant.sign_in()
+    kept.submit("Send it again")
+    assert "Ada Typed Sample" in old.applicant.get(form.path).html
+
+
 def retire_all_and_restore(system, old, new):
     """The backup holds the retirement before any start has put it in place."""
+    assert old.is_signed_in() and enters_with_first_key(old, proof=None), "a session outlives a rotation, even one of release 0.7"
+    form = old.applicant.get(old.applicant.home + "/details")
+    cookie = old.applicant.cookies[COOKIE]
+    old.applicant.post(old.applicant.home, person="")
+    assert old.applicant.cookies[COOKIE] != cookie, "choosing a person rewrites it, which must not move it to the new key"
     for kind in KINDS:
         assert system.doors.ctl("keys", "retire", kind, "--yes")["needs_restart"]
     backup = system.doors.ctl("backup", "save")["file"]
@@ -177,7 +208,8 @@ def retire_all_and_restore(system, old, new):
     old_links, new_links = ({kind: issued.links.pop(kind) for kind in dead} for issued in (old, new))
     assert (found := statuses(old_links)) == dead, found
     assert (found := statuses(new_links)) == dict.fromkeys(dead, 200), found
-    assert old.is_signed_in() and new.is_signed_in(), "the manual says that no key ends a session"
+    only_old_sessions_have_ended(old, new, form)
+    assert "no longer works" in fetch(old_links["applicant"]).body.decode()
     system.stop()
     system.doors.ctl("backup", "restore", backup, "--keep-settings")
     system.start()

@@ -22,7 +22,8 @@ KINDS = {
         rotated="After a restart, new links use it. Links that were already sent keep working.",
         when="After 120 days, or right away after a leak",
         retired="links that were made with an old key stop working. Applicants, raters, exam readers, staff, "
-                "people who renew, and followers of the registry need new ones."),
+                "people who renew, and followers of the registry need new ones. "
+                "Applicants who signed in under an old key must sign in again."),
     "badges": Kind(
         rings=("badge-key.signs",),
         rotated="After a restart, it signs credentials and status lists. Credentials that were already issued stay valid.",

@@ -12,6 +12,7 @@ struct apply_session {
     struct wf_sign_in sign_in;  /* its address is "" if there is no cookie of ours */
     wf_time until;              /* by the machine's clock */
     char chosen[WF_ID_MAX + 1]; /* of several people with that address */
+    char proof[65];             /* ties it to the key under which it began */
     const char *person;         /* who asks, in this run */
     bool was_restored;          /* a restore ended it before its time */
 };

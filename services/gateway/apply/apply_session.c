@@ -2,16 +2,20 @@
  * exchanges it for a sealed cookie with the address and the link's number.  Each later page begins with
  * apply_open(), which asks intake whether that session still holds and which people have the address.  Intake keeps
  * an address's links in an aggregate called its "watcher".  A link can also carry a "move", which changes the
- * address of a person (the "mover").  A restore from a backup ends all earlier links and sessions. */
+ * address of a person (the "mover").  A restore from a backup ends all earlier links and sessions, and retiring a
+ * key for links ends those that began under it. */
 #include "apply.h"
 
 #include "http_guard.h"
 #include "page_mail.h"
 #include "wf_applicant.h"
 #include "wf_json.h"
+#include "wf_keyring.h"
 #include "wf_seal.h"
 
 #include "endorse/v1/internal.pb-c.h"
+
+#include <sodium.h>
 
 #include "apply_texts.def"
 
@@ -61,6 +65,7 @@ void apply_start(struct gateway *gateway)
                                            .http = gateway->site.http,
                                            .failed = gateway->site.failed,
                                            .is_secure = gateway->is_https};
+    /* Never rotated: a form must keep its owner, its token, and its ID when its session ends. */
     wf_hmac(gateway->person_key, wf_bytes_of("own-pages"), gateway->own_site.key);
 }
 
@@ -76,6 +81,40 @@ void apply_close(struct gateway *gateway)
 static int64_t restored_ms(const struct gateway *gateway)
 {
     return wf_config_number(gateway->config, "restored_ms");
+}
+
+static bool is_first_key(const struct gateway *gateway, const uint8_t key[static 32])
+{
+    return sodium_memcmp(key, gateway->person_key, sizeof gateway->person_key) == 0;
+}
+
+/* The cookie's seal only says whose forms these are.  What signs someone in is this proof, made with a key on the ring
+ * of the sign-in links.  The first key has made the seal already, so its proof is empty. */
+static void prove(const struct gateway *gateway, const uint8_t key[static 32],
+                  const char *association, struct apply_session *session)
+{
+    uint8_t digest[32];
+    memset(session->proof, 0, sizeof session->proof);
+    if (is_first_key(gateway, key))
+        return;
+    g_autofree char *text =
+        g_strdup_printf("session %s %lld %lld %u %s", association, (long long)restored_ms(gateway),
+                        (long long)session->until, session->sign_in.number, session->sign_in.email);
+    wf_hmac(key, wf_bytes_of(text), digest);
+    (void)sodium_bin2hex(session->proof, sizeof session->proof, digest, sizeof digest);
+}
+
+static bool is_proven(const struct gateway *gateway, const char *association,
+                      const struct apply_session *session)
+{
+    struct wf_keyring ring = wf_keyring_of(gateway->person_key, WF_KEY_SIGNS);
+    struct apply_session expected = *session;
+    for (unsigned i = 0; i < ring.count; i++) {
+        prove(gateway, ring.keys[i], association, &expected);
+        if (sodium_memcmp(expected.proof, session->proof, sizeof expected.proof) == 0)
+            return true;
+    }
+    return false;
 }
 
 static void read_cookie(const struct gateway *gateway, const struct wf_http_request *request,
@@ -95,11 +134,14 @@ static void read_cookie(const struct gateway *gateway, const struct wf_http_requ
     (void)g_strlcpy(session->sign_in.email, wf_text_in(cookie, "email"),
                     sizeof session->sign_in.email);
     (void)g_strlcpy(session->chosen, wf_text_in(cookie, "chosen"), sizeof session->chosen);
+    (void)g_strlcpy(session->proof, wf_text_in(cookie, "proof"), sizeof session->proof);
     session->sign_in.number = (uint32_t)wf_number_in(cookie, "number");
     if (wf_number_in(cookie, "restored") == restored_ms(gateway))
         session->until = wf_required_number(cookie, "until");
     else
         session->was_restored = wf_required_number(cookie, "until") > restored_ms(gateway);
+    if (!is_proven(gateway, association, session))
+        session->until = 0;
     wf_buffer_fini(&text);
 }
 
@@ -107,12 +149,13 @@ void apply_set_session(const struct visit *visit, const struct apply_session *se
 {
     struct page *page = visit->page;
     struct wf_buffer text = {0}, sealed = {0};
-    wf_json_dump(page_keep(page, json_pack("{s:s s:s s:I s:I s:I}", "email", session->sign_in.email,
-                                           "chosen", session->chosen, "number",
-                                           (json_int_t)session->sign_in.number, "until",
-                                           (json_int_t)session->until, "restored",
-                                           (json_int_t)restored_ms(page->gateway))),
-                 &text);
+    wf_json_dump(
+        page_keep(page, json_pack("{s:s s:s s:s s:I s:I s:I}", "email", session->sign_in.email,
+                                  "proof", session->proof, "chosen", session->chosen, "number",
+                                  (json_int_t)session->sign_in.number, "until",
+                                  (json_int_t)session->until, "restored",
+                                  (json_int_t)restored_ms(page->gateway))),
+        &text);
     wf_seal(page->web.site->key, page_format(page, "session %s", visit->association->id),
             wf_buffer_bytes(&text), &sealed);
     page_set_cookie(page, visit->association->id,
@@ -405,6 +448,8 @@ static void let_in(struct visit *visit, const struct wf_sign_in *sign_in, const 
     if (!next[0] && category[0])
         next = page_format(page, "%s/start?category=%s", visit->home, category);
     (void)g_strlcpy(session.chosen, mover, sizeof session.chosen);
+    prove(page->gateway, wf_keyring_newest(page->gateway->person_key, WF_KEY_SIGNS),
+          visit->association->id, &session);
     page_done(page, next[0] ? next : visit->home, NULL);
     apply_set_session(visit, &session);
     page_set_cookie(page, "next", "", 0);
@@ -415,6 +460,13 @@ static bool open_link(const struct visit *visit, struct wf_sign_in *sign_in)
     const struct gateway *gateway = visit->page->gateway;
     return wf_sign_in_open(restored_ms(gateway), gateway->person_key, visit->association->id,
                            page_field(visit->page, "key"), sign_in);
+}
+
+/* Whether a restore or a retirement has ever ended links.  The first key is the oldest, so it is retired first. */
+static bool has_ended_links(const struct gateway *gateway)
+{
+    struct wf_keyring ring = wf_keyring_of(gateway->person_key, WF_KEY_SIGNS);
+    return restored_ms(gateway) || !is_first_key(gateway, ring.keys[ring.count - 1]);
 }
 
 /* Whose address the link changes; "" if it only signs in, as at a second click.  NULL: not yet. */
@@ -440,7 +492,7 @@ void apply_enter(struct page *page)
         return;
     if (!open_link(&visit, &sign_in)) {
         page_problem(page, "email",
-                     restored_ms(page->gateway) ? TEXT_LINK_CUT_OR_OLD : TEXT_LINK_CUT);
+                     has_ended_links(page->gateway) ? TEXT_LINK_CUT_OR_OLD : TEXT_LINK_CUT);
         page_show_status(page, 404, "apply_sign_in.html", TEXT_SIGN_IN, json_incref(visit.model));
         return;
     }
