@@ -240,6 +240,27 @@ def grace_hides_every_date(house, late, punctual):
     wait_until("the file to expire", lambda: "out of date, but the person is endorsed" in upload(house, token).text)
 
 
+def no_unlisted_entry_has_a_due_date(house, late, punctual):
+    """The list is not held back by someone who is not on it, and their entry looks the same whether or not they are late."""
+    def choose(person, choice, count):
+        house.tell(person, "standing.listing.chosen", association=BY_NUMBER, choice=choice)
+        wait_until("the list to change", lambda: len(house.entries(BY_NUMBER)) == count)
+
+    def shows_due(person):
+        texts = [page.says(VALID).text for page in (house.get(person.path), check(house, person.number))]
+        texts.append(house.read_pdf(house.get(person.path + "/certificate.pdf").body)[0])
+        assert all("March 1, 2020" in text for text in texts), texts
+        return {"renewal" in text for text in texts}
+
+    choose(late, "REGISTRY_UNLISTED", 1)
+    assert "renewalDue" in house.entries(BY_NUMBER)[0] and shows_due(punctual) == {True}
+    assert shows_due(late) == {False}
+    choose(punctual, "REGISTRY_UNLISTED", 0)
+    assert shows_due(punctual) == {False}
+    choose(punctual, "REGISTRY_LISTED", 1)
+    choose(late, "REGISTRY_LISTED", 2)
+
+
 def an_erasure_leaves_no_page(house, person):
     house.sanction(person)
     house.waits_for(person.path, ENDED)
@@ -380,6 +401,7 @@ def main():
         link = both_must_agree(house, namesake, punctual, elsewhere)
         nothing_is_stored_in_the_clear(house)
         grace_hides_every_date(house, late, punctual)
+        no_unlisted_entry_has_a_due_date(house, late, punctual)
         house.post(link, do="save", place="Late").says("This link has expired", status=410)
         wait_until("one watcher's key to be left", lambda: len(house.system.redis("KEYS", "*:s:watcher:*").split()) == 1)
         an_erasure_leaves_no_page(house, marta)

@@ -378,7 +378,10 @@ static void add_status(json_t *model, const struct registry_page *page,
     if (shown != WF_SHOWN_ACTIVE)
         return;
     add_address(model, "credential", "/v1/registry", "credentials", entry);
-    wf_put_optional(model, "due", page->hides_due ? "" : wf_day(locale, entry->row.due));
+    /* Someone who is unlisted cannot make the list hide its dates.  Hiding only theirs, and only when they are late,
+     * would give them away, so their entry never has one. */
+    if (!page->hides_due && !entry->row.is_unlisted)
+        wf_put_optional(model, "due", wf_day(locale, entry->row.due));
 }
 
 /* Adds the person's other active endorsements, so that someone who moved up a category does not look unendorsed to
