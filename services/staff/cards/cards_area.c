@@ -292,8 +292,7 @@ static struct page_call correction_of(struct page *page, const json_t *order, co
     return call;
 }
 
-/* Sends a correction, and fails if it changed nothing. That happens when an application takes a second refund of the
- * same amount on the same day for a repeat. */
+/* Sends a correction, and fails if it changed nothing. That happens when someone else has just made the same one. */
 static bool correct(struct page *page, struct page_call call)
 {
     const struct page_answer *answer = page_act(page, &call);

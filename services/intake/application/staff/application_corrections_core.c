@@ -151,9 +151,11 @@ struct wf_verdict application_rule_fee_refunded(struct application_work *work)
         return application_refuse(APPLICATION_REASON_REFUND_UNCLEAR);
     if (application_is_ahead(work, refund->on))
         return application_refuse(APPLICATION_REASON_DATE_AHEAD);
-    if (fee->refunded_on == refund->on && fee->refunded_minor == refund->amount_minor)
+    bool exceeds = fee->refunded_minor + refund->amount_minor > fee->amount_minor;
+    /* A refund has no ID, so an equal one is a repeat only if the payment has no room for a second. */
+    if (exceeds && fee->refunded_on == refund->on && fee->refunded_minor == refund->amount_minor)
         return application_unchanged(work, APPLICATION_REASON_KNOWN);
-    if (fee->returned_on || fee->refunded_minor + refund->amount_minor > fee->amount_minor)
+    if (fee->returned_on || exceeds)
         return application_refuse(APPLICATION_REASON_REFUND_EXCEEDS);
     struct wf_payment money = application_fee_money(fee);
     fee->refunds =
