@@ -233,7 +233,7 @@ struct application_feedback {
     struct application_comment comments[EXAM_COMMENTS];
 };
 
-/* The chief reader's text about the paper that got one last. */
+/* The chief reader's text about the paper that got one last.  An unsent text stays until it is sent. */
 struct application_written_feedback {
     char paper[EXAM_HANDLE + 1];
     bool is_sent;  /* to the examinee */
@@ -850,6 +850,7 @@ struct application_mail_effect {
         int32_t
             exam_changes; /* EXAM_AMENDED: bits of the parts, EXAM_NOW_..., and EXAM_APPEAL_ENDS */
         int32_t appeal_kind; /* EXAM_APPEAL */
+        bool is_in_event;    /* WRITTEN_FEEDBACK: the state keeps another paper's text */
         struct {
             enum application_event_id by;
             bool ends_appeal, revokes_grant;

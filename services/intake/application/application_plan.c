@@ -415,6 +415,8 @@ static void mail(struct planning *planning, const struct application_effect *eff
         name_rater(planning, effect->mail.rater, &letter);
     if (effect->mail.id == APPLICATION_MAIL_EXAM_FEEDBACK)
         application_letter_add_rubric(&planning->intake->policy, planning->after, effect, &letter);
+    if (effect->mail.id == APPLICATION_MAIL_WRITTEN_FEEDBACK && effect->mail.is_in_event)
+        application_put_written_feedback(letter.arguments, &planning->event->is.written_feedback);
     json_object_foreach(letter.arguments, name, value)
     {
         WF_ASSERT(message.n_arguments < ARGUMENTS);

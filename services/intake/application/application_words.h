@@ -50,5 +50,8 @@ void application_letter_add_rubric(const struct intake_policy *policy,
                                    const struct application_state *state,
                                    const struct application_effect *effect,
                                    struct application_letter *letter);
+/* Adds the chief reader's text to a letter's arguments.  application_letter() does so, unless the text `is_in_event`. */
+void application_put_written_feedback(json_t *arguments,
+                                      const struct application_written_feedback *feedback);
 
 #endif

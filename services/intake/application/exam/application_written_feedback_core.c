@@ -20,6 +20,17 @@ static enum result_state result_of(const struct application_state *state, const 
     return NO_SUCH_PAPER;
 }
 
+/* The state has room for one text, and another paper's is still unsent.  So this one leaves at once, without being
+ * kept.  If it would have to wait too, which takes a correction of an earlier attempt, the refusal parks it. */
+static struct wf_verdict send_without_keeping(struct application_work *work)
+{
+    if (result_of(work->after, work->event->is.written_feedback.paper) != RESULT_RELEASED)
+        return application_refuse(APPLICATION_REASON_FEEDBACK_WAITS);
+    application_queue_mail(work, (struct application_mail_effect){APPLICATION_MAIL_WRITTEN_FEEDBACK,
+                                                                  WF_NO_DATE, .is_in_event = true});
+    return wf_applied();
+}
+
 struct wf_verdict application_rule_paper_feedback(struct application_work *work)
 {
     struct application_written_feedback *kept = &work->after->written_feedback;
@@ -31,6 +42,8 @@ struct wf_verdict application_rule_paper_feedback(struct application_work *work)
     if (given->text[0] ? is_same_paper && strcmp(kept->text, given->text) == 0
                        : !is_same_paper || kept->is_sent)
         return wf_ignored();
+    if (!is_same_paper && kept->text[0] && !kept->is_sent)
+        return send_without_keeping(work);
     bool replaces = is_same_paper && (kept->is_sent || kept->replaces);
     *kept = *given;
     kept->replaces = replaces;

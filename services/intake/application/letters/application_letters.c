@@ -646,17 +646,17 @@ static void put_feedback(struct draft *draft)
 }
 
 /* A sealed text that is too long for one argument continues in "sealed-more-1" and so on. */
-static void put_written_feedback(struct draft *draft)
+void application_put_written_feedback(json_t *arguments,
+                                      const struct application_written_feedback *feedback)
 {
-    const struct application_written_feedback *feedback = &draft->state->written_feedback;
     size_t length = strlen(feedback->text);
     for (size_t at = 0; at < length; at += VALUE_MAX) {
         g_autofree char *name = g_strdup_printf("sealed-more-%zu", at / VALUE_MAX);
-        wf_put(draft->arguments, at ? name : "sealed-words",
+        wf_put(arguments, at ? name : "sealed-words",
                json_stringn(feedback->text + at, MIN(length - at, VALUE_MAX)));
     }
     if (feedback->replaces)
-        put(draft, "replaces", TEXT_FEEDBACK_REPLACES);
+        wf_put_text(arguments, "replaces", TEXT_FEEDBACK_REPLACES);
 }
 
 static void put_retake(struct draft *draft, const char *next, const char *notice,
@@ -907,7 +907,8 @@ static void put_arguments(struct draft *draft, const struct application_effect *
         put_exam(draft, effect->mail.exam_news);
         break;
     case APPLICATION_MAIL_WRITTEN_FEEDBACK:
-        put_written_feedback(draft);
+        if (!effect->mail.is_in_event)
+            application_put_written_feedback(draft->arguments, &draft->state->written_feedback);
         break;
     case APPLICATION_MAIL_ENDORSED:
         put_designation(draft);
