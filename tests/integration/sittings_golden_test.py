@@ -96,18 +96,18 @@ def nothing_held_gets_out(office):
         says(office.page_of(office.sitter), "Scoring being checked.")
         office.seen.type(f"exam correct {code} --decline --as ann")
         office.registrar.awaits(f"{BASE}/examinees/{office.sitter.id}", "Ready to release")
-    office.advance("16d")
+    page = office.registrar.get(f"{BASE}/today").follow("Look them over")
+    correction = f"{BASE}/examinees/{office.sitter.id}/do/rescore"
+    office.registrar.get(correction).submit("Correct the score", correct="20", reason="Another's")
+    says(page.submit("Release the results"), "Left out", office.sitter.name, "changed after")
+    office.registrar.get(correction).submit("Correct the score", correct="53", reason="Theirs after all")
+    office.advance("16d")  # A correction starts the two weeks again, so none may follow.
     says(office.coordinator.unseen.get(f"{BASE}/today"), "is still held")
     assert not exams.told("exam.part.recorded") + exams.told("exam.result.released") + office.letters("Your exam results")
     seen = json.dumps([exams.told("application.corrected"), exams.doors.ctl("show", office.sitter.id)])
     seen += exams.said("people", "export", office.sitter.person, "--association", ASSOCIATION, "--json")
     assert "sittingOn" in seen and not any(word in seen for word in ('passed"', '"correct"', "Swapped")), seen
     page = office.registrar.get(f"{BASE}/today").follow("Look them over")
-    correction = f"{BASE}/examinees/{office.sitter.id}/do/rescore"
-    office.registrar.get(correction).submit("Correct the score", correct="20", reason="Another's")
-    says(page.submit("Release the results"), "Left out", office.sitter.name, "changed after")
-    office.registrar.get(correction).submit("Correct the score", correct="53", reason="Theirs after all")
-    page = office.registrar.get(f"{office.sitting}/do/release")
     with remedy("exam-results-held", exams):
         says(says(page, "Passed, 53 of 60", "Not passed").submit("Release the results"), "The hold has ended for 1 examinee.")
         office.mailed("Your exam results")
