@@ -4,7 +4,7 @@ cmake_minimum_required(VERSION 4.4)
 if(NOT CMAKE_BUILD_TYPE AND NOT DEFINED CMAKE_C_FLAGS_RELEASE)
   include(deploy/cmake/preset-release.cmake)
 endif()
-project(endorse VERSION 0.8.0 LANGUAGES C)
+project(endorse VERSION 0.9.0 LANGUAGES C)
 
 list(APPEND CMAKE_MODULE_PATH ${CMAKE_SOURCE_DIR}/deploy/cmake)
 include(CTest)

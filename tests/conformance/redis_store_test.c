@@ -297,7 +297,7 @@ START_TEST(data_newer_than_the_program_is_refused_with_its_release)
         const char *format, *says; /* NULL: opened */
     } cases[] = {{"1 0.1.0", NULL},
                  {WF_DATA_FORMAT, NULL},
-                 {"9 7.8.9", "start Endorse 7.8.9"},
+                 {"10 7.8.9", "start Endorse 7.8.9"},
                  {"20 1.0.0", "start Endorse 1.0.0"},
                  {"", "newer than this program"},
                  {WF_DATA_FORMAT, NULL}};

@@ -178,9 +178,9 @@ def check_exam(system):
 
 def check_newer_is_refused(system):
     """By the file before anything starts, and by Redis where the file was put back."""
-    assert re.search(r'^data_format = "8 0\.8\.0"$', settings(system.state), re.M), settings(system.state)[-300:]
-    assert system.redis("GET", "wf:format") == "8 0.8.0"
-    system.redis("SET", "wf:format", "9 7.8.9")
+    assert re.search(r'^data_format = "9 0\.9\.0"$', settings(system.state), re.M), settings(system.state)[-300:]
+    assert system.redis("GET", "wf:format") == "9 0.9.0"
+    system.redis("SET", "wf:format", "10 7.8.9")
     system.stop()
     for _ in range(2):
         done = subprocess.run([os.path.join(ROOT, "deploy", "run"), "--state", system.state, "--port", str(system.port)],
@@ -188,7 +188,7 @@ def check_newer_is_refused(system):
                               env=system.environment, check=False)
         assert done.returncode == MISCONFIGURED and "start Endorse 7.8.9 or a later one" in done.stderr, done
         file = os.path.join(system.state, "endorse.conf")
-        text = settings(system.state).replace("8 0.8.0", "9 7.8.9")
+        text = settings(system.state).replace("9 0.9.0", "10 7.8.9")
         with open(file, "w", encoding="utf-8") as out:
             out.write(text)
 

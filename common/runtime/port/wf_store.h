@@ -293,7 +293,7 @@ int wf_store_rewrite(struct wf_store *store, unsigned partition,
  * "wf:format" and as `data_format` in the endorse.conf of the state folder, where deploy/run puts it before
  * the first program writes.  Format 1 had no number: the first release, which refuses a settings file with a
  * name it does not know.  Raise the number whenever an earlier release would misread the data. */
-#define WF_DATA_FORMAT "8 0.8.0"
+#define WF_DATA_FORMAT "9 0.9.0"
 /* WF_CONFIG, and what to do, if `stored` is newer than that. */
 int wf_store_check_format(const char *stored, struct wf_error *error) WF_MUST_CHECK;
 /* Heartbeat row of a worker: hash "wf:workers", field "<program>.<instance>", a JSON object. */
