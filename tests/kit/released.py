@@ -23,7 +23,7 @@ sys.dont_write_bytecode = True
 sys.path.append(str(KEPT))  # also for the tests, which import the scripts that read the facts
 from unpack import expected, set_clock, unpack  # noqa: E402
 
-STATES = "1f67f0d", "844d1669", "8aa86a1", "2b462e5a", "43bc138e", "b073f319", "d45700cb"
+STATES = "1f67f0d", "844d1669", "8aa86a1", "2b462e5a", "43bc138e", "b073f319", "d45700cb", "2599b84ca"
 BACKUPS = {commit: KEPT / f"backup-{commit}.age" for commit in ("8aa86a1", "2b462e5a", "43bc138e")}
 # This backup is too large for the repository, so it is checked only where the data sets are.
 SHARED = pathlib.Path(os.environ.get("ENDORSE_SHARED_DATA") or pathlib.Path(ROOT).parent / "shared" / "data").absolute()

@@ -83,7 +83,7 @@ def check_typed_and_issued(system, house, expected):
 
 def check_backup(system, commit):
     if commit not in released.BACKUPS:
-        print(f"note: there is no {released.SHARED}, so the backup of {commit} is not checked")
+        print(f"note: there is no backup of {commit} to check")
         return
     told = system.doors.ctl("backup", "check", str(released.BACKUPS[commit]), "--key", f"{system.state}/own/backup.key")
     assert told["good"] and told["lines"], told
