@@ -48,9 +48,11 @@ const struct wf_setting courier_settings[] = {
      "Maildir where the relay delivers bounces for mail_bounce_domain; empty: none."},
     {"imap_url", WF_SETTING_TEXT, "", 0, 0,
      "Mailbox where bounces arrive, as imaps://host or imaps://host/folder. It is never changed, "
-     "and smtp_tls applies to it; empty: none."},
+     "and smtp_tls applies to it. Empty: the mailbox of smtp_user at Google's or Microsoft's "
+     "relay. "
+     "none: bounces are piped in, or a person reads them."},
     {"imap_user", WF_SETTING_TEXT, "", 0, 0,
-     "Login at that mailbox, with the secret imap-password; empty: the relay's login."},
+     "Login at imap_url, with the secret imap-password; empty: the relay's login."},
     {"bounce_scan_seconds", WF_SETTING_NUMBER, "0", 0, 3600,
      "Time between looks for bounces; 0: 10 for bounce_maildir, and 60 for imap_url."},
     WF_SHARED_SMTP_URL,

@@ -14,6 +14,7 @@ from workspace import Workspace
 
 PORTAL, ASSOCIATION, STAFF = "real", "MassAIMH", "pat@office.example"
 DAYS_LOST, RATING_DAYS = 3, 60
+NO_MAILBOX = 'imap_url = "none"\n'
 
 
 def restart(system, settings):
@@ -55,7 +56,7 @@ def main():
         case = application(1, PORTAL)
         check_without_relay(system, case)
         system.redis("SET", "wf:clock", str(DAYS_LOST * 86_400_000))
-        restart(system, relay.settings().replace("sandbox = true\n", ""))
+        restart(system, relay.settings().replace("sandbox = true\n", "").replace(NO_MAILBOX, ""))
         with remedy("mail-setting-missing", system) as shown:
             assert shown["detail"] == "public_url, desk_url, staff_url", shown
             report = system.doors.ctl("mails", "test", "you@office.example")
@@ -73,6 +74,11 @@ def main():
             assert code == 2 and text.endswith("until you set desk_url"), text
             restart(system, 'staff_url = "https://staff.example"\n')
         wait_until("the invitation", lambda: relay.accepted(STAFF))
+        system.wait_quiet()
+        with remedy("bounces-ignored", system):
+            code, status = said(system.doors.endorsectl, "--state", system.state, "status")
+            assert code == 0 and "imap_url" in status and not system.doors.ctl("mails", "list")["mails"], status
+            restart(system, NO_MAILBOX)
         system.wait_quiet()
         assert not system.doors.ctl("mails", "list")["mails"] and system.doors.ctl("status")["well"]
 

@@ -54,6 +54,7 @@ class Relay:
         return (f'smtp_url = "smtp://127.0.0.1:{self.port}/endorse.test"\n'
                 'mail_from = "Endorse <no-reply@endorse.test>"\n'
                 'mail_bounce_domain = "bounces.test"\n'
+                'imap_url = "none"\n'
                 'sandbox = true\n')
 
     def sign_in(self, installation):
@@ -67,6 +68,7 @@ class Relay:
             f'smtp_url = "smtp://relay.localhost:{self.port}"\nmail_ca_file = "{folder}/tls.pem"\n'
             f'smtp_user = "{mail_provider.USER}"\nmail_from = "{mail_provider.USER}"\nsandbox = true\n'
             f'oauth_client_id = "{mail_provider.CLIENT}"\noauth_token_url = "{(folder / "token-url").read_text()}"\n'
+            + ("" if "imap_url" in installation.settings else 'imap_url = "none"\n')
             + ("" if (folder / "google").exists() else 'oauth_tenant = "invented-tenant"\n'))
         installation.start()
 

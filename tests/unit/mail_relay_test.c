@@ -207,6 +207,7 @@ START_TEST(settings_pass_or_name_their_mistake)
         {"--imap-url=imap://r.example --smtp-user=ann --mail-ca-file=.", "mail_ca_file must *"},
         {"--imap-url=imap://r.example --smtp-user=ann", "* no smtp-password*"},
         {"--imap-url=imap://r.example --imap-user=ann", "*imap-password VALUE*"},
+        {"--imap-url=none --imap-user=ann", ""},
         {"--imap-url=imap://r.example/", "imap_url needs a login*"},
         {"--imap-url=imap://r.example/a%22b", "imap_url must *"},
         {"--imap-url=imap://ann@r.example", "imap_url must *"},
@@ -227,6 +228,49 @@ START_TEST(settings_pass_or_name_their_mistake)
     ck_assert(box.tls == CURL_MAILER_TLS_NEVER && !box.login_needs_tls &&
               !strcmp(box.folder, "INBOX"));
     wf_config_destroy(&config);
+}
+END_TEST
+
+#define GOOGLE "imaps://imap.gmail.com"
+#define MICROSOFT "imaps://outlook.office365.com"
+#define AT(host) "--smtp-user=ann --smtp-url=smtp://" host
+START_TEST(bounces_are_read_or_missed_unless_the_operator_says_otherwise)
+{
+    static const struct {
+        const char *settings, *mailbox;
+        bool is_missed;
+    } rows[] = {
+        {AT("smtp.gmail.com:587"), GOOGLE, false},
+        {AT("smtp-relay.gmail.com") " --oauth-client-id=c", GOOGLE, false},
+        {AT("smtp.googlemail.com") " --mail-provider=other", GOOGLE, false},
+        {AT("smtp.gmail.com") " --imap-user=bob", GOOGLE, false},
+        {AT("SMTP.Office365.com:587/office.example"), MICROSOFT, false},
+        {AT("smtp-mail.outlook.com"), MICROSOFT, false},
+        {AT("smtp.gmail.com") " --imap-url=none", "", false},
+        {AT("smtp.gmail.com") " --imap-url=imaps://r.example", "imaps://r.example", false},
+        {"--smtp-url=smtp://smtp.gmail.com", "", true},
+        {AT("r.example") " --mail-provider=google", "", true},
+        {AT("r.example") " --mail-provider=microsoft", "", true},
+        {AT("smtp.gmail.com.example"), "", true},
+        {AT("smtp.notgmail.com"), "", true},
+        {AT("smtp.gmail.com@r.example"), "", true},
+        {AT("r.example/smtp.office365.com"), "", true},
+        {AT("r.example") " --imap-url=none", "", false},
+        {AT("r.example") " --bounce-maildir=m", "", false},
+        {"--smtp-user=ann", "", false},
+    };
+    for (size_t i = 0; i < G_N_ELEMENTS(rows); i++) {
+        struct wf_error error = {0};
+        struct wf_config *config = config_with(rows[i].settings);
+        struct curl_mailbox_settings box = mail_hosted_of(config);
+        ck_assert_msg(!strcmp(box.url, rows[i].mailbox), "row %zu: %s", i, box.url);
+        ck_assert_msg(mail_ignores_bounces(config) == rows[i].is_missed, "row %zu", i);
+        if (box.url[0] && !strstr(rows[i].settings, "--imap-url"))
+            ck_assert_msg(box.is_default && box.login_needs_tls && !strcmp(box.folder, "INBOX") &&
+                              !strcmp(box.login.user, "ann") && !mail_hosted_check(config, &error),
+                          "row %zu: %s", i, error.text);
+        wf_config_destroy(&config);
+    }
 }
 END_TEST
 

@@ -4,6 +4,7 @@
  * source becomes a condition for operators. */
 #include "bounce_to_letter.h"
 
+#include "bounce_mailbox.h"
 #include "effect_codec.h"
 #include "mail_probe.h"
 #include "wf_arena.h"
@@ -26,6 +27,7 @@ struct source {
 
 struct mail_returns {
     struct source maildir, hosted;
+    bool are_ignored;
 };
 
 /* ---- one report ---- */
@@ -160,6 +162,8 @@ static void report_unread(const struct mail_returns *returns)
 void mail_returns_turn(struct mail_returns *returns)
 {
     struct source *maildir = &returns->maildir, *hosted = &returns->hosted;
+    wf_worker_condition(maildir->courier->worker, WF_CONDITION_BOUNCES_IGNORED,
+                        returns->are_ignored ? "" : NULL);
     if (poll_source(maildir)) {
         set_condition(maildir, WF_CONDITION_BOUNCES_CLOSED, maildir->found.trouble);
         report_unread(returns);
@@ -207,6 +211,7 @@ struct mail_returns *mail_returns_create(struct courier *courier, struct wf_mail
     struct mail_returns *returns = g_new0(struct mail_returns, 1);
     returns->maildir = (struct source){.courier = courier};
     returns->hosted = (struct source){.courier = courier, .is_shared = true};
+    returns->are_ignored = mail_ignores_bounces(courier->config);
     start(&returns->maildir, maildir, 10 * WF_SECOND);
     start(&returns->hosted, hosted, WF_MINUTE);
     return returns;

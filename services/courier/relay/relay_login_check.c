@@ -3,6 +3,7 @@
  * notes. */
 #include "relay_login_check.h"
 
+#include "bounce_mailbox.h"
 #include "missing_settings.h"
 #include "relay_provider.h"
 #include "relay_settings.h"
@@ -19,10 +20,9 @@ static void note_return_path(const struct courier *courier)
         (strcmp(company, "google") == 0 || strcmp(company, "microsoft") == 0))
         (void)puts("note: this provider refuses or rewrites a return path that is not the login; "
                    "remove mail_bounce_domain");
-    else if (courier->bounce_domain[0] && !wf_config_text(courier->config, "bounce_maildir")[0] &&
-             !wf_config_text(courier->config, "imap_url")[0])
+    else if (courier->bounce_domain[0] && mail_ignores_bounces(courier->config))
         (void)puts("note: mail_bounce_domain is set, but nothing reads bounces; set bounce_maildir "
-                   "or imap_url, unless you pipe them to `endorsectl mails bounce`");
+                   "or imap_url, which is none if you pipe them to `endorsectl mails bounce`");
 }
 
 static void note_links(const struct wf_config *config)

@@ -242,7 +242,8 @@ static void destroy(struct wf_mailbox *port)
 struct wf_mailbox *curl_mailbox_create(const struct curl_mailbox_settings *settings)
 {
     struct curl_mailbox *box = g_new0(struct curl_mailbox, 1);
-    box->port = (struct wf_mailbox){.scan = scan, .cut = cut, .destroy = destroy};
+    box->port = (struct wf_mailbox){
+        .scan = scan, .cut = cut, .destroy = destroy, .is_default = settings->is_default};
     box->imap = curl_imap_create(settings);
     box->examine = g_strdup_printf("EXAMINE \"%s\"", settings->folder);
     box->messages = g_array_new(FALSE, FALSE, sizeof(struct message));

@@ -9,6 +9,7 @@
 struct curl_mailbox_settings {
     const char *url;  /* "imaps://host" or "imap://host:143"; a path is ignored */
     char folder[256]; /* printable ASCII without quotes and backslashes */
+    bool is_default;  /* no one asked for it to be read, so its account may well forbid IMAP */
     enum curl_mailer_tls tls;
     bool login_needs_tls;
     struct wf_mail_login login;

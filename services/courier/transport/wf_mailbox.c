@@ -14,8 +14,8 @@
 #include <unistd.h>
 
 /* After a refused login, the pause is this many times as long. Providers lock an account after many failed logins,
- * which would stop the letters too. */
-enum { PAUSES_AFTER_REFUSAL = 5 };
+ * which would stop the letters too.  A mailbox that no one asked for may refuse for good, and so is tried more rarely. */
+enum { PAUSES_AFTER_REFUSAL = 5, PAUSES_AFTER_REFUSAL_OF_DEFAULT = 60 };
 
 struct wf_mailbox_watch {
     struct wf_mailbox *mailbox;
@@ -51,10 +51,12 @@ static enum wf_mailbox_fate offer(void *context, struct wf_bytes message)
 static void *run(void *context)
 {
     struct wf_mailbox_watch *watch = context;
+    int pauses =
+        watch->mailbox->is_default ? PAUSES_AFTER_REFUSAL_OF_DEFAULT : PAUSES_AFTER_REFUSAL;
     for (bool is_ending = false; !is_ending;) {
         struct wf_mailbox_scan found = {0};
         watch->mailbox->scan(watch->mailbox, offer, watch, &found);
-        wf_time pause = watch->pause * (found.is_refused ? PAUSES_AFTER_REFUSAL : 1);
+        wf_time pause = watch->pause * (found.is_refused ? pauses : 1);
         gint64 until = g_get_monotonic_time() + pause * G_TIME_SPAN_MILLISECOND;
         g_mutex_lock(&watch->lock);
         watch->found = found;

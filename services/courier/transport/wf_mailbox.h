@@ -29,6 +29,7 @@ struct wf_mailbox {
                  struct wf_mailbox_scan *found);
     void (*cut)(struct wf_mailbox *); /* from another thread: ends all scanning, for good */
     void (*destroy)(struct wf_mailbox *);
+    bool is_default; /* no one asked for it to be read */
 };
 
 struct wf_mailbox_watch;
