@@ -103,7 +103,7 @@ groups:
       brings: [application.withdrawal.recorded]
       example: {reason: moved-away}
     application.reopened:
-      does: Takes back a withdrawal. The application continues where it was, and its deadlines move by the days it was closed.
+      does: Takes back a withdrawal. The application continues where it was, and its deadlines move by the days it was closed. Its exam essays are destroyed 30 minutes after the withdrawal. If they are needed again, the outcome has `essaysNeededFor`.
       brings: [application.corrected]
       example: {reason: Withdrawn by mistake}
 

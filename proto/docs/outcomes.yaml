@@ -39,6 +39,7 @@ groups:
       members: |
         reason string The reason that you gave.
         until  date   The new deadline.
+        essaysNeededFor string The `examId` whose essays were destroyed. Send them again.
     application.withdrawal.recorded: {does: The application is withdrawn.}
     application.expired: {does: A deadline passed and the application is closed. `application.extended` reopens it.}
     application.mail.failed:
@@ -79,7 +80,9 @@ groups:
     exam.retake.accepted: {does: The retake is allowed. Send `exam.scheduled` for that day.}
     exam.appeal.started:
       does: An appeal is under way.
-      members: kind AppealKind The kind of appeal.
+      members: |
+        kind            AppealKind The kind of appeal.
+        essaysNeededFor string     The `examId` whose essays were destroyed. The appeal goes on once you send them again.
   People and renewals:
     standing.changed:
       does: An endorsement began, was renewed, or has a new status. The registry follows.

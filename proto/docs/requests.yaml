@@ -730,7 +730,8 @@ shapes:
     attempt   integer    The attempt, counted from 1.
     sittingOn date       The day of the exam.
     form?     string     The form for part two, if one was chosen at scheduling.
-    status    scheduled|being-scored|passed|not-passed|canceled Nothing more is shown until the result.
+    status    scheduled|being-scored|essays-needed|passed|not-passed|canceled Nothing more is shown until the result.
+    essaysNeededFor? string The `examId` whose essays were destroyed. Scoring or an appeal goes on once you send the same essays in `exam.essay.submitted`.
     result?   ExamResult The released result.
   RatingPage: |
     application string   The application's ID.

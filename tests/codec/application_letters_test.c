@@ -83,6 +83,7 @@ static const struct {
      "report 1 completed"},
     {"register", "withdraw"},
     {"in withdrawn", "reopen"},
+    {"scoring; withdraw; +30; tick", "reopen"},
     {"register", "sanction force"},
     {"to return; former force", "former statement 2"},
     {"register; member; sanction force", "sanction none 2"},

@@ -1,6 +1,7 @@
 #!/usr/bin/python3
 """An erased person's essays are gone for good: with every secret of the installation, all of Redis, its journals and the audit
-copy nobody reads a word of them.  The same search finds the keys before the erasure, so it can see."""
+copy nobody reads a word of them.  The same search finds the keys before the erasure, so it can see.  The erasure comes
+while a withdrawal still keeps the essays for an Undo."""
 import datetime
 import types
 
@@ -56,6 +57,9 @@ def main():
     with ExamInstallation(readers=4, settings="audit_cycle_seconds = 1\n") as exams:
         case, vault = exams.cases[0], Vault(exams)
         live(exams, case)
+        exams.wait_quiet()
+        exams.publish(case.event("application.withdrawn", {"reason": "moved-away"}))
+        wait_until("the withdrawal", lambda: exams.told("application.withdrawal.recorded", case))
         exams.wait_quiet()
         journals, stored = vault.stored()
         ciphers = vault.ciphers(journals)

@@ -106,6 +106,8 @@ def check_examinees_get_nothing(exams):
     wait_until("no reader", lambda: exams.word(handle) == "unassignable")
     assert [row["seats"] for row in exams.doors.ctl("exam", "workload")] == [0]
     exams.publish(reading.event("application.withdrawn", {"reason": "moved-away"}))
+    exams.wait_quiet()
+    exams.advance("30m")
     exams.addresses()
     exams.wait_quiet()
     sit(exams, redacting)
@@ -114,6 +116,7 @@ def check_examinees_get_nothing(exams):
     wait_until("an offer after the withdrawal", lambda: exams.doors.ctl("exam", "workload")[0]["seats"])
     exams.publish(enrolled.events(reading, active=False)[-1], redacting.event("application.withdrawn", {"reason": "moved-away"}))
     exams.wait_quiet()
+    exams.advance("30m")
 
 
 def check_only_the_letter_quotes_the_rubric(exams, case, handle):

@@ -138,8 +138,9 @@ START_TEST(an_exam_says_what_it_waits_for)
     static const char *const cases[][2] = {
         {"in exam-eligible; sit; part; @2026-04-15", "exam-results"},
         {"failed by delay", "exam-lapsed"},
-        {"scoring; withdraw; reopen", "exam-lost"},
-        {"failed two; appeal; withdraw; reopen", "exam-lost"},
+        {"scoring; withdraw; reopen", "scoring"},
+        {"scoring; withdraw; +30; tick; reopen", "exam-lost"},
+        {"failed two; appeal; withdraw; +30; tick; reopen", "exam-lost"},
         {"withheld", "scoring"},
         {"withheld; @2026-03-16", "exam-held"},
         {"failed two; appeal", "appeal"},

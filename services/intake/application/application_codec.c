@@ -58,6 +58,7 @@ static const struct record_member head[] = {
     RECORD_ENUM(39, application_state, left.state, state_name, APPLICATION_STATE_COUNT),
     RECORD(40, LONG, application_state, left.due),
     RECORD(41, BOOL, application_state, left.emerging),
+    RECORD(210, LONG, application_state, paper_ends_at),
     RECORD(42, DATE, application_state, extension.until),
     RECORD(43, TEXT, application_state, extension.reason),
     RECORD(44, TEXT, application_state, extension.by),
@@ -216,6 +217,15 @@ static const struct record_member absence[] = {
 static const struct record_member feedback[] = {
     RECORD(1, TEXT, application_feedback, paper),
     RECORD(2, INT, application_feedback, pass_percent),
+};
+static const struct record_member kept_result[] = {
+    RECORD(1, TEXT, application_paper_result, handle),
+    RECORD(2, INT, application_paper_result, resolution),
+    RECORD(3, BOOL, application_paper_result, passed),
+    RECORD(4, BOOL, application_paper_result, is_doubted),
+    RECORD(5, INT, application_paper_result, score_hundredths),
+    RECORD(6, INT, application_paper_result, max),
+    RECORD(7, INT, application_paper_result, pass_percent),
 };
 static const struct record_member written_feedback[] = {
     RECORD(1, TEXT, application_written_feedback, paper),
@@ -415,6 +425,10 @@ static const struct record_collection collections[] = {
                       feedback.criteria, WF_EXAM_CRITERIA_MAX, criterion, NULL),
     RECORD_COLLECTION("feedback-comment", application_state, feedback.comment_count,
                       feedback.comments, EXAM_COMMENTS, comment, NULL),
+    RECORD_COLLECTION("kept-criterion", application_state, kept_result.criterion_count,
+                      kept_result.criteria, WF_EXAM_CRITERIA_MAX, criterion, NULL),
+    RECORD_COLLECTION("kept-comment", application_state, kept_result.comment_count,
+                      kept_result.comments, EXAM_COMMENTS, comment, NULL),
     RECORD_COLLECTION("here-criterion", application_state, exam_here.criterion_count,
                       exam_here.criteria, WF_EXAM_CRITERIA_MAX, criterion, NULL),
     RECORD_COLLECTION("here-comment", application_state, exam_here.comment_count,
@@ -446,6 +460,9 @@ void application_write(const void *state, struct wf_fields *fields)
     if (application->written_feedback.paper[0])
         record_write_field(RECORD_TABLE(written_feedback), "written-feedback",
                            &application->written_feedback, fields);
+    if (application->kept_result.handle[0])
+        record_write_field(RECORD_TABLE(kept_result), "kept-result", &application->kept_result,
+                           fields);
     if (application->exam_here.attempt > 0)
         record_write_field(RECORD_TABLE(exam), "exam-here", &application->exam_here, fields);
     (application_is_folded(state) ? record_fold_collections : record_write_collections)(
@@ -476,6 +493,8 @@ int application_read(const struct wf_fields *fields, void *state, struct wf_erro
     if (read_optional(fields, "feedback", RECORD_TABLE(feedback), &application->feedback, error) ||
         read_optional(fields, "written-feedback", RECORD_TABLE(written_feedback),
                       &application->written_feedback, error) ||
+        read_optional(fields, "kept-result", RECORD_TABLE(kept_result), &application->kept_result,
+                      error) ||
         read_optional(fields, "exam-here", RECORD_TABLE(exam), &application->exam_here, error) ||
         read_optional(fields, "ruling", RECORD_TABLE(ruling), &application->ruling, error) ||
         read_optional(fields, "pending", RECORD_TABLE(ruling), &application->pending.ruling, error))

@@ -201,6 +201,18 @@ const struct wf_category_policy *application_category(const struct application_w
     return &edition->categories[category];
 }
 
+/* Every withdrawal can be taken back, except an erasure's. */
+static void end_paper(struct application_work *work, enum application_state_id state)
+{
+    const struct application_event *event = work->event;
+    bool is_erasure = event->kind == APPLICATION_EVENT_REMOVAL ||
+                      (event->kind == APPLICATION_EVENT_PERSON_FACTS && event->is.facts.erased);
+    if (state == APPLICATION_WITHDRAWN && !is_erasure)
+        work->after->paper_ends_at = work->now + APPLICATION_UNDO_WINDOW;
+    else
+        application_push(work, APPLICATION_PAPER_END);
+}
+
 void application_end(struct application_work *work, enum application_state_id state,
                      enum application_cancel cause)
 {
@@ -213,7 +225,7 @@ void application_end(struct application_work *work, enum application_state_id st
         application_link(work, ROLE_PROVIDER, i, true);
     application_link(work, ROLE_APPLICANT, 0, true);
     if (work->after->exam.paper[0] && state != APPLICATION_ENDORSED)
-        application_push(work, APPLICATION_PAPER_END);
+        end_paper(work, state);
     application_enter(work, state);
 }
 
@@ -628,6 +640,15 @@ struct wf_verdict application_rule_withdrawal(struct application_work *work)
     return wf_applied();
 }
 
+struct wf_verdict application_rule_tick_withdrawn(struct application_work *work)
+{
+    if (!work->after->paper_ends_at || work->now < work->after->paper_ends_at)
+        return wf_ignored();
+    work->after->paper_ends_at = 0;
+    application_push(work, APPLICATION_PAPER_END);
+    return wf_applied();
+}
+
 struct wf_verdict application_rule_expiry(struct application_work *work)
 {
     if (!application_is_over(work->after, work->after->due, work->now))
@@ -782,6 +803,7 @@ wf_time application_next_deadline(const void *policy, const void *state)
     }
     other_deadline = wf_earlier(other_deadline, application->bar_letter_at);
     other_deadline = wf_earlier(other_deadline, application->no_transfer_at);
+    other_deadline = wf_earlier(other_deadline, application->paper_ends_at);
     return staff_deadline < other_deadline ? staff_deadline : other_deadline;
 }
 
@@ -835,6 +857,8 @@ bool application_is_valid(const void *state, const char **broken)
     HOLDS(a->reviewer_count <= APPLICATION_REVIEWERS, "reviewers are bounded")
     HOLDS(a->state != APPLICATION_HELD || a->due != 0, "held events have a deadline")
     HOLDS(!states[a->state].final || a->due == 0, "an ended application waits for nothing")
+    HOLDS(a->state == APPLICATION_WITHDRAWN || (!a->paper_ends_at && !a->kept_result.handle[0]),
+          "a paper and its result wait for an Undo only after a withdrawal")
     HOLDS(a->state != APPLICATION_UNDER_REVIEW || a->round > 0, "a review has a round")
     HOLDS(a->provider_count <= APPLICATION_PROVIDERS && a->span_count <= APPLICATION_SPANS,
           "what is known of people is bounded")

@@ -224,6 +224,16 @@ struct application_attempts {
     struct application_absence
         absences[EXAM_EARLIER]; /* from whole sittings, which are no attempts */
 };
+struct application_paper_result {
+    char handle[EXAM_HANDLE + 1];
+    uint32_t resolution; /* 0: no result, only a change of `is_doubted` */
+    bool passed, is_doubted;
+    int32_t score_hundredths, max;
+    int32_t pass_percent; /* by which the paper was judged; 0: not known */
+    int32_t criterion_count, comment_count;
+    struct application_criterion criteria[WF_EXAM_CRITERIA_MAX];
+    struct application_comment comments[EXAM_COMMENTS];
+};
 /* The criteria and comments of a paper's result, which an earlier attempt does not keep. */
 struct application_feedback {
     char paper[EXAM_HANDLE + 1];
@@ -521,16 +531,7 @@ union application_content {
         char exam[WF_ID_MAX + 1];
         int32_t kind; /* the protocol's AppealKind */
     } appeal;
-    struct application_paper_result {
-        char handle[EXAM_HANDLE + 1];
-        uint32_t resolution; /* 0: no result, only a change of `is_doubted` */
-        bool passed, is_doubted;
-        int32_t score_hundredths, max;
-        int32_t pass_percent; /* by which the paper was judged; 0: not known */
-        int32_t criterion_count, comment_count;
-        struct application_criterion criteria[WF_EXAM_CRITERIA_MAX];
-        struct application_comment comments[EXAM_COMMENTS];
-    } paper_result;
+    struct application_paper_result paper_result;
     struct application_written_feedback written_feedback;
 };
 
@@ -697,6 +698,10 @@ struct application_state {
     struct application_exam exam;
     struct application_feedback feedback; /* of the earlier attempt that was read last */
     struct application_written_feedback written_feedback;
+    /* A withdrawal waits for an Undo before it destroys the current paper.  What the readers report meanwhile is kept
+     * apart, where no one sees it, until the application is reopened. */
+    wf_time paper_ends_at; /* 0: no paper waits */
+    struct application_paper_result kept_result;
     struct application_exam exam_here; /* as it was before a result from elsewhere was recorded */
     struct application_attempts attempts; /* those before the current one */
     /* The first day of the edition at registration.  Rules that later editions set only for new
@@ -792,6 +797,7 @@ enum application_mail_id {
     X(EXPIRED, "application-expired")                                                              \
     X(WITHDRAWN, "application-withdrawn")                                                          \
     X(REOPENED, "application-reopened")                                                            \
+    X(ESSAYS_NEEDED, "application-essays-needed")                                                  \
     X(EXAM_CORRECTED, "exam-corrected")                                                            \
     X(CORRECTED, "application-corrected")                                                          \
     X(EXTENDED, "application-extended")                                                            \

@@ -22,7 +22,7 @@ typedef struct wf_verdict application_rule_f(struct application_work *work);
 application_rule_f application_rule_nothing_new, application_rule_hold, application_rule_tick_held,
     application_rule_registered_again, application_rule_registration, application_rule_category,
     application_rule_confirmation, application_rule_confirmation_early, application_rule_withdrawal,
-    application_rule_expiry, application_rule_refuse_submitted,
+    application_rule_tick_withdrawn, application_rule_expiry, application_rule_refuse_submitted,
     application_rule_refuse_not_submitted, application_rule_refuse_not_eligible,
     application_rule_refuse_not_withdrawn, application_rule_refuse_decided,
     application_rule_refuse_ended, application_rule_refuse_unregistered,
@@ -66,8 +66,8 @@ application_rule_f application_rule_exam_recorded, application_rule_exam_unrecor
 application_rule_f application_rule_paper_result;
 /* migrations/: the state before a withdrawal, which format 1 did not store. */
 enum application_state_id application_infer_left(const struct application_state *state);
-/* Restores the exam after a reopening.  The closing destroyed the current paper, and an earlier
- * attempt's paper may have been scored since. */
+/* Restores the exam after a reopening.  The closing may have destroyed the current paper, and any
+ * paper may have been scored since. */
 void application_resume_exam(struct application_work *work);
 /* application_exam_parts_core.c */
 application_rule_f application_rule_exam_part, application_rule_exam_essay;

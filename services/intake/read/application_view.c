@@ -562,6 +562,15 @@ static bool has_exam_result(const SHOWING *at)
     return at->policy && exam->attempt && (exam->step == EXAM_FAILED || exam->step == EXAM_OVER);
 }
 
+static const char *exam_status(const SHOWING *at)
+{
+    const struct application_exam *exam = &at->state->exam;
+    if (!has_exam_result(at) && at->state->state != APPLICATION_EXAM_ELIGIBLE)
+        return exam_statuses[EXAM_ELIGIBLE];
+    return exam->step == EXAM_SCORING && exam->are_essays_lost ? "essays-needed"
+                                                               : exam_statuses[exam->step];
+}
+
 static json_t *exam_result(const SHOWING *at)
 {
     static const struct application_effect result_effect = {.outcome.id =

@@ -131,6 +131,18 @@ static inline bool attempt_lacks_essays(const struct application_attempt *attemp
     return attempt->is_appealed && !attempt->paper[0];
 }
 
+/* The ID of the attempt whose essays must be handed in again before the exam can go on, or NULL. */
+static inline const char *exam_lacking_essays(const struct application_state *state)
+{
+    if (state->state != APPLICATION_EXAM_ELIGIBLE)
+        return NULL;
+    for (int32_t i = 0; i < state->attempts.count; i++) {
+        if (attempt_lacks_essays(&state->attempts.list[i]))
+            return state->attempts.list[i].id;
+    }
+    return state->exam.are_essays_lost ? state->exam.id : NULL;
+}
+
 /* The parts that this attempt passed, which carry over to later attempts. */
 static inline int32_t attempt_passes(const struct application_attempt *attempt)
 {

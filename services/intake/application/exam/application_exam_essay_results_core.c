@@ -1,5 +1,5 @@
 /* Takes the readers' results for the essays; each result of a paper is a numbered `resolution`.  It also resumes the
- * exam of a reopened application, whose paper is gone. */
+ * exam of a reopened application, whose paper may be gone. */
 #include "application_exam_rules.h"
 
 #include <string.h>
@@ -12,14 +12,20 @@ static bool is_lower(const struct application_paper_result *result, int32_t part
     return result->passed == had_passed ? result->score_hundredths < score_hundredths : had_passed;
 }
 
+static bool is_news(const struct application_exam *exam,
+                    const struct application_paper_result *result)
+{
+    return strcmp(result->handle, exam->paper) == 0 && !application_exam_is_recorded(exam) &&
+           !exam->is_paper_gone &&
+           (!result->resolution || exam->lost_resolutions + result->resolution > exam->resolution);
+}
+
 /* Applies a paper's result; false if it is for another paper or outdated.  A new reading never
  * lowers a released result, but replaces an unreleased one. */
-static bool take_result(struct application_work *work, struct application_exam *exam)
+static bool take_result(struct application_work *work, struct application_exam *exam,
+                        const struct application_paper_result *result)
 {
-    const struct application_paper_result *result = &work->event->is.paper_result;
-    if (strcmp(result->handle, exam->paper) != 0 || application_exam_is_recorded(exam) ||
-        exam->is_paper_gone ||
-        (result->resolution && exam->lost_resolutions + result->resolution <= exam->resolution))
+    if (!is_news(exam, result))
         return false;
     /* Resolution 0 has no scores and only updates `is_doubted`.  Resolution 1 is the paper's first result. */
     if (result->resolution <= 1)
@@ -42,6 +48,21 @@ static bool take_result(struct application_work *work, struct application_exam *
     exam->score_hundredths = result->score_hundredths;
     exam->max = result->max;
     EXAM_COPY_FEEDBACK(exam, result);
+    return true;
+}
+
+/* Keeps the newest result that comes while a withdrawal waits for an Undo, and whether it is doubted. */
+static bool keep_result(struct application_state *state,
+                        const struct application_paper_result *result)
+{
+    struct application_paper_result *kept = &state->kept_result;
+    if (!state->paper_ends_at || !is_news(&state->exam, result) ||
+        (result->resolution && result->resolution <= kept->resolution))
+        return false;
+    bool was_doubted = kept->handle[0] ? kept->is_doubted : state->exam.is_doubted;
+    if (result->resolution || !kept->handle[0])
+        *kept = *result;
+    kept->is_doubted = result->resolution <= 1 ? result->is_doubted : was_doubted;
     return true;
 }
 
@@ -115,15 +136,17 @@ struct wf_verdict application_rule_paper_result(struct application_work *work)
 {
     struct application_state *after = work->after;
     struct application_exam *exam = &after->exam;
+    const struct application_paper_result *result = &work->event->is.paper_result;
     bool is_open = after->state == APPLICATION_EXAM_ELIGIBLE;
     if (!is_open && after->removed_on)
         return wf_ignored();
     const struct application_attempt *earlier = take_earlier_result(work);
-    bool is_current_paper =
-        (is_open || after->state == APPLICATION_ENDORSED) && take_result(work, exam);
+    bool is_current_paper = is_open || after->state == APPLICATION_ENDORSED
+                                ? take_result(work, exam, result)
+                                : keep_result(after, result);
     if (!earlier && !is_current_paper)
         return wf_ignored();
-    (void)take_result(work, &after->exam_here);
+    (void)take_result(work, &after->exam_here, result);
     /* Only in a sandbox does a result have an actor: the portal, in place of the readers. */
     if (work->event->meta.actor[0])
         application_push(work, APPLICATION_PAPER_END);
@@ -136,9 +159,9 @@ struct wf_verdict application_rule_paper_result(struct application_work *work)
     return wf_applied();
 }
 
-/* Continues the exam of a reopened application, whose paper was destroyed when it closed.  Essays that were
- * unscored, doubted, or appealed must be handed in again. */
-void application_resume_exam(struct application_work *work)
+/* The paper was destroyed while the application was closed.  Essays that were unscored, doubted, or appealed must be
+ * handed in again. */
+static void lose_paper(struct application_work *work)
 {
     struct application_exam *exam = &work->after->exam;
     bool was_unscored = exam->paper[0] && exam->part_two == EXAM_OPEN;
@@ -161,5 +184,31 @@ void application_resume_exam(struct application_work *work)
         if (attempt->part_two == EXAM_NOT_PASSED)
             memset(attempt->paper, 0, sizeof attempt->paper);
     }
+}
+
+/* The usual letter about a reopening says that everything is saved. */
+static void ask_for_essays(struct application_work *work)
+{
+    for (int32_t i = 0; i < work->effects->count; i++) {
+        struct application_effect *effect = &work->effects->list[i];
+        if (effect->kind == APPLICATION_MAIL && effect->mail.id == APPLICATION_MAIL_REOPENED)
+            effect->mail.id = APPLICATION_MAIL_ESSAYS_NEEDED;
+    }
+}
+
+void application_resume_exam(struct application_work *work)
+{
+    struct application_state *after = work->after;
+    struct application_paper_result *kept = &after->kept_result;
+    if (kept->handle[0] && take_result(work, &after->exam, kept))
+        after->exam.is_doubted = kept->is_doubted;
+    memset(kept, 0, sizeof *kept);
+    if (!after->paper_ends_at)
+        lose_paper(work);
+    after->paper_ends_at = 0;
+    if (after->exam.resolution > work->before->exam.resolution)
+        send_later_result(work);
     exam_settle(work);
+    if (exam_lacking_essays(after))
+        ask_for_essays(work);
 }

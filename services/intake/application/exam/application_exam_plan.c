@@ -194,6 +194,7 @@ json_t *application_exam_outcome(const struct wf_materials *forms,
         const ProtobufCEnumValue *kind = protobuf_c_enum_descriptor_get_value(
             &endorse__v1__appeal_kind__descriptor, effect->outcome.appeal_kind);
         wf_put(data, "kind", kind ? json_string(kind->name) : NULL);
+        wf_put_optional(data, "essaysNeededFor", exam_lacking_essays(state));
     }
     return data;
 }

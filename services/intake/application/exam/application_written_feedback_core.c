@@ -10,6 +10,8 @@ enum result_state { NO_SUCH_PAPER, RESULT_UNRELEASED, RESULT_RELEASED };
 static enum result_state result_of(const struct application_state *state, const char *paper)
 {
     const struct application_exam *exam = &state->exam;
+    if (state->kept_result.resolution && strcmp(state->kept_result.handle, paper) == 0)
+        return RESULT_UNRELEASED;
     if (exam->resolution && strcmp(exam->paper, paper) == 0)
         return exam->is_two_unreleased ? RESULT_UNRELEASED : RESULT_RELEASED;
     for (int32_t i = 0; i < state->attempts.count; i++) {
@@ -36,6 +38,9 @@ struct wf_verdict application_rule_paper_feedback(struct application_work *work)
     struct application_written_feedback *kept = &work->after->written_feedback;
     const struct application_written_feedback *given = &work->event->is.written_feedback;
     bool is_same_paper = strcmp(kept->paper, given->paper) == 0;
+    bool is_withdrawn = work->after->state == APPLICATION_WITHDRAWN;
+    if (is_withdrawn && !work->after->paper_ends_at)
+        return wf_ignored();
     if (work->after->removed_on || result_of(work->after, given->paper) == NO_SUCH_PAPER)
         return wf_ignored();
     /* A withdrawal cannot take back a letter, and an unchanged text needs no second one. */
@@ -43,7 +48,7 @@ struct wf_verdict application_rule_paper_feedback(struct application_work *work)
                        : !is_same_paper || kept->is_sent)
         return wf_ignored();
     if (!is_same_paper && kept->text[0] && !kept->is_sent)
-        return send_without_keeping(work);
+        return is_withdrawn ? wf_ignored() : send_without_keeping(work);
     bool replaces = is_same_paper && (kept->is_sent || kept->replaces);
     *kept = *given;
     kept->replaces = replaces;

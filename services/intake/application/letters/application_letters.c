@@ -951,6 +951,7 @@ static void put_arguments(struct draft *draft, const struct application_effect *
         put_day(draft, "withdrawn-on", draft->today);
         break;
     case APPLICATION_MAIL_REOPENED:
+    case APPLICATION_MAIL_ESSAYS_NEEDED:
         put_day(draft, "reopened-on", effect->mail.day);
         break;
     case APPLICATION_MAIL_EXAM_CORRECTED:

@@ -5,6 +5,7 @@
 #include "application_outcomes.h"
 
 #include "application_codec.h"
+#include "application_exam.h"
 #include "application_exam_plan.h"
 #include "application_judge.h"
 #include "outcome_plan.h"
@@ -510,6 +511,7 @@ static json_t *corrected(const struct intake_policy *policy, const struct applic
     if (has_event)
         put_reason_and_decider(data, event);
     wf_put(data, "state", json_string(application_state_name(state->state)));
+    wf_put_optional(data, "essaysNeededFor", exam_lacking_essays(state));
     if (effect->outcome.about == APPLICATION_EVENT_EXTENDED)
         wf_put(data, "until",
                json_date(state->extension.until != WF_NO_DATE
