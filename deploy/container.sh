@@ -91,6 +91,7 @@ prepare_container() {
     local digest
     digest=$(image_digest)
     use_container_defaults
+    ! is_rehearsal || return 0 # the rest is about backups
     refuse_fleeting_backups
     [ "$digest" != "$(cat "$state_dir/image" 2>/dev/null)" ] || return 0
     [ ! -d "$state_dir/redis/appendonlydir" ] || [ "${ENDORSE_UNCHECKED:-}" = yes ] || check_and_save

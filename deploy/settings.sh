@@ -2,8 +2,22 @@
 # settings.sh - reads the settings, and works out those that depend on where Endorse is installed.
 # shellcheck disable=SC2154 # state.sh says what is set
 
+# Whether this is a restored copy for practice (services/admin/README.md).
+is_rehearsal() { [ -e "$state_dir/is-rehearsal" ]; }
+
+# What a rehearsal has in place of each setting that leads off this machine, or to a place of the real installation.
+# An empty value stands for the default.  No folder can be made below the mark, which is a file.
+declare -A in_rehearsal=([sandbox]=no [http_address]=127.0.0.1 [http_port]="" [desk_port]="" [staff_port]="" [door_endpoint]=""
+    [public_url]="" [desk_url]="" [staff_url]="" [smtp_url]="" [imap_url]="" [bounce_maildir]=""
+    [backup_dir]=@STATE@/is-rehearsal/backups [backup_copy_command]="" [backup_due_hours]=0 [audit_dir]="" [redis_socket]="")
+
 # Prints a setting as the programs read it: from the environment, the file, or the default.
 setting() { # setting NAME [DEFAULT]
+    if [ -v "in_rehearsal[$1]" ] && is_rehearsal; then
+        local fixed=${in_rehearsal[$1]/@STATE@/"$state_dir"}
+        printf '%s\n' "${fixed:-${2:-}}"
+        return
+    fi
     local variable=ENDORSE_${1^^} lines line value=""
     local pattern="^[[:space:]]*$1[[:space:]]*=[[:space:]]*(\"([^\"]*)\"|'([^']*)'|([^[:space:]#]+))"
     mapfile -t lines <"$config_file"
@@ -32,6 +46,9 @@ derive_settings() { # derive_settings [PORT]
     for name in "${!text_folders[@]}"; do derived[$name]=$(folder_list "$name"); done
     name=${derived[policy_dir]%"$share/policy"}
     derived[own_policy_dir]=${name%:}
+    is_rehearsal || return 0
+    for name in "${!in_rehearsal[@]}"; do derived[$name]=$(setting "$name" "${derived[$name]:-}"); done
+    derived[run_dir]=$run_dir
 }
 
 declare -A text_folders=([policy_dir]=policy [forms_dir]=forms [ethics_dir]=ethics [mail_dir]=mail

@@ -13,6 +13,7 @@
 prepare_state() { # prepare_state DIR PORT WORKERS CONFIG
     claim_state "$1"
     ! is_member || [ -z "$3$4" ] || fail 78 "one machine of several takes neither --workers nor --config"
+    ! is_rehearsal || [ -z "${demo:-}" ] || fail 78 "a rehearsal has real data, so it takes no --demo; choose another --state"
     read_instances "$3"
     [ -f "$state_dir/endorse.conf" ] || write_settings >"$state_dir/endorse.conf"
     config_file=$(realpath -ms -- "${4:-$state_dir/endorse.conf}")

@@ -33,8 +33,10 @@ watch_until_stopped() {
         fi
         tell_watched
         check_when_due
-        keep_erasures
-        ! is_container || save_when_due
+        if ! is_rehearsal; then
+            keep_erasures
+            ! is_container || save_when_due
+        fi
         # Without our lock: a sleep that outlives us would keep the next start waiting.
         sleep 1 6>&- 8>&- &
         wait $! || true

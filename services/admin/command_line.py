@@ -26,6 +26,12 @@ def progress(step: str) -> None:
         note(step)
 
 
+def read_line(prompt: str) -> str:
+    if sys.stdin.isatty():
+        print(prompt, end="", file=sys.stderr, flush=True)
+    return sys.stdin.readline().strip()
+
+
 def moment(milliseconds: int) -> str:
     return time.strftime("%B %-d, %Y, %H:%M UTC", time.gmtime(milliseconds / 1000))
 

@@ -19,6 +19,7 @@ ENDORSECTL = (SHARE.parents[1] / "libexec/endorse" if IS_INSTALLED
               else Path(os.environ.get("ENDORSE_BUILD") or SHARE.parent / "build", "bin")) / "endorsectl"
 IS_CONTAINER = bool(os.environ.get("ENDORSE_CONTAINER"))
 SERVICE_STATE = Path("/var/lib/endorse")
+REHEARSAL = "is-rehearsal"  # the mark in the state folder
 REDIS_SECONDS = 180  # one that hangs is restarted after a minute
 RESTART_SECONDS = 10  # under systemd, no lock is held between two runs of Redis
 
@@ -41,9 +42,9 @@ def redis_program(name: str) -> str:
 
 
 @functools.lru_cache(maxsize=64)
-def setting_in(config: Path, name: str, default: str, _sources: object) -> str:
+def setting_in(state: Path, config: Path, name: str, default: str, _sources: object) -> str:
     """Each question starts a shell, and one backup asks twenty times.  An answer is kept while its sources are the same."""
-    return call(SHARE / "service", "setting", name, default, env=os.environ | {"ENDORSE_CONFIG": str(config)})
+    return call(SHARE / "service", "setting", name, default, env=os.environ | {"ENDORSE_STATE": str(state), "ENDORSE_CONFIG": str(config)})
 
 
 def release() -> str:
@@ -102,10 +103,13 @@ class Installation:
         config, content = self.config if self.config.exists() else Path(os.devnull), None
         with contextlib.suppress(OSError):  # deploy/service says what is wrong
             content = config.read_bytes()
-        return setting_in(config, name, str(default), (content, os.environ.get(f"ENDORSE_{name.upper()}")))
+        return setting_in(self.state, config, name, str(default), (content, os.environ.get(f"ENDORSE_{name.upper()}"), self.is_rehearsal()))
+
+    def default_backups(self) -> Path:
+        return Path("/var/backups/endorse") if self.is_service else self.state / "backups"
 
     def backups(self) -> Path:
-        return Path(self.setting("backup_dir", "/var/backups/endorse" if self.is_service else self.state / "backups"))
+        return Path(self.setting("backup_dir", self.default_backups()))
 
     def audit(self) -> Path:
         return Path(self.setting("audit_dir", self.state / "audit"))
@@ -169,6 +173,13 @@ class Installation:
     def is_member(self) -> bool:
         """Of a group of machines."""
         return (self.state / "machines/members.json").exists()
+
+    def is_rehearsal(self) -> bool:
+        return os.path.exists(self.state / REHEARSAL)
+
+    def refuse_rehearsal(self) -> None:
+        if self.is_rehearsal():
+            raise Refused(f"{self.state} is a rehearsal, which sends and backs up nothing. Run this on the real installation.")
 
     def refuse_standby(self) -> None:
         if self.is_member() and not (self.run / "active").exists():

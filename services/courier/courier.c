@@ -23,6 +23,7 @@
 #include "webhook_sender.h"
 #include "wf_config.h"
 #include "wf_materials.h"
+#include "wf_rehearsal.h"
 #include "wf_shared_settings.h"
 
 #include <glib.h>
@@ -160,6 +161,7 @@ int courier_open(struct wf_worker *worker, void **service, struct wf_error *erro
     courier->materials = wf_materials_new();
     courier->refusals = last_refusals_create();
     courier->restored_ms = wf_config_number(config, "restored_ms");
+    courier->is_rehearsal = wf_is_rehearsal(wf_config_text(config, "state_dir"));
     if (!read_settings(courier, config, error) &&
         !wf_config_key(config, "person-key", courier->person_key, error) &&
         !wf_config_key(config, "link-key", courier->link_key, error) &&

@@ -30,6 +30,7 @@ struct courier {
     const char *bounce_domain; /* "": bounces go to mail_from */
     const char *mail_from;     /* as the operator wrote it */
     char mail_address[255];
+    bool is_rehearsal;
     bool names_cases; /* a sandbox with a mailbox: adds the header X-Endorse-Case */
     uint8_t person_key[32], link_key[32], desk_link_key[32], staff_link_key[32], webhook_key[32];
     int64_t restored_ms; /* wf_restored.h */

@@ -5,6 +5,7 @@
 #include "undelivered_list.h"
 
 #include "bounce_mailbox.h"
+#include "curl_engine.h"
 #include "curl_http_client.h"
 #include "curl_mailer.h"
 #include "maildir_mailbox.h"
@@ -22,6 +23,8 @@ static int open_service(struct wf_worker *worker, void **service, struct wf_erro
 {
     if (courier_open(worker, service, error))
         return -1;
+    if (((struct courier *)*service)->is_rehearsal)
+        curl_engine_cut_off();
     if (!mail_check_relay(*service, curl_mailer_probe, error))
         return 0;
     courier_close(service);

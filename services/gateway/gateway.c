@@ -17,6 +17,7 @@
 #include "wf_log.h"
 #include "wf_materials.h"
 #include "wf_reach.h"
+#include "wf_rehearsal.h"
 #include "wf_shared_settings.h"
 
 #include <glib.h>
@@ -94,7 +95,8 @@ static int read_settings(struct gateway *gateway, struct wf_error *error)
     gateway->portals.rate = wf_config_number(config, "portal_rate");
     gateway->is_https = gateway->site.is_secure = strncmp(url, "https://", 8) == 0;
     gateway->ops_links_after = gateway_wall(gateway);
-    gateway->sandbox_mail = !*wf_config_text(config, "smtp_url");
+    gateway->sandbox_mail = !*wf_config_text(config, "smtp_url") &&
+                            !wf_is_rehearsal(wf_config_text(config, "state_dir"));
     return wf_config_key(config, "person-key", gateway->person_key, error);
 }
 

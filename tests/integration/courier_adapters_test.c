@@ -3,6 +3,7 @@
  * conformance/mailer_test.c. */
 #include "check_main.h"
 #include "child_server.h"
+#include "curl_engine.h"
 #include "curl_http_client.h"
 #include "zmq_bus.h"
 
@@ -286,6 +287,22 @@ START_TEST(a_slow_name_lookup_does_not_hold_up_the_loop)
     ck_assert_msg(!has_lookup_ended, "the loop waited for the lookup");
     ck_assert_int_eq(answered.last.result, WF_HTTP_FAILED);
     ck_assert_int_eq(write(lookup_gate[1], "", 1), 1);
+}
+END_TEST
+
+/* This comes last, because nothing undoes it. */
+START_TEST(nothing_leaves_a_process_that_is_cut_off)
+{
+    struct curl_http_settings settings = {.reach = WF_REACH_PRIVATE, .max = 1, .timeout = 1500};
+    struct answered answered;
+    char url[128];
+    (void)snprintf(url, sizeof url, "http://127.0.0.1:%u/ok", http.port);
+    curl_engine_cut_off();
+    post_and_wait(&settings, url, &answered);
+    ck_assert_int_eq(answered.last.result, WF_HTTP_FAILED);
+    has_lookup_begun = false;
+    post_and_wait(&settings, "http://slow.invalid/", &answered);
+    ck_assert(!has_lookup_begun);
 }
 END_TEST
 

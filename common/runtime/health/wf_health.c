@@ -332,6 +332,15 @@ static void judge_crashes(const struct wf_snapshot *snapshot, struct wf_health *
     }
 }
 
+/* A rehearsal is meant to reach no one, so its condition takes the place of those that say so. */
+static void judge_rehearsal(struct wf_health *health)
+{
+    (void)raise_condition(health, WF_CONDITION_REHEARSAL, 0, "");
+    health->findings[WF_CONDITION_MAIL_SETTING_MISSING] = (struct wf_finding){0};
+    health->findings[WF_CONDITION_WEBHOOK_STALLED] = (struct wf_finding){0};
+    health->findings[WF_CONDITION_STRIPE_REFUSES] = (struct wf_finding){0};
+}
+
 /* Counts the findings by kind. Where programs reported counts, the detail is a noun, and this puts the number before
  * it: "7 applications". */
 static void count_up(struct wf_health *health)
@@ -375,6 +384,8 @@ void wf_health_judge(const struct wf_snapshot *snapshot, struct wf_health *healt
     judge_crashes(snapshot, health);
     if (snapshot->lost_secret)
         (void)raise_condition(health, WF_CONDITION_SECRETS_LOST, 0, snapshot->lost_secret);
+    if (snapshot->is_rehearsal)
+        judge_rehearsal(health);
     count_up(health);
 }
 

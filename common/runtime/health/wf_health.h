@@ -39,6 +39,7 @@ struct wf_snapshot {
     int disk_used_percent;       /* of that disk, rounded down */
     const char *lost_secret;     /* file of secrets that is missing, or NULL */
     const json_t *damage;        /* what the checks of the files have found, or NULL */
+    bool is_rehearsal;
 };
 
 struct wf_finding {

@@ -2,6 +2,7 @@
 #include "wf_health.h"
 
 #include "wf_member.h"
+#include "wf_rehearsal.h"
 
 #include <errno.h>
 #include <glib.h>
@@ -126,6 +127,7 @@ void wf_health_look(struct wf_snapshot snapshot, const char *run_dir, const char
     snapshot.disk_used_percent = is_known ? used_percent(&disk) : 0;
     json_auto_t *damage = read_report(state_dir, "damage/conditions.json");
     snapshot.damage = damage;
+    snapshot.is_rehearsal = wf_is_rehearsal(state_dir);
     wf_health_judge(&snapshot, health);
     health->is_container = wf_snapshot_is_container();
 }

@@ -6,6 +6,7 @@
 #include "wf_config.h"
 #include "wf_json.h"
 #include "wf_language.h"
+#include "wf_rehearsal.h"
 #include "wf_seal.h"
 
 enum { SENTENCE_MAX = 600 /* characters; it must fit a cookie */ };
@@ -94,6 +95,8 @@ void page_show_status(struct page *page, unsigned status, const char *name, cons
     json_t *frame = page_keep(page, json_object());
     wf_put_text(frame, "title", wf_in(web->locale, title));
     wf_put_flag(frame, "is_sandbox", wf_config_flag(wf_worker_config(web->worker), "sandbox"));
+    wf_put_flag(frame, "is_rehearsal",
+                wf_is_rehearsal(wf_config_text(wf_worker_config(web->worker), "state_dir")));
     if (style->frame)
         style->frame(page, frame, model);
     if (web->owner)

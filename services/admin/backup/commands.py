@@ -14,7 +14,7 @@ from typing import Iterator
 from ..command_line import Parser, Result, moment, note
 from ..installation import SHARE, Installation, Refused, call
 from ..repair import newer_server, notes, slow_pass
-from . import archive, catalog, erasures, far_copy, marks, proof, retention, standing, trial
+from . import archive, catalog, erasures, far_copy, marks, proof, rehearsal, retention, standing, trial
 
 FOLDER_SETTINGS = ("policy_dir", "forms_dir", "ethics_dir", "mail_dir", "rules_dir", "exam_forms_dir")
 
@@ -37,6 +37,7 @@ def make_key(here: Installation) -> None:
 
 
 def keep_erasures(here: Installation) -> None:
+    here.refuse_rehearsal()
     here.backups().mkdir(mode=0o700, exist_ok=True)
     erasures.keep(here, here.backups())
     if catalog.files_in(here.backups(), here.name()):
@@ -126,6 +127,7 @@ def watch_folder(here: Installation, is_new: bool) -> list[str]:
 
 def save(here: Installation, file: Path | None, to: list[str], new_folder: bool) -> Result:
     here.refuse_if_absent()
+    here.refuse_rehearsal()
     if file and file.exists() and not file.is_dir():
         raise Refused(f"{file.absolute()} exists already. Choose another name.")
     with marks.watched(here.state, marks.FAILED), contextlib.ExitStack() as stack:
@@ -337,9 +339,11 @@ def settle_backups(here: Installation, backup: catalog.Backup) -> list[str]:
 
 
 def go_back(here: Installation, file: Path, key: Path | None, force: bool, keep_settings: bool, audit: list[Path],
-            incomplete_list: bool, settings: Path | None) -> Result:
+            incomplete_list: bool, settings: Path | None, is_rehearsal: bool) -> Result:
     if settings and (keep_settings or not (settings / "endorse.conf").is_file()):
         raise Refused("--settings takes a folder with endorse.conf and own/, and cannot be combined with --keep-settings.")
+    if is_rehearsal := is_rehearsal or rehearsal.ask():
+        rehearsal.refuse_used_folder(here)
     here.state.mkdir(mode=0o711, parents=True, exist_ok=True)
     from . import lost, restore  # They load the client of Redis, which would double the start of every other command.
 
@@ -366,12 +370,17 @@ def go_back(here: Installation, file: Path, key: Path | None, force: bool, keep_
             is_known, of_list = erasures.vouch(newer.lists, erasures.marks(copy.audit() / "erasures"), is_of_earlier_release(work), incomplete_list)
             entries = erasures.marks(*newer.lists)
             of_settings = restore.choose_settings(here, work, keep_settings, settings)
+            if is_rehearsal:
+                rehearsal.mark(copy)
             with restore.restored_settings(here, work, aside, not (keep_settings or settings)):
                 done = restore.announce(here, copy, data_ms, newer)
         restore.exchange(here, work / "state", aside)
-        notes.tell_history(notes.Site(here.state), "restore", since_ms=data_ms, earlier=notes.losses(notes.Site(aside / "state")))
-        restore.keep_lists(here, entries)
-        of_backups = settle_backups(here, backup)
+        before = notes.Site(aside / "state")
+        notes.tell_history(notes.Site(here.state), "restore", since_ms=data_ms, earlier=[] if before.is_rehearsal() else notes.losses(before))
+        of_backups = []
+        if not is_rehearsal:
+            restore.keep_lists(here, entries)
+            of_backups = settle_backups(here, backup)
         call("sync", "--file-system", here.state)
     lines = [f"Restored the backup of {moment(data_ms)}. Portals will be told to send their later events again.",
              of_list, f"Later erasures that were repeated: {done.erased}.",
@@ -382,9 +391,12 @@ def go_back(here: Installation, file: Path, key: Path | None, force: bool, keep_
         lines += restore.say_replaced(notes.Site(here.state), aside, bool(lacks))
     else:
         shutil.rmtree(aside)
-    lines.append("Now run: systemctl start endorse" if here.is_service else "You can start Endorse now.")
+    if is_rehearsal:
+        lines = rehearsal.report(here, data_ms, lines)
+    else:
+        lines += [rehearsal.WARNING, "Now run: systemctl start endorse" if here.is_service else "You can start Endorse now."]
     return Result("\n".join(lines), {"saved_ms": saved_ms, "erased": done.erased, "erasures_known": is_known, **done.values,
-                                     "data_ms": data_ms, "lacks": [each._asdict() for each in lacks]})
+                                     "data_ms": data_ms, "lacks": [each._asdict() for each in lacks], "rehearsal": is_rehearsal})
 
 
 def main() -> None:
@@ -402,6 +414,7 @@ def main() -> None:
     commands["check"].add_argument("--key", type=Path)
     commands["restore"].add_argument("file", type=Path)
     commands["restore"].add_argument("--key", type=Path)
+    commands["restore"].add_argument("--rehearsal", dest="is_rehearsal", action="store_true")
     commands["restore"].add_argument("--force", action="store_true")
     commands["restore"].add_argument("--keep-settings", action="store_true")
     commands["restore"].add_argument("--settings", type=Path)

@@ -114,6 +114,7 @@ def follow(here: Installation) -> str:
 def copy(here: Installation, new_folder: bool) -> Result:
     """The service copies in its unit, so that what works by hand also works at night."""
     here.refuse_if_absent()
+    here.refuse_rehearsal()
     if not here.setting(SETTING):
         marks.clear(here.state, marks.COPY_FAILED)
         raise Refused(f"Nothing was copied, because {SETTING} is not set. The manual has examples under \"Back up\".")

@@ -45,13 +45,15 @@ def last_restore(state: Path) -> int:
 
 def find_newer(target: Installation, copy: Trial, file: Path, brought: list[Path]) -> aftermath.Newer:
     """Each restore begins another history, whose predecessor is in `replaced`.  The backup's own went on only in a folder
-    that has the same last restore."""
+    that has the same last restore.  What was done in a rehearsal is no history."""
     lost.refuse_foreign(brought, copy)
     states = {target.audit(): target.state} | {state / "audit": state for state in sorted(target.state.glob("replaced/*/state"))}
-    begun = {folder: last_restore(state) for folder, state in states.items() if lost.is_copy_of(folder, copy)}
-    restored = Installation(target.state)
+    begun = {folder: last_restore(state) for folder, state in states.items()
+             if not Installation(state).is_rehearsal() and lost.is_copy_of(folder, copy)}
+    restored = Installation(copy.state)
     restored.config = copy.state.parent / "endorse.conf"
-    lists = [*(erasures.list_in(folder, copy) for folder in (file.parent, target.backups(), restored.backups())),
+    of_backup = Path(restored.setting("backup_dir", target.default_backups()))
+    lists = [*(erasures.list_in(folder, copy) for folder in (file.parent, target.backups(), of_backup)),
              *(folder / "erasures" for folder in [*begun, *brought])]
     own = last_restore(copy.state)
     folders = [*(folder for folder in begun if begun[folder] >= own), *brought]
@@ -134,7 +136,7 @@ def restored_settings(target: Installation, work: Path, aside: Path, are_of_back
 def announce(target: Installation, copy: Trial, saved_ms: int, newer: aftermath.Newer) -> aftermath.Done:
     """Has intake tell portals and staff, and repeat erasures and revocations."""
     now, before = int(time.time() * 1000), last_restore(copy.state)
-    replaces = target.is_same_as(copy) and last_restore(target.state) > before
+    replaces = target.is_same_as(copy) and not target.is_rehearsal() and last_restore(target.state) > before
     work, is_listed = aftermath.lost_work(copy, newer, max(before, saved_ms - CLOCKS_DIFFER_MS))  # `before` has its own notice
     (copy.state / "restored-ms").write_text(f"{now}\n")
     (copy.state / "restored-ms").chmod(0o644)

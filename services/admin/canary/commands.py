@@ -58,7 +58,9 @@ def main():
     if bool(options.maildir) != bool(options.mail_domain):
         parser.error("--maildir and --mail-domain belong together")
     try:
-        Installation(Path(options.state)).refuse_if_absent()
+        here = Installation(Path(options.state))
+        here.refuse_if_absent()
+        here.refuse_rehearsal()
         check_mail(options)
         report = fly(options, has_profile=True)
         if not report.finds:

@@ -6,7 +6,7 @@ import urllib.parse
 from pathlib import Path
 
 from ..backup import archive, restore
-from ..command_line import Result, note
+from ..command_line import Result, note, read_line
 from ..disk import put
 from ..installation import Refused
 from . import chain, conditions, configure, invitation, rules, supervisor, terminal
@@ -81,6 +81,7 @@ def found_group(here: Machine, address: str, port: int) -> None:
 
 
 def invite(here: Machine, address: str, replace: str | None, yes: bool) -> Result:
+    here.refuse_rehearsal()
     own = address_towards(address)
     plan = [f"Let {address} fetch all data, secrets, and settings, if it shows a code within {invitation.MINUTES} minutes."]
     if here.is_member():
@@ -148,6 +149,7 @@ def settle_in(here: Machine, own: str) -> None:
 
 
 def join(here: Machine, address: str, port: int, yes: bool) -> Result:
+    here.refuse_rehearsal()
     own = address_towards(address)
     here.state.mkdir(mode=0o711, parents=True, exist_ok=True)
     restore.refuse_other_folder(here)
@@ -163,7 +165,7 @@ def join(here: Machine, address: str, port: int, yes: bool) -> Result:
     terminal.agree([f"Stop Endorse here, and move its present data and settings to {aside}.",
                     f"Take data, secrets, and settings from {address}, and stand by for it.",
                     f"Listen for the other machines on {own}, {ports_of(port)}."], yes)
-    pin, secret = invitation.split(terminal.read_line(f"The code that {address} printed: "))
+    pin, secret = invitation.split(read_line(f"The code that {address} printed: "))
     welcome = Peer.pinned(address, port, own, pin).ask("join", secret=secret, data_format=here.data_format())
     note("Both machines have proved the code. Copying secrets, settings, and the audit copy.")
     members = Members(**welcome["members"])

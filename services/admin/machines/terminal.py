@@ -3,7 +3,7 @@ import sys
 import time
 from typing import Callable
 
-from ..command_line import note
+from ..command_line import note, read_line
 from ..installation import Refused
 from . import conditions
 
@@ -17,12 +17,6 @@ def agree(plan: list[str], is_sure: bool) -> None:
         raise Refused("Nothing was changed. To go ahead, add --yes.")
     if read_line("Go ahead? [y/N] ").lower() not in ("y", "yes"):
         raise Refused("Nothing was changed.")
-
-
-def read_line(prompt: str) -> str:
-    if sys.stdin.isatty():
-        print(prompt, end="", file=sys.stderr, flush=True)
-    return sys.stdin.readline().strip()
 
 
 def wait(missing: Callable[[], list[str]], patience: float = 120, remedy: str = "See `endorsectl machines status`.") -> None:

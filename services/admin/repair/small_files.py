@@ -7,6 +7,7 @@ from pathlib import Path
 from typing import Iterator, NamedTuple
 
 from ..backup import erasures, list_format
+from ..installation import REHEARSAL
 from . import notes
 from .damage import CHANGED, GIVEN_SECRET, MISSING, SUM_LINE, Damage, digest, is_whole_secrets, read, secrets_digest, with_checksum
 from .notes import Site
@@ -31,7 +32,7 @@ KINDS = (Kind("installation.json", NEVER), BUNDLE,
          Kind("secrets/portal-*.key", rb"secret \S{40}\ntoken \S+\n", may_go=True, is_secret=True),
          Kind("secrets/operator-*.key", rb"\w+ \w+\n", may_go=True, is_secret=True),
          Kind("door.public", rb"[!-~]{40}\n", stops_start=True), Kind("restored-ms", rb"\d{13}\n", stops_start=True),
-         Kind("imports/*.json", NEVER), Kind(ERASURES, NEVER),
+         Kind(REHEARSAL, NEVER, stops_start=True), Kind("imports/*.json", NEVER), Kind(ERASURES, NEVER),
          Kind("machines/*.pem", rb"(?s)-----BEGIN.*-----\n?", is_secret=True), Kind("machines/address", rb"\S+\n"),
          Kind(MEMBERS, rb"(?s)\{.*\}\n?", stops_start=True),
          Kind("own/backup.key", rb"(?s).*AGE-SECRET-KEY-\w{59}\n?", may_go=True, is_secret=True),

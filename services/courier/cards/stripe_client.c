@@ -21,6 +21,8 @@ static const char *why_unfit(const struct courier *courier, const char *key)
 {
     bool is_sandbox = wf_config_flag(courier->config, "sandbox");
     bool is_live = g_str_has_prefix(key, "rk_live_");
+    if (courier->is_rehearsal)
+        return TEXT_KEY_IN_REHEARSAL;
     if (strcmp(key, CARD_PRETEND) == 0 || g_str_has_prefix(key, "rk_test_"))
         return is_sandbox ? NULL : TEXT_KEY_NOT_LIVE;
     if (!is_live || key[strspn(key, "_" G_CSET_DIGITS G_CSET_A_2_Z G_CSET_a_2_z)])

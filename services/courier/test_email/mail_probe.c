@@ -139,6 +139,8 @@ static int begin(struct courier *courier, const char *id, const char *account, c
 {
     struct wf_clock *clock = wf_worker_clock(courier->worker);
     g_autofree struct mail_probe *probe = g_new0(struct mail_probe, 1);
+    if (courier->is_rehearsal)
+        return wf_fail(error, WF_INVALID, "%s", TEXT_TEST_IN_REHEARSAL);
     if (!wf_email_for_smtp(email, probe->address) || !wf_mail_address_is_safe(probe->address))
         return wf_fail(error, WF_INVALID, "%s", TEXT_TEST_NO_ADDRESS);
     (void)g_strlcpy(probe->id, id, sizeof probe->id);

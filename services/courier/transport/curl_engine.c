@@ -185,8 +185,18 @@ void curl_engine_destroy(struct curl_engine **engine_at)
     free(engine);
 }
 
+static bool is_cut_off;
+
+void curl_engine_cut_off(void)
+{
+    is_cut_off = true;
+}
+
 void curl_engine_set_basics(CURL *easy)
 {
+    /* This takes the place of the URL's host for every protocol, so not even a name server is asked. */
+    if (is_cut_off)
+        WF_ASSERT(curl_easy_setopt(easy, CURLOPT_UNIX_SOCKET_PATH, "/dev/null") == CURLE_OK);
     /* A proxy from the environment would bypass the check of a webhook's address. */
     curl_easy_setopt(easy, CURLOPT_PROXY, "");
     curl_easy_setopt(easy, CURLOPT_NOSIGNAL, 1L);

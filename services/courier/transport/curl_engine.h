@@ -1,5 +1,5 @@
-/* curl_engine.h - libcurl's transfers driven by the program's own loop.  For curl_mailer and
- * curl_http_client only. */
+/* curl_engine.h - libcurl's transfers driven by the program's own loop.  For the adapters, and for
+ * main.c to cut them off. */
 #ifndef CURL_ENGINE_H
 #define CURL_ENGINE_H
 
@@ -27,6 +27,8 @@ void curl_engine_destroy(struct curl_engine **engine);
 
 /* The options of every transfer, also of those that run outside an engine. */
 void curl_engine_set_basics(CURL *easy);
+/* From now on, no transfer of this process leaves it.  Call this before any thread starts. */
+void curl_engine_cut_off(void);
 /* A short name for the failure, with no text from the other side. */
 const char *curl_engine_word(CURLcode code);
 

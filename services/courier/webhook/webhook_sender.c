@@ -248,6 +248,8 @@ static void send_outcome(struct call *call, const struct wf_outcome_row *outcome
                             wf_worker_now(call->sender->courier->worker), &push);
     if (read_source(call, outcome, &push, &error))
         stall(call, 0, error.code == WF_DENIED ? "no webhook wanted" : "records not readable");
+    else if (call->sender->courier->is_rehearsal) /* a failed call would blame the portal */
+        stall(call, 0, "this is a rehearsal");
     else if (post(call, &push, &error))
         stall(call, 0, "could not start");
     wf_buffer_fini(&push.body);

@@ -285,7 +285,7 @@ static void print_materials(const json_t *materials)
 static const char *email_part(const struct ctl *ctl, const struct wf_health *health)
 {
     const char *missing = wf_text_in(wf_health_live_row(health, WF_COURIER, 0), "missing_settings");
-    if (missing[0])
+    if (missing[0] && !health->findings[WF_CONDITION_REHEARSAL].applies)
         return ctl_fill(TEXT_MAIL_WAITS, {"settings", missing});
     return health->is_sandbox && wf_flag_in(ctl->installation, "keeps_mail") ? TEXT_KEEPS_MAIL : "";
 }
