@@ -56,7 +56,7 @@ groups:
       example: {association: MassAIMH, category: MHS, ageLine: IMH}
     exam.reader.enrolled:
       sender: any
-      does: Lets the person score exam papers. It replaces their earlier enrollment, which must be your portal's.
+      does: Lets the person score the exam papers of your associations. They get another association's only if its chief reader or an operator agrees. It replaces their earlier enrollment, which must be your portal's.
       id: reader-1
       example: {qualifications: [{category: MHM_P, untilOn: 2028-12-31}], languages: [en], capacity: 6, windowDays: 90, active: true}
     person.endorsement.verified:

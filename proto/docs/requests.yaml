@@ -717,6 +717,7 @@ shapes:
     role        RaterRole   How they know the applicant.
     state       RatingState The state of the request.
     countable   boolean     The rating is complete and counts.
+    waitsForProof? boolean  The ID may be another association's person, so we do not email them. Send their address, or replace the rater.
     waived      boolean     The applicant waived the right to see it.
     validUntil? time        When it stops counting.
   Reviewer: |

@@ -16,6 +16,7 @@ enum {
     EXAM_ID_MAX = 32,       /* handles and readers: 26 characters in use */
     EXAM_CODE = 13,         /* 12 characters and one to check */
     EXAM_TOKEN = 16,
+    EXAM_OFFICE_TOKEN = 1,  /* the index of the token that stands for a paper's association */
     EXAM_TOKENS_MAX = 96,   /* as many as intake sends: a paper with more would be parked */
     EXAM_COMMENTS_MAX = 40, /* of a sheet: the whole bank of a form */
     EXAM_TEXT_MAX = 92 * 1024,

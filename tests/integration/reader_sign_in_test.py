@@ -118,6 +118,8 @@ def an_import_moves_no_sign_in(office):
     one = Examiner(50)
     one.name = "Ida Imported"
     bring(one.address)
+    assert office.tell(one.key, "exam.reader.enrolled", "other", windowDays=30, active=True) == "person-of-others"
+    office.tell(one.key, "person.address.changed", "other", email=one.address)
     assert office.tell(one.key, "exam.reader.enrolled", "other", windowDays=30, active=True) == "applied"
     bring(PRIVATE, "--person", f"2={one.key}+address")  # another record has that address
     assert not office.link_for(PRIVATE) and opens(office.link_for(one.address))

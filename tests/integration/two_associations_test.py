@@ -256,9 +256,9 @@ def check_a_rater_in_doubt_is_not_asked(system, relay, east, west):
             steps[step](keys[-1])
             system.wait_quiet()
     east.enter("plain", endorsed=False)
-    assert west.rater("W-5", "plain") == "applied" and not letters(system, relay, "plain")
+    assert west.rater("W-5", "plain") == "applied"
+    keys.append("plain")
     system.doors.ctl("clock", "advance", "11m")
-    wait_until("the request to someone who was named by ID alone", lambda: letters(system, relay, "plain"))
     assert not [key for key in keys if letters(system, relay, key)] and in_doubt(system) == keys
     assert "gets no email until" in west.reads("/applications/W-5/raters")
 
@@ -266,7 +266,7 @@ def check_a_rater_in_doubt_is_not_asked(system, relay, east, west):
         return (west.reads("/applications/W-5", "/applications/W-5/raters"),
                 json.dumps(system.doors.ctl("people", "export", "asker", "--association", VIRGINIA)))
 
-    assert all("Aardvark doubt" not in text and "Aardvark plain" not in text and keys[0] in text for text in shown())
+    assert all("Aardvark doubt" not in text and "Aardvark plain" not in text for text in shown()) and keys[0] in shown()[0]
     for key in keys[1:]:
         west.address(key, f"{key}@home.example")
     rule(system, "confirm", keys[0], "--portal", "west")
@@ -280,8 +280,7 @@ def check_a_rater_in_doubt_is_not_asked(system, relay, east, west):
 
     answer_form(letters(system, relay, "plain")[0].find("rate"), types.SimpleNamespace(answers="answer", not_enough_information=0, recommends=True))
     assert counts()
-    west.name("plain", "Bob Badger")
-    assert west.address("plain", "bob@home.example") == "different-person"
+    rule(system, "separate", "plain", "--portal", "west")
     assert not counts() and not in_doubt(system)
     assert "Aardvark plain" not in west.reads("/applications/W-5/raters") + json.dumps(system.doors.ctl("people", "export", "asker", "--association", VIRGINIA))
     west.address("asker", "asker@home.example")
@@ -289,11 +288,71 @@ def check_a_rater_in_doubt_is_not_asked(system, relay, east, west):
     wait_until("the applicant's letter", lambda: [each for each in letters(system, relay, "asker") if "rater" in each.subject])
 
 
+def check_a_bare_number_brings_no_email(system, relay, east, west):
+    """Each way in which West's number could make us write to East's person, and each way out of the wait."""
+    def register(file):
+        assert west.name(file, "Ana Asking") == west.address(file, f"{file}@home.example") == "applied"
+        assert west.tell("application.registered", f"application/{file}", association=VIRGINIA, personId=file, category="FS",
+                         ageLine="IMH", registeredOn=day(5)) == "applied"
+
+    def replace(file, old, new):
+        return west.tell("application.rater.replaced", f"application/{file}", raterId=old, newRaterId=new, role="RATER_COLLEAGUE")
+
+    def waiting(file):
+        system.wait_quiet()
+        return [row["raterId"] for row in west.portal.get(f"/v1/applications/{file}").json["raters"] if row.get("waitsForProof")]
+
+    def asked(key):
+        return [letter for letter in letters(system, relay, key) if "/rate/" in letter.text]
+
+    keys = ["n-early", "n-named", "n-new", "n-unused", "n-joined"]
+    for key in "n-early", "n-named", "n-new", "n-joined", "n-kept", "n-stranger", "n-helper":
+        east.enter(key, endorsed=False)
+    east.tell("person.joined", "person/n-kept", otherPersonId="n-joined", reason="Signed up twice")
+    system.wait_quiet()
+    assert "joined" in str(system.story("n-joined"))
+    west.rater("bare", "n-early")  # before the application is registered
+    register("bare")
+    assert west.rater("bare", "n-named") == west.rater("bare", "n-stranger") == replace("bare", "n-stranger", "n-new") == "applied"
+    assert west.rater("bare", "n-unused") == west.rater("bare", "n-joined") == "applied"
+    system.wait_quiet()
+    east.enter("n-unused", endorsed=False)
+    east.name("n-kept", "Alice Renamed")  # the joined record copies it
+    assert west.tell("application.advisor.assigned", "application/bare", advisorId="n-helper") == "person-of-others"
+    assert west.tell("exam.reader.enrolled", "person/n-helper", windowDays=30, active=True) == "person-of-others"
+    system.doors.ctl("clock", "advance", "8d")
+    assert waiting("bare") == keys, waiting("bare")
+    assert not [key for key in (*keys, "n-kept", "n-stranger", "n-helper") if asked(key)] and not letters(system, relay, "n-helper")
+    sees(west.get("/today"), "A rating request for Ana Asking waits")
+    sees(west.get("/applications/bare/raters"), "Another association uses this ID")
+
+    for key in "n-early", "n-unused", "n-helper":
+        west.address(key, f"{key}@home.example")
+    west.address("n-joined", "n-kept@home.example")
+    rule(system, "confirm", "n-named", "--association", VIRGINIA)
+    for key in "n-early", "n-unused", "n-kept", "n-named":
+        assert len(wait_until(f"the request to {key}", lambda: asked(key))) == 1
+    assert waiting("bare") == ["n-new"]
+    assert west.tell("application.advisor.assigned", "application/bare", advisorId="n-helper") == "applied"
+    assert west.tell("exam.reader.enrolled", "person/n-helper", windowDays=30, active=True) == "applied"
+
+    # Another portal of the same association describes the rater who takes the stranger's place.
+    system.add_portal("west-people", VIRGINIA)
+    assert replace("bare", "n-new", "n-own") == "applied"
+    system.wait_quiet()
+    Side(system, "west-people", VIRGINIA).enter("n-own", endorsed=False)
+    wait_until("the request to West's own", lambda: asked("n-own"))
+    assert not waiting("bare") and not asked("n-new") and not [key for key in in_doubt(system) if key.startswith("n-")]
+    assert "for Ana Asking waits" not in west.get("/today").text
+
+
 def check_naming_reveals_nothing(system, relay, east, west):
     east.enter("mentor")
     east.enter("private", endorsed=False)
     assert west.name("own", "Wendel Own") == west.register("W-4", "own") == "applied"
     assert west.rater("W-4", "mentor") == west.rater("W-4", "r1") == "applied"
+    assert "Aardvark mentor" not in west.reads("/applications/W-4/raters")
+    west.address("mentor", "mentor@home.example")
     assert west.tell("reviewer.enrolled", "person/mentor", association=VIRGINIA, category="FA", ageLine="IMH") == "applied"
     Workspace(system).add("reviewer", VIRGINIA, name="Guessed Reviewer", person="private")
     assert west.tell("application.reviewer.assigned", "application/W-4", reviewerId="private") in ("applied", "not-submitted")
@@ -389,7 +448,7 @@ def main():
         for check in (check_every_order, check_confirmation_and_the_way_back, check_one_person_of_two_associations,
                       check_each_has_its_own_part_of_a_shared_person,
                       check_a_namesake_is_no_proof, check_naming_reveals_nothing, check_a_rater_in_doubt_is_not_asked,
-                      check_a_supervisor_needs_proof):
+                      check_a_bare_number_brings_no_email, check_a_supervisor_needs_proof):
             check(system, relay, east, west)
 
 

@@ -158,6 +158,31 @@ START_TEST(only_a_reader_who_saw_it_is_barred)
 }
 END_TEST
 
+/* The paper is of office 5.  Its writer has applied at office 6 too, which makes it no paper of that office. */
+static const struct {
+    bool has_offices;
+    uint8_t office;
+    bool may_read;
+} offices[] = {{false, 0, true}, {true, 5, true}, {true, 6, false}, {true, 0, false}};
+
+START_LOOP_TEST(a_limited_reader_gets_only_the_papers_of_their_offices, 0,
+                sizeof offices / sizeof offices[0])
+{
+    const struct pool_paper paper = {.category = 7,
+                                     .token_count = 3,
+                                     .tokens = {{1, {4}}, {1, {5}}, {1, {6}}},
+                                     .pinned_count = 1};
+    card.has_offices = offices[_i].has_offices;
+    if (offices[_i].office)
+        card.offices[card.office_count++] = (struct pool_token){1, {offices[_i].office}};
+    give_card(0);
+    ck_assert_int_eq(pool_may_read(&pool, &paper, 0, FIRST_DAY), offices[_i].may_read);
+    ck_assert_int_eq(pool_may_calibrate(&pool, &paper, 0, FIRST_DAY), offices[_i].may_read);
+    ck_assert_int_eq(pool_why_not(&pool, &paper, 0, FIRST_DAY, FIRST_DAY),
+                     offices[_i].may_read ? POOL_WHY_NONE : POOL_WHY_UNQUALIFIED);
+}
+END_TEST
+
 static const struct {
     const char *tag;
     int version, reader;

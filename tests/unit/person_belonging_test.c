@@ -287,14 +287,16 @@ START_LOOP_TEST(an_association_that_means_someone_else_does_not_write_to_the_per
 }
 END_TEST
 
-START_TEST(a_rater_who_was_named_while_the_address_was_in_doubt_is_asked_again)
+/* The application has not asked them yet, so it needs the news, and they need no second link. */
+START_TEST(a_rater_who_was_named_while_the_address_was_in_doubt_is_asked_once)
 {
     enter_alice(KEPT);
     (void)tell(PERSON_EVENT_NAME, WEST, ALICE);
     link_as(LINKED_RATER, WEST, "Two", false);
     ck_assert(person_is_held_at(state, "Two"));
     (void)tell(PERSON_EVENT_ADDRESS, WEST, ALICE);
-    ck_assert(asks_raters_again());
+    ck_assert(!person_is_held_at(state, "Two") && !asks_raters_again());
+    ck_assert_int_eq(effects.list[effects.count - 1].kind, PERSON_FACTS);
 }
 END_TEST
 

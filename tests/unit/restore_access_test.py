@@ -15,6 +15,7 @@ CASES = [(ROLE, "given* ended", ["account"], False), (ROLE, "ended", ["account"]
          (ROLE, "given* ended given", [], True), (ROLE, "ended given*", [], False), (ROLE, "ended given* ended", ["account"], False),
          (PORTAL, "given* ended given", ["portal"], True), (PORTAL, "ended given*", [], False), (PORTAL, "given", [], True),
          (READER, "ended", ["reader"], False), (READER, "ended given", [], True), ("operator/ann access", "ended", ["operator"], False),
+         ("reader/r papers:VAIMH", "given* ended", ["reader"], False), ("reader/r papers:VAIMH", "ended given", [], True),
          ("portal/MA token", "00* 01", ["keys"], True), ("portal/MA token", "00 01 02*", [], False)]
 
 
@@ -35,6 +36,9 @@ class Access(unittest.TestCase):
 
     def test_a_lost_role_is_named_by_its_address(self):
         self.assertIn("of robin@example.org at", access.to_give_again(news(ROLE, "given"), set(), {"staff.1": "robin@example.org"})[0])
+
+    def test_an_agreement_ends_without_the_reader(self):
+        self.assertEqual(access.endings(news("reader/r papers:VAIMH", "ended"))[0].data, {"association": "VAIMH"})
 
     def test_the_same_key_again_pushes_none_out(self):
         self.assertEqual(access.endings(news("portal/MA key", "61 62 63 63"))[0].data, {"curve_public_keys": ["b", "c"]})

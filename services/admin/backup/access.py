@@ -8,7 +8,7 @@ from typing import Any, Iterable, NamedTuple
 ROLES = {1: "coordinator", 2: "reviewer", 4: "operations", 8: "auditor", 16: "stand-in", 64: "advisor", 128: "registrar",
          256: "chief-reader", 512: "committee"}  # common/base/wf_staff.h
 MARK = re.compile(r"\[(intake:\d+) (\d+)-(\d+) (account|portal|operator|reader)/([!-~]+) "
-                  r"((?:access|enrollment|role:[\w-]+:\d+) (?:given|ended)|(?:key|token) (?:[0-9a-f]{2})+)\]", re.ASCII)
+                  r"((?:access|enrollment|papers:[\w-]+|role:[\w-]+:\d+) (?:given|ended)|(?:key|token) (?:[0-9a-f]{2})+)\]", re.ASCII)
 NOTHING_TO_END = ("role-unknown", "portal-unknown", "portal-revoked", "operator-unknown", "reader-gone")
 
 
@@ -29,6 +29,8 @@ class Change(NamedTuple):
         if self.kind == "account":
             place, number = self.role()
             return f"the role {ROLES.get(number, number)} of {self.id} at {place}"
+        if self.right.startswith("papers:"):
+            return f"the agreement of {self.right.removeprefix('papers:')} to an exam reader"
         if self.kind == "reader":  # their ID is on the papers that they score
             return "an exam reader"
         return f"the {'exam ' * (self.kind == 'operator')}{self.kind} {self.id}"
@@ -72,6 +74,8 @@ def ending_of(later: list[Change]) -> Ending | None:
         return Ending(last.kind, last.id, {}, last.words()) if any(change.value == "ended" for change in later) else None
     if last.value != "ended":
         return None
+    if last.right.startswith("papers:"):
+        return Ending("reader", last.id, {"association": last.right.removeprefix("papers:")}, last.words())
     if last.kind == "reader":
         return Ending("reader", last.id, {"is_enrollment": last.right == "enrollment"}, last.words())
     place, role = last.role()
@@ -94,6 +98,8 @@ def to_give_again(rights: list[list[Change]], held: set[tuple[str, str, str]], e
             continue
         if last.right in ("key", "token") and last.id not in settled:
             words.add(f"the newest key and token of {last.words()} (`endorsectl portals rotate`)")
+        elif last.value == "given" and last.right.startswith("papers:"):
+            words.add(f"{last.words()} (the chief reader, or `endorsectl exam reader`)")
         elif last.value == "given" and last.kind == "reader":
             words.add("exam readers who were enrolled or resumed (their portal or the chief reader)")
         elif last.value == "given" and last.kind == "account":

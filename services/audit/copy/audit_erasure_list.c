@@ -108,6 +108,15 @@ static void resume_reader(struct entries *entries)
     add_change(entries, "enrollment", "given");
 }
 
+static void note_agreement(struct entries *entries, const Endorse__V1__ReaderAgreement *word)
+{
+    char right[WF_ID_MAX];
+    if (!word)
+        return;
+    (void)snprintf(right, sizeof right, "papers:%s", word->association);
+    add_change(entries, right, word->agrees ? "given" : "ended");
+}
+
 static void note_reader_order(struct entries *entries, const void *payload)
 {
     const Endorse__V1__ReaderOrdered *order = payload;
@@ -115,6 +124,8 @@ static void note_reader_order(struct entries *entries, const void *payload)
         add_change(entries, "access", "ended");
     else if (order->kind == ORDER(RESUME))
         resume_reader(entries);
+    else if (order->kind == ORDER(AGREEMENT))
+        note_agreement(entries, order->agreement);
 }
 
 /* A portal cannot re-enroll a reader whom the chief reader has removed. So "enrollment" and
@@ -123,6 +134,7 @@ static void note_enrollment(struct entries *entries, const void *payload)
 {
     const Endorse__V1__ReaderPut *write_synced = payload;
     bool sets_active = write_synced->change && write_synced->change->sets_active;
+    note_agreement(entries, write_synced->change ? write_synced->change->agreement : NULL);
     if (sets_active && write_synced->change->active)
         resume_reader(entries);
     else if (sets_active || write_synced->enrolled)

@@ -124,24 +124,38 @@ static bool read_change(const struct ctl *ctl, Endorse__V1__ReaderChange *change
     return !active || change->active || strcmp(active, "no") == 0;
 }
 
+/* Fails if both options are given, or if one has no code. */
+static bool read_agreement(const struct ctl *ctl, Endorse__V1__ReaderAgreement *agreement)
+{
+    const char *agreed = ctl_value(ctl, "--agree"), *disagreed = ctl_value(ctl, "--disagree");
+    if (!agreed && !disagreed)
+        return true;
+    agreement->association = agreed ? agreed : disagreed;
+    agreement->agrees = agreed != NULL;
+    return !(agreed && disagreed) && agreement->association[0];
+}
+
 int ctl_exam_amend_reader(struct ctl *ctl, struct wf_error *error)
 {
     Endorse__V1__ReaderAmended act = ENDORSE__V1__READER_AMENDED__INIT;
     Endorse__V1__ReaderChange change = ENDORSE__V1__READER_CHANGE__INIT;
+    Endorse__V1__ReaderAgreement agreement = ENDORSE__V1__READER_AGREEMENT__INIT;
     struct ctl_operator who;
     const char *portal = ctl_value(ctl, "--portal");
-    bool is_read = read_change(ctl, &change);
+    bool is_read = read_change(ctl, &change) && read_agreement(ctl, &agreement);
+    change.agreement = agreement.association[0] ? &agreement : NULL;
     act.confirms_address = ctl_flag(ctl, "--confirm-address");
     if (ctl_operator_option(ctl, &who, error) < 0)
         return -1;
     if (!is_read || !wf_id_is_valid(ctl->words[0]) ||
-        !(portal || act.confirms_address || change.sets_active || change.sets_capacity))
+        !(portal || act.confirms_address || change.agreement || change.sets_active ||
+          change.sets_capacity))
         return ctl_usage(ctl);
     json_auto_t *known = portal ? ctl_portal_row(ctl, portal, error) : NULL;
     if (portal && !known)
         return -1;
     bool changes_terms = change.sets_active || change.sets_capacity;
-    bool only_confirms = !portal && !changes_terms;
+    bool only_confirms = !portal && !changes_terms && !change.agreement;
     const char *result_text = NULL;
     if (only_confirms && confirm_redactor(ctl, &who, ctl->words[0], &result_text, error) < 0)
         return -1;
@@ -152,6 +166,8 @@ int ctl_exam_amend_reader(struct ctl *ctl, struct wf_error *error)
     if (ctl_operator_act(ctl, &who, WF_MESSAGE_READER_AMENDED,
                          ctl_address(WF_INTAKE, "person", ctl->words[0]), &act.base, error) < 0)
         return -1;
+    if (change.agreement && !changes_terms)
+        return recheck_desk_and_finish(ctl, agreement.agrees ? TEXT_AGREED : TEXT_DISAGREED);
     return recheck_desk_and_finish(ctl, only_confirms   ? TEXT_READER_CONFIRMED
                                         : changes_terms ? TEXT_TERMS_CHANGED
                                                         : TEXT_ENROLLMENT_CHANGED);

@@ -5,11 +5,7 @@
 
 #include "wf_mirror.h"
 
-enum {
-    OFFICE_TOKEN = 1 /* its index among a paper's tokens */,
-    CORRECTION_DAYS = 3,
-    OVERDUE_DAYS = 3
-};
+enum { CORRECTION_DAYS = 3, OVERDUE_DAYS = 3 };
 
 struct office_board {
     struct wf_mirror *paper_mirror, *seat_mirror;
@@ -72,7 +68,7 @@ static void take_paper(struct office_board *board, const char *handle, const str
                                  seat->sheet.version;
     for (int32_t i = 0; i < paper->pin_count; i++)
         entry->has_half_pin |= !paper->pins[i].settled;
-    entry->office = paper->tokens[OFFICE_TOKEN];
+    entry->office = paper->tokens[EXAM_OFFICE_TOKEN];
     for (int32_t i = 0; i < paper->token_count; i++)
         if (paper->tokens[i].kind == EXAM_TOKEN_AUTHOR)
             entry->author = paper->tokens[i];

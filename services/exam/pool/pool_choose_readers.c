@@ -254,7 +254,7 @@ static void take_rows(const struct problem *problem, struct pool_event *planned)
 
 /* How many readers each rule keeps from a paper. */
 struct barred {
-    int32_t qualified, conflict, seated, away, recalibrating, kinds[8];
+    int32_t qualified, unagreed, conflict, seated, away, recalibrating, kinds[8];
 };
 
 static void count_kinds(const struct pool_reader *reader, const struct pool_paper *paper,
@@ -275,8 +275,10 @@ static struct barred count_barred(const struct problem *problem, const struct po
     struct barred barred = {0};
     const struct pool *pool = problem->pool;
     for (int32_t i = 0; i < pool->reader_count; i++) {
-        if (!pool_is_qualified(pool, &pool->readers[i], paper, problem->today))
+        if (!pool_is_qualified(pool, &pool->readers[i], paper, problem->today)) {
+            barred.unagreed += pool_is_able(pool, &pool->readers[i], paper, problem->today);
             continue;
+        }
         barred.qualified++;
         if (pool_has_conflict(pool, paper, i) ||
             (pool_avoids(pool, paper, i) && !pool_has_slot(paper, i))) {
@@ -339,6 +341,8 @@ static void write_certificate(const struct problem *problem,
                    {"recalibrating", wf_number(barred.recalibrating)});
     wf_buffer_text(&out, " ");
     wf_format_text(&out, TEXT_REMEDY, {"short", wf_number(found->shortage)});
+    if (barred.unagreed)
+        wf_buffer_format(&out, " %s", TEXT_UNAGREED);
     (void)snprintf(text, size, "%s", wf_buffer_string(&out));
     wf_buffer_fini(&out);
 }

@@ -44,10 +44,10 @@ static void decode_card(struct wf_payload_reader *reader, const Endorse__V1__Rea
     struct pool_card *card = &event->card;
     event->kind = POOL_EVENT_CARD;
     EXAM_NEED(reader, event->reader, from, reader);
-    event->too_large = from->n_tokens > EXAM_TOKENS_MAX || from->n_avoids > POOL_AVOIDS_MAX ||
-                       from->n_qualifications > POOL_QUALIFICATIONS_MAX ||
-                       from->n_languages > POOL_LANGUAGES_MAX ||
-                       from->n_unavailable > POOL_SPANS_MAX;
+    event->too_large =
+        from->n_tokens > EXAM_TOKENS_MAX || from->n_avoids > POOL_AVOIDS_MAX ||
+        from->n_offices > POOL_OFFICES_MAX || from->n_qualifications > POOL_QUALIFICATIONS_MAX ||
+        from->n_languages > POOL_LANGUAGES_MAX || from->n_unavailable > POOL_SPANS_MAX;
     if (event->too_large)
         return;
     event->has_left = from->has_left;
@@ -57,6 +57,8 @@ static void decode_card(struct wf_payload_reader *reader, const Endorse__V1__Rea
     card->window_days = from->window_days > INT16_MAX ? INT16_MAX : (int32_t)from->window_days;
     take_tokens(reader, from->tokens, from->n_tokens, card->tokens, &card->token_count);
     take_tokens(reader, from->avoids, from->n_avoids, card->avoids, &card->avoid_count);
+    card->has_offices = from->has_offices;
+    take_tokens(reader, from->offices, from->n_offices, card->offices, &card->office_count);
     take_qualifications(reader, from, card);
     take_times(reader, from, card);
     for (size_t i = 0; i < from->n_languages; i++)

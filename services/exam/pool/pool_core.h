@@ -17,6 +17,7 @@ enum {
     POOL_SEATS_MAX = 32,           /* every seat of a paper, its calibrations too */
     POOL_PINNED_MAX = 8,
     POOL_AVOIDS_MAX = 64,
+    POOL_OFFICES_MAX = 64, /* associations of one installation */
     POOL_PASSED_MAX = 32,
     POOL_ROWS_MAX = 400, /* of one plan */
     POOL_LACKS_MAX = 64,
@@ -90,6 +91,9 @@ struct pool_card {
     struct pool_token tokens[EXAM_TOKENS_MAX];
     int32_t avoid_count;
     struct pool_token avoids[POOL_AVOIDS_MAX]; /* writers they know; no open seat ends */
+    bool has_offices;                          /* they get only the papers of `offices` */
+    int32_t office_count;
+    struct pool_token offices[POOL_OFFICES_MAX];
     int32_t qualification_count;
     struct pool_qualification qualifications[POOL_QUALIFICATIONS_MAX];
     int32_t language_count;
@@ -340,9 +344,13 @@ bool pool_has_conflict(const struct pool *pool, const struct pool_paper *paper, 
 bool pool_avoids(const struct pool *pool, const struct pool_paper *paper, int32_t reader);
 int32_t pool_passed_at(const struct pool_paper *paper, int32_t reader); /* in passed[], or -1 */
 struct pool_rules pool_newest_rules(const struct exam_policy *policy);
-/* Like pool_is_qualified, but ignores the paper's language. */
+/* Whether the reader is active, and has the paper's category and form. */
 bool pool_may_score(const struct pool_reader *reader, const struct pool_paper *paper,
                     wf_date today);
+/* Whether they also read its language. */
+bool pool_is_able(const struct pool *pool, const struct pool_reader *reader,
+                  const struct pool_paper *paper, wf_date today);
+/* Whether they also get the papers of its association, which no pin waives. */
 bool pool_is_qualified(const struct pool *pool, const struct pool_reader *reader,
                        const struct pool_paper *paper, wf_date today);
 

@@ -53,7 +53,7 @@ static void add_shortage(json_t *answer, const struct pool *pool, const json_t *
     (void)g_strlcpy(paper.language, wf_text_in(asked, "language"), sizeof paper.language);
     for (int32_t i = 0; pool && i < pool->reader_count; i++) {
         scorers += pool_may_score(&pool->readers[i], &paper, today);
-        speakers += pool_is_qualified(pool, &pool->readers[i], &paper, today);
+        speakers += pool_is_able(pool, &pool->readers[i], &paper, today);
     }
     wf_put_flag(answer, "lacksCategory", !scorers);
     wf_put_flag(answer, "lacksLanguage", scorers && !speakers);

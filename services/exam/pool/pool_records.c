@@ -55,8 +55,10 @@ static const struct record_member reader_rows[] = {
     RECORD(27, INT, pool_reader, missed),
     RECORD(28, INT, pool_reader, silent_until),
     RECORD(29, LONG, pool_reader, offered_at),
+    RECORD(34, BOOL, pool_reader, card.has_offices),
+    RECORD(35, INT, pool_reader, card.office_count),
 };
-enum { TOKENS = 30, AUTHORS, AVOIDS }; /* field numbers of the lists that vary in length */
+enum { TOKENS = 30, AUTHORS, AVOIDS, OFFICES }; /* field numbers of the lists that vary in length */
 
 #define FOUR(row, first) row(first), row(first + 1), row(first + 2), row(first + 3)
 #define SIXTEEN(row, first)                                                                        \
@@ -123,6 +125,8 @@ static struct record_table lists_of_reader(const struct pool *pool, int32_t at, 
         reader->author_count);
     add_tokens_row(rows, AVOIDS, offsetof(struct pool_reader, card.avoids),
                    reader->card.avoid_count);
+    add_tokens_row(rows, OFFICES, offsetof(struct pool_reader, card.offices),
+                   reader->card.office_count);
     return (struct record_table){rows->list, rows->count};
 }
 
@@ -138,6 +142,7 @@ static bool reader_is_bounded(const struct pool *pool, const struct pool_reader 
            is_within(reader->card.language_count, POOL_LANGUAGES_MAX) &&
            is_within(reader->card.span_count, POOL_SPANS_MAX) &&
            is_within(reader->card.avoid_count, POOL_AVOIDS_MAX) &&
+           is_within(reader->card.office_count, POOL_OFFICES_MAX) &&
            is_within(reader->given_count, POOL_DAYS_MAX) &&
            is_within(reader->author_count, POOL_AUTHORS_MAX - pool->author_count);
 }

@@ -57,14 +57,23 @@ bool pool_may_score(const struct pool_reader *reader, const struct pool_paper *p
     return card->active && qualified;
 }
 
-bool pool_is_qualified(const struct pool *pool, const struct pool_reader *reader,
-                       const struct pool_paper *paper, wf_date today)
+bool pool_is_able(const struct pool *pool, const struct pool_reader *reader,
+                  const struct pool_paper *paper, wf_date today)
 {
     const struct pool_card *card = &reader->card;
     bool speaks = card->language_count == 0;
     for (int32_t i = 0; i < card->language_count && !speaks; i++)
         speaks = is_same_language(pool, card->languages[i].code, paper->language);
     return speaks && pool_may_score(reader, paper, today);
+}
+
+bool pool_is_qualified(const struct pool *pool, const struct pool_reader *reader,
+                       const struct pool_paper *paper, wf_date today)
+{
+    const struct pool_card *card = &reader->card;
+    return pool_is_able(pool, reader, paper, today) &&
+           (!card->has_offices || pool_tokens_common(card->offices, card->office_count,
+                                                     &paper->tokens[EXAM_OFFICE_TOKEN], 1));
 }
 
 static bool is_present(const struct pool_reader *reader, wf_date today)

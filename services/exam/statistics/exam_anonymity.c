@@ -44,6 +44,7 @@ void exam_anonymity_add(struct exam_anonymity *anonymity, const struct paper *pa
     for (int32_t i = 0; i < paper->token_count; i++)
         tokens[i] = pool_token_of(&paper->tokens[i]);
     like->category = paper->category;
+    like->tokens[EXAM_OFFICE_TOKEN] = pool_token_of(&paper->tokens[EXAM_OFFICE_TOKEN]);
     memcpy(like->form, paper->form, sizeof like->form);
     memcpy(like->language, paper->language, sizeof like->language);
     for (size_t i = 0; i < anonymity->readers; i++) {

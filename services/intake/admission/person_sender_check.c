@@ -105,10 +105,11 @@ static int look_up_served(struct checking *checking, const char *actor, struct w
     return 0;
 }
 
-/* Notes that a supervisor's ID needs proof at the association, unless it can only mean the person in
- * `checking->person`.  An unused ID needs it too, because another portal may use it tomorrow. */
-static int check_supervisor(struct checking *checking, const char *actor, const char *id,
-                            const char *association, struct wf_error *error)
+/* Notes that an ID needs proof at the association, unless it can only mean the person in `checking->person`.  An
+ * unused ID needs it too, because another portal may use it tomorrow.  Where no association is known, as before an
+ * application is registered, the portal's first stands in. */
+static int check_bare_id(struct checking *checking, const char *actor, const char *id,
+                         const char *association, struct wf_error *error)
 {
     if (!person_is_portal(actor) || strcmp(checking->person->keeper, actor) == 0)
         return 0;
@@ -120,6 +121,8 @@ static int check_supervisor(struct checking *checking, const char *actor, const 
         is_own |= person_is_home(checking->person, sender->serves.ids[i], &sender->keeper_serves);
     if (is_own || !portal_id_may_clash(portal_cards_as_read(checking->intake), actor, id))
         return 0;
+    if (!association[0] && sender->serves.count > 0)
+        association = sender->serves.ids[0];
     (void)g_strlcpy(checking->unproven_at, association, sizeof checking->unproven_at);
     checking->found.unproven_at = checking->unproven_at;
     return 0;
@@ -127,26 +130,21 @@ static int check_supervisor(struct checking *checking, const char *actor, const 
 
 /* ---- events of applications ---- */
 
-static bool names_supervisor(const struct checking *checking)
+/* Whether the event makes us email the person whom it names, or rely on their endorsements as a supervisor's.  A
+ * reviewer sees nothing by an ID alone, since only the association's staff can tie an account to it. */
+static bool relies_on_id(const struct checking *checking)
 {
-    const ProtobufCMessage *event = checking->message;
-    Endorse__V1__RaterRole role;
+    const Endorse__V1__RatingReceived *rating = (const void *)checking->message;
     switch (checking->meta->message) {
-    case WF_MESSAGE_RATER_NAMED:
-        role = ((const Endorse__V1__RaterNamed *)event)->role;
-        break;
-    case WF_MESSAGE_RATER_REPLACED:
-        role = ((const Endorse__V1__RaterReplaced *)event)->role;
-        break;
     case WF_MESSAGE_RATING_RECEIVED:
-        role = ((const Endorse__V1__RatingReceived *)event)->role;
-        break;
+        return rating->role == ENDORSE__V1__RATER_ROLE__RATER_SUPERVISOR ||
+               rating->role == ENDORSE__V1__RATER_ROLE__RATER_RSC_PROVIDER;
+    case WF_MESSAGE_REVIEWER_ASSIGNED:
+    case WF_MESSAGE_APPLICATION_REGISTERED: /* check_registration() has its own rule */
+        return false;
     default:
-        return checking->meta->message == WF_MESSAGE_WORK_ADDED ||
-               checking->meta->message == WF_MESSAGE_RSC_ADDED;
+        return person_member[checking->meta->message][0] != '\0';
     }
-    return role == ENDORSE__V1__RATER_ROLE__RATER_SUPERVISOR ||
-           role == ENDORSE__V1__RATER_ROLE__RATER_RSC_PROVIDER;
 }
 
 static int check_registration(struct checking *checking, struct wf_error *error)
@@ -171,8 +169,9 @@ static int check_rater(struct checking *checking, const char *association, struc
 {
     const struct wf_event_meta *meta = checking->meta;
     const struct person_associations *keeper_serves = &checking->sender.keeper_serves;
-    /* Most raters are the portal's own, and need no portal's card. */
+    /* Most raters are the portal's own, and need no portal's card.  An ID that needs proof waits for that. */
     if ((meta->message != WF_MESSAGE_RATER_NAMED && meta->message != WF_MESSAGE_RATER_REPLACED) ||
+        checking->unproven_at[0] ||
         !person_is_undescribed(checking->person, meta->actor, association, keeper_serves))
         return 0;
     if (look_up_served(checking, meta->actor, error))
@@ -286,8 +285,8 @@ static int check_application(struct checking *checking, struct wf_error *error)
          application_find_twins(checking->intake, file, id, &twins, error)) ||
         person_check_read(checking->intake, id, checking->person, error))
         return -1;
-    if (names_supervisor(checking) &&
-        check_supervisor(checking, meta->actor, id, file->registration.association, error))
+    if (relies_on_id(checking) &&
+        check_bare_id(checking, meta->actor, id, file->registration.association, error))
         return -1;
     checking->found.has_part = twins.has_part;
     checking->found.is_assigned = twins.is_assigned;
@@ -302,6 +301,11 @@ static int check_application(struct checking *checking, struct wf_error *error)
     checking->found.is_different =
         person_is_mistaken(checking->person, file->portal[0] ? file->portal : meta->actor,
                            file->registration.association);
+    /* An advisor and the applicant are sent each other's address at once, so this event cannot wait for proof. */
+    checking->found.is_unrecognized =
+        meta->message == WF_MESSAGE_ADVISOR_ASSIGNED && checking->unproven_at[0] &&
+        !checking->found.is_different &&
+        person_needs_proof(checking->person, meta->actor, checking->unproven_at);
     bool has_moved = false, is_superseded = false;
     if (!member[0])
         person_check_grant(checking->person, meta->self.id, file, &has_moved, &is_superseded);
@@ -369,7 +373,7 @@ static bool needs_no_cards(const struct checking *checking, const char *actor,
         return false;
     return (strcmp(person->keeper, actor) == 0 && person->known.claim_count == 0) ||
            (person->state == PERSON_KNOWN && person_is_unclaimed(person) &&
-            person->erasure_count == 0);
+            person->erasure_count == 0 && person->known.unproven_count == 0);
 }
 
 /* Hours name no association, so this is the first of the portal's that has the person, or else its first. */
@@ -401,7 +405,7 @@ static int check_provider(struct checking *checking, const char *actor,
         person_check_read(checking->intake, provider, checking->person, error))
         return -1;
     checking->found.is_different = person_is_mistaken(checking->person, actor, "");
-    return check_supervisor(checking, actor, provider, association, error);
+    return check_bare_id(checking, actor, provider, association, error);
 }
 
 static size_t list_of(struct person_associations *list, const char **texts)
@@ -513,9 +517,10 @@ static int check_person(struct checking *checking, struct wf_arena *arena, struc
                               error)
             : person_check_record(checking->intake, &person_machine, id, checking->person, error))
         return -1;
-    if (event->descriptor == &endorse__v1__endorsement_verified__descriptor &&
+    if ((message == WF_MESSAGE_EXAM_READER_ENROLLED ||
+         event->descriptor == &endorse__v1__endorsement_verified__descriptor) &&
         !person_is_unclaimed(checking->person) &&
-        check_supervisor(checking, actor, id, wf_named_text(event, "association"), error))
+        check_bare_id(checking, actor, id, wf_named_text(event, "association"), error))
         return -1;
     bool may_edit = message == WF_MESSAGE_ACTIVITY_ADDED &&
                     person_find_activity_by_sent_id(checking->person, sent_to,

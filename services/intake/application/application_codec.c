@@ -296,6 +296,7 @@ static const struct record_member rater[] = {
     RECORD(31, TEXT, application_rater, language),
     RECORD(32, BOOL, application_rater, was_overdue),
     RECORD(33, BOOL, application_rater, is_unproven),
+    RECORD(34, BOOL, application_rater, is_held),
 };
 #define REASONS(ROW, first, object, path)                                                          \
     ROW(first, TEXT, object, path[0]), ROW(first + 1, TEXT, object, path[1]),                      \
@@ -348,6 +349,7 @@ static const struct record_member held[] = {
     RECORD(3, TEXT, application_held, event),
     RECORD(4, TEXT, application_held, portal),
     RECORD_ENUM(5, application_held, kind, event_name, APPLICATION_EVENT_COUNT),
+    RECORD(6, BOOL, application_held, names_unproven),
 };
 
 /* Defines the tables held_entry, listed_entry, and so on. */

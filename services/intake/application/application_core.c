@@ -304,6 +304,7 @@ struct wf_verdict application_rule_hold(struct application_work *work)
     held->at = work->now;
     held->happened = work->event->meta.happened;
     held->kind = work->event->kind;
+    held->names_unproven = work->event->names_unproven;
     memcpy(&held->is, &work->event->is, sizeof held->is);
     memcpy(held->event, work->event->meta.message_id, sizeof held->event);
     memcpy(held->portal, work->event->meta.actor, sizeof held->portal);
@@ -350,7 +351,8 @@ static void apply_held(struct application_work *work)
 {
     const struct application_event *registration = work->event;
     FOR_EACH (held, held, work->before) {
-        struct application_event event = {.kind = held->kind};
+        struct application_event event = {.kind = held->kind,
+                                          .names_unproven = held->names_unproven};
         memcpy(&event.is, &held->is, sizeof held->is);
         event.meta = registration->meta;
         event.meta.happened = held->happened;

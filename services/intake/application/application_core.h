@@ -308,7 +308,8 @@ struct application_rater {
     char kept_by[WF_ID_MAX + 1]; /* received elsewhere: who has the form; empty: asked for here */
     char continues_as[WF_ID_MAX + 1]; /* after a join or link; or empty */
     bool is_checked;   /* the coordinator has linked their record, or could confirm nothing */
-    bool is_unproven;  /* a supervisor, named by an ID that another portal may use too */
+    bool is_unproven;  /* named by an ID that another portal may use too */
+    bool is_held;      /* their record may be a stranger's, and gets no letters from here */
     int32_t repeats;   /* enum application_repeat */
     int32_t reminders; /* that the applicant has sent */
     wf_time reminded_at;
@@ -416,6 +417,7 @@ struct application_opposed { /* the applicant's other applications here with a n
 struct application_facts { /* from a person; the role says which members matter */
     int32_t role;
     bool erased, has_died, is_checked;
+    bool is_held; /* the association's letters do not go to them */
     char person[WF_ID_MAX + 1];
     wf_date member_until; /* WF_NO_DATE: not a member */
     char region[12];
@@ -575,6 +577,7 @@ struct application_held {
     char event[WF_ID_MAX + 1];
     char portal[WF_ID_MAX + 1]; /* the sender, as an actor */
     enum application_event_id kind;
+    bool names_unproven;
     union application_held_content is;
 };
 
@@ -955,6 +958,8 @@ wf_date application_removal_day(const struct wf_association *association, wf_dat
 bool application_is_rated(const struct application_state *state);
 /* The rater has been named and can still answer. */
 bool application_rating_is_open(const struct application_rater *rater);
+/* Whether the request is open, and waits for proof that its ID means the person on record. */
+bool application_rater_awaits_proof(const struct application_rater *rater);
 /* Whether the email to the rater bounced, even if the link has expired since. */
 bool application_rater_is_unreached(const struct application_rater *rater);
 /* Whether the rating was discounted, or a join showed that its rater is the applicant or has

@@ -352,6 +352,8 @@ DECODING(person_facts, PersonFacts)
     for (size_t i = 0; i < from->n_endorsed && i < APPLICATION_FACT_SPANS; i++)
         fill_span(reader, from->endorsed[i], &is->facts.spans[is->facts.span_count++]);
     fill_unproven(from, &is->facts);
+    for (size_t i = 0; i < from->n_held; i++)
+        is->facts.is_held |= strcmp(from->held[i], from->member_of) == 0;
 }
 DECODING(mail_reported, MailReported)
 {

@@ -165,6 +165,8 @@ static void link_person(struct planning *planning, const struct application_effe
     message.ended = effect->link.ended;
     message.is_unproven =
         application_is_unproven(planning->after, linked_person(planning->after, effect));
+    message.gets_letters = effect->link.role == ROLE_RATER &&
+                           application_rating_is_open(&planning->after->raters[effect->link.index]);
     message.is_opposed =
         effect->link.role == ROLE_APPLICANT && application_is_opposed(planning->after);
     wf_plan_send(planning->outcomes.plan, WF_MESSAGE_APPLICATION_LINKED,

@@ -217,7 +217,7 @@ struct person_known { /* which portals and associations use the ID for this pers
     struct person_hold holds[PERSON_ASSOCIATIONS];
     struct person_named
         named[PERSON_PORTALS]; /* where the keeper named them as rater or provider */
-    /* Who used the ID for a supervisor before there was proof.  person_is_unproven_at() says whether it has come. */
+    /* Who used the ID for a rater or a supervisor without proof.  person_is_unproven_at() says whether it has come. */
     struct person_portal unproven[PERSON_ASSOCIATIONS];
     /* The name or address that a new keeper replaced, until it is clear that it means this person. */
     struct person_sealed replaced;
@@ -232,6 +232,8 @@ struct person_amendment { /* of an exam reader's enrollment */
     bool sets_active, active, sets_capacity;
     uint32_t capacity;
     char enroller[WF_ID_MAX + 1]; /* "": as before */
+    char papers_of[32];           /* the association that `agrees` is about, or "" */
+    bool agrees;
 };
 
 struct person_erasure { /* at one association */
@@ -418,7 +420,7 @@ struct person_event {
         struct {
             struct person_link link;
             char portal[WF_ID_MAX + 1];
-            bool ended, is_opposed, is_unproven;
+            bool ended, is_opposed, is_unproven, gets_letters;
             uint32_t asked; /* the answer names it */
         } linked;
         struct person_standing standing;

@@ -115,6 +115,7 @@ DECODING(linked, ApplicationLinked)
     event->is.linked.ended = from->ended;
     event->is.linked.is_opposed = from->is_opposed;
     event->is.linked.is_unproven = from->is_unproven;
+    event->is.linked.gets_letters = from->gets_letters;
     event->is.linked.asked = from->asked;
 }
 
@@ -406,7 +407,6 @@ DECODING(amended, ReaderAmended)
 {
     const Endorse__V1__SealChecked *signer = from->checked;
     struct person_amendment *amendment = &event->is.amendment;
-    (void)reader;
     for (size_t i = 0; signer && !signer->reads && i < signer->n_roles; i++)
         amendment->is_by_exam_staff |=
             signer->roles[i] == ENDORSE__V1__OPERATOR_ROLE__OPERATOR_COORDINATOR ||
@@ -420,6 +420,10 @@ DECODING(amended, ReaderAmended)
     amendment->active = from->change->active;
     amendment->sets_capacity = from->change->sets_capacity;
     amendment->capacity = from->change->capacity;
+    if (!from->change->agreement)
+        return;
+    PAYLOAD_TEXT(reader, amendment->papers_of, from->change->agreement, association);
+    amendment->agrees = from->change->agreement->agrees;
 }
 
 DECODING(claimed, ImportClaimed)

@@ -53,7 +53,7 @@ struct facts {
     Endorse__V1__EndorsedSpan *list[PERSON_SPANS];
     char from[PERSON_SPANS][WF_DATE_TEXT], until[PERSON_SPANS][WF_DATE_TEXT];
     const char *mistaken[PERSON_CLAIMS], *opposed[PERSON_OPPOSED_SENT_MAX];
-    const char *unproven[PERSON_ASSOCIATIONS];
+    const char *unproven[PERSON_ASSOCIATIONS], *held[PERSON_ASSOCIATIONS];
     char member_until[WF_DATE_TEXT], enrolled_until[WF_DATE_TEXT];
     Endorse__V1__SanctionTold sanction;
     char sanction_ended[WF_DATE_TEXT];
@@ -132,6 +132,9 @@ static void fill_facts(struct facts *facts, const struct person_planning *person
         if (state->known.claims[i].finding == PERSON_DIFFERENT)
             facts->mistaken[message->n_mistaken++] = person_claim_party(&state->known.claims[i]);
     }
+    message->held = facts->held;
+    for (int32_t i = 0; i < state->known.hold_count; i++)
+        facts->held[message->n_held++] = state->known.holds[i].association;
     message->unproven = facts->unproven;
     for (int32_t i = 0; i < state->known.unproven_count; i++) {
         if (person_is_unproven_at(state, state->known.unproven[i].association))
@@ -594,6 +597,10 @@ static void amend_reader(const struct person_planning *person)
     const struct person_amendment *amendment = &person->event->is.amendment;
     Endorse__V1__ReaderPut message = ENDORSE__V1__READER_PUT__INIT;
     Endorse__V1__ReaderChange change = ENDORSE__V1__READER_CHANGE__INIT;
+    Endorse__V1__ReaderAgreement agreement = ENDORSE__V1__READER_AGREEMENT__INIT;
+    agreement.association = amendment->papers_of;
+    agreement.agrees = amendment->agrees;
+    change.agreement = amendment->papers_of[0] ? &agreement : NULL;
     change.sets_active = amendment->sets_active;
     change.active = amendment->active;
     change.sets_capacity = amendment->sets_capacity;
@@ -612,6 +619,7 @@ static void put_reader(struct wf_plan *plan, const struct person_state *after,
     struct wf_bytes data = {.data = event->is.reader.data, .length = event->is.reader.size};
     char office[STAFF_SCOPE_MAX + 1];
     message.office = wf_staff_association(after->enroller, office);
+    message.is_limited = person_is_portal(after->enroller);
     wf_arena_init(&arena, READER_ARENA);
     message.person_id = event->meta.self.id;
     message.enrolled = (Endorse__V1__ExamReaderEnrolled *)wf_unpack(

@@ -109,9 +109,10 @@ void person_note_keeper(struct person_work *work);
 void person_forget_replaced(struct person_state *state);
 /* Gives the record to an association that had it without proof, once all others have erased the person. */
 void person_hand_over(struct person_work *work, const char *association);
-/* Notes that the portal has used the ID for a supervisor at the association.  "": it has not. */
+/* Notes that the portal has used the ID for a rater or a supervisor at the association.  "": it has not. */
 void person_note_unproven(struct person_state *state, const char *portal, const char *association);
-/* Tells followers the periods again if this step has brought proof, or has shown that it is needed. */
+/* Acts on a step that has brought proof, or has shown that it is needed: a rater's letters are held or released, and
+ * followers are told the periods again. */
 void person_follow_proof(struct person_work *work, const struct person_state *before);
 void person_take_claims(struct person_state *after, const struct person_state *joined);
 /* Compares a name or an address from a portal that may not change it, and keeps the finding. */
@@ -129,6 +130,8 @@ void person_note_letter_during_hold(struct person_work *work, const char *associ
 void person_end_hold(struct person_work *work, const char *association);
 /* Ends the holds of these associations, except of those that mean someone else by the ID. */
 void person_end_holds(struct person_work *work, const struct person_associations *associations);
+/* Tells the applications that name the person as a rater if a hold has begun or ended in this step. */
+void person_announce_holds(struct person_work *work, const struct person_state *before);
 void person_take_holds(struct person_state *after, const struct person_state *joined);
 
 /* ---- person_links_core.c ---- */

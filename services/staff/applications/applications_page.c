@@ -119,6 +119,8 @@ static void add_rater_words(struct page *page, json_t *file)
                          {"date", wf_text_in(rater, "changed_day")});
         if (wf_flag_in(rater, "is_unsent") && !wf_flag_in(rater, "is_canceled"))
             wf_put_text(rater, "status", TEXT_RATER_AWAITS_FORM);
+        if (wf_flag_in(rater, "waitsForProof"))
+            wf_put_text(rater, "status", TEXT_RATER_AWAITS_PROOF);
     }
 }
 

@@ -25,6 +25,7 @@ static const struct line {
     {"answered", TEXT_TODO_ANSWERED, TEXT_TODO_ANSWERED_MORE, TEXT_DO_SEND_BACK, "/do/submit"},
     {"silent", TEXT_TODO_SILENT, TEXT_TODO_SILENT_MORE, TEXT_DO_REPLACE, "/raters"},
     {"unreached", TEXT_TODO_UNREACHED, TEXT_TODO_UNREACHED_MORE, TEXT_DO_CORRECT, "/raters"},
+    {"unproven", TEXT_TODO_UNPROVEN, TEXT_TODO_UNPROVEN_MORE, TEXT_DO_CHECK, "/raters"},
     {"provider", TEXT_TODO_PROVIDER, TEXT_TODO_PROVIDER_MORE, TEXT_DO_CHECK, "/confirm"},
     {"endorsed-rater", TEXT_TODO_ENDORSED_RATER, TEXT_TODO_ENDORSED_RATER_MORE, TEXT_DO_CHECK,
      "/confirm"},

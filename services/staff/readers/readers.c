@@ -73,8 +73,10 @@ static void add_words(struct page *page, json_t *reader)
 static void complete(struct page *page, const json_t *rows)
 {
     json_t *names = json_array();
-    FOR_EACH_IN (row, rows)
-        (void)json_array_append(names, json_object_get(row, "reader"));
+    FOR_EACH_IN (row, rows) {
+        if (!wf_flag_in(row, "isGuest")) /* their load is another office's business */
+            (void)json_array_append(names, json_object_get(row, "reader"));
+    }
     const struct page_answer *loads =
         page_query(page, &(struct page_call){.message = WF_MESSAGE_READER_LOADS_READ,
                                              .to = "exam/pool/readers",
@@ -88,7 +90,7 @@ static void complete(struct page *page, const json_t *rows)
     }
 }
 
-json_t *readers_open(struct page *page)
+json_t *readers_open_any(struct page *page)
 {
     const json_t *found = page_ask(page, WF_MESSAGE_READERS_READ, "intake",
                                    json_pack("{s:s s:s}", "view", "one", "reader", page->id));
@@ -106,11 +108,23 @@ json_t *readers_open(struct page *page)
     return page_is_waiting(page) ? NULL : reader;
 }
 
+json_t *readers_open(struct page *page)
+{
+    json_t *reader = readers_open_any(page);
+    if (!wf_flag_in(reader, "isGuest"))
+        return reader;
+    page_not_found(page);
+    return NULL;
+}
+
 void readers_show(struct page *page)
 {
-    json_t *reader = readers_open(page);
-    if (reader)
-        page_show(page, "readers_one.html", TEXT_READER, json_incref(reader));
+    json_t *reader = readers_open_any(page);
+    if (!reader)
+        return;
+    wf_put_flag(reader, "has_many", json_array_size(json_object_get(reader, "agreements")) > 1);
+    page_show(page, wf_flag_in(reader, "isGuest") ? "readers_guest.html" : "readers_one.html",
+              TEXT_READER, json_incref(reader));
 }
 
 static void show_list(struct page *page)

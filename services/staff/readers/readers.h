@@ -12,6 +12,8 @@
 
 /* The reader in the path, with words and load, as a model that the page keeps.  NULL: not yet. */
 json_t *readers_open(struct page *page);
+/* The same, but also for a guest: a reader of another association's portal. */
+json_t *readers_open_any(struct page *page);
 const char *readers_qualification(struct page *page, const json_t *qualification);
 
 page_f readers_show, readers_invite, readers_change, readers_correct, readers_order, readers_end,

@@ -192,9 +192,16 @@ void readers_order(struct page *page)
                   {"resume", "READER_ORDER_RESUME", TEXT_DONE_RESUMED},
                   {"write", "READER_ORDER_WRITE", TEXT_DONE_WRITTEN},
                   {"follow", "READER_ORDER_FOLLOW", TEXT_DONE_FOLLOWS}};
-    if (!readers_open(page))
+    bool agrees = page_field(page, "agree")[0];
+    const char *association = page_field(page, agrees ? "agree" : "disagree");
+    if (!(association[0] ? readers_open_any(page) : readers_open(page)))
         return;
-    for (size_t i = 0; i < G_N_ELEMENTS(orders); i++) {
+    if (wf_id_is_valid(association))
+        order(page,
+              json_pack("{s:s s:{s:s s:b}}", "kind", "READER_ORDER_AGREEMENT", "agreement",
+                        "association", association, "agrees", agrees),
+              agrees ? TEXT_DONE_AGREED : TEXT_DONE_DISAGREED);
+    for (size_t i = 0; !association[0] && i < G_N_ELEMENTS(orders); i++) {
         if (strcmp(orders[i].button, page_field(page, "do")) == 0)
             order(page, json_pack("{s:s}", "kind", orders[i].kind), orders[i].done);
     }

@@ -40,6 +40,9 @@ static void add_rater(struct read_brief *brief, const struct application_rater *
     if (rater->state == RATING_IS_COMPLETED) {
         /* A rating on paper is dated the end of its day, which can be after it was entered. */
         brief->rated_at[brief->ratings++] = rater->kept_by[0] ? MIN(rater->at, named) : rater->at;
+    } else if (application_rater_awaits_proof(rater)) {
+        memcpy(brief->unproven, rater->id, sizeof brief->unproven);
+        brief->unproven_since = named;
     } else if (rater->state == RATING_IS_BOUNCED || rater->state == RATING_IS_SILENT) {
         memcpy(brief->troubled, rater->id, sizeof brief->troubled);
         brief->trouble = application_rater_is_unreached(rater) ? RATING_IS_BOUNCED : rater->state;
@@ -292,7 +295,8 @@ struct read_brief *read_brief_new(const struct intake_policy *policy,
     if (has_exam)
         add_exam(brief, state);
     if (application_is_draft(state->state) &&
-        (brief->awaited || brief->trouble || brief->by_hand || state->awaited_materials)) {
+        (brief->awaited || brief->trouble || brief->unproven[0] || brief->by_hand ||
+         state->awaited_materials)) {
         brief->needs = application_needs(policy, state, now);
         brief->judged_on = application_day(policy, state, now);
     }
@@ -409,6 +413,10 @@ static struct read_progress progress_of_draft(const struct read_asked *asked,
                                       brief->troubled,
                                       brief->troubled_since,
                                       due};
+    if (brief->unproven[0] &&
+        (brief->needs.ratings || (!is_first_draft && brief->unproven_since >= brief->since)))
+        return (struct read_progress){
+            stage, "unproven", "me", brief->unproven, brief->unproven_since, due};
     if (is_first_draft && !rater)
         stage = "filling";
     for (int32_t i = 0; i < brief->question_count; i++) {

@@ -84,6 +84,7 @@ struct read_brief {
     char association[32], applicant[WF_ID_MAX + 1];
     char rater[WF_ID_MAX + 1];    /* the first who is awaited */
     char troubled[WF_ID_MAX + 1]; /* the last rater who bounced or stayed silent */
+    char unproven[WF_ID_MAX + 1]; /* the last rater whose request waits for proof */
     char advisor[WF_ID_MAX + 1];
     bool is_advisor_asked; /* a question that they may read has no answer */
     uint8_t asked_topics;  /* how many topics have a question that waits for the coordinator */
@@ -103,7 +104,7 @@ struct read_brief {
     bool needs_consent;     /* to apply without the degree that was taken out */
     wf_time noticed_at;     /* application_first_notice */
     bool is_opposed_before; /* another application of theirs has a rating against them */
-    wf_time since, due, awaited_since, troubled_since, overtaken_at;
+    wf_time since, due, awaited_since, troubled_since, unproven_since, overtaken_at;
     /* When staff added evidence, or a letter failed, after it was sent back; 0 after a
      * follow-up. */
     wf_time added_at, unreached_at;

@@ -282,8 +282,11 @@ static struct wf_verdict rater_facts(struct application_work *work,
         return wf_ignored();
     bool has_changed = take_spans(work, facts);
     FOR_EACH (rater, raters, work->after) {
-        if (strcmp(rater->id, person) == 0)
-            has_changed |= take_identity(facts, rater->continues_as, &rater->is_checked);
+        if (strcmp(rater->id, person) != 0)
+            continue;
+        has_changed |= take_identity(facts, rater->continues_as, &rater->is_checked);
+        has_changed |= rater->is_held != facts->is_held;
+        rater->is_held = facts->is_held;
     }
     if (facts->has_died)
         has_changed |= application_lose_rater(work, person);

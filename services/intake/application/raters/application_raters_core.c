@@ -8,8 +8,8 @@
 
 #include <string.h>
 
-/* How long a rating request waits for the portal to describe a rater, who may prove to be someone
- * else. */
+/* How long a rating request waits for a portal with a prefix to describe someone else's person.  Without a prefix,
+ * it waits for proof. */
 #define DESCRIBED_WITHIN (10 * WF_MINUTE)
 
 bool application_is_rated(const struct application_state *state)
@@ -51,6 +51,11 @@ bool application_rating_is_open(const struct application_rater *rater)
     return !rater->replaced &&
            (rater->state == RATING_IS_REQUESTED || rater->state == RATING_IS_BOUNCED ||
             rater->state == RATING_IS_OPENED);
+}
+
+bool application_rater_awaits_proof(const struct application_rater *rater)
+{
+    return rater->is_held && application_rating_is_open(rater);
 }
 
 bool application_rater_is_unreached(const struct application_rater *rater)
@@ -221,7 +226,8 @@ struct wf_verdict application_rater_linked(struct application_work *work, const 
     bool asks = false;
     for (int32_t i = 0; i < work->after->rater_count && !work->after->is_mistaken; i++) {
         struct application_rater *rater = &work->after->raters[i];
-        if (rater->asked || rater->state != RATING_IS_REQUESTED || strcmp(rater->id, person) != 0)
+        if (rater->asked || rater->is_held || rater->state != RATING_IS_REQUESTED ||
+            strcmp(rater->id, person) != 0)
             continue;
         rater->asked = true;
         application_push(work, APPLICATION_ASK_RATER)->rater = i;

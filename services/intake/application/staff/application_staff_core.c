@@ -61,7 +61,7 @@ struct wf_verdict application_rule_discount(struct application_work *work)
 
 bool application_can_resend(const struct application_rater *rater)
 {
-    return rater->asked && !rater->replaced &&
+    return rater->asked && !rater->replaced && !rater->is_held &&
            (application_rating_is_open(rater) || rater->state == RATING_IS_SILENT);
 }
 
@@ -119,7 +119,7 @@ struct application_reminded application_whom_to_remind(const struct intake_polic
         return whom;
     for (int32_t i = 0; i < state->rater_count; i++) {
         const struct application_rater *rater = &state->raters[i];
-        if (rater->asked && application_rating_is_open(rater) &&
+        if (rater->asked && !rater->is_held && application_rating_is_open(rater) &&
             rater->state != RATING_IS_BOUNCED && rater->repeats == REPEATS_NOBODY)
             whom.raters |= 1u << i;
     }

@@ -45,6 +45,7 @@ static const struct record_member head[] = {
     RECORD(27, TEXT, reader_state, knows.people),
     RECORD(28, TEXT, reader_state, knows.workplaces),
     RECORD(29, BOOL, reader_state, is_registrar),
+    RECORD(30, BOOL, reader_state, is_limited),
 };
 static const struct record_member qualification[] = {
     RECORD(1, INT, reader_qualification, category),
@@ -60,6 +61,10 @@ static const struct record_member token[] = {
     RECORD(1, INT, intake_paper_token, kind),
     RECORD(2, BYTES, intake_paper_token, bytes),
 };
+static const struct record_member agreement[] = {
+    RECORD(1, TEXT, reader_agreement, association),
+    RECORD(2, BOOL, reader_agreement, agrees),
+};
 static const struct record_collection collections[] = {
     RECORD_COLLECTION("qualification", reader_state, enrolment.qualification_count,
                       enrolment.qualifications, READER_QUALIFICATIONS, qualification, NULL),
@@ -69,6 +74,9 @@ static const struct record_collection collections[] = {
                       READER_SPANS, span, NULL),
     RECORD_COLLECTION("token", reader_state, token_count, tokens, INTAKE_PAPER_TOKENS, token, NULL),
     RECORD_COLLECTION("avoids", reader_state, avoid_count, avoids, READER_AVOIDS, token, NULL),
+    RECORD_COLLECTION("agreement", reader_state, agreement_count, agreements, READER_OFFICES,
+                      agreement, NULL),
+    RECORD_COLLECTION("office", reader_state, office_count, offices, READER_OFFICES, token, NULL),
 };
 enum { COLLECTIONS = sizeof collections / sizeof collections[0] };
 
@@ -122,6 +130,15 @@ static void take_terms(struct wf_payload_reader *reader,
     }
 }
 
+static void take_agreement(struct wf_payload_reader *reader,
+                           const Endorse__V1__ReaderAgreement *from, struct reader_event *event)
+{
+    if (!from)
+        return;
+    PAYLOAD_TEXT(reader, event->agreement.association, from, association);
+    event->agreement.agrees = from->agrees;
+}
+
 static void decode_put(struct wf_payload_reader *reader, const ProtobufCMessage *payload,
                        struct reader_event *event)
 {
@@ -134,7 +151,9 @@ static void decode_put(struct wf_payload_reader *reader, const ProtobufCMessage 
         event->is.put.sets_capacity = from->change->sets_capacity;
         to->active = from->change->active;
         to->capacity = (int32_t)from->change->capacity;
+        take_agreement(reader, from->change->agreement, event);
     }
+    event->is.put.is_limited = from->is_limited;
     PAYLOAD_TEXT(reader, event->is.put.office, from, office);
     take_terms(reader, from->enrolled, to);
 }
@@ -146,6 +165,7 @@ static void decode_ordered(struct wf_payload_reader *reader, const ProtobufCMess
     event->is.set.order = (enum reader_order)from->kind;
     event->is.set.revision = from->revision;
     take_terms(reader, from->terms, &event->is.set.terms);
+    take_agreement(reader, from->agreement, event);
     if (event->is.set.order == READER_SET_TERMS && !from->terms) {
         reader->bad = true;
         (void)wf_fail(reader->error, WF_INVALID, "terms are missing");
@@ -189,6 +209,8 @@ static void decode_gathered(struct wf_payload_reader *reader, const ProtobufCMes
         reader, from->tokens, from->n_tokens, event->is.gathered.tokens, INTAKE_PAPER_TOKENS);
     event->is.gathered.avoid_count = intake_paper_take_tokens(
         reader, from->avoids, from->n_avoids, event->is.gathered.avoids, READER_AVOIDS);
+    event->is.gathered.office_count = intake_paper_take_tokens(
+        reader, from->offices, from->n_offices, event->is.gathered.offices, READER_OFFICES);
 }
 
 static void decode_notice(struct wf_payload_reader *reader, const ProtobufCMessage *payload,
@@ -227,8 +249,10 @@ static void decode_ended_again(struct wf_payload_reader *reader, const ProtobufC
                                struct reader_event *event)
 {
     const Endorse__V1__EndedAgain *from = (const void *)payload;
-    (void)reader;
-    event->is.set.order = from->is_enrollment ? READER_DISENROLL : READER_END;
+    PAYLOAD_TEXT(reader, event->agreement.association, from, association);
+    event->is.set.order = from->association[0]  ? READER_AGREE
+                          : from->is_enrollment ? READER_DISENROLL
+                                                : READER_END;
 }
 
 static void decode_nothing(struct wf_payload_reader *reader, const ProtobufCMessage *payload,

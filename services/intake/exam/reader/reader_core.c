@@ -22,6 +22,11 @@ bool reader_gets_papers(const struct reader_state *state)
            !state->has_ended && !state->is_double && !state->is_registrar;
 }
 
+bool reader_has_offices(const struct reader_state *state)
+{
+    return state->is_limited || state->agreement_count > 0;
+}
+
 const char *reader_state_name(int state)
 {
     static const char *const names[READER_STATE_COUNT] = {
@@ -122,11 +127,35 @@ static struct reader_enrolment enrolment_after(const struct work *work)
     return enrolment;
 }
 
+/* Keeps the event's word on an association's papers.  A word on all of them replaces every earlier one. */
+static void take_agreement(struct work *work)
+{
+    const struct reader_agreement *word = &work->event->agreement;
+    struct reader_state *after = work->after;
+    int32_t at = 0;
+    if (strcmp(word->association, STAFF_NETWORK) == 0) {
+        after->is_limited = !word->agrees;
+        after->agreement_count = 0;
+        memset(after->agreements, 0, sizeof after->agreements);
+        return;
+    }
+    while (at < after->agreement_count &&
+           strcmp(after->agreements[at].association, word->association) != 0)
+        at++;
+    if (!word->association[0] || at == READER_OFFICES)
+        return;
+    after->agreements[at] = *word;
+    after->agreement_count += at == after->agreement_count;
+}
+
 static struct wf_verdict rule_put(struct work *work)
 {
     struct reader_state *after = work->after;
-    if (after->state == READER_NONE)
+    if (after->state == READER_NONE) {
         after->links_on = WF_NO_DATE;
+        after->is_limited = work->event->is.put.is_limited;
+    }
+    take_agreement(work);
     after->state = READER_KNOWN;
     memcpy(after->person, work->event->is.put.person, sizeof after->person);
     after->enrolment = enrolment_after(work);
@@ -207,6 +236,11 @@ static struct wf_verdict rule_ordered(struct work *work)
         after->own_parts = 0;
         return wf_applied();
     }
+    if (order == READER_AGREE) {
+        take_agreement(work);
+        gather(work);
+        return wf_applied();
+    }
     if (order == READER_DISENROLL) {
         after->enrolment.active = false;
         gather(work);
@@ -278,6 +312,8 @@ static struct wf_verdict rule_gathered(struct work *work)
         after->avoid_count = work->event->is.gathered.avoid_count;
         memcpy(after->avoids, work->event->is.gathered.avoids, sizeof after->avoids);
     }
+    after->office_count = work->event->is.gathered.office_count;
+    memcpy(after->offices, work->event->is.gathered.offices, sizeof after->offices);
     push(work, READER_SEND_CARD);
     return wf_applied();
 }
@@ -373,6 +409,7 @@ bool reader_is_valid(const void *state, const char **broken)
 {
     const struct reader_state *r = state;
     bool bounded = r->token_count <= INTAKE_PAPER_TOKENS && r->avoid_count <= READER_AVOIDS &&
+                   r->agreement_count <= READER_OFFICES && r->office_count <= READER_OFFICES &&
                    r->enrolment.qualification_count <= READER_QUALIFICATIONS &&
                    r->enrolment.language_count <= READER_LANGUAGES &&
                    r->enrolment.span_count <= READER_SPANS;

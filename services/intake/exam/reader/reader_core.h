@@ -14,6 +14,7 @@ enum {
     READER_LANGUAGES = 8,
     READER_SPANS = 16,
     READER_AVOIDS = 64,
+    READER_OFFICES = 64,  /* associations of one installation */
     READER_LINK_DAYS = 7, /* assumed: no association specifies it */
     READER_LINKS_A_DAY = 20
 };
@@ -61,6 +62,7 @@ enum reader_order {
     READER_RESUME,
     READER_WRITE,
     READER_FOLLOW,
+    READER_AGREE,
     READER_DISENROLL /* only a restore orders it */
 };
 /* The parts of an enrollment.  Stored: never change a number. */
@@ -98,6 +100,12 @@ struct reader_knows {
     char people[WF_SEALED_MAX(2000) + 1], workplaces[WF_SEALED_MAX(2000) + 1];
 };
 
+/* A chief reader's or an operator's word on whether the reader gets an association's papers. */
+struct reader_agreement {
+    char association[STAFF_SCOPE_MAX + 1]; /* in an event, "" is none, and STAFF_NETWORK is all */
+    bool agrees;
+};
+
 struct reader_state {
     enum reader_state_id state;
     char person[WF_ID_MAX + 1];
@@ -126,18 +134,25 @@ struct reader_state {
     struct reader_knows knows;
     int32_t avoid_count;
     struct intake_paper_token avoids[READER_AVOIDS];
+    bool is_limited; /* to their portal's associations, and those that agree */
+    int32_t agreement_count, office_count;
+    struct reader_agreement agreements[READER_OFFICES];
+    struct intake_paper_token offices[READER_OFFICES]; /* as on their last card */
 };
 #define COUNT_OF_tokens token_count
+#define COUNT_OF_agreements agreement_count
 
 struct reader_event {
     struct wf_event_meta meta;
     enum reader_event_id kind;
-    bool is_readdressed; /* TOUCHED */
+    bool is_readdressed;               /* TOUCHED */
+    struct reader_agreement agreement; /* PUT, ORDERED */
     union {
         struct {
             char person[WF_ID_MAX + 1];
             struct reader_enrolment enrolment;
             bool is_change, sets_active, sets_capacity; /* a change leaves the rest as it is */
+            bool is_limited;
             char office[STAFF_SCOPE_MAX + 1];
         } put;
         struct { /* ORDERED, DETAILS */
@@ -161,6 +176,8 @@ struct reader_event {
             bool is_double, is_registrar;
             int32_t avoid_count;
             struct intake_paper_token avoids[READER_AVOIDS];
+            int32_t office_count;
+            struct intake_paper_token offices[READER_OFFICES];
         } gathered;
         struct {
             enum reader_notice_id kind;
@@ -198,6 +215,8 @@ wf_time reader_next_deadline(const void *policy, const void *state);
 bool reader_is_valid(const void *state, const char **broken);
 const char *reader_state_name(int state);
 bool reader_gets_papers(const struct reader_state *state);
+/* Whether there may be an association whose papers the reader does not get. */
+bool reader_has_offices(const struct reader_state *state);
 extern const struct wf_reason reader_reasons[READER_REASON_COUNT];
 
 #endif

@@ -5,6 +5,7 @@
 
 #include "person_belonging_core.h"
 #include "person_sender.h"
+#include "reader_associations.h"
 #include "reader_knows.h"
 #include "reader_people.h"
 #include "reader_roll.h"
@@ -53,6 +54,44 @@ static bool is_theirs(const struct viewing *viewing, const struct reader_entry *
     person_served_by(viewing->intake, entry->enroller, &serves);
     return person_associations_have(&serves, viewing->scope) &&
            (serves.count == 1 || person_associations_have(&entry->belongs_to, viewing->scope));
+}
+
+/* Whether the asker can only agree that the reader gets their papers: another association's portal enrolled them. */
+static bool is_guest(const struct viewing *viewing, const struct reader_entry *entry)
+{
+    return is_reader(&entry->state) && entry->state.is_limited && !is_theirs(viewing, entry) &&
+           !reader_enroller_serves(viewing->intake, entry, viewing->scope);
+}
+
+static const struct reader_entry *find_guest(const struct viewing *viewing, const char *id)
+{
+    for (guint i = 0; i < viewing->roll->len; i++) {
+        const struct reader_entry *entry = viewing->roll->pdata[i];
+        if (strcmp(entry->id, id) == 0)
+            return is_guest(viewing, entry) ? entry : NULL;
+    }
+    return NULL;
+}
+
+/* Whether the asker decides if the reader gets this association's papers, or with STAFF_NETWORK those of all. */
+static bool decides(const struct viewing *viewing, const struct reader_entry *entry,
+                    const char *association)
+{
+    return wf_office_serves(viewing->scope, association) && !entry->state.office[0] &&
+           !reader_enroller_serves(viewing->intake, entry, association) &&
+           (strcmp(association, STAFF_NETWORK) == 0 ||
+            wf_policy_association(viewing->intake->policy.book, association));
+}
+
+/* A chief reader may be a coordinator elsewhere, and must not learn who reads there.  So until they have agreed to a
+ * guest, they find one only by the whole address. */
+static bool is_listed(const struct viewing *viewing, const struct reader_entry *entry,
+                      const char *find)
+{
+    if (!is_guest(viewing, entry))
+        return is_theirs(viewing, entry);
+    return reader_has_address(entry, find) ||
+           reader_reads_for(viewing->intake, entry, viewing->scope);
 }
 
 /* Finds one of this chief reader's readers, by random name or by person ID. */
@@ -108,6 +147,10 @@ static json_t *row_json(const struct viewing *viewing, const struct reader_entry
     wf_put_text(row, "reader", entry->id);
     wf_put_text(row, "name", entry->card.name);
     wf_put_text(row, "email", entry->card.sign_in);
+    if (is_guest(viewing, entry)) {
+        wf_put_flag(row, "isGuest", true);
+        wf_put_text(row, "email", "");
+    }
     return row;
 }
 
@@ -126,7 +169,9 @@ static bool relies_on_network(const struct viewing *viewing)
         const struct reader_entry *entry = viewing->roll->pdata[i];
         if (is_theirs(viewing, entry))
             return false;
-        others += is_reader(&entry->state) && !g_str_has_prefix(entry->state.person, "canary-") &&
+        others += is_reader(&entry->state) &&
+                  reader_reads_for(viewing->intake, entry, viewing->scope) &&
+                  !g_str_has_prefix(entry->state.person, "canary-") &&
                   strcmp(status_of(viewing->intake, &entry->state), "reading") == 0;
     }
     return others >= READERS_OF_A_PAPER;
@@ -142,7 +187,7 @@ static json_t *view_list(void *context, const json_t *asked, struct wf_error *er
     (void)error;
     for (guint i = 0; i < viewing->roll->len; i++) {
         struct reader_entry *entry = viewing->roll->pdata[i];
-        if (is_theirs(viewing, entry) &&
+        if (is_listed(viewing, entry, find) &&
             (!status[0] || strcmp(status, status_of(viewing->intake, &entry->state)) == 0) &&
             (!find[0] || reader_has_address(entry, find) ||
              wf_name_is_found(find, entry->card.name))) {
@@ -175,10 +220,25 @@ static json_t *view_counts(void *context, const json_t *asked, struct wf_error *
     return counts;
 }
 
+static json_t *agreements_json(const struct viewing *viewing, const struct reader_entry *entry)
+{
+    const struct wf_policy_book *book = viewing->intake->policy.book;
+    json_t *rows = json_array();
+    for (int32_t i = 0; i < book->count; i++) {
+        const char *id = book->associations[i].id;
+        if (decides(viewing, entry, id))
+            wf_append(rows, json_pack("{s:s s:b}", "code", id, "agrees",
+                                      reader_reads_for(viewing->intake, entry, id)));
+    }
+    return rows;
+}
+
 static json_t *view_one(void *context, const json_t *asked, struct wf_error *error)
 {
     const struct viewing *viewing = context;
     const struct reader_entry *entry = find_theirs(viewing, wf_text_in(asked, "reader"));
+    if (!entry)
+        entry = find_guest(viewing, wf_text_in(asked, "reader"));
     if (!entry) {
         (void)wf_fail(error, WF_NOT_FOUND, "%s", TEXT_READER_NOT_THEIRS);
         return NULL;
@@ -188,6 +248,7 @@ static json_t *view_one(void *context, const json_t *asked, struct wf_error *err
     wf_put_optional(row, "record", state->office[0] ? state->person : "");
     wf_put_number(row, "answeredAt", state->answered_at);
     wf_put_flag(row, "hasOwnParts", state->own_parts && !state->office[0]);
+    wf_put(row, "agreements", agreements_json(viewing, entry));
     return row;
 }
 
@@ -273,9 +334,22 @@ static const char *why_not_invited(const struct viewing *viewing, const struct r
     for (guint i = 0; i < viewing->roll->len; i++) {
         const struct reader_entry *other = viewing->roll->pdata[i];
         if (other != reader && reader_has_address(other, invited->email))
-            return is_theirs(viewing, other) ? TEXT_READER_LISTED : TEXT_READER_TAKEN;
+            return is_theirs(viewing, other)  ? TEXT_READER_LISTED
+                   : is_guest(viewing, other) ? TEXT_READER_IS_GUEST
+                                              : TEXT_READER_TAKEN;
     }
     return NULL;
+}
+
+static const char *why_not_agreed(const struct viewing *viewing, const char *id,
+                                  const Endorse__V1__ReaderAgreement *word)
+{
+    const struct reader_entry *reader = find_theirs(viewing, id);
+    if (!reader)
+        reader = find_guest(viewing, id);
+    if (!reader)
+        return TEXT_READER_NOT_THEIRS;
+    return word && decides(viewing, reader, word->association) ? NULL : TEXT_READER_OTHER_PAPERS;
 }
 
 int reader_admit(struct intake *intake, const char *scope, const struct wf_staff_request *request,
@@ -290,8 +364,11 @@ int reader_admit(struct intake *intake, const char *scope, const struct wf_staff
         return -1;
     const struct reader_entry *reader = find_theirs(&viewing, request->to.id);
     const char *why = NULL;
+    const Endorse__V1__ReaderOrdered *order = (const void *)request->payload;
     if (message == WF_MESSAGE_READER_INVITED)
         why = why_not_invited(&viewing, reader, (const void *)request->payload);
+    else if (message == WF_MESSAGE_READER_ORDERED && (enum reader_order)order->kind == READER_AGREE)
+        why = why_not_agreed(&viewing, request->to.id, order->agreement);
     else if (!reader)
         why = TEXT_READER_NOT_THEIRS;
     else if (message == WF_MESSAGE_READER_ERASED && !reader->state.has_ended)

@@ -10,6 +10,7 @@
 #include "operator_desk.h"
 #include "operator_seal.h"
 #include "person_core.h"
+#include "reader_associations.h"
 #include "reader_codec.h"
 #include "reader_examinees.h"
 #include "reader_knows.h"
@@ -212,7 +213,8 @@ static int list_and_check(struct intake *intake, json_t *rows, struct wf_error *
     if (!intake->owns_door) /* another instance keeps these conditions */
         return 0;
     wf_worker_condition(intake->worker, WF_CONDITION_DESK_ADDRESS_WAITS, address_waits ? "" : NULL);
-    if (close_erased(intake, rows, error) || intake_paper_queue_look(intake, error))
+    if (close_erased(intake, rows, error) || intake_paper_queue_look(intake, error) ||
+        reader_recheck_offices(intake, error))
         return -1;
     return examinee_recheck_readers(intake, error);
 }

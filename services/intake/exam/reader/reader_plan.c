@@ -6,6 +6,7 @@
 #include "intake_paper_codec.h"
 #include "operator_desk.h"
 #include "outcome_plan.h"
+#include "reader_associations.h"
 #include "reader_codec.h"
 #include "reader_people.h"
 #include "reader_roll.h"
@@ -25,7 +26,7 @@
 /* A ReaderCard message, with the storage that its members point to. */
 struct card {
     Endorse__V1__ReaderCard message;
-    struct intake_paper_token_rows tokens, avoids;
+    struct intake_paper_token_rows tokens, avoids, offices;
     Endorse__V1__ReaderQualification qualifications[READER_QUALIFICATIONS],
         *qualification_list[READER_QUALIFICATIONS];
     Endorse__V1__DaySpan spans[READER_SPANS], *span_list[READER_SPANS];
@@ -85,6 +86,10 @@ static void send_card(struct wf_plan *plan, const char *reader, const struct rea
     card.message.avoids = intake_paper_pack_tokens(after->avoids, after->avoid_count, &card.avoids);
     card.message.n_tokens = (size_t)after->token_count;
     card.message.tokens = intake_paper_pack_tokens(after->tokens, after->token_count, &card.tokens);
+    card.message.has_offices = reader_has_offices(after);
+    card.message.n_offices = (size_t)after->office_count;
+    card.message.offices =
+        intake_paper_pack_tokens(after->offices, after->office_count, &card.offices);
     wf_plan_send(plan, WF_MESSAGE_READER_CARD, "readers", &card.message.base);
 }
 
@@ -216,8 +221,9 @@ void reader_perform(struct intake *intake, const struct wf_address *reader, cons
 {
     const struct reader_job *job = given;
     Endorse__V1__ReaderGathered message = ENDORSE__V1__READER_GATHERED__INIT;
-    struct intake_paper_token_rows tokens, avoids;
+    struct intake_paper_token_rows tokens, avoids, offices;
     struct reader_bars bars;
+    struct conflict_set served;
     struct wf_error error = {0};
     if (job->rechecks) {
         reader_recheck(intake, reader->id);
@@ -225,12 +231,15 @@ void reader_perform(struct intake *intake, const struct wf_address *reader, cons
     }
     bool is_unconfirmed = false;
     if (reader_find_bars(intake, reader->id, &bars, &error) < 0 ||
+        reader_find_offices(intake, reader->id, &served, &error) < 0 ||
         reader_is_unconfirmed(intake, job->person, &is_unconfirmed, &error) < 0) {
         wf_log(WF_LOG_PAPER_JOB, "cause=%s", error.text);
         return; /* the reader's deadline retries the job */
     }
     message.n_avoids = (size_t)bars.avoids.count;
     message.avoids = intake_paper_pack_tokens(bars.avoids.tokens, bars.avoids.count, &avoids);
+    message.n_offices = (size_t)served.count;
+    message.offices = intake_paper_pack_tokens(served.tokens, served.count, &offices);
     message.is_double = bars.is_double;
     message.is_registrar = bars.is_registrar;
     message.gathering = job->gathering;

@@ -349,21 +349,30 @@ bool person_is_undescribed(const struct person_state *state, const char *portal,
            person_tie_to(state, association, keeper_serves) == PERSON_STRANGER;
 }
 
-bool person_is_unproven_at(const struct person_state *state, const char *association)
+bool person_needs_proof(const struct person_state *state, const char *portal,
+                        const char *association)
 {
-    const char *portal = NULL;
-    for (int32_t i = 0; i < state->known.unproven_count; i++) {
-        if (strcmp(state->known.unproven[i].association, association) == 0)
-            portal = state->known.unproven[i].portal;
-    }
+    struct person_associations own;
     /* Only an association that had the person can have erased them, and its portal is no longer the keeper then. */
-    if (!portal || person_portal_finding(state, portal) == PERSON_SAME ||
+    if (person_portal_finding(state, portal) == PERSON_SAME ||
         person_association_finding(state, association) == PERSON_SAME ||
         person_is_erased_at(state, association))
         return false;
     if (state->keeper[0])
         return strcmp(state->keeper, portal) != 0;
-    return state->portal_count > 0 && strcmp(state->portals[0].association, association) != 0;
+    if (state->portal_count > 0)
+        return strcmp(state->portals[0].association, association) != 0;
+    person_associations_on_record(state, &own); /* an operator's import lists no portal */
+    return own.count > 0 && strcmp(own.ids[0], association) != 0;
+}
+
+bool person_is_unproven_at(const struct person_state *state, const char *association)
+{
+    for (int32_t i = 0; i < state->known.unproven_count; i++) {
+        if (strcmp(state->known.unproven[i].association, association) == 0)
+            return person_needs_proof(state, state->known.unproven[i].portal, association);
+    }
+    return false;
 }
 
 static bool has_open_case(const struct person_state *state, const char *association)

@@ -97,8 +97,11 @@ bool person_is_undescribed(const struct person_state *state, const char *portal,
                            const char *association,
                            const struct person_associations *keeper_serves);
 
-/* True if the association has used the ID for a supervisor, the record is someone else's, and nothing proves that
- * both mean one person. */
+/* True if the record is someone else's, and nothing proves that the portal, or the association for which it acts,
+ * means this person. */
+bool person_needs_proof(const struct person_state *state, const char *portal,
+                        const char *association);
+/* True if the association has used the ID for a rater or a supervisor, and person_needs_proof(). */
 bool person_is_unproven_at(const struct person_state *state, const char *association);
 
 /* Why an operator should look at a record. */

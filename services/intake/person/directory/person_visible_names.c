@@ -96,11 +96,14 @@ int person_cards_fill(struct intake *intake, const char *association, json_t *ro
         } else if (result == 0 &&
                    (result = read_person(intake, association, &loads[i], state, error)) == 0) {
             person_served_by(intake, state->keeper, &keeper_serves);
+            bool is_held =
+                person_is_held_at(state, association) && !person_is_mistaken_at(state, association);
             hide_name_and_email(row, person_shows_name(state, association, &keeper_serves),
                                 person_tie_to(state, association, &keeper_serves) >= PERSON_ENTERED,
-                                person_is_held_at(state, association) &&
-                                    !person_is_mistaken_at(state, association));
-            if (wf_text_in(row, "name")[0] && is_in_doubt(intake, state, association))
+                                is_held);
+            /* Staff need the ID in order to ask their portal or operations about it. */
+            if (wf_text_in(row, "name")[0] ? is_in_doubt(intake, state, association)
+                                           : is_held && person_is_unproven_at(state, association))
                 wf_put(row, "name", json_string(loads[i].id));
         }
         wf_fields_fini(&loads[i].fields);

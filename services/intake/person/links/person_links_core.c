@@ -234,8 +234,6 @@ struct wf_verdict person_rule_linked(struct person_work *work)
         person_note_helper(work, work->event->is.linked.portal, link->association);
     if (work->event->is.linked.is_unproven)
         person_note_unproven(work->after, work->event->is.linked.portal, link->association);
-    if (link->role == LINKED_RATER)
-        person_note_letter_during_hold(work, link->association);
     /* Answers the new link.  For a paper, `categories` = 1 marks the message as that answer. */
     if (link->role == LINKED_PAPER)
         person_push(work, PERSON_TOUCHED, index)->categories = 1;

@@ -21,6 +21,9 @@ struct wf_verdict person_rule_reader(struct person_work *work)
     const char *actor = work->event->meta.actor;
     if (!person_is_portal(actor) || (after->reader[0] && strcmp(enroller_of(after), actor) != 0))
         return person_refuse(PERSON_REASON_READER_ELSEWHERE);
+    const char *unproven_at = work->event->sender.unproven_at;
+    if (!after->reader[0] && unproven_at[0] && person_needs_proof(after, actor, unproven_at))
+        return person_refuse(PERSON_REASON_UNRECOGNIZED);
     person_set_known_and_keeper(work);
     if (!after->reader[0])
         memcpy(after->reader, work->event->is.reader.name, sizeof after->reader);
@@ -37,13 +40,16 @@ struct wf_verdict person_rule_reader_amended(struct person_work *work)
         return person_refuse(PERSON_REASON_OPERATOR_ROLE);
     if (!after->reader[0])
         return person_refuse(PERSON_REASON_READER_UNKNOWN);
+    if (amendment->papers_of[0] && strcmp(amendment->papers_of, STAFF_NETWORK) != 0 &&
+        !wf_policy_association(work->policy->book, amendment->papers_of))
+        return person_refuse(PERSON_REASON_ASSOCIATION_UNKNOWN);
     if (amendment->enroller[0])
         memcpy(after->enroller, amendment->enroller, sizeof after->enroller);
     if (amendment->confirms_address)
         memset(&after->sign_in, 0, sizeof after->sign_in);
     if (amendment->confirms_address || amendment->enroller[0])
         person_push(work, PERSON_TOUCH_READER, 0);
-    if (amendment->sets_active || amendment->sets_capacity)
+    if (amendment->sets_active || amendment->sets_capacity || amendment->papers_of[0])
         person_push(work, PERSON_PUT_READER, 0);
     return wf_applied();
 }

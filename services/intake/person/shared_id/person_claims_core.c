@@ -132,7 +132,7 @@ void person_take_claims(struct person_state *after, const struct person_state *j
     }
 }
 
-/* ---- a supervisor's ID without proof ---- */
+/* ---- a rater's or supervisor's ID without proof ---- */
 
 void person_note_unproven(struct person_state *state, const char *portal, const char *association)
 {
@@ -147,9 +147,61 @@ void person_note_unproven(struct person_state *state, const char *portal, const 
     memcpy(added->portal, portal, strlen(portal));
 }
 
+/* One portal of an association may name its people, and another describe them, which needs no proof. */
+static void trust_own_keeper(struct person_work *work)
+{
+    struct person_known *known = &work->after->known;
+    for (int32_t i = known->unproven_count; i-- > 0;) {
+        if (strcmp(known->unproven[i].portal, work->after->keeper) == 0 ||
+            !person_associations_have(&work->event->sender.serves, known->unproven[i].association))
+            continue;
+        known->unproven[i] = known->unproven[--known->unproven_count];
+        memset(&known->unproven[known->unproven_count], 0, sizeof known->unproven[0]);
+    }
+}
+
+/* The links on pages cannot be seen from here, so any of them may be a rater's. */
+static bool may_rate_for(const struct person_state *state, const char *association)
+{
+    return state->pages ||
+           ANY(link, links, state,
+               link->role == LINKED_RATER && strcmp(link->association, association) == 0);
+}
+
+/* Holds the letters of an association whose rater may be a stranger, for as long as there is no proof. */
+static void hold_unproven_rater(struct person_work *work, const struct person_state *before,
+                                const struct person_portal *named)
+{
+    const struct person_event *event = work->event;
+    const char *association = named->association;
+    bool was_unproven = person_is_unproven_at(before, association);
+    if (!person_is_unproven_at(work->after, association)) {
+        if (was_unproven && !person_is_mistaken_at(work->after, association))
+            person_end_hold(work, association);
+    } else if (event->kind == PERSON_EVENT_LINKED) {
+        if (event->is.linked.is_unproven && event->is.linked.gets_letters &&
+            strcmp(event->is.linked.link.association, association) == 0)
+            person_hold(work, named->portal, association, false);
+    } else if (!was_unproven && person_is_unclaimed(before) &&
+               may_rate_for(work->after, association)) {
+        /* Others have taken an ID that was still unused when the request was made. */
+        person_hold(work, named->portal, association, false);
+        person_note_letter_during_hold(work, association);
+    } else if (work->after->state == PERSON_JOINED && person_is_held_at(before, association)) {
+        /* A joined record has just copied the holds of the continuing one, which was not named. */
+        person_hold(work, named->portal, association, false);
+    }
+}
+
 void person_follow_proof(struct person_work *work, const struct person_state *before)
 {
+    const struct person_known *known = &work->after->known;
     bool has_changed = false;
+    if (person_is_unclaimed(before) && work->after->keeper[0])
+        trust_own_keeper(work);
+    for (int32_t i = 0; i < known->unproven_count; i++)
+        hold_unproven_rater(work, before, &known->unproven[i]);
+    person_announce_holds(work, before);
     for (int32_t i = 0; i < before->known.unproven_count; i++) {
         const char *association = before->known.unproven[i].association;
         has_changed |= person_is_unproven_at(before, association) !=

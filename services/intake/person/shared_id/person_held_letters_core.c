@@ -1,7 +1,7 @@
 /* Holds an association's letters while its portal may mean someone else by the person's ID, so that they do not reach a
- * stranger.  A hold names the association, and the portal that raised the doubt.  When it ends, rating requests that it
- * may have stopped are sent again.  `noticed_at` is the time from which a hold may have stopped one.  See
- * SPEC.md, "One ID, two people". */
+ * stranger.  A hold names the association, and the portal that raised the doubt.  Applications ask no rater who is
+ * held.  When it ends, rating requests that it may have stopped are sent again.  `noticed_at` is the time from which
+ * a hold may have stopped one.  See SPEC.md, "One ID, two people". */
 #include "person_belonging_core.h"
 #include "person_rules.h"
 
@@ -80,6 +80,16 @@ void person_end_holds(struct person_work *work, const struct person_associations
         if (person_association_finding(work->after, associations->ids[i]) != PERSON_DIFFERENT)
             person_end_hold(work, associations->ids[i]);
     }
+}
+
+void person_announce_holds(struct person_work *work, const struct person_state *before)
+{
+    const struct person_known *was = &before->known, *is = &work->after->known;
+    bool has_changed = was->hold_count != is->hold_count;
+    for (int32_t i = 0; i < was->hold_count; i++)
+        has_changed |= !person_is_held_at(work->after, was->holds[i].association);
+    if (has_changed)
+        person_notify_links(work, PERSON_FACTS, LINKED_RATER, NULL);
 }
 
 void person_take_holds(struct person_state *after, const struct person_state *joined)
