@@ -146,6 +146,17 @@ groups:
       query: +Paging
       <<: *cached
       answers: {200: HoursPage One page., 304: *same, 404: *unknown}
+    GET /v1/people/{id}/credential:
+      id: getHoldersCredential
+      title: Download a person's credential
+      media: application/vc+jwt
+      does: Gives the holder's copy of the verifiable credential, which is valid until their renewal is due. Give it only to them. After a renewal or a new name, it has the same `id` and `awardedDate`, and a later `validFrom`, so it replaces the old one in a wallet.
+      path: id string The person's ID.
+      query: |
+        association string   The association's ID.
+        category    Category The category of an active endorsement.
+        ageLine     AgeLine  Its age range.
+      answers: {200: string A signed JWT., 404: Problem The person has no such active endorsement or is not yours.}
     GET /v1/people:
       id: listPeople
       title: List people
@@ -410,7 +421,7 @@ groups:
         limit?    integer  The size of a page.
       <<: *cached
       answers: {200: RegistryPage One page., 304: *same, 400: Problem A filter is not valid., 404: &none Problem There is nothing at this address.,
-                503: &busy Problem The service is starting or busy. Ask again after `Retry-After` seconds.}
+                503: &busy Problem The service is starting or busy or cannot read the records. Ask again after `Retry-After` seconds.}
     GET /v1/registry/{association}/credentials/{handle}:
       id: getCredential
       title: Download a credential
@@ -418,7 +429,7 @@ groups:
         public: true
         media: application/vc+jwt
         answers: {200: string A signed JWT., 404: *none, 503: *busy}
-      does: Gives the verifiable credential of an active endorsement. After a renewal, it has the same `id` and `awardedDate`, and a later `validFrom`, so it replaces the old one in a wallet.
+      does: Gives the public copy of an active endorsement's verifiable credential. Its `id` ends in `#public`, and it is valid for 7 days from the last midnight at the association. For a wallet, use [the holder's copy](/docs/requests#getHoldersCredential).
       path: |
         association string The association's ID.
         handle      string From the registry entry's `credential`.
@@ -990,6 +1001,7 @@ shapes:
     association string          The association's ID.
     entries     RegistryEntry[] The endorsements.
     didYouMean? RegistryEntry[] Up to 10 near matches for `name`, on the first page. They are not in `total`.
+    incomplete? boolean         A damaged record may match and is left out, so a missing name proves nothing. If nothing else matches, the answer is 503.
     total       integer         How many match.
     page        integer         This page's number.
     pages       integer         The number of pages.
@@ -1005,4 +1017,4 @@ shapes:
     renewalDue? date     The last day through which it is held. Absent for everyone while anyone on this registry is in the grace period.
     place?      string   The town or region, if the association and the person agree to show it.
     number?     string   The credential number, if they agree to show it.
-    credential? string   The address of its credential.
+    credential? string   The address of its credential's public copy.

@@ -209,6 +209,14 @@ static bool is_renewal(const struct http_route *route)
     return g_str_has_prefix(route->pattern, "/renew/");
 }
 
+/* No page needs to tell an association whose rules are missing from one that does not exist. */
+static page_f *page_of(const struct gateway *gateway, const struct http_route *route,
+                       const struct http_params *params)
+{
+    return gateway_lacks_rules(gateway, params->values[0]) ? gateway_show_unread
+                                                           : pages[route - gateway_routes];
+}
+
 static void on_request(void *context, const struct wf_http_request *request)
 {
     struct gateway *gateway = context;
@@ -216,20 +224,19 @@ static void on_request(void *context, const struct wf_http_request *request)
     unsigned status = 0;
     const struct http_route *route = find_route(request, &params, &status);
     /* A route without `serve` has a page function, at the same index in `pages`. */
+    page_f *serve = route ? page_of(gateway, route, &params) : NULL;
     if (route && !route->serve && is_for_portals(route)) {
-        api_serve(gateway, request, &params, pages[route - gateway_routes],
-                  route->share == GATEWAY_DOCUMENTS);
+        api_serve(gateway, request, &params, serve, route->share == GATEWAY_DOCUMENTS);
     } else if (route && is_renewal(route)) {
-        renew_serve(gateway, request, &params, pages[route - gateway_routes]);
+        renew_serve(gateway, request, &params, serve);
     } else if (route &&
                (route->share == GATEWAY_APPLICANTS || route->share == GATEWAY_OWN_DOCUMENTS)) {
-        apply_serve(gateway, request, &params, pages[route - gateway_routes]);
+        apply_serve(gateway, request, &params, serve);
     } else if (route && !route->serve && route->share == GATEWAY_OPERATIONS) {
-        ops_serve(gateway, request, &params, pages[route - gateway_routes]);
+        ops_serve(gateway, request, &params, serve);
     } else if (route && !route->serve) {
         /* A rater's text is saved while it is being typed, so it keeps the space at its end. */
-        gateway_serve_page(gateway, request, &params, pages[route - gateway_routes],
-                           route->share != GATEWAY_RATERS);
+        gateway_serve_page(gateway, request, &params, serve, route->share != GATEWAY_RATERS);
     } else if (route) {
         route->serve(gateway, request, &params);
     } else if (strncmp(request->path, "/rate/", 6) == 0) {
@@ -309,7 +316,7 @@ void gateway_use_rules(void *service, const void *book)
 {
     struct gateway *gateway = service;
     if (gateway->policies)
-        registry_feed_renumber(&gateway->registry, gateway->policies, book);
+        registry_feed_renumber(&gateway->registry, book);
     else
         registry_feed_open(&gateway->registry, book);
     gateway->policies = book;

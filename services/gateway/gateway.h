@@ -152,6 +152,8 @@ void gateway_notice_language_button(struct page *page);
 bool gateway_share_language(struct page *page, const json_t *person);
 /* The associations that this installation serves, and the page's own, by name: [{"id", "name"}]. */
 json_t *gateway_served(struct page *page);
+/* Whether that list may lack one. */
+bool gateway_may_serve_more(const struct gateway *gateway);
 /* For a page that exists only in English.  `here` is its place among the main links, or NULL. */
 void gateway_page_in_english(struct page *page, const char *here);
 /* A heading and one or two paragraphs, translated; `second` may be NULL. */
@@ -160,6 +162,21 @@ void gateway_show_message(struct page *page, unsigned status, const char *headin
 /* Sends the body with an ETag, or 304 if the visitor has it. */
 void gateway_send_tagged(struct page *page, const char *type, struct wf_bytes body,
                          const char *cache_control);
+
+/* Whether the address answers in JSON or plain text, and not with pages. */
+bool gateway_is_for_programs(const char *path);
+
+/* ---- gateway_unread.c ---- */
+
+/* Whether the association exists, but its policy file is missing.  NULL asks that of any.  A page whose first {} names
+ * such an association is never run. */
+bool gateway_lacks_rules(const struct gateway *gateway, const char *association);
+/* Whether a handle or number is that of an entry which is damaged, or whose association lacks its rules. */
+bool gateway_is_entry_unread(const struct gateway *gateway, const char *digits);
+/* Whether a call failed because its owner is away or the record is damaged.  That is no reason to say "not found". */
+bool gateway_is_unread(const struct page_answer *answer);
+/* Answers 503, as a page or as JSON. */
+page_f gateway_show_unread;
 
 /* ---- gateway_limits.c ---- */
 

@@ -18,7 +18,7 @@ static void refuse_form(struct page *page)
     gateway_show_message(page, 400, TEXT_PAGE_AWAY, TEXT_FORM_UNREADABLE, NULL);
 }
 
-static bool is_for_programs(const char *path)
+bool gateway_is_for_programs(const char *path)
 {
     static const char *const others[] = {"/metrics", "/livez", "/readyz", "/healthz", NULL};
     return g_str_has_prefix(path, "/v1/") || g_str_has_prefix(path, "/.well-known/") ||
@@ -42,7 +42,7 @@ void gateway_serve_at(struct gateway *gateway, struct page_site *site,
     page->client = request->client;
     if (!page_read(page, request, trims) && request->body.length)
         page->web.serve = refuse_form;
-    if (!is_for_programs(request->path))
+    if (!gateway_is_for_programs(request->path))
         gateway_notice_language_button(page);
     page_run(page);
 }
@@ -162,7 +162,7 @@ void gateway_send_not_found(struct gateway *gateway, const struct wf_http_reques
 void gateway_refuse(void *context, const struct wf_http_request *request,
                     struct wf_http_response *response, struct wf_buffer *body)
 {
-    if (is_for_programs(request->path) || apply_refuse_document(request, response, body))
+    if (gateway_is_for_programs(request->path) || apply_refuse_document(request, response, body))
         return;
     struct gateway_frame frame = gateway_visitor_frame(context, request);
     struct wf_buffer html = {0};

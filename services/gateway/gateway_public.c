@@ -61,6 +61,11 @@ json_t *gateway_served(struct page *page)
     return rows;
 }
 
+bool gateway_may_serve_more(const struct gateway *gateway)
+{
+    return !gateway->served || gateway_lacks_rules(gateway, NULL);
+}
+
 void serve_front(struct page *page)
 {
     const struct gateway *gateway = page->gateway;
@@ -68,6 +73,7 @@ void serve_front(struct page *page)
     page->frame.here = "/";
     if (gateway->links_workspace)
         wf_put_text(model, "staff_url", wf_config_text(gateway->config, "staff_url"));
+    wf_put_flag(model, "is_incomplete", gateway_may_serve_more(gateway));
     wf_put_flag(model, "local", page->frame.local);
     wf_put_flag(model, "sandbox", page->frame.sandbox);
     page_show(page, "front.html", TEXT_FRONT, model);
@@ -201,7 +207,9 @@ void serve_privacy(struct page *page)
 void serve_site_privacy(struct page *page)
 {
     json_t *served = page_keep(page, gateway_served(page));
-    if (json_array_size(served) == 1)
+    if (json_array_size(served) <= 1 && gateway_lacks_rules(page->gateway, NULL))
+        gateway_show_unread(page);
+    else if (json_array_size(served) == 1)
         show_privacy_of(page, wf_text_in(json_array_get(served, 0), "id"));
     else
         show_privacy(page, "", json_pack("{s:O}", "associations", served));

@@ -7,7 +7,6 @@ import json
 import pathlib
 
 from association import Association
-from portals import fetch
 from system import System, wait_until
 
 
@@ -25,8 +24,9 @@ def pause_until(association, day):
 
 
 def valid_through(association):
-    entry, = association.registry()
-    claims = json.loads(base64.urlsafe_b64decode(fetch(association.system.http + entry["credential"]).body.split(b".")[1] + b"=="))
+    person, = association.door.listed("people")
+    copy = association.door.get(f"/v1/people/{person['id']}/credential?association=SCIMHA&category=FS&ageLine=IMH")
+    claims = json.loads(base64.urlsafe_b64decode(copy.body.split(b".")[1] + b"=="))
     return datetime.date.fromisoformat(claims["validUntil"][:10]) - datetime.timedelta(days=1)
 
 

@@ -1,7 +1,7 @@
 #!/usr/bin/python3
 """A registry entry as a credential: verified by public libraries that know nothing of us, refused when altered, and
-suspended by its status list when the endorsement lapses.  A changed name reaches registry and credential promptly,
-and the credential after a renewal replaces the one before it in a wallet."""
+suspended by its status list when the endorsement lapses.  The holder, their portal, and their coordinator get the holder's
+copy, which after a new name or a renewal replaces the one before it in a wallet.  strangers_test.py has more on the public copy."""
 import base64
 import datetime
 import json
@@ -9,11 +9,14 @@ import os
 import shutil
 import subprocess
 import tempfile
+import types
 import urllib.error
 import urllib.request
 
 import story
+from portals import HttpPortal, cloud_event
 from system import BUILD, ROOT, System, need_node_package, wait_until
+from workspace import Member, Workspace
 
 CLIENT = os.path.join(ROOT, "tests", "integration", "clients", "verify_credential.mjs")
 NODE_FOLDER = os.path.join(BUILD, "node")
@@ -66,7 +69,8 @@ def holds_while_active(system, folder, person, entry):
     assert found["header"]["alg"] == "ES256" and found["untouchedIsTaken"], found
     assert claims["type"] == ["VerifiableCredential", "OpenBadgeCredential"], claims
     assert claims["iss"] == claims["issuer"]["id"] == found["issuer"]["id"], claims
-    assert claims["jti"] == claims["id"] == system.http + entry["credential"], claims
+    assert claims["jti"] == claims["id"] == system.http + entry["credential"] + "#public", claims
+    assert round((claims["exp"] - claims["nbf"]) / 86400) == 7, claims
     assert claims["sub"] == claims["credentialSubject"]["id"], claims
     assert claims["credentialStatus"]["statusPurpose"] == "revocation", claims
     assert claims["credentialSubject"]["identifier"][0]["identityHash"] == entry["name"], claims
@@ -76,17 +80,44 @@ def holds_while_active(system, folder, person, entry):
     page, _ = get(system, f"/registry/MassAIMH/entry/{entry['credential'].rsplit('/', 1)[1]}")
     assert entry["name"] in page and entry["credential"] in page and person not in page
     print("verified by jose and by a public status list library; five alterations refused")
+
+
+def holders_copy(system, person, entry, association="MassAIMH"):
+    return HttpPortal(system, PORTAL).get(f"/v1/people/{person}/credential?association={association}&category={entry['category']}&ageLine={entry['ageLine']}")
+
+
+def the_holder_gets_their_copy(system, folder, one, entry):
+    """From their portal, their renewal page, and their coordinator."""
+    token = holders_copy(system, one.person, entry).body.decode()
+    claims = verify(system, folder, token)["claims"]
+    assert claims["id"] == system.http + entry["credential"] and claims["validFrom"] == claims["awardedDate"], claims
+    assert claims["validUntil"].startswith(f"{int(entry['renewalDue'][:4]) + 1}-01-01"), claims
+    assert holders_copy(system, one.person, entry | {"category": "MHM_C"}).status == holders_copy(system, one.person, entry, "VAIMH").status == 404
+    assert holders_copy(system, one.person, entry | {"ageLine": ""}).json["field"] == "ageLine"
+    coordinator, holder = Workspace(system).add("coordinator", "MassAIMH"), Member(types.SimpleNamespace(port=system.port))
+    email = "holder@office.example"
+    assert HttpPortal(system, PORTAL).post(cloud_event("address", "person.address.changed", f"person/{one.person}", email=email)).status == 202
+    system.wait_quiet()
+    holder.send("/renew", {"association": "MassAIMH", "email": email})
+    link = wait_until("the link", lambda: [each.find("renew") for each in story.letters_to(system, email) if each.find("renew")])[0]
+    for file in holder.get(link).follow(entry["label"]), coordinator.get(f"/staff/MassAIMH/people/{one.person}").follow("Download their digital credential"):
+        assert claims_of(file.body.decode()) == claims and "attachment" in file.headers["Content-Disposition"], file
+    assert "The association signed this file" in holder.send("/check", {"file": ("mine.jwt", token.encode())}).text
     return token
 
 
-def name_changes_promptly(system, person, entry):
+def name_changes_promptly(system, person, entry, token):
     system.doors.publish(PORTAL, [{
         "specversion": "1.0", "id": "cred-name", "source": "urn:portal:credentials", "subject": f"person/{person}",
         "type": "org.endorse.person.name.changed.v1", "data": {"displayName": "Avery Renamed"}}])
     wait_until("the new name on the registry", lambda: any(
         each["name"] == "Avery Renamed" and each["credential"] == entry["credential"] for each in entries(system)),
         seconds=8)
+    renamed = holders_copy(system, person, entry).body.decode()
+    old, new = claims_of(token), claims_of(renamed)
+    assert new["id"] == old["id"] and new["validFrom"] > old["validFrom"] and "Avery Renamed" in str(new), new
     print("a changed name was on the registry within seconds, under the same address")
+    return renamed
 
 
 def renew(system, person, entry):
@@ -109,25 +140,27 @@ def renew(system, person, entry):
 
 def renewed_one_is_newer(system, folder, person, entry, token):
     due = renew(system, person, entry)
-    renewed = get(system, entry["credential"])[0]
+    renewed = holders_copy(system, person, entry).body.decode()
     old, new = claims_of(token), verify(system, folder, renewed)["claims"]
     assert (new["id"], new["issuer"]["id"]) == (old["id"], old["issuer"]["id"]) and new["validUntil"] > old["validUntil"], new
-    assert new["awardedDate"] == old["awardedDate"] == old["validFrom"] < new["validFrom"], (old, new)
+    assert new["awardedDate"] == old["awardedDate"] <= old["validFrom"] < new["validFrom"], (old, new)
     assert new["validFrom"].startswith(f"{due.year}-10-01"), new
     assert verify(system, folder, token)["suspended"] is False, "the old one holds until it expires"
     print("the renewed credential is newer, and both verify")
     return renewed
 
 
-def lapses(system, folder, token, entry):
+def lapses(system, folder, person, token, entry):
+    public = get(system, entry["credential"])[0]
     system.doors.run("clock", "advance", "800d")
     assert not entries(system)
-    assert status_of(system, entry["credential"]) == 404
+    assert status_of(system, entry["credential"]) == holders_copy(system, person, entry).status == 404
     earlier = get(system, claims_of(token)["credentialStatus"]["statusListCredential"].replace("/revoked/", "/status/"))[0]
     assert claims_of(earlier)["credentialSubject"]["statusPurpose"] == "suspension", "the list of credentials of earlier releases"
     assert verify(system, folder, token) is None, "a verifier of today finds it expired"
-    found = verify(system, folder, token, at_issue=True)
-    assert found["suspended"] is True, found
+    for copy in token, public:
+        found = verify(system, folder, copy, at_issue=True)
+        assert found["suspended"] is True, found
     print("the old credential is suspended by its list, and a new one is not given")
 
 
@@ -148,9 +181,9 @@ def main():
         story.endorse(system, one)
         entry = entries(system)[0]
         strangers_get_nothing(system)
-        token = holds_while_active(system, folder, one.person, entry)
-        name_changes_promptly(system, one.person, entry)
-        lapses(system, folder, renewed_one_is_newer(system, folder, one.person, entry, token), entry)
+        holds_while_active(system, folder, one.person, entry)
+        token = name_changes_promptly(system, one.person, entry, the_holder_gets_their_copy(system, folder, one, entry))
+        lapses(system, folder, one.person, renewed_one_is_newer(system, folder, one.person, entry, token), entry)
     shutil.rmtree(folder)
 
 

@@ -28,7 +28,7 @@ def registry(system, association):
 def check_waits(system, portal, case, association):
     """Neither an open application nor a new one is decided, and the rest of a batch goes on."""
     assert not system.doors.ctl("status", may_fail=True)["well"]
-    assert registry(system, association).status == 404
+    assert registry(system, association).status == 503
     for event in training("waits", case.id), registration("waits", "New-1", association=association):
         answer = portal.post(event)
         assert answer.status == 503 and "rules of this association are missing" in answer.json["detail"], answer
@@ -92,7 +92,7 @@ def check_shipped_by_choice(system, file):
     assert reload(system) == 0
     assert "Move it away first" in run(system, "policy", "use-shipped", "network")[1]
     network.unlink()
-    assert reload(system) == 1 and registry(system, OTHER).status == 404
+    assert reload(system) == 1 and registry(system, OTHER).status == 503
     assert run(system, "policy", "use-shipped", network.name)[0] == 0
     assert registry(system, OTHER).status == 200
 

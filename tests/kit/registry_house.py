@@ -92,7 +92,7 @@ class House:
         return [Person(row["person"], association, email, handles[name, day])
                 for row, name, email, day in zip(told["people"], names, emails, days)]
 
-    def tell(self, person, kind, **data):
+    def tell(self, person, kind, /, **data):
         self.system.doors.publish("office", [{"specversion": "1.0", "id": uuid.uuid4().hex, "source": "urn:portal:office",
                                               "subject": f"person/{person.id}", "type": f"org.endorse.{kind}.v1", "data": data}])
 

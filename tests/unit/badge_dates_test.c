@@ -121,6 +121,52 @@ START_TEST(a_record_of_an_earlier_release_gives_a_newer_credential)
 }
 END_TEST
 
+static void is_renamed(wf_time now, const char *name)
+{
+    static struct person_state after;
+    static struct person_effects done;
+    static struct person_event event = {.kind = PERSON_EVENT_NAME};
+    event.meta.self = wf_address_make(WF_INTAKE, "person", "p1");
+    event.is.sealed.length = (uint16_t)strlen(name);
+    memcpy(event.is.sealed.bytes, name, strlen(name));
+    done.count = 0;
+    struct intake_policy rules = {.book = policy.book};
+    ck_assert_int_eq(person_step(&rules, &person, &event, now, &after, &done).step, WF_APPLIED);
+    person = after;
+}
+
+/* Before the due date, in the late period, and after it.  The second half has a record of an earlier release. */
+START_LOOP_TEST(a_new_name_makes_it_newer_and_the_same_name_does_not, 0, 10)
+{
+    wf_time now = noon(renewal_days[_i % 5]);
+    is_renamed(now, "Ana");
+    if (_i >= 5)
+        held->valid_from = 0;
+    struct badge_dates old = download(now);
+    is_renamed(now, "Ana");
+    ck_assert_int_eq(download(now).from, old.from);
+    is_renamed(now, "Anna");
+    struct badge_dates renamed = download(now);
+    ck_assert_int_gt(renamed.from, old.from);
+    ck_assert_int_eq(renamed.until, old.until);
+    ck_assert_int_gt(is_due(renewal_days[_i % 5], "2027-12-31").from, renamed.from);
+}
+END_TEST
+
+/* The clocks change on November 1. */
+START_TEST(the_public_copy_moves_at_midnight)
+{
+    const struct wf_association *ours = wf_policy_association(policy.book, association);
+    wf_time turn = midnight("2026-10-30");
+    struct badge_dates before = badge_public_dates(policy.book, ours, held->since, turn - 1),
+                       after = badge_public_dates(policy.book, ours, held->since, turn);
+    ck_assert_int_eq(before.from, midnight("2026-10-29"));
+    ck_assert_int_eq(after.from, turn);
+    ck_assert_int_eq(after.until, midnight("2026-11-06"));
+    ck_assert_int_eq(after.awarded, download(turn).awarded);
+}
+END_TEST
+
 static int32_t draw(uint64_t *seed, int32_t below)
 {
     return (int32_t)(virtual_random(seed) % (uint64_t)below);

@@ -93,10 +93,11 @@ static const char *const malformed[][2] = {{"SC~p1", "active||"},
                                            {"SC~p1~FAFAFAFAFAFAFAFAFAFA~IMH", "active||"},
                                            {"SC~p1~FA~IMH", "a-status-that-is-much-too-long|x|y"}};
 
-START_LOOP_TEST(a_malformed_row_is_no_entry, 0, sizeof malformed / sizeof malformed[0])
+START_LOOP_TEST(a_malformed_row_is_no_entry_or_a_damaged_one, 0,
+                sizeof malformed / sizeof malformed[0])
 {
     struct registry_row row;
-    ck_assert(!registry_row_read(malformed[_i][0], malformed[_i][1], &row));
+    ck_assert(!registry_row_read(malformed[_i][0], malformed[_i][1], &row) || row.is_damaged);
 }
 END_TEST
 
@@ -596,7 +597,7 @@ START_TEST(rules_read_anew_take_no_name_away)
     book->count = 2;
     (void)strcpy(book->associations[0].id, "CoAIMH");
     book->associations[1] = old->associations[0];
-    registry_feed_renumber(&feed, old, book);
+    registry_feed_renumber(&feed, book);
     free(old);
     sources.policies = book;
     struct wf_error error = {0};
@@ -608,6 +609,24 @@ START_TEST(rules_read_anew_take_no_name_away)
     ck_assert_uint_eq(registry_feed_count(&feed), 1);
     ck_assert_ptr_nonnull(registry_feed_list(&feed, book, "CoAIMH"));
     ck_assert_ptr_eq(registry_association(book, "massaimh"), &book->associations[1]);
+}
+END_TEST
+
+START_TEST(a_damaged_entry_is_missed_until_it_is_mended)
+{
+    char handle[WF_HANDLE_TEXT];
+    wf_people_handle(sources.person_key, "MassAIMH", "p1", 1, 1, handle);
+    struct registry_list *ours = registry_feed_list(&feed, book, "MassAIMH");
+    commit_name(intake, "p1", "Avery Example", 1);
+    for (unsigned turn = 1; turn <= 5; turn++) {
+        bool is_spoiled = turn % 2 == 0;
+        commit_row(renewal, "p1", is_spoiled ? "spoiled" : "active|2025-01-01|2026-12-31", turn);
+        feed_all(&feed, &sources, 10000 * (wf_time)turn);
+        ck_assert_uint_eq(shown("avery"), !is_spoiled);
+        ck_assert_int_eq(result.is_incomplete, is_spoiled);
+        ck_assert_int_eq(registry_list_is_damaged(ours, handle), is_spoiled);
+        ck_assert_int_eq(registry_list_find(ours, handle) == NULL, is_spoiled);
+    }
 }
 END_TEST
 

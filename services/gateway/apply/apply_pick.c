@@ -47,8 +47,7 @@ static json_t *offers_for(const struct visit *visit, const char *person, const c
         struct registry_result found = {0};
         struct registry_query query = {
             .name = *search, .status = "active", .limit = REGISTRY_SEARCH_ROWS};
-        for (int i = 0; i < gateway->policies->count; i++)
-            registry_list_gather(gateway->registry.lists[i], &query, &found);
+        gateway_gather(gateway, &query, &found);
         for (size_t i = 0; i < found.count; i++) {
             const struct registry_entry *entry = found.rows[i];
             if (wf_name_may_be_meant(entry->name, name) && strcmp(entry->row.person, person) != 0 &&
@@ -79,6 +78,15 @@ bool apply_can_pick_again(const struct visit *visit, const char *person, const c
     return wf_is_pick(id) && json_array_size(offers_for(visit, person, own_name, name)) > 0;
 }
 
+/* Whether someone who is endorsed may be missing from the offers. */
+static bool is_incomplete(struct gateway *gateway, const char *name)
+{
+    struct registry_result found = {0};
+    gateway_gather(gateway, &(struct registry_query){.name = name, .status = "active", .limit = 1},
+                   &found);
+    return found.is_incomplete;
+}
+
 /* "Someone else" holds only for this name, so another name is asked about again. */
 static const char *someone_else(struct visit *visit, const char *name)
 {
@@ -102,6 +110,7 @@ bool apply_find_supervisor(struct visit *visit, const char *person, const char *
         g_strstrip(g_utf8_substring(typed, 0, MIN(g_utf8_strlen(typed, -1), NAME_LETTERS_MAX))));
     json_t *offers = offers_for(visit, person, own_name, name);
     show_offers(visit, "supervisor_listed", name, offers);
+    wf_put_flag(visit->model, "is_incomplete", is_incomplete(visit->page->gateway, name));
     wf_put_flag(visit->model, "finds_no_one", json_array_size(offers) == 0);
     return true;
 }
@@ -130,7 +139,7 @@ const json_t *apply_read_pick(struct visit *visit, const char *person, const cha
         wf_put_text(picked, "id", pick_id(visit, person, record));
     else if (!is_other && needs_answer && json_array_size(offers) > 0)
         page_problem(page, field, TEXT_PICK_ASKED);
-    else if (!is_other && answer[0] && !page->gateway->registry.ready)
+    else if (!is_other && answer[0] && is_incomplete(page->gateway, name))
         page_problem(page, "send", TEXT_PICK_FAILED);
     return picked;
 }

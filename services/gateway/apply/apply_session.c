@@ -218,6 +218,11 @@ bool apply_open_site(struct page *page, struct visit *visit)
         page_not_found(page);
         return false;
     }
+    /* A branding that could not be read has the pages turned off. */
+    if (!page->frame.branding->has_own_pages && page->gateway->intake.lost) {
+        gateway_show_unread(page);
+        return false;
+    }
     if (!page->frame.branding->has_own_pages) {
         gateway_show_message(page, 404, TEXT_PAGES_OFF, TEXT_PAGES_OFF_HELP, NULL);
         return false;

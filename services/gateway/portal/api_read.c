@@ -5,6 +5,7 @@
  * its answers have arrived (page.h), so a list keeps its progress in the page's stash. */
 
 #include "api.h"
+#include "registry_pages.h"
 #include "wf_json.h"
 #include "wf_personal.h"
 
@@ -216,6 +217,22 @@ void serve_hours(struct page *page)
                                    .not_found = TEXT_NO_SUCH_PERSON,
                                    .part = "hours"};
     send_body(page, read_case(&request, WF_MESSAGE_READ_PERSON, "person"));
+}
+
+void serve_holders_credential(struct page *page)
+{
+    static const char *const needed[] = {"association", "category", "ageLine"};
+    struct read_request request = {.page = page,
+                                   .parameters = "association category ageLine",
+                                   .not_found = TEXT_NO_SUCH_CREDENTIAL,
+                                   .part = "credential"};
+    for (size_t i = 0; i < G_N_ELEMENTS(needed); i++) {
+        if (!page_field(page, needed[i])[0]) {
+            (void)api_refuse(page, 400, TEXT_WHICH_CREDENTIAL, needed[i], "invalid");
+            return;
+        }
+    }
+    registry_send_holders_copy(page, read_case(&request, WF_MESSAGE_READ_PERSON, "person"));
 }
 
 /* ---- lists ---- */

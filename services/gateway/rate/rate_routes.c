@@ -228,7 +228,7 @@ static void look(struct rate_visit *visit)
     const struct page_answer *answer = page_query(visit->page, &call);
     if (!answer->has_come)
         return;
-    if (!answer->is_ok && answer->reply != WF_REPLY_BUSY)
+    if (!answer->is_ok && !gateway_is_unread(answer))
         rate_show_dead_link(visit->page);
     else if (!rate_visit_read(visit, answer))
         rate_send_unavailable(visit);

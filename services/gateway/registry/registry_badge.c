@@ -37,7 +37,7 @@ static const char *ask(struct page *page, const char *cache_key, struct page_cal
         page_unpack(answer, &endorse__v1__badge_text__descriptor);
     if (signed_text)
         gateway_kept_put(&gateway->badges, cache_key, signed_text->text, page->web.now);
-    else if (answer->reply == WF_REPLY_BUSY)
+    else if (gateway_is_unread(answer))
         (void)api_busy(page, 503, answer->retry_after_ms, TEXT_SIGNER_BUSY);
     return signed_text ? signed_text->text : NULL;
 }
@@ -117,9 +117,13 @@ static void send_credential(struct page *page, const struct registry_entry *entr
     asked.association = entry->row.association;
     asked.category = (Endorse__V1__Category)entry->row.category;
     asked.age_line = (Endorse__V1__AgeLine)entry->row.line;
+    /* Everyone's dates move at midnight, so no copy is kept beyond it. */
+    const struct wf_policy_book *book = page->gateway->policies;
+    wf_date today =
+        wf_policy_local_date(book, wf_policy_association(book, asked.association), page->web.now);
     send_document(
         page, "application/vc+jwt",
-        ask(page, page_format(page, "%s/%s", entry->row.association, entry->handle),
+        ask(page, page_format(page, "%s/%s/%d", asked.association, entry->handle, today),
             (struct page_call){.message = WF_MESSAGE_BADGE_ASKED,
                                .to = page_format(page, "intake/person/%s", entry->row.person),
                                .payload = &asked.base}));
@@ -138,8 +142,18 @@ void serve_badge(struct page *page)
         list ? registry_list_find(list, page->web.params.values[1]) : NULL;
     if (!gateway->registry.ready)
         (void)api_busy(page, 503, WF_SECOND, TEXT_REGISTRY_UNREAD);
+    else if (!entry && gateway_is_entry_unread(gateway, page->web.params.values[1]))
+        gateway_show_unread(page);
     else if (!entry || strcmp(entry->row.status, "active") != 0)
         send_document(page, NULL, NULL);
     else
         send_credential(page, entry);
+}
+
+void registry_send_holders_copy(struct page *page, const json_t *copy)
+{
+    if (copy &&
+        page_send(page, 200, "application/vc+jwt", wf_bytes_of(wf_text_in(copy, "credential"))))
+        http_field(&page->web.run.response, "Content-Disposition",
+                   page_format(page, "attachment; filename=\"%s\"", wf_text_in(copy, "fileName")));
 }

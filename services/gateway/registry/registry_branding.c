@@ -22,7 +22,9 @@ bool gateway_logo(struct gateway *gateway, const struct wf_association *associat
 /* The layout puts a version into the address, so browsers may keep the file.  Frees it. */
 static void send_file(struct page *page, const char *type, struct wf_buffer *file)
 {
-    if (!type || !file->length)
+    if (!file->length && page->gateway->intake.lost)
+        gateway_show_unread(page);
+    else if (!type || !file->length)
         page_not_found(page);
     else if (page_send(page, 200, type, wf_buffer_bytes(file)))
         http_field(&page->web.run.response, "Cache-Control", "public, max-age=86400");

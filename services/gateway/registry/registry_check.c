@@ -85,9 +85,9 @@ static void check(struct page *page, struct wf_bytes given, const char *if_unrea
         show(page, registry_refuse(page, 422, if_unreadable), NULL);
         return;
     }
-    if (!registry_is_ready(page))
+    const struct registry_entry *entry = registry_entry_named(page, digits);
+    if (!page_may_answer(page))
         return;
-    const struct registry_entry *entry = gateway_find_entry(page->gateway, digits);
     json_t *model = registry_about(page, entry);
     wf_put_flag(model, "unknown", !entry);
     wf_put_flag(model, "is_earlier", entry && !registry_is_own_handle(entry, digits));

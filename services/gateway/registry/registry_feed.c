@@ -20,43 +20,58 @@ static_assert((int)REGISTRY_HANDLE_TEXT == (int)WF_HANDLE_TEXT, "a handle is one
 
 enum { SLICE_MAX = 100000, TEXT_MAX = 200 };
 
+/* The number of the association's list, or -1. */
+static int list_number(const struct registry_feed *feed, const char *id)
+{
+    for (int i = 0; i < feed->count; i++) {
+        if (strcmp(feed->ids[i], id) == 0)
+            return i;
+    }
+    return -1;
+}
+
+/* Takes the list, or makes one for NULL. */
+static void add_list(struct registry_feed *feed, const char *id, struct registry_list *list,
+                     enum wf_inactive_list inactive)
+{
+    if (feed->count == REGISTRY_LISTS_MAX) {
+        registry_list_destroy(&list);
+        return;
+    }
+    (void)g_strlcpy(feed->ids[feed->count], id, sizeof feed->ids[0]);
+    feed->inactive[feed->count] = inactive;
+    feed->lists[feed->count++] = list ? list : registry_list_create();
+}
+
 void registry_feed_open(struct registry_feed *feed, const struct wf_policy_book *policies)
 {
     memset(feed, 0, sizeof *feed);
-    feed->looked_at = feed->renamed_at = -REGISTRY_LOOK_MS;
+    feed->renamed_at = -REGISTRY_LOOK_MS;
     feed->behind = true;
-    for (int i = 0; i < policies->count; i++)
-        feed->lists[i] = registry_list_create();
+    registry_feed_renumber(feed, policies);
 }
 
-void registry_feed_renumber(struct registry_feed *feed, const struct wf_policy_book *old,
-                            const struct wf_policy_book *policies)
+void registry_feed_renumber(struct registry_feed *feed, const struct wf_policy_book *policies)
 {
-    struct registry_list *lists[WF_ASSOCIATIONS_MAX] = {NULL};
-    enum wf_inactive_list inactive[WF_ASSOCIATIONS_MAX] = {WF_INACTIVE_LIST_UNDECIDED};
+    g_autofree struct registry_feed *old = g_memdup2(feed, sizeof *feed);
+    feed->count = 0;
     for (int i = 0; i < policies->count; i++) {
-        const struct wf_association *was = wf_policy_association(old, policies->associations[i].id);
-        if (was) {
-            lists[i] = feed->lists[was - old->associations];
-            inactive[i] = feed->inactive[was - old->associations];
-            feed->lists[was - old->associations] = NULL;
-            continue;
-        }
-        lists[i] = registry_list_create();
-        memset(feed->marks, 0, sizeof feed->marks);
-        feed->behind = true;
+        int was = list_number(old, policies->associations[i].id);
+        add_list(feed, policies->associations[i].id, was < 0 ? NULL : old->lists[was],
+                 was < 0 ? WF_INACTIVE_LIST_UNDECIDED : old->inactive[was]);
     }
-    registry_feed_close(feed); /* of associations that are no more */
-    memcpy(feed->lists, lists, sizeof lists);
-    memcpy(feed->inactive, inactive, sizeof inactive);
+    for (int i = 0; i < old->count; i++) {
+        if (!wf_policy_association(policies, old->ids[i]))
+            add_list(feed, old->ids[i], old->lists[i], old->inactive[i]);
+    }
     feed->knows_inactive = false;
     feed->looked_at = -REGISTRY_LOOK_MS;
 }
 
 void registry_feed_close(struct registry_feed *feed)
 {
-    for (int i = 0; i < WF_ASSOCIATIONS_MAX; i++)
-        registry_list_destroy(&feed->lists[i]);
+    while (feed->count > 0)
+        registry_list_destroy(&feed->lists[--feed->count]);
 }
 
 /* ---- slices ---- */
@@ -75,8 +90,9 @@ static void take_row(void *context, struct wf_bytes member, struct wf_bytes valu
     GArray *rows = context;
     char member_text[TEXT_MAX], value_text[TEXT_MAX];
     struct registry_row row;
-    if (copy_text(member, member_text) && copy_text(value, value_text) &&
-        registry_row_read(member_text, value_text, &row) && rows->len < SLICE_MAX)
+    if (copy_text(member, member_text) &&
+        registry_row_read(member_text, copy_text(value, value_text) ? value_text : "", &row) &&
+        rows->len < SLICE_MAX)
         (void)g_array_append_val(rows, row);
 }
 
@@ -87,11 +103,17 @@ static int read_partition(struct registry_feed *feed, const struct registry_sour
     if (wf_store_hash(sources->renewal, partition, "registry", take_row, all, error) ||
         wf_store_hash(sources->renewal, partition, "registry-ended", take_row, all, error))
         return -1;
-    for (int i = 0; i < sources->policies->count; i++) {
+    for (guint n = 0; n < all->len; n++) {
+        const char *id = g_array_index(all, struct registry_row, n).association;
+        if (list_number(feed, id) <
+            0) /* Without rules, the setting that shows the least applies. */
+            add_list(feed, id, NULL, WF_INACTIVE_LIST_HIDDEN);
+    }
+    for (int i = 0; i < feed->count; i++) {
         g_autoptr(GArray) own = g_array_new(false, false, sizeof(struct registry_row));
         for (guint n = 0; n < all->len; n++) {
             struct registry_row *row = &g_array_index(all, struct registry_row, n);
-            if (strcmp(row->association, sources->policies->associations[i].id) != 0)
+            if (strcmp(row->association, feed->ids[i]) != 0)
                 continue;
             registry_row_publish(row, feed->inactive[i]);
             (void)g_array_append_vals(own, row, 1);
@@ -119,23 +141,48 @@ static bool read_next(struct registry_feed *feed, const struct registry_sources 
 
 /* ---- names ---- */
 
+/* No name is no damage if the person has none, or was erased, which leaves a record without one. */
+static bool is_damaged(const struct registry_row *row, const struct wf_person_card *card,
+                       const struct wf_fields *record)
+{
+    bool should_have_name = strcmp(row->status, "active") == 0 &&
+                            (record->count == 0 || wf_fields_find(record, "name"));
+    return row->is_damaged || (!card->name[0] && (card->is_damaged || should_have_name));
+}
+
 static int name_entries(struct registry_list *list, const struct registry_sources *sources,
                         struct registry_entry **entries, size_t count, struct wf_error *error)
 {
-    struct wf_person_card *cards = calloc(count, sizeof *cards);
-    WF_ASSERT(cards);
-    for (size_t i = 0; i < count; i++)
+    g_autofree struct wf_person_card *cards = g_new0(struct wf_person_card, count);
+    g_autofree struct wf_load *loads = g_new0(struct wf_load, count);
+    for (size_t i = 0; i < count; i++) {
         memcpy(cards[i].id, entries[i]->row.person, sizeof cards[i].id);
-    int result = wf_people_read(sources->intake, sources->person_key, cards, count, error);
+        loads[i] = (struct wf_load){.kind = "person", .id = cards[i].id};
+    }
+    int result = wf_store_load(sources->intake, loads, count, error);
+    /* One key that does not open fails the whole batch, so each is then tried alone. */
+    bool is_read = !result && !wf_people_read_loaded(sources->intake, sources->person_key, cards,
+                                                     loads, count, error);
     for (size_t i = 0; result == 0 && i < count; i++) {
         const struct registry_row *row = &entries[i]->row;
+        if (!is_read && wf_people_read_loaded(sources->intake, sources->person_key, &cards[i],
+                                              &loads[i], 1, error)) {
+            cards[i].is_damaged = true;
+            result = error->code == WF_BROKEN ? 0 : -1;
+        }
+        if (result)
+            break;
         wf_people_handle(sources->person_key, row->association, row->person, row->category,
                          row->line, entries[i]->handle);
         registry_list_note_death(list, entries[i], cards[i].has_died);
-        registry_list_name(list, entries[i], cards[i].name);
+        if (is_damaged(row, &cards[i], &loads[i].fields))
+            registry_list_note_damage(list, entries[i]);
+        else
+            registry_list_name(list, entries[i], cards[i].name);
     }
+    for (size_t i = 0; i < count; i++)
+        wf_fields_fini(&loads[i].fields);
     explicit_bzero(cards, count * sizeof *cards);
-    free(cards);
     return result;
 }
 
@@ -144,7 +191,7 @@ static bool name_next(struct registry_feed *feed, const struct registry_sources 
                       int *result, struct wf_error *error)
 {
     struct registry_entry *entries[REGISTRY_NAMES_A_TURN];
-    for (int i = 0; i < sources->policies->count; i++) {
+    for (int i = 0; i < feed->count; i++) {
         size_t count = registry_list_wanting(feed->lists[i], entries, REGISTRY_NAMES_A_TURN);
         if (!count)
             continue;
@@ -155,18 +202,16 @@ static bool name_next(struct registry_feed *feed, const struct registry_sources 
 }
 
 /* Has the names read again of all people whose records are in the partitions that `stale` marks. */
-static void reload_names(struct registry_feed *feed, const struct registry_sources *sources,
-                         const bool stale[static WF_PARTITIONS])
+static void reload_names(struct registry_feed *feed, const bool stale[static WF_PARTITIONS])
 {
-    for (int i = 0; i < sources->policies->count; i++)
+    for (int i = 0; i < feed->count; i++)
         registry_list_rename(feed->lists[i], stale);
     feed->behind = true;
 }
 
 /* Reloads the names of each partition whose change mark moved.  At startup all names are loaded
  * anyway. */
-static void compare_names(struct registry_feed *feed, const struct registry_sources *sources,
-                          const uint64_t counts[static WF_PARTITIONS])
+static void compare_names(struct registry_feed *feed, const uint64_t counts[static WF_PARTITIONS])
 {
     bool stale[WF_PARTITIONS];
     bool any = false;
@@ -177,7 +222,7 @@ static void compare_names(struct registry_feed *feed, const struct registry_sour
     }
     feed->knows_names = true;
     if (any)
-        reload_names(feed, sources, stale);
+        reload_names(feed, stale);
 }
 
 /* ---- the turn ---- */
@@ -217,7 +262,7 @@ static int look(struct registry_feed *feed, const struct registry_sources *sourc
         /* The 1 is added so that 0 in `marks` always means that the partition must be read. */
         feed->wanted[i] = row_marks[i] + 1;
     feed->behind |= memcmp(feed->wanted, feed->marks, sizeof feed->marks) != 0;
-    compare_names(feed, sources, names);
+    compare_names(feed, names);
     return 0;
 }
 
@@ -234,12 +279,12 @@ static int catch_up(struct registry_feed *feed, const struct registry_sources *s
 }
 
 /* Has the names of one more partition read again.  This finds changes only if a restored store rolled a mark back. */
-static void sweep(struct registry_feed *feed, const struct registry_sources *sources, wf_time now)
+static void sweep(struct registry_feed *feed, wf_time now)
 {
     bool stale[WF_PARTITIONS] = {false};
     stale[feed->rename_next++ % WF_PARTITIONS] = true;
     feed->renamed_at = now;
-    reload_names(feed, sources, stale);
+    reload_names(feed, stale);
 }
 
 int registry_feed_turn(struct registry_feed *feed, const struct registry_sources *sources,
@@ -251,7 +296,7 @@ int registry_feed_turn(struct registry_feed *feed, const struct registry_sources
     if (feed->behind)
         return catch_up(feed, sources, error);
     if (now - feed->renamed_at >= REGISTRY_RENAME_MS)
-        sweep(feed, sources, now);
+        sweep(feed, now);
     return 0;
 }
 
@@ -288,7 +333,7 @@ bool registry_feed_shows_inactive(const struct registry_feed *feed,
 uint64_t registry_feed_count(const struct registry_feed *feed)
 {
     uint64_t all = 0;
-    for (int i = 0; i < WF_ASSOCIATIONS_MAX && feed->lists[i]; i++)
+    for (int i = 0; i < feed->count; i++)
         all += registry_list_count(feed->lists[i]);
     return all;
 }

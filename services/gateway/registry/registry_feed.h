@@ -10,14 +10,19 @@
 enum {
     REGISTRY_LOOK_MS = 1000,       /* between two looks at the change marks */
     REGISTRY_RENAME_MS = 5 * 1000, /* between two partitions of the background sweep */
-    REGISTRY_NAMES_A_TURN = 200
+    REGISTRY_NAMES_A_TURN = 200,
+    REGISTRY_LISTS_MAX = 2 * WF_ASSOCIATIONS_MAX
 };
 
 struct registry_feed {
-    struct registry_list *lists[WF_ASSOCIATIONS_MAX];    /* by the number in the policy book */
-    enum wf_inactive_list inactive[WF_ASSOCIATIONS_MAX]; /* likewise */
-    bool knows_inactive;                                 /* of every association */
-    uint64_t marks[WF_PARTITIONS];                       /* as far as read, plus one; 0: never */
+    /* First those of the policy book, by their number there.  Then come associations that have rows but no rules, which
+     * no page shows.  Their lists say what a page cannot deny, and are whole as soon as the rules are back. */
+    struct registry_list *lists[REGISTRY_LISTS_MAX];
+    char ids[REGISTRY_LISTS_MAX][REGISTRY_ASSOCIATION_MAX + 1];
+    enum wf_inactive_list inactive[REGISTRY_LISTS_MAX];
+    int count;
+    bool knows_inactive;           /* of every association that has rules */
+    uint64_t marks[WF_PARTITIONS]; /* as far as read, plus one; 0: never */
     uint64_t wanted[WF_PARTITIONS];
     uint64_t names[WF_PARTITIONS]; /* intake's marks, as far as names were asked for */
     bool knows_names;
@@ -36,10 +41,8 @@ struct registry_sources {
 };
 
 void registry_feed_open(struct registry_feed *feed, const struct wf_policy_book *policies);
-/* Call after a policy reload.  Lists follow their associations to their new positions, and a new
- * association's list is loaded next. */
-void registry_feed_renumber(struct registry_feed *feed, const struct wf_policy_book *old,
-                            const struct wf_policy_book *policies);
+/* Call after a policy reload.  Lists follow their associations to their new positions. */
+void registry_feed_renumber(struct registry_feed *feed, const struct wf_policy_book *policies);
 /* A bounded piece of work.  WF_AGAIN: a store does not answer; what was read stays shown. */
 int registry_feed_turn(struct registry_feed *feed, const struct registry_sources *sources,
                        wf_time now, struct wf_error *error) WF_MUST_CHECK;

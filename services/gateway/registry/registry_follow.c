@@ -186,7 +186,7 @@ void serve_listing(struct page *page)
     bool is_ended = false;
     if (!open_link(page, "listing", &link))
         return;
-    const struct registry_entry *entry = gateway_find_entry(page->gateway, link.id);
+    const struct registry_entry *entry = registry_entry_named(page, link.id);
     json_t *model = listing_model(page, entry);
     if (!entry || !model)
         return;

@@ -307,7 +307,8 @@ json_t *registry_page_model(const struct registry_page *page)
     add_tally(model, page, searched || query->line);
     add_lists(model, page);
     add_near(model, page);
-    if (!page->result->count && !page->result->near_count)
+    wf_put_flag(model, "is_incomplete", page->result->is_incomplete);
+    if (!page->result->count && !page->result->near_count && !page->result->is_incomplete)
         add_empty(model, page);
     wf_put_flag(model, "paged", pages > 1);
     wf_put_number(model, "page", (int64_t)page->page);
@@ -438,6 +439,8 @@ json_t *registry_json(const struct registry_page *page)
             wf_append(near, entry_json(page, page->result->near[i]));
         wf_put(object, "didYouMean", near);
     }
+    if (page->result->is_incomplete)
+        wf_put_flag(object, "incomplete", true);
     wf_put_number(object, "total", (int64_t)page->result->total);
     wf_put_number(object, "page", (int64_t)page->page);
     wf_put_number(object, "pages", (int64_t)pages_of(page));

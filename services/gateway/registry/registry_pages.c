@@ -41,6 +41,27 @@ const struct registry_entry *gateway_find_entry(struct gateway *gateway, const c
     return entry;
 }
 
+const struct registry_entry *registry_entry_named(struct page *page, const char *digits)
+{
+    const struct registry_entry *entry = gateway_find_entry(page->gateway, digits);
+    if (registry_is_ready(page) && !entry && gateway_is_entry_unread(page->gateway, digits))
+        gateway_show_unread(page);
+    return entry;
+}
+
+void gateway_gather(struct gateway *gateway, const struct registry_query *query,
+                    struct registry_result *result)
+{
+    const struct wf_policy_book *policies = gateway->policies;
+    result->is_incomplete = !gateway->registry.ready || gateway_lacks_rules(gateway, NULL);
+    for (int i = 0; i < policies->count; i++) {
+        struct registry_query own = *query;
+        if (!registry_feed_shows_inactive(&gateway->registry, policies, &policies->associations[i]))
+            own.status = "active";
+        registry_list_gather(gateway->registry.lists[i], &own, result);
+    }
+}
+
 bool registry_is_ready(struct page *page)
 {
     const struct registry_feed *feed = &page->gateway->registry;
@@ -67,7 +88,9 @@ const struct registry_entry *registry_entry_wanted(struct page *page)
     gateway_page_for(page, registry_association(gateway->policies, association));
     if (!registry_is_ready(page))
         return NULL;
-    if (!entry)
+    if (!entry && gateway_is_entry_unread(gateway, page->web.params.values[1]))
+        gateway_show_unread(page);
+    else if (!entry)
         gateway_show_message(page, 404, TEXT_NO_ENTRY, TEXT_NO_ENTRY_HELP, NULL);
     return entry;
 }

@@ -9,6 +9,9 @@
 bool registry_is_ready(struct page *page);
 /* The entry in the address.  If there is none, answers and returns NULL. */
 const struct registry_entry *registry_entry_wanted(struct page *page);
+/* The entry of any association by its handle or number, or NULL.  If it cannot be known, this answers 503, so check
+ * page_may_answer() next. */
+const struct registry_entry *registry_entry_named(struct page *page, const char *digits);
 /* The entry's model, which is empty for NULL.  Gives the page the branding of the entry's association. */
 json_t *registry_about(struct page *page, const struct registry_entry *entry);
 /* A field of one line, in which a pasted tab or line break is a space. */
@@ -26,11 +29,16 @@ bool registry_may_ask(struct page *page);
 struct registry_page gateway_registry_page(struct gateway *gateway,
                                            const struct wf_association *association,
                                            const char *locale);
-/* The entry of any association by its handle or the digits of its number, or NULL. */
+/* The entry of any association by its handle or the digits of its number.  NULL may also mean that it cannot be read. */
 const struct registry_entry *gateway_find_entry(struct gateway *gateway, const char *digits);
+/* registry_list_gather() over all associations.  The status "" includes the inactive registries that are shown. */
+void gateway_gather(struct gateway *gateway, const struct registry_query *query,
+                    struct registry_result *result);
 /* Other sites may read it, since it is public and needs no credentials. */
 void registry_send_public(struct page *page, const char *type, const char *text,
                           const char *cache_control);
+/* Sends intake's answer with the holder's copy of a credential, unless that is NULL. */
+void registry_send_holders_copy(struct page *page, const json_t *copy);
 
 /* Adds a QR code as "qr", the path of an SVG, and "qr_side". */
 void registry_add_qr_code(json_t *model, const char *url);

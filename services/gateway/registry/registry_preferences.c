@@ -184,7 +184,8 @@ static bool report_change(struct gateway *gateway, struct registry_watch *watch)
 {
     struct registry_list *list =
         registry_feed_list(&gateway->registry, gateway->policies, watch->association);
-    if (!list || gateway->monotonic < watch->retry_at)
+    if (!list || registry_list_is_damaged(list, watch->handle) ||
+        gateway->monotonic < watch->retry_at)
         return false;
     struct registry_watch seen = *watch;
     const struct registry_entry *entry = registry_list_find(list, watch->handle);

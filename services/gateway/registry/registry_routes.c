@@ -104,6 +104,12 @@ static struct registry_page page_of(struct gateway *gateway, const struct look *
     return page;
 }
 
+/* An empty result would deny whoever has the damaged record. */
+static bool is_unread(const struct look *look)
+{
+    return look->result->is_incomplete && look->result->total == 0;
+}
+
 void serve_registry(struct page *page)
 {
     struct gateway *gateway = page->gateway;
@@ -123,7 +129,8 @@ void serve_registry(struct page *page)
         list.is_embedded = page->frame.is_embedded;
         /* Search engines would keep the names after the list is turned off. */
         page->frame.is_unlisted |= strcmp(look.query.status, "active") != 0;
-        page_show(page, "registry.html", TEXT_REGISTRY, registry_page_model(&list));
+        page_show_status(page, is_unread(&look) ? 503 : 200, "registry.html", TEXT_REGISTRY,
+                         registry_page_model(&list));
     }
     free(look.result);
 }
@@ -148,8 +155,11 @@ void serve_registry_json(struct page *page)
         run_search(page, &look);
         struct registry_page list = page_of(page->gateway, &look, NULL);
         const json_t *found = page_keep(page, registry_json(&list));
-        registry_send_public(page, "application/json",
-                             page_own(page, json_dumps(found, JSON_COMPACT)), "no-cache");
+        if (is_unread(&look))
+            gateway_show_unread(page);
+        else
+            registry_send_public(page, "application/json",
+                                 page_own(page, json_dumps(found, JSON_COMPACT)), "no-cache");
     }
     free(look.result);
 }

@@ -50,9 +50,15 @@ bool registry_row_read(const char *member, const char *value, struct registry_ro
 {
     char since[16], due[32 + WF_ID_MAX];
     *row = (struct registry_row){0};
-    if (!read_member(member, row) || !part(&value, '|', row->status, sizeof row->status) ||
-        !part(&value, '|', since, sizeof since) || !part(&value, '\0', due, sizeof due))
+    if (!read_member(member, row))
         return false;
+    if (!part(&value, '|', row->status, sizeof row->status) ||
+        !part(&value, '|', since, sizeof since) || !part(&value, '\0', due, sizeof due)) {
+        row->is_damaged = true;
+        (void)g_strlcpy(row->status, "active", sizeof row->status); /* as it may be */
+        row->since = row->due = WF_NO_DATE;
+        return true;
+    }
     char *mark = strchr(due, '|');
     row->is_inactive = mark && g_str_has_prefix(mark, "|inactive");
     row->is_unlisted = mark && g_str_has_suffix(mark, "|unlisted");

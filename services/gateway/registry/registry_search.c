@@ -30,17 +30,11 @@ static json_t *rows_of(struct gateway *gateway, const char *locale,
 static void search(struct gateway *gateway, const char *locale, const char *name, size_t page,
                    json_t *model)
 {
-    const struct wf_policy_book *policies = gateway->policies;
     g_autofree struct registry_result *result = g_new0(struct registry_result, 1);
     g_autofree char *escaped = g_uri_escape_string(name, NULL, FALSE);
-    struct registry_query query = {.name = name, .limit = page * REGISTRY_SEARCH_ROWS};
-    for (int i = 0; i < policies->count; i++) {
-        query.status =
-            registry_feed_shows_inactive(&gateway->registry, policies, &policies->associations[i])
-                ? ""
-                : "active";
-        registry_list_gather(gateway->registry.lists[i], &query, result);
-    }
+    struct registry_query query = {
+        .name = name, .status = "", .limit = page * REGISTRY_SEARCH_ROWS};
+    gateway_gather(gateway, &query, result);
     size_t first = MIN(query.limit - REGISTRY_SEARCH_ROWS, result->count);
     bool has_more = result->total > result->count;
     wf_put(model, "entries", rows_of(gateway, locale, result->rows + first, result->count - first));
@@ -48,6 +42,7 @@ static void search(struct gateway *gateway, const char *locale, const char *name
     wf_put_text(model, "tally",
                 wf_counted(result->total, wf_in(locale, TEXT_ENDORSEMENT),
                            wf_in(locale, TEXT_ENDORSEMENTS)));
+    wf_put_flag(model, "is_incomplete", result->is_incomplete);
     wf_put_flag(model, "has_entries", result->total > 0);
     wf_put_flag(model, "has_near", page == 1 && result->near_count > 0);
     wf_put_flag(model, "paged", has_more || page > 1);

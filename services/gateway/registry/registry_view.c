@@ -43,6 +43,7 @@ struct registry_list {
     size_t counts[2][3];    /* of the entries in lists and searches, as [is active][line] */
     struct wf_names *names;
     GHashTable *by_digits; /* handles and numbers of named entries */
+    GPtrArray *damaged;    /* borrowed entries */
     GHashTable *by_name;   /* one entry of each ring, by its own key */
 };
 
@@ -81,6 +82,7 @@ struct registry_list *registry_list_create(void)
     WF_ASSERT(list);
     list->names = wf_names_create();
     list->by_digits = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
+    list->damaged = g_ptr_array_new();
     list->by_name = g_hash_table_new(g_str_hash, g_str_equal);
     return list;
 }
@@ -100,6 +102,7 @@ void registry_list_destroy(struct registry_list **list)
         free(old->sorted[order]);
     g_hash_table_unref(old->by_digits);
     g_hash_table_unref(old->by_name);
+    g_ptr_array_unref(old->damaged);
     wf_names_destroy(&old->names);
     free(old->to_sort.rows);
     free(old);
@@ -188,6 +191,9 @@ static void hide(struct registry_list *list, struct registry_entry *entry)
 
 static void drop_name(struct registry_list *list, struct registry_entry *entry)
 {
+    if (entry->is_damaged)
+        (void)g_ptr_array_remove_fast(list->damaged, entry);
+    entry->is_damaged = false;
     if (entry->visibility == REGISTRY_NAMELESS)
         return;
     hide(list, entry);
@@ -267,7 +273,8 @@ void registry_list_put(struct registry_list *list, unsigned partition,
             continue;
         while (at < old.count && compare_members(&old.rows[at]->row, &wanted[i]) < 0)
             remove_entry(list, slice, old.rows[at++]);
-        if (at < old.count && compare_members(&old.rows[at]->row, &wanted[i]) == 0) {
+        if (at < old.count && compare_members(&old.rows[at]->row, &wanted[i]) == 0 &&
+            old.rows[at]->row.is_damaged == wanted[i].is_damaged) {
             update_entry(list, old.rows[at], wanted[i]);
             append(&slice->entries, old.rows[at++]);
         } else {
@@ -327,6 +334,13 @@ void registry_list_name(struct registry_list *list, struct registry_entry *entry
     entry->keys[REGISTRY_BY_LAST_NAME] = wf_name_last_first(known);
     add_to_lookups(list, entry);
     show(list, entry);
+}
+
+void registry_list_note_damage(struct registry_list *list, struct registry_entry *entry)
+{
+    registry_list_name(list, entry, NULL);
+    entry->is_damaged = true;
+    g_ptr_array_add(list->damaged, entry);
 }
 
 void registry_list_note_death(struct registry_list *list, struct registry_entry *entry,
@@ -483,6 +497,18 @@ static bool passes_filters(const struct search *search, struct shown shown)
            (!search->query->category || shown.category == search->query->category);
 }
 
+/* A damaged entry has no name to compare, so it may match any. */
+static bool leaves_out(const struct registry_list *list, const struct search *search)
+{
+    for (guint i = 0; i < list->damaged->len; i++) {
+        struct registry_entry *entry = list->damaged->pdata[i];
+        if (!is_by_link_only(&entry->row) && passes_filters(search, shown_of(entry)) &&
+            (!search->query->line || entry->row.line == search->query->line))
+            return true;
+    }
+    return false;
+}
+
 static void add_row(struct search *search, struct shown shown)
 {
     struct registry_result *result = search->result;
@@ -575,6 +601,7 @@ void registry_list_query(struct registry_list *list, const struct registry_query
                                                                        : REGISTRY_LIMIT_MAX};
     if (!*query->name || list->gone.count > GONE_MAX)
         settle(list);
+    result->is_incomplete = leaves_out(list, &search);
     result->all = result->total = result->count = result->near_count = 0;
     memset(result->by_line, 0, sizeof result->by_line);
     for (int line = 1; line < 3; line++) {
@@ -636,6 +663,7 @@ void registry_list_gather(struct registry_list *list, const struct registry_quer
     WF_ASSERT(query->limit > 0 && query->limit <= REGISTRY_LIMIT_MAX);
     if (list->gone.count > GONE_MAX)
         settle(list);
+    result->is_incomplete |= leaves_out(list, &search);
     (void)wf_names_find(list->names, query->name, gather, &search);
 }
 
@@ -648,21 +676,39 @@ static const struct registry_entry *continuation(struct registry_list *list,
     memcpy(wanted.row.person, entry->row.joined, sizeof wanted.row.person);
     const struct entries *entries = &slice_of(list, &wanted)->entries;
     for (size_t i = 0; i < entries->count; i++) {
-        if (entries->rows[i]->name && compare_members(&entries->rows[i]->row, &wanted.row) == 0)
+        if ((entries->rows[i]->name || entries->rows[i]->is_damaged) &&
+            compare_members(&entries->rows[i]->row, &wanted.row) == 0)
             return entries->rows[i];
     }
     return NULL;
 }
 
-const struct registry_entry *registry_list_find(struct registry_list *list, const char *handle)
+/* Like registry_list_find(), but also finds a damaged entry. */
+static const struct registry_entry *find(struct registry_list *list, const char *handle)
 {
     enum { JOINS_MAX = 16 };
     g_autofree char *digits = g_ascii_strdown(handle, -1);
     const struct registry_entry *entry =
         *digits ? g_hash_table_lookup(list->by_digits, digits) : NULL;
+    for (guint i = 0; !entry && strlen(digits) >= WF_ENTRY_DIGITS && i < list->damaged->len; i++) {
+        if (registry_is_own_handle(list->damaged->pdata[i], digits))
+            entry = list->damaged->pdata[i];
+    }
     for (int i = 0; entry && entry->row.joined[0]; i++)
         entry = i < JOINS_MAX ? continuation(list, entry) : NULL;
     return entry;
+}
+
+const struct registry_entry *registry_list_find(struct registry_list *list, const char *handle)
+{
+    const struct registry_entry *entry = find(list, handle);
+    return entry && entry->is_damaged ? NULL : entry;
+}
+
+bool registry_list_is_damaged(struct registry_list *list, const char *handle)
+{
+    const struct registry_entry *entry = find(list, handle);
+    return entry && entry->is_damaged;
 }
 
 bool registry_is_own_handle(const struct registry_entry *entry, const char *handle)

@@ -32,10 +32,11 @@ struct registry_row {
     wf_date since, due;                   /* ended: `due` is the first day off the registry */
     bool is_inactive;                     /* ended, and the inactive registry would name it */
     bool is_unlisted;                     /* it opens only by its link or number */
+    bool is_damaged;                      /* only its member could be read */
     char joined[WF_ID_MAX + 1]; /* ended, because it went to this record of the same person */
 };
 /* Member "<association>~<person>~<CATEGORY>~<LINE>" and value "<status>|<since>|<due>" of the
- * index; false if they are not shaped so. */
+ * index.  False if the member is not shaped so; a value that is not gives a damaged row. */
 bool registry_row_read(const char *member, const char *value, struct registry_row *row);
 /* Makes it what the public may know.  Once the inactive registry is or was public, its rows have no dates, so
  * that nothing further on can tell a lapse from a sanction. */
@@ -62,6 +63,7 @@ struct registry_entry {
     struct registry_entry *alike; /* a ring of the named entries with this name, or NULL */
     bool has_died;                /* as any association recorded it */
     bool is_spared;               /* so its row says "ended" in place of "inactive" */
+    bool is_damaged;              /* its row or name cannot be read, so it has no name */
     bool is_hit;                  /* only during a search */
 };
 
@@ -83,6 +85,8 @@ size_t registry_list_wanting(struct registry_list *list, struct registry_entry *
                              size_t max);
 /* NULL or "": unknown; the entry is then not shown. */
 void registry_list_name(struct registry_list *list, struct registry_entry *entry, const char *name);
+/* In place of registry_list_name(), for an entry whose row or name cannot be read. */
+void registry_list_note_damage(struct registry_list *list, struct registry_entry *entry);
 /* No inactive registry lists someone who has died, whichever association recorded that. */
 void registry_list_note_death(struct registry_list *list, struct registry_entry *entry,
                               bool has_died);
@@ -94,6 +98,8 @@ void registry_list_rename(struct registry_list *list, const bool homes[static WF
  * a record that was joined, it is the one that goes on.
  * Borrowed until the list changes. */
 const struct registry_entry *registry_list_find(struct registry_list *list, const char *handle);
+/* True if registry_list_find() has no such entry only because it is damaged. */
+bool registry_list_is_damaged(struct registry_list *list, const char *handle);
 /* False if the entry was found by the handle or number of a record that was joined. */
 bool registry_is_own_handle(const struct registry_entry *entry, const char *handle);
 /* `entry` may be NULL. */
@@ -112,6 +118,7 @@ struct registry_query {
     size_t offset, limit;
 };
 struct registry_result {
+    bool is_incomplete;                                    /* a damaged entry may match */
     size_t all;                                            /* of this status, whatever the rest */
     size_t total;                                          /* that match */
     size_t by_line[3];                                     /* that match but for the line */
@@ -124,7 +131,7 @@ struct registry_result {
 /* Sorted by line, then name, then category. */
 void registry_list_query(struct registry_list *list, const struct registry_query *query,
                          struct registry_result *result);
-/* Adds this list's matches of a name to `result`, which starts zeroed: `total`, `near`, and the first `limit`
+/* Adds this list's matches of a name to `result`, which starts zeroed: `total`, `near`, `is_incomplete`, and the first `limit`
  * rows by last name, whatever their line. */
 void registry_list_gather(struct registry_list *list, const struct registry_query *query,
                           struct registry_result *result);

@@ -239,6 +239,22 @@ static void put_endorsements(const struct renewal *renewal, json_t *model)
     wf_put(model, "lapsed", lapsed);
 }
 
+static void put_credentials(const struct renewal *renewal, json_t *model)
+{
+    const struct wf_edition *edition =
+        gateway_edition(renewal->page->gateway, renewal->association);
+    json_t *credentials = json_array();
+    FOR_EACH_IN (one, json_object_get(renewal->standing, "endorsements")) {
+        int category = (int)wf_number_in(one, "category"), line = (int)wf_number_in(one, "ageLine");
+        if (wf_flag_in(one, "isActive"))
+            wf_append(credentials, json_pack("{s:s s:o}", "title",
+                                             wf_category_title(edition, category, line), "code",
+                                             json_sprintf("%s-%s", wf_category_code(category),
+                                                          wf_age_line_code(line))));
+    }
+    wf_put(model, "credentials", credentials);
+}
+
 static void put_signing(const struct renewal *renewal, json_t *model)
 {
     const struct wf_material *code = gateway_text_to_sign(renewal->page, WF_MATERIAL_ETHICS);
@@ -318,6 +334,7 @@ void renew_show_overview(struct renewal *renewal)
         wf_put_text(model, "home", page_format(renewal->page, "/my/%s", renewal->association->id));
     put_dates(renewal, model);
     put_endorsements(renewal, model);
+    put_credentials(renewal, model);
     put_applying(renewal, model);
     put_hours_needed(renewal, model);
     wf_put_flag(model, "has_period",
@@ -352,6 +369,7 @@ void renew_show_request(struct renewal *renewal)
     json_t *model =
         json_pack("{s:o s:b s:b s:b}", "associations", associations, "is_unknown",
                   renewal->status == 404, "has_ended", renewal->status == 410, "is_sent", is_sent);
+    wf_put_flag(model, "is_incomplete", gateway_may_serve_more(renewal->page->gateway));
     if (is_sent)
         wf_put_text(model, "mail_delay", page_mail_delay(renewal->page, PAGE_PUBLIC_LINK));
     renewal->page->frame.quiet = renewal->path[0] != '\0';

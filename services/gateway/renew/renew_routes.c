@@ -7,6 +7,7 @@
 
 #include "http_guard.h"
 #include "pay.h"
+#include "registry_pages.h"
 #include "renew_ethics.h"
 #include "wf_json.h"
 #include "wf_language.h"
@@ -75,6 +76,8 @@ static void begin(struct renewal *renewal, struct page *page, const char *associ
     page->frame.quiet = true;
     page->frame.style = "renew.css";
     gateway_page_for(page, renewal->association);
+    if (gateway_lacks_rules(page->gateway, association)) /* the first answer counts */
+        gateway_show_unread(page);
     if (renewal->association)
         renewal->today = wf_policy_local_date(book, renewal->association, page->web.now);
     renewal->visit = (struct visit){.page = page,
@@ -89,8 +92,7 @@ static void begin(struct renewal *renewal, struct page *page, const char *associ
 /* NULL while the answer has not come, and if its owner is away, which is then a problem of the form. */
 static const struct page_answer *settled(struct renewal *renewal, const struct page_answer *answer)
 {
-    if (answer->reply != WF_REPLY_BUSY && strcmp(answer->reason, "parked") != 0 &&
-        strcmp(answer->reason, wf_error_name(WF_BROKEN)) != 0)
+    if (!gateway_is_unread(answer))
         return answer->has_come ? answer : NULL;
     renewal->status = 503;
     page_problem(renewal->page, "send", TEXT_RENEW_AWAY);
@@ -253,6 +255,20 @@ static bool refuse_link(struct renewal *renewal, unsigned status)
     return false;
 }
 
+/* Intake gives no address for someone who is erased, and none if it is damaged. */
+static bool is_address_unread(const struct renewal *renewal)
+{
+    const struct gateway *gateway = renewal->page->gateway;
+    struct wf_person_card card = {0};
+    (void)g_strlcpy(card.id, renew_person(renewal), sizeof card.id);
+    bool is_unread = gateway->intake.lost ||
+                     wf_people_read(gateway->intake.store, gateway->person_key, &card, 1,
+                                    &(struct wf_error){0}) ||
+                     card.is_damaged;
+    explicit_bzero(&card, sizeof card);
+    return is_unread;
+}
+
 bool renew_open(struct page *page, struct renewal *renewal)
 {
     const char *token = page->web.params.values[0];
@@ -273,6 +289,8 @@ bool renew_open(struct page *page, struct renewal *renewal)
         return false;
     renewal->person = person->json;
     const char *email = wf_text_in(person->json, "email");
+    if (!email[0] && is_address_unread(renewal))
+        gateway_show_unread(page);
     if (!email[0])
         return refuse_link(renewal, 404);
     if (page->web.is_post && page_field(page, "again")[0]) {
@@ -496,4 +514,17 @@ void serve_renew_listing(struct page *page)
     wf_put_flag(renewal.visit.model, "is_unlisted", renewal.is_unlisted);
     wf_put_flag(renewal.visit.model, "is_saved", page_field(page, "done")[0] != '\0');
     renew_show(&renewal, "renew_listing.html", TEXT_RENEW_LISTING);
+}
+
+void serve_renew_credential(struct page *page)
+{
+    struct renewal renewal;
+    if (!renew_open(page, &renewal)) {
+        renew_show_overview(&renewal);
+        return;
+    }
+    registry_send_holders_copy(
+        page, page_ask(page, WF_MESSAGE_PEOPLE_READ, "intake",
+                       json_pack("{s:s s:s s:s}", "view", "credential", "person",
+                                 renew_person(&renewal), "held", page_field(page, "held"))));
 }

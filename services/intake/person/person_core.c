@@ -6,6 +6,7 @@
 
 #include "person_core.h"
 
+#include "badge_dates_core.h"
 #include "person_belonging_core.h"
 #include "person_rules.h"
 #include "wf_applicant.h"
@@ -186,6 +187,9 @@ static void finish(struct person_work *work, const struct person_state *before)
     person_note_time(work);
     person_follow_import(work);
     person_follow_address(work, before);
+    if (before->name.length && after->name.length &&
+        !person_is_same_text(&before->name, &after->name))
+        badge_note_new_name(work->policy->book, after, work->now);
     bool is_unchanged = says_nothing_new(before, after);
     person_note_admitted(work, before);
     if (!is_unchanged && work->event->kind == PERSON_EVENT_CONTACT) /* redaction needs these */

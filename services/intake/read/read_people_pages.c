@@ -7,6 +7,7 @@
  * other continues. */
 #include "read_people_pages.h"
 
+#include "badge.h"
 #include "person_codec.h"
 #include "person_contact_view.h"
 #include "person_log.h"
@@ -207,8 +208,10 @@ static json_t *view_one(void *context, const json_t *asked, struct wf_error *err
         viewing_entry(viewing, continued) &&
         !person_is_erased_at(viewing->state, viewing->association))
         return json_pack("{s:s}", "joinedTo", continued);
+    /* The gateway asks only for whoever has a signed link, so it may hear of a damaged record. */
     if (!entry)
-        return no_such_person(error);
+        return person_directory_require(viewing->intake, id, "", error) ? NULL
+                                                                        : no_such_person(error);
     return viewing_load(viewing, id, error) ? NULL
                                             : viewing_show(viewing, entry, TO_COORDINATOR, error);
 }
@@ -305,6 +308,19 @@ static json_t *view_held(void *context, const json_t *asked, struct wf_error *er
     return read_own_data_person(viewing->intake, viewing->association, id, viewing->state, error);
 }
 
+/* "credential" {person, held}: badge_holders_copy() */
+static json_t *view_credential(void *context, const json_t *asked, struct wf_error *error)
+{
+    const struct viewing *viewing = context;
+    const char *id = wf_text_in(asked, "person");
+    if (!viewing_entry(viewing, id))
+        return no_such_person(error);
+    if (viewing_load(viewing, id, error))
+        return NULL;
+    return badge_holders_copy(viewing->intake, id, viewing->state, viewing->association,
+                              wf_text_in(asked, "held"), error);
+}
+
 /* A slice of the person's hours.  If the entry at the cursor was withdrawn meanwhile, the list begins again. */
 static json_t *hours_of(const struct viewing *viewing, const json_t *asked,
                         enum wf_audience audience, bool only_trainings, struct wf_error *error)
@@ -390,6 +406,7 @@ int person_views_answer(void *service, struct wf_worker *worker, const ProtobufC
         {WF_VIEW_PEOPLE_DOUBLES, viewing_doubles},
         {WF_VIEW_PEOPLE_ONE, view_one},
         {WF_VIEW_PEOPLE_HELD, view_held},
+        {WF_VIEW_PEOPLE_CREDENTIAL, view_credential},
         {WF_VIEW_PEOPLE_HOURS, view_hours},
         {WF_VIEW_PEOPLE_HELD_HOURS, view_held_hours},
         {WF_VIEW_PEOPLE_HELD_ARCHIVE, view_held_archive},

@@ -1,10 +1,12 @@
 /* A person as their portal reads them: references only.  The gateway adds their renewals. */
 #include "read_view.h"
 
+#include "badge.h"
 #include "person_belonging_core.h"
 #include "person_codec.h"
 #include "person_sender.h"
 
+#include <glib.h>
 #include <string.h>
 
 /* Whether the portal keeps this record, or is listed in it other than by mistake. */
@@ -43,29 +45,51 @@ static json_t *person_json(const struct intake_policy *policy, const Endorse__V1
                                                .is_erased = is_erased_for(person, asked)});
 }
 
+/* Whether the portal has shown that it means this person: at the association `only`, or with NULL at any of its own.
+ * Call person_check_refresh() first. */
+static bool is_proven(struct intake *intake, const Endorse__V1__PortalRead *asked,
+                      const struct person_state *person, const char *only)
+{
+    struct person_associations keeper_serves;
+    bool is_keeper = read_is_portal(person->keeper, asked->portal), is_open = is_keeper && !only;
+    person_served_by(intake, person->keeper, &keeper_serves);
+    for (size_t i = 0; i < asked->n_associations; i++) {
+        if (!only || strcmp(only, asked->associations[i]) == 0)
+            is_open |= is_keeper || person_tie_to(person, asked->associations[i], &keeper_serves) >=
+                                        PERSON_ENTERED;
+    }
+    return is_open && !is_erased_for(person, asked);
+}
+
 /* A portal that has not shown that it means this person gets none of their hours. */
 static int reply_with_hours(struct intake *intake, const Endorse__V1__PortalRead *asked,
                             const char *id, const struct person_state *person,
                             struct wf_buffer *reply, struct wf_error *error)
 {
-    struct person_associations keeper_serves;
-    bool is_open = read_is_portal(person->keeper, asked->portal);
-    if (person_check_refresh(intake, error))
-        return -1;
-    person_served_by(intake, person->keeper, &keeper_serves);
-    for (size_t i = 0; i < asked->n_associations; i++)
-        is_open |= person_tie_to(person, asked->associations[i], &keeper_serves) >= PERSON_ENTERED;
     struct person_showing at = {.audience = TO_PORTAL,
                                 .id = id,
                                 .state = person,
                                 .portal = asked,
                                 .intake = intake,
                                 .is_open = true};
-    json_t *slice = is_open && !is_erased_for(person, asked)
+    json_t *slice = is_proven(intake, asked, person, NULL)
                         ? person_hours_view(at, false, asked->after, asked->limit, error)
                         : json_pack("{s:[] s:n}", "hours", "next");
     return slice ? wf_read_reply(slice, NULL, reply, error)
                  : read_refuses_cursor(error, error->text, reply);
+}
+
+static int reply_with_credential(struct intake *intake, const Endorse__V1__PortalRead *asked,
+                                 const char *id, const struct person_state *person,
+                                 struct wf_buffer *reply, struct wf_error *error)
+{
+    const char *association = read_parameter(asked, "association");
+    if (!association || !is_proven(intake, asked, person, association))
+        return wf_read_reply(NULL, NULL, reply, error);
+    g_autofree char *held =
+        g_strjoin("-", read_parameter(asked, "category"), read_parameter(asked, "ageLine"), NULL);
+    json_t *copy = badge_holders_copy(intake, id, person, association, held, error);
+    return copy ? wf_read_reply(copy, NULL, reply, error) : -1;
 }
 
 int read_person(void *service, struct wf_worker *worker, const ProtobufCMessage *payload,
@@ -73,10 +97,14 @@ int read_person(void *service, struct wf_worker *worker, const ProtobufCMessage 
 {
     const struct intake *intake = service;
     const Endorse__V1__PortalRead *asked = (const Endorse__V1__PortalRead *)payload;
+    const char *part = read_parameter(asked, "part");
     (void)worker;
-    if (read_parameter(asked, "part") && state && is_own(state, asked->portal))
-        return reply_with_hours(service, asked, id, state, reply, error);
-    return wf_read_reply(person_json(&intake->policy, asked, id, state), NULL, reply, error);
+    if (!part || !state || !is_own(state, asked->portal))
+        return wf_read_reply(person_json(&intake->policy, asked, id, state), NULL, reply, error);
+    if (person_check_refresh(service, error))
+        return -1;
+    return (strcmp(part, "credential") == 0 ? reply_with_credential : reply_with_hours)(
+        service, asked, id, state, reply, error);
 }
 
 static bool standing_matches(const Endorse__V1__PortalRead *asked, const json_t *standing)

@@ -151,8 +151,8 @@ page_f renewals_page, renewal_notices_page, people_bulk_page;
 page_f people_page, person_page, person_act_page, person_join_page, people_today;
 page_f inactive_page;
 void inactive_today(struct page *page, const json_t *summary);
-page_f person_copy_page, person_copy_download, person_erase_page, person_undo_erasure,
-    person_erasures_today;
+page_f person_copy_page, person_copy_download, person_credential_download, person_erase_page,
+    person_undo_erasure, person_erasures_today;
 page_f person_undo_join, person_joins_today;
 /* person_join_orders.c: a new array with a model for each join of this record that waits or has failed. */
 json_t *person_join_orders(struct page *page, const char *id);

@@ -20,6 +20,7 @@ static const struct staff_route routes[] = {
     {STAFF_POST, "/A/people/{}/undo-join", STAFF_COORDINATOR, person_undo_join},
     {STAFF_GET, "/A/people/{}/download", STAFF_COORDINATOR, person_copy_page},
     {STAFF_GET, "/A/people/{}/download/file", STAFF_COORDINATOR, person_copy_download},
+    {STAFF_GET, "/A/people/{}/credential", STAFF_COORDINATOR, person_credential_download},
     STAFF_GET_AND_POST("/A/people/{}/erase", STAFF_COORDINATOR, person_erase_page),
     {STAFF_POST, "/A/people/{}/undo-erasure", STAFF_COORDINATOR, person_undo_erasure},
     STAFF_GET_AND_POST("/A/people/{}/{}", STAFF_COORDINATOR, person_act_page),

@@ -54,6 +54,20 @@ void person_copy_download(struct page *page)
     staff_download(page, file.name, file.type, wf_bytes_of(file.text));
 }
 
+/* The holder's copy, for someone who cannot fetch it from their own page. */
+void person_credential_download(struct page *page)
+{
+    const json_t *copy =
+        people_view(page, WF_MESSAGE_PEOPLE_READ, "credential",
+                    json_pack("{s:s s:s}", "person", page->id, "held", page_field(page, "held")));
+    if (!copy)
+        return;
+    staff_record(
+        page, &(struct staff_record_entry){.what = TEXT_RECORD_CREDENTIAL, .about = about(page)});
+    staff_download(page, wf_text_in(copy, "fileName"), "application/vc+jwt",
+                   wf_bytes_of(wf_text_in(copy, "credential")));
+}
+
 /* ---- erasure ---- */
 
 static const struct page_answer *send_erasure(struct page *page, bool is_undone)

@@ -175,11 +175,20 @@ def claims_of(world, url):
     return json.loads(base64.urlsafe_b64decode(answer.body.split(b".")[1] + b"=="))
 
 
+def holders_copies(world, association):
+    """As the coordinator downloads them, each with its entry of the registry."""
+    entries = {(entry["name"], entry["label"]): entry for entry in world.registry(association)}
+    for row in world.rows(association, "/lists/endorsed?format=csv"):
+        if entry := entries.get((row["Name"], row["Endorsement"])):
+            token = world.download(association, f"/people/{row['Person ID']}/credential?held={entry['category']}-{entry['ageLine']}", "coordinator")
+            yield entry, json.loads(base64.urlsafe_b64decode(token.split(b".")[1] + b"=="))
+
+
 def wrong_credentials(world):
-    """Each entry has a good credential, which replaces last month's in a wallet.  That of an entry that is gone is revoked."""
+    """Each holder has a good credential, which replaces last month's in a wallet.  That of an entry that is gone is revoked."""
     entries = {entry["credential"]: entry for association in ASSOCIATIONS for entry in world.registry(association)}
-    for url, entry in entries.items():
-        claims = claims_of(world, url)
+    for entry, claims in (pair for association in ASSOCIATIONS for pair in holders_copies(world, association)):
+        url = urllib.parse.urlsplit(claims["id"]).path
         held, world.credentials[url] = world.credentials.get(url, claims), claims
         if claims["validUntil"] != held["validUntil"] and claims["validFrom"] <= held["validFrom"]:
             yield f"a wallet keeps {held} instead of {claims}"

@@ -1,6 +1,7 @@
-/* Works out the dates in a credential.  All credentials of one endorsement have one `id`, and a wallet keeps the one
- * with the latest `validFrom` (Open Badges 3.0, section 10).  So that date must advance whenever the other dates change.
- * Anyone can download a credential, so it must not be the moment of the change, which would show who renewed late. */
+/* Works out the dates in the two copies of a credential.  A wallet keeps, of all files with one `id`, the one with the
+ * latest `validFrom` (Open Badges 3.0, section 10).  So that date of the holder's copy must advance whenever its other
+ * dates or the name change.  The holder passes that copy on, so it is not the moment of the change, which would show a
+ * late renewal. */
 #include "badge_dates_core.h"
 
 #include "wf_lists.h"
@@ -60,6 +61,18 @@ struct badge_dates badge_dates(const struct wf_policy_book *book,
     return dates;
 }
 
+/* It is not given the standing, so no date can depend on a renewal. */
+struct badge_dates badge_public_dates(const struct wf_policy_book *book,
+                                      const struct wf_association *association, wf_date since,
+                                      wf_time now)
+{
+    wf_date today = wf_policy_local_date(book, association, now);
+    return (struct badge_dates){
+        .awarded = awarded_at(book, association, since, now),
+        .from = wf_policy_midnight(book, association, today),
+        .until = wf_policy_midnight(book, association, today + BADGE_PUBLIC_DAYS)};
+}
+
 /* When the association's renewals last opened, which is the same for everyone.  0: they have no opening day. */
 static wf_time last_opening(const struct wf_policy_book *book,
                             const struct wf_association *association, wf_time now)
@@ -76,6 +89,11 @@ static bool gives_same_credential(const struct person_standing *one,
            one->renewal_due == other->renewal_due && one->listed_until == other->listed_until;
 }
 
+static bool has_credential(const struct person_standing *standing)
+{
+    return standing->status == STANDING_ACTIVE && standing->renewal_due != WF_NO_DATE;
+}
+
 /* An ending advances it too, so that the credential after a return or an Undo replaces the revoked one. */
 wf_time badge_next_valid_from(const struct wf_policy_book *book, const struct person_standing *was,
                               const struct person_standing *reported, wf_time now)
@@ -83,9 +101,24 @@ wf_time badge_next_valid_from(const struct wf_policy_book *book, const struct pe
     const struct wf_association *association = wf_policy_association(book, reported->association);
     if (!association || gives_same_credential(was, reported))
         return was->valid_from;
-    if (was->status == STANDING_ACTIVE && was->renewal_due != WF_NO_DATE)
+    if (has_credential(was))
         return wf_max(dates_of(book, association, was, now).from + one_step,
                       last_opening(book, association, now));
     bool is_first = reported->status == STANDING_ACTIVE && was->ended == 0;
     return is_first ? awarded_at(book, association, reported->since, now) : was->valid_from;
+}
+
+/* While an association's rules are missing, its dates cannot be worked out, but none of them is later than now. */
+void badge_note_new_name(const struct wf_policy_book *book, struct person_state *person,
+                         wf_time now)
+{
+    for (int32_t i = 0; i < person->standing_count; i++) {
+        struct person_standing *standing = &person->standings[i];
+        const struct wf_association *association =
+            wf_policy_association(book, standing->association);
+        if (has_credential(standing))
+            standing->valid_from = association
+                                       ? dates_of(book, association, standing, now).from + one_step
+                                       : now - now % one_step;
+    }
 }

@@ -34,6 +34,7 @@ struct badge_entry {
     const char *handle; /* the entry's public name */
     const char *label;  /* what the association calls the category */
     int category, age_line;
+    bool is_public; /* else it is the holder's copy */
     struct badge_dates dates;
     unsigned partition, number; /* place in the status lists */
 };
@@ -57,5 +58,10 @@ int badge_number(struct wf_store *store, unsigned partition, const char *associa
 
 /* ---- badge_answers.c: the questions ---- */
 intake_answer_f badge_answer, badge_document_answer;
+/* The holder's copy, as {"credential": JWT, "fileName"}.  It shows when their renewal is due, so the caller checks who
+ * asks.  `held` is a code such as "FS-IMH".  NULL with WF_NOT_FOUND: that endorsement is not active there. */
+json_t *badge_holders_copy(const struct intake *intake, const char *id,
+                           const struct person_state *person, const char *association,
+                           const char *held, struct wf_error *error);
 
 #endif

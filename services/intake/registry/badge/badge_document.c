@@ -51,7 +51,7 @@ static json_t *achievement(const struct badge_signer *signer, const struct badge
                               entry->association->id, wf_category_code(entry->category),
                               wf_age_line_code(entry->age_line));
     json_t *narrative = json_sprintf("%s has found that this person meets its requirements for "
-                                     "this category and has renewed on time.",
+                                     "this category.",
                                      entry->association->name);
     return json_pack("{s:o, s:[s], s:s, s:o, s:s, s:{s:o}}", "id", id, "type", "Achievement",
                      "achievementType", "Certification", "name", name, "description",
@@ -94,8 +94,10 @@ static json_t *status(const struct badge_signer *signer, const struct badge_entr
 json_t *badge_credential(const struct badge_signer *signer, const struct badge_entry *entry)
 {
     json_t *document = begin(signer, entry->association, entry->dates.from, entry->dates.until);
-    json_t *id = json_sprintf("%s/v1/registry/%s/credentials/%s", signer->public_url,
-                              entry->association->id, entry->handle);
+    /* With the holder's ID, a public copy would replace their longer one in a wallet. */
+    json_t *id =
+        json_sprintf("%s/v1/registry/%s/credentials/%s%s", signer->public_url,
+                     entry->association->id, entry->handle, entry->is_public ? "#public" : "");
     wf_put(document, "@context",
            json_pack("[ss]", "https://www.w3.org/ns/credentials/v2",
                      "https://purl.imsglobal.org/spec/ob/v3p0/context-3.0.3.json"));
