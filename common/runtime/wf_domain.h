@@ -22,6 +22,7 @@
 struct wf_config;
 struct wf_worker;
 struct wf_plan;
+struct wf_waits;
 
 /* ---- a state machine: one kind of aggregate ---- */
 struct wf_machine {
@@ -45,6 +46,8 @@ struct wf_machine {
                               wf_time now, void *after, void *effects);
     /* WF_NEVER is an explicit none. */
     wf_time (*next_deadline)(const void *policy, const void *state);
+    /* Calls wf_waits_add for each of the state's waits for an Undo (wf_undo.h).  NULL: it never has one. */
+    void (*waits)(void *state, struct wf_waits *waits);
     /* Invariants; *broken then names the first that fails. */
     bool (*is_valid)(const void *state, const char **broken);
     const struct wf_reason *reasons; /* indexed by wf_verdict.reason */
@@ -77,6 +80,11 @@ struct wf_machine {
      * what meets it, by which rule) and "notCounted".  Nothing is written where nothing is judged. */
     void (*judged)(const void *policy, const void *state, wf_time now, struct wf_buffer *json);
 };
+
+/* Only inside wf_machine.waits.  It may move `*due` to the wait's real end, in a copy of the state that is not stored.
+ * `association` is the one whose pages have the Undo, or NULL if that may be any. */
+void wf_waits_add(struct wf_waits *waits, wf_time *due, const char *association,
+                  enum wf_undo_kind kind);
 
 /* The memory must be zeroed, or hold an earlier state of this machine. */
 static inline void wf_machine_clear(const struct wf_machine *machine, void *memory)

@@ -137,6 +137,15 @@ void wf_worker_condition(struct wf_worker *worker, enum wf_condition condition, 
 bool wf_worker_is_busy(const struct wf_worker *worker); /* the doors answer BUSY */
 bool wf_worker_has_store(const struct wf_worker *worker);
 wf_time wf_worker_now(const struct wf_worker *worker); /* business time of this turn */
+/* For pages: when the wait for an Undo really ends (wf_waits_add), as far as is known now.  WF_NEVER: it lasts until
+ * a coordinator has seen the list of lost work. */
+wf_time wf_worker_undo_end(struct wf_worker *worker, wf_time due, const char *association,
+                           enum wf_undo_kind kind);
+/* After a restore of the data of `since`, by the machine's clock: holds up the association's WF_UNDO_UNTIL_SEEN waits. */
+int wf_worker_hold_until_seen(struct wf_worker *worker, const char *association, wf_time since,
+                              struct wf_error *error) WF_MUST_CHECK;
+/* A coordinator has seen the list, so those waits begin anew.  Without the store, they stay held. */
+void wf_worker_note_seen(struct wf_worker *worker, const char *association);
 /* For the background jobs of wf_domain.turn, so that a wait until all has caught up (wf_barrier.h) includes them.
  * A job that runs at intervals asks whether its monotonic time `at` has come: such a wait makes it come at once.
  * A job that takes several turns says in each whether it has more to do. */

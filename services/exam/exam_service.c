@@ -56,6 +56,11 @@ static const struct wf_reason pool_reasons[] = {
 };
 static const struct wf_reason operator_reasons[] = {{.code = "", .text = ""}};
 
+static void name_waits(void *state, struct wf_waits *waits)
+{
+    wf_waits_add(waits, &((struct paper *)state)->feedback.send_at, NULL, WF_UNDO_PLAIN);
+}
+
 const struct wf_machine paper_machine = {
     .kind = "paper",
     .discreet = true,
@@ -64,6 +69,7 @@ const struct wf_machine paper_machine = {
     .effects_size = sizeof(struct paper_effects),
     .step = paper_step,
     .next_deadline = paper_next_deadline,
+    .waits = name_waits,
     .is_valid = paper_is_valid,
     .reasons = paper_reasons,
     .reason_count = PAPER_REASON_COUNT,

@@ -126,9 +126,10 @@ static struct wf_verdict meet_deadline(struct standing_work *work)
 {
     if (work->association == NULL || standing_is_unreleased(work->after))
         return wf_ignored();
-    if (work->after->asks_at != 0 && work->now >= work->after->asks_at)
+    if (work->after->asks_at != 0 && work->now >= work->after->asks_at &&
+        !standing_letters_are_held(work))
         return standing_ask(work);
-    if (work->after->reminds_at != 0 && work->now >= work->after->reminds_at)
+    if (wf_undo_is_over(&work->event->meta.undo, work->after->reminds_at, work->now))
         return standing_send_reminder(work);
     if (standing_looks_for_code(work))
         return wf_applied();
@@ -213,8 +214,8 @@ static void note_behind(struct standing_work *work)
 {
     wf_time long_past = work->now - STANDING_OUTAGE_HOURS * WF_HOUR;
     work->after->is_behind =
-        standing_next_deadline(work->policy, work->after) <= long_past &&
-        (work->before->is_behind || standing_next_deadline(work->policy, work->before) > long_past);
+        standing_running_deadline(work, work->after) <= long_past &&
+        (work->before->is_behind || standing_running_deadline(work, work->before) > long_past);
 }
 
 /* Checks that apply before any rule runs. Returns why the event is refused, or NONE. */

@@ -29,14 +29,13 @@ enum {
     STANDING_RECENT_ACTS_MAX = 16,         /* a paper renewal is up to 14 acts */
     STANDING_WHY_MAX = WF_SEALED_MAX(200), /* bytes of an exception's reason */
     STANDING_FAIR_DAYS = 30,               /* minimum days left when a deadline is reset */
-    STANDING_ASK_MINUTES = 15,  /* lets facts sent together arrive before we ask for any */
-    STANDING_UNDO_MINUTES = 30, /* time to undo an act before its letter leaves */
-    STANDING_OUTAGE_HOURS = 1,  /* a final deadline this overdue means an outage */
-    STANDING_OUTAGE_DAYS = 7,   /* minimum days left after an outage of Endorse */
-    STANDING_REMIND_DAYS = 7,   /* between two reminders */
-    STANDING_QUIET_DAYS = 4,    /* no scheduled reminder this soon after a request */
-    STANDING_UNDO_DAYS = 30,    /* time to withdraw an import */
-    STANDING_LEAVE_DAYS = 30,   /* from the reminder to the end of a leave */
+    STANDING_ASK_MINUTES = 15, /* lets facts sent together arrive before we ask for any */
+    STANDING_OUTAGE_HOURS = 1, /* a final deadline this overdue means an outage */
+    STANDING_OUTAGE_DAYS = 7,  /* minimum days left after an outage of Endorse */
+    STANDING_REMIND_DAYS = 7,  /* between two reminders */
+    STANDING_QUIET_DAYS = 4,   /* no scheduled reminder this soon after a request */
+    STANDING_UNDO_DAYS = 30,   /* time to withdraw an import */
+    STANDING_LEAVE_DAYS = 30,  /* from the reminder to the end of a leave */
     STANDING_EDITION_MAX = 31,
     STANDING_VERSION_MAX = 32, /* of the Code of Ethics */
     STANDING_TYPE_MAX = 64     /* a name of messages.def */
@@ -854,8 +853,10 @@ const char *standing_phase_name(int phase);
 const char *standing_template_name(enum standing_template letter);
 /* The ID under which a letter of a recent act is requested and withdrawn. */
 void standing_letter_id(const struct standing_recent_act *act, int32_t ordinal, char id[static 33]);
-/* When the letters about the last recent act leave; 0: no Undo can cancel any. */
-wf_time standing_letters_wait_until(const struct standing *standing, wf_time now);
+/* An Undo this close to the end cancels nothing, because the courier may be sending already. */
+#define STANDING_UNDO_MARGIN (5 * WF_SECOND)
+/* The `due` (wf_undo.h) of the letters about the last recent act, which may have passed; 0: there is none. */
+wf_time standing_letters_due(const struct standing *standing);
 /* The WF_NEED_... bits of the last paper renewal; 0: there is none to undo. */
 unsigned standing_paper_parts(const struct standing *standing);
 /* The WF_NEED_... bit of the event, if it is a part of the last paper renewal; else 0. */

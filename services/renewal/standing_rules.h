@@ -426,6 +426,11 @@ void standing_note_letters(struct standing_work *work);
 void standing_delay_or_cancel_letters(struct standing_work *work);
 /* Receipts and the letter about missing items are not written while an Undo may still come. */
 void standing_delay_missing_letter(struct standing_work *work);
+/* Whether the letters about a recent act wait beyond their `due`.  The letter about missing items waits with them. */
+bool standing_letters_are_held(const struct standing_work *work);
+/* Like standing_next_deadline(), without the waits for an Undo that are held up. */
+wf_time standing_running_deadline(const struct standing_work *work,
+                                  const struct standing *standing);
 
 /* ---- requirements/standing_paper_core.c ---- */
 standing_rule_f standing_keep_paper;

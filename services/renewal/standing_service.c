@@ -57,6 +57,21 @@ static const char *ruled_by(const void *state)
     return ((const struct standing *)state)->association;
 }
 
+/* The courier holds the letters about a recent act, and finds the same end for them. */
+static void name_waits(void *state, struct wf_waits *waits)
+{
+    struct standing *standing = state;
+    wf_time letters_due = standing_letters_due(standing);
+    wf_waits_add(waits, &standing->reminds_at, standing->association, WF_UNDO_PLAIN);
+    FOR_EACH (act, recent_acts, standing) {
+        wf_time last_undo = act->letters_at - STANDING_UNDO_MARGIN;
+        wf_waits_add(waits, &last_undo, standing->association, WF_UNDO_UNTIL_SEEN);
+        wf_waits_add(waits, &act->letters_at, standing->association, WF_UNDO_UNTIL_SEEN);
+    }
+    if (standing->asks_at != 0 && standing_letters_due(standing) > letters_due)
+        standing->asks_at = MAX(standing->asks_at, standing_letters_due(standing));
+}
+
 const struct wf_machine standing_machine = {
     .kind = "standing",
     .is_ruled = true,
@@ -67,6 +82,7 @@ const struct wf_machine standing_machine = {
     .effects_size = sizeof(struct standing_effects),
     .step = step,
     .next_deadline = standing_next_deadline,
+    .waits = name_waits,
     .is_valid = standing_is_valid,
     .reasons = reasons,
     .reason_count = STANDING_REASON_COUNT,

@@ -232,8 +232,11 @@ const char *staff_url(struct page *page, const char *format, ...)
 wf_date staff_date_of(const struct page *page, wf_time time);
 const char *staff_day(struct page *page, wf_date date); /* "December 31, 2026" */
 const char *staff_day_of(struct page *page, wf_time time);
-const char *staff_iso(struct page *page, wf_date date);         /* "2026-12-31"; "" for 0 */
-const char *staff_clock(struct page *page, wf_time time);       /* "5:00 p.m." */
+const char *staff_iso(struct page *page, wf_date date);   /* "2026-12-31"; "" for 0 */
+const char *staff_clock(struct page *page, wf_time time); /* "5:00 p.m." */
+/* When a wait for an Undo that is `due` really ends (wf_worker_undo_end), and the earliest time of day for that. */
+wf_time staff_undo_end(struct page *page, wf_time due, enum wf_undo_kind kind);
+const char *staff_undo_clock(struct page *page, wf_time due, enum wf_undo_kind kind);
 const char *staff_exact_clock(struct page *page, wf_time time); /* "5:00:07 p.m." */
 const char *staff_age(struct page *page, wf_time since);        /* "today", "9 days" */
 const char *staff_money(struct page *page, int64_t minor);

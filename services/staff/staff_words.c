@@ -57,6 +57,17 @@ const char *staff_clock(struct page *page, wf_time time)
     return clock_with(page, time, "");
 }
 
+wf_time staff_undo_end(struct page *page, wf_time due, enum wf_undo_kind kind)
+{
+    return wf_worker_undo_end(page->web.worker, due, page->association, kind);
+}
+
+const char *staff_undo_clock(struct page *page, wf_time due, enum wf_undo_kind kind)
+{
+    wf_time end = staff_undo_end(page, due, kind);
+    return staff_clock(page, end == WF_NEVER ? page->web.now + WF_UNDO_WINDOW : end);
+}
+
 const char *staff_exact_clock(struct page *page, wf_time time)
 {
     return clock_with(page, time, page_format(page, ":%02d", (int)(time % WF_MINUTE / WF_SECOND)));

@@ -238,7 +238,7 @@ static void tell_row(void *context, struct wf_bytes member, struct wf_bytes valu
 /* "+" */
 static void pass_undo_window(void)
 {
-    virtual_clock_advance(&world.clock, PERSON_UNDO_WINDOW);
+    virtual_clock_advance(&world.clock, WF_UNDO_WINDOW);
     intake_world_settle(&world);
     tell_news();
 }

@@ -141,6 +141,7 @@ START_TEST(common_keys_have_their_own_rules)
     const char *const see[] = {"HGETALL", "wf:workers"}, *const beat[] = {"HSET", "wf:workers", "f",
                                                                           "v"};
     const char *const record[] = {"HSET", "wf:history", "f", "v"};
+    const char *const release[] = {"HSET", "wf:restores", "f", "v"};
     const char *const tell[] = {"GET", "wf:clock"}, *const turn[] = {"SET", "wf:clock", "1"};
     const char *const know[] = {"GET", "wf:format"}, *const raise[] = {"SET", "wf:format", "1"};
     for (size_t p = 0; p < ADMIN; p++) {
@@ -148,6 +149,8 @@ START_TEST(common_keys_have_their_own_rules)
         ck_assert(may(programs[p], see, 2));
         ck_assert(may(programs[p], beat, 4) == !operations);
         ck_assert(may(programs[p], record, 4) == is(programs[p], "staff"));
+        ck_assert(may(programs[p], release, 4) ==
+                  (is(programs[p], "staff") || is(programs[p], "intake")));
         ck_assert(may(programs[p], tell, 2) == !operations);
         ck_assert(may(programs[p], turn, 3) == is(programs[p], "intake"));
         ck_assert(may(programs[p], know, 2) && !may(programs[p], raise, 3));

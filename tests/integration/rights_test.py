@@ -377,7 +377,7 @@ def a_restore_repeats_completed_erasures_and_drops_waiting_ones():
                                ageLine="IMH", registeredOn=mass.day())
             assert mass.door.post(again).json.get("reason") == "erased"
         assert leaver.name not in ctl(system, "staff", "list")
-        assert f"person kept at {MASS}" in told and f"staff account {former.account} at {MASS}" in told, told
+        assert f"erasure of person kept at {MASS}" in told and f"staff account {former.account} at {MASS}" in told, told
         page = robin.sign_in().follow("were restored").text
         assert page.count("The restore Dropped a waiting erasure") == 2, (page, told)
         assert "person gone" not in told and "erasures that were repeated: 0" not in told, told

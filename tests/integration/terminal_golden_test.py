@@ -265,7 +265,8 @@ def a_restore_is_announced(golden):
         {"actor": "operator/sam", "what": "Made a copy", "about": "person/p-0001"},
         {"role": 2, "what": "Voted", "about": "application/MassAIMH-0001"},
         {"actor": "self", "what": "Registered", "about": "application/lost", "person": "p-0001"},
-        {"role": 1, "what": "Entered a payment", "about": "person/lost"}], True, last_kept={"other": 0}, resend_since_ms=RESTORED - 27 * HOUR)
+        {"role": 1, "what": "Entered a payment", "about": "person/lost"}], True, drops=True, last_kept={"other": 0},
+        resend_since_ms=RESTORED - 27 * HOUR)
     golden.type(f"people erasures {HOME}\n+outcomes --portal other")
     robin.unseen.get(BASE + path).submit("Mark as done")
     auditor.get(BASE + path), stand_in.get(BASE + path), sam.get("/staff/ops" + path)

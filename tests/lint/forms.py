@@ -18,6 +18,7 @@ FORBIDDEN = [
     (r"services/(?!endorsectl/).*\.c", r"\bwf_policy_(open|read)\(|struct wf_rules \w", "the worker holds the book: wf_policy_rules"),
     (r"services/.*\.(c|h|def)", r'\*group, \*code\b|^\w+_(NAME|LABEL)\("[\w -]+", "|"(\w+/)*labels\.def"|\bSTATUS_UNDER_REVIEW\b',
      "the words for a code: a row in labels.def, and wf_label"),
+    (r"(common|services)/(?!base/core/wf_undo\.h).*\.[ch]", r"\w*UNDO\w*[ =(]+\d+ \* WF_MINUTE", "the time for an Undo: WF_UNDO_WINDOW"),
     (PRODUCT, r"#define \w+_REASONS\(", "refusals stand in <machine>_reasons.def"),
     (r"(common|services)/.*\.c", r"\(const uint8_t \*\)([\w.>-]+),\s*(\.length = )?strlen\(\1\)\}", "text as bytes: wf_bytes_of"),
     (r"(common|services)/(?!base/wf_member|exam/recheck).*\.c",
@@ -111,6 +112,16 @@ def repeated_settings(files):
                 yield f"{path}: {first[name]} declares {name} too; a setting of several programs: wf_shared_settings.h"
 
 
+def unnamed_waits(files):
+    """A wait for an Undo would run out in an outage, unless its machine names it and its core asks whether it is over."""
+    for path, code in files.items():
+        for member in set(re.findall(r"[.>](\w+) = [^;]*\+ WF_UNDO_WINDOW", code)) if path.endswith("_core.c") else ():
+            program = "".join(text for other, text in files.items() if other.split("/")[:2] == path.split("/")[:2])
+            for function in ("wf_waits_add", r"wf_undo_is_(over|held)"):
+                if not re.search(rf"\b{function}\([^;]*\b{member}\b", program):
+                    yield f"{path}: {member} waits for an Undo, so it needs {function}: wf_undo.h"
+
+
 def long_template_lines():
     """A line can be broken at a space or between two blocks, but not inside a tag, a text to translate, <pre>, or <textarea>."""
     whole = r"<(pre|textarea)\b.*?</\1>|\[\[.*?\]\]|{{.*?}}|<(?P<tag>/?\w+)(?:{{.*?}}|[^>])*>"
@@ -164,7 +175,7 @@ def main():
     files |= {str(path): path.read_text() for top in ("deploy", "services") for path in sorted(pathlib.Path(top).rglob("*.py"))}
     defined, used = symbols(pathlib.Path(sys.argv[1]), files)
     return "\n".join([*other_ways(files), *lonely_headers(files), *crowded_folders(files), *namesakes(files), *repeated_settings(files),
-                      *long_template_lines(), *uncalled(files, defined, used), *circles(defined, used)]) or 0
+                      *unnamed_waits(files), *long_template_lines(), *uncalled(files, defined, used), *circles(defined, used)]) or 0
 
 
 if __name__ == "__main__":

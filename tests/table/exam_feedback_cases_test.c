@@ -106,7 +106,7 @@ START_TEST(an_approved_text_waits_and_goes_once_even_during_an_appeal)
     release();
     ck_assert(edits(PAPER_FEEDBACK_SAVE, "one") && edits(PAPER_FEEDBACK_SEND, ""));
     ck_assert(edits(PAPER_FEEDBACK_SAVE, "two") && !sends_after(WF_DAY));
-    ck_assert(edits(PAPER_FEEDBACK_SEND, "") && !sends_after(PAPER_FEEDBACK_DELAY - 1));
+    ck_assert(edits(PAPER_FEEDBACK_SEND, "") && !sends_after(WF_UNDO_WINDOW - 1));
     event.rescore = true;
     ck_assert(applies(PAPER_EVENT_APPEALED) && paper.round == 2);
     ck_assert_int_eq(paper_next_deadline(&policy, &paper), now + 1);

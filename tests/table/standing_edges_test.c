@@ -25,8 +25,7 @@ START_LOOP_TEST(a_reminder_is_urgent_only_in_the_last_minutes_before_a_deadline,
     script_play("2026-03-01 grant FS endorsed 2019-08-01");
     ticks_until(evenings[_i].today);
     struct standing_work view = standing_view(&policy, &state, day(evenings[_i].today));
-    view.now = wf_policy_midnight(policy.book, view.association, view.today + 1) -
-               STANDING_UNDO_MINUTES * WF_MINUTE;
+    view.now = wf_policy_midnight(policy.book, view.association, view.today + 1) - WF_UNDO_WINDOW;
     ck_assert_int_eq(standing_is_urgent(&view), evenings[_i].ends_something);
     view.now--;
     ck_assert(!standing_is_urgent(&view));

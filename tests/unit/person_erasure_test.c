@@ -145,7 +145,7 @@ START_LOOP_TEST(each_erases_only_its_own_and_the_name_goes_with_the_last, 0, G_N
                            cases[_i].actor, cases[_i].association),
                      cases[_i].refusal);
     if (!is_portal) {
-        pass(PERSON_UNDO_WINDOW - 1);
+        pass(WF_UNDO_WINDOW - 1);
         ck_assert(!person_is_erased_at(&state, cases[_i].association) && effects.count == 0);
         pass(1);
     }
@@ -172,7 +172,7 @@ START_TEST(an_undo_leaves_no_trace_and_only_its_own_association_can)
     before = state;
     order(PERSON_EVENT_SCHEDULED, STAFF("One"), "One");
     ck_assert_int_eq(effects.count, 0);
-    ck_assert(person_next_deadline(&rules.policy, &state) == rules.now + PERSON_UNDO_WINDOW);
+    ck_assert(person_next_deadline(&rules.policy, &state) == rules.now + WF_UNDO_WINDOW);
     strcpy(begin(PERSON_EVENT_JOINED, "portal/A")->is.join.person, "p2");
     ck_assert_str_eq(step(), "erasure-waiting");
     const char *const undoers[][2] = {
@@ -297,10 +297,10 @@ START_TEST(a_join_by_staff_waits)
     make("portal/A", "portal/A", NULL);
     ck_assert_str_eq(end_in(STAFF("One"), "p2", false, 7), "");
     ck_assert(state.state == PERSON_KNOWN && effects.count == 0);
-    ck_assert(person_next_deadline(&rules.policy, &state) == rules.now + PERSON_UNDO_WINDOW);
+    ck_assert(person_next_deadline(&rules.policy, &state) == rules.now + WF_UNDO_WINDOW);
     ck_assert_str_eq(end_in(STAFF("One"), "p3", false, 7), "join-waiting");
     ck_assert_str_eq(undo_join(STAFF("Two")), "no-join");
-    pass(PERSON_UNDO_WINDOW - 1);
+    pass(WF_UNDO_WINDOW - 1);
     ck_assert_int_eq(count(PERSON_REPEAT_JOIN, ""), 0);
     pass(1);
     ck_assert_int_eq(count(PERSON_REPEAT_JOIN, ""), 1);
@@ -317,7 +317,7 @@ START_TEST(an_undo_wins_over_a_join_that_is_on_its_way)
 {
     make("portal/A", "portal/A", NULL);
     ck_assert_str_eq(end_in(STAFF("One"), "p2", false, 0), "");
-    pass(PERSON_UNDO_WINDOW);
+    pass(WF_UNDO_WINDOW);
     ck_assert_str_eq(undo_join(STAFF("One")), "");
     ck_assert_str_eq(end_in(STAFF("One"), "p2", true, 0), "join-outdated");
     ck_assert_str_eq(end_in("portal/A", "p2", false, 0), "");

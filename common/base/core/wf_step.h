@@ -18,6 +18,7 @@
 
 #include "wf_address.h"
 #include "wf_time.h"
+#include "wf_undo.h"
 
 #include <stdint.h>
 
@@ -69,6 +70,7 @@ struct wf_event_meta {
     struct wf_address self;         /* the aggregate that steps */
     struct wf_address from;         /* who sent it over a lane; kind "" for acts and ticks */
     wf_time happened;               /* business time said by the sender; 0 if none */
+    struct wf_undo undo;            /* which waits for an Undo are held up */
     uint8_t entropy[32];            /* the same at every replay of this event */
 };
 

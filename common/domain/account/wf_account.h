@@ -10,8 +10,7 @@
 
 #define STAFF_LINK_LIFE (15 * WF_MINUTE)
 #define STAFF_SESSION_LIFE (12 * WF_HOUR)
-#define STAFF_VISIT_PAUSE (4 * WF_HOUR)     /* after this pause, opening Today is a new visit */
-#define STAFF_ERASURE_WAIT (30 * WF_MINUTE) /* an erasure can be undone this long */
+#define STAFF_VISIT_PAUSE (4 * WF_HOUR) /* after this pause, opening Today is a new visit */
 
 enum {
     STAFF_ANY_ROLE = 31 | STAFF_ADVISOR | STAFF_EXAM_OFFICE,

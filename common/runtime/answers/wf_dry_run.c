@@ -86,7 +86,10 @@ static int judge(struct wf_worker *worker, struct wf_work *work, char path[stati
         return -1;
     if (work->entity->is_parked || !work->entity->is_loaded)
         return wf_fail(error, WF_BROKEN, "the aggregate is parked");
-    return wf_event_decode(worker, work, kept, entropy, error) ? -1 : decide(worker, work, error);
+    if (wf_undo_waits_judge(worker, work, error) ||
+        wf_event_decode(worker, work, kept, entropy, error))
+        return -1;
+    return decide(worker, work, error);
 }
 
 void wf_dry_run(struct wf_worker *worker, const struct wf_ask_in *ask)

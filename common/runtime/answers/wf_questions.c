@@ -113,6 +113,7 @@ static int set_clock(struct wf_worker *worker, const struct wf_ask_in *ask, stru
         return -1;
     wf_log(WF_LOG_CLOCK, "actor=%s offset_ms=%lld", ask->actor, (long long)set->offset_ms);
     worker->offset = set->offset_ms;
+    wf_clock_guard_read(worker);
     return 0;
 }
 

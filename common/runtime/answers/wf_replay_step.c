@@ -27,6 +27,7 @@ static bool restore(struct wf_worker *worker, const struct wf_address *self,
                              .correlation = line->correlation_id,
                              .traceparent = "",
                              .happened = line->happened_ms,
+                             .undo = {line->held_from_ms, line->held_until_ms},
                              .is_kept = true,
                              .is_dry = true};
     if (line->from[0] && !wf_address_parse(line->from, &work->from))

@@ -107,6 +107,27 @@ int wf_step_read(struct wf_worker *worker, const struct wf_machine *machine,
 int wf_step_read_sound(struct wf_worker *worker, const struct wf_machine *machine,
                        const struct wf_entity *entity, struct wf_error *error) WF_MUST_CHECK;
 
+/* ---- wf_outages.c ---- */
+/* Keeps a reference to the last heartbeat row of the previous process. */
+void wf_outages_recall(struct wf_worker *worker, struct json_t *row);
+/* Whether others wait for a row that says that this program went on when a sandbox's clock moved. */
+bool wf_outages_must_report(const struct wf_worker *worker);
+/* A new list, for the heartbeat row of this turn. */
+struct json_t *wf_outages_own(const struct wf_worker *worker);
+void wf_outages_reported(struct wf_worker *worker); /* that row is stored */
+/* Fills worker->undo.outages and .is_unsure. */
+int wf_outages_read(struct wf_worker *worker, struct wf_error *error) WF_MUST_CHECK;
+
+/* ---- wf_undo_waits.c ---- */
+/* Notes in the work which waits of worker->before are held up. */
+int wf_undo_waits_judge(struct wf_worker *worker, struct wf_work *work,
+                        struct wf_error *error) WF_MUST_CHECK;
+/* Ends a tick for which only held waits are due, and moves its timer in memory.  True if it did. */
+bool wf_undo_waits_defer(struct wf_worker *worker, struct wf_work *work);
+/* Brings back the timers that waited for a coordinator. */
+int wf_undo_waits_turn(struct wf_worker *worker, struct wf_error *error) WF_MUST_CHECK;
+void wf_undo_waits_close(struct wf_worker *worker);
+
 /* ---- wf_batch.c ---- */
 /* Loads, steps, commits and settles the works of the batch.  -1 with WF_AGAIN: the store is lost and
  * every work was settled as such. */

@@ -190,6 +190,8 @@ void wf_draft_line(struct wf_worker *worker, struct wf_work *work, struct wf_com
     line.correlation_id = work->correlation;
     line.time_ms = worker->business;
     line.happened_ms = work->happened;
+    line.held_from_ms = work->undo.held_from;
+    line.held_until_ms = work->undo.held_until;
     line.step = step;
     line.reason = reason;
     if (work->plan && work->plan->edition)

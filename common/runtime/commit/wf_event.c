@@ -18,6 +18,7 @@ static struct wf_event_meta *begin_event(struct wf_worker *worker, const struct 
     meta->self = work->self;
     meta->from = work->from;
     meta->happened = work->happened;
+    meta->undo = work->undo;
     memcpy(meta->entropy, entropy, sizeof meta->entropy);
     return meta;
 }

@@ -470,7 +470,12 @@ static void step(struct wf_worker *worker, struct wf_work *work)
     }
     if (wf_await_rules(worker, work, kept))
         return;
-    if (work->source == WF_WORK_TICK && reset_timer_if_not_due(worker, work))
+    if (wf_undo_waits_judge(worker, work, &error)) {
+        handle_failure(worker, work, &kept, path, &error);
+        return;
+    }
+    if (work->source == WF_WORK_TICK &&
+        (reset_timer_if_not_due(worker, work) || wf_undo_waits_defer(worker, work)))
         return;
     if (wf_event_decode(worker, work, kept, entropy, &error) ||
         decide(worker, work, kept, entropy, &error))

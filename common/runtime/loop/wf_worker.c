@@ -162,6 +162,7 @@ void wf_worker_destroy(struct wf_worker **worker)
         wf_buffer_fini(&old->commits[i].prior);
     wf_flight_close(old);
     wf_await_close(old);
+    wf_undo_waits_close(old);
     wf_dispatch_close(old);
     wf_archive_close(old);
     wf_buffer_fini(&old->over_share);
@@ -269,7 +270,8 @@ static int work_with_store(struct wf_worker *worker, struct wf_error *error)
     wf_questions_run(worker);
     if (wf_resume_sweep(worker, error) || wf_clock_guard_turn(worker, error) ||
         wf_watch_turn(worker, error) || wf_flow_turn(worker, error) ||
-        wf_repair_turn(worker, error) || wf_upgrade_turn(worker, error))
+        wf_repair_turn(worker, error) || wf_upgrade_turn(worker, error) ||
+        wf_undo_waits_turn(worker, error))
         return -1;
     return wf_beat_turn(worker, error);
 }

@@ -438,6 +438,18 @@ int wf_store_set_history(struct wf_store *store, struct wf_bytes json, struct wf
     return store->ops->put_row(store, "wf:history", "all", json, true, error);
 }
 
+int wf_store_restores(struct wf_store *store, wf_store_beat_f *each, void *context,
+                      struct wf_error *error)
+{
+    return store->ops->rows(store, "wf:restores", each, context, error);
+}
+
+int wf_store_set_restore(struct wf_store *store, const char *association, struct wf_bytes json,
+                         struct wf_error *error)
+{
+    return store->ops->put_row(store, "wf:restores", association, json, true, error);
+}
+
 int wf_store_clock_offset(struct wf_store *store, wf_time *offset, struct wf_error *error)
 {
     return store->ops->clock_offset(store, offset, error);

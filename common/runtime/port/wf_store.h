@@ -311,6 +311,11 @@ int wf_store_history(struct wf_store *store, wf_store_beat_f *take, void *contex
                      struct wf_error *error) WF_MUST_CHECK;
 int wf_store_set_history(struct wf_store *store, struct wf_bytes json,
                          struct wf_error *error) WF_MUST_CHECK;
+/* The hash "wf:restores": by association, which letters the last restore holds up, as a JSON object. */
+int wf_store_restores(struct wf_store *store, wf_store_beat_f *each, void *context,
+                      struct wf_error *error) WF_MUST_CHECK;
+int wf_store_set_restore(struct wf_store *store, const char *association, struct wf_bytes json,
+                         struct wf_error *error) WF_MUST_CHECK;
 /* Offset of the business clock, key "wf:clock"; 0 if unset. */
 int wf_store_clock_offset(struct wf_store *store, wf_time *offset,
                           struct wf_error *error) WF_MUST_CHECK;

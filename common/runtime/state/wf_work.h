@@ -93,6 +93,8 @@ struct wf_work {
 
     /* the rest is filled in as the work is decided */
     struct wf_entity *entity;
+    struct wf_undo undo; /* for its event and its journal line */
+    bool is_undo_unsure; /* a wait is due, and it is not known yet whether it is held up */
     struct wf_plan *plan;
     struct wf_commit *commit; /* NULL: nothing to write */
     uint8_t fingerprint[32];

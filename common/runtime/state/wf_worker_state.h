@@ -207,6 +207,16 @@ struct wf_worker {
     } upgrade;
     struct wf_catch_up catch_up;
 
+    struct {
+        struct json_t *row;                /* what its last heartbeat row said of outages */
+        bool is_restarted;                 /* an earlier process wrote that row */
+        struct json_t *outages, *restores; /* of the installation, as last read */
+        wf_time read_at;                   /* business time; 0: they must be read again */
+        bool is_unsure; /* a program has yet to say that it went on when a sandbox's clock moved */
+        bool awaits_list; /* a timer was taken out until `restores` change */
+        bool must_reload; /* they have changed */
+    } undo;
+
     /* what operators have ordered */
     Endorse__V1__Flow *halt; /* owned; NULL: the queue runs */
     wf_time next_flow;

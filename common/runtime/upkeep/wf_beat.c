@@ -177,6 +177,13 @@ static void write_losses(const struct wf_worker *worker, struct wf_buffer *json)
     write_member(json, "losses", losses);
 }
 
+static void write_outages(const struct wf_worker *worker, struct wf_buffer *json)
+{
+    json_auto_t *outages = wf_outages_own(worker);
+    if (json_array_size(outages))
+        write_member(json, "outages", json_incref(outages));
+}
+
 /* What operations' history needs besides the conditions. */
 static void write_incidents(const struct wf_worker *worker, struct wf_buffer *json)
 {
@@ -220,6 +227,7 @@ void wf_beat_write(const struct wf_worker *worker, struct wf_buffer *json)
         wf_buffer_text(json, ",\"sandbox\":true");
     write_work(worker, &totals, json);
     write_incidents(worker, json);
+    write_outages(worker, json);
     write_rules(worker, json);
     write_halt(worker, json);
     write_conditions(worker, json);
@@ -310,6 +318,7 @@ static void recall_row(void *context, const char *field, struct wf_bytes json)
     worker->has_open_dead = wf_flag_in(row, "open_dead");
     recall_done(worker, json_object_get(row, "work"));
     recall_losses(worker, json_object_get(row, "losses"));
+    wf_outages_recall(worker, row);
     /* The rest of a row from before a restore is ignored, since its conditions may have ended after the
      * backup. */
     if (worker->config && wf_number_in(row, "at") < wf_config_number(worker->config, "restored_ms"))
@@ -351,6 +360,8 @@ static int store_row(struct wf_worker *worker, bool has_news, struct wf_error *e
 int wf_beat_turn(struct wf_worker *worker, struct wf_error *error)
 {
     uint64_t activity_count = activity(worker);
+    if (wf_outages_must_report(worker))
+        wf_worker_report(worker);
     if (worker->monotonic < worker->next_beat)
         return 0;
     worker->next_beat = worker->monotonic + busy_every;
@@ -363,6 +374,7 @@ int wf_beat_turn(struct wf_worker *worker, struct wf_error *error)
     wf_beat_write(worker, &worker->kept);
     if (store_row(worker, has_news, error))
         return -1;
+    wf_outages_reported(worker);
     worker->beat_mark = activity_count;
     worker->latest_beat = worker->monotonic;
     return 0;

@@ -31,9 +31,9 @@ def listed(heading: str, items: list[str]) -> list[str]:
 
 
 def say_dropped(dropped: list[dict[str, str]]) -> list[str]:
-    return listed("These erasures were still waiting and may have been undone, so they were dropped. "
-                  "Ask each association to order them again if they are still wanted:",
-                  [f"{one['kind']} {one['id']} at {one['association']}" for one in dropped])
+    return listed("These were still waiting and may have been undone, so they were dropped. "
+                  "Ask each association to repeat them if they are still wanted:",
+                  [f"{lost.WAITING[one['kind']].name.format_map(one)} at {one['association']}" for one in dropped])
 
 
 class Repeats:
@@ -49,6 +49,7 @@ class Repeats:
         known |= {change for change in others if store.has_entry(change.stream, change.entry)}  # the audit lags behind the store
         self.rights = access.news(known, others)
         self.endings = access.endings(self.rights)
+        self.staff = data.ctl("staff", "list")  # before any role is ended again
 
     def remember(self, failed: set[str]) -> None:
         """Later backups then know that these were dealt with."""
@@ -56,17 +57,16 @@ class Repeats:
             erasures.append(self.file, marks)
 
     def carry_out(self, order: dict[str, Any]) -> Done:
-        staff = self.data.ctl("staff", "list")
         done = self.data.ctl("backup", "announce", text=json.dumps(
             order | {"erasures": self.people, "endings": [ending._asdict() for ending in self.endings]}))
         answers = list(zip(self.endings, done["endings"]))
         failed = [(ending, answer["text"]) for ending, answer in answers if not answer["ok"] and answer["reason"] not in access.NOTHING_TO_END]
         self.remember({ending.id for ending, _ in failed})
-        emails = {row["account"]: row["email"] for row in staff}
+        emails = {row["account"]: row["email"] for row in self.staff}
         names = {ending.words: ending.words.replace(ending.id, emails.get(ending.id) or ending.id) for ending in self.endings}
         ended = [names[words] for _, words in dict.fromkeys((ending.id, ending.words) for ending, answer in answers if answer["ok"])]
         not_ended = [f"{names[ending.words]} ({text})" for ending, text in failed]
-        to_give = access.to_give_again(self.rights, {(row["account"], row["association"], row["role"]) for row in staff}, emails)
+        to_give = access.to_give_again(self.rights, {(row["account"], row["association"], row["role"]) for row in self.staff}, emails)
         return Done(done["erased"], [*listed("These were erased again:", done["erased_ids"]), *say_dropped(done["dropped"]),
                                      *listed("These were ended later, and stay ended:", ended),
                                      *listed("These were ended later, but COULD NOT be ended again. End them yourself:", not_ended),
@@ -87,14 +87,14 @@ def lost_work(data: Installation, newer: Newer, from_ms: int) -> tuple[dict[str,
     return work, bool(newer.needed) and all(lost.is_whole(folder, data) for folder in newer.needed)
 
 
-def notices(repeats: Repeats, work: dict[str, list[lost.Act]], is_listed: bool, restored_ms: int) -> dict[str, Any]:
+def notices(repeats: Repeats, work: dict[str, list[lost.Act]], dropped: list[dict[str, str]], is_listed: bool, restored_ms: int) -> dict[str, Any]:
     """For each place that has staff or lost work, also if its first coordinator came after the backup."""
-    places = {"ops", *work, *(row["association"] for row in repeats.data.ctl("staff", "list")),
+    places = {"ops", *work, *(row["association"] for row in repeats.staff),
               *(later[-1].role()[0] for later in repeats.rights if later[-1].kind == "account")}
     return {place: {"is_listed": is_listed and len(acts) <= LISTED_MOST,
                     "parts": [{"restored_ms": restored_ms, "part": at // PART + 1, "acts": acts[at:at + PART]}
                               for at in range(0, min(len(acts), LISTED_MOST), PART)]}
-            for place in sorted(places) for acts in [work.get(place, [])]}
+            for place in sorted(places) for acts in [work.get(place, []) + lost.dropped_at(place, dropped, restored_ms)]}
 
 
 def say_told(data: Installation, since_ms: int, work: dict[str, list[lost.Act]], is_listed: bool) -> list[str]:
@@ -105,6 +105,7 @@ def say_told(data: Installation, since_ms: int, work: dict[str, list[lost.Act]],
             f"Once Endorse runs, coordinators and exam staff get an email and a line on Today, at: {', '.join(told)}. "
             "No other association is emailed." if told else
             "No coordinators or exam staff are on record, so no one is emailed.",
+            *(["Emails that were waiting for an Undo, such as those about a sanction, stay until a coordinator has opened that line."] if told else []),
             *([f"No coordinator is on record at {', '.join(untold)}. Tell them yourself."] if untold else []),
             "The history of that time shows no work to enter again. It does not list exam work." if is_listed and not work else
             f"The Record links to a list of the lost acts: {counts}. Staff do not see those on their own case or on erased people." if is_listed else

@@ -31,6 +31,23 @@ ROLE_ENDED = "Ended the role of "
 Act = dict[str, Any]  # a LostAct (proto/endorse/v1/staff.proto)
 
 
+class Waiting(NamedTuple):
+    """A kind of act that a restore drops while it waits for an Undo.  The braces name members of the dropped one."""
+    name: str  # for the operator
+    what: str  # on the list of lost work
+    subjects: tuple[str, ...]
+    undos: tuple[str, ...]  # its Undo in the Record
+
+
+ERASURE_DROPPED = "Dropped a waiting erasure. Order it again if it is still wanted."
+WAITING = {"person": Waiting("the erasure of person {id}", ERASURE_DROPPED, ("person/{id}",), ("Undid an erasure",)),
+           "staff account": Waiting("the erasure of staff account {id}", ERASURE_DROPPED, ("account/{id}",), ("Undid the erasure of a staff account",)),
+           "join": Waiting("the join of {id} into {into}", "Dropped a waiting join of two records. Order it again if it is still wanted.",
+                           ("person/{id}", "person/{into}"), ("Undid a join of two records",)),
+           "decision": Waiting("the decision on application {id}", "Dropped a waiting decision. Record it again if it is still wanted.",
+                               ("application/{id}",), ("Undid a decision", "Undid the reviewers' decision"))}
+
+
 def is_copy_of(folder: Path, here: Installation) -> bool:
     """Half of the key is enough, so that damage to its file does not hide the list of erasures."""
     try:
@@ -170,3 +187,22 @@ def work_by_place(lines: list[Line], earlier: Iterable[Line], ended: set[str]) -
     for place, act in sorted(acts, key=lambda each: int(each[1]["wall_ms"])):
         found[place].append(act | {"person": owners.person(act["about"])})
     return dict(found)
+
+
+def subjects_of(dropped: dict[str, str]) -> list[str]:
+    return [subject.format_map(dropped) for subject in WAITING[dropped["kind"]].subjects]
+
+
+def dropped_at(place: str, dropped: list[dict[str, str]], restored_ms: int) -> list[Act]:
+    return [{"wall_ms": restored_ms, "actor": "restore", "what": WAITING[one["kind"]].what, "about": subject}
+            for one in dropped if one["association"] == place for subject in subjects_of(one)]
+
+
+def without_undos(work: dict[str, list[Act]], dropped: list[dict[str, str]]) -> dict[str, list[Act]]:
+    """The restore has done what the first Undo of each dropped act did, so no one can repeat that."""
+    left = {place: list(acts) for place, acts in work.items()}
+    for one in dropped:
+        acts = left.get(one["association"], [])
+        if undo := next((act for act in acts if act["what"] in WAITING[one["kind"]].undos and act["about"] in subjects_of(one)), None):
+            acts.remove(undo)
+    return {place: acts for place, acts in left.items() if acts}

@@ -155,8 +155,11 @@ def announce(target: Installation, copy: Trial, saved_ms: int, newer: aftermath.
     order = {"restored_ms": now,
              "resend_since_ms": min([saved_ms - CLOCKS_DIFFER_MS, *(max(told.resend_since_ms, now - KNOWN_REPEAT_MS) for told in earlier)]),
              "last_kept": {row["id"]: last[row["id"]] for row in copy.ctl("portals", "list") if not row["revoked"]},
-             "since_ms": saved_ms, "replaces": replaces, "notices": aftermath.notices(repeats, work, is_listed, now)}
+             "drops": True}
     done = repeats.carry_out(order)
+    work = lost.without_undos(work, done.values["dropped"])
+    copy.ctl("backup", "announce", text=json.dumps({"restored_ms": now, "since_ms": saved_ms, "replaces": replaces,
+                                                    "notices": aftermath.notices(repeats, work, done.values["dropped"], is_listed, now)}))
     return aftermath.Done(done.erased, done.lines + aftermath.say_told(copy, saved_ms, work, is_listed),
                           done.values | {"lost": {place: len(acts) for place, acts in work.items()}, "lost_known": is_listed})
 

@@ -381,6 +381,14 @@ static void show(const void *state, struct wf_buffer *json)
     courier_show(object, json);
 }
 
+/* Renewal must agree on the end, and its acts do not say which of them are sanctions. */
+static void name_waits(void *state, struct wf_waits *waits)
+{
+    struct effect *effect = state;
+    if (effect_awaits_undo(effect))
+        wf_waits_add(waits, &effect->due, effect->mail.association, WF_UNDO_UNTIL_SEEN);
+}
+
 const struct wf_machine effect_machine = {
     .kind = "effect",
     .state_size = sizeof(struct effect),
@@ -389,6 +397,7 @@ const struct wf_machine effect_machine = {
     .one_shot = true,
     .step = effect_step,
     .next_deadline = effect_next_deadline,
+    .waits = name_waits,
     .is_valid = effect_is_valid,
     .read = read_effect,
     .write = write_effect,

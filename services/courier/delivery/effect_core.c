@@ -90,6 +90,12 @@ bool effect_is_stalled(const struct effect *effect)
     return effect->stalls >= COURIER_STALLS_LASTING && !effect_ended(effect->state);
 }
 
+bool effect_awaits_undo(const struct effect *effect)
+{
+    return effect->mail.not_before && effect->mail.asker.service == WF_RENEWAL &&
+           effect->state <= EFFECT_HELD;
+}
+
 int32_t effect_days_late(const struct effect *effect)
 {
     return effect->mail.announces && effect->asked ? wf_days_lost(effect->asked, effect->begun) : 0;
@@ -234,7 +240,8 @@ static struct wf_verdict rule_begin(const struct work *work)
     after->asked = happened > 0 && happened < work->now ? happened : work->now;
     if (after->mail.not_before > after->asked)
         after->asked = after->mail.not_before;
-    if (after->mail.not_before <= work->now)
+    /* Only a tick tells whether a wait for an Undo is over. */
+    if (after->mail.not_before <= work->now && !effect_awaits_undo(after))
         return work->event->is_paced ? queue_letter(work, work->event->is_delayed) : attempt(work);
     after->state = EFFECT_HELD;
     after->due = after->mail.not_before;
@@ -248,7 +255,8 @@ static struct wf_verdict rule_send_now(const struct work *work)
 
 static struct wf_verdict rule_send_due(const struct work *work)
 {
-    return is_due(work) ? attempt(work) : wf_ignored();
+    return wf_undo_is_over(&work->event->meta.undo, work->after->due, work->now) ? attempt(work)
+                                                                                 : wf_ignored();
 }
 
 /* A letter whose link would arrive expired is withdrawn, so that it does not use up the limit. */

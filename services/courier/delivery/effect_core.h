@@ -128,6 +128,8 @@ bool effect_is_queued(enum effect_state state);
 bool effect_failed(enum effect_state state);
 /* Whether our own trouble has held this letter long enough to tell operations. */
 bool effect_is_stalled(const struct effect *effect);
+/* Whether its `not_before` is the `due` of a wait for an Undo (wf_undo.h), and it has not gone on from there. */
+bool effect_awaits_undo(const struct effect *effect);
 /* Days that its recipient lost; 0 for a letter that announces nothing. */
 int32_t effect_days_late(const struct effect *effect);
 

@@ -92,6 +92,9 @@ static json_t *row_of(struct courier *courier, const struct letter *letter, stru
     struct wf_pending pending = effect_pending(effect, 0);
     pending.given_up = effect_failed(effect->state) && !effect_is_to_former(&effect->mail);
     wf_put_text(row, "column", wf_column_word(wf_column_of(&pending)));
+    if (effect_awaits_undo(effect))
+        effect->due = wf_worker_undo_end(courier->worker, effect->due, effect->mail.association,
+                                         WF_UNDO_UNTIL_SEEN);
     mail_cause_put(row, effect, mail_cause_of_all(courier), wf_worker_is_paused(courier->worker));
     if (effect->state == EFFECT_SENT && !wf_config_text(courier->config, "smtp_url")[0]) {
         wf_put_text(row, "state", TEXT_IS_KEPT);

@@ -72,7 +72,7 @@ void mail_cause_put(json_t *row, const struct effect *letter, const char *holdup
     wf_put_formatted(row, "cause", cause, {"result", letter->detail});
     wf_put_flag(row, "canRetry",
                 (awaits_retry || effect_failed(state)) && !effect_is_to_former(&letter->mail));
-    if (has_timer && !more)
+    if (has_timer && !more && letter->due != WF_NEVER)
         wf_put_number(row, "nextTry", letter->due);
     if (effect_ended(state) && state != EFFECT_ASKED_ANEW)
         wf_put_number(row, "ended", letter->due - EFFECT_RETENTION);

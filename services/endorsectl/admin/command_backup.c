@@ -1,14 +1,15 @@
 /* endorsectl backup announce: tells the running programs of a restore.  The scripts in services/admin/backup handle
  * the files, and pass this command a JSON "order" on standard input.  It notifies the portals, repeats the erasures
- * that the backup lacks, cancels erasures that were waiting, repeats revocations ("endings"), and gives each
+ * that the backup lacks, cancels acts that were waiting for an Undo, repeats revocations ("endings"), and gives each
  * association its list of lost work.  It prints what it erased, canceled, and revoked as JSON. */
 #include "audit_erasure_list.h"
-#include "ctl_erasures.h"
+#include "ctl_drop.h"
 #include "ctl_installation.h"
 #include "ctl_locale.h"
 #include "ctl_record.h"
 #include "wf_arena.h"
 #include "wf_json.h"
+#include "wf_policy.h"
 #include "wf_staff.h"
 
 #include "endorse/v1/internal.pb-c.h"
@@ -157,20 +158,17 @@ static int notify_association(struct ctl *ctl, const json_t *order, const char *
                             ctl_format("restore/%lld", (long long)noted.restored_ms), NULL, error);
 }
 
-/* Each dropped erasure joins its association's list of lost work. */
-static void list_dropped(json_t *order, const json_t *dropped)
+static int drop_waiting(struct ctl *ctl, json_t *dropped, struct wf_error *error)
 {
-    json_int_t now = wf_number_in(order, "restored_ms");
-    FOR_EACH_IN (one, dropped) {
-        json_t *notice =
-            json_object_get(json_object_get(order, "notices"), wf_text_in(one, "association"));
-        json_t *parts = json_object_get(notice, "parts");
-        const char *kind = strcmp(wf_text_in(one, "kind"), "person") == 0 ? "person" : "account";
-        wf_append(parts, json_pack("{s:I s:i s:[{s:I s:s s:s s:s}]}", "restored_ms", now, "part",
-                                   (int)json_array_size(parts) + 1, "acts", "wall_ms", now, "actor",
-                                   "restore", "what", TEXT_ERASURE_DROPPED, "about",
-                                   ctl_format("%s/%s", kind, wf_text_in(one, "id"))));
+    if (ctl_installation_read(ctl, error) || ctl_policies_open(ctl, error))
+        return -1;
+    for (int32_t i = 0; i < ctl->policies->count; i++) {
+        const char *association = ctl->policies->associations[i].id;
+        if (ctl_drop_people_erasures(ctl, association, dropped, error) ||
+            ctl_drop_joins_and_decisions(ctl, association, dropped, error))
+            return -1;
     }
+    return ctl_drop_staff_erasures(ctl, dropped, error);
 }
 
 static int notify_staff(struct ctl *ctl, const json_t *order, struct wf_error *error)
@@ -196,10 +194,8 @@ int ctl_backup_announce(struct ctl *ctl, struct wf_error *error)
     if (repeat_erasures(ctl, json_object_get(order, "erasures"), erased, error))
         return -1;
     json_auto_t *dropped = json_array();
-    if (json_object_get(order, "restored_ms") && (ctl_drop_people_erasures(ctl, dropped, error) ||
-                                                  ctl_drop_staff_erasures(ctl, dropped, error)))
+    if (wf_flag_in(order, "drops") && drop_waiting(ctl, dropped, error))
         return -1;
-    list_dropped(order, dropped);
     json_auto_t *answers = json_array();
     if (end_again(ctl, json_object_get(order, "endings"), answers, error) ||
         notify_staff(ctl, order, error))

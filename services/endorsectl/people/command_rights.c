@@ -3,7 +3,7 @@
  * association, and reads the same views as its coordinator would.  Without --yes, `join` and `erase` only show what
  * they would do.  After a join, one record continues, and the other points to it with "joinedTo". */
 #include "command_exam.h"
-#include "ctl_erasures.h"
+#include "ctl_drop.h"
 #include "ctl_installation.h"
 #include "ctl_locale.h"
 #include "ctl_record.h"
@@ -396,17 +396,9 @@ static int drop_erasures(struct request *request, json_t *dropped)
     }
 }
 
-int ctl_drop_people_erasures(struct ctl *ctl, json_t *dropped, struct wf_error *error)
+int ctl_drop_people_erasures(struct ctl *ctl, const char *association, json_t *dropped,
+                             struct wf_error *error)
 {
-    if (ctl_installation_read(ctl, error) ||
-        (!ctl->policies &&
-         wf_policy_open(ctl_installation_text(ctl, "policy_dir"), &ctl->policies, error)))
-        return -1;
-    for (int32_t i = 0; i < ctl->policies->count; i++) {
-        struct request request = {
-            .ctl = ctl, .association = ctl->policies->associations[i].id, .error = error};
-        if (drop_erasures(&request, dropped))
-            return -1;
-    }
-    return 0;
+    return drop_erasures(&(struct request){.ctl = ctl, .association = association, .error = error},
+                         dropped);
 }

@@ -2,7 +2,7 @@
  * changes that no colleague can.  An account's ID is derived from its email address (find_member), and each change
  * is an AccountAct to intake and an entry in the Record.  A role has a scope, which is one association or "ops".  To
  * "tie" a person's record to an account says that it is the staff member's own, which keeps them off their own case. */
-#include "ctl_erasures.h"
+#include "ctl_drop.h"
 #include "ctl_installation.h"
 #include "ctl_record.h"
 #include "ctl_rows.h"

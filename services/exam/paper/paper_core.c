@@ -1108,8 +1108,9 @@ struct wf_verdict paper_step(const void *policy, const void *before, const void 
     struct paper_effects done = {0};
     struct paper_turn turn = {
         .policy = policy, .event = event, .now = now, .after = &next, .effects = &done};
-    bool is_feedback_due =
-        turn.event->kind == PAPER_EVENT_TICK && now >= deadline_of_feedback(&next);
+    bool is_feedback_due = turn.event->kind == PAPER_EVENT_TICK &&
+                           now >= deadline_of_feedback(&next) &&
+                           !wf_undo_is_held(&turn.event->meta.undo, next.feedback.send_at);
     struct wf_verdict verdict =
         is_feedback_due ? send_feedback(&turn) : transitions[turn.event->kind][next.state](&turn);
     if (verdict.step != WF_APPLIED)

@@ -115,7 +115,6 @@ struct paper_feedback {
 };
 /* In the order of the wire's FeedbackAction. */
 enum paper_feedback_step { PAPER_FEEDBACK_SAVE = 1, PAPER_FEEDBACK_SEND, PAPER_FEEDBACK_SKIP };
-#define PAPER_FEEDBACK_DELAY (30 * WF_MINUTE)
 
 struct paper {
     enum paper_state_id state;

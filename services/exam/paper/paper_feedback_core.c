@@ -75,6 +75,6 @@ struct wf_verdict paper_edit_feedback(struct paper *paper, const struct paper_ev
     }
     feedback->is_earlier = false;
     feedback->is_done = event->action != PAPER_FEEDBACK_SAVE;
-    feedback->send_at = event->action == PAPER_FEEDBACK_SEND ? now + PAPER_FEEDBACK_DELAY : 0;
+    feedback->send_at = event->action == PAPER_FEEDBACK_SEND ? now + WF_UNDO_WINDOW : 0;
     return wf_applied();
 }

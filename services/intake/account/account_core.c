@@ -351,7 +351,7 @@ static struct wf_verdict rule_erase(struct work *work)
         return wf_refused(refusal);
     if (work->after->erase_at)
         return wf_ignored();
-    work->after->erase_at = work->now + STAFF_ERASURE_WAIT;
+    work->after->erase_at = work->now + WF_UNDO_WINDOW;
     return wf_applied();
 }
 
@@ -389,7 +389,8 @@ static struct wf_verdict forget(struct work *work, wf_time erased_at)
 static struct wf_verdict rule_forget(struct work *work)
 {
     const struct account_state *after = work->after;
-    if (account_next_deadline(work->policy, after) > work->now)
+    if (account_next_deadline(work->policy, after) > work->now ||
+        wf_undo_is_held(&work->event->meta.undo, after->erase_at))
         return wf_ignored();
     return forget(work, after->erase_at ? work->now : after->erased_at);
 }

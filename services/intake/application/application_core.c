@@ -208,7 +208,7 @@ static void end_paper(struct application_work *work, enum application_state_id s
     bool is_erasure = event->kind == APPLICATION_EVENT_REMOVAL ||
                       (event->kind == APPLICATION_EVENT_PERSON_FACTS && event->is.facts.erased);
     if (state == APPLICATION_WITHDRAWN && !is_erasure)
-        work->after->paper_ends_at = work->now + APPLICATION_UNDO_WINDOW;
+        work->after->paper_ends_at = work->now + WF_UNDO_WINDOW;
     else
         application_push(work, APPLICATION_PAPER_END);
 }
@@ -644,7 +644,7 @@ struct wf_verdict application_rule_withdrawal(struct application_work *work)
 
 struct wf_verdict application_rule_tick_withdrawn(struct application_work *work)
 {
-    if (!work->after->paper_ends_at || work->now < work->after->paper_ends_at)
+    if (!wf_undo_is_over(&work->event->meta.undo, work->after->paper_ends_at, work->now))
         return wf_ignored();
     work->after->paper_ends_at = 0;
     application_push(work, APPLICATION_PAPER_END);
@@ -718,7 +718,8 @@ static struct wf_verdict take_event(struct application_work *work)
 {
     bool is_tick = work->event->kind == APPLICATION_EVENT_TICK;
     bool releases = is_tick && work->after->pending.kind;
-    if (releases && work->now < work->after->pending.until)
+    if (releases && work->after->pending.look != LOOK_ASKED &&
+        !wf_undo_is_over(&work->event->meta.undo, work->after->pending.until, work->now))
         return wf_ignored();
     /* The standing may have changed during the 30 minutes.  A tick comes without the applicant's
      * record, so the plan sends a message that has intake read it (request_fresh_findings). */

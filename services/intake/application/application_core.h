@@ -41,8 +41,6 @@ enum {
     APPLICATION_EFFECTS = 256 /* worst case: a registration with 64 held events */
 };
 
-#define APPLICATION_UNDO_WINDOW (30 * WF_MINUTE) /* time to undo a decision or a reminder */
-
 enum application_state_id {
 #define APPLICATION_STATE(symbol, name, final) APPLICATION_##symbol,
 #include "application_states.def"

@@ -22,6 +22,7 @@ static const struct wf_handler handlers[] = {
     {WF_MESSAGE_ACTIVITY_ADDED, .seal = application_details_seal},
     {WF_MESSAGE_OWN_HOURS_ADDED, .seal = application_details_seal},
     {WF_MESSAGE_FILE_ACT, .seal = application_seal_act, .decode = application_decode_act},
+    {WF_MESSAGE_DECISION_DROPPED, .decode = application_decode_drop},
     {WF_MESSAGE_ESSAY_SUBMITTED, .seal = application_seal_essay,
      .decode = application_decode_essay},
     {WF_MESSAGE_SANDBOX_SCORED, .seal = portal_seal_scores, .decode = portal_decode_scores},

@@ -668,6 +668,23 @@ static const char *ruled_by(const void *state)
     return ((const struct application_state *)state)->registration.association;
 }
 
+static void name_waits(void *state, struct wf_waits *waits)
+{
+    struct application_state *application = state;
+    const char *association = ruled_by(state);
+    wf_waits_add(waits, &application->pending.until, association,
+                 application->pending.kind == PENDING_RESUMPTION ? WF_UNDO_UNTIL_SEEN
+                                                                 : WF_UNDO_PLAIN);
+    wf_waits_add(waits, &application->free_from, association, WF_UNDO_UNTIL_SEEN);
+    wf_waits_add(waits, &application->bar_letter_at, association, WF_UNDO_UNTIL_SEEN);
+    wf_waits_add(waits, &application->no_transfer_at, association, WF_UNDO_UNTIL_SEEN);
+    wf_waits_add(waits, &application->paper_ends_at, association, WF_UNDO_UNTIL_SEEN);
+    wf_waits_add(waits, &application->nudge_at, association, WF_UNDO_PLAIN);
+    wf_waits_add(waits, &application->advice_at, association, WF_UNDO_PLAIN);
+    FOR_EACH (fee, fees, application)
+        wf_waits_add(waits, &fee->notify_at, association, WF_UNDO_PLAIN);
+}
+
 const struct wf_machine application_machine = {
     .kind = "application",
     .is_ruled = true,
@@ -679,6 +696,7 @@ const struct wf_machine application_machine = {
     .layout = &application_layout,
     .step = application_step,
     .next_deadline = application_next_deadline,
+    .waits = name_waits,
     .is_valid = application_is_valid,
     .reasons = application_reasons,
     .reason_count = APPLICATION_REASON_COUNT,

@@ -244,7 +244,7 @@ bool application_take_sanction(struct application_work *work,
 enum application_reason_id application_why_barred(const struct application_state *state);
 /* Sends the letters that follow the registration, if they are due. */
 void application_welcome(struct application_work *work);
-/* Whether a bar (requirements_bar) ends in this step, or ended within APPLICATION_UNDO_WINDOW. */
+/* Whether a bar (requirements_bar) ends in this step, or ended within WF_UNDO_WINDOW. */
 bool application_bar_just_ended(const struct application_work *work);
 /* True if nothing may be granted now.  If a bar has just ended, this starts the hold for Undo. */
 bool application_is_barred(struct application_work *work);

@@ -70,8 +70,9 @@ struct wf_verdict person_rule_refuse_unknown(struct person_work *work)
 
 static struct wf_verdict person_rule_due(struct person_work *work)
 {
-    return work->now >= person_join_due(work->after) ? person_rule_join_due(work)
-                                                     : person_rule_erasure_due(work);
+    return wf_undo_is_over(&work->event->meta.undo, person_join_due(work->after), work->now)
+               ? person_rule_join_due(work)
+               : person_rule_erasure_due(work);
 }
 
 static person_rule *const transitions[PERSON_EVENT_COUNT][PERSON_STATE_COUNT] = {

@@ -52,8 +52,6 @@ enum {
                      PERSON_PORTALS + 4 * PERSON_ERASURES + 8
 };
 
-#define PERSON_UNDO_WINDOW (30 * WF_MINUTE) /* of an erasure by hand, and of a join by staff */
-
 enum person_state_id {
 #define PERSON_STATE(symbol, name) PERSON_##symbol,
 #include "person_states.def"

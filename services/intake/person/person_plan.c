@@ -1180,6 +1180,17 @@ int person_plan(void *service, const void *before, const void *event, struct wf_
     return 0;
 }
 
+static void name_waits(void *state, struct wf_waits *waits)
+{
+    struct person_state *person = state;
+    char association[STAFF_SCOPE_MAX + 1];
+    if (person_join_due(person) != WF_NEVER)
+        wf_waits_add(waits, &person->join_order.due,
+                     wf_staff_association(person->join_order.actor, association), WF_UNDO_PLAIN);
+    FOR_EACH (erasure, erasures, person)
+        wf_waits_add(waits, &erasure->due, erasure->association, WF_UNDO_PLAIN);
+}
+
 const struct wf_machine person_machine = {
     .kind = "person",
     .state_size = sizeof(struct person_state),
@@ -1190,6 +1201,7 @@ const struct wf_machine person_machine = {
     .layout = &person_layout,
     .step = person_step,
     .next_deadline = person_next_deadline,
+    .waits = name_waits,
     .is_valid = person_is_valid,
     .reasons = person_reasons,
     .reason_count = PERSON_REASON_COUNT,

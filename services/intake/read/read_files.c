@@ -296,6 +296,13 @@ static bool view_figures(struct listing *listing, const struct row *row)
     return false;
 }
 
+/* Those with a decision that waits for an Undo. */
+static bool view_held(struct listing *listing, const struct row *row)
+{
+    (void)listing;
+    return row->own == OWN_OTHER && row->brief->is_held;
+}
+
 /* NULL: there is no such view.  A reviewer or an advisor has only their own list. */
 static view_f *view_of(const struct read_asked *asked)
 {
@@ -308,6 +315,8 @@ static view_f *view_of(const struct read_asked *asked)
         return NULL;
     if (view == WF_VIEW_FILES_TODAY)
         return view_today;
+    if (view == WF_VIEW_FILES_HELD)
+        return view_held;
     return view == WF_VIEW_FILES_FIGURES ? view_figures : NULL;
 }
 

@@ -301,6 +301,11 @@ json_t *viewing_ended(void *context, const json_t *asked, struct wf_error *error
     return json_incref(answer);
 }
 
+static wf_time undo_end(const struct viewing *viewing, wf_time due)
+{
+    return wf_worker_undo_end(viewing->intake->worker, due, viewing->association, WF_UNDO_PLAIN);
+}
+
 /* "erasures": {rows} of those that wait for an Undo */
 json_t *viewing_erasures(void *context, const json_t *asked, struct wf_error *error)
 {
@@ -318,7 +323,7 @@ json_t *viewing_erasures(void *context, const json_t *asked, struct wf_error *er
             person_entry_is_known_at(all[i], viewing->association) ? all[i]->name : "";
         wf_time due = person_erasure_due(viewing->state, viewing->association);
         wf_append(rows, json_pack("{s:s s:s s:o*}", "id", all[i]->id, "name", name, "erasesAt",
-                                  due == WF_NEVER ? NULL : json_integer(due)));
+                                  due == WF_NEVER ? NULL : json_integer(undo_end(viewing, due))));
     }
     return json_pack("{s:O}", "rows", rows);
 }
@@ -332,7 +337,7 @@ static json_t *joined_side(const struct viewing *viewing, const char *id)
 }
 
 /* "joins" {person?}: {rows} of the association's joins that wait for an Undo or have failed, each {id, into, at,
- * hasFailed, ends?, stays?}.  With a person, only those of their record. */
+ * waits, hasFailed, ends?, stays?}.  With a person, only those of their record. */
 json_t *viewing_joins(void *context, const json_t *asked, struct wf_error *error)
 {
     const struct viewing *viewing = context;
@@ -355,8 +360,9 @@ json_t *viewing_joins(void *context, const json_t *asked, struct wf_error *error
         /* Nothing is left to tell if both are gone, or have become one in another way. */
         if (strcmp(one, other) != 0 &&
             (!person[0] || strcmp(person, one) == 0 || strcmp(person, other) == 0))
-            wf_append(rows, json_pack("{s:s s:s s:I s:b s:O* s:O*}", "id", entry->id, "into",
-                                      order->into, "at", (json_int_t)order->due, "hasFailed",
+            wf_append(rows, json_pack("{s:s s:s s:I s:b s:b s:O* s:O*}", "id", entry->id, "into",
+                                      order->into, "at", (json_int_t)undo_end(viewing, order->due),
+                                      "waits", !order->asked_at, "hasFailed",
                                       order->asked_at && order->asked_at <= failed_by, "ends", ends,
                                       "stays", stays));
     }

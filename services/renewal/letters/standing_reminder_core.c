@@ -1,6 +1,6 @@
 /* Sends three kinds of reminders to renew: those that the policy schedules before the last day on time, one more before
  * a late renewal runs out, and those that a coordinator asks for. A coordinator's reminder waits in `reminds_at` for
- * STANDING_UNDO_MINUTES, so that it can be withdrawn, unless a deadline would pass meanwhile. A scheduled one is
+ * WF_UNDO_WINDOW, so that it can be withdrawn, unless a deadline would pass meanwhile. A scheduled one is
  * skipped if the person was asked only a few days ago. */
 #include "standing_rules.h"
 
@@ -124,7 +124,7 @@ enum standing_reason standing_remind_refusal(const struct standing_work *work)
 bool standing_is_urgent(const struct standing_work *work)
 {
     wf_date due = standing_owed_due(work);
-    wf_time later = work->now + STANDING_UNDO_MINUTES * WF_MINUTE;
+    wf_time later = work->now + WF_UNDO_WINDOW;
     return due != 0 &&
            (work->today == standing_in_time_until(work, due) ||
             work->today == standing_last_day(work, due)) &&
@@ -149,7 +149,7 @@ struct wf_verdict standing_remind(struct standing_work *work)
         return standing_refuse(reason);
     if (standing_is_urgent(work))
         return standing_send_reminder(work);
-    work->after->reminds_at = work->now + STANDING_UNDO_MINUTES * WF_MINUTE;
+    work->after->reminds_at = work->now + WF_UNDO_WINDOW;
     return wf_applied();
 }
 

@@ -9,8 +9,6 @@
 
 #define TOPIC(name) (1u << STANDING_DIGEST_##name)
 #define ALL_TOPICS ((1u << STANDING_DIGEST_COUNT) - 1)
-/* An Undo this close to the end cancels nothing, because the courier may be sending already. */
-#define MARGIN (5 * WF_SECOND)
 /* The first bytes of an event's entropy draw audits, and no letter's ID may reveal them. */
 enum { SEED_OFFSET = 16 };
 
@@ -98,29 +96,45 @@ static unsigned topics_of_step(const struct standing_work *work)
 
 /* ---- which steps wait ---- */
 
-static bool can_cancel(const struct standing_recent_act *act, wf_time now)
+static bool can_cancel(const struct standing_work *work, const struct standing_recent_act *act)
 {
-    return now < act->letters_at - MARGIN;
+    return !wf_undo_is_over(&work->event->meta.undo, act->letters_at - STANDING_UNDO_MARGIN,
+                            work->now);
 }
 
 /* A held letter leaves with the present amounts and items, so it may name what a later act changed.  Such an act is
  * then kept only if it has letters to cancel. */
-static bool is_recent(const struct standing *standing, const struct standing_recent_act *act,
-                      wf_time now)
+static bool is_recent(const struct standing_work *work, const struct standing_recent_act *act)
 {
-    return can_cancel(act, now) &&
+    return can_cancel(work, act) &&
            (act->letter_count > 0 ||
-            !ANY(one, recent_acts, standing, one->letter_count > 0 && !can_cancel(one, now)));
+            !ANY(one, recent_acts, work->after, one->letter_count > 0 && !can_cancel(work, one)));
 }
 
-wf_time standing_letters_wait_until(const struct standing *standing, wf_time now)
+wf_time standing_letters_due(const struct standing *standing)
 {
-    wf_time until = 0;
-    FOR_EACH (act, recent_acts, standing) {
-        if (can_cancel(act, now))
-            until = wf_max(until, act->letters_at);
-    }
-    return until;
+    wf_time due = 0;
+    FOR_EACH (act, recent_acts, standing)
+        due = wf_max(due, act->letters_at);
+    return due;
+}
+
+bool standing_letters_are_held(const struct standing_work *work)
+{
+    return ANY(act, recent_acts, work->before,
+               wf_undo_is_held(&work->event->meta.undo, act->letters_at));
+}
+
+wf_time standing_running_deadline(const struct standing_work *work, const struct standing *standing)
+{
+    if (work->event->meta.undo.held_from == 0)
+        return standing_next_deadline(work->policy, standing);
+    struct standing running = *standing;
+    if (wf_undo_is_held(&work->event->meta.undo, running.reminds_at))
+        running.reminds_at = 0;
+    if (standing_letters_are_held(work))
+        running.asks_at = 0;
+    return standing_next_deadline(work->policy, &running);
 }
 
 /* The act that put this tick's deadline in the past, such as a corrected due date that opens the
@@ -131,9 +145,8 @@ static const struct standing_recent_act *cause_of_tick(const struct standing_wor
     if (work->event->kind != STANDING_ON_TICK || before->recent_act_count == 0)
         return NULL;
     const struct standing_recent_act *last = &before->recent_acts[before->recent_act_count - 1];
-    return can_cancel(last, work->now) && standing_next_deadline(work->policy, before) <= last->at
-               ? last
-               : NULL;
+    return can_cancel(work, last) && standing_running_deadline(work, before) <= last->at ? last
+                                                                                         : NULL;
 }
 
 /* Whether a coordinator's act of this kind sends its letters at once. A reminder waits before it is written. The
@@ -173,7 +186,7 @@ static bool is_coordinators_act(const struct standing_work *work)
 {
     return work->event->is_by_coordinator ||
            (work->event->undoes_import &&
-            standing_letters_wait_until(work->before, work->now) != 0);
+            ANY(act, recent_acts, work->before, can_cancel(work, act)));
 }
 
 /* The record of this step. Its `letters_at` is 0 if its letters leave at once. */
@@ -186,7 +199,7 @@ static struct standing_recent_act act_of_step(const struct standing_work *work)
     if (cause == NULL && (!is_coordinators_act(work) || is_exempt(work->event->kind)))
         return act;
     act.at = work->now;
-    act.letters_at = cause != NULL ? cause->letters_at : act.at + STANDING_UNDO_MINUTES * WF_MINUTE;
+    act.letters_at = cause != NULL ? cause->letters_at : act.at + WF_UNDO_WINDOW;
     act.is_undo = cause != NULL ? cause->is_undo : is_undo(work->event);
     act.topics = cause != NULL ? cause->topics : (int32_t)topics_of_step(work);
     act.digests = digests_of(before);
@@ -262,7 +275,7 @@ static bool cancel_undone(struct standing_work *work, const struct standing_rece
     for (int32_t first = after->recent_act_count; first-- > 0;) {
         const struct standing_recent_act *undone = &after->recent_acts[first];
         unsigned restored = same_topics(undone->digests, now);
-        if (!is_recent(after, undone, work->now) || !covers(restored, undone))
+        if (!is_recent(work, undone) || !covers(restored, undone))
             continue;
         for (int32_t i = first; i < after->recent_act_count; i++) {
             if (!covers(restored, &after->recent_acts[i]))
@@ -321,7 +334,7 @@ void standing_delay_or_cancel_letters(struct standing_work *work)
     struct standing *after = work->after;
     struct standing_recent_act act = act_of_step(work);
     /* If a deadline is due now, the Undo is complete only after its tick. */
-    bool is_silent = act.is_undo && standing_next_deadline(work->policy, after) > work->now &&
+    bool is_silent = act.is_undo && standing_running_deadline(work, after) > work->now &&
                      cancel_undone(work, &act);
     if (is_silent) {
         work->effects->mail_count = 0;
@@ -334,8 +347,7 @@ void standing_delay_or_cancel_letters(struct standing_work *work)
                                                            mail->template != STANDING_MAIL_FORMER);
     unsigned dropped = sends_letter_now ? ~0u : work->effects->canceled;
     FOR_EACH (one, recent_acts, after)
-        dropped |= (is_recent(after, one, work->now) ? 0u : 1u)
-                   << INDEX_OF(one, recent_acts, after);
+        dropped |= (is_recent(work, one) ? 0u : 1u) << INDEX_OF(one, recent_acts, after);
     drop_acts(after, dropped);
     if (act.letters_at != 0 && !is_silent && !standing_is_unreleased(after) &&
         after->phase != STANDING_ERASED)
@@ -344,7 +356,7 @@ void standing_delay_or_cancel_letters(struct standing_work *work)
 
 void standing_delay_missing_letter(struct standing_work *work)
 {
-    wf_time until = standing_letters_wait_until(work->after, work->now);
+    wf_time until = standing_letters_due(work->after);
     if (work->after->asks_at != 0 && work->after->asks_at < until)
         work->after->asks_at = until;
 }

@@ -20,7 +20,6 @@ page_f applications_advising, applications_advise,
 page_f applications_confirm;      /* applications_confirm.c */
 
 enum { APPLICATIONS_WHY_MAX = 4000, APPLICATIONS_WORDS_MAX = 1400 }; /* bytes, as in fields.def */
-#define APPLICATIONS_UNDO_WINDOW (30 * WF_MINUTE)
 
 /* ---- applications_model.c ---- */
 

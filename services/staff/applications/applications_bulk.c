@@ -154,8 +154,7 @@ static json_t *row_of(struct page *page, const json_t *file)
     json_t *row = json_pack("{s:s s:s s:o}", "id", wf_text_in(file, "id"), "applicant_id",
                             wf_text_in(file, "applicant_id"), "reminded", reminded);
     /* "at_once": the file's last day ends within the time for an Undo, so intake sends a reminder without waiting. */
-    wf_put_flag(row, "at_once",
-                last && staff_date_of(page, page->web.now + APPLICATIONS_UNDO_WINDOW) > last);
+    wf_put_flag(row, "at_once", last && staff_date_of(page, page->web.now + WF_UNDO_WINDOW) > last);
     applications_dress(page, row);
     return page_keep(page, row);
 }
@@ -248,7 +247,7 @@ static void act_on_all(struct staff_bulk *bulk)
     wf_put_flag(model, "has_any", count > 0);
     wf_put_number(model, "count", (int64_t)count);
     wf_put_number(model, "total", (int64_t)json_object_size(bulk->chosen));
-    wf_put_text(model, "clock", staff_clock(page, page->web.now + APPLICATIONS_UNDO_WINDOW));
+    wf_put_text(model, "clock", staff_clock(page, page->web.now + WF_UNDO_WINDOW));
 }
 
 /* Reads the scholarship's amount and fund.  False: they are not given yet or are invalid, and their form is shown. */

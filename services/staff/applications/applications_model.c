@@ -237,7 +237,10 @@ json_t *applications_open(struct page *page)
     }
     json_t *pending = json_object_get(file, "pending");
     if (pending)
-        wf_put_text(pending, "clock", staff_clock(page, wf_number_in(pending, "until")));
+        wf_put_text(pending, "clock",
+                    staff_undo_clock(page, wf_number_in(pending, "until"),
+                                     wf_flag_in(pending, "is_resumption") ? WF_UNDO_UNTIL_SEEN
+                                                                          : WF_UNDO_PLAIN));
     wf_put_text(file, "file_url", applications_url(page, ""));
     wf_put_flag(file, "is_open", wf_flag_in(file, "is_draft") || wf_flag_in(file, "is_in_review"));
     wf_put_flag(file, "has_against",

@@ -163,7 +163,8 @@ void applications_page(struct page *page)
     wf_put_text(file, "waits_for", applications_format_wait(page, file));
     wf_put_text(file, "applicant_email", staff_email(page, wf_text_in(file, "applicant_id")));
     if (json_object_get(file, "nudge_at"))
-        wf_put_text(file, "nudge_clock", staff_clock(page, wf_number_in(file, "nudge_at")));
+        wf_put_text(file, "nudge_clock",
+                    staff_undo_clock(page, wf_number_in(file, "nudge_at"), WF_UNDO_PLAIN));
     wf_put_text(file, "reviews_part", page_render(page, "applications_verdicts.html", file));
     applications_show(page, "applications_page.html", wf_text_in(file, "applicant_name"), file);
 }

@@ -258,7 +258,8 @@ json_t *people_row_model(struct page *page, const json_t *person)
     wf_put_flag(row, "lacks_much", strlen(wf_text_in(person, "missing")) > SHORT_LIST);
     wf_put_text(row, "reminded",
                 wf_text_in(person, "email")[0] ? people_day(page, person, "remindedOn") : "");
-    wf_put_text(row, "reminds_at", reminds_at ? staff_clock(page, reminds_at) : "");
+    wf_put_text(row, "reminds_at",
+                reminds_at ? staff_undo_clock(page, reminds_at, WF_UNDO_PLAIN) : "");
     return row;
 }
 

@@ -437,7 +437,8 @@ static bool carry_out(struct staff_form *form)
 static bool may_cancel_email(const struct staff_form *form)
 {
     const char *name = form->row->name;
-    return wf_number_in(person_of(form), "lettersAt") != 0 &&
+    return staff_undo_end(form->page, wf_number_in(person_of(form), "lettersAt"),
+                          WF_UNDO_UNTIL_SEEN) > form->page->web.now &&
            (g_str_has_prefix(name, "undo-") || strcmp(name, "put-back") == 0) &&
            strcmp(name, "undo-note") != 0 && strcmp(name, "undo-elsewhere") != 0;
 }

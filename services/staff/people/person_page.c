@@ -381,7 +381,8 @@ void person_page(struct page *page)
     add_providers(page, model, person);
     wf_put(model, "joins", json_incref(joins));
     if (json_object_get(person, "erasesAt"))
-        wf_put_text(model, "erases_at", staff_clock(page, wf_number_in(person, "erasesAt")));
+        wf_put_text(model, "erases_at",
+                    staff_undo_clock(page, wf_number_in(person, "erasesAt"), WF_UNDO_PLAIN));
     wf_put_text(model, "email_language", wf_label("language", wf_text_in(person, "language"), ""));
     wf_put_text(model, "phone", wf_text_in(person, "phone"));
     wf_put_text(model, "postal", wf_text_in(person, "postal"));

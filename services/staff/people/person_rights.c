@@ -99,7 +99,7 @@ static json_t *account_model(struct page *page, const json_t *member)
     return json_pack("{s:s s:s s:s s:b s:s s:s}", "name", wf_text_in(member, "name"), "email",
                      wf_text_in(member, "email"), "role", is_former ? "" : staff_role_name(role),
                      "is_namesake", wf_flag_in(member, "isNamesake"), "erased_at",
-                     erase_at ? staff_clock(page, erase_at) : "", "url",
+                     erase_at ? staff_undo_clock(page, erase_at, WF_UNDO_PLAIN) : "", "url",
                      erase_at || page->is_stand_in ? "" : url);
 }
 

@@ -170,8 +170,12 @@ static void add_step(const struct story *story, const json_t *step)
         const char *letter = json_string_value(one);
         json_t *email = add_email(story, at, letter);
         wf_put_text(email, "letter", letter);
-        if (wf_number_in(step, "lettersAt") > page->web.now)
-            wf_put_text(email, "leaves_at", staff_clock(page, wf_number_in(step, "lettersAt")));
+        wf_time leaves_at =
+            staff_undo_end(page, wf_number_in(step, "lettersAt"), WF_UNDO_UNTIL_SEEN);
+        if (leaves_at == WF_NEVER)
+            wf_put_flag(email, "awaits_list", true);
+        else if (leaves_at > page->web.now)
+            wf_put_text(email, "leaves_at", staff_clock(page, leaves_at));
     }
     if (json_object_get(step, "failed"))
         applications_mark_failed(add_email(story, at, wf_text_in(step, "failed")), step);

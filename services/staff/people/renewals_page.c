@@ -91,7 +91,8 @@ static void add_summary(struct page *page, json_t *model, const json_t *summary)
                         0);
     wf_put_text(model, "held",
                 held > 0 ? wf_counted(held, TEXT_REMINDER_LEAVES, TEXT_REMINDERS_LEAVE) : "");
-    wf_put_text(model, "held_until", staff_clock(page, wf_number_in(summary, "heldUntil")));
+    wf_put_text(model, "held_until",
+                staff_undo_clock(page, wf_number_in(summary, "heldUntil"), WF_UNDO_PLAIN));
     (void)json_object_set(model, "dates", next_dates(page, summary, true));
 }
 

@@ -3,6 +3,7 @@
  * can do them again.  Each role marks the notice as settled for itself. */
 #include "restores_ops.h"
 #include "staff_subject.h"
+#include "wf_config.h"
 
 #include "lost_texts.def"
 
@@ -103,6 +104,17 @@ static void add_list(struct page *page, json_t *model)
     wf_put_text(model, "pages", staff_pages(page, count));
 }
 
+/* The latest restore holds up a sanction's letters until a coordinator has seen its list.  If the store fails now, they
+ * wait for the next visit. */
+static void note_seen(struct page *page, const json_t *notice)
+{
+    bool is_latest = wf_number_in(notice, "at") >=
+                     wf_config_number(wf_worker_config(page->web.worker), "restored_ms");
+    if (is_latest && page->role == STAFF_COORDINATOR && !page->is_stand_in &&
+        !page_is_waiting(page))
+        wf_worker_note_seen(page->web.worker, page->association);
+}
+
 static void show_restore(struct page *page)
 {
     json_t *model = json_copy(open_notice(page));
@@ -122,6 +134,7 @@ static void show_restore(struct page *page)
         add_list(page, model);
     if (staff_is_at_ops(page))
         restores_add_others(page, model);
+    note_seen(page, model);
     page_show(page, "restore.html", TEXT_TITLE, model);
 }
 
@@ -131,6 +144,7 @@ static void settle(struct page *page)
     const json_t *notice = open_notice(page);
     if (!notice)
         return;
+    note_seen(page, notice);
     act.restored_ms = wf_number_in(notice, "at");
     act.role = role_of(page);
     act.is_undone = g_str_has_suffix(page->web.path, "/undo");

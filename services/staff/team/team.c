@@ -63,7 +63,7 @@ static json_t *former_model(struct page *page, json_t *member)
     wf_time erase_at = wf_number_in(member, "eraseAt");
     json_t *row = json_copy(member);
     wf_put_text(row, "url", staff_url(page, "/former-staff/%s", wf_text_in(member, "account")));
-    wf_put_text(row, "erased_at", erase_at ? staff_clock(page, erase_at) : "");
+    wf_put_text(row, "erased_at", erase_at ? staff_undo_clock(page, erase_at, WF_UNDO_PLAIN) : "");
     return row;
 }
 

@@ -89,7 +89,7 @@ static void add_dates(struct read_brief *brief, const struct application_state *
     brief->added_at = state->added_at;
     brief->unreached_at = state->unreached_at;
     brief->followed_at =
-        MAX(MAX(state->nudged_at, state->nudge_at - APPLICATION_UNDO_WINDOW), state->noted_at);
+        MAX(MAX(state->nudged_at, state->nudge_at - WF_UNDO_WINDOW), state->noted_at);
 }
 
 /* Notes when things will end (`ends`) and when they did (`ended`).  Ratings matter only while the applicant can

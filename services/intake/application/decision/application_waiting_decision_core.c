@@ -1,6 +1,6 @@
 /* The rules for decisions that staff make in the workspace: a coordinator's own decision (a ruling), a reviewer's
  * review, and the recall of an earlier decision.  A ruling, a recall, or the review that would end the round does
- * not take effect at once.  It is held in `pending` for APPLICATION_UNDO_WINDOW, where only staff can see it, so
+ * not take effect at once.  It is held in `pending` for WF_UNDO_WINDOW, where only staff can see it, so
  * that an Undo leaves no trace outside.  application_release() carries it out when the time is over, and
  * application_check_pending() drops it if another event has made it void. */
 #include "application_rules.h"
@@ -55,7 +55,7 @@ static struct wf_verdict hold(struct application_work *work, enum application_pe
     forget_pending(work->after);
     work->after->overtaken_at = 0;
     pending->kind = (int32_t)kind;
-    pending->until = work->now + APPLICATION_UNDO_WINDOW;
+    pending->until = work->now + WF_UNDO_WINDOW;
     if (kind == PENDING_RECALL &&
         (work->after->state == APPLICATION_ENDORSED || work->after->state == APPLICATION_EMERGING))
         pending->look = LOOK_OWED;
@@ -269,11 +269,13 @@ void application_leave_to_coordinator(struct application_work *work)
 }
 
 /* Undoes the approval that followed a lifted sanction, and leaves the decision to the coordinator.
- * A passed exam cannot be stopped this way, since there is nothing to decide. */
+ * A passed exam cannot be stopped this way, since there is nothing to decide.  A restore does not stop it either,
+ * but makes it wait like the sanction's letters. */
 static struct wf_verdict stop_resumption(struct application_work *work)
 {
     struct application_state *after = work->after;
-    if (!application_is_with_reviewers(after->state))
+    if (!application_is_with_reviewers(after->state) ||
+        strncmp(work->event->meta.actor, "operator/", 9) == 0)
         return application_refuse(APPLICATION_REASON_NOTHING_HELD);
     application_leave_to_coordinator(work);
     application_conclude(work);

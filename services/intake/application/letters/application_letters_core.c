@@ -167,7 +167,7 @@ static bool awaits_inactive_endorsement(const struct application_work *work)
 
 static bool is_transfer_letter_due(const struct application_work *work)
 {
-    return work->after->no_transfer_at && work->now >= work->after->no_transfer_at;
+    return wf_undo_is_over(&work->event->meta.undo, work->after->no_transfer_at, work->now);
 }
 
 void application_watch_transfer(struct application_work *work)
@@ -175,7 +175,7 @@ void application_watch_transfer(struct application_work *work)
     if (!awaits_inactive_endorsement(work))
         work->after->no_transfer_at = 0;
     else if (work->before->member_known && !lacks_transfer(work, work->before))
-        work->after->no_transfer_at = work->now + APPLICATION_UNDO_WINDOW;
+        work->after->no_transfer_at = work->now + WF_UNDO_WINDOW;
 }
 
 /* Tells the applicant that the endorsement to be transferred is not active: once its end can no longer be a
@@ -300,8 +300,6 @@ static void correct_receipt(struct application_work *work)
 
 /* ---- a returned check ---- */
 
-static const wf_time return_wait = 30 * WF_MINUTE;
-
 /* The letter waits, so that the check's other parts can join it, and so that a quick Undo emails no one.  After it has
  * left, an Undo sends the receipt again.  A core cannot read a check's number, so all waiting letters leave together. */
 static void note_return(struct application_work *work)
@@ -312,10 +310,10 @@ static void note_return(struct application_work *work)
         const struct application_fee *was = &work->before->fees[i];
         struct application_fee *fee = &work->after->fees[i];
         if (fee->notify_at && !work->event->is.correction.is_undone)
-            fee->notify_at = work->now + return_wait;
+            fee->notify_at = work->now + WF_UNDO_WINDOW;
         if (was->returned_on == fee->returned_on)
             continue;
-        fee->notify_at = fee->returned_on ? work->now + return_wait : 0;
+        fee->notify_at = fee->returned_on ? work->now + WF_UNDO_WINDOW : 0;
         if (!fee->returned_on && !was->notify_at && i < count_announced_fees(work))
             mail_about_payment(work, APPLICATION_MAIL_RECEIPT, fee);
     }
@@ -325,7 +323,8 @@ static void note_return(struct application_work *work)
 static bool mail_about_returns(struct application_work *work)
 {
     if (work->event->kind != APPLICATION_EVENT_TICK ||
-        !ANY(fee, fees, work->after, fee->notify_at && work->now >= fee->notify_at))
+        !ANY(fee, fees, work->after,
+             wf_undo_is_over(&work->event->meta.undo, fee->notify_at, work->now)))
         return false;
     FOR_EACH (fee, fees, work->after)
         fee->notify_at = 0;

@@ -65,14 +65,16 @@ static void begin_hold(struct application_work *work)
     if (pending->kind)
         return; /* this is tried again when that act ends */
     pending->kind = PENDING_RESUMPTION;
-    pending->until = work->now + APPLICATION_UNDO_WINDOW;
+    pending->until = work->now + WF_UNDO_WINDOW;
 }
 
-/* Whether a bar was announced and its end not yet, or it ended less than APPLICATION_UNDO_WINDOW ago.  It lasts that
+/* Whether a bar was announced and its end not yet, or it ended less than WF_UNDO_WINDOW ago.  It lasts that
  * long because the approval may come a few steps after the sanction ends. */
 bool application_bar_just_ended(const struct application_work *work)
 {
-    return work->after->notified_bar != SANCTION_NONE || work->now < work->after->free_from;
+    return work->after->notified_bar != SANCTION_NONE ||
+           (work->after->free_from &&
+            !wf_undo_is_over(&work->event->meta.undo, work->after->free_from, work->now));
 }
 
 bool application_is_barred(struct application_work *work)
@@ -127,16 +129,16 @@ static void resume_after_bar(struct application_work *work)
 {
     struct application_pending *pending = &work->after->pending;
     if (pending->ruling.decision == DECIDES_APPROVE)
-        pending->until = work->now + APPLICATION_UNDO_WINDOW;
+        pending->until = work->now + WF_UNDO_WINDOW;
     if (!application_is_draft(work->after->state) || work->after->form.event[0])
-        work->after->free_from = work->now + APPLICATION_UNDO_WINDOW;
+        work->after->free_from = work->now + WF_UNDO_WINDOW;
     application_resume(work);
 }
 
 bool application_mail_about_bar(struct application_work *work)
 {
     struct application_state *after = work->after;
-    if (!after->bar_letter_at || work->now < after->bar_letter_at)
+    if (!wf_undo_is_over(&work->event->meta.undo, after->bar_letter_at, work->now))
         return false;
     after->bar_letter_at = 0;
     if (application_state_is_final(after->state))
@@ -162,7 +164,7 @@ static void schedule_letter(struct application_work *work, int32_t bar)
     if (!after->bar_letter_at)
         after->mailed_bar = after->notified_bar;
     after->notified_bar = bar;
-    after->bar_letter_at = bar != after->mailed_bar ? changed_at + APPLICATION_UNDO_WINDOW : 0;
+    after->bar_letter_at = bar != after->mailed_bar ? changed_at + WF_UNDO_WINDOW : 0;
     if (!application_mail_about_bar(work))
         application_welcome(work);
 }

@@ -255,6 +255,15 @@ int application_decode_act(void *service, const ProtobufCMessage *payload, void 
     return wf_fail(error, WF_INVALID, "kind is no act, or cannot be undone");
 }
 
+/* A restore undoes the waiting decision as a coordinator would. */
+int application_decode_drop(void *service, const ProtobufCMessage *payload, void *event,
+                            struct wf_error *error)
+{
+    (void)service, (void)payload, (void)error;
+    ((struct application_event *)event)->kind = APPLICATION_EVENT_UNDO;
+    return 0;
+}
+
 /* ---- news ---- */
 
 void application_note_review(struct wf_plan *plan, const struct application_state *state,

@@ -14,7 +14,7 @@
 
 /* wf_handler.seal and decode of FILE_ACT */
 intake_seal_f application_seal_act;
-intake_decode_f application_decode_act;
+intake_decode_f application_decode_act, application_decode_drop;
 
 /* Tells the owning portal of staff's acts, and reviewers that it is their turn. */
 void application_notify_of_staff(const struct application_news *news,

@@ -1,6 +1,6 @@
 /* The rules for what only staff do to an application, apart from deciding it: notes, discounting a rating, resending
  * a rater's link, a coordinator's reminder (a nudge), and an advisor's comments.  Reminders and the letter about
- * comments wait for APPLICATION_UNDO_WINDOW before they leave.  The last section keeps those timers and the
+ * comments wait for WF_UNDO_WINDOW before they leave.  The last section keeps those timers and the
  * reviewers' due dates; a tick fires the timers that are due. */
 #include "application_rules.h"
 
@@ -191,7 +191,7 @@ struct wf_verdict application_rule_nudge(struct application_work *work)
         return application_refuse(APPLICATION_REASON_REMINDED);
     if (!whom.applicant && !whom.raters && !whom.reviewers)
         return application_refuse(APPLICATION_REASON_NO_ONE_TO_REMIND);
-    after->nudge_at = work->now + APPLICATION_UNDO_WINDOW;
+    after->nudge_at = work->now + WF_UNDO_WINDOW;
     if (last != WF_NO_DATE && application_end_of(work, last) <= after->nudge_at)
         send_reminder(work); /* the deadline would pass during the hold */
     return wf_applied();
@@ -213,7 +213,7 @@ struct wf_verdict application_rule_advice(struct application_work *work)
     for (int32_t i = 0; after->advice_at == 0 && i < after->advice_count; i++)
         after->advice[i].is_news = false;
     memset(advice, 0, sizeof *advice);
-    after->advice_at = work->now + APPLICATION_UNDO_WINDOW;
+    after->advice_at = work->now + WF_UNDO_WINDOW;
     if (!words)
         return wf_applied();
     advice->digest = comment->digest;
@@ -296,9 +296,9 @@ wf_time application_next_staff_timer(const struct application_state *state)
 void application_fire_staff_timers(struct application_work *work)
 {
     struct application_state *after = work->after;
-    if (after->nudge_at != 0 && after->nudge_at <= work->now)
+    if (wf_undo_is_over(&work->event->meta.undo, after->nudge_at, work->now))
         send_reminder(work);
-    if (after->advice_at != 0 && after->advice_at <= work->now)
+    if (wf_undo_is_over(&work->event->meta.undo, after->advice_at, work->now))
         send_advice(work);
     application_pass_question_on(work);
     if (after->gathered.until != 0 && after->gathered.until <= work->now)

@@ -485,7 +485,7 @@ struct wf_verdict person_rule_schedule(struct person_work *work)
     if (!erasure)
         return person_refuse(PERSON_REASON_ERASURES_FULL);
     if (erasure->due == 0) {
-        erasure->due = work->now + PERSON_UNDO_WINDOW;
+        erasure->due = work->now + WF_UNDO_WINDOW;
         save_keeper_serves(erasure, &event->sender.keeper_serves);
     }
     return wf_applied();
@@ -499,7 +499,7 @@ struct wf_verdict person_rule_erasure_due(struct person_work *work)
         return wf_ignored();
     FOR_EACH (one, erasures, after) {
         struct person_associations erasing = {0}, keeper_serves = {0};
-        if (one->due == 0 || work->now < one->due)
+        if (!wf_undo_is_over(&work->event->meta.undo, one->due, work->now))
             continue;
         person_associations_add(&erasing, one->association);
         take_keeper_serves(one, &keeper_serves);

@@ -50,7 +50,7 @@ static struct wf_verdict keep_order(struct person_work *work)
     memcpy(order->into, event->is.join.person, sizeof order->into);
     memcpy(order->actor, event->is.join.portal, sizeof order->actor);
     memcpy(order->event, event->is.join.event, sizeof order->event);
-    order->due = work->now + PERSON_UNDO_WINDOW;
+    order->due = work->now + WF_UNDO_WINDOW;
     order->asked_at = 0;
     order->same_payments = event->same_payments;
     order->same_hours = event->same_hours;
@@ -90,9 +90,11 @@ struct wf_verdict person_rule_join_due(struct person_work *work)
 struct wf_verdict person_rule_undo_join(struct person_work *work)
 {
     struct person_join_order *order = &work->after->join_order;
+    const char *actor = work->event->meta.actor; /* staff, or the operator who restores */
     char association[STAFF_SCOPE_MAX + 1];
     if (strcmp(order->into, work->event->is.join.person) != 0 ||
-        !wf_is_staff_of(work->event->meta.actor, wf_staff_association(order->actor, association)))
+        (wf_is_staff(actor) &&
+         !wf_is_staff_of(actor, wf_staff_association(order->actor, association))))
         return person_refuse(PERSON_REASON_NO_JOIN);
     memset(order, 0, sizeof *order);
     return wf_applied();

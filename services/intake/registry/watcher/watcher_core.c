@@ -155,7 +155,7 @@ static struct wf_verdict rule_tell(struct work *work)
     if (!watch->notify_at)
         watch->announced = watch->shown;
     watch->shown = work->event->watch.shown;
-    watch->notify_at = watch->shown != watch->announced ? work->now + WATCH_UNDO_WINDOW : 0;
+    watch->notify_at = watch->shown != watch->announced ? work->now + WF_UNDO_WINDOW : 0;
     return wf_applied();
 }
 
@@ -253,7 +253,7 @@ static struct wf_verdict rule_due(struct work *work)
 {
     for (int32_t i = 0; i < work->after->watch_count; i++) {
         struct watch *watch = &work->after->watches[i];
-        if (!watch->notify_at || work->now < watch->notify_at)
+        if (!wf_undo_is_over(&work->event->meta.undo, watch->notify_at, work->now))
             continue;
         watch->notify_at = 0;
         work->effects->notify = watch->number;

@@ -9,7 +9,6 @@ enum { WATCHES_MAX = 64, WATCHER_UNANSWERED_MAX = 3, WATCHER_SEALED = 300 };
 #define SIGN_IN_WITHIN WF_HOUR
 enum { SIGN_IN_UNANSWERED_MAX = 5 };
 #define WATCH_LASTS (1096 * WF_DAY)
-#define WATCH_UNDO_WINDOW (30 * WF_MINUTE) /* in which staff can take a change back unannounced */
 
 enum watcher_state_id {
 #define WATCHER_STATE(symbol, name) WATCHER_##symbol,

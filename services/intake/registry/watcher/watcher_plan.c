@@ -130,6 +130,14 @@ void watcher_forget(struct intake *intake, const struct wf_address *watcher, con
     (void)intake_submit(intake, WF_MESSAGE_WATCHER_FORGOTTEN, *watcher, "key-destroyed", NULL);
 }
 
+static void name_waits(void *state, struct wf_waits *waits)
+{
+    struct watcher *watcher = state;
+    for (struct watch *watch = watcher->watches; watch < watcher->watches + watcher->watch_count;
+         watch++)
+        wf_waits_add(waits, &watch->notify_at, watch->association, WF_UNDO_UNTIL_SEEN);
+}
+
 const struct wf_machine watcher_machine = {
     .kind = "watcher",
     .discreet = true,
@@ -138,6 +146,7 @@ const struct wf_machine watcher_machine = {
     .effects_size = sizeof(struct watcher_effects),
     .step = watcher_step,
     .next_deadline = watcher_next_deadline,
+    .waits = name_waits,
     .is_valid = watcher_is_valid,
     .reasons = watcher_reasons,
     .reason_count = WATCHER_REASON_COUNT,

@@ -257,6 +257,11 @@ void account_perform(struct intake *intake, const struct wf_address *account, co
     reader_recheck(intake, NULL);
 }
 
+static void name_waits(void *state, struct wf_waits *waits)
+{
+    wf_waits_add(waits, &((struct account_state *)state)->erase_at, NULL, WF_UNDO_PLAIN);
+}
+
 const struct wf_machine account_machine = {
     .kind = "account",
     .discreet = true,
@@ -265,6 +270,7 @@ const struct wf_machine account_machine = {
     .effects_size = sizeof(struct account_effects),
     .step = account_step,
     .next_deadline = account_next_deadline,
+    .waits = name_waits,
     .is_valid = account_is_valid,
     .reasons = account_reasons,
     .reason_count = ACCOUNT_REASON_COUNT,

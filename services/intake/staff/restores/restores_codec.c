@@ -49,7 +49,8 @@ int restores_seal(void *service, const struct wf_event_meta *meta, struct wf_byt
 {
     g_autoptr(GPtrArray) ids = g_ptr_array_new();
     json_auto_t *team = account_team(service, meta->self.id, STAFF_WITH_TODAY, error);
-    if (!team || own_refresh(service, error))
+    json_auto_t *coordinators = account_team(service, meta->self.id, STAFF_COORDINATOR, error);
+    if (!team || !coordinators || own_refresh(service, error))
         return -1;
     for (size_t i = 0; i < json_array_size(team); i++) {
         const char *id = wf_text_in(json_array_get(team, i), "account");
@@ -65,8 +66,13 @@ int restores_seal(void *service, const struct wf_event_meta *meta, struct wf_byt
     noted->accounts = (const char **)ids->pdata;
     noted->n_accounts = ids->len;
     wf_pack(&noted->base, kept);
+    wf_time since = noted->since_ms;
     wf_arena_fini(&arena);
-    return 0;
+    /* Without a coordinator, no one would ever see the list, and no one could undo. */
+    return json_array_size(coordinators)
+               ? wf_worker_hold_until_seen(((struct intake *)service)->worker, meta->self.id, since,
+                                           error)
+               : 0;
 }
 
 int restores_decode(void *service, const ProtobufCMessage *payload, void *event,
