@@ -135,6 +135,8 @@ def retakes_appeals_and_wrong_essays(office):
     for act, button in (("withdraw", "Withdraw it"), ("reopen", "Reopen")):
         office.coordinator.unseen.get(f"{BASE}/applications/{office.sitter.id}/do/{act}").submit(button, reason="A mistake")
         assert ("That stopped their appeal" in office.page_of(office.sitter).text) == (act == "withdraw")
+        if act == "withdraw":
+            office.exams.advance("30m")  # after which the essays are destroyed
     says(office.registrar.get(f"{BASE}/today"), "Essays must be imported again", "closed for a while")
     office.hand_in()
     says(office.page_of(office.sitter), "Appeal being decided.")
