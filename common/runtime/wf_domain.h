@@ -79,6 +79,9 @@ struct wf_machine {
     /* Each requirement as it stands now, as a JSON object: "requirements" (how much is needed,
      * what meets it, by which rule) and "notCounted".  Nothing is written where nothing is judged. */
     void (*judged)(const void *policy, const void *state, wf_time now, struct wf_buffer *json);
+    /* What the case has been charged by now, as a JSON object of amounts in words, by what each is for.  A dry run
+     * compares these.  Nothing is written where no fees apply. */
+    void (*charges)(const void *policy, const void *state, wf_time now, struct wf_buffer *json);
 };
 
 /* Only inside wf_machine.waits.  It may move `*due` to the wait's real end, in a copy of the state that is not stored.

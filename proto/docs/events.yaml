@@ -471,7 +471,7 @@ fields:
   leaveUntilOn: The last day of the leave, with `IMPORTED_ON_LEAVE`.
   endorsedOnAssumed: The day of the endorsement is not known. The rules count from `endorsedOn`, but the registry and the pages do not show it.
   reinstatedOn: If the endorsement had a break, the day since which it is active again.
-  FeePaid.method: How it was paid, for the association's cash book.
+  FeePaid.method: How it was paid, for the association's cash book. A check, cash, or a transfer has no [card surcharge](/docs/guide#fees).
   setAsideMinor: The part of `amountMinor` that is not for endorsement, such as membership dues. It pays no fee and leaves no credit. It must be less than `amountMinor`.
   ofSetAside: The refund comes out of `setAsideMinor` first. Otherwise, it comes out of the fee first.
   forEarlier: Only for a renewal fee. It paid a renewal that was complete before the import, so it counts in the figures and pays nothing here. If the bank returns it, its amount is owed.

@@ -96,7 +96,8 @@ groups:
       does: An audit of a renewal was opened, or its audit has a new state.
       members: |
         state asked|satisfied|failed|next-renewal|withdrawn The state of the audit. Staff can withdraw one that they started.
-        until date|null The last day to record its result.
+        until date|null The last day for the person's records, or else for its result.
+        recordsOn date The day on which [proof was uploaded](/docs/requests#uploadProof), or staff marked the records as received. The audit then waits for its result, and `until` no longer applies.
         seed  string    The random number of the draw, in hexadecimal.
         draw  integer   The seed modulo 100. Below the association's percentage, the renewal is audited.
         cause string    `hours-short` if the form attested the hours, but those entered fall short. Such a renewal is audited whatever the draw. `staff` if they started the audit, which then has no draw.

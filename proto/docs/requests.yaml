@@ -225,7 +225,7 @@ groups:
     POST /v1/people/{id}/documents/{documentId}:
       id: uploadProof
       title: Upload proof for an audit
-      does: Works like [an application's upload](/docs/requests#uploadDocument), with the same limits. Each association sees only its own documents.
+      does: Works like [an application's upload](/docs/requests#uploadDocument), with the same limits. Each association sees only its own documents. After an upload, an open audit has no deadline.
       path: &proof |
         id         string The person's ID.
         documentId string Your ID for the document, unique for the person at the association.

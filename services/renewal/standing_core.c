@@ -111,13 +111,15 @@ static bool try_to_complete(struct standing_work *work)
     return is_changed;
 }
 
-/* Any applied event updates the registry and reports an undone transfer, so this one applies if an earlier
- * release left either to do. Otherwise it completes whatever the current rules no longer hold up. */
+/* Any applied event updates the registry, reports an undone transfer, and stores the fees of an open renewal, so this
+ * one applies if an earlier release left any of that to do. Otherwise it completes whatever the current rules no longer
+ * hold up, or stores a fee that they have lowered. */
 static struct wf_verdict standing_index(struct standing_work *work)
 {
-    bool is_stale = standing_is_unindexed(work->after) ||
+    bool is_stale = standing_is_unindexed(work->after) || standing_lacks_kept_fees(work) ||
                     work->after->sent_back != standing_sent_back(work->after);
-    return is_stale || try_to_complete(work) ? wf_applied() : wf_ignored();
+    return is_stale || try_to_complete(work) || standing_keep_fees(work) ? wf_applied()
+                                                                         : wf_ignored();
 }
 
 /* ---- the grid ---- */
@@ -315,6 +317,7 @@ struct wf_verdict standing_step(const void *policy, const void *before, const vo
     standing_begin_pause(&work);
     standing_set_aside(&work);
     standing_audit_come_back(&work);
+    (void)standing_keep_fees(&work);
     done.audit_changed |= was->audit >= STANDING_AUDIT_ASKED && next.audit == STANDING_AUDIT_NEXT;
     next.is_indexed = standing_out_since(&next) != 0;
     next.sent_back = standing_sent_back(&next);

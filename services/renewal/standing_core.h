@@ -85,8 +85,8 @@ enum standing_status {
 enum standing_audit {
     STANDING_AUDIT_NONE = 0,
     STANDING_AUDIT_NEXT,  /* the next renewal is audited, whatever the draw */
-    STANDING_AUDIT_ASKED, /* waits for its answer, until audit_until */
-    STANDING_AUDIT_FAILED /* not satisfied, or not answered in time: the coordinator decides */
+    STANDING_AUDIT_ASKED, /* waits for the records until audit_until, and then for its result */
+    STANDING_AUDIT_FAILED /* not satisfied, or no records came in time: the coordinator decides */
 };
 
 /* Changes that can be withdrawn; the numbers of the protocol's StandingChange. */
@@ -140,6 +140,8 @@ struct standing_term {
     wf_date first_on;   /* date of the first form, if it was resent; else 0 */
     int32_t exemptions; /* WF_NEED_... bits that a transfer brought for a first renewal */
     wf_date back_until; /* last day of the time that an Undo gave back; 0: none */
+    wf_date
+        free_as_of; /* the date of endorsement by which it opened free of charge; 0: it did not */
 };
 
 /* What staff can correct of a designation. */
@@ -259,6 +261,7 @@ struct standing_payment {
     bool is_notice_unsent;  /* the receipt or returned-check notice is still unsent */
     bool has_receipt;       /* it got one, or will */
     bool is_for_earlier;    /* it paid a renewal from before the import, which has no charge */
+    bool has_no_surcharge;  /* see wf_method_has_no_surcharge() */
     struct { /* What a returned check that `is_for_earlier` leaves owed, as in a charge. */
         wf_date lost_on, waived_on;
         int64_t unwaived_minor;
@@ -373,6 +376,13 @@ struct standing_notice {
     bool pauses_deadline; /* the deadline can wait for it */
 };
 
+/* The lowest fees that a renewal has had since it opened, which no later rule can raise.  Stored as these bytes. */
+struct standing_fees {
+    int32_t is_kept; /* 0: it has not opened, or an earlier release opened it */
+    int32_t late_minor;
+    int32_t renewal_minor[WF_CATEGORIES];
+};
+
 /* The facts of one cycle: the current one or the previous one. */
 struct standing_cycle {
     wf_date due;                   /* 0: no cycle, and the signatures below are for a return */
@@ -386,6 +396,7 @@ struct standing_cycle {
     bool had_check_time;  /* a provider check has already extended this cycle */
     bool had_notice_time; /* the deadline has already waited for a notice in this cycle */
     struct standing_notice notices[STANDING_NOTICE_COUNT];
+    struct standing_fees fees;
 };
 
 /* The audit and cycle facts that were dropped when the last active designation ended. They are kept
@@ -491,7 +502,7 @@ struct standing {
     wf_date lifted_on; /* a sanction was lifted and the person is not back yet; else 0 */
     bool gives_rsc;    /* as the last form said */
     enum standing_audit audit;
-    wf_date audit_until;   /* ASKED: the last day of its answer */
+    wf_date audit_until;   /* ASKED: the last day for the records */
     wf_date audit_from;    /* the last audit is about the hours since this day; 0: not kept */
     uint64_t audit_seed;   /* of the last draw; 0: none was made */
     wf_date audited_due;   /* of the last renewal that was audited; 0: none, or not known */
@@ -515,6 +526,10 @@ struct standing {
         bool is_so;
         bool was_owed, was_short; /* an audit was due anyway; for short hours */
     } ordered;
+    struct standing_records { /* when the records for the last audit came; 0: not in that way */
+        wf_date uploaded_on;  /* by the person or their portal */
+        wf_date marked_on;    /* staff marked them as received */
+    } records;
     struct {        /* the last audit result, and the state before it */
         wf_date on; /* it was entered; 0: there is none to undo */
         bool is_satisfied, was_short;
@@ -710,7 +725,10 @@ struct standing_event {
         } hours;                   /* ACTIVITY; ACTIVITY_WITHDRAWN has only the entry's ID */
         struct {
             bool is_satisfied;
-        } audit;                             /* AUDIT */
+        } audit; /* AUDIT */
+        struct {
+            bool is_upload;                  /* otherwise staff have marked them as received */
+        } records;                           /* AUDIT_RECORDS */
         struct standing_exception exception; /* EXCEPTION; EXCEPTION_WITHDRAWN has only its ID */
         struct {
             wf_date until;
@@ -983,6 +1001,10 @@ bool standing_goes_back(const struct standing_event *event, const struct standin
 /* Whether the event is the grant that brings the designation back when its transfer is undone. */
 bool standing_undoes_move(const struct standing_event *event,
                           const struct standing_designation *one, wf_date today);
+/* The day since which an open audit has its records, and waits only for the office; 0: none does. */
+wf_date standing_audit_waits_since(const struct standing *standing);
+/* The day after which an open audit fails; 0: none is open, or it waits for the office. */
+wf_date standing_audit_last_day(const struct standing *standing);
 /* Whether a failed audit blocks the designation's renewal, even a late one. */
 bool standing_audit_blocks(const struct standing *standing, const struct standing_designation *one);
 /* Whether the person is inactive, and the registry's index does not show that yet. */

@@ -90,6 +90,8 @@ static const struct record_member head[] = {
     RECORD(190, INT, standing, return_notified),
     RECORD(191, INT, standing, audit_from),
     RECORD(192, INT, standing, result.from),
+    RECORD(330, INT, standing, records.uploaded_on),
+    RECORD(331, INT, standing, records.marked_on),
     RECORD(193, INT, standing, before_return.cut_off_on),
     RECORD(194, BOOL, standing, gives_all_days),
     RECORD(195, LONG, standing, had_bounced_at),
@@ -144,6 +146,7 @@ static const struct record_member head[] = {
     CYCLE(INT, notices[STANDING_NOTICE_MEMBERSHIP].state, 252, 253, 254),
     CYCLE(INT, notices[STANDING_NOTICE_MEMBERSHIP].on, 255, 256, 257),
     CYCLE(BOOL, notices[STANDING_NOTICE_MEMBERSHIP].pauses_deadline, 258, 259, 260),
+    CYCLE(BYTES, fees, 332, 333, 334),
 };
 static const struct record_member designation[] = {
     RECORD(1, INT, standing_designation, category),
@@ -215,6 +218,7 @@ static const struct record_member designation[] = {
     TERM(INT, first_on, 70, 71, 72, 73, 83),
     TERM(INT, back_until, 74, 75, 76, 77, 84),
     TERM(INT, exemptions, 140, 141, 142, 143, 144),
+    TERM(INT, free_as_of, 145, 146, 147, 148, 149),
     MOVE(TEXT, association, 62, 113),
     MOVE(INT, on, 63, 114),
     MOVE(INT, found, 109, 115),
@@ -250,6 +254,7 @@ static const struct record_member payment[] = {
     RECORD(26, BOOL, standing_payment, has_receipt),
     RECORD(30, TEXT, standing_payment, writer),
     RECORD(31, TEXT, standing_payment, check_key),
+    RECORD(32, BOOL, standing_payment, has_no_surcharge),
     RECORD(27, INT, standing_payment, debt.lost_on),
     RECORD(28, INT, standing_payment, debt.waived_on),
     RECORD(29, LONG, standing_payment, debt.unwaived_minor),

@@ -306,6 +306,25 @@ void standing_keep_own(struct standing_work *work, struct standing_designation *
 /* After a join, a transfer that brought one of the two records can still be undone. */
 void standing_join_transfers(struct standing_work *work);
 
+/* ---- fees/standing_price_core.c ---- */
+/* The case by which the fees of the renewal due on `due` are looked up. A renewal keeps the fees of the day it
+ * opened (`began`). Where there is no window, an earlier form opens it. */
+struct wf_fee_case standing_fee_case(const struct standing_work *work, wf_date due);
+/* A category's fee for the renewal that is due on a day. */
+int64_t standing_renewal_fee(const struct standing_work *work, wf_date due, int32_t category);
+/* What being late adds to the renewal that is due on a day. */
+int64_t standing_late_fee(const struct standing_work *work, wf_date due);
+/* Whether the running cycle's renewal has opened, and so is charged. */
+bool standing_has_opened(const struct standing_work *work);
+/* Stores today's fees of the renewal due on `due` as the most that it can cost.  True if that changed anything. */
+bool standing_keep_fees_of(struct standing_work *work, wf_date due);
+/* Does that for each open renewal.  Called after each step. */
+bool standing_keep_fees(struct standing_work *work);
+/* Whether a renewal is open without stored fees, as one that an earlier release opened. */
+bool standing_lacks_kept_fees(const struct standing_work *work);
+/* Two records of one person keep the lower of each fee. */
+void standing_join_fees(struct standing_fees *sum, const struct standing_fees *other);
+
 /* ---- fees/standing_charge_core.c ---- */
 /* The stored charges and those that are open today, with what the payments make of them. */
 struct standing_account standing_account(const struct standing_work *work);
@@ -316,13 +335,8 @@ struct standing_line standing_fee_line(const struct standing_work *work,
                                        const struct standing_designation *one, bool is_ready);
 /* The fee of a return, whether or not it was requested. */
 struct standing_line standing_return_line(const struct standing_work *work);
-/* The case by which the fees of the renewal due on `due` are looked up. A renewal keeps the fees of the day it
- * opened (`began`). Where there is no window, an earlier form opens it. */
-struct wf_fee_case standing_fee_case(const struct standing_work *work, wf_date due);
 /* The highest fee of the designations that have completed the renewal due on a day; -1: none has. */
 int64_t standing_fee_of_renewed(const struct standing_work *work, wf_date due);
-/* What being late adds to the renewal that is due on a day. */
-int64_t standing_late_fee(const struct standing_work *work, wf_date due);
 /* Gives a charge the waivers of the fee that were granted for a due date. */
 void standing_apply_waivers(const struct standing *standing, wf_date due,
                             struct standing_charge *charge);
@@ -452,7 +466,7 @@ int32_t standing_reminders_past(const struct standing_work *work);
 
 /* ---- requirements/standing_audit_core.c ---- */
 standing_rule_f standing_audit_answer, standing_audit_undo_result, standing_audit_order,
-    standing_audit_withdraw, standing_audit_overdue;
+    standing_audit_withdraw, standing_audit_overdue, standing_audit_records;
 /* Whether an audit has failed, including one that is on hold until the person returns. */
 bool standing_audit_has_failed(const struct standing *standing);
 /* Decides whether a renewal that was just accepted is audited. */
@@ -473,6 +487,8 @@ void standing_audit_undo_with_import(struct standing_work *work);
 wf_time standing_audit_ends(const struct standing_work *work);
 /* Whether nothing is active, and a failed audit blocks the renewal that was missed. */
 bool standing_audit_outlasts_lapse(const struct standing *standing);
+/* Whether an audit has no result yet, including one that is on hold until the person returns. */
+bool standing_audit_is_pending(const struct standing *standing);
 /* Sends the letter of an open audit again, with its new last day. */
 void standing_audit_ask_again(struct standing_work *work);
 /* Postpones an audit to the next renewal.  Inactive people are not audited. */

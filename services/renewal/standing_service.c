@@ -94,6 +94,7 @@ const struct wf_machine standing_machine = {
     .format_waiting = standing_format_waiting,
     .show = standing_show,
     .judged = standing_judged,
+    .charges = standing_charges,
 };
 
 const struct wf_handler standing_handlers[] = {

@@ -32,6 +32,7 @@ struct standing_service {
         int64_t days;                 /* the sum of the associations' dates when it began */
         char digest[WF_POLICY_DIGEST + 1];
         int32_t left;     /* associations still to visit */
+        bool is_first;    /* it began at startup */
         bool keeps_lists; /* a list was requested, so keep the cache */
         wf_time at;       /* monotonic: when roster_turn goes on */
     } round;
@@ -180,6 +181,7 @@ struct standing_lists standing_lists_with_form(const struct standing_case *at, i
                                                bool gives_rsc);
 json_t *standing_return_rules(const struct standing_case *at, const struct standing_return *needs);
 void standing_judged(const void *policy, const void *state, wf_time now, struct wf_buffer *json);
+void standing_charges(const void *policy, const void *state, wf_time now, struct wf_buffer *json);
 void standing_show(const void *state, struct wf_buffer *json);
 
 #endif

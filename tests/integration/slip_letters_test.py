@@ -119,6 +119,7 @@ def slips_in_season(year):
         Slip("a removal", act("remove?held=FA-IMH"), act("put-back?held=FA-IMH"), lacks=("form",), is_told=False),
         Slip("a request to return", act("return"), before=on_leave),
         Slip("an audit", act("start-audit")),
+        Slip("records for an audit", act("records"), before=act("start-audit")),
         Slip("a passed audit", act("audit", result="satisfied"), before=act("start-audit")),
         Slip("a failed audit", act("audit", result="failed"), before=act("start-audit")),
         Slip("more time", act("/renewals/extend", until=f"{year + 1}-03-31")),

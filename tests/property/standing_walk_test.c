@@ -130,7 +130,7 @@ static struct drawn event_draw(const struct wf_association *association, wf_date
     if (kind == STANDING_ON_CORRECTED || kind == STANDING_ON_MISTAKEN || kind == STANDING_ON_PAPER)
         head->is_undone = drawn.is_satisfied;
     if (kind == STANDING_ON_FEE_RETURNED || kind == STANDING_ON_CREDIT_DECIDED ||
-        kind == STANDING_ON_NOTICE_REFUSED)
+        kind == STANDING_ON_NOTICE_REFUSED || kind == STANDING_ON_AUDIT_RECORDS)
         head->is_undone = drawn.payment.kind == STANDING_FEE_LATE;
     drawn.exception.id[0] = (char)('a' + draw(26));
     strcpy(drawn.exception.requirement, requirements[draw(4)]);
@@ -248,6 +248,9 @@ static struct standing_event event_of(const struct drawn *drawn)
     case STANDING_ON_FEE_REFUNDED:
         strcpy(event.refund.payment, drawn->id);
         event.refund.amount_minor = drawn->payment.amount_minor;
+        break;
+    case STANDING_ON_AUDIT_RECORDS:
+        event.records.is_upload = drawn->gives_rsc && !event.is_undone;
         break;
     case STANDING_ON_CREDIT_DECIDED:
         event.credit.is_gift = drawn->gives_rsc;

@@ -114,6 +114,8 @@ static const struct {
     {SPECIALIST "fee p1 processing 10000", 0},
     {"register FS; fee r1 registration 1650; fee p1 processing 11000", 0},
     {SPECIALIST "fee p1 processing 11001", 1001},
+    {SPECIALIST "fee check1 processing 10100", 100},
+    {"register FS; fee check1 registration 1500; fee p1 processing 11000", 0},
     /* Another fee hides nothing, whether it is unpaid or large. */
     {SPECIALIST "fee r2 registration 1500", 1500},
     {"register FS; fee r1 registration 11500", 10000},

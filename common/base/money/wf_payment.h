@@ -24,6 +24,9 @@ enum wf_method wf_method_to_store(int32_t sent, const char *actor);
 enum wf_method wf_method_of(int32_t stored, const char *id, bool is_check);
 /* Whether a bank can send such a payment back. */
 bool wf_method_can_bounce(enum wf_method method);
+/* Whether a payment by this method never includes a card's surcharge.  A new payment stores the answer, because one
+ * from an earlier release keeps its surcharge whatever its method. */
+bool wf_method_has_no_surcharge(enum wf_method method);
 /* "check", or "" if it is not known. */
 const char *wf_method_name(enum wf_method method);
 

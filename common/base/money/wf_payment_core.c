@@ -42,6 +42,11 @@ bool wf_method_can_bounce(enum wf_method method)
     return method != WF_METHOD_CASH && method != WF_METHOD_CARD && method != WF_METHOD_CHECKOUT;
 }
 
+bool wf_method_has_no_surcharge(enum wf_method method)
+{
+    return method == WF_METHOD_CHECK || method == WF_METHOD_CASH || method == WF_METHOD_TRANSFER;
+}
+
 const char *wf_method_name(enum wf_method method)
 {
     static const char *const names[] = {"",

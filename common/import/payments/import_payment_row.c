@@ -262,7 +262,7 @@ static int32_t method_in(const char *text)
     static const char *const methods[] = {
         [WF_METHOD_CHECK] = "check|cheque",
         [WF_METHOD_CASH] = "cash",
-        [WF_METHOD_TRANSFER] = "ach|eft|wire|banktransfer|wiretransfer",
+        [WF_METHOD_TRANSFER] = "ach|eft|wire|transfer|banktransfer|wiretransfer",
         [WF_METHOD_CARD] = "card|creditcard|debitcard|paypal|stripe|square|online"};
     g_autofree char *words = import_words(text);
     for (int32_t method = WF_METHOD_CHECK; method < (int32_t)G_N_ELEMENTS(methods); method++) {

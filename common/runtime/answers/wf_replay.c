@@ -501,7 +501,7 @@ static void end_case(struct slice *slice, struct replay_case *replayed)
     for (unsigned way = 0; way < 2; way++) {
         swap_rules_of_way(slice, way);
         tick_until(slice, replayed, way, ticks_until);
-        shown[way] = wf_replay_show(worker, replayed->machine, &replayed->ways[way]);
+        shown[way] = wf_replay_show_charged(worker, replayed->machine, &replayed->ways[way]);
         swap_rules_of_way(slice, way);
     }
     slice->steps++;

@@ -43,6 +43,9 @@ wf_time wf_replay_deadline(const struct wf_replayed *state);
 /* What operators are shown of the state, as JSON; "" if it does not exist. */
 const char *wf_replay_show(struct wf_worker *worker, const struct wf_machine *machine,
                            const struct wf_replayed *state);
+/* The same with the member "charges", if the machine has any. */
+const char *wf_replay_show_charged(struct wf_worker *worker, const struct wf_machine *machine,
+                                   const struct wf_replayed *state);
 /* Whether operators are shown the same of both states, their requirements included. */
 bool wf_replay_is_alike(struct wf_worker *worker, const struct wf_machine *machine,
                         const struct wf_replayed *one, const struct wf_replayed *other);

@@ -181,6 +181,21 @@ const char *wf_replay_show(struct wf_worker *worker, const struct wf_machine *ma
     return wf_pool_text(&worker->pool, (const char *)worker->kept.data);
 }
 
+const char *wf_replay_show_charged(struct wf_worker *worker, const struct wf_machine *machine,
+                                   const struct wf_replayed *state)
+{
+    const char *shown = wf_replay_show(worker, machine, state);
+    wf_buffer_clear(&worker->kept);
+    if (shown[0] && machine->charges)
+        machine->charges(worker->domain->policy(worker->service), worker->before, worker->business,
+                         &worker->kept);
+    if (!worker->kept.length)
+        return shown;
+    /* The new member takes the place of the object's closing brace. */
+    return wf_pool_format(&worker->pool, "%.*s,\"charges\":%s}", (int)(strrchr(shown, '}') - shown),
+                          shown, wf_buffer_string(&worker->kept));
+}
+
 static const char *show_judged(struct wf_worker *worker, const struct wf_machine *machine,
                                const struct wf_replayed *state)
 {

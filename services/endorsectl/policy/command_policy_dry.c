@@ -142,12 +142,13 @@ static json_t *make_cases(const json_t *rows)
     return cases;
 }
 
-/* Only state, status, and due date are printed, unless nothing else differs; --json has everything. */
+/* Only state, status, due date, and charges are printed, unless nothing else differs; --json has everything. */
 static bool is_main_member(const char *what)
 {
     const char *dot = strrchr(what, '.');
     const char *name = dot ? dot + 1 : what;
-    return strcmp(name, "state") == 0 || strcmp(name, "status") == 0 || strcmp(name, "due") == 0;
+    return strcmp(name, "state") == 0 || strcmp(name, "status") == 0 || strcmp(name, "due") == 0 ||
+           g_str_has_prefix(what, "charges");
 }
 
 /* Whether an earlier change says the same at the top level, as "due" does for a designation's "due". A standing and

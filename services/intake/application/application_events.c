@@ -676,8 +676,11 @@ int application_decode(void *service, const ProtobufCMessage *payload, void *eve
     if (wf_is_staff(decoded->meta.actor) && (decoded->kind == APPLICATION_EVENT_PART_WITHDRAWN ||
                                              decoded->kind == APPLICATION_EVENT_EXAM_MISSED))
         strcpy(decoded->is.correction.reason, APPLICATION_STAFF_REASON);
-    if (decoded->kind == APPLICATION_EVENT_FEE)
-        decoded->is.fee.method = wf_method_to_store(decoded->is.fee.method, decoded->meta.actor);
+    if (decoded->kind == APPLICATION_EVENT_FEE) {
+        enum wf_method method = wf_method_to_store(decoded->is.fee.method, decoded->meta.actor);
+        decoded->is.fee.method = method;
+        decoded->is.fee.has_no_surcharge = wf_method_has_no_surcharge(method);
+    }
     if (decoded->kind == APPLICATION_EVENT_ENTRY)
         application_details_decode(payload, decoded);
     return reader.bad ? -1 : 0;

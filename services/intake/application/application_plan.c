@@ -707,4 +707,5 @@ const struct wf_machine application_machine = {
     .format_event = application_format_event,
     .format_waiting = application_format_waiting,
     .judged = application_judged,
+    .charges = application_charges,
 };

@@ -13,6 +13,8 @@ void application_record(struct wf_plan *plan, const struct intake_policy *policy
 
 /* Judges as of today, or as of the submission once that is waiting or decided. */
 void application_judged(const void *policy, const void *state, wf_time now, struct wf_buffer *json);
+void application_charges(const void *policy, const void *state, wf_time now,
+                         struct wf_buffer *json);
 
 /* The state holds no documents, so the document of a TranscriptReceived goes straight to the
  * plan. */

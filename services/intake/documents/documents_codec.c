@@ -62,6 +62,10 @@ static int decode_act(const Endorse__V1__DocumentAct *from, struct documents_eve
     PAYLOAD_FIELD(&reader, to->media, document_act, from, media);
     PAYLOAD_TEXT(&reader, to->label, from, name);
     PAYLOAD_TEXT(&reader, to->key, from, key);
+    if (!from->application_id[0]) {
+        PAYLOAD_FIELD(&reader, event->person, document_act, from, person_id);
+        PAYLOAD_FIELD(&reader, event->association, document_act, from, association);
+    }
     return reader.bad ? -1 : 0;
 }
 

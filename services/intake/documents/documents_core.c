@@ -62,6 +62,12 @@ static struct wf_verdict move(struct work *work, enum document_state_id state, w
     return wf_applied();
 }
 
+static struct wf_verdict complete_upload(struct work *work)
+{
+    work->effects->is_uploaded = true;
+    return move(work, DOCUMENT_KEPT, 0);
+}
+
 /* Drops the document's name and key, and asks for its file to be deleted.  If the deletion is not reported within a
  * minute, rule_expire() asks again. */
 static void let_go(struct work *work, struct document *document)
@@ -146,19 +152,23 @@ static struct wf_verdict rule_begin(struct work *work)
     return wf_applied();
 }
 
-/* Ignores a repeated upload.  An official transcript may have moved to another entry since. */
+/* A repeated upload stores nothing.  An official transcript may have moved to another entry since.  A person may send
+ * the same file for a later audit, so that repeat still counts as an upload. */
 static struct wf_verdict rule_repeat(struct work *work)
 {
     const struct document *known = work->known, *sent = work->sent;
     bool is_same = strcmp(known->label, sent->label) == 0 &&
                    (known->is_official ||
                     (known->kind == sent->kind && strcmp(known->entry, sent->entry) == 0));
-    return is_same ? wf_ignored() : wf_refused(DOCUMENTS_REASON_CONFLICT);
+    if (!is_same)
+        return wf_refused(DOCUMENTS_REASON_CONFLICT);
+    return known->state == DOCUMENT_KEPT && work->event->person[0] ? complete_upload(work)
+                                                                   : wf_ignored();
 }
 
 static struct wf_verdict rule_keep(struct work *work)
 {
-    return is_same_file(work) ? move(work, DOCUMENT_KEPT, 0) : rule_refuse_late(work);
+    return is_same_file(work) ? complete_upload(work) : rule_refuse_late(work);
 }
 
 static struct wf_verdict rule_kept(struct work *work)

@@ -56,9 +56,11 @@ struct documents_event {
     enum documents_event_id kind;
     struct document document;
     bool lacks_entry; /* BEGIN: the application has no such entry */
+    char person[WF_ID_MAX + 1], association[WF_ID_MAX + 1]; /* "" unless the shelf is a person's */
 };
 struct documents_effects {
-    bool deletes; /* the files of those that are GOING */
+    bool deletes;     /* the files of those that are GOING */
+    bool is_uploaded; /* the event's document is complete */
 };
 
 struct wf_verdict documents_step(const void *policy, const void *before, const void *event,

@@ -1,12 +1,14 @@
 /* Deletes the files of documents from the disk.  When a step gives documents up, its plan asks for a job after the
  * commit.  That job, documents_perform(), deletes the file of each GOING document on the shelf and reports it back
  * as an event.  An erasure deletes all files of a shelf directly, and then sends the shelf a message.  It also
- * destroys the key that seals the files' keys, so a copy that is left anywhere stays closed. */
+ * destroys the key that seals the files' keys, so a copy that is left anywhere stays closed.  The plan also tells
+ * renewal of proof that a person has uploaded. */
 #include "documents.h"
 
 #include "wf_config.h"
 #include "wf_current.h"
 #include "wf_log.h"
+#include "wf_staff.h"
 
 #include "endorse/v1/internal.pb-c.h"
 
@@ -59,11 +61,30 @@ void documents_plan_erasure(struct wf_plan *plan, struct wf_documents_of of)
     wf_plan_send(plan, WF_MESSAGE_DOCUMENTS_ERASED, shelf, &empty.base);
 }
 
+/* Only renewal knows whether an audit is open, so it hears of each upload by the person or their portal. */
+static void report_proof(const struct documents_event *event, struct wf_plan *plan)
+{
+    if (!event->person[0] || wf_is_staff(event->meta.actor))
+        return;
+    g_autofree char *standing = g_strconcat(event->association, "~", event->person, NULL);
+    Endorse__V1__AuditRecords records = ENDORSE__V1__AUDIT_RECORDS__INIT;
+    Endorse__V1__StandingFact fact = ENDORSE__V1__STANDING_FACT__INIT;
+    struct wf_buffer packed = {0};
+    records.association = event->association;
+    wf_pack(&records.base, &packed);
+    fact.type = wf_message_row(WF_MESSAGE_AUDIT_RECORDS_RECEIVED)->type;
+    fact.data = (ProtobufCBinaryData){.data = packed.data, .len = packed.length};
+    wf_plan_send(plan, WF_MESSAGE_STANDING_FACT, standing, &fact.base);
+    wf_buffer_fini(&packed);
+}
+
 static int documents_plan(void *service, const void *before, const void *event,
                           struct wf_verdict verdict, const void *after, const void *effects,
                           struct wf_plan *plan, struct wf_error *error)
 {
-    (void)service, (void)before, (void)event, (void)after, (void)error;
+    (void)service, (void)before, (void)after, (void)error;
+    if (verdict.step == WF_APPLIED && ((const struct documents_effects *)effects)->is_uploaded)
+        report_proof(event, plan);
     if (verdict.step == WF_APPLIED && ((const struct documents_effects *)effects)->deletes) {
         wf_plan_erase(plan);
         /* The job reads the shelf itself, so its one byte of data means nothing. */

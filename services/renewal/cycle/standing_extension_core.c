@@ -9,7 +9,7 @@ static bool extend_leave_or_audit(struct standing_work *work, struct wf_verdict 
 {
     struct standing *after = work->after;
     wf_date until = work->event->extension.until;
-    bool is_audit = after->audit == STANDING_AUDIT_ASKED &&
+    bool is_audit = standing_audit_last_day(after) != 0 &&
                     after->audit_until < standing_in_time_until(work, after->cycle.due);
     wf_date *end = is_audit ? &after->audit_until : &after->leave_until;
     if (!is_audit && after->leave_until == 0)

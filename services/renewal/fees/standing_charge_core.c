@@ -1,5 +1,5 @@
-/* Prices renewals, and builds a person's account from their charges. The charge of a complete renewal or return is
- * stored, so that no later rule changes it. An open one is computed from the policy each time. standing_account() makes
+/* Charges for renewals, and builds a person's account. The charge of a complete renewal or return is
+ * stored, so that no later rule changes it. An open one is priced each time (standing_price_core.c). standing_account() makes
  * a line for each charge of both kinds, and standing_settle() spreads the payments over the lines. Designations with
  * one due date share one charge, the highest. When the stored list is full, its oldest charge is summed into the
  * opening line (STANDING_CHARGE_EARLIER). Amounts are in minor units, such as cents. */
@@ -9,27 +9,7 @@
 
 #include <string.h>
 
-/* ---- what a renewal costs ---- */
-
-struct wf_fee_case standing_fee_case(const struct standing_work *work, wf_date due)
-{
-    const struct wf_edition *edition = standing_edition(work->association, due);
-    /* A view may have no date. Use the due date then, or fees set in the workspace are missed. */
-    struct wf_fee_case fees = {&work->association->fees, edition, wf_fee_cycle_begins(edition, due),
-                               work->today != 0 ? work->today : due};
-    FOR_EACH (one, designations, work->after) {
-        const struct standing_term *term = one->term.due == due ? &one->term : &one->last;
-        if (term->due == due && term->renewal_on != 0 && standing_form_day(term) < fees.began)
-            fees.began = standing_form_day(term);
-    }
-    return fees;
-}
-
-int64_t standing_late_fee(const struct standing_work *work, wf_date due)
-{
-    struct wf_fee_case fees = standing_fee_case(work, due);
-    return wf_fee_of(&fees, WF_FEE_LATE, 0).minor;
-}
+/* ---- the charge of a renewal ---- */
 
 int64_t standing_fee_of_renewed(const struct standing_work *work, wf_date due)
 {
@@ -41,7 +21,7 @@ int64_t standing_fee_of_renewed(const struct standing_work *work, wf_date due)
         if (one.term.due != due)
             continue;
         bool is_free = (standing_first_exemptions(&one, fees.edition) & WF_NEED_FEE) != 0;
-        int64_t fee = is_free ? 0 : wf_fee_of(&fees, WF_FEE_RENEWAL, one.category).minor;
+        int64_t fee = is_free ? 0 : standing_renewal_fee(work, due, one.category);
         max = fee > max ? fee : max;
     }
     return max;
@@ -80,8 +60,8 @@ static struct standing_charge charge_of(const struct standing_work *work,
                                      .done_on = work->today};
     if ((standing_first_exemptions(one, fees.edition) & WF_NEED_FEE) != 0)
         return charge;
-    charge.fee_minor = wf_fee_of(&fees, WF_FEE_RENEWAL, one->category).minor;
-    charge.late_minor = wf_fee_of(&fees, WF_FEE_LATE, 0).minor;
+    charge.fee_minor = standing_renewal_fee(work, due, one->category);
+    charge.late_minor = standing_late_fee(work, due);
     charge.is_late = one->term.renewal_on != 0
                          ? standing_form_day(&one->term) > charge.in_time_until
                          : standing_is_late(work, due);
@@ -179,8 +159,7 @@ struct standing_account standing_account(const struct standing_work *work)
     struct standing_account account;
     begin_account(work, &account);
     add_missed(work, &account);
-    if (due != 0 &&
-        (standing->phase != STANDING_CURRENT || work->today >= standing_fee_case(work, due).began))
+    if (standing_has_opened(work))
         add_renewal(work, &account, due);
     if (standing_is_returning(work))
         (void)add_open(work, &account, standing_return_charge(work));
@@ -273,6 +252,7 @@ void standing_charge_renewal(struct standing_work *work, const struct standing_d
     struct standing_charge charge = charge_of(work, one),
                            *other = standing_find_charge(work->after, charge.due);
     charge.ready_on = ready_on(work, one);
+    (void)standing_keep_fees_of(work, charge.due);
     if (other != NULL && amount_of(other) >= amount_of(&charge))
         return;
     if (other != NULL)

@@ -154,8 +154,8 @@ static void take_from(struct lot *lot, struct standing_line *line)
     line->paid_on = (wf_date)wf_max(line->paid_on, lot->payment->paid_on);
     use->due = use->due != 0 ? use->due : line->charge.due;
     /* Up to a tenth too much on the one payment of a charge is a card's surcharge. */
-    if (taken == line->paid && taken + use->left == standing_brought(lot->payment) &&
-        use->left <= taken / 10) {
+    if (!lot->payment->has_no_surcharge && taken == line->paid &&
+        taken + use->left == standing_brought(lot->payment) && use->left <= taken / 10) {
         use->surcharge = use->left;
         use->left = 0;
     }

@@ -134,6 +134,7 @@ struct wf_verdict standing_pay(struct standing_work *work)
     payment.amount_minor = event->payment.amount_minor;
     payment.set_aside_minor = event->payment.set_aside_minor;
     payment.method = event->payment.method;
+    payment.has_no_surcharge = wf_method_has_no_surcharge((enum wf_method)payment.method);
     payment.paid_on = event->dated_on;
     payment.heard_on = work->today;
     payment.kind = event->payment.kind;

@@ -360,6 +360,7 @@ static void add_facts(struct standing_cycle *sum, const struct standing_cycle *o
     sum->ethics_on = keep(sum->ethics_on, one->ethics_on);
     sum->no_sanction_on = keep(sum->no_sanction_on, one->no_sanction_on);
     standing_deadline_join(&sum->deadline, &one->deadline, sum->due);
+    standing_join_fees(&sum->fees, &one->fees);
     sum->reminders = standing_later(sum->reminders, one->reminders);
 }
 
@@ -468,8 +469,20 @@ static void settle_last(struct standing_work *work, const struct standing *their
 
 /* ---- the rest ---- */
 
+/* Records that came for a pending audit of either record count for the joined one. */
+static void take_records(struct standing *after, const struct standing *theirs)
+{
+    if (!standing_audit_is_pending(theirs))
+        return;
+    if (!standing_audit_is_pending(after))
+        after->records = (struct standing_records){0};
+    after->records.uploaded_on = earlier(after->records.uploaded_on, theirs->records.uploaded_on);
+    after->records.marked_on = earlier(after->records.marked_on, theirs->records.marked_on);
+}
+
 static void take_audit(struct standing *after, const struct standing *theirs)
 {
+    take_records(after, theirs);
     memset(&after->result, 0, sizeof after->result); /* its Undo data covers only one record */
     after->audited_due = standing_later(after->audited_due, theirs->audited_due);
     /* An audit that waits for the person's return goes on waiting here. */

@@ -98,6 +98,7 @@ static void find_twins(struct standing_work *work, const struct standing *theirs
                 twin->method = payment->method;
             twin->set_aside_minor = wf_max(twin->set_aside_minor, payment->set_aside_minor);
             twin->has_receipt |= payment->has_receipt;
+            twin->has_no_surcharge |= payment->has_no_surcharge;
             twin->is_freed |= payment->is_freed;
             twin->is_for_earlier |= payment->is_for_earlier;
             twin->gift_minor = wf_max(twin->gift_minor, payment->gift_minor);

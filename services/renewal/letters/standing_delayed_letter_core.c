@@ -54,7 +54,7 @@ static void give_days(struct standing_work *work, const struct standing_late *wa
     if (end == STANDING_END_RENEWAL) {
         standing_make_up_days(work, was->due, STANDING_FOR_LETTER, days);
         standing_follow_dates(work, was->due);
-    } else if (end == STANDING_END_AUDIT && after->audit == STANDING_AUDIT_ASKED) {
+    } else if (end == STANDING_END_AUDIT && standing_audit_last_day(after) != 0) {
         after->audit_until += days;
         work->effects->audit_changed = true;
     } else if (end == STANDING_END_LEAVE && after->leave_until != 0) {
@@ -91,7 +91,7 @@ static struct wf_verdict wait_for_letter(struct standing_work *work)
     enum standing_end end = letters[event->mail.letter].end;
     struct standing_late *late = &after->late[end];
     wf_date due = letters[event->mail.letter].is_missed ? after->last.due : after->cycle.due;
-    bool has_deadline = end == STANDING_END_AUDIT   ? after->audit == STANDING_AUDIT_ASKED
+    bool has_deadline = end == STANDING_END_AUDIT   ? standing_audit_last_day(after) != 0
                         : end == STANDING_END_LEAVE ? after->leave_until != 0
                                                     : due != 0;
     bool was_waiting = late->letter[0] != '\0';
@@ -248,7 +248,7 @@ void standing_withdraw_outdated_letters(struct standing_work *work)
         renewal->due != after->cycle.due && !(has_missed(work) && renewal->due == after->last.due);
     const bool ended[STANDING_END_COUNT] = {[STANDING_END_RENEWAL] = is_over,
                                             [STANDING_END_AUDIT] =
-                                                after->audit != STANDING_AUDIT_ASKED,
+                                                standing_audit_last_day(after) == 0,
                                             [STANDING_END_LEAVE] = after->leave_until == 0};
     for (int i = 0; i < STANDING_END_COUNT; i++) {
         if (late[i].letter[0] == '\0' || !ended[i])

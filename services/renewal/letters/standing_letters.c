@@ -430,8 +430,8 @@ static bool corrects_result(const struct letter *letter)
     return standing_withdraws(letter->event, STANDING_CHANGE_AUDIT_RESULT);
 }
 
-/* The deadline is for the association's result. The letter asks for the records two thirds of the
- * way there, which leaves time to read them. */
+/* The letter asks for the records two thirds of the way to the deadline, which leaves the office time to mark those
+ * that come by email or on paper. */
 static void fill_audit(struct letter *letter)
 {
     const struct standing_case *at = letter->at;
@@ -448,7 +448,7 @@ static void fill_audit(struct letter *letter)
                                                                          : TEXT_AUDIT_HOLDS);
 }
 
-/* An audit also fails if staff enter no result in time, so the letter then blames no one. */
+/* An audit also fails if staff did not mark records that reached them, so the letter then blames no one. */
 static void fill_audit_failed(struct letter *letter)
 {
     enum standing_kind kind = letter->event->kind;

@@ -73,7 +73,8 @@ static struct standing_digests digests_of(const struct standing *standing)
     bool is_audited = standing->audit >= STANDING_AUDIT_ASKED;
     return (struct standing_digests){
         {[STANDING_DIGEST_STATUS] = status_digest(standing),
-         [STANDING_DIGEST_AUDIT] = DIGEST(is_audited ? standing->audit : 0, standing->audit_until),
+         [STANDING_DIGEST_AUDIT] =
+             DIGEST(is_audited ? standing->audit : 0, standing_audit_last_day(standing)),
          [STANDING_DIGEST_FACTS] = facts_digest(standing)}};
 }
 

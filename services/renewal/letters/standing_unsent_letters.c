@@ -83,7 +83,7 @@ static struct days days_of(const struct standing_case *at, bool is_last)
         for (int i = DUE; i <= LISTED; i++)
             put_day(&days, i, cycle->due, ends[i], MAX(given_on, LONG_AGO));
     }
-    if (!is_last && standing->audit == STANDING_AUDIT_ASKED)
+    if (!is_last && standing_audit_last_day(standing) != 0)
         put_day(&days, AUDIT_END, 0, standing->audit_until,
                 standing->late[STANDING_END_AUDIT].given_on);
     if (!is_last)

@@ -2,11 +2,14 @@
  * each entry of hours that does not count in full. These become the lists "requirements" and "notCounted". Portals get
  * them in the notes that go with outcomes, such as a refused or accepted form, and operators get them for a whole
  * standing. The notes about an audit and an opened renewal are made here too. The keys are public. */
+#include "standing_rules.h"
 #include "standing_service.h"
 
 #include "wf_category_names.h"
+#include "wf_locale.h"
 #include "wf_member.h"
 
+#include <glib.h>
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -164,16 +167,18 @@ char *standing_audit_note(const struct standing *after, const struct standing_ev
                                          [STANDING_AUDIT_NEXT] = "next-renewal",
                                          [STANDING_AUDIT_ASKED] = "asked",
                                          [STANDING_AUDIT_FAILED] = "failed"};
+    wf_date since = standing_audit_waits_since(after);
     char seed[17];
     (void)snprintf(seed, sizeof seed, "%016" PRIx64, after->audit_seed);
     return dumped(
-        json_pack("{s:s s:s s:o s:s s:i s:s s:s*}", "association", after->association, "state",
+        json_pack("{s:s s:s s:o s:s s:i s:s s:s* s:o*}", "association", after->association, "state",
                   event->kind == STANDING_ON_AUDIT_WITHDRAWN ? "withdrawn" : states[after->audit],
                   "until", standing_date_json(after->audit_until), "seed", seed, "draw",
                   (int)(after->audit_seed % PERCENT), "edition", effects->edition, "cause",
                   after->ordered.is_so    ? "staff"
                   : after->is_audit_short ? "hours-short"
-                                          : NULL));
+                                          : NULL,
+                  "recordsOn", since != 0 ? standing_date_json(since) : NULL));
 }
 
 char *standing_opened_note(const struct standing_case *at, int32_t index)
@@ -209,6 +214,29 @@ void standing_judged(const void *policy, const void *state, wf_time now, struct 
     }
     append(json,
            json_pack("{s:o s:o}", "requirements", all.requirements, "notCounted", all.not_counted));
+}
+
+void standing_charges(const void *policy, const void *state, wf_time now, struct wf_buffer *json)
+{
+    struct standing_case at = standing_case_at(policy, state, now);
+    if (at.association == NULL)
+        return;
+    struct standing_account account = standing_account(VIEW_OF(&at));
+    json_t *charges = json_object();
+    FOR_EACH (line, lines, &account) {
+        const struct standing_charge *charge = &line->charge;
+        bool is_renewal = charge->kind == STANDING_CHARGE_RENEWAL;
+        wf_date on = is_renewal ? charge->due : charge->opens;
+        int64_t minor = charge->fee_minor + line->late;
+        if (minor == 0 || (!is_renewal && charge->kind != STANDING_CHARGE_RETURN))
+            continue;
+        g_autofree char *name =
+            g_strdup_printf("%s %s", is_renewal ? "renewal" : "reinstatement", DATE_TEXT(on));
+        wf_put_text(charges, name,
+                    wf_money(at.association->locale,
+                             wf_policy_edition(at.association, on)->currency, minor));
+    }
+    append(json, charges);
 }
 
 void standing_show(const void *state, struct wf_buffer *json)

@@ -1,6 +1,7 @@
 /* Audits, in which a person shows the records behind their hours. One opens when a renewal is drawn by lot, when the
  * hours entered for an attested renewal fall short, or when staff order it (`ordered`). `audit` is then ASKED until
- * staff enter a result or its time runs out. A satisfied audit goes back to NONE. A FAILED one blocks renewal, or
+ * staff enter a result or its time runs out. Once the `records` have come, it waits for the office, and has no deadline.
+ * A satisfied audit goes back to NONE. A FAILED one blocks renewal, or
  * lapses the endorsements if the policy says so. While nothing is active, an audit is put off as NEXT, and `aside`
  * keeps what is needed to resume it. `result` keeps the state before the last result, for its Undo. */
 #include "standing_rules.h"
@@ -96,11 +97,31 @@ wf_date standing_audit_from(const struct standing_work *work, unsigned designati
     return from;
 }
 
+wf_date standing_audit_waits_since(const struct standing *standing)
+{
+    return standing->audit == STANDING_AUDIT_ASKED
+               ? (wf_date)wf_earlier(standing->records.uploaded_on, standing->records.marked_on)
+               : 0;
+}
+
+wf_date standing_audit_last_day(const struct standing *standing)
+{
+    return standing_audit_waits_since(standing) == 0 ? standing->audit_until : 0;
+}
+
+bool standing_audit_is_pending(const struct standing *standing)
+{
+    return standing->audit == STANDING_AUDIT_ASKED || standing->aside.audit == STANDING_AUDIT_ASKED;
+}
+
+/* If the records have come already, the letter says that instead. */
 static void ask_for_records(struct standing_work *work, unsigned designations, int32_t days)
 {
     work->after->audit_until = work->today + days;
     struct standing_mail *mail = standing_mail_add(
-        work, work->after->ordered.is_so ? STANDING_MAIL_AUDIT_ORDERED : STANDING_MAIL_AUDIT);
+        work, standing_audit_waits_since(work->after) != 0 ? STANDING_MAIL_AUDIT_WAITING
+              : work->after->ordered.is_so                 ? STANDING_MAIL_AUDIT_ORDERED
+                                                           : STANDING_MAIL_AUDIT);
     mail->designations = (uint16_t)concerned(work->after, designations);
     mail->until = work->after->audit_until;
 }
@@ -113,6 +134,7 @@ static void open_audit(struct standing_work *work, unsigned designations, bool i
     after->audited_due = due;
     after->audit_from = standing_audit_from(work, designations);
     after->is_audit_short = is_short;
+    after->records = (struct standing_records){0};
     memset(&after->ordered, 0, sizeof after->ordered);
     work->effects->audit_changed = true;
     ask_for_records(work, designations,
@@ -431,6 +453,7 @@ struct wf_verdict standing_audit_order(struct standing_work *work)
     after->audit = STANDING_AUDIT_ASKED;
     after->audit_from = standing_audit_from(work, active_designations(after));
     after->is_audit_short = false;
+    after->records = (struct standing_records){0};
     work->effects->audit_changed = true;
     ask_for_records(work, active_designations(after),
                     wf_policy_edition(work->association, work->today)->audit_answer_days);
@@ -482,9 +505,34 @@ void standing_audit_undo_with_import(struct standing_work *work)
         (void)standing_audit_withdraw(work);
 }
 
+/* Notes that the records have come, or takes back the mark of staff. An upload counts even if it is removed later. If
+ * the deadline applies again, the person gets fair time, since they were told that they had none. */
+struct wf_verdict standing_audit_records(struct standing_work *work)
+{
+    const struct standing_event *event = work->event;
+    struct standing *after = work->after;
+    wf_date *on =
+        event->records.is_upload ? &after->records.uploaded_on : &after->records.marked_on;
+    if (!standing_audit_is_pending(after))
+        return event->records.is_upload ? wf_ignored() : standing_refuse(STANDING_BECAUSE_NO_AUDIT);
+    if ((*on == 0) == event->is_undone)
+        return wf_ignored();
+    standing_note_slip(work, *on);
+    *on = event->is_undone ? 0 : work->today;
+    if (standing_audit_last_day(after) == standing_audit_last_day(work->before))
+        return wf_applied();
+    work->effects->audit_changed = true;
+    if (event->is_undone)
+        ask_for_records(work, active_designations(after),
+                        standing_fair_days(work, after->audit_until - work->today));
+    else
+        send_audit_letter(work, STANDING_MAIL_AUDIT_WAITING);
+    return wf_applied();
+}
+
 wf_time standing_audit_ends(const struct standing_work *work)
 {
-    if (work->after->audit != STANDING_AUDIT_ASKED ||
+    if (standing_audit_last_day(work->after) == 0 ||
         standing_waits(work->after, STANDING_END_AUDIT))
         return WF_NEVER;
     return standing_midnight(work, work->after->audit_until + 1);

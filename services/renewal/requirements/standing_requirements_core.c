@@ -15,6 +15,8 @@ unsigned standing_first_exemptions(const struct standing_designation *one,
     unsigned own = wf_policy_first_free(edition, one->applied_on, one->endorsed_on, one->term.due);
     /* A corrected date or a join can show that what a transfer brought is no first renewal. */
     int32_t brought = one->endorsed_on >= one->term.hours_from ? one->term.exemptions : 0;
+    if (one->term.free_as_of != 0 && one->term.free_as_of == one->endorsed_on)
+        own |= WF_NEED_FEE;
     return one->began_earlier ? 0 : own | (unsigned)brought;
 }
 

@@ -150,12 +150,14 @@ static void put_undo_members(const struct standing_event *event, json_t *entry)
         [STANDING_ON_AUDIT_ORDERED] = "audit",   [STANDING_ON_AUDIT] = "audit-result",
         [STANDING_ON_FORM_WITHDRAWN] = "undo",   [STANDING_ON_CHANGE_WITHDRAWN] = "undo",
         [STANDING_ON_END_WITHDRAWN] = "undo",    [STANDING_ON_EXTENSION_WITHDRAWN] = "undo",
-        [STANDING_ON_AUDIT_WITHDRAWN] = "undo",  [STANDING_ON_PAPER] = "undo"};
+        [STANDING_ON_AUDIT_WITHDRAWN] = "undo",  [STANDING_ON_PAPER] = "undo",
+        [STANDING_ON_AUDIT_RECORDS] = "records"};
     bool is_gift = event->kind == STANDING_ON_CREDIT_DECIDED && event->credit.is_gift;
     bool is_edit = event->kind == STANDING_ON_ACTIVITY && event->hours.replaces;
+    bool is_upload = event->kind == STANDING_ON_AUDIT_RECORDS && event->records.is_upload;
     const char *did = is_gift ? "gift" : acts[event->kind];
     g_autofree char *form = NULL;
-    if (did == NULL || is_edit || event->sent_to[0] != '\0')
+    if (did == NULL || is_edit || is_upload || event->sent_to[0] != '\0')
         return;
     if (event->is_undone || strcmp(did, "undo") == 0) {
         wf_put_text(entry, "did", "undo");

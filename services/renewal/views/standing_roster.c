@@ -4,6 +4,7 @@
  * a single shared struct, which the next call overwrites. The file also has the daily round, which finds what changed
  * fees or rules have completed, and the helpers for indexes of past facts. */
 #include "standing_roster.h"
+#include "standing_rules.h"
 
 #include "wf_config.h"
 #include "wf_loading.h"
@@ -222,6 +223,7 @@ struct round_visit {
     struct roster roster;
     struct wf_worker *worker;
     struct standing after;
+    bool is_first;
 };
 
 /* Tries the daily step on a copy, and sends the message only to a standing that it changes. */
@@ -238,6 +240,8 @@ static void send_daily_step(void *person, void *item, void *context)
             wf_config_number(config, "instance") ||
         !roster_open(roster, person))
         return;
+    if (visit->is_first && !standing_lacks_kept_fees(VIEW_OF(&roster->at)))
+        return;
     ((struct standing *)roster->at.standing)->is_indexed = true; /* ignore a stale index */
     struct wf_verdict verdict = standing_step(roster->at.policy, roster->at.standing, &event,
                                               roster->now, &visit->after, &effects);
@@ -251,7 +255,8 @@ static void send_daily_step(void *person, void *item, void *context)
                                                 .happened = roster->now});
 }
 
-/* Begins a round on each new day, and when the rules have changed, but not at startup. */
+/* Begins a round on each new day, and when the rules have changed. The round at startup only stores the fees of the
+ * renewals that an earlier release opened, before a new policy file can raise them. */
 static int round_begin(struct standing_service *service, struct wf_worker *worker,
                        struct wf_error *error)
 {
@@ -266,7 +271,8 @@ static int round_begin(struct standing_service *service, struct wf_worker *worke
     /* The runtime reads changed fees only when a message or a question comes. */
     if (wf_worker_domain(worker)->rules->amend(wf_worker_store(worker), (void *)book, error))
         return -1;
-    round->left = round->days != 0 ? book->count : 0;
+    round->left = book->count;
+    round->is_first = round->days == 0;
     round->days = days;
     (void)g_strlcpy(round->digest, book->digest, sizeof round->digest);
     return 0;
@@ -279,6 +285,7 @@ static int visit_next_association(struct standing_service *service, struct wf_wo
     struct standing_round *round = &service->round;
     g_autofree struct round_visit *visit = g_new0(struct round_visit, 1);
     visit->worker = worker;
+    visit->is_first = round->is_first;
     if (roster_read(service, wf_worker_store(worker), wf_worker_now(worker),
                     service->policy.book->associations[round->left - 1].id, &visit->roster, error))
         return -1;
@@ -314,7 +321,9 @@ wf_time roster_turn(void *context, struct wf_worker *worker, wf_time now)
         round->at = now + WF_MINUTE;
     else if (failed && wf_loading_percent(error.text) >= 0)
         round->at = now;
-    wf_worker_still_working(worker, round->left > 0 && (!failed || error.code == WF_AGAIN));
+    bool is_put_off = round->is_first && wf_worker_is_paused(worker);
+    wf_worker_still_working(worker,
+                            round->left > 0 && !is_put_off && (!failed || error.code == WF_AGAIN));
     return round->at;
 }
 

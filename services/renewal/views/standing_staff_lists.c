@@ -51,6 +51,7 @@ struct season {
     wf_date due;
     int owing;
     wf_date in_time_until, listed_until, last_day; /* the earliest among those who owe */
+    int64_t late_minor;                            /* the highest among them */
 };
 
 struct tally {
@@ -59,7 +60,7 @@ struct tally {
     int counts[LIST_COUNT], completed;
     wf_date reminded_on, waits_since, doubted_since, audit_until, reopened_on, paid_return_on;
     GHashTable *seasons; /* by due date */
-    wf_date arrived_on, unsettled_on, left_on, fee_noted_on, noticed_since;
+    wf_date arrived_on, unsettled_on, left_on, fee_noted_on, noticed_since, audit_waits_since;
     wf_time first_reminder_at;
     json_t *imports;
     wf_date undo_ended; /* the latest import whose time to undo ran out since the visit */
@@ -97,6 +98,7 @@ static void tally_season(GHashTable *seasons, const struct standing_summary *sum
         (void)g_hash_table_insert(seasons, &season->due, season);
     }
     season->owing += summary->is_owing;
+    season->late_minor = MAX(season->late_minor, summary->late_minor);
     season->in_time_until = (wf_date)wf_earlier(season->in_time_until, summary->in_time_until);
     season->listed_until = (wf_date)wf_earlier(season->listed_until, summary->listed_until);
     season->last_day = (wf_date)wf_earlier(season->last_day, summary->last_day);
@@ -116,6 +118,8 @@ static void tally_entry(void *person, void *item, void *context)
     tally->first_reminder_at = wf_earlier(tally->first_reminder_at, summary->reminds_at);
     tally_season(tally->seasons, summary);
     tally->audit_until = (wf_date)wf_earlier(tally->audit_until, summary->audit_until);
+    tally->audit_waits_since =
+        (wf_date)wf_earlier(tally->audit_waits_since, summary->audit_waits_since);
     tally->doubted_since = (wf_date)wf_earlier(tally->doubted_since, summary->doubted_since);
     tally->noticed_since = (wf_date)wf_earlier(tally->noticed_since, summary->noticed_since);
     tally->paid_return_on = (wf_date)wf_earlier(tally->paid_return_on, summary->paid_return_on);
@@ -170,12 +174,13 @@ static json_t *dates_json(const struct tally *tally)
         if (due - edition->renewal_reminder_days[i] >= opens)
             wf_append(reminders, json_integer(due - edition->renewal_reminder_days[i]));
     }
-    return json_pack("{s:i s:i s:i s:o s:i s:i s:I}", "due", due, "usualDue", season->due,
-                     "opensOn", opens == WF_NO_DATE ? 0 : opens, "reminders", reminders,
-                     "listedUntil",
-                     MAX(wf_policy_listed_until(edition, season->due), season->listed_until),
-                     "lastDay", MAX(wf_policy_grace_end(edition, season->due), season->last_day),
-                     "lateFee", (json_int_t)wf_fee_of(&fees, WF_FEE_LATE, 0).minor);
+    return json_pack(
+        "{s:i s:i s:i s:o s:i s:i s:I}", "due", due, "usualDue", season->due, "opensOn",
+        opens == WF_NO_DATE ? 0 : opens, "reminders", reminders, "listedUntil",
+        MAX(wf_policy_listed_until(edition, season->due), season->listed_until), "lastDay",
+        MAX(wf_policy_grace_end(edition, season->due), season->last_day), "lateFee",
+        (json_int_t)(season->owing > 0 ? season->late_minor
+                                       : wf_fee_of(&fees, WF_FEE_LATE, 0).minor));
 }
 
 static json_t *view_summary(void *context, const json_t *asked, struct wf_error *error)
@@ -191,15 +196,16 @@ static json_t *view_summary(void *context, const json_t *asked, struct wf_error 
     g_hash_table_foreach(roster->entries, tally_entry, &tally);
     for (int list = 0; list < LIST_COUNT; list++)
         wf_put_number(counts, list_names[list], tally.counts[list]);
-    return json_pack("{s:o s:i s:i s:i s:i s:i s:i s:i s:i s:o s:i s:i s:i s:i s:i s:I s:o*}",
+    return json_pack("{s:o s:i s:i s:i s:i s:i s:i s:i s:i s:o s:i s:i s:i s:i s:i s:i s:I s:o*}",
                      "counts", counts, "noticedSince", tally.noticed_since, "feeNotedOn",
                      tally.fee_noted_on, "moneyLeftOn", tally.left_on, "unsettledOn",
                      tally.unsettled_on, "arrivedOn", tally.arrived_on, "returnPaidSince",
                      tally.paid_return_on, "reopenedOn", tally.reopened_on, "undoEnded",
                      tally.undo_ended, "imports", tally.imports, "auditUntil", tally.audit_until,
-                     "completed", tally.completed, "remindedOn", tally.reminded_on,
-                     "toConfirmSince", tally.waits_since, "toDecideSince", tally.doubted_since,
-                     "heldUntil", (json_int_t)tally.first_reminder_at, "dates", dates_json(&tally));
+                     "auditWaitsSince", tally.audit_waits_since, "completed", tally.completed,
+                     "remindedOn", tally.reminded_on, "toConfirmSince", tally.waits_since,
+                     "toDecideSince", tally.doubted_since, "heldUntil",
+                     (json_int_t)tally.first_reminder_at, "dates", dates_json(&tally));
 }
 
 /* "imports" {}: the IDs of all that there ever were.  {import}: its counts, when it came, and the IDs of the people for

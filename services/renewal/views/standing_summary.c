@@ -276,7 +276,11 @@ struct standing_summary standing_summarize(const struct standing_case *at)
         .arrived_on = just_arrived_on(at),
         .unsettled_on = unsettled_on,
         .reminded_on = standing->reminded_on,
-        .audit_until = standing->audit_until,
+        .audit_until = standing_audit_last_day(standing),
+        .audit_waits_since = standing_audit_waits_since(standing),
+        .late_minor = owing.kind == OWED_RENEWAL
+                          ? standing_late_fee(VIEW_OF(at), owing.renewal.cycle_due)
+                          : 0,
         .form_on = form_on,
         .completed_on = completed_on(standing, unrenewed),
         .unrenewed = (uint16_t)unrenewed,

@@ -69,6 +69,8 @@ struct standing_summary {
     /* bits by index: the last renewal lost what it needed while they were inactive */
     uint16_t unrenewed;
     wf_date reminded_on, audit_until, form_on;
+    wf_date audit_waits_since; /* for the office; 0: no audit does */
+    int64_t late_minor;        /* the late fee of the renewal that is owed */
     wf_time reminds_at, bounced_at;
     wf_date ends[STANDING_DEADLINE_COUNT], ended[STANDING_DEADLINE_COUNT]; /* last days; 0: none */
 };

@@ -43,6 +43,7 @@ static const char *text_of(const struct standing_event *event)
         [STANDING_ON_FEE_REFUNDED] = TEXT_REFUND_WITHDRAWN,
         [STANDING_ON_FEE_RETURNED] = TEXT_BOUNCE_WITHDRAWN,
         [STANDING_ON_NOTICE_REFUSED] = TEXT_NOTICE_REFUSAL_UNDONE,
+        [STANDING_ON_AUDIT_RECORDS] = TEXT_RECORDS_UNMARKED,
         [STANDING_ON_CREDIT_DECIDED] = TEXT_DECISION_WITHDRAWN};
     if (event->kind == STANDING_ON_CHANGE_WITHDRAWN &&
         event->withdrawn_change <= STANDING_CHANGE_AUDIT_RESULT &&
@@ -54,6 +55,8 @@ static const char *text_of(const struct standing_event *event)
         return TEXT_MAIL_LATE;
     if (event->kind == STANDING_ON_MAIL && event->mail.is_bounced)
         return TEXT_MAIL_BOUNCED;
+    if (event->kind == STANDING_ON_AUDIT_RECORDS && event->records.is_upload)
+        return TEXT_RECORDS_UPLOADED;
     if (standing_waives_debt(event))
         return TEXT_DEBT_WAIVED;
     if (event->kind == STANDING_ON_LISTING && event->listing.is_unlisted)
@@ -246,7 +249,10 @@ static void format_further_matters(const struct standing_case *at,
         at->today <= standing_next_due(VIEW_OF(at), missed))
         wf_format_text(then(out), TEXT_STILL_COUNTS, {"due", day_at(at, missed)},
                        {"until", day_at(at, standing_next_due(VIEW_OF(at), missed))});
-    if (standing->audit == STANDING_AUDIT_ASKED)
+    if (standing_audit_waits_since(standing) != 0)
+        wf_format_text(then(out), TEXT_AUDIT_WITH_OFFICE,
+                       {"since", day_at(at, standing_audit_waits_since(standing))});
+    if (standing_audit_last_day(standing) != 0)
         wf_format_text(then(out), TEXT_AUDIT_ASKED, {"until", day_at(at, standing->audit_until)});
     if (standing->audit == STANDING_AUDIT_ASKED && standing->is_audit_short)
         wf_buffer_text(then(out), TEXT_AUDIT_SHORT);

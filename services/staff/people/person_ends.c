@@ -242,6 +242,8 @@ void people_add_ends(struct page *page, json_t *model, const json_t *person)
     wf_put_flag(model, "can_undo_end", has_ending && !has_died);
     wf_put_flag(model, "can_audit", json_array_size(active) && !wf_flag_in(person, "isAudited"));
     wf_put_flag(model, "can_undo_audit", wf_flag_in(person, "isAuditOrdered"));
+    wf_put_flag(model, "awaits_records", wf_flag_in(person, "awaitsRecords"));
+    wf_put_flag(model, "can_undo_records", wf_flag_in(person, "canUndoRecords"));
     wf_put_flag(model, "can_undo_result", wf_flag_in(person, "canUndoResult"));
     wf_put_flag(model, "has_several", json_array_size(held) > 1);
     wf_put_flag(model, "can_give_up", json_array_size(active) > 1);

@@ -69,6 +69,7 @@ static const struct undo {
     {"ending", "undo-death", TEXT_THE_DEATH, .needs = "died"},
     {"death", "undo-death", TEXT_THE_DEATH, .needs = "died"},
     {"audit", "undo-audit", TEXT_THE_AUDIT, .needs = "can_undo_audit"},
+    {"records", "undo-records", TEXT_THE_RECORDS, .needs = "can_undo_records"},
     {"audit-result", "undo-result", TEXT_THE_RESULT, .needs = "can_undo_result"},
 };
 

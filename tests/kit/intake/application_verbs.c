@@ -160,6 +160,7 @@ static void verb_fee(const struct words *words, struct application_event *event)
     event->is.fee.refunded_on = WF_NO_DATE;
     event->is.fee.paid_on = date_or_none(word_or(words, 5, "2026-01-05"));
     event->is.fee.set_aside_minor = atoi(word_or(words, 6, "0"));
+    event->is.fee.has_no_surcharge = strncmp(event->is.fee.payment, "check", 5) == 0;
 }
 static void entry_event(const struct words *words, struct application_event *event,
                         enum application_entry_kind kind)

@@ -4,14 +4,14 @@
  *     a transfer's grant has out-of ASSOCIATION [moved DATE] [extended DATE], or undone [was-due DATE];
  *     one that an ended record passes on has only moved DATE
  *   submit CAT LINE [gives] [on DATE]
- *   fee renewal|late|reinstatement|registration AMOUNT [ID] [in CURRENCY]
+ *   fee renewal|late|reinstatement|registration AMOUNT [ID] [in CURRENCY] [as check|cash|transfer|card|other]
  *   ethics [on DATE]      attest [on DATE]
  *   member DATE | member bought DATE | member never             member-ended DATE
  *   hours ID [training HOURS imh|dei|giving] [rsc HOURS] [peer] [reviewing] [by CAT|nobody] FROM..UNTIL
  *   archive CAT LINE [staff]      unarchive CAT LINE      mistake CAT LINE [undone]
  *   sanction [on DATE]    lift [on DATE]     retire [on DATE]     return [on DATE]
  *   leave UNTIL [on DATE]
- *   audit yes|no [on DATE]
+ *   audit yes|no [on DATE]      records [uploaded|undone]
  *   transfer ASSOCIATION [on DATE] [by SENDER] [undone]
  *   erase
  * and what takes back or decides:
@@ -25,6 +25,7 @@
  * "by-staff" and "by-portal" say who sends it.  Without either, it is a portal that awaits no answer.
  * "by-application" makes archive or no-grant an application's.
  * A step "as an earlier release stored it" clears the members that such a record lacks.
+ * A step "the file says renewal|late AMOUNT" edits every edition, as does "the file charges first renewals".
  * A step "fees FROM SET_ON WITHDRAWN_ON|- KIND/CATEGORY=MINOR ..." is a change of fees from the workspace. */
 #include "standing_script.h"
 
@@ -184,6 +185,11 @@ static bool read_fee(struct reading *reading, const char *word)
     int kind = find(kinds, 6, word);
     if (strcmp(word, "in") == 0) {
         strcpy(event->payment.currency, follow(reading));
+        return true;
+    }
+    if (strcmp(word, "as") == 0) {
+        static const char *const methods[] = {"", "check", "cash", "transfer", "card", "other"};
+        event->payment.method = find(methods, 6, follow(reading));
         return true;
     }
     if (!kind)
@@ -366,6 +372,11 @@ static void read_own(struct reading *reading, char *word)
         ck_assert_str_eq(word, "gift");
         event->credit.is_gift = true;
         break;
+    case STANDING_ON_AUDIT_RECORDS:
+        event->is_undone = strcmp(word, "undone") == 0;
+        event->records.is_upload = strcmp(word, "uploaded") == 0;
+        ck_assert(event->is_undone || event->records.is_upload);
+        break;
     case STANDING_ON_GRANT_WITHDRAWN: /* it may name its application, but only the date counts */
         break;
     case STANDING_ON_AUDIT_ORDERED:
@@ -449,6 +460,7 @@ static const struct {
              {"mistake", STANDING_ON_MISTAKEN},
              {"order", STANDING_ON_AUDIT_ORDERED},
              {"no-order", STANDING_ON_AUDIT_WITHDRAWN},
+             {"records", STANDING_ON_AUDIT_RECORDS},
              {"index", STANDING_ON_INDEXED},
              {"ask", STANDING_ON_SANCTION_ASKED},
              {"letter", STANDING_ON_MAIL}};
@@ -540,6 +552,23 @@ static void drop_membership(void)
         own->editions[i].membership_required = false;
 }
 
+static void edit_file(const char *text)
+{
+    struct wf_association *own =
+        (struct wf_association *)wf_policy_association(policy.book, association);
+    for (int32_t i = 0; i < own->edition_count; i++) {
+        struct wf_edition *edition = &own->editions[i];
+        int64_t minor = hundredths(strrchr(text, ' '));
+        if (strcmp(text, "charges first renewals") == 0)
+            edition->first_renewal_free &= (uint16_t)~WF_NEED_FEE;
+        if (strstr(text, "says late "))
+            edition->renewal_late_fee_minor = minor;
+        for (int category = 1; strstr(text, "says renewal ") && category < WF_CATEGORIES;
+             category++)
+            edition->categories[category].renewal_fee_minor = minor;
+    }
+}
+
 static void change_fees(const char *text)
 {
     char from[WF_DATE_TEXT], set_on[WF_DATE_TEXT], withdrawn_on[WF_DATE_TEXT], line[TEXT];
@@ -562,6 +591,14 @@ static void play_one(const char *text)
     }
     if (strncmp(text, "fees ", 5) == 0) {
         change_fees(text + 5);
+        return;
+    }
+    if (strncmp(text, "the file ", 9) == 0) {
+        edit_file(text + 9);
+        return;
+    }
+    if (strcmp(text, "without its fees, as an earlier release stored it") == 0) {
+        state.cycle.fees = state.last.fees = (struct standing_fees){0};
         return;
     }
     if (strcmp(text, "membership is dropped") == 0) {

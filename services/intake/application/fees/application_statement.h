@@ -47,7 +47,8 @@ int64_t application_paid_for(const struct application_state *state,
 /* What is held for some fees beyond their cost.  It pays no other fee. */
 int64_t application_surplus(const struct application_state *state,
                             const struct requirement_list *list);
-/* Whether that is more than a card's surcharge, which is up to a tenth of the fee that it came with. */
+/* Whether that is more than a card's surcharge, which is up to a tenth of the fee that it came with.  A check,
+ * cash, or a transfer has none. */
 bool application_is_overpaid(const struct application_state *state,
                              const struct requirement_list *list);
 

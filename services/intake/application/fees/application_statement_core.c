@@ -82,6 +82,18 @@ int64_t application_surplus(const struct application_state *state,
     return wf_max(held_beyond_fees(state, list), 0);
 }
 
+/* The most that can be a card's surcharge on a fee. */
+static int64_t max_surcharge(const struct application_state *state,
+                             const struct requirement_result *result)
+{
+    int64_t paid = 0;
+    for (int32_t i = 0; i < state->fee_count; i++) {
+        if (requirement_set_has(&result->by, i) && !state->fees[i].has_no_surcharge)
+            paid += application_fee_counted(&state->fees[i]);
+    }
+    return lesser(paid, result->needed / 10);
+}
+
 bool application_is_overpaid(const struct application_state *state,
                              const struct requirement_list *list)
 {
@@ -90,7 +102,7 @@ bool application_is_overpaid(const struct application_state *state,
         const struct requirement_result *result = &list->results[i];
         int64_t excess = application_paid_for(state, list, result) - result->needed;
         if (is_fee(result) && excess > 0)
-            surcharges += lesser(excess, result->needed / 10);
+            surcharges += lesser(excess, max_surcharge(state, result));
     }
     return application_surplus(state, list) > surcharges;
 }

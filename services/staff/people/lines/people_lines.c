@@ -364,11 +364,18 @@ static void todo_each(const struct line *line, struct staff_todo todo)
 static void describe_audits(struct page *page, const json_t *summary, struct staff_todo *todo)
 {
     int64_t short_ones = people_count(summary, "short"),
-            failed = people_count(summary, "audit-failed");
+            failed = people_count(summary, "audit-failed"),
+            waiting = people_count(summary, "audit-waits");
+    wf_date since = people_int(summary, "auditWaitsSince");
     todo->key = failed ? page_format(page, "/%d", (int)failed) : ""; /* a failure is news */
+    if (waiting) { /* So are records, since no deadline will bring the line back. */
+        todo->key = page_format(page, "%s/records/%d/%d", todo->key, (int)waiting, (int)since);
+        todo->since = wf_policy_midnight(page->book, page->policy, since);
+    }
     todo->detail = page_format_text(page, todo->detail,
                                     {"people", short_ones ? people_counted(page, short_ones) : ""},
-                                    {"failed", failed ? people_counted(page, failed) : ""});
+                                    {"failed", failed ? people_counted(page, failed) : ""},
+                                    {"waiting", waiting ? people_counted(page, waiting) : ""});
     todo->due = people_int(summary, "auditUntil");
 }
 
