@@ -1,5 +1,7 @@
 #!/usr/bin/python3
 """A reader whom Virginia's portal enrolls gets a paper of Massachusetts only while someone who may decide that agrees."""
+import pathlib
+
 from exam_installation import ASSOCIATION, ExamInstallation, Examiner
 from owners import Owners
 from renewal_office import sees
@@ -10,7 +12,7 @@ OTHER, READERS = "VAIMH", f"/staff/{ASSOCIATION}/readers"
 
 
 def main():
-    with ExamInstallation(mentors=1, readers=1) as exams:
+    with ExamInstallation(mentors=1, readers=1, settings="audit_cycle_seconds = 1\n") as exams:
         workspace, case = Workspace(exams), exams.cases[0]
         chief, third = workspace.add("chief-reader", ASSOCIATION), workspace.add("chief-reader", "CT-AIMH")
         guests = [Examiner(number) for number in range(11, 15)]
@@ -62,6 +64,8 @@ def main():
         assert amend(guests[1], "--agree", "Nowhere") != 0 and amend(guests[1], "--agree", "CT-AIMH") == 0 and is_waiting()
         assert amend(guests[1], "--agree", ASSOCIATION) == 0 and asked(guests[1])
         assert amend(guests[1], "--disagree", ASSOCIATION) == 0 and is_waiting()
+        wait_until("both on the list that a restore follows", lambda: [
+            path for path in pathlib.Path(exams.state).rglob("erasures") if path.read_text().count(f"papers:{ASSOCIATION} ended") == 2])
 
         # A reader of all associations, as each was before 0.9, stays one when the enrollment is sent again.
         office = workspace.add("chief-reader", "network")
