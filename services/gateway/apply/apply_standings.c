@@ -2,7 +2,6 @@
 #include "apply_trainings.h"
 
 #include "registry_pages.h"
-#include "wf_people.h"
 #include "wf_renew_link.h"
 
 #include "endorse/v1/internal.pb-c.h"
@@ -39,15 +38,13 @@ static const char *status_words(int64_t status)
 static void add_registry_link(struct visit *visit, json_t *row)
 {
     struct page *page = visit->page;
-    char handle[WF_HANDLE_TEXT];
-    wf_people_handle(page->gateway->person_key, visit->association->id,
-                     wf_text_in(visit->person, "id"), (int)wf_number_in(row, "category"),
-                     (int)wf_number_in(row, "age_line"), handle);
-    const struct registry_entry *entry = gateway_find_entry(page->gateway, handle);
+    const struct registry_entry *entry =
+        registry_entry_held(page, wf_text_in(visit->person, "id"),
+                            (int)wf_number_in(row, "category"), (int)wf_number_in(row, "age_line"));
     if (!entry)
         return;
     wf_put_text(row, "entry_url",
-                page_format(page, "/registry/%s/entry/%s", visit->association->id, handle));
+                page_format(page, "/registry/%s/entry/%s", visit->association->id, entry->handle));
     wf_put_flag(row, "has_certificate", registry_shown(entry) == WF_SHOWN_ACTIVE);
 }
 

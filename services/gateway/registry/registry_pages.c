@@ -4,6 +4,8 @@
  * limits how many requests a second may ask intake. */
 #include "registry_pages.h"
 
+#include "wf_people.h"
+
 #include "endorse/v1/internal.pb-c.h"
 
 #include <glib.h>
@@ -39,6 +41,15 @@ const struct registry_entry *gateway_find_entry(struct gateway *gateway, const c
     for (int i = 0; !entry && i < gateway->policies->count; i++)
         entry = registry_list_find(gateway->registry.lists[i], digits);
     return entry;
+}
+
+const struct registry_entry *registry_entry_held(struct page *page, const char *person,
+                                                 int category, int line)
+{
+    char handle[WF_HANDLE_TEXT];
+    wf_people_handle(page->gateway->person_key, page->frame.policy->id, person, category, line,
+                     handle);
+    return gateway_find_entry(page->gateway, handle);
 }
 
 const struct registry_entry *registry_entry_named(struct page *page, const char *digits)

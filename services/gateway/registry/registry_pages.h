@@ -12,6 +12,9 @@ const struct registry_entry *registry_entry_wanted(struct page *page);
 /* The entry of any association by its handle or number, or NULL.  If it cannot be known, this answers 503, so check
  * page_may_answer() next. */
 const struct registry_entry *registry_entry_named(struct page *page, const char *digits);
+/* The entry of a person's endorsement at the page's association, or NULL. */
+const struct registry_entry *registry_entry_held(struct page *page, const char *person,
+                                                 int category, int line);
 /* The entry's model, which is empty for NULL.  Gives the page the branding of the entry's association. */
 json_t *registry_about(struct page *page, const struct registry_entry *entry);
 /* A field of one line, in which a pasted tab or line break is a space. */

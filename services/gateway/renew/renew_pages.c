@@ -8,6 +8,7 @@
 
 #include "page_mail.h"
 #include "pay.h"
+#include "registry_pages.h"
 #include "renew_ethics.h"
 #include "wf_category_names.h"
 #include "wf_language.h"
@@ -246,7 +247,8 @@ static void put_credentials(const struct renewal *renewal, json_t *model)
     json_t *credentials = json_array();
     FOR_EACH_IN (one, json_object_get(renewal->standing, "endorsements")) {
         int category = (int)wf_number_in(one, "category"), line = (int)wf_number_in(one, "ageLine");
-        if (wf_flag_in(one, "isActive"))
+        if (registry_shown(registry_entry_held(renewal->page, renew_person(renewal), category,
+                                               line)) == WF_SHOWN_ACTIVE)
             wf_append(credentials, json_pack("{s:s s:o}", "title",
                                              wf_category_title(edition, category, line), "code",
                                              json_sprintf("%s-%s", wf_category_code(category),
