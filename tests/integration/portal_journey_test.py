@@ -178,8 +178,12 @@ def check_reads(portal):
     portal.call("getRatings", id="A-1", reviewer="reviewer-1")
     entry = portal.call("getRegistry", association="MassAIMH", name="Avery Example P-")["entries"][-1]
     portal.call("getCredential", association="MassAIMH", handle=entry["credential"].split("/")[-1])
-    holder = portal.call("listPeople", association="MassAIMH", status="STANDING_ACTIVE", category=entry["category"], ageLine=entry["ageLine"])["people"][0]
-    portal.call("getHoldersCredential", id=holder["id"], association="MassAIMH", category=entry["category"], ageLine=entry["ageLine"])
+    held = {"association": "MassAIMH", "category": "FA", "ageLine": "IMH"}
+    portal.send("person/holder", "person.name.changed", displayName="Hollis Example")
+    portal.send("person/holder", "standing.imported", **held, endorsedOn="2020-06-15", importId="import-2",
+                renewedUntilOn=portal.call("getClock")["now"][:4] + "-12-31")
+    wait_until("the import", lambda: portal.call("getPerson", id="holder")["standings"])
+    portal.call("getHoldersCredential", id="holder", **held)
     portal.call("getIssuer", association="MassAIMH")
     portal.call("getKey", thumbprint=portal.call("listKeys")["keys"][0]["kid"].split("/")[-1])
     for name in ("getRevocationList", "getStatusList"):
