@@ -85,7 +85,7 @@ class Stranger:
         for own in self.name, self.person.email, self.person.handle, self.person.number:
             text = text.replace(own, "...")
         drawn = r'(?<=<path d=")[^"]*|(?<=name="form-token" value=")[^"]*|(?<=/revoked/)[\d#]+|(?<=/status/)\d+|(?<="statusListIndex": ")\d+'
-        return re.sub(drawn + r"|\d+:\d\d\W[ap]\.m\.", "...", text).splitlines()
+        return re.sub(drawn + r"|\d+:\d\d\W[AP]M", "...", text).splitlines()
 
 
 def png_chunks(picture):
