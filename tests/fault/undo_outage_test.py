@@ -16,7 +16,7 @@ from renewal_office import email_of, sees
 from system import ROOT, System, wait_until
 
 HOUR_MS = 3600 * 1000
-RULES = 'edition "2026-02-02" {\n  decided_by = coordinator # assumed\n}\n'
+RULES = {MASS: "decided_by = coordinator", VIRGINIA: "draft_expiry_days = 135"}  # The cast registers 120 days back.
 
 
 def save(form, **fields):
@@ -40,7 +40,6 @@ class Waits:
                                      renewedUntilOn=f"{office.today().year + 2}-12-31", importId="old"),
                         office.event("standing.import.released", subject, association=MASS, importId="old"))
         house.system.wait_quiet()
-        self.known = {address: len(house.letters(address)) for address in (self.barred.email, *(email_of(self.name(who)) for who in ("sam", "sue")))}
         robin.sign_in()
         sees(robin.get(self.decided.url + "/decision").submit("Continue", decision="approve", reason="All is well.").submit("Record it"), "recorded: Approve")
         sees(save(self.page("jo", f"/join?other=kim{tag}"), stays=f"jo{tag}"), "We will join")
@@ -57,7 +56,7 @@ class Waits:
         return self.robin.get(f"/staff/{MASS}/people/{who}{self.tag}{rest}")
 
     def is_told(self, address):
-        return len(self.house.letters(address)) > self.known[address]
+        return self.house.letters(address, "sanction")
 
     def done(self):
         self.house.system.wait_quiet()
@@ -92,7 +91,10 @@ def outages_hold_every_wait(house, robin, vale, rules):
                 office.event("standing.imported", "person/other", association=VIRGINIA, category="FA", ageLine="IMH", endorsedOn="2019-05-20",
                              renewedUntilOn=f"{office.today().year + 2}-12-31", importId="old"),
                 office.event("standing.import.released", "person/other", association=VIRGINIA, importId="old"))
-    waits = Waits(house, robin, "a")
+    reminded, waits = house.draft("Remy Draft", VIRGINIA), Waits(house, robin, "a")
+    vale.sign_in()
+    check = vale.get(reminded.url).submit("Send a reminder")
+    sees(check.submit("Send in 30 minutes"), "1 of 1 went through")
     with stopped(system, "staff", "intake", "renewal", "courier"):
         hours_pass(system)
     assert not waits.done(), waits.done()
@@ -103,6 +105,9 @@ def outages_hold_every_wait(house, robin, vale, rules):
         lines = system.journal_lines("intake")
         hours_pass(system, 1)
         assert not waits.done() and system.journal_lines("intake") == lines, "a held wait writes nothing"
+        hours_pass(system, 32 * 24)
+        assert not waits.done(), waits.done()
+        assert house.read(reminded)["state"] == "expired", "a record's other deadlines go on"
 
     hung = system.running_pid("renewal.0")
     os.kill(hung, signal.SIGSTOP)
@@ -171,12 +176,14 @@ def a_restore_drops_or_holds(house, robin):
 
 def main():
     with contextlib.closing(Relay()) as relay, System(settings=relay.settings() + "audit_cycle_seconds = 1\n") as system:
-        rules = pathlib.Path(system.state, "own/policy", f"{MASS}.conf")
-        rules.write_text(pathlib.Path(ROOT, "deploy/policy", rules.name).read_text() + RULES)
+        own = pathlib.Path(system.state, "own/policy")
+        for association, rule in RULES.items():
+            shipped = pathlib.Path(ROOT, "deploy/policy", f"{association}.conf")
+            (own / shipped.name).write_text(f'{shipped.read_text()}edition "2026-02-02" {{\n  {rule} # assumed\n}}\n')
         system.doors.ctl("policy", "reload")
         house = House(system, relay)
         robin, vale = (house.workspace.add("coordinator", association) for association in (MASS, VIRGINIA))
-        outages_hold_every_wait(house, robin, vale, rules)
+        outages_hold_every_wait(house, robin, vale, own / f"{MASS}.conf")
         a_restore_drops_or_holds(house, robin)
 
 
