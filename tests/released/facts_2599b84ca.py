@@ -79,7 +79,8 @@ def verdict(page: Any) -> Any:
 
 
 def credentials_of(house: House, names: Names) -> dict[str, Any]:
-    """For each credential that was ever issued: what its address gives now, its entry's page, and the marks on its status lists."""
+    """For each credential that was ever issued: whether its address answers, what its holder gets now, its entry's page, and the
+    marks on its status lists."""
     lists: dict[str, bytes] = {}
 
     def is_marked(status: Any) -> bool:
@@ -93,13 +94,20 @@ def credentials_of(house: House, names: Names) -> dict[str, Any]:
         statuses = told.get("credentialStatus", [])
         return {status["statusPurpose"]: is_marked(status) for status in (statuses if isinstance(statuses, list) else [statuses])}
 
-    def one(kept: Any) -> Any:
-        page = signed(house, kept["path"])
-        now = claims(page.text) if page.status == 200 else {}
+    def holders_copy(label: str) -> Any:
+        """That release had no other copy.  A joined record goes on under its twin's ID."""
+        key, association, held, _ = label.split(", ")
+        query = urllib.parse.urlencode(dict(zip(("association", "category", "ageLine"), (association, *held.split("-")))))
+        pages = (house.portal().get(f"/v1/people/{person}/credential?{query}") for person in (key, key.removesuffix("-too")))
+        return next((claims(page.text) for page in pages if page.status == 200), {})
+
+    def one(label: str, kept: Any) -> Any:
+        page, now = signed(house, kept["path"]), holders_copy(label)
+        assert marks(claims(page.text) if page.status == 200 else {}) == marks(now), label
         return {"status": page.status, **{name: now[name] for name in ("id", "sub", "awardedDate", "validFrom", "validUntil") if name in now},
                 "marks": marks(now), "marks of the first text": marks(claims(kept["text"])), "entry": verdict(house.public.get(kept["entry"]))}
 
-    return {label: one(kept) for label, kept in names["credentials"].items()}
+    return {label: one(label, kept) for label, kept in names["credentials"].items()}
 
 
 # ---- what is stored ----
