@@ -53,6 +53,7 @@ START_TEST(asked_for_soon_after_a_paper_ended)
                          ->status,
                      ACCEPTED);
     intake_world_settle(&world);
+    ck_assert_uint_eq(after(WF_UNDO_WINDOW), 1);
     ck_assert_uint_eq(mem_store_secrets(world.store, "paper:"), 0);
     ck_assert_uint_eq(after(9 * WF_MINUTE), 1);
     ck_assert_uint_eq(after(2 * WF_MINUTE), 2);
