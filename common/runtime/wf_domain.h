@@ -82,6 +82,10 @@ struct wf_machine {
     /* What the case has been charged by now, as a JSON object of amounts in words, by what each is for.  A dry run
      * compares these.  Nothing is written where no fees apply. */
     void (*charges)(const void *policy, const void *state, wf_time now, struct wf_buffer *json);
+    /* `pin` appends the figures that a step took from the rules and that no later rules may change, such as the fees of
+     * an open renewal.  The journal keeps them, and a replay puts them in the event with `recall`.  NULL: it has none. */
+    void (*pin)(const void *policy, const void *state, wf_time now, struct wf_buffer *pinned);
+    void (*recall)(struct wf_bytes pinned, void *event);
 };
 
 /* Only inside wf_machine.waits.  It may move `*due` to the wait's real end, in a copy of the state that is not stored.

@@ -383,6 +383,12 @@ struct standing_fees {
     int32_t renewal_minor[WF_CATEGORIES];
 };
 
+/* What a renewal with kept fees cost at one step.  The journal stores these bytes. */
+struct standing_pinned {
+    wf_date due; /* 0: none */
+    struct standing_fees fees;
+};
+
 /* The facts of one cycle: the current one or the previous one. */
 struct standing_cycle {
     wf_date due;                   /* 0: no cycle, and the signatures below are for a return */
@@ -677,6 +683,8 @@ struct standing_event {
     /* The day it happened, as its sender says.  0: today, or its kind has no such day. */
     wf_date dated_on;
     bool is_undone; /* it takes back an earlier event of its kind */
+    /* Only in a replay: what the last and the current renewal cost when it was first decided. */
+    struct standing_pinned pinned[2];
 
     /* Who sent it. */
     bool is_by_staff; /* a coordinator or an operator, and no portal */

@@ -320,6 +320,8 @@ bool standing_has_opened(const struct standing_work *work);
 bool standing_keep_fees_of(struct standing_work *work, wf_date due);
 /* Does that for each open renewal.  Called after each step. */
 bool standing_keep_fees(struct standing_work *work);
+/* What the renewal due on `due` costs now, in every category. */
+struct standing_fees standing_fees_of(const struct standing_work *work, wf_date due);
 /* Whether a renewal is open without stored fees, as one that an earlier release opened. */
 bool standing_lacks_kept_fees(const struct standing_work *work);
 /* Two records of one person keep the lower of each fee. */

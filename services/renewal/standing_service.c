@@ -2,6 +2,7 @@
  * it handles. It also sets up and frees the service's resources. */
 #include "standing_service.h"
 
+#include "standing_rules.h"
 #include "wf_materials.h"
 
 #include <stdlib.h>
@@ -72,6 +73,26 @@ static void name_waits(void *state, struct wf_waits *waits)
         standing->asks_at = MAX(standing->asks_at, standing_letters_due(standing));
 }
 
+static void pin_fees(const void *policy, const void *state, wf_time now, struct wf_buffer *pinned)
+{
+    struct standing_case at = standing_case_at(policy, state, now);
+    const struct standing_cycle *cycles[] = {&at.standing->last, &at.standing->cycle};
+    for (size_t i = 0; at.association != NULL && i < sizeof cycles / sizeof *cycles; i++) {
+        wf_date due = cycles[i]->due;
+        if (due == 0 || !cycles[i]->fees.is_kept)
+            continue;
+        struct standing_pinned one = {due, standing_fees_of(VIEW_OF(&at), due)};
+        wf_buffer_append(pinned, &one, sizeof one);
+    }
+}
+
+static void recall_fees(struct wf_bytes pinned, void *event)
+{
+    struct standing_event *replayed = event;
+    if (pinned.length != 0 && pinned.length <= sizeof replayed->pinned)
+        memcpy(replayed->pinned, pinned.data, pinned.length);
+}
+
 const struct wf_machine standing_machine = {
     .kind = "standing",
     .is_ruled = true,
@@ -95,6 +116,8 @@ const struct wf_machine standing_machine = {
     .show = standing_show,
     .judged = standing_judged,
     .charges = standing_charges,
+    .pin = pin_fees,
+    .recall = recall_fees,
 };
 
 const struct wf_handler standing_handlers[] = {

@@ -132,6 +132,8 @@ void wf_replay_line(struct wf_worker *worker, const struct wf_address *self,
             line->entropy.data, &error);
     /* WF_NOT_FOUND means that the line's content was erased, so the state is incomplete from here on. */
     state->has_gap |= status && error.code == WF_NOT_FOUND;
+    if (!status && work.machine->recall)
+        work.machine->recall((struct wf_bytes){line->pinned.data, line->pinned.len}, worker->event);
     if (!status)
         status = decide(worker, &work, line->time_ms, state, result, &error);
     note_problem(worker, status, &error, result);

@@ -209,7 +209,15 @@ void wf_draft_line(struct wf_worker *worker, struct wf_work *work, struct wf_com
     line.build = worker->build;
     line.ended = step == ENDORSE__V1__JOURNAL_STEP__JOURNAL_STEP_APPLIED && work->plan &&
                  work->plan->is_ending;
+    struct wf_buffer pinned = {0};
+    if (work->plan && work->machine->pin)
+        work->machine->pin(worker->domain->policy(worker->service),
+                           step == ENDORSE__V1__JOURNAL_STEP__JOURNAL_STEP_APPLIED ? worker->after
+                                                                                   : worker->before,
+                           worker->business, &pinned);
+    line.pinned = (ProtobufCBinaryData){.data = pinned.data, .len = pinned.length};
     commit->journal = wf_journal_encode(&worker->pool, &line, work->entity->head);
+    wf_buffer_fini(&pinned);
     commit->version_after = wf_stamp_make(line.version, work->entity->head);
 }
 

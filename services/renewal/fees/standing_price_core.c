@@ -1,7 +1,7 @@
 /* Says what a renewal costs, which never rises once it is open. The rules give today's fees (wf_fees.h), but a policy
  * file can be edited at any time, and no one keeps its earlier text. So each applied step stores the lowest fees that
  * an open renewal has had in its cycle, and the renewal costs the lower of those and today's. The daily round does the
- * same for a standing that no event reaches. */
+ * same for a standing that no event reaches. A replay has only today's file, so it takes the fees from the journal. */
 #include "standing_rules.h"
 
 #include "wf_fees.h"
@@ -20,13 +20,23 @@ struct wf_fee_case standing_fee_case(const struct standing_work *work, wf_date d
     return fees;
 }
 
+static int32_t fee_in(const struct standing_fees *fees, enum wf_fee_kind kind, int32_t category)
+{
+    return kind == WF_FEE_LATE ? fees->late_minor : fees->renewal_minor[category];
+}
+
 static int64_t fee_of(const struct standing_work *work, wf_date due, enum wf_fee_kind kind,
                       int32_t category)
 {
+    const struct standing_event *event = work->event;
+    for (size_t i = 0; event != NULL && i < sizeof event->pinned / sizeof *event->pinned; i++) {
+        if (due != 0 && event->pinned[i].due == due)
+            return fee_in(&event->pinned[i].fees, kind, category);
+    }
     const struct standing_fees *kept = &standing_cycle_of(work->after, due)->fees;
     struct wf_fee_case fees = standing_fee_case(work, due);
     int64_t minor = wf_fee_of(&fees, kind, category).minor;
-    int32_t max = kind == WF_FEE_LATE ? kept->late_minor : kept->renewal_minor[category];
+    int32_t max = fee_in(kept, kind, category);
     return kept->is_kept && max < minor ? max : minor;
 }
 
@@ -38,6 +48,14 @@ int64_t standing_renewal_fee(const struct standing_work *work, wf_date due, int3
 int64_t standing_late_fee(const struct standing_work *work, wf_date due)
 {
     return fee_of(work, due, WF_FEE_LATE, 0);
+}
+
+struct standing_fees standing_fees_of(const struct standing_work *work, wf_date due)
+{
+    struct standing_fees fees = {.is_kept = 1, .late_minor = (int32_t)standing_late_fee(work, due)};
+    for (int32_t category = 1; category < WF_CATEGORIES; category++)
+        fees.renewal_minor[category] = (int32_t)standing_renewal_fee(work, due, category);
+    return fees;
 }
 
 bool standing_has_opened(const struct standing_work *work)
@@ -75,9 +93,7 @@ bool standing_keep_fees_of(struct standing_work *work, wf_date due)
     struct standing_cycle *cycle = due == after->cycle.due ? &after->cycle : &after->last;
     if (cycle->due != due)
         return false;
-    struct standing_fees fees = {.is_kept = 1, .late_minor = (int32_t)standing_late_fee(work, due)};
-    for (int32_t category = 1; category < WF_CATEGORIES; category++)
-        fees.renewal_minor[category] = (int32_t)standing_renewal_fee(work, due, category);
+    struct standing_fees fees = standing_fees_of(work, due);
     bool is_changed = memcmp(&cycle->fees, &fees, sizeof fees) != 0;
     cycle->fees = fees;
     const struct wf_edition *edition = standing_edition(work->association, due);
