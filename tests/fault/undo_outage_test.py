@@ -166,6 +166,7 @@ def a_restore_drops_or_holds(house, robin):
     assert house.letters(email_of(waits.name("jo")), "sanction") and not waits.done(), "only the earlier letters are held"
     lost = sees(robin.sign_in().follow("were restored"), "Dropped a waiting join", "Dropped a waiting decision", "Dropped a waiting erasure")
     assert re.findall(r"Undid \w+ \w+", lost.text) == ["Undid a sanction"], lost.text
+    assert lost.text.count("Staff had undone it") == 4 and "still wanted" not in lost.text, "a join has a row for each record"
     house.pass_time("25m")
     assert not waits.done(), waits.done()
     save(waits.page("sue", "/undo-sanction"))

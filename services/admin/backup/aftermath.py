@@ -87,14 +87,14 @@ def lost_work(data: Installation, newer: Newer, from_ms: int) -> tuple[dict[str,
     return work, bool(newer.needed) and all(lost.is_whole(folder, data) for folder in newer.needed)
 
 
-def notices(repeats: Repeats, work: dict[str, list[lost.Act]], dropped: list[dict[str, str]], is_listed: bool, restored_ms: int) -> dict[str, Any]:
+def notices(repeats: Repeats, work: dict[str, list[lost.Act]], dropped: dict[str, list[lost.Act]], is_listed: bool, restored_ms: int) -> dict[str, Any]:
     """For each place that has staff or lost work, also if its first coordinator came after the backup."""
     places = {"ops", *work, *(row["association"] for row in repeats.staff),
               *(later[-1].role()[0] for later in repeats.rights if later[-1].kind == "account")}
     return {place: {"is_listed": is_listed and len(acts) <= LISTED_MOST,
                     "parts": [{"restored_ms": restored_ms, "part": at // PART + 1, "acts": acts[at:at + PART]}
                               for at in range(0, min(len(acts), LISTED_MOST), PART)]}
-            for place in sorted(places) for acts in [work.get(place, []) + lost.dropped_at(place, dropped, restored_ms)]}
+            for place in sorted(places) for acts in [work.get(place, []) + dropped.get(place, [])]}
 
 
 def say_told(data: Installation, since_ms: int, work: dict[str, list[lost.Act]], is_listed: bool) -> list[str]:

@@ -39,12 +39,12 @@ class Waiting(NamedTuple):
     undos: tuple[str, ...]  # its Undo in the Record
 
 
-ERASURE_DROPPED = "Dropped a waiting erasure. Order it again if it is still wanted."
-WAITING = {"person": Waiting("the erasure of person {id}", ERASURE_DROPPED, ("person/{id}",), ("Undid an erasure",)),
-           "staff account": Waiting("the erasure of staff account {id}", ERASURE_DROPPED, ("account/{id}",), ("Undid the erasure of a staff account",)),
-           "join": Waiting("the join of {id} into {into}", "Dropped a waiting join of two records. Order it again if it is still wanted.",
+WAITING = {"person": Waiting("the erasure of person {id}", "Dropped a waiting erasure.", ("person/{id}",), ("Undid an erasure",)),
+           "staff account": Waiting("the erasure of staff account {id}", "Dropped a waiting erasure.",
+                                    ("account/{id}",), ("Undid the erasure of a staff account",)),
+           "join": Waiting("the join of {id} into {into}", "Dropped a waiting join of two records.",
                            ("person/{id}", "person/{into}"), ("Undid a join of two records",)),
-           "decision": Waiting("the decision on application {id}", "Dropped a waiting decision. Record it again if it is still wanted.",
+           "decision": Waiting("the decision on application {id}", "Dropped a waiting decision.",
                                ("application/{id}",), ("Undid a decision", "Undid the reviewers' decision"))}
 
 
@@ -193,16 +193,20 @@ def subjects_of(dropped: dict[str, str]) -> list[str]:
     return [subject.format_map(dropped) for subject in WAITING[dropped["kind"]].subjects]
 
 
-def dropped_at(place: str, dropped: list[dict[str, str]], restored_ms: int) -> list[Act]:
-    return [{"wall_ms": restored_ms, "actor": "restore", "what": WAITING[one["kind"]].what, "about": subject}
-            for one in dropped if one["association"] == place for subject in subjects_of(one)]
+def undo_of(dropped: dict[str, str], work: dict[str, list[Act]]) -> Act | None:
+    return next((act for act in work.get(dropped["association"], [])
+                 if act["what"] in WAITING[dropped["kind"]].undos and act["about"] in subjects_of(dropped)), None)
 
 
-def without_undos(work: dict[str, list[Act]], dropped: list[dict[str, str]]) -> dict[str, list[Act]]:
-    """The restore has done what the first Undo of each dropped act did, so no one can repeat that."""
+def list_dropped(work: dict[str, list[Act]], dropped: list[dict[str, str]], restored_ms: int) -> tuple[dict[str, list[Act]], dict[str, list[Act]]]:
+    """By place: the work that is left to repeat, and the rows about what was dropped.  The restore has done what the first
+    Undo of a dropped act did, so the act's row tells of that Undo."""
     left = {place: list(acts) for place, acts in work.items()}
+    rows: dict[str, list[Act]] = {}
     for one in dropped:
-        acts = left.get(one["association"], [])
-        if undo := next((act for act in acts if act["what"] in WAITING[one["kind"]].undos and act["about"] in subjects_of(one)), None):
-            acts.remove(undo)
-    return {place: acts for place, acts in left.items() if acts}
+        if undo := undo_of(one, left):
+            left[one["association"]].remove(undo)
+        what = WAITING[one["kind"]].what + (" Staff had undone it after the backup, so leave it." if undo else " Enter it again if it is still wanted.")
+        rows.setdefault(one["association"], []).extend(
+            {"wall_ms": restored_ms, "actor": "restore", "what": what, "about": subject} for subject in subjects_of(one))
+    return {place: acts for place, acts in left.items() if acts}, rows

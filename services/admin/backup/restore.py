@@ -157,9 +157,9 @@ def announce(target: Installation, copy: Trial, saved_ms: int, newer: aftermath.
              "last_kept": {row["id"]: last[row["id"]] for row in copy.ctl("portals", "list") if not row["revoked"]},
              "drops": True}
     done = repeats.carry_out(order)
-    work = lost.without_undos(work, done.values["dropped"])
+    work, dropped = lost.list_dropped(work, done.values["dropped"], now)
     copy.ctl("backup", "announce", text=json.dumps({"restored_ms": now, "since_ms": saved_ms, "replaces": replaces,
-                                                    "notices": aftermath.notices(repeats, work, done.values["dropped"], is_listed, now)}))
+                                                    "notices": aftermath.notices(repeats, work, dropped, is_listed, now)}))
     return aftermath.Done(done.erased, done.lines + aftermath.say_told(copy, saved_ms, work, is_listed),
                           done.values | {"lost": {place: len(acts) for place, acts in work.items()}, "lost_known": is_listed})
 
