@@ -70,7 +70,7 @@ static void name_waits(void *state, struct wf_waits *waits)
         wf_waits_add(waits, &act->letters_at, standing->association, WF_UNDO_UNTIL_SEEN);
     }
     if (standing->asks_at != 0 && standing_letters_due(standing) > letters_due)
-        standing->asks_at = MAX(standing->asks_at, standing_letters_due(standing));
+        standing->asks_at = wf_max(standing->asks_at, standing_letters_due(standing));
 }
 
 static void pin_fees(const void *policy, const void *state, wf_time now, struct wf_buffer *pinned)
