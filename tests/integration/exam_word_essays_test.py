@@ -57,6 +57,7 @@ def main():
     initialed, namesake = exams.cases
     initialed.name, namesake.name = "Ana Instance", "Marisol Placeholder"  # "A." above "I would ask" is not Ana's signature.
     with exams:
+        exams.doors.ctl("clock", "advance", "1d")  # The approvals have the machine's date, which may be the association's tomorrow.
         workspace, day = Workspace(exams), str(exams.today())
         registrar, chief, coordinator = (workspace.add(role, ASSOCIATION) for role in ("registrar", "chief-reader", "coordinator"))
         materials.publish(chief, ASSOCIATION, "exam", file=SHEET, rubric_file="exam-rubric.xlsx", categories=["MHM_P"])

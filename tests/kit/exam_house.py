@@ -108,7 +108,7 @@ class ExamHouse(House):
         self.redis("SET", "wf:clock", str(self.offset))
 
         def seen():
-            row = self.redis("HGET", "wf:workers", "endorse-exam.0").stdout
+            row = self.redis("HGET", "wf:workers", "endorse-exam.0").stdout.strip()  # a ready program may not have written one yet
             return row and json.loads(row)["clock_offset_ms"] == self.offset
         wait_until("the new time", seen)
 
