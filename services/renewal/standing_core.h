@@ -535,6 +535,7 @@ struct standing {
     struct standing_records { /* when the records for the last audit came; 0: not in that way */
         wf_date uploaded_on;  /* by the person or their portal */
         wf_date marked_on;    /* staff marked them as received */
+        wf_date late_on;      /* the last upload since the failure; a result of No clears it */
     } records;
     struct {        /* the last audit result, and the state before it */
         wf_date on; /* it was entered; 0: there is none to undo */

@@ -92,6 +92,7 @@ static const struct record_member head[] = {
     RECORD(192, INT, standing, result.from),
     RECORD(330, INT, standing, records.uploaded_on),
     RECORD(331, INT, standing, records.marked_on),
+    RECORD(335, INT, standing, records.late_on),
     RECORD(193, INT, standing, before_return.cut_off_on),
     RECORD(194, BOOL, standing, gives_all_days),
     RECORD(195, LONG, standing, had_bounced_at),

@@ -9,6 +9,7 @@
 #include "plan_recorder.h"
 #include "standing_script.h"
 #include "standing_service.h"
+#include "standing_summary.h"
 
 #include "wf_locale.h"
 #include "wf_validate.h"
@@ -491,6 +492,40 @@ START_TEST(a_page_offers_the_result_of_a_failed_audit_after_a_lapse)
     struct standing_case at = standing_case_at(&policy, &state, noon("2028-03-01"));
     json_auto_t *shown = standing_shown(&at, TO_COORDINATOR, noon("2028-03-01"));
     ck_assert(json_is_true(json_object_get(shown, "isAudited")));
+}
+END_TEST
+
+START_TEST(records_that_come_after_a_lapse_bring_a_failed_audit_back_to_the_lists)
+{
+    state = (struct standing){0};
+    script_play(FAILED "; 2028-03-01 records uploaded");
+    struct standing_case at = standing_case_at(&policy, &state, noon("2028-03-01"));
+    struct standing_summary summary = standing_summarize(&at);
+    ck_assert(summary.is_audited && summary.is_audit_failed);
+    ck_assert_int_eq(summary.audit_waits_since, at.today);
+}
+END_TEST
+
+/* What a portal sends for a fee of $25, and what the confirmation says of it. */
+static const char *const overpayments[][2] = {
+    {"27 a as check", "We received $27 for*You paid $2 more than the fee"},
+    {"40 a as card", "We received $40 for*You paid $15 more than the fee"},
+    {"25 a; 2026-11-01 fee renewal 25 b", "We received $50 for*You paid $25 more than the fee"},
+    {"27 a as card", "We received $27 for*as your receipt. We will write"}};
+
+START_LOOP_TEST(a_receipt_names_all_that_was_paid, 0, G_N_ELEMENTS(overpayments))
+{
+    g_autofree char *life = g_strconcat(
+        "at SCIMHA; 2026-03-01 grant FA endorsed 2022-06-01; 2026-11-01 member 2035-06-30; "
+        "2026-11-01 hours h1 training 15 dei 2026-02-01..2026-09-01; 2026-11-01 ethics; "
+        "2026-11-01 attest; 2026-11-01 fee renewal ",
+        overpayments[_i][0], "; 2026-11-01 submit FA", NULL);
+    g_autofree char *pattern = g_strconcat("*", overpayments[_i][1], "*", NULL);
+    state = (struct standing){0};
+    script_play(life);
+    g_auto(GStrv) lines = g_strsplit(wf_buffer_string(&letters), "\n    ", 0);
+    g_autofree char *text = g_strjoinv(" ", lines);
+    ck_assert_msg(g_pattern_match_simple(pattern, text), "%s", text);
 }
 END_TEST
 

@@ -3,12 +3,13 @@
 import os
 import re
 import signal
+import types
 
 from applicant import Applicant
 from apply_trainings import paste
 from applications_house import MASS, VIRGINIA, applications_house
 from own_pages import switch_on_own_pages
-from renewal_office import as_csv, open_office, sees, stranger
+from renewal_office import ASSOCIATION, as_csv, email_of, open_office, sees, stranger
 from uploads import MOST, pdf
 
 MIA, BEN, CAM, DEE, NORA = "Mia Sample", "Ben Invented", "Cam Example", "Dee Mockup", "Nora Quinn"
@@ -110,6 +111,28 @@ def a_long_list_is_folded(office):
     assert '<details class="aside">' in page.html and len(listed(page)) == 120
 
 
+def proof_after_a_failed_audit_is_news(office):
+    waits, path = "the records have come, and the audit waits for you", f"/people/{office.id_of(DEE)}"
+    house = types.SimpleNamespace(system=office.system, letters=lambda address, words: [
+        letter.text for letter in office.relay.letters() if letter.to == address and words in letter.text])
+
+    def today():
+        office.system.wait_quiet()
+        return office.get("/today")
+
+    switch_on_own_pages(office.robin, ASSOCIATION)
+    sees(office.get(path + "/start-audit").submit("Start the audit", reason="A complaint"))
+    sees(office.get(path + "/audit").submit("Save", result="failed"))
+    line = re.search(r'id="line-(\d+)">\s*<a[^>]*>[^<]*an open audit', today().html)[1]
+    sees(office.get(f"/today/{line}/aside").submit("Set aside until something changes"), "Set aside (1)")
+    dee = Applicant(house, email_of(DEE), ASSOCIATION).sign_in()
+    sees(dee.get(dee.home + "/documents").submit("Save the document", what="DOCUMENT_CERTIFICATE", file=("proof.pdf", pdf("Proof"))))
+    assert "Set aside (" not in sees(today(), waits).text
+    sees(office.get(path), "An audit failed", "so it waits for a new result", "Records for the audit uploaded")
+    sees(office.get(path + "/audit").submit("Save", result="failed"))
+    assert waits not in sees(today(), "Set aside (1)").text
+
+
 def a_pick_leads_to_the_same_record():
     with applications_house() as house:
         robin = switch_on_own_pages(house.workspace, MASS)
@@ -184,4 +207,5 @@ if __name__ == "__main__":
         season.advance("1d")
         for scene in the_form_adds_one_after_another, the_released_form_is_still_taken, a_sheet_counts_once, a_long_list_is_folded:
             scene(season)
+        proof_after_a_failed_audit_is_news(season)
     a_pick_leads_to_the_same_record()

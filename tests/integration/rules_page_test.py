@@ -94,8 +94,9 @@ def check_new_calendar(trial):
 def check_workspace_fees(trial):
     """A renewal keeps the fee of the day on which it opens, October 1."""
     year = trial.year
-    trial.page_with("")
-    fees = trial.robin.get("/staff/Trial/more/fees").follow("Change fees")
+    ceiling = "already open never costs more than when it opened"
+    sees(trial.page_with(""), ceiling)
+    fees = sees(trial.robin.get("/staff/Trial/more/fees"), ceiling).follow("Change fees")
     fees = fees.submit("Save", reason="The board decided.", **{"from": f"{year}-10-02", "fee-3-0": "70"})
     sees(trial.page_with(""), f"Renewal fee no fee From the renewal due December 31, {year + 1}: $70.")
     fees.follow("Withdraw").submit("Withdraw", reason="It was a mistake.")

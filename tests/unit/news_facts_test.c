@@ -283,7 +283,7 @@ static const char not_dates[] =
     "sealed-documents sealed-education sealed-overall sealed-rsc sealed-training sealed-words "
     "sealed-words-2 sealed-words-3 sealed-words-4 sealed-work state still-held taken-back task "
     "unchanged unsent waiver way-back why words amount exam fee registrar review-weeks "
-    "credit credit-used owed unused undecided sitting-time sitting-place conditions more "
+    "credit credit-used owed unused undecided surplus sitting-time sitting-place conditions more "
     "minutes checked checked-es payments payments-es hours-needed hours-needed-es "
     "replaces sealed-more-1 sealed-more-2 sealed-more-3 sealed-more-4 sealed-more-5 "
     "criteria-more-1 criteria-more-2 criteria-more-3 criteria-more-4 criteria-more-5 "

@@ -469,13 +469,16 @@ static void settle_last(struct standing_work *work, const struct standing *their
 
 /* ---- the rest ---- */
 
-/* Records that came for a pending audit of either record count for the joined one. */
+/* Records that came for a pending or failed audit of either record count for the joined one. */
 static void take_records(struct standing *after, const struct standing *theirs)
 {
+    if (standing_audit_has_failed(theirs))
+        after->records.late_on = standing_later(
+            standing_audit_has_failed(after) ? after->records.late_on : 0, theirs->records.late_on);
     if (!standing_audit_is_pending(theirs))
         return;
     if (!standing_audit_is_pending(after))
-        after->records = (struct standing_records){0};
+        after->records.uploaded_on = after->records.marked_on = 0;
     after->records.uploaded_on = earlier(after->records.uploaded_on, theirs->records.uploaded_on);
     after->records.marked_on = earlier(after->records.marked_on, theirs->records.marked_on);
 }

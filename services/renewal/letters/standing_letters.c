@@ -284,6 +284,21 @@ static void put_method(struct letter *letter, const struct standing_payment *pay
         put_text(letter, "method", method);
 }
 
+/* What a portal sent for a renewal beyond its fee, and no one has yet refunded or made a credit. */
+static int64_t surplus_of(const struct standing *standing, const struct standing_account *account,
+                          const struct standing_charge *charge)
+{
+    int64_t surplus = 0;
+    FOR_EACH (one, payments, standing) {
+        const struct standing_use *use = &account->uses[INDEX_OF(one, payments, standing)];
+        bool is_spare = use->due == 0 && one->kind != STANDING_FEE_REINSTATEMENT &&
+                        one->paid_on >= charge->opens;
+        if (use->is_undecided && (use->due == charge->due || is_spare))
+            surplus += use->left;
+    }
+    return surplus;
+}
+
 static void fill_accepted(struct letter *letter)
 {
     const struct standing_case *at = letter->at;
@@ -308,8 +323,12 @@ static void fill_accepted(struct letter *letter)
         ANY(one, payments, at->standing,
             one->has_receipt &&
                 account.uses[INDEX_OF(one, payments, at->standing)].due == line->charge.due);
-    put_money(letter, has_receipt && payment == NULL ? "paid-in-all" : "paid",
-              standing_edition(at->association, line->charge.due), paid);
+    /* The amount includes the surplus, so it is also true in an association's own wording that names none. */
+    const struct wf_edition *edition = standing_edition(at->association, line->charge.due);
+    int64_t surplus = surplus_of(at->standing, &account, &line->charge);
+    put_money(letter, has_receipt && payment == NULL ? "paid-in-all" : "paid", edition,
+              payment == NULL ? paid + surplus : paid);
+    put_money(letter, "surplus", edition, surplus);
     if (payment != NULL) {
         put_date(letter, "paid-on", payment->paid_on);
         put_method(letter, payment);

@@ -287,7 +287,7 @@ static void fail(struct standing_work *work)
 {
     struct standing *after = work->after;
     after->audit = STANDING_AUDIT_FAILED;
-    after->audit_until = 0;
+    after->audit_until = after->records.late_on = 0;
     FOR_EACH (one, designations, after)
         one->reopened.precedes_failure = false;
     if (wf_policy_edition(work->association, work->today)->audit_lapses)
@@ -311,9 +311,24 @@ static void keep_for_undo(struct standing_work *work)
         one->due_at_result = one->status == STANDING_IS_ACTIVE || one->overdue ? one->term.due : 0;
 }
 
+/* Records that came after the failure do not satisfy the audit either, so it stays as it is.  The letter is only true
+ * of someone who is active. */
+static struct wf_verdict refuse_late_records(struct standing_work *work)
+{
+    if (standing_is_future(work))
+        return standing_refuse(STANDING_BECAUSE_DATE_IMPLAUSIBLE);
+    work->after->records.late_on = 0;
+    if (active_designations(work->after) != 0)
+        send_audit_letter(work, STANDING_MAIL_AUDIT_FAILED);
+    return wf_applied();
+}
+
 struct wf_verdict standing_audit_answer(struct standing_work *work)
 {
     struct standing *after = work->after;
+    if (!work->event->audit.is_satisfied && standing_audit_has_failed(after) &&
+        after->records.late_on != 0)
+        return refuse_late_records(work);
     if (after->phase == STANDING_LAPSED && !resume_failed(work))
         return standing_refuse(STANDING_BECAUSE_LAPSED);
     if (after->audit != STANDING_AUDIT_ASKED && after->audit != STANDING_AUDIT_FAILED)
@@ -505,6 +520,17 @@ void standing_audit_undo_with_import(struct standing_work *work)
         (void)standing_audit_withdraw(work);
 }
 
+/* An upload does not undo a failure, but staff must look at it.  If they undo the failure, the records have come. */
+static struct wf_verdict note_late_records(struct standing_work *work)
+{
+    struct standing_records *records = &work->after->records;
+    if (records->late_on == work->today)
+        return wf_ignored();
+    records->late_on = work->today;
+    records->uploaded_on = (wf_date)wf_earlier(records->uploaded_on, work->today);
+    return wf_applied();
+}
+
 /* Notes that the records have come, or takes back the mark of staff. An upload counts even if it is removed later. If
  * the deadline applies again, the person gets fair time, since they were told that they had none. */
 struct wf_verdict standing_audit_records(struct standing_work *work)
@@ -513,6 +539,8 @@ struct wf_verdict standing_audit_records(struct standing_work *work)
     struct standing *after = work->after;
     wf_date *on =
         event->records.is_upload ? &after->records.uploaded_on : &after->records.marked_on;
+    if (event->records.is_upload && standing_audit_has_failed(after))
+        return note_late_records(work);
     if (!standing_audit_is_pending(after))
         return event->records.is_upload ? wf_ignored() : standing_refuse(STANDING_BECAUSE_NO_AUDIT);
     if ((*on == 0) == event->is_undone)

@@ -238,7 +238,8 @@ struct standing_summary standing_summarize(const struct standing_case *at)
     bool has_deadline = owing.kind == OWED_RENEWAL && owing.renewal.missing != 0 &&
                         !standing_is_unreleased(standing);
     bool is_inactive = false,
-         is_blocked_by_audit = owed_due != 0 && standing_audit_outlasts_lapse(standing);
+         is_blocked_by_audit = (owed_due != 0 || standing->records.late_on != 0) &&
+                               standing_audit_outlasts_lapse(standing);
     wf_date unsettled_on = 0;
     /* One bit for each designation whose last renewal lacks something that was withdrawn while it was out. */
     unsigned unrenewed = 0;
@@ -286,6 +287,8 @@ struct standing_summary standing_summarize(const struct standing_case *at)
         .unrenewed = (uint16_t)unrenewed,
         .reminds_at = standing->reminds_at,
         .bounced_at = standing->bounced_at};
+    if (summary.is_audit_failed)
+        summary.audit_waits_since = standing->records.late_on;
     summary.is_to_confirm |= summary.is_missed_paid;
     note_notices(at, &summary);
     /* Notices have a page of their own, but someone who waits off the registry is on Today from the first day. */

@@ -261,6 +261,9 @@ static void format_further_matters(const struct standing_case *at,
     else if (standing_audit_outlasts_lapse(standing))
         wf_buffer_text(then(out), standing_owed_due(VIEW_OF(at)) != 0 ? TEXT_AUDIT_FAILED
                                                                       : TEXT_AUDIT_FAILED_LAPSED);
+    if (standing_audit_has_failed(standing) && standing->records.late_on != 0)
+        wf_format_text(then(out), TEXT_AUDIT_LATE_RECORDS,
+                       {"since", day_at(at, standing->records.late_on)});
     if (standing->aside.audit == STANDING_AUDIT_ASKED && !has_moved_away(standing))
         wf_buffer_text(then(out), TEXT_AUDIT_WAITS);
     standing_items_format(&items, &awaited, NULL);
