@@ -59,6 +59,7 @@ def set_fee(here, amount):
 
 def move_in(office, here):
     sees(set_fee(here, "45"), "It also covers the renewals that were open")
+    office.system.wait_quiet()  # Renewal reads a new fee within a second, and no person imports and releases a list that fast.
     rows = [row(office, HIDDEN, listed="No"), row(office, NOTED, note="Keep her off the site"), row(office, OPEN),
             row(office, LAPSED, "Lapsed", until=""), row(office, RESTING, "On leave"),
             row(office, EARLY, until=f"{office.year + 1}-12-31", since="")]
