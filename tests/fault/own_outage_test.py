@@ -5,8 +5,10 @@ import base64
 import datetime
 import json
 import pathlib
+import re
 
 from association import Association
+from portals import fetch
 from system import System, wait_until
 
 
@@ -24,8 +26,8 @@ def pause_until(association, day):
 
 
 def valid_through(association):
-    person, = association.door.listed("people")
-    copy = association.door.get(f"/v1/people/{person['id']}/credential?association=SCIMHA&category=FS&ageLine=IMH")
+    link = re.findall(r"/renew/[\w.~-]+", " ".join(letter.text for letter in association.letters()))[-1]
+    copy = fetch(f"{association.system.http}{link}/credential?held=FS-IMH")
     claims = json.loads(base64.urlsafe_b64decode(copy.body.split(b".")[1] + b"=="))
     return datetime.date.fromisoformat(claims["validUntil"][:10]) - datetime.timedelta(days=1)
 
