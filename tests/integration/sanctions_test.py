@@ -1,9 +1,7 @@
 #!/usr/bin/python3
 """Applications know the standing: sanctions, returns against a rater, and providers who need a confirmation."""
 import itertools
-import os
 import re
-import signal
 
 import endorsed_professionals
 from applications_house import MASS, applications_house
@@ -96,16 +94,12 @@ def a_sanction_overtakes_an_approval(house, robin):
     case = house.submitted("Remy Instance")
     approve(robin, case)
     house.pass_time("29m")
-    renewal = house.system.running_pid("renewal.0")
-    assert renewal > 1, "renewal is not running, and a signal to -1 would reach every process"
-    os.kill(renewal, signal.SIGSTOP)
-    try:
-        house.system.doors.publish("portal", [sanction(house, case)])
-        offset = int(house.system.redis("GET", "wf:clock", raw=True))
-        house.system.redis("SET", "wf:clock", str(offset + 120_000))
-        wait_until("the approval", lambda: house.read(case)["state"] == "endorsed")
-    finally:
-        os.kill(renewal, signal.SIGCONT)
+    house.system.doors.ctl("queues", "pause", "renewals", "--reason", "A test")  # If renewal hung, the hold would not end.
+    house.system.doors.publish("portal", [sanction(house, case)])
+    offset = int(house.system.redis("GET", "wf:clock", raw=True))
+    house.system.redis("SET", "wf:clock", str(offset + 120_000))
+    wait_until("the approval", lambda: house.read(case)["state"] == "endorsed")
+    house.system.doors.ctl("queues", "resume", "renewals")
     house.system.wait_quiet()
     house.pass_time()
     house.letter(case.email, "on hold")
