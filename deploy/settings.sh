@@ -18,13 +18,22 @@ setting() { # setting NAME [DEFAULT]
         printf '%s\n' "${fixed:-${2:-}}"
         return
     fi
-    local variable=ENDORSE_${1^^} lines line value=""
-    local pattern="^[[:space:]]*$1[[:space:]]*=[[:space:]]*(\"([^\"]*)\"|'([^']*)'|([^[:space:]#]+))"
-    mapfile -t lines <"$config_file"
-    for line in "${lines[@]/#\#*/}"; do
-        [[ $line != *"$1"* || ! $line =~ $pattern ]] || value=${BASH_REMATCH[2]}${BASH_REMATCH[3]}${BASH_REMATCH[4]}
-    done
-    printf '%s\n' "${!variable:-${value:-${2:-}}}"
+    local variable=ENDORSE_${1^^}
+    [ "${parsed_file:-}" = "$config_file" ] || parse_settings
+    printf '%s\n' "${!variable:-${in_file[$1]:-${2:-}}}"
+}
+
+declare -A in_file=()
+
+# Has the programs' parser read $config_file.  Call it outside a $(...) first, or a mistake ends only that.
+parse_settings() {
+    local name value
+    in_file=() parsed_file=$config_file
+    while IFS= read -rd "" name && IFS= read -rd "" value; do
+        in_file[$name]=$value
+    done < <("$bin/endorse-intake" --print-file "$config_file" 2>&1)
+    # A complaint has no NUL, so it is left in the name.
+    [ -z "$name" ] || fail 78 "$(tail -n 1 <<<"${name%$'\n'}" | text_of_log_line)"
 }
 
 # What is worked out here reaches the programs in their environment, where each takes the names it knows.

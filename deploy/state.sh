@@ -74,12 +74,16 @@ make_folders() {
 
 json_text() {
     local text=${1//\\/\\\\}
+    text=${text//$'\n'/\\n} text=${text//$'\t'/\\t}
     printf '"%s"' "${text//\"/\\\"}"
 }
 
-# What endorsectl needs to find the programs.
+# What endorsectl needs to find the programs, and what backups and repairs need if the settings file gets a mistake.
 write_installation() {
-    local name counts=""
+    local name counts="" kept=""
+    for name in "${!in_file[@]}"; do
+        [[ $name != @(backup_*|*_dir) ]] || kept+="\"$name\":$(json_text "$(setting "$name")"),"
+    done
     for name in $spokes; do counts+="\"$name\":${instances[$name]:-1},"; done
     cat >"$state_dir/installation.new" <<JSON
 {"run_dir":$(json_text "$run_dir"),"http":"http://127.0.0.1:$http_port","url":$(json_text "$(setting public_url)"),
@@ -87,6 +91,7 @@ write_installation() {
  "staff":$(json_text "${derived[staff_url]}"),"policy_dir":$(json_text "${derived[policy_dir]}"),
  "audit_dir":$(json_text "$(setting audit_dir)"),
  "keeps_mail":$([ -z "$(setting smtp_url)" ] && echo true || echo false),
+ "settings":{${kept%,}},
  "machines":$(is_member && echo true || echo false),
  "supervisor":"$supervisor","config":$(json_text "$config_file"),"instances":{${counts%,}}}
 JSON
@@ -192,11 +197,12 @@ open_store() {
 
 # ---- the format of the data ----
 # It is recorded in Redis and in the folder's own endorse.conf, even when --config names another file.
-format_line='^[[:space:]]*data_format[[:space:]]*=[[:space:]]*'
+# A damaged file has no mark, and leaves the judgment to the one in Redis.
+marked_format() (config_file=$state_dir/endorse.conf parsed_file="" ENDORSE_DATA_FORMAT="" setting data_format 2>/dev/null)
 
 check_format() {
     data_format=$("$bin/endorse-intake" --print-config | sed -n 's/^# data_format = "\(.*\)"$/\1/p')
-    refuse_newer "$(sed -n "s/$format_line//p" "$state_dir/endorse.conf" | tail -n 1 | tr -d '"')"
+    refuse_newer "$(marked_format)"
 }
 
 refuse_newer() { # refuse_newer STORED: "3 0.3.0"; empty: the first release's
@@ -211,12 +217,10 @@ refuse_newer() { # refuse_newer STORED: "3 0.3.0"; empty: the first release's
 mark_format() {
     local file=$state_dir/endorse.conf line="data_format = \"$data_format\""
     {
-        if grep -q "$format_line" "$file"; then
-            sed -i --follow-symlinks "s/$format_line.*/$line/" "$file"
-        else
+        sed -i --follow-symlinks "s/^[[:space:]]*data_format[[:space:]]*=.*/$line/" "$file"
+        [ "$(marked_format)" = "$data_format" ] ||
             printf '\n# Releases before %s cannot read the data in this folder.  Leave this line.\n%s\n' \
                 "${data_format#* }" "$line" >>"$file"
-        fi
     } 2>/dev/null || { stop_all; fail 78 "cannot write to $file; put this line into it: $line"; }
     admin_redis SET wf:format "$data_format" >/dev/null
 }

@@ -17,7 +17,7 @@ prepare_state() { # prepare_state DIR PORT WORKERS CONFIG
     read_instances "$3"
     [ -f "$state_dir/endorse.conf" ] || write_settings >"$state_dir/endorse.conf"
     config_file=$(realpath -ms -- "${4:-$state_dir/endorse.conf}")
-    [ -r "$config_file" ] || fail 78 "cannot read the settings file $config_file"
+    parse_settings
     make_own_folders
     ! is_container || prepare_container
     derive_settings "$2"

@@ -332,6 +332,30 @@ static int read_file(struct wf_config *config, const char *path, struct wf_error
     return result;
 }
 
+static void take_anything(cfg_t *file)
+{
+    file->flags |= CFGF_KEYSTRVAL;
+    for (cfg_opt_t *option = file->opts; option->name; option++)
+        option->validcb = NULL;
+}
+
+/* What --print-file says, so that scripts need no parser: each name that the file sets and its value, both ended by NUL.
+ * It judges neither, because a script also reads the file of another release. */
+static int print_file(const struct wf_domain *domain, const char *path, struct wf_error *error)
+{
+    g_autofree cfg_opt_t *options = make_options(&(struct wf_config){.domain = domain});
+    struct wf_conf_kind kind = {.options = options, .prepare = take_anything};
+    cfg_t *file = NULL;
+    if (wf_conf_file_read(path, path, &kind, NULL, &file, error))
+        return -1;
+    for (cfg_opt_t *option = file->opts; option->name; option++) {
+        if (cfg_opt_getstr(option) && strcmp(option->name, WF_CONF_END_KEY) != 0)
+            (void)printf("%s%c%s%c", option->name, '\0', cfg_opt_getstr(option), '\0');
+    }
+    (void)cfg_free(file);
+    exit(0);
+}
+
 /* ---- the environment and flags ---- */
 
 /* "smtp_url" -> "ENDORSE_SMTP_URL" */
@@ -476,6 +500,8 @@ static int read_all(struct wf_config *config, int argc, char **argv, struct wf_e
 int wf_config_read(struct wf_config **result, const struct wf_domain *domain, int argc, char **argv,
                    struct wf_error *error)
 {
+    if (argc == 3 && strcmp(argv[1], "--print-file") == 0)
+        return print_file(domain, argv[2], error);
     struct wf_config *config = g_new0(struct wf_config, 1);
     config->domain = domain;
     config->values = g_new0(char *, setting_count(config));

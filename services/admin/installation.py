@@ -42,9 +42,10 @@ def redis_program(name: str) -> str:
 
 
 @functools.lru_cache(maxsize=64)
-def setting_in(state: Path, config: Path, name: str, default: str, _sources: object) -> str:
+def setting_in(state: Path, config: Path, build: Path, name: str, default: str, _sources: object) -> str:
     """Each question starts a shell, and one backup asks twenty times.  An answer is kept while its sources are the same."""
-    return call(SHARE / "service", "setting", name, default, env=os.environ | {"ENDORSE_STATE": str(state), "ENDORSE_CONFIG": str(config)})
+    return call(SHARE / "service", "setting", name, default,
+                env=os.environ | {"ENDORSE_STATE": str(state), "ENDORSE_CONFIG": str(config), "ENDORSE_BUILD": str(build)})
 
 
 def release() -> str:
@@ -100,10 +101,16 @@ class Installation:
                 "ENDORSE_OWN_DIR": str(self.own), "ENDORSE_BUILD": str(self.endorsectl.parent.parent)}
 
     def setting(self, name: str, default: str | Path = "") -> str:
+        """If the file cannot be understood, the settings of the last start count, so that backups and repairs go on."""
         config, content = self.config if self.config.exists() else Path(os.devnull), None
-        with contextlib.suppress(OSError):  # deploy/service says what is wrong
+        with contextlib.suppress(OSError):
             content = config.read_bytes()
-        return setting_in(self.state, config, name, str(default), (content, os.environ.get(f"ENDORSE_{name.upper()}"), self.is_rehearsal()))
+        variable = os.environ.get(f"ENDORSE_{name.upper()}")
+        with contextlib.suppress(Refused):
+            return setting_in(self.state, config, self.endorsectl.parent.parent, name, str(default), (content, variable, self.is_rehearsal()))
+        with contextlib.suppress(OSError, KeyError, ValueError):
+            return str(variable or self.described()["settings"][name] or default)
+        return str(variable or default)
 
     def default_backups(self) -> Path:
         return Path("/var/backups/endorse") if self.is_service else self.state / "backups"

@@ -41,6 +41,8 @@ void wf_conf_text_blank(char *text)
         bool comment = *at == '#' || (*at == '/' && (at[1] == '/' || at[1] == '*'));
         if (*at == '"' || *at == '\'')
             at = past_quotes(at);
+        else if (g_str_has_prefix(at, "://")) /* of an address without quotes */
+            at += strlen("://");
         else if (comment)
             at = blank_comment(at);
         else

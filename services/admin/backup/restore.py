@@ -117,7 +117,7 @@ def restored_settings(target: Installation, work: Path, aside: Path, are_of_back
     aside.mkdir()
     copy_settings(target, aside)
     config = work / "endorse.conf"
-    config.write_bytes(re.sub(rb"(?m)^[ \t]*audit_dir\b", b"# The restored copy is in the state folder.\n# audit_dir", config.read_bytes()))
+    config.write_bytes(re.sub(rb"(?m)^(\xef\xbb\xbf)?[ \t]*audit_dir\b", b"# The restored copy is in the state folder.\n# audit_dir", config.read_bytes()))
     if not target.is_service:  # there, the settings also hold the mark of the data's format, which the next start writes
         config.write_bytes(re.sub(rb"(?m)^(data_format\b|# Releases before ).*\n", b"", config.read_bytes()))
         shutil.copy(config, work / "state")

@@ -60,9 +60,7 @@ int mail_relay_check(const struct wf_config *config, struct wf_error *error)
     if (!url[0])
         return 0;
     if (!g_str_has_prefix(url, "smtp://") && !g_str_has_prefix(url, "smtps://"))
-        return wf_fail(
-            error, WF_CONFIG,
-            "smtp_url must begin with smtp:// or smtps://, and stand in quotes in a settings file");
+        return wf_fail(error, WF_CONFIG, "smtp_url must begin with smtp:// or smtps://");
     if (strcmp(wf_config_text(config, "mail_from"), MAIL_NO_SENDER) == 0)
         return wf_fail(error, WF_CONFIG, "mail_from must be set when smtp_url is");
     return mail_login_check(config, error);
