@@ -1,5 +1,5 @@
 # The platform knows nothing of endorsements.  What does is in domain/, and in import/ for the front ends.
-set(platform base base/conf base/core wire seal table mail runtime web)
+set(platform base base/conf base/core wire seal table mail runtime typed web)
 foreach(folder ${platform} domain import migrations)
   add_subdirectory(${folder})
 endforeach()

@@ -4,6 +4,7 @@
 #define IMPORT_LIST_H
 
 #include "wf_address.h"
+#include "wf_bare.h"
 #include "wf_format_text.h"
 #include "wf_policy.h"
 #include "wf_table.h"
@@ -119,7 +120,7 @@ struct import_answers {
     const GPtrArray *on_record; /* "18=take" or "18=skip": a row that may be on record already */
     const GPtrArray *fees;      /* "18=renewal" or "18=A-7:processing": what a payment is for */
     const char *left_out;       /* "12,18": rows */
-    enum { IMPORT_DATES_UNKNOWN = 0, IMPORT_MONTH_FIRST, IMPORT_DAY_FIRST } dates;
+    enum wf_day_order dates;
     int32_t age_line;
     wf_date until; /* the end date for rows without one, or 0 */
     enum { IMPORT_PASSED_ASK = 0, IMPORT_PASSED_TAKE, IMPORT_PASSED_LEAVE } passed;
@@ -366,8 +367,6 @@ enum import_column import_column_missing(const struct import_list *list, enum im
 /* import_words.c: what people write in cells. */
 /* Lower-case letters and digits alone: "E-mail Address" -> "emailaddress". */
 void import_plain(const char *text, char *plain, size_t size);
-/* "12", "1.5", "1,5", "$1,200.00" in hundredths; 0 if it is no number above zero and up to 10,000. */
-int32_t import_hundredths(const char *text);
 enum import_topic import_topic_read(const char *text);
 /* In English; import_topic_read() knows it. */
 const char *import_topic_name(enum import_topic topic);
@@ -379,10 +378,5 @@ enum import_topic import_topic_of(int32_t topic, bool is_peer, bool is_reviewing
 enum import_topic import_pasted_topic(const char *cell, const char *title);
 /* The same among all kinds of hours, as a renewal has them.  IMPORT_NO_TOPIC if the words name none, or leave a doubt. */
 enum import_topic import_pasted_kind(const char *cell, const char *title);
-
-/* import_dates.c */
-enum import_day { IMPORT_DAY_NONE, IMPORT_DAY_GOOD, IMPORT_DAY_EITHER, IMPORT_DAY_WRONG };
-/* EITHER means that the date is ambiguous: *day reads it month first, *other day first. */
-enum import_day import_day_read(const char *text, int dates, wf_date *day, wf_date *other);
 
 #endif

@@ -321,11 +321,7 @@ void import_endorsements_read(const char *text, struct import_named *named);
 int32_t import_ages_read(const char *text);
 
 /* ---- import_dates.c ---- */
-/* The order of month and day, if the date can be read in only one. */
-int import_day_order(const char *text);
 void import_days_survey(struct import_reading *reading);
-/* The minutes after midnight of "9:05", "9am", or a date with a time, or -1.  *is_sure: it cannot be 12 hours later. */
-int32_t import_clock_read(const char *text, bool *is_sure);
 /* Reads the day in a cell, or asks, also if its year seems to be mistyped. */
 void import_day_cell(const struct import_reading *reading, struct import_row *row,
                      enum import_column column, wf_date *day);
@@ -362,8 +358,6 @@ char *import_words_without_idioms(const char *text);
 unsigned import_rank(const char *words, const char *phrases);
 /* Whether any of "one|two words" is among the words.  "renew*" is any word that begins so. */
 bool import_has_any(const char *words, const char *phrases);
-/* "1.5", "1:30", "90 min", "2 hrs", and "1 1/2" in hundredths of an hour, or 0.  A bare number can be minutes. */
-int32_t import_duration(const char *text, bool is_minutes);
 /* Whether the words speak of CEUs or credits.  One is 10 hours by the standard, and 1 hour to many who award it. */
 bool import_is_units(const char *words);
 

@@ -14,7 +14,7 @@
 
 #include "staff_texts.def"
 
-enum { DATE_MAX = 64, NEW_ID_DIGITS = 12 };
+enum { NEW_ID_DIGITS = 12 };
 
 /* True for a row that belongs to the FORM row before it. */
 static bool is_inside(const struct staff_row *row)
@@ -38,6 +38,12 @@ const char *staff_typed(const struct staff_form *form, const struct staff_row *r
                          row->if_empty
                              ? row->if_empty
                              : page_format_text(page, TEXT_FILL_IN, {"field", row->label}));
+}
+
+/* False if the field is empty.  Its reader judges its length. */
+static bool is_filled(const struct staff_form *form, const struct staff_row *row)
+{
+    return staff_typed(form, row, SIZE_MAX)[0] != '\0';
 }
 
 void staff_read_text(struct staff_form *form, const struct staff_row *row)
@@ -70,10 +76,10 @@ static void read_flag(struct staff_form *form, const struct staff_row *row)
 }
 
 void staff_read_day_within(struct staff_form *form, const struct staff_row *row,
-                           struct page_days days)
+                           struct wf_plausible_days days)
 {
     char text[WF_DATE_TEXT];
-    if (!staff_typed(form, row, DATE_MAX)[0])
+    if (!is_filled(form, row))
         return;
     wf_date_format(page_date_field(form->page, field_of(row), days), text);
     wf_put_text(form->data, row->name, text);
@@ -84,15 +90,73 @@ void staff_read_day(struct staff_form *form, const struct staff_row *row)
     staff_read_day_within(form, row, page_days(form->page, row->type->period));
 }
 
+struct wf_plausible_amount staff_payment_of(const struct page *page, int64_t owed)
+{
+    return (struct wf_plausible_amount){staff_edition(page)->currency, owed, .is_payment = true};
+}
+
+void staff_read_money(struct staff_form *form, const struct staff_row *row)
+{
+    struct wf_plausible_amount plausible =
+        staff_payment_of(form->page, row->owed ? wf_number_in(form->facts, row->owed) : 0);
+    plausible.is_payment = row->owed != NULL;
+    if (is_filled(form, row))
+        wf_put_number(form->data, row->name,
+                      page_amount_field(form->page, field_of(row), plausible));
+}
+
+/* The day's own row reports what is wrong with it. */
+static wf_date day_in(struct page *page, const char *field)
+{
+    return wf_typed_day(page_field(page, field), page_days(page, WF_ANY_DAY), NULL).days.first;
+}
+
+void staff_read_hours(struct staff_form *form, const struct staff_row *row)
+{
+    struct page *page = form->page;
+    struct wf_plausible_hours plausible = {
+        .of = row->type->hours_of,
+        .days = {day_in(page, row->from ? row->from : "fromOn"),
+                 day_in(page, row->until ? row->until : "untilOn")}};
+    if (is_filled(form, row))
+        wf_put_number(form->data, row->name, page_hours_field(page, field_of(row), plausible));
+}
+
+void staff_read_address(struct staff_form *form, const struct staff_row *row)
+{
+    if (is_filled(form, row))
+        wf_put_text(form->data, row->name, page_address_field(form->page, field_of(row)));
+}
+
+void staff_read_name(struct staff_form *form, const struct staff_row *row)
+{
+    if (is_filled(form, row))
+        wf_put_text(form->data, row->name, page_name_field(form->page, field_of(row)));
+}
+
+static void read_check_number(struct staff_form *form, const struct staff_row *row)
+{
+    if (is_filled(form, row))
+        wf_put_text(form->data, row->name, page_check_number_field(form->page, field_of(row)));
+}
+
 const struct staff_field fixed_field = {.read = read_fixed};
 const struct staff_field fact_field = {.read = read_fact};
 const struct staff_field reason_field = {read_reason, .section = "is_reason"};
 const struct staff_field flag_field = {read_flag, .section = "is_flag"};
-const struct staff_field recent_day_field = STAFF_DAY(staff_read_day, PAGE_RECENT);
-const struct staff_field career_day_field = STAFF_DAY(staff_read_day, PAGE_CAREER);
-const struct staff_field term_day_field = STAFF_DAY(staff_read_day, PAGE_TERM);
-const struct staff_field coming_day_field = STAFF_DAY(staff_read_day, PAGE_COMING);
-const struct staff_field membership_day_field = STAFF_DAY(staff_read_day, PAGE_MEMBERSHIP);
+const struct staff_field recent_day_field = STAFF_DAY(staff_read_day, WF_RECENT);
+const struct staff_field career_day_field = STAFF_DAY(staff_read_day, WF_CAREER);
+const struct staff_field term_day_field = STAFF_DAY(staff_read_day, WF_TERM);
+const struct staff_field coming_day_field = STAFF_DAY(staff_read_day, WF_COMING);
+const struct staff_field membership_day_field = STAFF_DAY(staff_read_day, WF_MEMBERSHIP);
+const struct staff_field money_field = {staff_read_money, "text", true, .is_decimal = true};
+const struct staff_field training_hours_field = {staff_read_hours, "text", true, .is_decimal = true,
+                                                 .hours_of = WF_HOURS_TRAINING};
+const struct staff_field supervision_hours_field = {
+    staff_read_hours, "text", true, .is_decimal = true, .hours_of = WF_HOURS_SUPERVISION};
+const struct staff_field address_field = {staff_read_address, .input = "email"};
+const struct staff_field person_name_field = {staff_read_name, .input = "text"};
+const struct staff_field check_number_field = {read_check_number, "text", .is_short = true};
 
 /* ---- a form ---- */
 

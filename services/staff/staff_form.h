@@ -31,7 +31,8 @@ struct staff_field {
                        const struct staff_row *row); /* of a <select> */
     const char *section;                             /* of fields.html, if it has neither */
     size_t max;                                      /* bytes, for staff_read_text; 0: the row's */
-    enum page_period period;                         /* of a day */
+    enum wf_period period;                           /* of a day */
+    enum wf_hours_kind hours_of;
 };
 extern const struct staff_field fixed_field, fact_field, reason_field, flag_field;
 /* The type of a day names its plausible range. */
@@ -41,6 +42,9 @@ extern const struct staff_field fixed_field, fact_field, reason_field, flag_fiel
     }
 extern const struct staff_field recent_day_field, career_day_field, term_day_field,
     coming_day_field, membership_day_field;
+/* The other kinds of wf_typed.h.  Money and hours are stored in hundredths.  Money is a payment if its row has `.owed`. */
+extern const struct staff_field money_field, training_hours_field, supervision_hours_field,
+    address_field, person_name_field, check_number_field;
 
 struct staff_row {
     enum { STAFF_END, STAFF_FORM, STAFF_ACT, STAFF_FIELD } kind;
@@ -60,7 +64,10 @@ struct staff_row {
     const char *replaces;  /* the fact with its stored value: its source, or else words for it */
     const char *if_number; /* it is drawn only if this fact is not 0 */
     const char *if_empty;  /* in place of "Please fill in" */
-    size_t max;            /* bytes, for a type that has no limit of its own */
+    const char *owed;      /* of a payment: the fact with what is owed, in minor units */
+    const char *from,
+        *until; /* of hours: the fields with their days, if not "fromOn" and "untilOn" */
+    size_t max; /* bytes, for a type that has no limit of its own */
     bool is_optional, is_only_drawn;
 };
 #define FORM(its_name, back, title, lead, its_button, its_did, ...)                                \
@@ -122,9 +129,13 @@ void staff_form_show(const struct staff_form *form, const char *stem);
 void staff_form_show_step(const struct staff_form *form, const char *template_name);
 /* For readers: the field's text, with a problem if it is too long, or empty and not optional. */
 const char *staff_typed(const struct staff_form *form, const struct staff_row *row, size_t max);
-staff_read_f staff_read_text, staff_read_day; /* an empty one is left out */
+/* An empty one is left out. */
+staff_read_f staff_read_text, staff_read_day, staff_read_money, staff_read_hours,
+    staff_read_address, staff_read_name;
+/* What is plausible for a payment to this association by someone who owes that much. */
+struct wf_plausible_amount staff_payment_of(const struct page *page, int64_t owed);
 void staff_read_day_within(struct staff_form *form, const struct staff_row *row,
-                           struct page_days days);
+                           struct wf_plausible_days days);
 
 /* ---- the form's one act for many records: choose, check, do, count ---- */
 

@@ -2,11 +2,10 @@
 /* A range of days is a date: in a cell, in a list of hours, and in the forms for hours. */
 #include "check_main.h"
 #include "import_person_and_events.h"
-#include "import_ranges.h"
 #include "import_typed.h"
 
 enum { TODAY = 20805 }; /* 2026-12-18 */
-enum { OPEN = IMPORT_DATES_UNKNOWN, MONTH = IMPORT_MONTH_FIRST, DAY = IMPORT_DAY_FIRST };
+enum { OPEN = WF_ORDER_UNKNOWN, MONTH = WF_MONTH_FIRST, DAY = WF_DAY_FIRST };
 
 #define MARCH "2021-03-08 2021-03-11"
 
@@ -60,7 +59,7 @@ static void has_days(const char *text, wf_date first, wf_date last, const char *
 START_LOOP_TEST(a_cell_has_a_first_and_a_last_day, 0, G_N_ELEMENTS(cells))
 {
     const struct cell *cell = &cells[_i];
-    struct import_range days, other;
+    struct wf_range days, other;
     enum import_day read = import_range_read(cell->text, cell->dates, &days, &other);
     if (read == IMPORT_DAY_GOOD)
         has_days(cell->text, days.first, days.last, cell->days);

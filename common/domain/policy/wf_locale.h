@@ -8,9 +8,10 @@
 #ifndef WF_LOCALE_H
 #define WF_LOCALE_H
 
+#include "wf_money.h"
 #include "wf_time.h"
 
-enum { WF_LOCALE_DATE = 32, WF_LOCALE_MONEY = 32 };
+enum { WF_LOCALE_DATE = 32 };
 
 /* "" for WF_NO_DATE. */
 const char *wf_locale_date(const char *locale, wf_date date, char text[static WF_LOCALE_DATE]);
@@ -18,15 +19,10 @@ const char *wf_locale_date(const char *locale, wf_date date, char text[static WF
 const char *wf_locale_month(const char *locale, wf_date date, char text[static WF_LOCALE_DATE]);
 /* "3:12 PM", from the minutes since local midnight. */
 const char *wf_locale_time(const char *locale, int minute, char text[static WF_LOCALE_DATE]);
-/* The amount is in minor units of the currency, "USD". */
-const char *wf_locale_money(const char *locale, const char *currency, int64_t minor,
-                            char text[static WF_LOCALE_MONEY]);
 
 /* The same as values of a text (wf_format_text.h); each lives until the end of the enclosing block. */
 #define wf_day(locale, date) wf_locale_date(locale, date, (char[WF_LOCALE_DATE]){0})
 #define wf_month(locale, date) wf_locale_month(locale, date, (char[WF_LOCALE_DATE]){0})
 #define wf_clock_time(locale, minute) wf_locale_time(locale, minute, (char[WF_LOCALE_DATE]){0})
-#define wf_money(locale, currency, minor)                                                          \
-    wf_locale_money(locale, currency, minor, (char[WF_LOCALE_MONEY]){0})
 
 #endif

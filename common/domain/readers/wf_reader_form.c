@@ -104,8 +104,8 @@ static void read_span(struct page *page, int number, json_t *spans)
                *last = page_format(page, "until%d", number);
     if (!page_field(page, first)[0] && !page_field(page, last)[0])
         return;
-    wf_date from = page_date_field(page, first, page_days(page, PAGE_COMING)),
-            until = page_date_field(page, last, page_days(page, PAGE_COMING));
+    wf_date from = page_date_field(page, first, page_days(page, WF_COMING)),
+            until = page_date_field(page, last, page_days(page, WF_COMING));
     if (from == WF_NO_DATE || until == WF_NO_DATE)
         return;
     if (until < from)

@@ -3,7 +3,6 @@
  * an entry of supervision that is longer than the period in which its hours must fall. */
 #include "import_typed.h"
 
-#include "import_ranges.h"
 #include "import_reading.h"
 #include "wf_hours.h"
 #include "wf_locale.h"
@@ -20,8 +19,8 @@ int32_t import_typed_hours(const char *text)
 
 wf_date import_typed_days(const char *text, const char *locale, bool *is_month, wf_date *last)
 {
-    int order = g_strcmp0(locale, "en-US") == 0 ? IMPORT_MONTH_FIRST : IMPORT_DATES_UNKNOWN;
-    struct import_range days = {0}, other;
+    int order = g_strcmp0(locale, "en-US") == 0 ? WF_MONTH_FIRST : WF_ORDER_UNKNOWN;
+    struct wf_range days = {0}, other;
     *is_month = import_month_read(text, &days.first);
     days.last = days.first;
     /* A bare number is a day only in a spreadsheet. */

@@ -6,8 +6,6 @@
 #include "wf_member.h"
 #include "wf_time.h"
 
-/* Whether the text is a month with its year, such as "March 2022" or "3/2022".  *first is then its first day. */
-bool import_month_read(const char *text, wf_date *first);
 /* "1.5", "1,5", "0:20", or "20 min" in hundredths of an hour, or 0. */
 int32_t import_typed_hours(const char *text);
 /* A day, or the first day of a month; WF_NO_DATE if it is neither.  Only en-US takes "3/4/2022", as March 4.

@@ -234,7 +234,7 @@ static void share_paid(const struct wf_table *table, size_t header, int32_t *col
     for (size_t row = header + 1; columns[IMPORT_PAID] >= 0 && !*cell && row < wf_table_rows(table);
          row++)
         cell = wf_table_cell(table, row, (size_t)columns[IMPORT_PAID]);
-    enum import_day read = import_day_read(cell, IMPORT_DATES_UNKNOWN, &day, &other);
+    enum import_day read = import_day_read(cell, WF_ORDER_UNKNOWN, &day, &other);
     if (is_date_replaceable(table, header, columns[IMPORT_DATE]) &&
         (read == IMPORT_DAY_GOOD || read == IMPORT_DAY_EITHER))
         columns[IMPORT_DATE] = columns[IMPORT_PAID];
@@ -317,7 +317,7 @@ static bool looks_like(enum import_column column, const char *cell)
     if (column == IMPORT_NAME)
         return !is_category &&
                g_regex_match_simple("^\\p{Lu}[^0-9@]* \\p{Lu}[^0-9@]*$", cell, 0, 0);
-    enum import_day read = import_day_read(cell, IMPORT_DATES_UNKNOWN, &day, &other);
+    enum import_day read = import_day_read(cell, WF_ORDER_UNKNOWN, &day, &other);
     return strpbrk(cell, "-/ ") && (read == IMPORT_DAY_GOOD || read == IMPORT_DAY_EITHER);
 }
 

@@ -133,7 +133,7 @@ static enum form form_of(const char *text)
         return ADDRESS;
     if ((strpbrk(text + 1, "-/ ") || strchr(text, '.') != strrchr(text, '.')) &&
         !strchr(text, '$') &&
-        import_day_read(text, IMPORT_DATES_UNKNOWN, &day, &other) != IMPORT_DAY_WRONG)
+        import_day_read(text, WF_ORDER_UNKNOWN, &day, &other) != IMPORT_DAY_WRONG)
         return DAY;
     g_autofree char *words = import_words(text);
     if (strcmp(text, "0") == 0 || import_rank(words, "no|n|false"))

@@ -6,7 +6,7 @@
  *
  *     static void give_time(struct page *page)
  *     {
- *         wf_date until = page_date_field(page, "until", page_days(page, PAGE_COMING));
+ *         wf_date until = page_date_field(page, "until", page_days(page, WF_COMING));
  *         if (page_act(page, &(struct page_call){.message = ..., .to = ..., .data = json_pack(...)})->is_ok)
  *             page_done(page, "/applications", TEXT_TIME_GIVEN);
  *         else
@@ -19,6 +19,7 @@
 
 #include "http_text.h"
 #include "wf_member.h"
+#include "wf_typed.h"
 #include "wf_worker.h"
 
 #include <glib.h>
@@ -179,33 +180,34 @@ bool page_has_problems(const struct page *page);
 /* Notes a problem if the field is empty, or longer than `max` bytes. */
 const char *page_required(struct page *page, const char *name, size_t max, const char *if_empty);
 
-/* A problem until the form comes back with the box checked that {{&error_X}} then shows.  The yes holds only for
- * `about`, such as the day that was typed. */
+/* A problem until the form comes back with the box checked that {{&error_X}} then shows.  If the template lacks that, the
+ * box stands above the form's button.  The yes holds only for `about`, such as the day that was typed. */
 void page_ask_sure(struct page *page, const char *field, const char *about, const char *question,
                    const char *yes);
 
-/* ---- dates (page_dates.c) ---- */
+/* ---- a field of each kind (wf_typed.h).  An empty one is a problem, so read an optional one only if it is filled in. ---- */
 
-/* The days that a field plausibly has.  A mistyped year is the likeliest reason for any other. */
-struct page_days {
-    wf_date first, last;
-    const char *if_early; /* why `first` is the first, as a sentence; may be NULL */
-    bool is_past;         /* it has happened, so a day after `last` is refused */
-};
-enum page_period {
-    PAGE_ANY_DAY, /* nothing is saved, or the form has a stricter rule */
-    PAGE_RECENT,  /* what has just happened, such as a payment or a signature */
-    PAGE_CYCLE,   /* hours for a renewal */
-    PAGE_CAREER,  /* a degree, a job, or an endorsement */
-    PAGE_TERM,    /* the last day of one of those, which may be still to come */
-    PAGE_COMING,  /* a deadline, a sitting, or the last day of a leave */
-    PAGE_MEMBERSHIP
-};
-struct page_days page_days(const struct page *page, enum page_period period);
+/* Makes a reader's question a page_ask_sure(), and its problem a page_problem().  Returns `typed`. */
+struct wf_typed page_typed(struct page *page, const char *field, struct wf_typed typed);
+/* In hundredths, or 0 with a problem. */
+int32_t page_amount_field(struct page *page, const char *name,
+                          struct wf_plausible_amount plausible);
+int32_t page_hours_field(struct page *page, const char *name, struct wf_plausible_hours plausible);
+
+struct wf_plausible_days page_days(const struct page *page, enum wf_period period);
+/* Of <input type="date">.  WF_NO_DATE, with a problem, if the field has none. */
+wf_date page_date_field(struct page *page, const char *name, struct wf_plausible_days days);
+/* Of a text box: a day, a month, or a range.  Only with the locale en-US is "3/4/2022" a day, March 4. */
+struct wf_typed page_written_days_field(struct page *page, const char *name,
+                                        struct wf_plausible_days days, const char *locale);
 /* Asks whether a day outside `days` is right. */
-void page_check_day(struct page *page, const char *field, wf_date day, struct page_days days);
-/* Reads and checks a day.  WF_NO_DATE, with a problem, if the field has none. */
-wf_date page_date_field(struct page *page, const char *name, struct page_days days);
+void page_check_day(struct page *page, const char *field, wf_date day,
+                    struct wf_plausible_days days);
+
+/* With a problem, these return what was typed.  A check's number may be empty. */
+const char *page_address_field(struct page *page, const char *name);
+const char *page_name_field(struct page *page, const char *name);
+const char *page_check_number_field(struct page *page, const char *name);
 
 struct page_file {
     const char *name;

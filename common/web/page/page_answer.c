@@ -101,7 +101,7 @@ void page_show_status(struct page *page, unsigned status, const char *name, cons
         style->frame(page, frame, model);
     if (web->owner)
         add_done(page, frame);
-    const char *content = page_render(page, name, model);
+    const char *content = page_add_boxes(page, page_render(page, name, model));
     wf_put(frame, "main_form", page_main_form(page, content));
     /* The HTML is the page's own already, so it is neither checked nor copied again. */
     wf_put(frame, "content",

@@ -119,6 +119,7 @@ bool page_work_is_forgotten(const struct page *page); /* detached, and not visit
 bool page_is_awaited(const struct page_base *web);
 void page_answer_tickets(struct page_base *web, const struct wf_http_response *response);
 #define PAGE_URL_MARKS "/?&=%#+:," /* what stays unescaped in a redirect's address */
+const char *page_add_boxes(struct page *page, const char *html); /* see page_ask_sure() */
 const char *page_restore_choices(struct page *page, const char *html);
 json_t *page_main_form(struct page *page, const char *html); /* see page_show() */
 

@@ -5,7 +5,6 @@
  * continuing education units (CEUs), and SAID is the row's topic in the sheet's own words. */
 #include "apply_trainings.h"
 
-#include "import_ranges.h"
 #include "import_reading.h"
 #include "import_typed.h"
 
@@ -79,8 +78,8 @@ static enum meaning by_heading(const char *heading, bool *is_sure)
 
 static enum meaning by_content(const char *cell)
 {
-    struct import_range days, other;
-    enum import_day day = import_range_read(cell, IMPORT_DATES_UNKNOWN, &days, &other);
+    struct wf_range days, other;
+    enum import_day day = import_range_read(cell, WF_ORDER_UNKNOWN, &days, &other);
     if (day == IMPORT_DAY_GOOD || day == IMPORT_DAY_EITHER ||
         (import_month_read(cell, &(wf_date){0}) && !import_hundredths(cell)))
         return DAY;

@@ -131,7 +131,7 @@ static void read_date(struct visit *visit, const struct field *field, const char
     else if (date > visit->today)
         complain(visit, field, TEXT_DAY_AHEAD);
     else
-        page_check_day(visit->page, field->name, date, page_days(visit->page, PAGE_CAREER));
+        page_check_day(visit->page, field->name, date, page_days(visit->page, WF_CAREER));
     wf_put_text(data, field->name, apply_iso(visit, date));
     if (is_month)
         wf_put_flag(data, "monthOnly", true);

@@ -6,7 +6,6 @@
  * open. */
 #include "apply_trainings.h"
 
-#include "import_ranges.h"
 #include "import_reading.h"
 #include "import_typed.h"
 #include "renew.h"
@@ -35,9 +34,9 @@ struct paste {
     int64_t room;
     struct wf_hours hours;
     bool lacks_order, lacks_unit, lacks_topic;
-    struct import_range days; /* of the row, once it has a "completedOn" */
-    const char *number;       /* of the row that is being read */
-    json_t *row, *data;       /* as it is shown, and as it is sent */
+    struct wf_range days; /* of the row, once it has a "completedOn" */
+    const char *number;   /* of the row that is being read */
+    json_t *row, *data;   /* as it is shown, and as it is sent */
 };
 
 static const char *field_name(const struct paste *paste, const char *cell)
@@ -77,16 +76,16 @@ static void doubt(struct paste *paste, const char *question)
 static void survey_dates(struct paste *paste, const json_t *numbers)
 {
     const char *answer = page_field(paste->visit->page, "dates");
-    bool seen[IMPORT_DAY_FIRST + 1] = {false};
+    bool seen[WF_DAY_FIRST + 1] = {false};
     FOR_EACH_IN (number, numbers) {
         paste->number = json_string_value(number);
-        seen[import_day_order(cell_of(paste, "day"))] = true;
-        seen[import_day_order(cell_of(paste, "began"))] = true;
+        seen[wf_day_order_of(cell_of(paste, "day"))] = true;
+        seen[wf_day_order_of(cell_of(paste, "began"))] = true;
     }
     if (answer[0])
-        paste->dates = strcmp(answer, "day") == 0 ? IMPORT_DAY_FIRST : IMPORT_MONTH_FIRST;
-    else if (seen[IMPORT_MONTH_FIRST] != seen[IMPORT_DAY_FIRST])
-        paste->dates = seen[IMPORT_DAY_FIRST] ? IMPORT_DAY_FIRST : IMPORT_MONTH_FIRST;
+        paste->dates = strcmp(answer, "day") == 0 ? WF_DAY_FIRST : WF_MONTH_FIRST;
+    else if (seen[WF_MONTH_FIRST] != seen[WF_DAY_FIRST])
+        paste->dates = seen[WF_DAY_FIRST] ? WF_DAY_FIRST : WF_MONTH_FIRST;
 }
 
 /* If the cell's day and month could be swapped, puts both readings into the model as the example for the question
@@ -95,8 +94,8 @@ static void ask_order(struct paste *paste, const char *cell)
 {
     struct visit *visit = paste->visit;
     const char *locale = visit->page->web.locale;
-    struct import_range days, other;
-    if (import_range_read(cell, IMPORT_DATES_UNKNOWN, &days, &other) == IMPORT_DAY_EITHER &&
+    struct wf_range days, other;
+    if (import_range_read(cell, WF_ORDER_UNKNOWN, &days, &other) == IMPORT_DAY_EITHER &&
         (!paste->dates || page_field(visit->page, "dates")[0])) {
         bool shows_last = days.last != other.last;
         wf_put(visit->model, "order",
@@ -108,12 +107,12 @@ static void ask_order(struct paste *paste, const char *cell)
 
 /* Sets "fromOn" and "untilOn" for a renewal, which keeps all the days of a row.  The cell "began" can give the first
  * day.  As on the renewal's form, a month lasts to its end, or through today. */
-static void keep_days(struct paste *paste, struct import_range days)
+static void keep_days(struct paste *paste, struct wf_range days)
 {
     struct visit *visit = paste->visit;
     const char *cell = cell_of(paste, "began");
-    struct import_range began = days;
-    enum import_day read = import_range_read(cell, paste->dates, &began, &(struct import_range){0});
+    struct wf_range began = days;
+    enum import_day read = import_range_read(cell, paste->dates, &began, &(struct wf_range){0});
     if (wf_flag_in(paste->data, "monthOnly"))
         days.last = MIN(wf_date_add_months(days.first, 1) - 1, visit->today);
     if (read == IMPORT_DAY_EITHER) {
@@ -140,7 +139,7 @@ static void read_day(struct paste *paste)
 {
     struct visit *visit = paste->visit;
     const char *cell = cell_of(paste, "day");
-    struct import_range days, other;
+    struct wf_range days, other;
     ask_order(paste, cell);
     enum import_day read = import_range_read(cell, paste->dates, &days, &other);
     wf_date day = days.last;

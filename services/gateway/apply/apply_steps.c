@@ -365,7 +365,7 @@ static bool ask_for_retake(struct visit *visit, const json_t *exam)
 {
     static const char *const owed[] = {[1] = "owes_one", [2] = "owes_two"};
     struct page *page = visit->page;
-    wf_date sitting = page_date_field(page, "sitting", page_days(page, PAGE_COMING));
+    wf_date sitting = page_date_field(page, "sitting", page_days(page, WF_COMING));
     if (page_has_problems(page))
         return false;
     const char *wish = page_format_text(page, apply_in(visit, TEXT_RETAKE_NOTE),

@@ -95,7 +95,7 @@ static json_t *read_decision(struct page *page, const json_t *file, wf_date *ans
         wf_put_text(act, "words",
                     applications_prose(page, "words", APPLICATIONS_WORDS_MAX, TEXT_WRITE_WORDS));
     if (decision == MORE && page_field(page, "until")[0]) {
-        *answer_by = page_date_field(page, "until", page_days(page, PAGE_COMING));
+        *answer_by = page_date_field(page, "until", page_days(page, WF_COMING));
         if (*answer_by != WF_NO_DATE && *answer_by <= page->today)
             page_problem(page, "until", TEXT_CHOOSE_LATER);
         wf_put_text(act, "untilOn", staff_iso(page, *answer_by));

@@ -87,7 +87,7 @@ static void read_day_or_month(struct staff_form *form, const struct staff_row *r
     wf_put_flag(form->data, "monthOnly", is_month);
     if (day == WF_NO_DATE)
         complain(form, row, TEXT_ENTER_DAY_OR_MONTH);
-    page_check_day(form->page, row->name, day, page_days(form->page, PAGE_CAREER));
+    page_check_day(form->page, row->name, day, page_days(form->page, WF_CAREER));
 }
 
 /* Handles supervision that is longer than the months in which hours must fall. Unless "undivided" is checked, it

@@ -19,10 +19,10 @@ struct book_period book_read_period(struct page *page, json_t *model)
 {
     struct book_period period = {wf_date_add_months(page->today, -12) + 1, page->today};
     wf_date from = page_field(page, "from")[0]
-                       ? page_date_field(page, "from", page_days(page, PAGE_ANY_DAY))
+                       ? page_date_field(page, "from", page_days(page, WF_ANY_DAY))
                        : period.from,
             until = page_field(page, "until")[0]
-                        ? page_date_field(page, "until", page_days(page, PAGE_ANY_DAY))
+                        ? page_date_field(page, "until", page_days(page, WF_ANY_DAY))
                         : period.until;
     if (!page_has_problems(page) && until < from)
         page_problem(page, "until", TEXT_DAYS_REVERSED);

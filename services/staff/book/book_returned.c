@@ -142,7 +142,7 @@ static void record(struct page *page, const json_t *chosen, bool is_undo)
 static void save(struct page *page, const json_t *parts, bool is_undo)
 {
     const json_t *chosen = page_keep(page, THOSE_IN(part, parts, wf_flag_in(part, "is_chosen")));
-    wf_date on = is_undo ? 0 : page_date_field(page, "on", page_days(page, PAGE_RECENT));
+    wf_date on = is_undo ? 0 : page_date_field(page, "on", page_days(page, WF_RECENT));
     json_t *problems = page_keep(page, json_array());
     if (json_array_size(chosen) == 0)
         page_problem(page, "part", TEXT_CHOOSE_PART);

@@ -78,7 +78,7 @@ static bool read_line(struct page *page, int line, struct import_row *row)
         is_good &= !hours.faults[i];
     }
     if (is_good)
-        page_check_day(page, field(page, "from", line), row->on, page_days(page, PAGE_CYCLE));
+        page_check_day(page, field(page, "from", line), row->on, page_days(page, WF_CYCLE));
     const char *id = row->provider[0] ? people_supervisor(page, row->provider, &problem) : NULL;
     if (id && !id[0])
         page_problem(page, field(page, "what", line), problem);
@@ -116,7 +116,7 @@ static void read_member(struct staff_form *form, const struct staff_row *row)
     struct page *page = form->page;
     if (!page_field(page, row->field)[0])
         return;
-    wf_date until = page_date_field(page, row->field, page_days(page, PAGE_MEMBERSHIP));
+    wf_date until = page_date_field(page, row->field, page_days(page, WF_MEMBERSHIP));
     if (until == WF_NO_DATE)
         return;
     wf_put_text(form->data, row->name, staff_iso(page, until));

@@ -34,7 +34,7 @@ bool paper_announce(struct staff_form *form, struct page_call call)
     wf_put_text(call.data, "paperId", checks_key(page, "paper"));
     if (page_field(page, "until")[0])
         put_day(page, call.data, "memberUntilOn",
-                page_date_field(page, "until", page_days(page, PAGE_ANY_DAY)));
+                page_date_field(page, "until", page_days(page, WF_ANY_DAY)));
     if (!wf_flag_in(person, "isMemberElsewhere"))
         put_day(page, call.data, "formerMemberUntilOn", people_int(person, "memberUntil"));
     wf_put_text(call.data, "association", page->association);

@@ -147,7 +147,7 @@ static const char *why_not_taken(const struct question_draft *draft, const char 
         return TEXT_ANSWER_EQUALS;
     if (is_cell || (strcmp(code, "day-missing") != 0 && strcmp(code, "no-such-day") != 0))
         return TEXT_ANSWER_REFUSED;
-    if (import_day_read(answer, IMPORT_DATES_UNKNOWN, &day, &other) != IMPORT_DAY_EITHER)
+    if (import_day_read(answer, WF_ORDER_UNKNOWN, &day, &other) != IMPORT_DAY_EITHER)
         return TEXT_ANSWER_NO_DAY;
     return page_format_text(draft->page, TEXT_ANSWER_TWO_DAYS,
                             {"first", staff_day(draft->page, day)},

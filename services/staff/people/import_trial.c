@@ -48,15 +48,14 @@ static void take_answer(struct trial *trial, const char *about, const char *answ
     if (g_str_has_prefix(about, "out "))
         g_string_append_printf(trial->left_out, "%s,", answer);
     if (strcmp(about, "dates") == 0)
-        answers->dates = strcmp(answer, "day-first") == 0 ? IMPORT_DAY_FIRST : IMPORT_MONTH_FIRST;
+        answers->dates = strcmp(answer, "day-first") == 0 ? WF_DAY_FIRST : WF_MONTH_FIRST;
     if (strcmp(about, "ages") == 0)
         answers->age_line = strcmp(answer, "infant") == 0 ? ENDORSE__V1__AGE_LINE__IMH
                                                           : ENDORSE__V1__AGE_LINE__ECMH;
     if (strcmp(about, "passed") == 0)
         answers->passed = strcmp(answer, "import") == 0 ? IMPORT_PASSED_TAKE : IMPORT_PASSED_LEAVE;
     if (strcmp(about, "until") == 0 &&
-        import_day_read(answer, IMPORT_DATES_UNKNOWN, &answers->until, &day_first) !=
-            IMPORT_DAY_GOOD)
+        import_day_read(answer, WF_ORDER_UNKNOWN, &answers->until, &day_first) != IMPORT_DAY_GOOD)
         answers->until = 0;
 }
 

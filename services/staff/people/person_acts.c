@@ -118,7 +118,7 @@ static const struct staff_field format_field = {staff_read_text, .choices = form
 static const struct staff_field name_field = {read_name, .input = "text"};
 static const struct staff_field email_field = {read_email, .input = "email"};
 static const struct staff_field amount_field = {read_amount, "text", true, .is_decimal = true};
-static const struct staff_field later_day_field = STAFF_DAY(read_later_day, PAGE_ANY_DAY);
+static const struct staff_field later_day_field = STAFF_DAY(read_later_day, WF_ANY_DAY);
 static const struct staff_field parts_field = {.read = read_parts};
 static const struct staff_field result_field = {.read = read_result};
 static const struct staff_field kind_field = {.read = read_kind};
@@ -171,7 +171,7 @@ static bool send_hours(struct staff_form *form, struct page_call call)
             page_problem(page, problems[i].name, problems[i].value);
     }
     if (!typed.faults[IMPORT_NO_FROM])
-        page_check_day(page, "on", row.on, page_days(page, PAGE_CYCLE));
+        page_check_day(page, "on", row.on, page_days(page, WF_CYCLE));
     const char *id = row.provider[0] ? people_supervisor(page, row.provider, &problem) : NULL;
     if (id && !id[0])
         page_problem(page, "supervisor", problem);
@@ -238,7 +238,7 @@ static bool send_sanction(struct staff_form *form, struct page_call call)
         return false;
     for (size_t i = 0; !form->has_changed && i < json_array_size(sanctions); i++) {
         const json_t *one = json_array_get(sanctions, i);
-        if (people_int(one, "on") == page_date_field(page, "on", page_days(page, PAGE_ANY_DAY)))
+        if (people_int(one, "on") == page_date_field(page, "on", page_days(page, WF_ANY_DAY)))
             lifted = people_day(page, one, "liftedOn");
     }
     if (lifted[0])

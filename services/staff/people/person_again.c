@@ -103,12 +103,13 @@ static void read_again(struct staff_form *form, const struct staff_row *field)
     (void)g_strlcpy(row.whose.entry, wf_text_in(data, field->name), sizeof row.whose.entry);
     wf_date registered = people_int(form->facts, "registered_on");
     if (is_payment && row.on && row.whose.application && import_is_long_before(row.on, registered))
-        page_check_day(form->page, "paidOn", row.on,
-                       (struct page_days){.first = registered,
-                                          .last = INT32_MAX,
-                                          .if_early = page_format_text(
-                                              form->page, TEXT_PAID_EARLY,
-                                              {"date", staff_day(form->page, registered)})});
+        page_check_day(
+            form->page, "paidOn", row.on,
+            (struct wf_plausible_days){
+                .first = registered,
+                .last = INT32_MAX,
+                .if_early = page_format_text(form->page, TEXT_PAID_EARLY,
+                                             {"date", staff_day(form->page, registered)})});
     if (!page_has_problems(form->page) && row.hundredths > 0)
         people_ask_again(form, is_payment, &row);
 }
@@ -143,7 +144,7 @@ static void read_endorsed_day(struct staff_form *form, const struct staff_row *f
 {
     struct page *page = form->page;
     const json_t *endorsements = json_object_get(person_of(form), "endorsements");
-    struct page_days days = page_days(page, field->type->period);
+    struct wf_plausible_days days = page_days(page, field->type->period);
     wf_date endorsed = (wf_date)MAX_IN(one, endorsements, people_endorsed_on(one));
     if (endorsed) {
         days.first = endorsed;
@@ -153,7 +154,7 @@ static void read_endorsed_day(struct staff_form *form, const struct staff_row *f
     staff_read_day_within(form, field, days);
 }
 
-const struct staff_field endorsed_day_field = STAFF_DAY(read_endorsed_day, PAGE_RECENT);
+const struct staff_field endorsed_day_field = STAFF_DAY(read_endorsed_day, WF_RECENT);
 
 /* Asks before a record gets someone else's name or address, since links to the record go to that address. */
 static void ask_someone_else(struct staff_form *form, const struct staff_row *field)

@@ -47,7 +47,7 @@ static json_t *read_terms(struct page *page, const json_t *choices)
                                       "form", json_object_get(choice, "form"), "untilOn",
                                       page_field(page, field)[0]
                                           ? json_date(page_date_field(
-                                                page, field, page_days(page, PAGE_MEMBERSHIP)))
+                                                page, field, page_days(page, WF_MEMBERSHIP)))
                                           : json_string(READERS_NO_END)));
     }
     if (!json_array_size(rows))

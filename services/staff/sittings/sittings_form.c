@@ -50,7 +50,7 @@ static void read_sitting(struct staff_form *form, const struct staff_row *row)
     wf_put_flag(form->data, "holdResults",
                 wf_number_in(sitting, "holds") > 0 || page_field(form->page, "hold")[0]);
 }
-const struct staff_field sitting_field = STAFF_DAY(read_sitting, PAGE_COMING);
+const struct staff_field sitting_field = STAFF_DAY(read_sitting, WF_COMING);
 const struct staff_field venue_field = {staff_read_text, .input = "text"};
 
 /* The reason also goes into the form's entry in the Record. */

@@ -113,7 +113,7 @@ static void set_aside(struct page *page)
     wf_date latest = page->today + ASIDE_DAYS_MAX;
     wf_date until = page_field(page, "open-ended")[0]
                         ? latest
-                        : page_date_field(page, "until", page_days(page, PAGE_ANY_DAY));
+                        : page_date_field(page, "until", page_days(page, WF_ANY_DAY));
     if (until != WF_NO_DATE && (until <= page->today || until > latest))
         page_problem(page, "until", TEXT_BAD_DAY);
     if (mark(page, until))

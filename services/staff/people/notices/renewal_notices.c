@@ -132,7 +132,7 @@ static void read_answer(struct page *page, json_t *line)
     if (!wf_date_parse(wf_text_in(line, "date"), &date))
         add_problem(page, line, "date", is_fee ? TEXT_ENTER_CHECK_DATE : TEXT_NOTICE_MEMBER_DATE);
     page_check_day(page, field_of(page, line, "date"), date,
-                   page_days(page, is_fee ? PAGE_RECENT : PAGE_MEMBERSHIP));
+                   page_days(page, is_fee ? WF_RECENT : WF_MEMBERSHIP));
     wf_put_text(line, "date_problem", page_error_of(page, field_of(page, line, "date")));
     const char *day = date != WF_NO_DATE ? staff_iso(page, date) : "";
     wf_put_number(line, "message",
