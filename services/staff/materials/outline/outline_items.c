@@ -431,10 +431,34 @@ static bool names_section(const struct reader *reader, const struct line *row)
            !outline_matches(BOX "|:[| ]*$", row->whole);
 }
 
+static bool repeats_scale(const struct reader *reader, const struct line *row)
+{
+    size_t count = 0;
+    for (size_t i = 1; i < row->cell_count; i++)
+        count += row->cells[i][0] && strcmp(row->cells[i], outline_cell(reader->header, i)) == 0;
+    return count >= 2 && row != reader->header;
+}
+
+/* A row that repeats the header's scale names a section if the next row has room for answers.  Where raters circle a
+ * number, every item repeats the scale, so two such rows together rule that out for the whole table. */
+static bool begins_section(const struct reader *reader, const struct line *row)
+{
+    if (reader->job->kind != WF_MATERIAL_RATING || !repeats_scale(reader, row) ||
+        row[1].type != LINE_ROW || !names_answers(row))
+        return false;
+    while (row[-1].type == LINE_ROW)
+        row--;
+    for (; row->type == LINE_ROW; row++) {
+        if (repeats_scale(reader, row) && repeats_scale(reader, row + 1))
+            return false;
+    }
+    return true;
+}
+
 static void read_row(struct reader *reader, const struct line *row)
 {
     struct item item = {row, .code = "", .text = ""};
-    bool is_only_group = true;
+    bool is_only_group = true, is_section = begins_section(reader, row);
     for (size_t i = 0; i < row->cell_count; i++) {
         const char *cell = row->cells[i];
         if (outline_matches("^" EMPTY_BOX "?$", cell))
@@ -451,13 +475,16 @@ static void read_row(struct reader *reader, const struct line *row)
             item.code = cell;
         else if (role == COLUMN_TEXT)
             item.text = cell;
-        else if (role == COLUMN_OTHER || (role == COLUMN_ANSWER && !outline_matches(ANSWER, cell)))
+        else if (!is_section && (role == COLUMN_OTHER ||
+                                 (role == COLUMN_ANSWER && !outline_matches(ANSWER, cell))))
             report_column(reader, i, cell);
     }
-    if (item.text[0]) {
+    if (item.text[0] && is_section) {
+        begin_group(reader, row, item.text);
+    } else if (item.text[0]) {
         item.audience = audience_of_row(reader, row);
         add_item(reader, item);
-    } else if (!is_only_group) {
+    } else if (!is_only_group && !is_section) {
         unused_report(reader->job, row, TEXT_OUTLINE_NO_ITEM_TEXT);
     }
 }

@@ -143,6 +143,28 @@ static const char *join_lines(struct outline *job, const struct line *lines)
     return outline_keep(job, g_string_free(out, FALSE));
 }
 
+static bool has_numbers(const struct line *line)
+{
+    return outline_matches("\\| 1 \\| 2 \\| 3|\\| 3 \\| 2 \\| 1", line->whole);
+}
+
+/* A spreadsheet's row ends at its last word, so an item with only blanks for the answers comes as a plain line.  That is
+ * so if all rows from the scale on repeat it, and no two are together, as they are where raters circle a number. */
+static void restore_blanks(struct outline *job, struct line *lines)
+{
+    while (lines->type && !has_numbers(lines))
+        lines++;
+    for (const struct line *line = lines; line->type; line++) {
+        if (line->type == LINE_ROW && (!has_numbers(line) || line[1].type == LINE_ROW))
+            return;
+    }
+    for (struct line *line = lines; line->type; line++) {
+        if ((line->type == LINE_TEXT || line->type == LINE_ITEM) && !line->follows_gap &&
+            strchr(line[-1].whole, '|'))
+            line->whole = outline_format(job, "%s |", line->whole);
+    }
+}
+
 /* ---- headings and levels ---- */
 
 /* Letters and bullets in a numbered list belong to the number above them. */
@@ -465,8 +487,10 @@ static void prepare_box(struct outline *job, json_t *typed, const char *box, con
     wf_put_text(typed, box, without_tabs(job, wf_text_in(typed, box)));
     struct line *lines = rewrite(job, typed, outline_lines(job, box));
     lift_title(job, typed, title, lines);
-    if (job->kind == WF_MATERIAL_RATING)
+    if (job->kind == WF_MATERIAL_RATING) {
         lift_scale(job, typed, scale, lines);
+        restore_blanks(job, lines);
+    }
     if (job->kind == WF_MATERIAL_EXAM)
         lift_rubric(job, typed, lines);
     lines = rewrite(job, typed, lines);
