@@ -31,16 +31,15 @@ int table_merge(struct wf_table *table, size_t column, size_t first, size_t last
 struct wf_table_sheet *table_end(struct wf_table *table, const char *fault);
 
 /* Reads a table whose cells may hold whole essays, and takes what it unpacks off `work_left`. */
-int table_read_prose(struct wf_bytes file, const char *encoding, unsigned rows_max,
+int table_read_prose(struct wf_bytes file, struct wf_encoding *encoding, unsigned rows_max,
                      size_t *work_left, struct wf_table **table,
                      struct wf_error *error) WF_MUST_CHECK;
 
 /* Fails, and says how to save a file of the format `name` ("a PDF") so that it can be read. */
 int table_other_format(const char *name, struct wf_error *error) WF_MUST_CHECK;
 
-/* table_text.c: converts the file to UTF-8 without a byte order mark.  `encoding` is as in wf_table.h, and
- * `remedy` tells how to save this kind of file anew. */
-int table_text(struct wf_bytes file, const char *encoding, const char *remedy,
+/* table_text.c: converts the file to UTF-8 without a byte order mark.  `remedy` tells how to save this kind of file anew. */
+int table_text(struct wf_bytes file, struct wf_encoding *encoding, const char *remedy,
                struct wf_buffer *text, struct wf_error *error) WF_MUST_CHECK;
 /* table_csv.c: parses the result of table_text. */
 int table_csv(struct wf_bytes text, struct wf_table *table, struct wf_error *error) WF_MUST_CHECK;

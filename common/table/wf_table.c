@@ -302,7 +302,7 @@ static int check_format(struct wf_bytes file, struct wf_error *error)
     return 0;
 }
 
-static int read_any(struct wf_bytes file, const char *encoding, struct wf_table *table,
+static int read_any(struct wf_bytes file, struct wf_encoding *encoding, struct wf_table *table,
                     struct wf_error *error)
 {
     struct wf_buffer text = {0};
@@ -352,7 +352,7 @@ static int choose_first(struct wf_table *table, struct wf_error *error)
                : 0;
 }
 
-static int read_table(struct wf_bytes file, const char *encoding, unsigned headings,
+static int read_table(struct wf_bytes file, struct wf_encoding *encoding, unsigned headings,
                       unsigned rows_max, size_t work_max, size_t cell_max, struct wf_table **result,
                       struct wf_error *error)
 {
@@ -386,18 +386,18 @@ int wf_table_read(struct wf_bytes file, const char *encoding, struct wf_table **
     *table = NULL;
     return check_size(file.length, WF_TABLE_FILE_MAX, error)
                ? -1
-               : read_table(file, encoding, 0, WF_TABLE_ROWS_MAX, 16 * WF_TABLE_FILE_MAX,
-                            WF_TABLE_CELL_MAX, table, error);
+               : read_table(file, &(struct wf_encoding){.name = encoding}, 0, WF_TABLE_ROWS_MAX,
+                            16 * WF_TABLE_FILE_MAX, WF_TABLE_CELL_MAX, table, error);
 }
 
-int wf_table_read_upload(struct wf_bytes file, const char *encoding, unsigned rows_max,
+int wf_table_read_upload(struct wf_bytes file, struct wf_encoding *encoding, unsigned rows_max,
                          struct wf_table **table, struct wf_error *error)
 {
     return read_table(file, encoding, 1, rows_max, UPLOAD_WORK_MAX, WF_TABLE_CELL_MAX, table,
                       error);
 }
 
-int table_read_prose(struct wf_bytes file, const char *encoding, unsigned rows_max,
+int table_read_prose(struct wf_bytes file, struct wf_encoding *encoding, unsigned rows_max,
                      size_t *work_left, struct wf_table **table, struct wf_error *error)
 {
     size_t allowed =
@@ -431,8 +431,9 @@ static int read_path(const char *path, const char *encoding, bool is_large, stru
     *table = NULL;
     int result = load(path, is_large ? WF_TABLE_LARGE_FILE_MAX : WF_TABLE_FILE_MAX, &bytes, error);
     if (!result && is_large)
-        result = read_table(wf_buffer_bytes(&bytes), encoding, 0, WF_TABLE_LARGE_ROWS_MAX,
-                            (size_t)16 * WF_TABLE_LARGE_FILE_MAX, WF_TABLE_CELL_MAX, table, error);
+        result = read_table(wf_buffer_bytes(&bytes), &(struct wf_encoding){.name = encoding}, 0,
+                            WF_TABLE_LARGE_ROWS_MAX, (size_t)16 * WF_TABLE_LARGE_FILE_MAX,
+                            WF_TABLE_CELL_MAX, table, error);
     else if (!result)
         result = wf_table_read(wf_buffer_bytes(&bytes), encoding, table, error);
     wf_buffer_fini(&bytes);
@@ -457,8 +458,8 @@ int wf_table_read_text(const char *path, const char *encoding, struct wf_buffer 
     struct wf_error cause;
     struct wf_buffer bytes = {0};
     int result = load(path, WF_TABLE_LARGE_FILE_MAX, &bytes, error);
-    if (!result && table_text(wf_buffer_bytes(&bytes), encoding, "save it as UTF-8 in an editor",
-                              text, &cause))
+    if (!result && table_text(wf_buffer_bytes(&bytes), &(struct wf_encoding){.name = encoding},
+                              "save it as UTF-8 in an editor", text, &cause))
         result = wf_fail(error, cause.code, "%.120s: %s", path, cause.text);
     if (bytes.data)
         explicit_bzero(bytes.data, bytes.length); /* it may be a key file */

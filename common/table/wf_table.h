@@ -1,8 +1,8 @@
 /* wf_table.h - reads files as people save them: CSV with commas, semicolons or tabs, or a spreadsheet (xlsx).
  * The result is rows of trimmed UTF-8 text; the caller decides what the columns mean.
  *
- * A text file is UTF-8, unless the user has named its `encoding` as iconv does.  That is "" if they have not, and NULL
- * if they cannot, so that a refusal does not suggest it.
+ * A text file is read as UTF-8 if it is that, and as UTF-16 if it begins with that mark.  For any other, the user names its
+ * `encoding` as iconv does.  That is "" if they have not, and NULL if they cannot, so that a refusal quotes nothing of the file.
  *
  * A table shows one sheet at a time, at first the first visible one with at least two rows of several cells.  A
  * cell is read as its number format shows it, but is not rounded.  A whole date becomes YYYY-MM-DD, and a time or a
@@ -26,11 +26,21 @@ enum {
 
 struct wf_table; /* owned by the caller */
 
+/* The usual encodings take nearly any bytes, so only a person who sees a word in each can tell which one is right. */
+enum { WF_ENCODINGS = 2 };
+extern const char *const wf_encodings[WF_ENCODINGS];
+struct wf_encoding {
+    const char *name;
+    /* Set if a file was refused for want of a name: its first affected word in each of wf_encodings, or "" if that one cannot
+     * read it.  Further files add their words. */
+    char words[WF_ENCODINGS][160];
+};
+
 /* WF_INVALID names the row, and what to do: no table, too large, damaged, protected, another format. */
 int wf_table_read(struct wf_bytes file, const char *encoding, struct wf_table **table,
                   struct wf_error *error) WF_MUST_CHECK;
 /* The same for a program that serves others meanwhile: it stops at `rows_max` rows below the headings, and unpacks less. */
-int wf_table_read_upload(struct wf_bytes file, const char *encoding, unsigned rows_max,
+int wf_table_read_upload(struct wf_bytes file, struct wf_encoding *encoding, unsigned rows_max,
                          struct wf_table **table, struct wf_error *error) WF_MUST_CHECK;
 /* wf_table_read from a path.  WF_CONFIG: it cannot be opened. */
 int wf_table_read_file(const char *path, const char *encoding, struct wf_table **table,

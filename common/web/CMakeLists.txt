@@ -1,3 +1,3 @@
-foreach(folder template http language page)
+foreach(folder template http language page encoding)
   add_subdirectory(${folder})
 endforeach()

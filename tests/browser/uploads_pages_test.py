@@ -94,6 +94,20 @@ def without_script(house, ada, visitor, photo):
     visitor.picture("uploads-ready")
     visitor.press("Agregar estas")
     visitor.sees("El apego", "3 horas")
+    visitor.open(f"{house.system.http}{ada.url}/paste")
+    windows = "Título,Fecha,Tiempo\nEl niño que muerde,2025-03-18,2\n".encode("cp1252")
+    visitor.fill("Su hoja de cálculo", saved_as(house, "trainings.csv", windows))
+    visitor.kinds_seen.clear()
+    visitor.press("Leer el archivo")
+    visitor.sees("Título", "TÌtulo", "no está en la codificación UTF-8")
+    visitor.picture("uploads-encoding")
+    visitor.choose("Título")
+    for language, words in ("English", "Which spelling is right?"), ("Español", "¿Cuál está bien escrito?"):
+        visitor.press(language)
+        visitor.sees(words, "trainings.csv")
+    visitor.press("Continuar")
+    visitor.press("Usar estas columnas")  # The choice goes along with the file.
+    visitor.sees("El niño que muerde")
 
 
 def main():

@@ -78,7 +78,7 @@ static inline struct wf_table *fuzz_table(struct wf_bytes file)
     enum { ROWS = 40 };
     struct wf_table *table = NULL;
     struct wf_error error = {0};
-    if (wf_table_read_upload(file, NULL, ROWS, &table, &error) == 0)
+    if (wf_table_read_upload(file, &(struct wf_encoding){.name = ""}, ROWS, &table, &error) == 0)
         fuzz_check_table(table, ROWS + 1);
     else
         WF_ASSERT(!table && error.text[0] && fuzz_is_text(error.text));

@@ -5,6 +5,7 @@
 #include "wf_materials.h"
 #include "wf_member.h"
 #include "wf_outline.h"
+#include "wf_table.h"
 
 #include <glib.h>
 #include <string.h>
@@ -43,7 +44,8 @@ static inline json_t *fuzz_fields(void)
 static inline void fuzz_outline(const char *name, struct wf_bytes file)
 {
     json_auto_t *uploaded = fuzz_fields();
-    json_decref(wf_outline_upload(uploaded, "outline", name, file, ""));
+    json_decref(
+        wf_outline_upload(uploaded, "outline", name, file, &(struct wf_encoding){.name = ""}));
     if (file.length % 2)
         wf_put_text(uploaded, "rubric", wf_text_in(uploaded, "outline"));
     for (enum wf_material_kind kind = WF_MATERIAL_AGREEMENT; kind < WF_MATERIAL_KINDS; kind++) {

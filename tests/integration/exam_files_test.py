@@ -148,12 +148,10 @@ def problem(capacities, eligible):
 
 class Assign(unittest.TestCase):
     def test_a_conflict_holds_however_it_is_typed_and_saved(self):
-        for encoding in ("utf-8", "utf-8-sig"):
+        for encoding in ("utf-8", "utf-8-sig", "utf-16"):
             with self.subTest(encoding):
                 self.assertEqual(readers(HALL.encode(encoding)), [["ben", "cleo"]] * 2)
-        for encoding in ("utf-16", "cp1252"):
-            with self.subTest(encoding):
-                self.assertIn("save it as UTF-8", run(HALL.encode(encoding), "assign", "--problem").stderr)
+        self.assertIn("add --encoding WINDOWS-1252", run(HALL.encode("cp1252"), "assign", "--problem").stderr)
 
     def test_a_table_says_who_reads_which_exam(self):
         self.assertRegex(run(HALL, "assign", "--problem").stdout, r"\ne2 +(ben and cleo|cleo and ben)\n")

@@ -6,9 +6,10 @@ import pathlib
 import subprocess
 
 from renewal_office import open_office, sees
+from uploads import choose_spelling
 
 NAMES = "José Muñoz", "Zoë O’Example"
-OTHER_ENCODINGS = {"cp1252": "WINDOWS-1252", "mac_roman": "MACINTOSH", "utf-16": "UTF-16"}
+OTHER_ENCODINGS = {"cp1252": "WINDOWS-1252", "mac_roman": "MACINTOSH"}
 QUESTION = "Is every letter right?"
 
 
@@ -18,26 +19,17 @@ def as_text(rows, **dialect):
     return text.getvalue()
 
 
-def trial(office, kind, content, **fields):
-    return office.get("/import").submit("Start the trial run", kind=kind, file=("list.csv", content), **fields)
-
-
-def spelling_field(page):
-    field, = (select.attributes["name"] for select in page.all("select")
-              if "right" in [option.attributes["value"] for option in select.options])
-    return field
+def trial(office, kind, content):
+    return office.get("/import").submit("Start the trial run", kind=kind, file=("list.csv", content))
 
 
 def check_wrong_choices(office, headings):
-    """No name is ready in a wrong encoding, however real it looks, and one question covers them all."""
+    """A command's encoding may be named unseen, so one question covers all names, however real they look."""
     names = [f"{first} Example" for first in "María Díaz João Noël López Óscar Chávez Raúl Müller Zoë Jäger Ángel Émile JOSÉ Peña O’Brien".split()]
     rows = [headings, *(office.row(name, email=f"named{number}@home.example") for number, name in enumerate([*names, "Plain Example"]))]
     path = pathlib.Path(office.system.state, "named.csv")
     for saved, read in ("mac_roman", "cp1252"), ("cp1252", "mac_roman"):
         content, named = as_text(rows).encode(saved), OTHER_ENCODINGS[read]
-        page = sees(trial(office, "endorsed", content, encoding=named), "1 ready", f"{len(names)} waiting for your answer", "About the whole file")
-        assert page.text.count(QUESTION) == 1, page
-        sees(page, 'such as "{}", "{}"'.format(*(name.encode(saved).decode(read) for name in names[:2])))
         path.write_bytes(content)
         for encoding, answer, is_asked in (named, [], True), (OTHER_ENCODINGS[saved], ["--read", "spelling/names=right"], False):
             done = subprocess.run([office.system.doors.endorsectl, "--state", office.system.state, "import", "endorsed", path, "--dry-run",
@@ -49,14 +41,12 @@ def check(office, kind, rows):
     clean = sees(trial(office, kind, as_text(rows).encode()), "2 ready", *NAMES).text
     for dialect in {"delimiter": ";"}, {"delimiter": "\t"}, {"quoting": csv.QUOTE_ALL}, {"lineterminator": "\r"}:
         assert trial(office, kind, as_text(rows, **dialect).encode("utf-8-sig")).text == clean, dialect
-    for encoding, named in OTHER_ENCODINGS.items():
-        content = as_text(rows).encode(encoding)
-        sees(trial(office, kind, content), "list.csv: its encoding is not UTF-8", "CSV UTF-8", status=422)
-        asked = sees(trial(office, kind, content, encoding=named), "0 ready", QUESTION)
-        right = sees(asked.submit("Try again with my answers", **{spelling_field(asked): "right"}), "2 ready", *NAMES)
+    assert trial(office, kind, as_text(rows).encode("utf-16")).text == clean
+    for encoding in OTHER_ENCODINGS:
+        right = choose_spelling(sees(trial(office, kind, as_text(rows).encode(encoding)), "list.csv", "UTF-8"), "José")
+        assert right.text == clean, encoding
     sees(trial(office, kind, as_text(rows).encode().decode("cp1252").encode()), "0 ready", "2 with a question", "look garbled")
-    sees(trial(office, kind, as_text(rows).encode("mac_roman"), encoding="WINDOWS-1252"), "0 ready", "another encoding")
-    sees(trial(office, kind, as_text(rows).encode("cp1252"), encoding="MACINTOSH"), '"JosÈ MuÒoz" look garbled')
+    sees(choose_spelling(trial(office, kind, as_text(rows).encode("cp1252")), "JosÈ"), '"JosÈ MuÒoz" look garbled', "another encoding")
     sees(right.submit("Import"), "2")  # The encoding goes along to the next step.
     office.system.wait_quiet()
 

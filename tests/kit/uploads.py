@@ -1,5 +1,6 @@
 """Documents, as a portal sends them and as they lie on disk."""
 import pathlib
+import re
 import struct
 import zlib
 
@@ -30,3 +31,9 @@ def upload(portal, owner, document, content=pdf(), name="transcript.pdf", query=
 
 def stored(state):
     return {path for path in pathlib.Path(state, "documents").glob("*/*")}
+
+
+def choose_spelling(page, word):
+    """Answers the question about a text file's encoding with the reading that shows this word."""
+    (name, value), = re.findall(rf'type="radio" name="([^"]*)" value="([^"]*)" required>\s*<span><b>[^<]*{word}', page.html)
+    return page.submit("Continue", **{name: value})

@@ -76,7 +76,8 @@ static json_t *upload(json_t *typed, const char *field, const char *folder, cons
 {
     struct wf_buffer file = {0};
     read_file(folder, name, &file);
-    json_t *result = wf_outline_upload(typed, field, name, wf_buffer_bytes(&file), "");
+    json_t *result = wf_outline_upload(typed, field, name, wf_buffer_bytes(&file),
+                                       &(struct wf_encoding){.name = ""});
     wf_buffer_fini(&file);
     return result;
 }
@@ -181,7 +182,8 @@ START_TEST(a_cell_of_items_becomes_a_row_for_each)
 {
     const char *csv = "Play,\"Waits\nlong\nSings\"\n1.2,\"Sits\nstill\"\n";
     json_auto_t *typed = json_object();
-    json_decref(wf_outline_upload(typed, "outline", "a.csv", wf_bytes_of(csv), ""));
+    json_decref(wf_outline_upload(typed, "outline", "a.csv", wf_bytes_of(csv),
+                                  &(struct wf_encoding){.name = ""}));
     ck_assert_str_eq(wf_text_in(typed, "outline"),
                      "Play | Waits long\n| Sings\n1.2 | Sits still\n");
 }
@@ -212,7 +214,8 @@ START_TEST(a_refused_file_keeps_what_was_typed)
         struct wf_buffer file = {0};
         fuzz_pack((const uint8_t *)texts[i], strlen(texts[i]), &file);
         json_auto_t *typed = json_pack("{s:s}", "outline", "Kept");
-        json_auto_t *result = wf_outline_upload(typed, "outline", "a", wf_buffer_bytes(&file), "");
+        json_auto_t *result = wf_outline_upload(typed, "outline", "a", wf_buffer_bytes(&file),
+                                                &(struct wf_encoding){.name = ""});
         assert_list("file", result, "problems", "outline:0");
         ck_assert_str_eq(wf_text_in(typed, "outline"), "Kept");
         wf_buffer_fini(&file);
@@ -486,6 +489,25 @@ static const struct {
      .fields = {{"title", ""}, {"scale", ""}},
      .unused = "outline:1 outline:2 outline:10 outline:11",
      .published = {"outline", "Be fair.\n\n# Play\n- Waits\n\n# Rest\n- Naps"}},
+    {"a row that repeats the scale above boxes or blanks", WF_MATERIAL_RATING,
+     "Play | 1 | 2 | 3\nWaits | ☐ | ☐ | ☐\nRest | 1 | 2 | 3\nNaps | ☐ | ☐ | ☐\n"
+     "Food | 1 | 2 | 3\nEats | | |",
+     .published = {"outline", "*\n# Play\n- Waits\n\n# Rest\n- Naps\n\n# Food\n- Eats"}},
+    {"a repeated scale beside codes and categories", WF_MATERIAL_RATING,
+     "No. | Item | 1 | 2 | 3 | IFA\nA | Play | 1 | 2 | 3\n1 | Waits | | | | x\n"
+     "B | Rest | 1 | 2 | 3\n2 | Naps | | | | x",
+     .fields = {{"categories", "FA"}, {"ageLines", "IMH"}},
+     .published = {"outline", "*\n# Play\n- Waits\n\n# Rest\n- Naps"}},
+    {"a spreadsheet's rows end at their last word", WF_MATERIAL_RATING,
+     "Play\t1\t2\t3\nWaits\t\t\t\n2. Sings\nRest\t1\t2\t3\nNaps",
+     .published = {"outline", "*\n# Play\n- Waits\n- Sings\n\n# Rest\n- Naps"}},
+    {"numbers to circle", WF_MATERIAL_RATING,
+     "# Play\nItem | 1 | 2 | 3\nWaits | 1 | 2 | 3\nSings | 1 | 2 | 3\nNaps | | |\n"
+     "Eats | 1 | 2 | 3",
+     .published = {"outline", "*\n# Play\n- Waits\n- Sings\n- Naps\n- Eats"}},
+    {"numbers to circle in a spreadsheet", WF_MATERIAL_RATING,
+     "Play\nWaits\t1\t2\t3\nRest\nNaps\t1\t2\t3\nEats\t1\t2\t3",
+     .published = {"outline", "*\n# Play\n- Waits\n\n# Rest\n- Naps\n- Eats"}},
     {"sections called categories", WF_MATERIAL_RATING, "Category | Question\nPlay | Waits",
      .published = {"outline", "*\n# Play\n- Waits"}},
     {"a header of two rows", WF_MATERIAL_COMPETENCIES,

@@ -154,7 +154,8 @@ static json_t *upload(json_t *typed, const char *body, const char *parts)
 {
     struct wf_buffer file = {0};
     pack(body, parts, &file);
-    json_t *result = wf_outline_upload(typed, "outline", "ours.docx", wf_buffer_bytes(&file), "");
+    json_t *result = wf_outline_upload(typed, "outline", "ours.docx", wf_buffer_bytes(&file),
+                                       &(struct wf_encoding){.name = ""});
     wf_buffer_fini(&file);
     return result;
 }

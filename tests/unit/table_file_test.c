@@ -75,6 +75,8 @@ static const struct {
     TEXT("sep=a,b\n1,2", "1:sep=a|b/2:1|2"),
     TEXT("a,\"b\n1,2\n", "! row 1 has a quotation mark"),
     TEXT("", "! the file has no rows"),
+    {UTF16(u"\ufeffab\tcé\n1\t2"), "1:ab|cé/2:1|2"},
+    TEXT("\xfe\xff\0a\0,\0\xe9", "1:a|é"),
     TEXT("\n ,\n", "! the file has no rows"),
     TEXT("\x7f"
          "ELF\0\1\2\3\4\5\6\7\x80",
@@ -96,20 +98,49 @@ START_LOOP_TEST(every_way_of_saving_text_gives_the_rows, 0, sizeof texts / sizeo
 }
 END_TEST
 
-START_LOOP_TEST(another_encoding_is_read_only_if_it_is_named, 0, 3)
+START_LOOP_TEST(another_encoding_is_read_only_if_it_is_named, 0, WF_ENCODINGS)
 {
-    const char *encoding = (const char *[]){"WINDOWS-1252", "MACINTOSH", "UTF-16"}[_i];
+    struct wf_encoding encoding = {.name = ""};
     struct wf_table *table = NULL;
     gsize length = 0;
     g_autofree char *bytes =
-        g_convert("José,Muñoz\n“a”,2\n", -1, encoding, "UTF-8", NULL, &length, NULL);
+        g_convert("José,Muñoz\n“a”,2\n", -1, wf_encodings[_i], "UTF-8", NULL, &length, NULL);
     struct wf_bytes file = {(const uint8_t *)bytes, length};
-    ck_assert(wf_table_read_upload(file, "", 9, &table, &error) &&
-              strstr(error.text, "or name its encoding"));
-    ck_assert(wf_table_read_upload(file, "Klingon", 9, &table, &error) &&
+    ck_assert(wf_table_read_upload(file, &encoding, 9, &table, &error) &&
+              strstr(error.text, "add --encoding") && strstr(error.text, "for \"José\""));
+    ck_assert_str_eq(encoding.words[_i], "José");
+    encoding.name = "Klingon";
+    ck_assert(wf_table_read_upload(file, &encoding, 9, &table, &error) &&
               strstr(error.text, "no encoding Klingon"));
-    ck_assert_int_eq(wf_table_read_upload(file, encoding, 9, &table, &error), 0);
+    encoding.name = wf_encodings[_i];
+    ck_assert_int_eq(wf_table_read_upload(file, &encoding, 9, &table, &error), 0);
     ck_assert_str_eq(rows_of(table), "1:José|Muñoz/2:“a”|2");
+    /* The choice holds for a whole upload, whose other files may be in UTF-8. */
+    ck_assert(!wf_table_read_upload(wf_bytes_of("Zoë,b"), &encoding, 9, &table, &error));
+    ck_assert_str_eq(rows_of(table), "1:Zoë|b");
+}
+END_TEST
+
+static const struct {
+    const char *files[3], *windows, *mac;
+} doubts[] = {{{"a,A baby\x92s year,Jos\xe9"}, "baby’s", "babyís"},
+              {{"a,Play \x96 part 1,b"}, "Play – part 1", "Play ñ part 1"},
+              {{"\xa9 2026\nIMH-E\xae"}, "IMH-E®", "IMH-EÆ"},
+              {{"a,\xa3"}, "£", "£"},
+              {{"Fran\x8dois"}, "", "François"},
+              {{"Jos\xe9", "Jos\xe9", "I\xd5m"}, "José, IÕm", "JosÈ, I’m"},
+              {{"%PDF-1.7 \xe2\xe3"}, "", ""},
+              {{"PK\x03\x04\xe2"}, "", ""}};
+
+START_LOOP_TEST(the_first_word_that_tells_the_encodings_apart_is_shown, 0, G_N_ELEMENTS(doubts))
+{
+    struct wf_encoding encoding = {.name = ""};
+    struct wf_table *table = NULL;
+    for (size_t i = 0; i < 3 && doubts[_i].files[i]; i++)
+        ck_assert(
+            wf_table_read_upload(wf_bytes_of(doubts[_i].files[i]), &encoding, 9, &table, &error));
+    ck_assert_str_eq(encoding.words[0], doubts[_i].windows);
+    ck_assert_str_eq(encoding.words[1], doubts[_i].mac);
 }
 END_TEST
 

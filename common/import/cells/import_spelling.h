@@ -1,4 +1,5 @@
-/* import_spelling.h - the question whether a list was read in the right encoding. */
+/* import_spelling.h - the question whether a list was read in the right encoding, if that was named in a command.  A page shows
+ * the readings before it lets anyone choose (page_encoding.h). */
 #ifndef IMPORT_SPELLING_H
 #define IMPORT_SPELLING_H
 

@@ -217,7 +217,9 @@ struct page_file page_upload(struct page *page, const char *field);
 /* A field whose name ends in "[]" takes several files, even empty ones.  A new array of struct page_file. */
 GArray *page_uploads(struct page *page, const char *field);
 const char *page_hidden(struct page *page, const char *name, const char *value); /* HTML */
-/* Hidden inputs that bring the same file along with the next form, which is multipart too. */
+/* Before a file's field, it names the field with the encoding that was chosen (page_encoding.h). */
+#define PAGE_ENCODING "encoding-"
+/* Hidden inputs that bring the same file and its encoding along with the next form, which is multipart too. */
 const char *page_carry_upload(struct page *page, const char *field);
 /* The same for a file that the page has made. */
 const char *page_carry_file(struct page *page, const char *field, struct page_file file);

@@ -266,7 +266,10 @@ const char *page_carry_file(struct page *page, const char *field, struct page_fi
 const char *page_carry_upload(struct page *page, const char *field)
 {
     g_autoptr(GArray) files = page_uploads(page, field);
+    const char *encoding = page_format(page, PAGE_ENCODING "%s", field);
     struct wf_buffer html = {0};
+    if (page_field(page, encoding)[0])
+        wf_buffer_text(&html, page_hidden(page, encoding, page_field(page, encoding)));
     for (guint i = 0; i < files->len; i++)
         wf_buffer_text(&html,
                        page_carry_file(page, field, g_array_index(files, struct page_file, i)));

@@ -7,6 +7,7 @@
 
 #include "import_reading.h"
 #include "import_typed.h"
+#include "page_encoding.h"
 
 #include "apply_trainings_texts.def"
 
@@ -41,6 +42,7 @@ static const struct wf_value meanings[MEANINGS] = {{"unused", TEXT_COLUMN_UNUSED
 /* What was sent.  A thread of its own reads it, since a workbook can take long to unpack. */
 struct source {
     struct wf_buffer bytes;
+    struct wf_encoding encoding;
     struct wf_table *table; /* NULL if it cannot be read */
     json_t *model;          /* once the rows are fields: what the page says about the sheet */
 };
@@ -381,8 +383,8 @@ static void read_source(struct page_work *work, void *context)
 {
     struct source *source = context;
     (void)work;
-    if (wf_table_read_upload(wf_buffer_bytes(&source->bytes), NULL, ROWS_READ, &source->table,
-                             &(struct wf_error){0}))
+    if (wf_table_read_upload(wf_buffer_bytes(&source->bytes), &source->encoding, ROWS_READ,
+                             &source->table, &(struct wf_error){0}))
         source->table = NULL;
 }
 
@@ -424,13 +426,15 @@ bool apply_read_sheet(struct visit *visit)
         return false;
     if (!source) {
         source = g_new0(struct source, 1);
+        source->encoding = page_encoding(page, "file");
         /* The line "sep=" names the separator.  It shifts the row numbers by one, so `has_tabs` is subtracted from
          * them. */
         wf_buffer_text(&source->bytes, sheet.has_tabs ? "sep=\t\n" : "");
         wf_buffer_append(&source->bytes, sent.data, sent.length);
         page_stash(page, source, free_source);
     }
-    if (!page_await_work(page, read_source, source))
+    if (!page_await_work(page, read_source, source) ||
+        page_ask_encoding(page, "file", &source->encoding))
         return false;
     sheet.table = source->table;
     if (sheet.table)

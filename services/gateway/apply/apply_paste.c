@@ -615,7 +615,8 @@ void apply_take_sheet(struct visit *visit, json_t *entries)
     /* In another language, the page stays at its step. */
     bool reads = page->web.is_post ||
                  (page->web.has_form &&
-                  (page_field(page, "row")[0] || json_array_size(page_fields(page, "column"))));
+                  (page_field(page, "row")[0] || json_array_size(page_fields(page, "column")) ||
+                   page_upload(page, "file").bytes.length));
     if (page_field(page, APPLY_TOO_LARGE)[0])
         page_problem(page, "file", TEXT_SHEET_LARGE);
     else if (reads && apply_read_sheet(visit))

@@ -6,6 +6,8 @@
  * that was shown, and the bulk act begins only if the trial gives the same plan again. */
 #include "sitting_import.h"
 
+#include "page_encoding.h"
+
 #define FILES "files[]"
 #define READ "read"
 enum { QUESTIONS_SHOWN = 100, OPTIONS_SHOWN = 15000, TEXT_SHOWN = 1 << 20, ENDING_BYTES = 120 };
@@ -14,8 +16,8 @@ struct import {
     struct staff_work work;
     GArray *uploads;         /* the page's files */
     struct wf_bytes carried; /* the same */
-    const char *encoding;    /* the same */
     json_t *given;           /* copies of the examinees, the forms, and the answers */
+    struct wf_encoding encoding;
     wf_date on;
     char *title, *kind;
     char *confirmed; /* the plan that the registrar saw, if they chose to import */
@@ -79,6 +81,7 @@ static json_t *read_files(struct import *import)
         const struct page_file *file = &g_array_index(import->uploads, struct page_file, i);
         exam_files_add(&files, file->name, file->bytes);
     }
+    import->encoding = files.unpacking.encoding;
     exam_files_pack(files.list, &import->packed);
     import->carried = wf_buffer_bytes(&import->packed);
     return files.list;
@@ -223,7 +226,7 @@ static struct import *open_import(struct page *page, const struct sitting_roster
     *import = (struct import){
         .uploads = page_uploads(page, FILES),
         .carried = page_upload(page, READ).bytes,
-        .encoding = page_field(page, "encoding"),
+        .encoding = page_encoding(page, FILES),
         .given = json_pack("{s:o s:o s:o}", "examinees", json_deep_copy(roster->examinees), "forms",
                            json_deep_copy(json_object_get(forms, "rows")), "answers",
                            json_deep_copy(page->web.fields)),
@@ -255,7 +258,8 @@ static void take_files(struct page *page)
         import = open_import(page, &roster);
     page->web.stops_when_gone = !page_field(page, "import")[0];
     if (!import || !page_await_work(page, work_on, import) ||
-        !staff_work_settle(page, &import->work))
+        !staff_work_settle(page, &import->work) ||
+        page_ask_encoding(page, FILES, &import->encoding))
         return;
     if (!import->trial)
         page_problem(page, "files", TEXT_SITTING_NO_FILE);

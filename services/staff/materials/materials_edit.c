@@ -6,6 +6,7 @@
  * text that wf_outline_convert() makes of it.  A draft with mistakes is saved too, and the editor then lists them. */
 #include "materials.h"
 
+#include "page_encoding.h"
 #include "wf_json.h"
 #include "wf_labels.h"
 #include "wf_outline.h"
@@ -99,13 +100,8 @@ static json_t *form_model(struct page *page, const struct materials_version *ver
 static const struct wf_value inputs[] = {
     {"file", "outline"}, {"rubric_file", "rubric"}, {"spanish_file", "spanish"}, {0}};
 
-/* Each file has a choice of its own, since a file that was kept must not be read in the encoding of the next. */
-static const char *encoding_of(struct page *page, const char *input)
-{
-    return page_field(page, page_format(page, "%s_encoding", input));
-}
-
-static void read_files(struct page *page, json_t *typed)
+/* False: the page has asked for a file's encoding. */
+static bool read_files(struct page *page, json_t *typed)
 {
     bool has_file = false;
     if (page_upload(page, "file").bytes.length)
@@ -115,8 +111,11 @@ static void read_files(struct page *page, json_t *typed)
         if (file.bytes.length == 0)
             continue;
         has_file = true;
-        json_auto_t *found = wf_outline_upload(typed, input->value, file.name, file.bytes,
-                                               encoding_of(page, input->name));
+        struct wf_encoding encoding = page_encoding(page, input->name);
+        json_auto_t *found =
+            wf_outline_upload(typed, input->value, file.name, file.bytes, &encoding);
+        if (page_ask_encoding(page, input->name, &encoding))
+            return false;
         FOR_EACH_IN (problem, json_object_get(found, "problems"))
             page_problem(page, input->name, materials_finding(page, problem));
         FOR_EACH_IN (unused, json_object_get(found, "unused"))
@@ -126,6 +125,7 @@ static void read_files(struct page *page, json_t *typed)
     }
     if (!has_file)
         page_problem(page, "file", TEXT_NO_FILE);
+    return true;
 }
 
 void materials_upload(struct page *page)
@@ -135,7 +135,8 @@ void materials_upload(struct page *page)
         return;
     if (page->web.is_post) {
         json_t *typed = starting_fields(page, &version);
-        read_files(page, typed);
+        if (!read_files(page, typed))
+            return;
         if (!page_has_problems(page) && save(page, &version, typed, "/edit"))
             return;
     } else if (page_field(page, STAFF_TOO_LARGE)[0]) {
@@ -144,12 +145,7 @@ void materials_upload(struct page *page)
     json_t *model = form_model(page, &version);
     for (const struct wf_value *input = inputs; input->name; input++) {
         struct page_file file = page_upload(page, input->name);
-        g_autofree char *chosen = g_strconcat("is_", encoding_of(page, input->name), NULL);
-        bool is_refused = page_error_of(page, input->name)[0];
-        wf_put(model, page_format(page, "encoding_of_%s", input->name),
-               json_pack("{ss sb sb}", "input", input->name, "has_problems", is_refused,
-                         g_strdelimit(chosen, "-", '_'), true));
-        if (file.bytes.length && !is_refused)
+        if (file.bytes.length && !page_error_of(page, input->name)[0])
             wf_append(staff_list_in(model, "kept"),
                       json_pack("{ss ss}", "name", file.name, "carried",
                                 page_carry_upload(page, input->name)));

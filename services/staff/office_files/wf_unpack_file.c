@@ -40,7 +40,7 @@ static const char *take_table(struct wf_unpacking *unpacking, const char *name,
     struct wf_error error = {0};
     struct wf_buffer fault = {0};
     size_t left = WF_UNPACK_BYTES_MAX - unpacking->bytes;
-    if (table_read_prose(file, unpacking->encoding, WF_UNPACK_ROWS_MAX, &left, &found.table,
+    if (table_read_prose(file, &unpacking->encoding, WF_UNPACK_ROWS_MAX, &left, &found.table,
                          &error)) {
         wf_format_text(&fault, TEXT_UNPACK_TABLE, {"why", error.text});
         found.fault = wf_buffer_string(&fault);
@@ -246,7 +246,7 @@ static bool has_columns(const char *text)
 static const char *take_text(struct wf_unpacking *unpacking, const char *name, struct wf_bytes file)
 {
     struct wf_buffer text = {0};
-    const char *fault = table_text(file, unpacking->encoding, "", &text, NULL)
+    const char *fault = table_text(file, &unpacking->encoding, "", &text, NULL)
                             ? TEXT_UNPACK_ENCODING
                             : other_format(wf_buffer_bytes(&text));
     if (!fault && !unpacking->as_outline && has_columns(wf_buffer_string(&text)))

@@ -64,7 +64,7 @@ struct wf_unpacking {
     /* A Word document's text keeps its structure, in lines such as "Title: x", "# x", "- x", "a) x", and "x | y".  Its
      * own bars get a backslash.  A text file stays a text, even with tabs. */
     bool as_outline;
-    const char *encoding; /* of text files, as in wf_table.h */
+    struct wf_encoding encoding; /* of text files */
 };
 void wf_unpack_file(struct wf_unpacking *unpacking, const char *name, struct wf_bytes file);
 

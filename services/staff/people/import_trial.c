@@ -7,7 +7,7 @@
  * keyed by what it is about, such as "dates" or "cell 57 email"; import_questions.c makes those keys. */
 #include "import_trial.h"
 
-#include "import_spelling.h"
+#include "page_encoding.h"
 #include "wf_validate.h"
 
 #include "import_page_texts.def"
@@ -116,7 +116,7 @@ static int read_file(struct wf_bytes file, struct trial *trial)
         return wf_fail(&trial->error, WF_INVALID, "%s", TEXT_CHOOSE_FILE);
     if (file.length > FILE_MAX)
         return wf_fail(&trial->error, WF_INVALID, "%s", TEXT_TOO_LARGE);
-    if (wf_table_read_upload(file, trial->encoding, TRIAL_ROWS_MAX, &trial->table, &trial->error))
+    if (wf_table_read_upload(file, &trial->encoding, TRIAL_ROWS_MAX, &trial->table, &trial->error))
         return -1;
     if (wf_table_rows(trial->table) > 1)
         return import_list_read(trial->table, &trial->answers, &trial->list, &trial->error);
@@ -351,7 +351,7 @@ static struct trial *open_trial(struct page *page, enum import_kind kind, bool i
                             .is_sent_before = is_sent_before,
                             .book = g_memdup2(page->book, sizeof *page->book),
                             .file = page_upload(page, "file").bytes,
-                            .encoding = page_field(page, "encoding"),
+                            .encoding = page_encoding(page, "file"),
                             .refused = page_field(page, "refused"),
                             .format = people_format(page)};
     staff_work_open(&trial->work, page);
@@ -374,7 +374,6 @@ static struct trial *open_trial(struct page *page, enum import_kind kind, bool i
     trial->answers.on_record = trial->on_record = g_ptr_array_new_with_free_func(g_free);
     trial->answers.fees = trial->fees = g_ptr_array_new_with_free_func(g_free);
     trial->answers.sharings = trial->sharings = g_ptr_array_new_with_free_func(g_free);
-    g_ptr_array_add(trial->readings, g_strconcat(IMPORT_ENCODING "=", trial->encoding, NULL));
     trial->left_out = g_string_new(NULL);
     trial->given = json_object();
     page_stash(page, trial, free_trial);
@@ -389,5 +388,7 @@ struct trial *trial_run(struct page *page, enum import_kind kind, bool is_sent_b
     struct trial *trial =
         page_stashed(page) ? page_stashed(page) : open_trial(page, kind, is_sent_before);
     page->web.stops_when_gone = trial->step != TRIAL_IMPORT;
-    return page_await_work(page, work_on, trial) ? trial : NULL;
+    if (!page_await_work(page, work_on, trial) || page_ask_encoding(page, "file", &trial->encoding))
+        return NULL;
+    return trial;
 }

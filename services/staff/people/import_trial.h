@@ -16,8 +16,8 @@ struct trial {
     struct staff_work work;
     struct wf_policy_book *book; /* a copy, since the rules can be reloaded meanwhile */
     struct wf_bytes file;        /* the page's */
-    const char *encoding;        /* the form's */
-    const char *refused;         /* the form's: rows that an owner refused at the import */
+    struct wf_encoding encoding;
+    const char *refused; /* the form's: rows that an owner refused at the import */
     enum wf_sheet_format format;
     struct wf_buffer download;
     struct import_terms terms;
@@ -38,7 +38,7 @@ struct import_source people_source(struct page *page);
 
 /* ---- import_trial.c ---- */
 /* Reads the file, finds each row's person, leaves out what the import would refuse, and then takes the form's step.
- * NULL until that is done.  The page owns it. */
+ * NULL until that is done, or if it has asked for the file's encoding.  The page owns it. */
 struct trial *trial_run(struct page *page, enum import_kind kind, bool is_sent_before);
 struct import_row *trial_row(const struct trial *trial, size_t index);
 /* The name of the field that answers a question. */

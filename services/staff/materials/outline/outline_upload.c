@@ -148,13 +148,13 @@ static void take_file(void *context, const struct wf_unpacked *file)
 }
 
 json_t *wf_outline_upload(json_t *typed, const char *field, const char *name, struct wf_bytes file,
-                          const char *encoding)
+                          struct wf_encoding *encoding)
 {
     struct upload upload = {outline_open(WF_MATERIAL_KINDS, typed), .field = field};
     struct outline *job = &upload.job;
-    wf_unpack_file(
-        &(struct wf_unpacking){take_file, &upload, .as_outline = true, .encoding = encoding}, name,
-        file);
+    struct wf_unpacking unpacking = {take_file, &upload, .as_outline = true, .encoding = *encoding};
+    wf_unpack_file(&unpacking, name, file);
+    *encoding = unpacking.encoding;
     const char *text = outline_clean(job, job->text->str);
     if (upload.files > 1)
         problem_report(job, FIELD(field), TEXT_OUTLINE_SEVERAL_FILES);

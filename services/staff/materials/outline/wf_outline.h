@@ -27,10 +27,12 @@
 
 #include <jansson.h>
 
+struct wf_encoding;
+
 /* Replaces a field ("outline", "spanish", or "rubric") with the outline of a file.  Returns a new {problems, unused} of
  * findings: why the file cannot be read, which leaves `typed` unchanged, and what of it was left out. */
 json_t *wf_outline_upload(json_t *typed, const char *field, const char *name, struct wf_bytes file,
-                          const char *encoding);
+                          struct wf_encoding *encoding);
 
 /* Rewrites pasted bullets, tabs, and headings as an outline, and fills each empty field that the text plainly states.
  * Call it after any uploads.  Then store, show, and convert the same `typed`, so that line numbers agree. */
