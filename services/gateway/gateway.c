@@ -184,6 +184,10 @@ static const struct http_route *find_route(const struct wf_http_request *request
 {
     const struct http_route *route = http_route_find(
         gateway_routes, gateway_route_count, request->method, request->path, params, status);
+    /* The language switch posts a page's form to that page, even if the form itself goes elsewhere. */
+    if (!route && strstr(request->query, "lang=") && !gateway_is_for_programs(request->path))
+        route = http_route_find(gateway_routes, gateway_route_count, WF_HTTP_GET, request->path,
+                                params, status);
     g_autofree char *path = route ? NULL : g_ascii_strdown(request->path, -1);
     if (route || !(g_str_has_prefix(path, "/registry") || g_str_has_prefix(path, "/check")))
         return route;

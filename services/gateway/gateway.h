@@ -96,6 +96,7 @@ struct page {
     const char *applicant;           /* whose application an invoice asks about, or NULL */
     uint64_t client;                 /* as in wf_http_request */
     unsigned limits_met, limits_hit; /* a bit for each, so that all runs get the same answer */
+    bool had_problems;               /* the language was switched on a form that showed some */
 
     struct apply_session *session; /* of an applicant's request (apply.h); owned */
 
@@ -144,9 +145,6 @@ void gateway_serve_at(struct gateway *gateway, struct page_site *site,
 void gateway_page_for(struct page *page, const struct wf_association *association);
 /* A form is sent to an address without a query, so the link to the other language gets the fields that say which form it is. */
 void gateway_keep_place(struct page *page);
-/* On a page with a form whose id is "typed", the language switch is a button of that form (layout.html).  If it was
- * pressed, this makes the request one that only shows the form again. */
-void gateway_notice_language_button(struct page *page);
 /* A person's own pages and their letters have one language.  `person` has the "id", "email", and "language" of their
  * record.  True: this request changed the language of their letters. */
 bool gateway_share_language(struct page *page, const json_t *person);
@@ -165,6 +163,17 @@ void gateway_send_tagged(struct page *page, const char *type, struct wf_bytes bo
 
 /* Whether the address answers in JSON or plain text, and not with pages. */
 bool gateway_is_for_programs(const char *path);
+
+/* ---- gateway_switch.c ---- */
+
+/* Calls page_read(), and sets the first frame.  False: the form is cut off.  If the language switch sent the form, the
+ * request is no POST, and only shows the page again. */
+bool gateway_read_request(struct page *page, const struct wf_http_request *request, bool trims);
+/* Whether the form was sent, or its problems are to be shown again in another language.  No act leaves in that case.
+ * It is for a form that has fields which only a problem brings out. */
+bool gateway_judges_form(const struct page *page);
+/* Removes the query's values, which page_read() has put after the form's. */
+void gateway_drop_query(json_t *fields, const char *query);
 
 /* ---- gateway_unread.c ---- */
 

@@ -38,12 +38,9 @@ void gateway_serve_at(struct gateway *gateway, struct page_site *site,
     struct page *page = page_create(site, serve);
     page->gateway = gateway;
     page->web.params = *params;
-    page->first_frame = gateway_visitor_frame(gateway, request);
     page->client = request->client;
-    if (!page_read(page, request, trims) && request->body.length)
+    if (!gateway_read_request(page, request, trims))
         page->web.serve = refuse_form;
-    if (!gateway_is_for_programs(request->path))
-        gateway_notice_language_button(page);
     page_run(page);
 }
 
@@ -109,8 +106,9 @@ static void before_answer(struct page *page)
 static void add_frame(struct page *page, json_t *model, const json_t *content)
 {
     (void)content;
-    if (page->web.has_form)
+    if (page->web.is_post)
         gateway_keep_place(page);
+    wf_put_flag(model, "answers_post", page->web.is_post);
     gateway_frame_model(&page->frame, model);
 }
 

@@ -35,12 +35,6 @@ void gateway_keep_place(struct page *page)
     }
 }
 
-void gateway_notice_language_button(struct page *page)
-{
-    if (page->first_frame.remembers && page_field(page, "keep-typed")[0])
-        page->web.is_post = false;
-}
-
 struct gateway_frame gateway_visitor_frame(const struct gateway *gateway,
                                            const struct wf_http_request *request)
 {

@@ -112,6 +112,8 @@ bool gateway_take(struct page *page, enum gateway_limit limit, const char *email
 
 bool gateway_allows(struct page *page, enum gateway_limit limit, const char *email, unsigned amount)
 {
+    if (page->web.typed) /* A change of language only shows the form again. */
+        return false;
     if (!page_has_problems(page) && !gateway_take(page, limit, email, amount))
         page_problem(page, "send", rows[limit].sentence);
     return !page_has_problems(page);

@@ -29,7 +29,8 @@ static void add_language(json_t *model, const struct gateway_frame *frame)
     wf_put_flag(model, "is_spanish", strcmp(language, "es") == 0);
     if (frame->locale)
         wf_put(model, "other_language",
-               json_sprintf("%s?%slang=", frame->path ? frame->path : "", frame->query));
+               json_pack("{s:s s:s++}", "path", frame->path ? frame->path : "", "query", "?",
+                         frame->query, strcmp(language, "es") == 0 ? "lang=en" : "lang=es"));
 }
 
 static void add_branding(json_t *model, const struct wf_association *association,
@@ -91,13 +92,15 @@ int gateway_page(const char *name, json_t *model, const struct gateway_frame *fr
     struct wf_buffer content = {0};
     int result = page_template(gateway_assets, name, frame->locale, model, &content, error);
     json_decref(model);
+    json_auto_t *outer = json_object();
+    g_autoptr(GString) bound = g_string_new(wf_buffer_string(&content));
+    if (result == 0)
+        result = page_find_kept_form(bound, false, outer, error);
     if (result == 0) {
-        json_t *outer = json_object();
         gateway_frame_model(frame, outer);
         wf_put_text(outer, "title", wf_in(frame->locale, frame->title));
-        wf_put(outer, "content", json_stringn_nocheck((const char *)content.data, content.length));
+        wf_put(outer, "content", json_string_nocheck(bound->str));
         result = page_template(gateway_assets, "layout.html", frame->locale, outer, html, error);
-        json_decref(outer);
     }
     wf_buffer_fini(&content);
     return result;

@@ -31,7 +31,7 @@ struct gateway_frame {
     const char *chosen, *browser; /* languages, or NULL */
     bool remembers;               /* the choice was just made, so a cookie keeps it */
     const char *path;             /* of the link to the other language; NULL: the page's own */
-    char query[480];              /* of that link, up to "lang=" */
+    char query[960];              /* of that link, up to "lang=" */
 };
 
 /* Adds all that layout.html needs but the title and the content. */

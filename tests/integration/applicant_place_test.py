@@ -24,14 +24,12 @@ def check_category(house):
 
 def switch(page, button, **typed):
     """Types into the form of this button, and changes the language.  The form must come back as it was sent."""
-    form, sent = page.form_of(page.named("button", button)), page.fields(button) | typed
-    sent.pop(page.named("button", button).attributes.get("name"), None)
-    control, = (box.attributes for box in page.all("button") if box.attributes.get("name") == "keep-typed")
-    assert control["form"] == form.attributes["id"] and re.fullmatch(r"[^?]*\?lang=e[ns]", control["formaction"]), control
-    other = page.member.send(control["formaction"], sent | {control["name"]: control["value"]}, multipart="enctype" in form.attributes)
-    assert f'<html lang="{control["lang"]}">' in other.html, other
-    kept = other.fields(next(each for each in other.all("button") if each.form and each.form.attributes.get("id") == "typed").text)
-    for name in sent.keys() - {"form-token"}:
+    control, = (each for each in page.all("button") if each.text in ("Español", "English"))
+    assert page.form_of(control) is page.form_of(page.named("button", button)), control
+    sent, other = page.fields(control.text) | typed, page.submit(control.text, **typed)
+    assert f'<html lang="{control.attributes["lang"]}">' in other.html, other
+    kept = other.fields("English" if control.text == "Español" else "Español")
+    for name in sent.keys() - {"form-token", control.attributes["name"]}:
         assert [value.strip() for value in kept.get(name, [])] == [value.strip() for value in sent[name]], (name, other)
     return other
 
@@ -54,6 +52,31 @@ def check_language_switch(ada):
     preview = english("/paste").submit("Continue", text="Sleep\t2025-03-04\t2")
     assert "Sleep" not in english("/entries?of=training").text and "Sleep" in switch(preview, "Add these").html
     assert "Sleep" not in english("/entries?of=training").text
+
+
+def check_switch_of_forms_that_fill_in_nothing(office, ada):
+    """The page stays the one that it was, and does not act on what was typed, wherever its form is sent."""
+    sees(switch(ada.get(ada.url + "/fees?lang=en"), "I have paid", note=['Check "77" </textarea>']), "Cómo pagar")
+    invoice = ada.get(ada.url + "/fees?lang=en").submit("Show the invoice")
+    sees(switch(invoice, "Put this on", payer=["Example County"], order=["PO-7"]), "Ada Example")
+    sees(switch(ada.get(ada.url + "/documents?lang=en"), "Save the document", what=["DOCUMENT_LICENSE"]), "vuelva a elegirlo")
+    switch(stranger(office).get("/"), "Search", name=["Rena & Co"])
+    find = stranger(office).get(f"/association/{MASS}/find")
+    typed = {"does": [boxes(find)["does"].attributes["value"]], "ages": ["ECMH"], "education": ["EDUCATION_CDA"], "training": ["5x"]}
+    assert "Sus respuestas" not in sees(switch(find, "Show my", **typed)).text
+    answer = stranger(office).get(find.path).submit("Show my", **typed | {"training": "52", "since": "3"})
+    sees(switch(switch(answer, "Show my", does=[], ages=["IMH"]), "Mostrar"), "This is an estimate")
+
+
+def check_switch_of_questions(ada):
+    """A question is asked again in the other language, and its answer is kept without saving the entry."""
+    ada.get(ada.url + "?lang=en")
+    sees(ada.add("rsc"), "is saved")
+    asked = sees(ada.add("rsc"), "count both", status=422)
+    switch(asked, "Save these", other_hours=["yes"])
+    assert ada.get(ada.url + "/entries?of=rsc&lang=en").html.count('name="remove"') == 1
+    columns = ada.get(ada.url + "/paste").submit("Continue", text="Sleep\t2025-03-04\t2").submit("Change the columns")
+    switch(columns, "Use these", column=["day", "title", "hours"])
 
 
 def check_switch_while_editing(ada):
@@ -94,6 +117,20 @@ def check_rater(office, ada):
     assert [letter.subject.split(":")[0] for letter in office.letters("Rae Rater", "")] == ["Reference request", "Solicitud de referencia"]
 
 
+def check_raters_switch(office):
+    link = re.findall(r"/rate/\S+", office.letters("Rae Rater", "")[-1].text)[-1]
+    rae = stranger(office)
+    intro = switch(rae.get(link + "?lang=en"), "Decline", reason=["We have not met"])
+    assert "open" in next(each for each in intro.all("details") if "aside" in each.attributes.get("class", "")).attributes
+    switch(rae.get(link + "/decline?lang=en"), "Decline", reason=["We have not met"])
+    form = rae.get(link + "?lang=en").submit("Begin")
+    item = next(name for name in boxes(form) if name.startswith("item:"))
+    other = switch(form, "Save", remarks=["Warm and steady"], **{item: [boxes(form)[item].attributes["value"]]})
+    assert "Warm and steady" not in rae.get(link).html
+    sees(rae.get(link + "?lang=en").submit("Save", remarks="From my laptop"))
+    sees(other.submit("Guardar"), "Warm and steady", "From my laptop", status=422)
+
+
 def check_paste(ada):
     rows = "Listening to babies\t2025-03-03\t3"
     form = ada.get(ada.url + "/paste")
@@ -115,9 +152,12 @@ def main():
             letter.text for letter in office.relay.letters() if letter.to == address and words in letter.text]))
         ada.start("Ada Example", "FS-IMH")
         check_language_switch(ada)
+        check_switch_of_forms_that_fill_in_nothing(office, ada)
+        check_switch_of_questions(ada)
         check_switch_while_editing(ada)
         check_switch_in_an_area(ada)
         check_rater(office, ada)
+        check_raters_switch(office)
         check_paste(ada)
         check_supervisors(office)
         check_renewer(office)

@@ -99,7 +99,8 @@ def one_check_for_three_is_returned_at_once(office):
 
 
 def invoice_of(payer):
-    invoice = sees(payer.fees().submit("Show the invoice", payer="Example <County>\nAccounts", order="PO-7"), "Example <County>", "PO-7")
+    invoice = sees(payer.fees().submit("Show the invoice").submit("Put this on", payer="Example <County>\nAccounts", order="PO-7"),
+                   "Example <County>", "PO-7")
     assert "/renew/" not in invoice.html and "/my/" not in invoice.html
     return invoice, invoice.named("a", "/invoice/").attributes["href"]
 

@@ -52,6 +52,8 @@ def a_pick_counts_once_it_is_confirmed(office):
     assert FAILED not in sees(enter(office, MIA, ELLEN, button=FIND, amount=""), "Is this your supervisor?").text
     sees(enter(office, MIA, ELLEN, amount="many"), "Is this your supervisor?", FAILED, status=422)
     assert len(choices(asked)[1]) == 3, "she and her namesake, or someone else"
+    spanish = pick(enter(office, MIA, ELLEN, button=FIND), "Español", 1)
+    assert spanish.submit("English").fields("Save these")["supervisor_listed"] == choices(asked)[1][1:2]
     assert "@home.example" not in asked.html and office.ids["Ellen B. Mockup"] not in asked.html
     sees(asked.submit("Save these", supervisor_listed="0" * 32), "Is this your supervisor?", status=422)
     for _ in range(2):

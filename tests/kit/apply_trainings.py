@@ -78,7 +78,7 @@ def a_file_goes_the_same_way(uma):
                  "“Name”: not used", "“CEUs”: CEUs or credits", "Tantrums Row 4 · March 5, 2024 · 6 hours",
                  "Row 6: This row is hidden or crossed out", "looks like a total")
     assert 'role="alert"' not in first.html, "she has made no mistake"
-    asks(first.submit("Use these columns"), "2 ready, 1 to check", "only the sheet “2024”")
+    asks(first.submit("Change the columns").submit("Use these columns"), "2 ready, 1 to check", "only the sheet “2024”")
     sees(first.submit("Check again", skip6="yes").submit("Add these"), "you have 7.5 of 30")
     again = sees(send_file(uma, workbook()).submit("Check again", skip6="yes"), "Nothing new to add")
     assert again.text.count("in your application already") == 2
@@ -147,7 +147,7 @@ def ceus_stand_in_for_hours(ivy):
         text = (f"Date\tTitle\t{heading}\n2022\nJune 5-6, 2025\tNaps\t{row.format(2, 0.3)}\n7–8 de mayo de 2025\tBaths\t{row.format('', 0.4)}\n"
                 f"2025-02-03\tMeals\t{row.format('-', 6)}\n2025-02-04\tWalks\t{row.format(1, '')}")
         page = asks(paste(ivy, text), "2 ready, 2 to check", "June 6, 2025 · 2 hours", "looks like a total", "How long was “0.4 CEU”?")
-        asks(page.submit("Use these columns"), "2 ready, 2 to check")
+        asks(page.submit("Change the columns").submit("Use these columns"), "2 ready, 2 to check")
     page = asks(page.submit("Check again", unit="10"), "3 ready, 1 to check", "May 8, 2025 · 4 hours", "Row 5: These are many hours")
     sees(page.submit("Check again", hours5="6"), "4 ready to add", "That is 13 hours")
 

@@ -51,6 +51,7 @@
   });
 
   input.form.addEventListener("submit", event => {
+    if (event.submitter?.formNoValidate) return; // The language switch sends no file.
     wantsToSend = isWorking;
     if (isWorking) event.preventDefault();
     else status.textContent = status.dataset.sending;

@@ -45,6 +45,7 @@ struct page_run {
     json_t *kept, *problems;
     json_t *boxes; /* of page_ask_sure(), each a "field" and its "html" */
     bool awaits_answer, awaits_act;
+    bool carries_form; /* page_carry_form() was called */
 };
 
 /* One request, from its arrival to its answer. */
@@ -56,6 +57,8 @@ struct page_base {
     /* The fields are those of a form that was sent.  Without `is_post`, it is only to be shown again, as in another
      * language, and no act leaves. */
     bool has_form;
+    /* Owned; NULL unless the language switch sent a form.  The kit fills these values into the page's HTML. */
+    json_t *typed;
     bool is_from_elsewhere;     /* the browser says that another site sent it */
     json_t *fields;             /* name -> values: the form's, then the query's */
     wf_time now;                /* business time, the same in each run */
@@ -247,8 +250,7 @@ void page_mac(const struct page *page, const char *text, char hex[static PAGE_HE
  *   {{#has_problems}}             with {{#problems}}, each a "field" and a "sentence"
  *   {{typed_X}}                   what was sent as field X, else the model's own typed_X, else ""
  *   {{&error_X}} {{&invalid_X}}   the problem of field X as a paragraph; the attributes for its input
- * If a form begins <form id="typed", the layout gets {{#main_form}}, with its "action" and the "button_name" and
- * "button_value" of its first button, all escaped already.
+ * The language switch can send only one form, so a translated page breaks if two have something to type or choose.
  * The status is 200, or with problems 422, or 503 if the fate of an act is unknown. */
 void page_show(struct page *page, const char *name, const char *title, json_t *model);
 void page_show_status(struct page *page, unsigned status, const char *name, const char *title,

@@ -84,6 +84,19 @@ static void add_done(struct page *page, json_t *frame)
 
 /* ---- the layout ---- */
 
+static const char *bind_switch(struct page *page, const char *name, const char *content,
+                               json_t *frame)
+{
+    struct page_run *run = &page_base(page)->run;
+    struct wf_error error = {0};
+    GString *html = g_string_new(content);
+    if (page_find_kept_form(html, run->carries_form, frame, &error)) {
+        page_report_failure(page, "template=%s why=%s", name, error.text);
+        run->failure = PAGE_BROKEN;
+    }
+    return page_own(page, g_string_free(html, false));
+}
+
 void page_show_status(struct page *page, unsigned status, const char *name, const char *title,
                       json_t *model)
 {
@@ -101,12 +114,12 @@ void page_show_status(struct page *page, unsigned status, const char *name, cons
         style->frame(page, frame, model);
     if (web->owner)
         add_done(page, frame);
-    const char *content = page_add_boxes(page, page_render(page, name, model));
-    wf_put(frame, "main_form", page_main_form(page, content));
+    const char *content =
+        page_restore_form(page, page_add_boxes(page, page_render(page, name, model)));
+    if (json_object_get(frame, "other_language"))
+        content = bind_switch(page, name, content, frame);
     /* The HTML is the page's own already, so it is neither checked nor copied again. */
-    wf_put(frame, "content",
-           json_string_nocheck(style->restores_choices ? page_restore_choices(page, content)
-                                                       : content));
+    wf_put(frame, "content", json_string_nocheck(content));
     const char *html = page_render(page, "layout.html", frame);
     if (page_send(page, status, "text/html; charset=utf-8", (struct wf_bytes){0}))
         web->run.response.body = wf_bytes_of(html);

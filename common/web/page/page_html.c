@@ -1,7 +1,6 @@
 /* Turns a page's template and model into HTML.  page_render joins the included templates, translates them, and adds the
  * names that every template may use: typed_<field>, error_<field>, and invalid_<field> for a form's fields, and a few
- * such as "problems".  page_restore_choices then marks the boxes, radio buttons, and options in the finished HTML as
- * they were sent, so that a form with a problem comes back as it was filled in. */
+ * such as "problems". */
 #include "page_site.h"
 
 #include "wf_json_array.h"
@@ -127,102 +126,4 @@ const char *page_render(struct page *page, const char *name, json_t *model)
     }
     wf_buffer_fini(&text);
     return page_own_buffer(page, &html);
-}
-
-/* ---- choices.  The HTML is our own: people's text in it has no raw quote or angle bracket. ---- */
-
-static const char *attribute(struct page *page, const char *tag, const char *name)
-{
-    const char *at = strstr(tag, page_format(page, " %s=\"", name));
-    if (!at)
-        return NULL;
-    at = strchr(at, '"') + 1;
-    return page_own(page, g_strndup(at, strcspn(at, "\"")));
-}
-
-/* Appends an HTML tag without its ">".  The attribute `mark`, such as " checked", is removed, and
- * added again if `is_set`. */
-static void append_marked(struct wf_buffer *out, const char *tag, const char *mark, bool is_set)
-{
-    bool is_quoted = false;
-    while (*tag) {
-        is_quoted ^= *tag == '"';
-        if (!is_quoted && g_str_has_prefix(tag, mark))
-            tag += strlen(mark);
-        else
-            wf_buffer_append(out, tag++, 1);
-    }
-    wf_buffer_text(out, is_set ? mark : "");
-}
-
-/* The escaped values of a field, as a set; NULL if it was not sent. */
-static const json_t *chosen_of(struct page *page, json_t *sets, const char *field)
-{
-    const json_t *values = json_object_get(page_base(page)->fields, field);
-    if (values && !json_object_get(sets, field)) {
-        json_t *set = json_object();
-        FOR_EACH_IN (value, values)
-            wf_put_flag(set, page_escape(page, json_string_value(value)), true);
-        wf_put(sets, field, set);
-    }
-    return json_object_get(sets, field);
-}
-
-/* Appends a tag without its ">".  A box, radio button, or option is marked as its field was sent.  `select` names
- * the enclosing <select>, if any, and `sets` is the cache of chosen_of. */
-static void append_choice(struct page *page, json_t *sets, const char *tag, const char *select,
-                          struct wf_buffer *out)
-{
-    bool is_option = g_str_has_prefix(tag, "<option "), is_box = strstr(tag, " type=\"checkbox\"");
-    bool is_input = is_box || strstr(tag, " type=\"radio\"");
-    const char *field = is_input ? attribute(page, tag, "name") : is_option ? select : NULL;
-    const char *value = field ? attribute(page, tag, "value") : NULL;
-    const json_t *chosen = field ? chosen_of(page, sets, field) : NULL;
-    /* A browser sends nothing for a box that was cleared. */
-    const struct page_base *web = page_base(page);
-    if (chosen || (is_box && (web->is_post ? page_has_problems(page) : web->has_form)))
-        append_marked(out, tag, is_option ? " selected" : " checked",
-                      json_object_get(chosen, value ? value : "on"));
-    else
-        wf_buffer_text(out, tag);
-}
-
-const char *page_restore_choices(struct page *page, const char *html)
-{
-    json_auto_t *sets = json_object();
-    struct wf_buffer out = {0};
-    const char *select = NULL;
-    if (!json_object_size(page_base(page)->fields))
-        return html;
-    for (const char *at = strchr(html, '<'); at; at = strchr(at + 1, '<')) {
-        bool is_select = g_str_has_prefix(at, "<select") || g_str_has_prefix(at, "</select");
-        if (!g_str_has_prefix(at, "<input") && !g_str_has_prefix(at, "<option ") && !is_select)
-            continue;
-        g_autofree char *tag = g_strndup(at, strcspn(at, ">"));
-        wf_buffer_append(&out, html, (size_t)(at - html));
-        if (is_select)
-            select = attribute(page, tag, "name");
-        append_choice(page, sets, tag, select, &out);
-        html = at + strlen(tag);
-        at = html - 1;
-    }
-    wf_buffer_text(&out, html);
-    return page_own_buffer(page, &out);
-}
-
-json_t *page_main_form(struct page *page, const char *html)
-{
-    const char *form = strstr(html, "<form id=\"typed\""),
-               *end = form ? strstr(form, "</form>") : NULL;
-    for (const char *at = form; end && at < end; at = strchr(at + 1, '<')) {
-        if (!g_str_has_prefix(at, "<button") && !g_str_has_prefix(at, "<input type=\"submit\""))
-            continue;
-        g_autofree char *button = g_strndup(at, strcspn(at, ">"));
-        json_t *model = json_object();
-        wf_put_text(model, "action", attribute(page, form, "action"));
-        wf_put_text(model, "button_name", attribute(page, button, "name"));
-        wf_put_text(model, "button_value", attribute(page, button, "value"));
-        return model;
-    }
-    return NULL;
 }

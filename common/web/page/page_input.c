@@ -281,6 +281,7 @@ const char *page_carry_form(struct page *page)
     json_t *fields = page_base(page)->fields;
     g_autoptr(GList) uploads = g_hash_table_get_keys(page_base(page)->uploads);
     struct wf_buffer html = {0};
+    page_base(page)->run.carries_form = true;
     for (void *at = json_object_iter(fields); at; at = json_object_iter_next(fields, at)) {
         const json_t *values = json_object_iter_value(at);
         FOR_EACH_IN (value, values)

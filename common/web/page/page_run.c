@@ -50,6 +50,7 @@ void page_free(struct page *page)
     g_hash_table_destroy(web->calls);
     g_clear_pointer(&web->uploads, g_hash_table_destroy);
     json_decref(web->fields);
+    json_decref(web->typed);
     json_decref(web->headers);
     g_free(web->path);
     g_free(web->query);

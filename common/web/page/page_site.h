@@ -103,6 +103,12 @@ void page_wipe(void *memory);
 int page_template(const struct wf_asset *assets, const char *name, const char *locale,
                   const json_t *model, struct wf_buffer *html,
                   struct wf_error *error) WF_MUST_CHECK;
+/* Without a page: finds the form that the language switch must send, and gives it an id.  That is the one with
+ * something to type or choose, or else the last that takes a file or `carries_form`.  The layout gets {{#kept_form}},
+ * with "id", "action", "is_get", "has_file", and the "button_name" and "button_value" of its first button, all
+ * escaped already.  WF_BROKEN: there are two to type in. */
+int page_find_kept_form(GString *html, bool carries_form, json_t *layout,
+                        struct wf_error *error) WF_MUST_CHECK;
 /* Without a page: as page_cookie(), from a Cookie header, which may be NULL. */
 bool page_site_cookie(const struct page_site *site, const char *header, const char *name,
                       char *value, size_t size);
@@ -120,7 +126,6 @@ bool page_is_awaited(const struct page_base *web);
 void page_answer_tickets(struct page_base *web, const struct wf_http_response *response);
 #define PAGE_URL_MARKS "/?&=%#+:," /* what stays unescaped in a redirect's address */
 const char *page_add_boxes(struct page *page, const char *html); /* see page_ask_sure() */
-const char *page_restore_choices(struct page *page, const char *html);
-json_t *page_main_form(struct page *page, const char *html); /* see page_show() */
+const char *page_restore_form(struct page *page, const char *html);
 
 #endif

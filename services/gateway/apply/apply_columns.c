@@ -221,7 +221,9 @@ static bool settle_columns(struct sheet *sheet)
         is_valid &=
             count >= is_needed && count <= 1 + (meaning == HOURS ? count_of(sheet, UNITS) : 0);
     }
-    if (!is_valid || sheet->is_unsure)
+    /* In another language, the page stays at this step. */
+    if (!is_valid || sheet->is_unsure || (is_answered && page->web.typed) ||
+        strcmp(page_field(page, "reads"), "columns") == 0)
         page_problem(page, "columns",
                      is_valid      ? TEXT_CHECK_COLUMNS
                      : is_answered ? TEXT_CHOOSE_COLUMNS

@@ -424,7 +424,8 @@ void apply_entry(struct page *page)
     wf_put_flag(visit.model, "hides_supervisor", hides_supervisor(old));
     if (old)
         apply_fill_fields(&visit, kind->name, old);
-    const char *saved = page->web.is_post ? save(&visit, kind, old) : NULL;
+    bool reads = gateway_judges_form(page) || apply_has_pick_answer(page, "");
+    const char *saved = reads ? save(&visit, kind, old) : NULL;
     if (saved)
         apply_done(&visit,
                    page_field(page, "another")[0]

@@ -624,7 +624,7 @@ void apply_take_sheet(struct visit *visit, json_t *entries)
     /* The flag "calm" hides the list of problems at the top of the page.  Questions about columns and rows are no
      * mistakes of the applicant's. */
     if (wf_flag_in(visit->model, "has_columns") && !page_error_of(page, "send")[0] &&
-        (page_field(page, "reads")[0] || json_object_get(visit->model, "sum")))
+        (page_field(page, "reads")[0] || page->web.typed || json_object_get(visit->model, "sum")))
         wf_put(visit->model, "calm", json_pack("{s:b}", "has_problems", false));
     wf_put_flag(visit->model, "only_asks",
                 !page_field(page, "save")[0] && page_field(page, "row")[0]);

@@ -103,7 +103,8 @@ static void show_offers(struct visit *visit, const char *field, const char *name
 bool apply_find_supervisor(struct visit *visit, const char *person, const char *own_name,
                            const char *typed)
 {
-    if (!page_field(visit->page, "find")[0])
+    /* After a change of language, the list that someone was picked from is shown again. */
+    if (!page_field(visit->page, "find")[0] && gateway_judges_form(visit->page))
         return false;
     const char *name = page_own(
         visit->page,

@@ -175,16 +175,14 @@ void apply_serve(struct gateway *gateway, const struct wf_http_request *request,
     struct page *page = page_create(&gateway->own_site, serve);
     page->gateway = gateway;
     page->web.params = *params;
-    page->first_frame = gateway_visitor_frame(gateway, request);
     page->client = request->client;
     page->session = calloc(1, sizeof *page->session);
     WF_ASSERT(page->session);
     read_cookie(gateway, request, params->values[0], page->session);
     page->web.owner = page->session->sign_in.email;
     /* A tab before the first pasted cell is an empty column. */
-    if (!page_read(page, request, serve != apply_paste) && request->body.length)
+    if (!gateway_read_request(page, request, serve != apply_paste))
         page->web.serve = refuse_form;
-    gateway_notice_language_button(page);
     if (page->web.is_post && page_joins_its_twin(page))
         page_free(page);
     else

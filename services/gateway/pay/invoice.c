@@ -141,7 +141,7 @@ void serve_invoice(struct page *page)
         return;
     const char *currency = gateway_edition(page->gateway, page->frame.policy)->currency;
     bool takes_cards = pay_is_offered(page, invoice.fees), is_owed = pay_total(invoice.fees) > 0;
-    bool prints = page->web.is_post && page_field(page, "print")[0] && is_owed &&
+    bool prints = page->web.has_form && page_field(page, "print")[0] && is_owed &&
                   !page->web.is_from_elsewhere;
     if (page->web.is_post && page_field(page, "pay")[0] && takes_cards &&
         gateway_allows(page, LIMIT_FORMS, NULL, 1)) {

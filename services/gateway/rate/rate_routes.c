@@ -160,6 +160,10 @@ static void take_answers(struct rate_visit *visit)
     struct rate_merge *merge = &visit->merge;
     rate_input_from_post(merge->form, visit->page->web.fields, &merge->posted, &visit->findings);
     rate_merge(merge, visit->link->draft, page_field(visit->page, "seen"));
+    if (!visit->page->web.is_post) {
+        rate_send_posted(visit);
+        return;
+    }
     rate_input_check(merge->form, &merge->merged, true, &visit->findings);
     if (visit->findings.count) {
         rate_send_unsaved(visit, 422, merge->disputes.count ? TEXT_DISPUTED : NULL);
@@ -206,7 +210,7 @@ static void serve_open(struct rate_visit *visit)
         rate_send_page(visit, 200, "rate_questions.html", rate_questions_model(&visit->view));
     else if (visit->link->answered_on[0] && want != WANT_CHANGE)
         rate_send_door(visit, NULL);
-    else if (want == WANT_DECLINE_PAGE)
+    else if (want == WANT_DECLINE_PAGE || (want == WANT_DECLINE && !visit->page->web.is_post))
         send_decline_page(visit, 200, NULL);
     else if (want == WANT_DECLINE)
         decline(visit);
@@ -240,21 +244,6 @@ static void look(struct rate_visit *visit)
 
 /* ---- routes ---- */
 
-/* Removes the query's values from the form's fields.  The page kit appends them there, where a tag that a mail
- * program added to the link would count as an unknown answer. */
-static void forget_query(struct page *page)
-{
-    json_t *query = page_keep(page, json_object());
-    (void)page_fields_read(query, wf_bytes_of(page->web.query), false);
-    for (void *at = json_object_iter(query); at; at = json_object_iter_next(query, at)) {
-        json_t *values = page_fields(page, json_object_iter_key(at));
-        for (size_t left = json_array_size(json_object_iter_value(at)); left; left--)
-            (void)json_array_remove(values, json_array_size(values) - 1);
-        if (!json_array_size(values))
-            (void)json_object_del(page->web.fields, json_object_iter_key(at));
-    }
-}
-
 static bool is_form(struct page *page)
 {
     const char *type = page_header(page, "Content-Type");
@@ -276,8 +265,11 @@ static void serve(struct page *page, enum rate_want want)
     rate_frame(page);
     if (page->web.is_post)
         page->frame.path = visit.path;
+    /* A tag that a mail program added to the link would count as an unknown answer. */
     if (page_is_first_run(page))
-        forget_query(page);
+        gateway_drop_query(page->web.fields, page->web.query);
+    if (page->web.typed && page_field(page, "seen")[0]) /* The rating form has switched language. */
+        visit.want = WANT_SAVE;
     if (want == WANT_SUBMIT && strcmp(page_field(page, "do"), "save") == 0)
         visit.want = WANT_SAVE;
     if (want == WANT_SUBMIT && strcmp(page_field(page, "do"), "autosave") == 0)
@@ -308,7 +300,7 @@ void serve_rate_questions(struct page *page)
 
 void serve_rate_decline(struct page *page)
 {
-    serve(page, page->web.is_post ? WANT_DECLINE : WANT_DECLINE_PAGE);
+    serve(page, page->web.has_form ? WANT_DECLINE : WANT_DECLINE_PAGE);
 }
 
 void serve_rate_begin(struct page *page)

@@ -159,7 +159,8 @@ static void send_form(struct rate_visit *visit, unsigned status, struct rate_not
     /* The `| 1` avoids 0, which means that a post has no number. */
     uint32_t page = notice.is_unsaved && merge->page ? merge->page : randombytes_random() | 1;
     rate_seen(merge->form, notice.is_unsaved ? &merge->stored : &merge->merged, page, seen);
-    notice.seen = seen;
+    if (!notice.seen)
+        notice.seen = seen;
     notice.is_changed = visit->link->has_changes || merge->has_news || notice.is_unsaved;
     visit->page->frame.script = "rate.js";
     visit->page->gateway->counters[GATEWAY_RATINGS_REFUSED] += status != 200;
@@ -171,6 +172,14 @@ void rate_send_draft(struct rate_visit *visit)
 {
     rate_input_from_draft(visit->view.form, visit->link->draft, &visit->merge.merged);
     send_form(visit, 200, (struct rate_notice){0});
+}
+
+void rate_send_posted(struct rate_visit *visit)
+{
+    visit->merge.merged = visit->merge.posted;
+    send_form(visit, 200,
+              (struct rate_notice){.seen = page_field(visit->page, "seen"),
+                                   .is_unsaved = visit->merge.has_news});
 }
 
 static void format_saved(const struct rate_visit *visit, struct wf_buffer *out)

@@ -49,6 +49,8 @@ void rate_send_page(struct rate_visit *visit, unsigned status, const char *name,
 void rate_send_unavailable(struct rate_visit *visit);
 void rate_send_door(struct rate_visit *visit, const char *problem);
 void rate_send_draft(struct rate_visit *visit);
+/* Shows the form as it was posted, with what it had seen, so that it is merged only when it is saved. */
+void rate_send_posted(struct rate_visit *visit);
 /* The merged answers, with the findings. */
 void rate_send_saved(struct rate_visit *visit);
 void rate_send_unsaved(struct rate_visit *visit, unsigned status, const char *problem);

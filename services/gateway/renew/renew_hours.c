@@ -469,7 +469,7 @@ void serve_renew_hours(struct page *page)
         renew_add_supervisors(&renewal);
     if (page_is_waiting(page))
         return;
-    if (is_open && page->web.is_post)
+    if (is_open && (gateway_judges_form(page) || apply_has_pick_answer(page, "")))
         save_form(&renewal);
     follow_saved(&renewal, kind);
     show_form(&renewal, kind);
