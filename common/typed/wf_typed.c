@@ -127,6 +127,9 @@ struct wf_typed wf_typed_judge_hours(int32_t hundredths, struct wf_plausible_hou
         return problem(is_week ? TEXT_NO_WEEK : TEXT_NO_HOURS, locale);
     int64_t days = has_days ? (int64_t)range.last - range.first + 1 : 1,
             usual = days * (plausible.of == WF_HOURS_TRAINING ? TRAINING_A_DAY : SUPERVISION_A_DAY);
+    bool is_dated = range.first && range.first != WF_NO_DATE && range.last >= range.first;
+    if (plausible.has_all_days && is_dated && hundredths > days * 24 * HOUR)
+        return problem(TEXT_HOURS_DO_NOT_FIT, locale);
     struct wf_typed typed = good(wf_hundredths(hundredths, "", ""));
     typed.hundredths = hundredths;
     if (!is_week && hundredths > CLAMP(usual, ALWAYS, AT_MOST) * HOUR)

@@ -55,7 +55,8 @@ struct wf_typed wf_typed_judge_amount(int32_t minor, struct wf_plausible_amount 
 struct wf_plausible_hours {
     enum wf_hours_kind { WF_HOURS_TRAINING, WF_HOURS_SUPERVISION, WF_HOURS_WORK_WEEK } of;
     struct wf_range days; /* of the entry.  If either is 0 or WF_NO_DATE, they count as one day. */
-    bool is_minutes;      /* a number without a unit means minutes */
+    bool has_all_days; /* no hours lie outside the days, so more than fit into them are a problem */
+    bool is_minutes;   /* a number without a unit means minutes */
 };
 struct wf_typed wf_typed_hours(const char *text, struct wf_plausible_hours plausible,
                                const char *locale);

@@ -111,10 +111,12 @@ static void show_link_sent(struct page *page, const char *text)
 
 static void show_welcome(struct page *page, unsigned status, const char *email, const char *problem)
 {
-    page_show_status(
-        page, status, "welcome.html", problem ? TEXT_TITLE_PROBLEM : TEXT_TITLE_WELCOME,
-        json_pack("{s:s, s:s, s:s*, s:b}", "form", desk_first_form_make(page, true), "email", email,
-                  "problem", problem, "was_restored", desk_session_was_restored(page)));
+    if (problem)
+        page_problem(page, "email", problem);
+    page_show_status(page, status, "welcome.html",
+                     page_has_problems(page) ? TEXT_TITLE_PROBLEM : TEXT_TITLE_WELCOME,
+                     json_pack("{s:s, s:s, s:b}", "form", desk_first_form_make(page, true), "email",
+                               email, "was_restored", desk_session_was_restored(page)));
 }
 
 void serve_link_post(struct page *page)
@@ -153,13 +155,13 @@ static bool may_look_up(struct desk *desk, uint64_t client)
 static void look_up(struct page *page)
 {
     Endorse__V1__AccountsAsked question = ENDORSE__V1__ACCOUNTS_ASKED__INIT;
-    const char *email = page_own(page, g_strstrip(g_strdup(page_field(page, "email"))));
+    const char *email = page_address_field(page, "email");
     question.email = email;
     struct page_call call = desk_call_intake(page, WF_MESSAGE_ACCOUNTS_ASKED, NULL, &question.base);
     if (!desk_first_form_is_ours(page))
         show_welcome(page, 403, email, TEXT_ADDRESS_AGAIN);
-    else if (!wf_email_is_valid(email))
-        show_welcome(page, 422, email, TEXT_ADDRESS_WRONG);
+    else if (page_has_problems(page))
+        show_welcome(page, 422, email, NULL);
     else if (!may_look_up(page->desk, page->client))
         show_welcome(page, 429, email, TEXT_ADDRESS_BUSY);
     else

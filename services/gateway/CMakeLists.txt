@@ -26,7 +26,7 @@ list(APPEND templates ${documents} ${root}/proto/endorse/v1/door.proto ${root}/p
 file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*.c)
 list(FILTER sources EXCLUDE REGEX "/main\\.c$")
 wf_library(wf_gateway SOURCES ${sources}
-  DEPENDS wf_document_page wf_materials wf_health wf_own_data_page wf_page_encoding wf_branding wf_locale_choice wf_import wf_mirror wf_names wf_people wf_policy wf_runtime
+  DEPENDS wf_document_page wf_materials wf_health wf_hours_form wf_own_data_page wf_page_encoding wf_branding wf_locale_choice wf_import wf_mirror wf_names wf_people wf_policy wf_runtime
   PRIVATE wf_mail PkgConfig::GLIB PkgConfig::QRENCODE PkgConfig::SODIUM)
 target_include_directories(wf_gateway PUBLIC apply ops pay portal rate registry renew sandbox)
 wf_embed(wf_gateway gateway_assets ${templates} ${root}/common/domain/ethics/ethics.css

@@ -16,7 +16,7 @@ set(templates ${own_templates} ${area_templates} ${staff_files} ${CMAKE_SOURCE_D
 wf_library(
   wf_staff
   SOURCES ${sources}
-  DEPENDS wf_account wf_bulk wf_wire wf_port wf_page_encoding wf_policy wf_office_files PkgConfig::GLIB ${staff_libraries}
+  DEPENDS wf_account wf_bulk wf_hours_form wf_wire wf_port wf_page_encoding wf_policy wf_office_files PkgConfig::GLIB ${staff_libraries}
   PRIVATE PkgConfig::SODIUM)
 wf_embed(wf_staff staff_assets ${templates})
 wf_program(endorse-staff LINKS wf_staff wf_redis_store wf_policy_rules wf_program_main)

@@ -106,9 +106,11 @@ void staff_read_money(struct staff_form *form, const struct staff_row *row)
 }
 
 /* The day's own row reports what is wrong with it. */
-static wf_date day_in(struct page *page, const char *field)
+static struct wf_range days_in(struct page *page, const char *field)
 {
-    return wf_typed_day(page_field(page, field), page_days(page, WF_ANY_DAY), NULL).days.first;
+    return wf_typed_written_days(page_field(page, field), WF_MONTH_FIRST,
+                                 page_days(page, WF_ANY_DAY), NULL)
+        .days;
 }
 
 void staff_read_hours(struct staff_form *form, const struct staff_row *row)
@@ -116,8 +118,9 @@ void staff_read_hours(struct staff_form *form, const struct staff_row *row)
     struct page *page = form->page;
     struct wf_plausible_hours plausible = {
         .of = row->type->hours_of,
-        .days = {day_in(page, row->from ? row->from : "fromOn"),
-                 day_in(page, row->until ? row->until : "untilOn")}};
+        .days = {days_in(page, row->from ? row->from : "fromOn").first,
+                 days_in(page, row->until ? row->until : "untilOn").last},
+        .has_all_days = row->type->hours_of == WF_HOURS_SUPERVISION};
     if (is_filled(form, row))
         wf_put_number(form->data, row->name, page_hours_field(page, field_of(row), plausible));
 }

@@ -5,7 +5,7 @@
 #include "page_site.h"
 #include "staff_page.h"
 
-enum { STAFF_NAME_MAX = 120, STAFF_REMEMBERED = 2048 };
+enum { STAFF_REMEMBERED = 2048 };
 
 struct staff_server {
     struct page_site site;

@@ -343,7 +343,7 @@ def an_application_on_paper(house, robin):
     a_paper_file_is_corrected_and_reopened(robin, page, day)
     sees(robin.get(f"/staff/{MASS}/today"), "José Ejemplo is not submitted yet", "we do not remind the applicant")
     sees(page.follow("Submit").submit("Submit it"), "not met on that day: ", "Reference ratings", status=422)
-    sees(page.follow("Payment").submit("Save", kind="FEE_PROCESSING", amountMinor="1e3"), "enter a number", status=422)
+    sees(page.follow("Payment").submit("Save", kind="FEE_PROCESSING", amountMinor="1e3"), "enter an amount", status=422)
     rating = {"recommended": "yes", "endorsedCategory": "MHS-IMH"}
     for what, entered in [
             ("Payment", {"kind": "FEE_REGISTRATION", "amountMinor": "$199.99"}),

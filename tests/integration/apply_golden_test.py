@@ -61,7 +61,7 @@ def entries_are_kept_as_typed(ada, robin):
     form = ada.get(ada.url + "/entry?of=training")
     wrong = refused(form.submit("Save", **ENTRIES["training"] | {"hoursHundredths": "three", "completedOn": "2199-01-01",
                                                                  "description": "Línea <1>", "competencies": ["safe-visits"]}),
-                    "Hours: Please enter a number", "has not come yet")
+                    "Please enter a number of hours", "cannot be in the future")
     assert wrong.fields("Save")["competencies"] == ["safe-visits"] and wrong.fields("Save")["description"] == ["Línea <1>"]
     sent = wrong.fields("Save") | {"hoursHundredths": "1,5", "completedOn": "2025-02-02"}
     for _ in range(2):

@@ -172,9 +172,9 @@ def check_own_renewal(office):
     hours = page.follow("Add hours")
     days = {"from": f"{office.year}-02-01", "until": f"{office.year}-09-01"}
     supervision = {"topic": "Reflective supervision", "amount": "12", **days}
-    for wrong, said in [({"amount": "-1"}, "as a number"), ({"from": "2001-01-01"}, "before the period that counts"),
+    for wrong, said in [({"amount": "-1"}, "a number of hours"), ({"from": "2001-01-01"}, "before the period that counts"),
                         ({"until": office.due}, "in the future"), ({"amount": "30", "until": ""}, "more hours than fit"),
-                        ({"supervisor": email_of(MENTOR)}, "full name"), ({"supervisor": MENTOR, "supervisor_email": "rowan"}, "like name@"), ({"supervisor": BLAKE}, "your own name")]:
+                        ({"supervisor": email_of(MENTOR)}, "does not look like a name"), ({"supervisor": MENTOR, "supervisor_email": "rowan"}, "such as name@"), ({"supervisor": BLAKE}, "your own name")]:
         kept = sees(hours.submit("Save", **supervision | wrong), said, status=422).fields("Save")
         assert all(kept[name] == [value] for name, value in (supervision | wrong).items()), kept
     words = {"title": "Play & <repair>", "presenter": "Example Institute", "format": "TRAINING_SERIES", "description": "Four\nevenings"}

@@ -76,7 +76,7 @@ class Story:
     def corrected_contact(self, operator):
         page = operator.get(f"/staff/ops/portals/{PORTAL}").follow("Change the contact")
         page = page.submit("Set the portal's contact", email="team", reason="They asked")
-        assert "Enter one email address" in page.text and row_of(self.system, PORTAL)["contact"] == FIRST, page
+        assert "Please enter an email address" in page.text and row_of(self.system, PORTAL)["contact"] == FIRST, page
         assert SECOND in page.submit("Set the portal's contact", email=SECOND, reason="They asked").text
         self.expect(SECOND, STOPPED)
         self.mend()

@@ -48,7 +48,7 @@ FORBIDDEN = [
     (r"services/.*\.c", r'\bwf_store_beats\(|wf_number_in\(\w+, "in_flight"\)|<polyline|"%lld min"',
      "heartbeats, their sums, durations, and plots: wf_health.h"),
     (r"services/staff/\w+/.*\.[ch]", r"\bstruct (act|acting|filling|bulk) \{", "a staff form or bulk act is a row of a *_forms.def: staff_form.h"),
-    (r"services/.*\.c", r"\bimport_topic_read\(", "hours from a form: import_hours_read"),
+    (r"services/staff/.*\.c", r"\bimport_topic_read\(", "hours from a form: wf_hours_form_read"),
     (r"(common|services)/(?!import/import_list\.h|intake/).*\.[ch]", r"\bstruct import_row(\)| \w+ =)\s*\{", "a row of an import: import_row_new"),
     (r"services/(endorsectl|staff)/.*\.c", r'"match"|"isReplaceable"', "what the owners say about an import's rows: import_ask.h"),
     (r"services/endorsectl/import/.*\.c", r"\b(json_dump_file|g_file_set_contents|fopen)\(", "renewal keeps the one list of imports"),

@@ -369,54 +369,6 @@ START_TEST(amounts_and_kinds_of_hours_are_read_or_asked_about)
 }
 END_TEST
 
-START_TEST(a_month_of_hours_lasts_to_its_end_or_through_today)
-{
-    struct import_hours typed = {"Training", "2", "February 2026", "", .supervisor = ""};
-    struct import_row row;
-    for (int days = 10; days <= 40; days += 30) {
-        ck_assert(wf_date_parse("2026-02-01", &typed.earliest));
-        typed.today = typed.earliest + days;
-        import_hours_read(&typed, &row);
-        ck_assert_int_eq(row.on, typed.earliest);
-        ck_assert_int_eq(row.until - row.on, MIN(days, 27));
-    }
-}
-END_TEST
-
-START_TEST(a_form_for_hours_names_each_fault)
-{
-    static const struct {
-        const char *topic, *amount, *from, *until;
-        int fault; /* -1: none */
-    } forms[] = {{"Training", "1.5", "2026-01-01", "", -1},
-                 {"Reflective supervision", "2", "2026-01-01", "2026-06-30", -1},
-                 {"Training", "20 min", "March 4, 2026", "", -1},
-                 {"Training", "2", "3/4/2026", "", IMPORT_NO_FROM},
-                 {"Training", "2", "July 2026", "", IMPORT_FROM_FUTURE},
-                 {"", "2", "2026-03-01", "", IMPORT_NO_KIND},
-                 {"Training", "0", "2026-03-01", "", IMPORT_NO_AMOUNT},
-                 {"Training", "2", "2026-02-30", "", IMPORT_NO_FROM},
-                 {"Training", "2", "2025-12-31", "", IMPORT_FROM_EARLY},
-                 {"Training", "2", "2026-07-01", "", IMPORT_FROM_FUTURE},
-                 {"Training", "2", "2026-03-01", "soon", IMPORT_NO_UNTIL},
-                 {"Training", "2", "2026-03-01", "2026-02-28", IMPORT_UNTIL_EARLY},
-                 {"Training", "2", "2026-03-01", "2026-07-01", IMPORT_UNTIL_FUTURE}};
-    for (size_t i = 0; i < G_N_ELEMENTS(forms); i++) {
-        struct import_hours typed = {forms[i].topic, forms[i].amount, forms[i].from, forms[i].until,
-                                     .supervisor = "Rowan Placeholder"};
-        struct import_row row;
-        ck_assert(wf_date_parse("2026-01-01", &typed.earliest) &&
-                  wf_date_parse("2026-06-30", &typed.today));
-        import_hours_read(&typed, &row);
-        for (int fault = 0; fault < IMPORT_HOURS_FAULTS; fault++)
-            ck_assert_msg(typed.faults[fault] == (fault == forms[i].fault), "form %zu, fault %d", i,
-                          fault);
-        ck_assert((row.provider[0] != '\0') == (row.topic == IMPORT_SUPERVISION));
-        ck_assert(forms[i].until[0] || row.until == row.on);
-    }
-}
-END_TEST
-
 START_TEST(a_column_can_be_unused_or_have_a_meaning_of_its_kind_of_list)
 {
     static const char csv[] = HEADER "Blake Sample,,IFS,2014-05-03,2026-12-31\n";

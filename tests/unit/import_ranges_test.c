@@ -1,8 +1,7 @@
 /* links: wf_import */
-/* A range of days is a date: in a cell, in a list of hours, and in the forms for hours. */
+/* A range of days is a date: in a cell, and in a list of hours. */
 #include "check_main.h"
 #include "import_person_and_events.h"
-#include "import_typed.h"
 
 enum { TODAY = 20805 }; /* 2026-12-18 */
 enum { OPEN = WF_ORDER_UNKNOWN, MONTH = WF_MONTH_FIRST, DAY = WF_DAY_FIRST };
@@ -86,22 +85,6 @@ START_TEST(a_range_in_a_list_of_hours_settles_the_order_of_the_others)
     ck_assert(!first->questions && !second->questions && import_row_at(&list, 2)->questions);
     import_list_free(&list);
     wf_table_free(&table);
-}
-END_TEST
-
-START_TEST(the_forms_take_a_range)
-{
-    struct import_hours typed = {"Training", "2", "3/8-3/11/2021", "",
-                                 "",         0,   TODAY,           .locale = "en-US"};
-    struct import_row row;
-    import_hours_read(&typed, &row);
-    has_days(typed.from, row.on, row.until, MARCH);
-    ck_assert(!typed.faults[IMPORT_NO_FROM] && !typed.faults[IMPORT_FROM_FUTURE]);
-    ck_assert_int_eq(import_typed_day(typed.from, "en-US", &(bool){false}), row.until);
-    ck_assert_int_eq(import_typed_day(typed.from, "en-AU", &(bool){false}), WF_NO_DATE);
-    typed.from = "December 17-19, 2026";
-    import_hours_read(&typed, &row);
-    ck_assert(typed.faults[IMPORT_FROM_FUTURE]);
 }
 END_TEST
 

@@ -1,49 +1,21 @@
-/* Reads the hours and days that people type into the form of an entry, with the parsers that read imported lists, and
- * writes stored values back as their fields show them.  Hours are counted in hundredths.  The last two functions divide
- * an entry of supervision that is longer than the period in which its hours must fall. */
+/* Writes an entry's stored values back as their fields show them.  Hours are counted in hundredths.  The last two functions
+ * divide an entry of supervision that is longer than the period in which its hours must fall. */
 #include "import_typed.h"
 
-#include "import_reading.h"
 #include "wf_hours.h"
 #include "wf_locale.h"
+#include "wf_typed.h"
 
+#include <glib.h>
 #include <string.h>
 
-enum { HOUR = 100, HALF_HOUR = 50, DAY = 24 * HOUR, WEEK_MAX = 100 * HOUR };
+enum { HOUR = 100, HALF_HOUR = 50, DAY = 24 * HOUR };
 
-int32_t import_typed_hours(const char *text)
+void import_put_week(json_t *data, int32_t hundredths)
 {
-    /* "1,500" is an hour and a half to some, and 1500 hours to others. */
-    return g_regex_match_simple(",[0-9]{3}", text, 0, 0) ? 0 : import_duration(text, false);
-}
-
-wf_date import_typed_days(const char *text, const char *locale, bool *is_month, wf_date *last)
-{
-    int order = g_strcmp0(locale, "en-US") == 0 ? WF_MONTH_FIRST : WF_ORDER_UNKNOWN;
-    struct wf_range days = {0}, other;
-    *is_month = import_month_read(text, &days.first);
-    days.last = days.first;
-    /* A bare number is a day only in a spreadsheet. */
-    bool is_read = *is_month || (text[strspn(text, "0123456789")] &&
-                                 import_range_read(text, order, &days, &other) == IMPORT_DAY_GOOD);
-    *last = is_read ? days.last : WF_NO_DATE;
-    return is_read ? days.first : WF_NO_DATE;
-}
-
-wf_date import_typed_day(const char *text, const char *locale, bool *is_month)
-{
-    wf_date last = WF_NO_DATE;
-    (void)import_typed_days(text, locale, is_month, &last);
-    return last;
-}
-
-bool import_put_week(json_t *data, const char *text)
-{
-    int32_t hundredths = import_typed_hours(text);
     wf_put_number(data, "hoursPerWeek", (hundredths + HALF_HOUR) / HOUR);
     if (hundredths % HOUR != 0)
         wf_put_number(data, "hoursPerWeekHundredths", hundredths);
-    return hundredths >= HOUR && hundredths <= WEEK_MAX;
 }
 
 static wf_date day_in(const json_t *data, const char *member)
@@ -90,7 +62,8 @@ struct import_division import_division_of(const json_t *data, int32_t months, co
 
 bool import_divide(json_t *data, wf_date from, const char *typed, const char *id, json_t *earlier)
 {
-    int64_t within = import_typed_hours(typed),
+    /* A part raises no question that the whole has not raised. */
+    int64_t within = wf_typed_hours(typed, (struct wf_plausible_hours){0}, NULL).hundredths,
             rest = wf_number_in(data, "hoursHundredths") - within;
     char day[WF_DATE_TEXT];
     if (within == 0 || rest < 0 || rest > (int64_t)DAY * (from - day_in(data, "fromOn")))

@@ -1,4 +1,4 @@
-/* import_typed.h - hours and days as people type them into the form of an entry, on their own pages or in the workspace.
+/* import_typed.h - what the forms of an application's entry share, on the applicant's pages and in the workspace.
  * `data` is the JSON of the entry's event. */
 #ifndef IMPORT_TYPED_H
 #define IMPORT_TYPED_H
@@ -6,15 +6,8 @@
 #include "wf_member.h"
 #include "wf_time.h"
 
-/* "1.5", "1,5", "0:20", or "20 min" in hundredths of an hour, or 0. */
-int32_t import_typed_hours(const char *text);
-/* A day, or the first day of a month; WF_NO_DATE if it is neither.  Only en-US takes "3/4/2022", as March 4.
- * Of a range, this is the last day, on which a training was completed. */
-wf_date import_typed_day(const char *text, const char *locale, bool *is_month);
-/* The same, but it returns the first day of a range, and sets *last. */
-wf_date import_typed_days(const char *text, const char *locale, bool *is_month, wf_date *last);
-/* Sets the whole hours of a work week, and the exact ones if they differ.  False: they are not 1 to 100. */
-bool import_put_week(json_t *data, const char *text);
+/* Sets the whole hours of a work week, and the exact ones if they differ. */
+void import_put_week(json_t *data, int32_t hundredths);
 /* A new text with the member as its field shows it. */
 char *import_as_typed(const json_t *data, const char *member, const char *locale);
 

@@ -7,7 +7,6 @@
 #include "import_person_and_events.h"
 
 #include "import_reading.h"
-#include "import_typed.h"
 #include "wf_json.h"
 #include "wf_member.h"
 #include "wf_people.h"
@@ -354,47 +353,6 @@ void import_format_left_behind(struct import_list *list, struct import_row *row,
                                        import_format_text(list, TEXT_LEFT_BEHIND, {"id", row->id}),
                                        " ", way_back, NULL);
     row->why = g_string_chunk_insert(list->texts, why);
-}
-
-/* Sets the three faults of a day: missing, too early, and in the future. */
-static wf_date judge_day(wf_date day, wf_date earliest, wf_date today, bool faults[static 3])
-{
-    faults[0] = day == WF_NO_DATE;
-    faults[1] = !faults[0] && day < earliest;
-    faults[2] = !faults[0] && !faults[1] && day > today;
-    return faults[0] ? 0 : day;
-}
-
-void import_hours_read(struct import_hours *typed, struct import_row *row)
-{
-    *row = import_row_new(0);
-    row->topic = import_topic_read(typed->topic);
-    row->hundredths = import_typed_hours(typed->amount);
-    bool is_month = false;
-    wf_date until = WF_NO_DATE;
-    typed->faults[IMPORT_NO_KIND] = row->topic == IMPORT_NO_TOPIC;
-    typed->faults[IMPORT_NO_AMOUNT] = row->hundredths == 0;
-    wf_date last = WF_NO_DATE,
-            first = import_typed_days(typed->from, typed->locale, &is_month, &last);
-    row->on = row->until =
-        judge_day(first, typed->earliest, typed->today, typed->faults + IMPORT_NO_FROM);
-    if (last != first && !typed->until[0]) {
-        row->until = last;
-        typed->faults[IMPORT_FROM_FUTURE] |= last > typed->today;
-    }
-    if (is_month && row->on <= typed->today)
-        row->until = MIN(wf_date_add_months(row->on, 1) - 1, typed->today);
-    (void)wf_date_parse(typed->until, &until);
-    if (typed->until[0])
-        row->until = judge_day(until, row->on, typed->today, typed->faults + IMPORT_NO_UNTIL);
-    if (row->topic < IMPORT_SUPERVISION)
-        return;
-    /* A field that comes back as it was shown keeps the supervisor, even if it was empty for lack of a name. */
-    if (strcmp(typed->supervisor, wf_text_in(typed->edited, "provider")) == 0)
-        (void)g_strlcpy(row->provider_id, wf_text_in(typed->edited, "providerId"),
-                        sizeof row->provider_id);
-    else if (typed->supervisor[0])
-        row->provider = typed->supervisor;
 }
 
 bool import_hours_hide_supervisor(const json_t *entry)

@@ -65,29 +65,7 @@ void import_judge_overlaps(struct import_list *list);
 void import_format_left_behind(struct import_list *list, struct import_row *row,
                                const char *way_back);
 
-/* The faults of a form for hours, in the order of its fields. */
-enum import_hours_fault {
-    IMPORT_NO_KIND,
-    IMPORT_NO_AMOUNT,
-    IMPORT_NO_FROM,
-    IMPORT_FROM_EARLY,
-    IMPORT_FROM_FUTURE,
-    IMPORT_NO_UNTIL,
-    IMPORT_UNTIL_EARLY,
-    IMPORT_UNTIL_FUTURE,
-    IMPORT_HOURS_FAULTS
-};
-struct import_hours {
-    const char *topic, *amount, *from, *until, *supervisor; /* as they were typed */
-    wf_date earliest, today;
-    const json_t *edited;             /* the entry that the form edits, or NULL */
-    const char *locale;               /* of the page, for a day such as 3/4/2026 */
-    bool faults[IMPORT_HOURS_FAULTS]; /* each page has its own words for them */
-};
-/* Makes a row of the form, and notes its faults.  A month as the first day lasts to its end, or through today, unless
- * there is a last day.  The row has a `provider` if the caller must look one up. */
-void import_hours_read(struct import_hours *typed, struct import_row *row);
-/* True if the form cannot show the name of the entry's supervisor. An empty field then keeps
+/* True if a form for hours cannot show the name of the entry's supervisor. An empty field then keeps
  * them. */
 bool import_hours_hide_supervisor(const json_t *entry);
 /* An entry of intake's view "hours" as that form would have it: a new {topic, amount, from, until, supervisor}.  NULL if

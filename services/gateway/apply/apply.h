@@ -71,7 +71,6 @@ const char *apply_id_for(const struct visit *visit, const char *name, const char
  * address, apart from the request that is replaced.  NULL: not yet. */
 const json_t *apply_recognize(struct visit *visit, const char *name, const char *email,
                               int64_t replaces);
-const char *apply_email_field(struct page *page, const char *name);
 const char *apply_iso(const struct visit *visit, wf_date date);
 /* Throughout the value, adds "xDay" in words beside each date "xOn". */
 void apply_add_days(const struct visit *visit, json_t *value);

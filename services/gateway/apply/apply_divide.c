@@ -3,7 +3,6 @@
  * of it, the applicant types how many hours fell inside.  The entry is cut down to those, and the other hours become
  * new entries before and after the period, in proportion to their days. */
 #include "apply_trainings.h"
-#include "import_typed.h"
 #include "wf_hours.h"
 
 #include "apply_texts.def"
@@ -37,6 +36,14 @@ static const char *field_of(struct page *page, const json_t *entry)
     return page_format(page, "within-%s", wf_text_in(entry, "entryId"));
 }
 
+/* 0 if they cannot be read.  A part raises no question that the whole has not raised. */
+static int64_t typed_within(struct page *page, const json_t *entry)
+{
+    return wf_typed_hours(page_field(page, field_of(page, entry)), (struct wf_plausible_hours){0},
+                          NULL)
+        .hundredths;
+}
+
 /* Saves one part of an entry, unless it has no hours.  `side` is "a" for the new entry before the period and "b" for
  * the one after it, and ends their IDs.  With NULL, the part replaces the entry itself. */
 static bool save_part(struct visit *visit, const json_t *entry, struct span days,
@@ -64,7 +71,7 @@ static bool save_part(struct visit *visit, const json_t *entry, struct span days
 static bool divide(struct visit *visit, const json_t *entry, struct span period)
 {
     struct span days = days_of(entry);
-    int64_t within = import_typed_hours(page_field(visit->page, field_of(visit->page, entry))),
+    int64_t within = typed_within(visit->page, entry),
             rest = wf_number_in(entry, "hoursHundredths") - within,
             days_before = MAX(period.from - days.from, 0),
             days_after = MAX(days.until - period.until, 0),
@@ -81,7 +88,7 @@ static bool divide_all(struct visit *visit, const json_t *entries, struct span p
 {
     struct page *page = visit->page;
     FOR_EACH_IN (entry, entries) {
-        int64_t within = import_typed_hours(page_field(page, field_of(page, entry)));
+        int64_t within = typed_within(page, entry);
         if (within <= 0 || within > wf_number_in(entry, "hoursHundredths"))
             page_problem(page, field_of(page, entry), TEXT_ENTER_PART);
     }

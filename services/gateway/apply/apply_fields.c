@@ -1,7 +1,7 @@
 /* The fields of the forms for entries, driven by the table apply_fields.def.  Its rows serve three jobs: reading and
  * checking a sent form into an event's data, filling a form from a stored entry, and making the model that draws the
  * fields.  A renewal's form for hours is drawn from the same rows, under their `renewal_name`.  The order of enum
- * type matters: types up to EMAIL are free text, HOURS to NUMBER are figures, and those from CHOICE on are chosen. */
+ * type matters: types up to EMAIL are free text, and those from CHOICE on are chosen. */
 #include "apply.h"
 
 #include "import_typed.h"
@@ -16,6 +16,7 @@ enum type {
     HINT_ROW,
     TEXT,
     PROSE,
+    NAME,
     EMAIL,
     DATE,
     DAY_OR_MONTH,
@@ -29,7 +30,6 @@ enum type {
     FLAG,
     LISTED
 };
-enum { EARLIEST_YEAR = 1950, HOURS_MAX = 999999 /* hundredths */ };
 
 static const struct field {
     const char *kind;
@@ -115,42 +115,47 @@ static void complain(struct visit *visit, const struct field *field, const char 
                              apply_in(visit, sentence)));
 }
 
-static void read_date(struct visit *visit, const struct field *field, const char *typed,
+/* Widens `days`, which are those of the entry so far. */
+static void read_date(struct visit *visit, const struct field *field, struct wf_range *days,
                       json_t *data)
 {
-    wf_date date = WF_NO_DATE;
-    bool is_month = false;
-    if (field->type == DATE)
-        (void)wf_date_parse(typed, &date);
-    else
-        date = import_typed_day(typed, visit->page->web.locale, &is_month);
-    if (date == WF_NO_DATE)
-        complain(visit, field, field->type == DATE ? TEXT_ENTER_DAY : TEXT_ENTER_DAY_OR_MONTH);
-    else if (wf_date_to_civil(date).year < EARLIEST_YEAR)
-        complain(visit, field, TEXT_DAY_TOO_EARLY);
-    else if (date > visit->today)
-        complain(visit, field, TEXT_DAY_AHEAD);
-    else
-        page_check_day(visit->page, field->name, date, page_days(visit->page, WF_CAREER));
-    wf_put_text(data, field->name, apply_iso(visit, date));
-    if (is_month)
+    struct page *page = visit->page;
+    struct wf_plausible_days plausible = page_days(page, WF_CAREER);
+    plausible.last = visit->today;
+    struct wf_typed typed =
+        field->type == DATE
+            ? page_typed(page, field->name,
+                         wf_typed_day(page_field(page, field->name), plausible, page->web.locale))
+            : page_written_days_field(page, field->name, plausible, page->web.locale);
+    *days = (struct wf_range){days->first ? days->first : typed.days.first, typed.days.last};
+    wf_put_text(data, field->name, apply_iso(visit, days->last));
+    if (typed.is_month)
         wf_put_flag(data, "monthOnly", true);
 }
 
-static void read_figure(struct visit *visit, const struct field *field, const char *typed,
+static void read_hours(struct page *page, const struct field *field, struct wf_range days,
+                       json_t *data)
+{
+    struct wf_plausible_hours plausible = {.of = field->type == WEEK ? WF_HOURS_WORK_WEEK
+                                                 : strcmp(field->kind, "rsc") == 0
+                                                     ? WF_HOURS_SUPERVISION
+                                                     : WF_HOURS_TRAINING,
+                                           .days = days};
+    plausible.has_all_days = plausible.of == WF_HOURS_SUPERVISION;
+    int32_t hundredths = page_hours_field(page, field->name, plausible);
+    if (field->type == WEEK)
+        import_put_week(data, hundredths);
+    else
+        wf_put_number(data, field->name, hundredths);
+}
+
+static void read_number(struct visit *visit, const struct field *field, const char *typed,
                         json_t *data)
 {
-    if (field->type == WEEK) {
-        if (!import_put_week(data, typed))
-            complain(visit, field, TEXT_ENTER_WEEK);
-        return;
-    }
-    bool is_hours = field->type == HOURS;
-    int64_t figure = is_hours ? import_typed_hours(typed) : g_ascii_strtoll(typed, NULL, 10);
-    if (is_hours ? figure == 0 || figure > HOURS_MAX
-                 : !g_regex_match_simple("^[0-9]{1,5}$", typed, 0, 0))
-        complain(visit, field, is_hours ? TEXT_ENTER_SOME_HOURS : TEXT_ENTER_WHOLE);
-    else if (!is_hours && figure > (int64_t)field->max)
+    int64_t figure = g_ascii_strtoll(typed, NULL, 10);
+    if (!g_regex_match_simple("^[0-9]{1,5}$", typed, 0, 0))
+        complain(visit, field, TEXT_ENTER_WHOLE);
+    else if (figure > (int64_t)field->max)
         complain(visit, field, TEXT_TOO_HIGH);
     wf_put_number(data, field->name, figure);
 }
@@ -175,6 +180,7 @@ static void read_choice(struct visit *visit, const struct field *field, const ch
 void apply_read_fields(struct visit *visit, const char *kind, json_t *data)
 {
     struct page *page = visit->page;
+    struct wf_range days = {0};
     for (const struct field *field = NULL; (field = next_of(visit, kind, field));) {
         const char *typed = page_field(page, field->name);
         bool is_choice = field->type >= CHOICE;
@@ -189,11 +195,15 @@ void apply_read_fields(struct visit *visit, const char *kind, json_t *data)
         else if (is_choice)
             read_choice(visit, field, typed, data);
         else if (field->type == DATE || field->type == DAY_OR_MONTH)
-            read_date(visit, field, typed, data);
-        else if (field->type >= HOURS)
-            read_figure(visit, field, typed, data);
+            read_date(visit, field, &days, data);
+        else if (field->type == HOURS || field->type == WEEK)
+            read_hours(page, field, days, data);
+        else if (field->type == NUMBER)
+            read_number(visit, field, typed, data);
+        else if (field->type == NAME)
+            wf_put_text(data, field->name, page_name_field(page, field->name));
         else if (field->type == EMAIL)
-            wf_put_text(data, field->name, apply_email_field(page, field->name));
+            wf_put_text(data, field->name, page_address_field(page, field->name));
         else
             wf_put_text(data, field->name,
                         page_required(page, field->name, field->max, TEXT_FILL_THIS));
@@ -234,11 +244,11 @@ void apply_fill_fields(struct visit *visit, const char *kind, const json_t *entr
 static json_t *field_model(struct visit *visit, const struct field *field, const char *suffix)
 {
     static const char *const shapes[] = {
-        [TEXT] = "is_text",          [PROSE] = "is_prose",       [EMAIL] = "is_email",
-        [DATE] = "is_date",          [DAY_OR_MONTH] = "is_text", [HOURS] = "is_text",
-        [WEEK] = "is_figure",        [NUMBER] = "is_figure",     [CHOICE] = "is_select",
-        [ENDORSEMENT] = "is_select", [SUPERVISOR] = "is_select", [YES_NO] = "is_select",
-        [FLAG] = "is_box",           [LISTED] = "is_listed"};
+        [TEXT] = "is_text",     [PROSE] = "is_prose",        [NAME] = "is_text",
+        [EMAIL] = "is_email",   [DATE] = "is_date",          [DAY_OR_MONTH] = "is_text",
+        [HOURS] = "is_text",    [WEEK] = "is_figure",        [NUMBER] = "is_figure",
+        [CHOICE] = "is_select", [ENDORSEMENT] = "is_select", [SUPERVISOR] = "is_select",
+        [YES_NO] = "is_select", [FLAG] = "is_box",           [LISTED] = "is_listed"};
     struct page *page = visit->page;
     const char *key = page_format(page, "%s%s", key_of(visit, field), suffix);
     json_auto_t *choices = choices_of(visit, field);

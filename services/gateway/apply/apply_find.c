@@ -217,11 +217,15 @@ json_t *find_fees_model(struct page *page, const json_t *answer, int category)
 static void read_figure(struct page *page, const struct figure *one, json_t *profile)
 {
     const char *typed = page_field(page, one->field);
-    int64_t hundredths = import_hundredths(typed), number = hundredths * one->unit / 100;
-    bool is_zero = typed[0] && !typed[strspn(typed, "0.,")];
+    /* Nothing is saved, so a question is left unasked.  Years and counts are written as amounts are. */
+    struct wf_typed read =
+        wf_typed_amount(typed, (struct wf_plausible_amount){.takes_zero = true}, NULL);
+    if (one->unit == HOURS && read.verdict == WF_TYPED_PROBLEM)
+        read = wf_typed_hours(typed, (struct wf_plausible_hours){0}, NULL);
+    int64_t hundredths = read.hundredths, number = hundredths * one->unit / 100;
     if (!typed[0])
         return;
-    if ((hundredths || is_zero) && number <= one->max &&
+    if (read.verdict != WF_TYPED_PROBLEM && number <= one->max &&
         (one->unit != WHOLE || hundredths % 100 == 0))
         wf_put_number(profile, one->name, number);
     else

@@ -11,7 +11,7 @@
 #include "apply_known_texts.def"
 #include "apply_texts.def"
 
-enum { NAME_LENGTH_MAX = 120, PERSON_DIGITS = 12, FILE_DIGITS = 8 };
+enum { PERSON_DIGITS = 12, FILE_DIGITS = 8 };
 #define STATUS(name) ENDORSE__V1__STANDING_STATUS__STANDING_##name
 
 /* A copy of the person's list, with each row's category as a code and in words. */
@@ -95,8 +95,7 @@ static bool send_to_person(struct visit *visit, const char *id, enum wf_message 
 static bool save_details(struct visit *visit, const char *id)
 {
     struct page *page = visit->page;
-    const char *name =
-        may_rename(visit) ? page_required(page, "name", NAME_LENGTH_MAX, TEXT_ENTER_NAME) : "";
+    const char *name = may_rename(visit) ? page_name_field(page, "name") : "";
     const char *region = read_region(visit);
     apply_act_as(visit, id);
     return (!name[0] ||
@@ -132,7 +131,7 @@ static bool is_changed(struct visit *visit, const char *field, const char *store
 static void move_address(struct visit *visit)
 {
     struct page *page = visit->page;
-    const char *email = apply_email_field(page, "email");
+    const char *email = page_address_field(page, "email");
     if ((is_changed(visit, "name", "typed_name") || is_changed(visit, "region", "typed_region")) &&
         !save_details(visit, wf_text_in(visit->person, "id")))
         return;

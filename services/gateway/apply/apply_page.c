@@ -122,14 +122,6 @@ const json_t *apply_recognize(struct visit *visit, const char *name, const char 
 
 /* ---- fields ---- */
 
-const char *apply_email_field(struct page *page, const char *name)
-{
-    const char *email = page_field(page, name);
-    if (strlen(email) > WF_EMAIL_MAX || !wf_email_is_valid(email))
-        page_problem(page, name, TEXT_ENTER_ADDRESS);
-    return email;
-}
-
 void apply_fill(struct page *page, const char *name, const char *value)
 {
     if (!json_object_get(page->web.fields, name))

@@ -14,8 +14,6 @@
 
 #include "apply_texts.def"
 
-enum { NAME_LENGTH_MAX = 120 };
-
 static const struct rating_state {
     const char *code, *words, *tone;
 } states[] = {{"RATING_REQUESTED", TEXT_RATING_ASKED, "waits"},
@@ -176,9 +174,9 @@ static const char *recognize(struct visit *visit, const char *name, const char *
 static bool name_rater(struct visit *visit, const json_t *replaced)
 {
     struct page *page = visit->page;
-    const char *name = page_required(page, "name", NAME_LENGTH_MAX, TEXT_ENTER_RATER);
-    const char *email = apply_email_field(page, "email"), *role = page_field(page, "role");
-    const char *waived = page_required(page, "waived", NAME_LENGTH_MAX, TEXT_CHOOSE_WAIVER);
+    const char *name = page_name_field(page, "name");
+    const char *email = page_address_field(page, "email"), *role = page_field(page, "role");
+    const char *waived = page_required(page, "waived", WF_ID_MAX, TEXT_CHOOSE_WAIVER);
     if (!wf_label("role", role, NULL))
         page_problem(page, "role", TEXT_CHOOSE_ROLE);
     const char *known = page_has_problems(page) ? NULL : recognize(visit, name, email, replaced);

@@ -435,7 +435,7 @@ void apply_sign_in(struct page *page)
         return;
     page->frame.quiet = false;
     if (page->web.is_post)
-        send_link(&visit, apply_email_field(page, "email"));
+        send_link(&visit, page_address_field(page, "email"));
     wf_put_flag(visit.model, "was_restored", page->session->was_restored);
     wf_put_flag(visit.model, "is_out", page_field(page, "out")[0]);
     wf_put_flag(visit.model, "shows_mailbox", page->frame.local && page->frame.sandbox);

@@ -409,9 +409,11 @@ void apply_exam(struct page *page)
     const char *appeal = page_field(page, "appeal"), *sitting = page_field(page, "sitting");
     bool retakes = page_field(page, "retake")[0];
     /* Only its own button asks for a retake.  After the others, the day stays in its box. */
-    const char *back = !retakes && wf_date_parse(sitting, &(wf_date){0})
-                           ? page_format(page, "/exam?sitting=%s", sitting)
-                           : "/exam";
+    const char *back =
+        !retakes &&
+                wf_typed_day(sitting, page_days(page, WF_ANY_DAY), NULL).verdict == WF_TYPED_GOOD
+            ? page_format(page, "/exam?sitting=%s", sitting)
+            : "/exam";
     wf_put(visit.model, "notice",
            json_incref(
                wf_array_find(json_object_get(visit.model, "notices"), "topic", "NOTICE_EXAM")));

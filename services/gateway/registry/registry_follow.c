@@ -53,9 +53,9 @@ static unsigned ask_to_watch(struct page *page, json_t *model, const struct regi
     asked.person_id = entry->row.person;
     asked.language = wf_language_known(page->web.locale);
     asked.shown = registry_shown(entry);
-    asked.email = page_field(page, "email");
-    if (!wf_email_is_valid(asked.email))
-        return registry_refuse(page, 422, TEXT_BAD_EMAIL);
+    asked.email = page_address_field(page, "email");
+    if (page_has_problems(page))
+        return 422;
     if (!may_mail(page))
         return registry_refuse(page, 429, TEXT_TOO_MANY_LETTERS);
     return registry_send(page, model, WF_MESSAGE_WATCH_ASKED,

@@ -1,7 +1,7 @@
 /* The hours of training and reflective supervision ("rsc") that a person enters for their renewal.  The list, the
  * form, and the spreadsheet page are those of an application (apply/), so this file translates: it presents the
  * hours on the person's record as an application's entries, and turns a form or a row into an act for that record.
- * The import's readers parse the figures.  `hours` is mostly one such item, not a number.  People can change only
+ * `hours` is mostly one such item, not a number.  People can change only
  * items that they entered themselves (the ID begins with RENEW_OWN), and only in the current period. */
 #include "renew.h"
 
@@ -9,6 +9,7 @@
 #include "import_entries_on_record.h"
 #include "import_typed.h"
 #include "page_merge.h"
+#include "wf_hours_form.h"
 #include "wf_labels.h"
 #include "wf_language.h"
 #include "wf_locale.h"
@@ -201,8 +202,7 @@ static bool store(struct renewal *renewal, const struct import_row *hours, json_
 {
     static const struct {
         const char *code, *field, *sentence;
-    } refusals[] = {{"hours-implausible", "amount", TEXT_RENEW_TOO_MANY_HOURS},
-                    {"activity-overlaps", "from", TEXT_RENEW_OVERLAP},
+    } refusals[] = {{"activity-overlaps", "from", TEXT_RENEW_OVERLAP},
                     {"provider-is-self", "supervisor", TEXT_RENEW_OWN_SUPERVISOR},
                     {"activities-full", "send", TEXT_RENEW_FULL},
                     {NULL, "send", TEXT_RENEW_REFUSED}};
@@ -224,17 +224,13 @@ static bool store(struct renewal *renewal, const struct import_row *hours, json_
 
 bool renew_save_row(struct renewal *renewal, const json_t *data, unsigned number)
 {
-    struct import_hours typed = {
-        wf_text_in(data, "topic"),
-        page_own(renewal->page, import_as_typed(data, "hoursHundredths", NULL)),
-        wf_text_in(data, "fromOn"),
-        wf_text_in(data, "untilOn"),
-        "",
-        renew_hours_from(renewal),
-        .today = renewal->today};
-    struct import_row hours;
+    struct import_row hours = import_row_new(0);
+    hours.topic = import_topic_read(wf_text_in(data, "topic"));
+    hours.hundredths = (int32_t)wf_number_in(data, "hoursHundredths");
+    (void)wf_date_parse(wf_text_in(data, "fromOn"), &hours.on);
+    if (!wf_date_parse(wf_text_in(data, "untilOn"), &hours.until))
+        hours.until = hours.on;
     json_t *row_details = page_keep(renewal->page, json_object());
-    import_hours_read(&typed, &hours);
     (void)g_strlcpy(hours.provider_id, wf_text_in(data, "providerId"), sizeof hours.provider_id);
     (void)g_strlcpy(hours.whose.entry, wf_text_in(data, "entryId"), sizeof hours.whose.entry);
     for (size_t i = 0; i < G_N_ELEMENTS(details); i++)
@@ -294,27 +290,20 @@ static bool confirm_not_duplicate(struct renewal *renewal, const struct import_r
 
 static void read_figures(struct renewal *renewal, struct import_row *hours)
 {
-    static const struct wf_value problems[IMPORT_HOURS_FAULTS] = {
-        [IMPORT_NO_KIND] = {"topic", TEXT_RENEW_CHOOSE_TOPIC},
-        [IMPORT_NO_AMOUNT] = {"amount", TEXT_RENEW_ENTER_HOURS},
-        [IMPORT_NO_FROM] = {"from", TEXT_RENEW_ENTER_DAY_OR_MONTH},
-        [IMPORT_FROM_EARLY] = {"from", TEXT_RENEW_TOO_EARLY},
-        [IMPORT_FROM_FUTURE] = {"from", TEXT_RENEW_FUTURE},
-        [IMPORT_NO_UNTIL] = {"until", TEXT_RENEW_ENTER_DATE},
-        [IMPORT_UNTIL_EARLY] = {"until", TEXT_RENEW_REVERSED},
-        [IMPORT_UNTIL_FUTURE] = {"until", TEXT_RENEW_FUTURE}};
     struct page *page = renewal->page;
-    struct import_hours typed = {
-        page_field(page, "topic"), page_field(page, "amount"),     page_field(page, "from"),
-        page_field(page, "until"), page_field(page, "supervisor"), renew_hours_from(renewal),
-        .today = renewal->today,   .edited = renewal->edited,      .locale = page->web.locale};
-    import_hours_read(&typed, hours);
-    if (typed.earliest == 0)
+    struct wf_hours_form form = {"topic",
+                                 "amount",
+                                 "from",
+                                 "until",
+                                 "supervisor",
+                                 .earliest = renew_hours_from(renewal),
+                                 .latest = renewal->today,
+                                 .if_early = renew_format_since(renewal, TEXT_RENEW_TOO_EARLY),
+                                 .edited = renewal->edited,
+                                 .locale = page->web.locale};
+    wf_hours_form_read(page, &form, hours);
+    if (form.earliest == 0)
         page_problem(page, "send", TEXT_RENEW_REFUSED);
-    for (size_t i = 0; i < IMPORT_HOURS_FAULTS; i++) {
-        if (typed.faults[i])
-            page_problem(page, problems[i].name, renew_format_since(renewal, problems[i].value));
-    }
 }
 
 static json_t *read_details(struct page *page)
@@ -448,12 +437,8 @@ static void show_form(struct renewal *renewal, const char *kind)
 /* Whether the form is for "training" or "rsc".  A chosen topic decides that, whichever of the two forms sent it. */
 static const char *kind_asked(struct page *page)
 {
-    struct import_row hours;
-    import_hours_read(&(struct import_hours){page_field(page, "topic"), "", "", "", "", .today = 0},
-                      &hours);
-    if (!hours.topic && strcmp(page_field(page, "of"), "rsc") == 0)
-        return "rsc";
-    return kind_of(hours.topic);
+    enum import_topic topic = import_topic_read(page_field(page, "topic"));
+    return !topic && strcmp(page_field(page, "of"), "rsc") == 0 ? "rsc" : kind_of(topic);
 }
 
 void serve_renew_hours(struct page *page)

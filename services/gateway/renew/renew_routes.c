@@ -173,11 +173,9 @@ void serve_renew_request(struct page *page)
 {
     struct renewal renewal;
     begin(&renewal, page, page_field(page, "association"));
-    const char *email = page_field(page, "email");
     if (page->web.is_post && !renewal.association)
         page_problem(page, "association", TEXT_RENEW_CHOOSE_ASSOCIATION);
-    if (page->web.is_post && (strlen(email) > WF_EMAIL_MAX || !wf_email_is_valid(email)))
-        page_problem(page, "email", TEXT_RENEW_ENTER_EMAIL);
+    const char *email = page->web.is_post ? page_address_field(page, "email") : "";
     if (page->web.is_post && renewal.association && !page_has_problems(page))
         mail_links(&renewal, email);
     renew_show_request(&renewal);

@@ -101,12 +101,14 @@ static json_t *find_supervisor(struct renewal *renewal, const char *suffix)
     struct page *page = renewal->page;
     const char *name = typed_in(page, "supervisor", suffix),
                *email = typed_in(page, "supervisor_email", suffix);
-    bool is_name =
-        name[0] && !strchr(name, '@') && strlen(name) <= WF_MAX_person_name_changed_display_name;
-    if (!is_name)
-        (void)refuse(page, "supervisor", suffix, TEXT_RENEW_NO_SUPERVISOR);
-    if (email[0] && (strlen(email) > WF_EMAIL_MAX || !wf_email_is_valid(email)))
-        return refuse(page, "supervisor_email", suffix, TEXT_RENEW_SUPERVISOR_EMAIL);
+    const char *name_field = field_of(page, "supervisor", suffix),
+               *email_field = field_of(page, "supervisor_email", suffix);
+    bool is_name = page_typed(page, name_field, wf_typed_name(name, page->web.locale)).verdict !=
+                   WF_TYPED_PROBLEM;
+    if (email[0] &&
+        page_typed(page, email_field, wf_typed_address(email, page->web.locale)).verdict ==
+            WF_TYPED_PROBLEM)
+        return NULL;
     const json_t *found = is_name && renewal->standing
                               ? renew_ask(renewal, WF_MESSAGE_PEOPLE_READ, "named",
                                           json_pack("{s:s s:s s:s}", "find", name, "email", email,

@@ -75,10 +75,9 @@ static void send_link_to(struct page *page, const char *account, const char *ema
 
 static void ask_for_link(struct page *page)
 {
-    const char *email = page_field(page, "email");
+    const char *email = page_address_field(page, "email");
     char account[STAFF_ACCOUNT_LENGTH + 1];
-    if (!wf_email_is_valid(email)) {
-        page_problem(page, "email", TEXT_BAD_EMAIL);
+    if (page_has_problems(page)) {
         page_show(page, "sign_in.html", TEXT_TITLE_SIGN_IN, narrow());
         return;
     }
@@ -264,7 +263,7 @@ static void save_account(struct page *page)
     act.kind = ACCOUNT_ACT(CHOOSE);
     (void)merge_choices(page);
     if (!(roles_of(page->me) & STAFF_BLIND))
-        act.name = page_required(page, "name", STAFF_NAME_MAX, TEXT_NO_NAME);
+        act.name = page_name_field(page, "name");
     for (const struct mail_choice *choice = mail_choices; choice->field; choice++) {
         if (roles_of(page->me) & choice->role && !page_field(page, choice->field)[0])
             act.mails_off |= choice->mail;

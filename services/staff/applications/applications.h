@@ -73,11 +73,13 @@ const char *applications_format_wait(struct page *page, const json_t *row);
 /* applications_form.c */
 extern const struct staff_row applications_forms[];
 const struct page_answer *applications_send_act(struct staff_form *form, struct page_call call);
+int64_t applications_owed(struct page *page, const json_t *file);
 const char *applications_format_owed(struct page *page, const json_t *file);
-/* The rows that make the waiver of a fee a scholarship, for one file or many. */
-extern const struct staff_field applications_amount_field;
+/* The rows that make the waiver of a fee a scholarship, for one file or many.  The fact "most_owed" is the most that
+ * one of them owes. */
+extern const struct staff_field scholarship_field;
 #define SCHOLARSHIP                                                                                \
-    OFFER(applications_amount, "amountMinor", "", "Amount that it covers",                         \
+    OFFER(scholarship, "amountMinor", "", "Amount that it covers",                                 \
           "Only for a fee. Leave it empty to cover all that is owed.")                             \
     OFFER(detail, "fund", "", "Fund",                                                              \
           "The grant or scholarship that pays. Write it the same way each time, and name no "      \
@@ -88,7 +90,7 @@ extern const struct staff_field applications_amount_field;
 
 /* applications_entry_form.c */
 extern const struct staff_field detail_field, description_field, edited_field, competencies_field;
-extern const struct staff_field hours_field, week_field, day_or_month_field;
+extern const struct staff_field week_field, day_or_month_field;
 /* The last row of supervision offers to divide one that lasted too long, and its act then sends both parts. */
 extern const struct staff_field division_field;
 bool applications_send_divided(struct staff_form *form, struct page_call call);

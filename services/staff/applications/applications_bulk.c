@@ -179,7 +179,9 @@ static void add_chosen_file(struct staff_bulk *bulk, const char *chosen, const j
         page_ask(page, WF_MESSAGE_FILE_ASKED, applications_address(page, id), NULL);
     if (!file)
         return;
-    json_t *row = row_of(page, file);
+    json_t *row = row_of(page, file), *facts = bulk->form.facts;
+    wf_put_number(facts, "most_owed",
+                  MAX(wf_number_in(facts, "most_owed"), applications_owed(page, file)));
     /* staff_bulk_send() adds a row's "act_data" to the act for that row. */
     if (slash && staff_form_is(&bulk->form, "unwaive")) {
         wf_put_text(row, "scholarship", slash + 1);

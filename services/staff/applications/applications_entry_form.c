@@ -1,4 +1,4 @@
-/* The types of fields that the forms for an application's entries use (applications_forms.def): hours, competencies, a day or
+/* The types of fields that the forms for an application's entries use (applications_forms.def): a work week, competencies, a day or
  * a month, and so on.  A field's reader puts what was typed into `form->data`, the act that is being filled.  In an
  * edit, the fact "as_sent" is the entry as it is on record, and applications_start_edit() makes the fields' first values from
  * it. */
@@ -57,37 +57,24 @@ static json_t *competency_choices(const struct staff_form *form, const struct st
     return applications_areas(items);
 }
 
-static void complain(struct staff_form *form, const struct staff_row *row, const char *sentence)
-{
-    if (page_field(form->page, row->name)[0])
-        page_problem(form->page, row->name,
-                     page_format_text(form->page, sentence, {"field", row->label}));
-}
-
-static void read_hours(struct staff_form *form, const struct staff_row *row)
-{
-    int32_t hundredths = import_typed_hours(staff_typed(form, row, FIGURE_MAX));
-    wf_put_number(form->data, row->name, hundredths);
-    if (hundredths == 0)
-        complain(form, row, TEXT_ENTER_AMOUNT);
-}
-
 static void read_week(struct staff_form *form, const struct staff_row *row)
 {
-    if (!import_put_week(form->data, staff_typed(form, row, FIGURE_MAX)))
-        complain(form, row, TEXT_ENTER_WEEK);
+    if (staff_typed(form, row, FIGURE_MAX)[0])
+        import_put_week(form->data,
+                        page_hours_field(form->page, row->name,
+                                         (struct wf_plausible_hours){.of = WF_HOURS_WORK_WEEK}));
 }
 
+/* Of a range, this takes the last day, on which a training was completed. */
 static void read_day_or_month(struct staff_form *form, const struct staff_row *row)
 {
-    bool is_month = false;
-    wf_date day =
-        import_typed_day(staff_typed(form, row, FIGURE_MAX), form->page->locale, &is_month);
-    wf_put_text(form->data, row->name, staff_iso(form->page, day));
-    wf_put_flag(form->data, "monthOnly", is_month);
-    if (day == WF_NO_DATE)
-        complain(form, row, TEXT_ENTER_DAY_OR_MONTH);
-    page_check_day(form->page, row->name, day, page_days(form->page, WF_CAREER));
+    struct page *page = form->page;
+    if (!staff_typed(form, row, FIGURE_MAX)[0])
+        return;
+    struct wf_typed typed =
+        page_written_days_field(page, row->name, page_days(page, WF_CAREER), page->locale);
+    wf_put_text(form->data, row->name, staff_iso(page, typed.days.last));
+    wf_put_flag(form->data, "monthOnly", typed.is_month);
 }
 
 /* Handles supervision that is longer than the months in which hours must fall. Unless "undivided" is checked, it
@@ -128,8 +115,7 @@ bool applications_send_divided(struct staff_form *form, struct page_call call)
                 ->is_ok);
 }
 
-const struct staff_field hours_field = {read_hours, "text", true, .is_decimal = true};
-const struct staff_field week_field = {read_week, "text", .is_short = true};
+const struct staff_field week_field = {read_week, "text", true, .is_decimal = true};
 const struct staff_field day_or_month_field = {read_day_or_month, .input = "text"};
 const struct staff_field division_field = {.read = read_division};
 const struct staff_field detail_field = {staff_read_text, .input = "text"};

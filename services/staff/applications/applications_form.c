@@ -17,38 +17,27 @@
 
 #include "applications_texts.def"
 
-enum { TEXT_MAX = 64, PERSON_NAME_MAX = 120, EMAIL_MAX = 254, FILE_DIGITS = 8 };
+enum { TEXT_MAX = 64, FILE_DIGITS = 8 };
 
 /* ---- fields ---- */
 
-/* Reads a number that matches `pattern`, and stores it times `scale`, rounded to the nearest whole number. */
-static void read_figure(struct staff_form *form, const struct staff_row *row, const char *pattern,
-                        int scale)
-{
-    const char *text = staff_typed(form, row, TEXT_MAX);
-    if (g_regex_match_simple(pattern, text, 0, 0))
-        wf_put_number(form->data, row->name,
-                      (int64_t)(g_ascii_strtod(text + (text[0] == '$'), NULL) * scale * 2 + 1) / 2);
-    else if (text[0])
-        page_problem(form->page, row->name,
-                     page_format_text(form->page, scale > 1 ? TEXT_ENTER_AMOUNT : TEXT_ENTER_NUMBER,
-                                      {"field", row->label}));
-}
-
 static void read_number(struct staff_form *form, const struct staff_row *row)
 {
-    read_figure(form, row, "^[0-9]{1,6}$", 1);
+    const char *text = staff_typed(form, row, TEXT_MAX);
+    if (g_regex_match_simple("^[0-9]{1,6}$", text, 0, 0))
+        wf_put_number(form->data, row->name, g_ascii_strtoll(text, NULL, 10));
+    else if (text[0])
+        page_problem(form->page, row->name,
+                     page_format_text(form->page, TEXT_ENTER_NUMBER, {"field", row->label}));
 }
 
-/* Hours or money, in hundredths. */
-static void read_amount(struct staff_form *form, const struct staff_row *row)
+static void read_scholarship(struct staff_form *form, const struct staff_row *row)
 {
-    read_figure(form, row, "^\\$?[0-9]{1,6}(\\.[0-9]{1,2})?$", 100);
-    /* An empty amount can mean "all", so a typed 0 must not pass for one. */
-    if (row->is_optional && json_object_get(form->data, row->name) &&
-        !wf_number_in(form->data, row->name))
-        page_problem(form->page, row->name,
-                     page_format_text(form->page, TEXT_ENTER_AMOUNT, {"field", row->label}));
+    struct page *page = form->page;
+    struct wf_plausible_amount plausible = {staff_edition(page)->currency,
+                                            .due = wf_number_in(form->facts, "most_owed")};
+    if (page_field(page, row->name)[0])
+        wf_put_number(form->data, row->name, page_amount_field(page, row->name, plausible));
 }
 
 static void read_choice(struct staff_form *form, const struct staff_row *row)
@@ -137,9 +126,9 @@ static void read_person(struct staff_form *form, const struct staff_row *row)
         wf_put_optional(form->data, row->name, wf_text_in(form->facts, "provider_id"));
         return;
     }
-    const char *name = staff_typed(form, &named, PERSON_NAME_MAX);
-    const char *email = applications_prose(
-        page, "email", EMAIL_MAX, strcmp(row->source, "emailed") == 0 ? TEXT_ENTER_EMAIL : NULL);
+    const char *name = staff_typed(form, &named, SIZE_MAX)[0] ? page_name_field(page, "name") : "";
+    bool has_email = page_field(page, "email")[0] || strcmp(row->source, "emailed") == 0;
+    const char *email = has_email ? page_address_field(page, "email") : "";
     if (!name[0] || page_has_problems(page))
         return;
     bool by_name = strcmp(row->source, "by name") == 0;
@@ -194,7 +183,7 @@ static void refuse_applicants_address(struct staff_form *form, const json_t *kno
 
 static void read_rater_address(struct staff_form *form, const struct staff_row *row)
 {
-    staff_read_text(form, row);
+    staff_read_address(form, row);
     if (!page_has_problems(form->page))
         refuse_applicants_address(form,
                                   look_up(form, "", wf_text_in(form->data, row->name), false));
@@ -315,11 +304,17 @@ static json_t *fees_owed(struct page *page, const json_t *file)
     return owed;
 }
 
-const char *applications_format_owed(struct page *page, const json_t *file)
+int64_t applications_owed(struct page *page, const json_t *file)
 {
     const json_t *owed = fees_owed(page, file);
-    int64_t sum = SUM_IN(fee, owed, wf_required_number(fee, "amountMinor"));
-    return page_format(page, "%s", wf_money(page->locale, wf_text_in(file, "currency"), sum));
+    return SUM_IN(fee, owed, wf_required_number(fee, "amountMinor"));
+}
+
+const char *applications_format_owed(struct page *page, const json_t *file)
+{
+    return page_format(
+        page, "%s",
+        wf_money(page->locale, wf_text_in(file, "currency"), applications_owed(page, file)));
 }
 
 /* Each fee keeps its number when the form is sent again after another fee was saved. */
@@ -385,12 +380,10 @@ static json_t *choices_of(const struct staff_form *form, const struct staff_row 
     return json_is_array(own) ? json_incref(own) : applications_choices(row->source, "");
 }
 
-static const struct staff_field rater_address_field = {read_rater_address, "text",
-                                                       .max = EMAIL_MAX};
+static const struct staff_field rater_address_field = {read_rater_address, .input = "email"};
 static const struct staff_field rater_field = {read_rater, .section = "is_person"};
 static const struct staff_field number_field = {read_number, "text", .is_short = true};
-const struct staff_field applications_amount_field = {read_amount, "text", true,
-                                                      .is_decimal = true};
+const struct staff_field scholarship_field = {read_scholarship, "text", true, .is_decimal = true};
 static const struct staff_field region_field = {read_region, "text", .is_short = true};
 static const struct staff_field choice_field = {read_choice, .choices = choices_of};
 static const struct staff_field endorsement_field = {read_endorsement, .choices = choices_of};
@@ -776,6 +769,7 @@ void applications_form(struct page *page)
         (strcmp(page->second_id, "advisor") == 0 && !add_advisors(page, file)))
         return;
     add_item(page, file);
+    wf_put_number(file, "most_owed", applications_owed(page, file));
     const char *named = page_field(page, "person")[0] ? page_field(page, "person")
                                                       : wf_text_in(file, "provider_id");
     if (applications_is_about_named(page->second_id) &&

@@ -125,12 +125,14 @@ static void check_texts(struct page *page, const Endorse__V1__FaceSet *set)
         page_problem(page, "color", TEXT_BAD_COLOR);
     if (set->language[0] && g_strcmp0(wf_language_known(set->language), set->language) != 0)
         page_problem(page, "language", TEXT_BAD_LANGUAGE);
-    if (set->email[0] && !wf_email_is_valid(set->email))
-        page_problem(page, "email", TEXT_BAD_EMAIL);
+    if (set->contact_name[0])
+        (void)page_name_field(page, "contact_name");
+    if (set->email[0])
+        (void)page_address_field(page, "email");
     if (set->website[0] && !wf_text_is_url(set->website))
         page_problem(page, "website", TEXT_BAD_WEBSITE);
-    if (set->reply_to[0] && !wf_email_is_valid(set->reply_to))
-        page_problem(page, "reply_to", TEXT_BAD_EMAIL);
+    if (set->reply_to[0])
+        (void)page_address_field(page, "reply_to");
 }
 
 static void take_logo(struct page *page, Endorse__V1__FaceSet *set)

@@ -6,7 +6,6 @@
  * association_forms.def, which staff_form.c reads and sends. */
 #include "association_pages.h"
 
-#include "import_list.h"
 #include "people/people.h"
 #include "staff_form.h"
 #include "wf_branding_data.h"
@@ -168,23 +167,38 @@ void fees_show(struct page *page)
 
 /* ---- the forms ---- */
 
+struct fees_form {
+    struct staff_form form;
+    const struct wf_fees *fees;
+};
+
 static void read_count(struct staff_form *form, const struct staff_row *row)
 {
     wf_put_number(form->data, row->name,
                   (uint32_t)strtoul(page_field(form->page, row->name), NULL, 10));
 }
 
-static void read_amount(struct page *page, enum wf_fee_kind kind, int category, json_t *amounts)
+/* For all categories, the highest of their fees is the usual one. */
+static int64_t fee_today(const struct fees_form *own, enum wf_fee_kind kind, int category)
 {
-    const char *key = field_name(page, kind, category), *typed = page_field(page, key);
-    int32_t minor = import_hundredths(typed);
-    if (!typed[0])
-        return;
-    /* import_hundredths() also gives 0 for what it cannot read, so check that a zero was typed. */
-    if (minor == 0 && !g_regex_match_simple("^\\$?0+(\\.0+)?$", typed, 0, 0))
-        page_problem(page, key, TEXT_BAD_AMOUNT);
-    wf_append(amounts,
-              json_pack("{si si si}", "kind", kind, "category", category, "amountMinor", minor));
+    const struct page *page = own->form.page;
+    struct wf_fee_case at = wf_fee_case_on(page->policy, own->fees, kind, page->today);
+    int64_t minor = wf_fee_of(&at, kind, category).minor;
+    for (int each = 1; !category && wf_fee_has_categories(kind) && each < WF_CATEGORIES; each++)
+        minor = MAX(minor, wf_fee_of(&at, kind, each).minor);
+    return minor;
+}
+
+static void read_amount(const struct fees_form *own, enum wf_fee_kind kind, int category,
+                        json_t *amounts)
+{
+    struct page *page = own->form.page;
+    const char *key = field_name(page, kind, category);
+    struct wf_plausible_amount plausible = {staff_edition(page)->currency,
+                                            fee_today(own, kind, category), .takes_zero = true};
+    if (page_field(page, key)[0])
+        wf_append(amounts, json_pack("{si si si}", "kind", kind, "category", category,
+                                     "amountMinor", page_amount_field(page, key, plausible)));
 }
 
 static void read_amounts(struct staff_form *form, const struct staff_row *row)
@@ -193,7 +207,7 @@ static void read_amounts(struct staff_form *form, const struct staff_row *row)
     for (enum wf_fee_kind kind = WF_FEE_REGISTRATION; kind < WF_FEE_KINDS; kind++) {
         for (int category = 0; category < (wf_fee_has_categories(kind) ? WF_CATEGORIES : 1);
              category++)
-            read_amount(form->page, kind, category, amounts);
+            read_amount((struct fees_form *)form, kind, category, amounts);
     }
     if (json_array_size(amounts) == 0)
         page_problem(form->page, field_name(form->page, WF_FEE_REGISTRATION, 0), TEXT_NO_AMOUNT);
@@ -282,13 +296,15 @@ void fees_form(struct page *page)
     const json_t *renewals = strcmp(page->id, "change") == 0 ? people_summary(page) : NULL;
     if (!kept || page_is_waiting(page))
         return;
-    struct staff_form form = {page, facts_of(page, kept, fees), .send = send_act};
-    wf_put_flag(form.facts, "is_uncharged", renewals && people_count(renewals, "charged") == 0);
-    bool lacks_change = strcmp(page->id, "withdraw") == 0 && !json_object_get(form.facts, "change");
-    if (lacks_change || !staff_form_open(&form, rows, page->id))
+    struct fees_form own = {{page, facts_of(page, kept, fees), .send = send_act}, fees};
+    struct staff_form *form = &own.form;
+    wf_put_flag(form->facts, "is_uncharged", renewals && people_count(renewals, "charged") == 0);
+    bool lacks_change =
+        strcmp(page->id, "withdraw") == 0 && !json_object_get(form->facts, "change");
+    if (lacks_change || !staff_form_open(form, rows, page->id))
         page_not_found(page);
-    else if (carry_out(&form))
-        page_done(page, staff_url(page, "/more/fees"), form.done);
+    else if (carry_out(form))
+        page_done(page, staff_url(page, "/more/fees"), form->done);
     else
-        staff_form_show(&form, "association_form");
+        staff_form_show(form, "association_form");
 }

@@ -12,6 +12,7 @@
 #include "people/people.h"
 #include "people/people_form.h"
 #include "people/person_payment.h"
+#include "wf_hours_form.h"
 #include "wf_validate.h"
 
 #include "checks_texts.def"
@@ -55,30 +56,19 @@ bool paper_has_entries(struct page *page)
  * on March 10, and a later day is an error. */
 static bool read_line(struct page *page, int line, struct import_row *row)
 {
-    static const struct wf_value problems[IMPORT_HOURS_FAULTS] = {
-        [IMPORT_NO_KIND] = {"topic", TEXT_CHOOSE_TOPIC},
-        [IMPORT_NO_AMOUNT] = {"amount", TEXT_ENTER_AMOUNT},
-        [IMPORT_NO_FROM] = {"from", TEXT_DAY_OR_MONTH},
-        [IMPORT_FROM_FUTURE] = {"from", TEXT_PAPER_HOURS_LATER},
-        [IMPORT_NO_UNTIL] = {"until", TEXT_NO_DATE},
-        [IMPORT_UNTIL_EARLY] = {"until", TEXT_PAPER_DAYS_REVERSED},
-        [IMPORT_UNTIL_FUTURE] = {"until", TEXT_PAPER_HOURS_LATER}};
     const char *what = typed(page, "what", line), *problem = NULL;
-    wf_date form_on = WF_NO_DATE;
-    bool is_good = true, is_dated = wf_date_parse(page_field(page, "on"), &form_on);
-    struct import_hours hours = {
-        typed(page, "topic", line), typed(page, "amount", line),
-        typed(page, "from", line),  typed(page, "until", line),
-        .supervisor = what,         .today = is_dated ? MIN(form_on, page->today) : page->today,
-        .locale = page->locale};
-    import_hours_read(&hours, row);
-    for (size_t i = 0; i < IMPORT_HOURS_FAULTS; i++) {
-        if (hours.faults[i] && problems[i].name)
-            page_problem(page, field(page, problems[i].name, line), problems[i].value);
-        is_good &= !hours.faults[i];
-    }
-    if (is_good)
-        page_check_day(page, field(page, "from", line), row->on, page_days(page, WF_CYCLE));
+    wf_date form_on =
+        wf_typed_day(page_field(page, "on"), page_days(page, WF_ANY_DAY), NULL).days.first;
+    struct wf_hours_form fields = {field(page, "topic", line),
+                                   field(page, "amount", line),
+                                   field(page, "from", line),
+                                   field(page, "until", line),
+                                   field(page, "what", line),
+                                   .latest = form_on != WF_NO_DATE ? MIN(form_on, page->today)
+                                                                   : page->today,
+                                   .if_late = TEXT_PAPER_HOURS_LATER,
+                                   .locale = page->locale};
+    wf_hours_form_read(page, &fields, row);
     const char *id = row->provider[0] ? people_supervisor(page, row->provider, &problem) : NULL;
     if (id && !id[0])
         page_problem(page, field(page, "what", line), problem);
@@ -86,7 +76,7 @@ static bool read_line(struct page *page, int line, struct import_row *row)
     if (row->topic < IMPORT_SUPERVISION && what[0])
         row->title =
             page_required(page, field(page, "what", line), WF_MAX_activity_added_title, "");
-    return is_good && (!row->provider[0] || row->provider_id[0]);
+    return row->topic && row->hundredths && row->on && (!row->provider[0] || row->provider_id[0]);
 }
 
 static void read_hours(struct staff_form *form, const struct staff_row *field_row)

@@ -8,7 +8,6 @@
 #include "ops_portals.h"
 
 #include "ops.h"
-#include "wf_email.h"
 
 #define PART(name) ENDORSE__V1__PORTAL_PART__PORTAL_##name
 
@@ -295,9 +294,7 @@ static bool set_contact(struct page *page)
 {
     Endorse__V1__PortalSet set = ENDORSE__V1__PORTAL_SET__INIT;
     set.part = PART(CONTACT);
-    set.contact = page_field(page, "email");
-    if (set.contact[0] && !wf_email_is_valid(set.contact))
-        page_problem(page, "email", TEXT_CONTACT_INVALID);
+    set.contact = page_field(page, "email")[0] ? page_address_field(page, "email") : "";
     return send_portal_act(page, page->id, WF_MESSAGE_PORTAL_SET, &set.base, "email");
 }
 

@@ -65,7 +65,7 @@ static const json_t *typed_records(struct page *page, const char *account)
     const char *typed = page_field(page, "record");
     if (wf_id_is_valid(typed))
         return page_keep(page, json_pack("[s]", typed));
-    if (!wf_email_is_valid(typed)) {
+    if (wf_typed_address(typed, NULL).verdict == WF_TYPED_PROBLEM) {
         page_problem(page, "record", TEXT_BAD_RECORD);
         return NULL;
     }

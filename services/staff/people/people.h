@@ -12,11 +12,8 @@
 #include "endorse/v1/events.pb-c.h"
 #include "endorse/v1/internal.pb-c.h"
 
-enum { PEOPLE_BULK_MAX = 2000 }; /* people in one act */
-enum {
-    PEOPLE_NAME_MAX = 120,
-    PEOPLE_TYPED_MAX = 254
-};                                     /* bytes of a name; of an address or a search */
+enum { PEOPLE_BULK_MAX = 2000 };       /* people in one act */
+enum { PEOPLE_TYPED_MAX = 254 };       /* bytes of an address or a search */
 enum { PEOPLE_CHECK_WRITER_MAX = 80 }; /* bytes, as in fields.def */
 #define PEOPLE_STATUS(name) ENDORSE__V1__STANDING_STATUS__STANDING_##name
 

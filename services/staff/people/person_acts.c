@@ -14,6 +14,7 @@
 #include "import_person_and_events.h"
 #include "people_form.h"
 #include "person_payment.h"
+#include "wf_hours_form.h"
 #include "wf_json.h"
 #include "wf_labels.h"
 #include "wf_sealed_text.h"
@@ -32,18 +33,13 @@ const struct page_answer *people_send(struct staff_form *form, struct page_call 
 
 /* ---- fields ---- */
 
-static void read_name(struct staff_form *form, const struct staff_row *row)
-{
-    wf_put_text(form->data, row->name, staff_typed(form, row, PEOPLE_NAME_MAX));
-}
-
 /* The email address may be left empty only if the person had none before. */
 static void read_email(struct staff_form *form, const struct staff_row *row)
 {
     const char *email = page_field(form->page, row->name),
                *stored = wf_text_in(form->facts, row->source);
-    if ((email[0] || stored[0]) && !wf_email_is_valid(email))
-        page_problem(form->page, row->name, TEXT_ENTER_EMAIL);
+    if (email[0] || stored[0])
+        email = page_address_field(form->page, row->name);
     bool is_as_stored = strcmp(page_own(form->page, wf_email_read(stored)), email) == 0;
     wf_put_text(form->data, row->name, is_as_stored ? stored : email);
 }
@@ -115,7 +111,6 @@ static json_t *formats(const struct staff_form *form, const struct staff_row *ro
 }
 
 static const struct staff_field format_field = {staff_read_text, .choices = formats};
-static const struct staff_field name_field = {read_name, .input = "text"};
 static const struct staff_field email_field = {read_email, .input = "email"};
 static const struct staff_field amount_field = {read_amount, "text", true, .is_decimal = true};
 static const struct staff_field later_day_field = STAFF_DAY(read_later_day, WF_ANY_DAY);
@@ -143,35 +138,23 @@ static bool send_return(struct staff_form *form, struct page_call call)
     return send_money(form, call);
 }
 
-/* Intake judges the days, in its own words. */
 static bool send_hours(struct staff_form *form, struct page_call call)
 {
-    static const struct wf_value problems[IMPORT_HOURS_FAULTS] = {
-        [IMPORT_NO_KIND] = {"topic", TEXT_CHOOSE_TOPIC},
-        [IMPORT_NO_AMOUNT] = {"amount", TEXT_ENTER_AMOUNT},
-        [IMPORT_NO_FROM] = {"on", TEXT_DAY_OR_MONTH},
-        [IMPORT_NO_UNTIL] = {"until", TEXT_NO_DATE}};
     struct page *page = form->page;
     const json_t *edited = json_object_get(form->facts, "edited");
-    struct import_hours typed = {page_field(page, "topic"),
-                                 page_field(page, "amount"),
-                                 page_field(page, "on"),
-                                 page_field(page, "until"),
-                                 .supervisor = page_field(page, "supervisor"),
-                                 .today = page->today,
-                                 .edited = edited,
-                                 .locale = page->locale};
+    struct wf_hours_form fields = {"topic",
+                                   "amount",
+                                   "on",
+                                   "until",
+                                   "supervisor",
+                                   .latest = page->today,
+                                   .edited = edited,
+                                   .locale = page->locale};
     struct import_row row;
     struct import_act event;
     const char *problem = NULL;
     page_keep(page, call.data);
-    import_hours_read(&typed, &row);
-    for (size_t i = 0; i < IMPORT_HOURS_FAULTS; i++) {
-        if (typed.faults[i] && problems[i].name)
-            page_problem(page, problems[i].name, problems[i].value);
-    }
-    if (!typed.faults[IMPORT_NO_FROM])
-        page_check_day(page, "on", row.on, page_days(page, WF_CYCLE));
+    wf_hours_form_read(page, &fields, &row);
     const char *id = row.provider[0] ? people_supervisor(page, row.provider, &problem) : NULL;
     if (id && !id[0])
         page_problem(page, "supervisor", problem);

@@ -7,7 +7,7 @@
 #include "page_merge.h"
 #include "wf_validate.h"
 
-enum { NAME_LENGTH_MAX = 120, USUAL_CAPACITY = 10, USUAL_WINDOW = 30 };
+enum { USUAL_CAPACITY = 10, USUAL_WINDOW = 30 };
 
 /* ---- qualifications ---- */
 
@@ -81,10 +81,8 @@ static void show_terms(struct page *page, const char *title, json_t *model, json
 
 static json_t *read_who(struct page *page)
 {
-    const char *name = page_required(page, "name", NAME_LENGTH_MAX, TEXT_NO_NAME);
-    if (!wf_email_is_valid(page_field(page, "email")))
-        page_problem(page, "email", TEXT_BAD_EMAIL);
-    return json_pack("{s:s s:s}", "name", name, "email", page_field(page, "email"));
+    const char *name = page_name_field(page, "name");
+    return json_pack("{s:s s:s}", "name", name, "email", page_address_field(page, "email"));
 }
 
 static bool send_to_record(struct page *page, enum wf_message message, const char *record,

@@ -155,10 +155,8 @@ static void invite(struct page *page)
     Endorse__V1__AccountAct act = ENDORSE__V1__ACCOUNT_ACT__INIT;
     char account[STAFF_ACCOUNT_LENGTH + 1];
     act.kind = ACCOUNT_ACT(GRANT);
-    act.name = page_required(page, "name", STAFF_NAME_MAX, TEXT_NO_NAME);
-    act.email = page_field(page, "email");
-    if (!wf_email_is_valid(act.email))
-        page_problem(page, "email", TEXT_BAD_EMAIL);
+    act.name = page_name_field(page, "name");
+    act.email = page_address_field(page, "email");
     wf_account_id(visit_of(page)->server->link_key, act.email, account);
     const char *stored_as =
         wf_text_in(staff_ask_account(page, json_pack("{s:s}", "email", act.email)), "storedAs");

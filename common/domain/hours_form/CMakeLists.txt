@@ -1,0 +1,1 @@
+wf_library(wf_hours_form DEPENDS wf_import wf_page)
