@@ -103,7 +103,7 @@ def without_script(house, ada, visitor, photo):
     visitor.picture("uploads-encoding")
     visitor.choose("Título")
     for language, words in ("English", "Which spelling is right?"), ("Español", "¿Cuál está bien escrito?"):
-        visitor.press(language)
+        visitor.browser.follow(visitor.driver.find_element("css selector", f"[value={language}]"), visitor.activate)
         visitor.sees(words, "trainings.csv")
     visitor.press("Continuar")
     visitor.press("Usar estas columnas")  # The choice goes along with the file.

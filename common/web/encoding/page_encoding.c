@@ -10,7 +10,7 @@ struct wf_encoding page_encoding(struct page *page, const char *field)
 {
     const char *choice = page_format(page, PAGE_ENCODING "%s", field);
     /* In another language, the page stays at the question. */
-    if (!page_base(page)->is_post && page_field(page, "answers")[0])
+    if (!page_base(page)->is_post && page_field(page, "asks-spelling")[0])
         (void)json_object_del(page_base(page)->fields, choice);
     return (struct wf_encoding){.name = page_field(page, choice)};
 }
