@@ -202,6 +202,23 @@ const char *import_choose(const struct import_reading *reading, struct import_ro
     return NULL;
 }
 
+void import_take(const struct import_reading *reading, struct import_row *row,
+                 enum import_column column, const char *code, const char *about,
+                 const struct wf_typed *typed)
+{
+    struct import_list *list = reading->list;
+    if (typed->verdict == WF_TYPED_PROBLEM)
+        import_ask_cell(
+            reading, row, column, code, TEXT_CORRECT_CELL,
+            import_format_text(
+                list, TEXT_CELL_SAYS, {"problem", typed->sentence},
+                {"text", import_short(list, import_cell(reading, row->index, column), 200)}));
+    else if (typed->verdict == WF_TYPED_QUESTION)
+        (void)import_confirm(
+            reading, row, code, import_format_text(list, about, {"value", typed->text}),
+            import_format_text(list, TEXT_ONLY_IF_RIGHT, {"question", typed->sentence}));
+}
+
 /* ---- cells ---- */
 
 const char *import_cell(const struct import_reading *reading, size_t row, enum import_column column)

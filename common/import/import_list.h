@@ -379,4 +379,7 @@ enum import_topic import_pasted_topic(const char *cell, const char *title);
 /* The same among all kinds of hours, as a renewal has them.  IMPORT_NO_TOPIC if the words name none, or leave a doubt. */
 enum import_topic import_pasted_kind(const char *cell, const char *title);
 
+/* import_dates.c: takes the end date for rows without one, which is judged with each such row.  False: it is no day. */
+bool import_take_until(struct import_answers *answers, const char *text);
+
 #endif

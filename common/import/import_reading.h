@@ -4,8 +4,6 @@
 
 #include "import_list.h"
 
-enum { IMPORT_YEARS_AHEAD = 10 }; /* a membership that lasts longer is a question */
-
 /* What import_unused_columns.c knows of a column. */
 struct import_unused {
     enum import_column rival; /* the used column whose dates it may replace, or none (COUNT) */
@@ -93,6 +91,11 @@ const char *import_choose(const struct import_reading *reading, struct import_ro
 void import_ask_cell(const struct import_reading *reading, struct import_row *row,
                      enum import_column column, const char *code, const char *option,
                      const char *text);
+/* Makes a reader's problem a question about the cell, and asks whether to import a value that it doubts.  That answer
+ * holds for all rows with the same value, under the key `about`, such as "{{value}} hours". */
+void import_take(const struct import_reading *reading, struct import_row *row,
+                 enum import_column column, const char *code, const char *about,
+                 const struct wf_typed *typed);
 struct import_question *import_last_question(const struct import_list *list);
 /* The terminal's answer to a question about one cell. */
 const char *import_correct_or_skip(const struct import_reading *reading,
@@ -287,6 +290,8 @@ void import_payment_read(struct import_reading *reading, struct import_row *row)
 bool import_is_outgoing(const struct import_reading *reading, const struct import_row *row);
 /* The row's amount without its sign, or 0. */
 int32_t import_size_of(const struct import_reading *reading, const struct import_row *row);
+/* Reads an amount in the association's currency. */
+struct wf_typed import_amount_of(const struct import_reading *reading, const char *text);
 /* Whether the row is a negative one that names its payment's ID, or is a payment that such a row names. */
 bool import_is_matched_refund(const struct import_reading *reading, const struct import_row *row);
 /* Whether the references are a processor's IDs, which unlike the numbers of checks never repeat. */
@@ -322,6 +327,10 @@ int32_t import_ages_read(const char *text);
 
 /* ---- import_dates.c ---- */
 void import_days_survey(struct import_reading *reading);
+/* The minutes after midnight of "9:05", "9am", or a date with a time, or -1.  *is_sure: it cannot be 12 hours later. */
+int32_t import_clock_read(const char *text, bool *is_sure);
+/* Whether the text is a day, and is before that one however its month and day are read. */
+bool import_is_day_before(const struct import_reading *reading, const char *text, wf_date limit);
 /* Reads the day in a cell, or asks, also if its year seems to be mistyped. */
 void import_day_cell(const struct import_reading *reading, struct import_row *row,
                      enum import_column column, wf_date *day);

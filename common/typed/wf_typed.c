@@ -195,6 +195,11 @@ struct wf_typed wf_typed_day(const char *text, struct wf_plausible_days plausibl
                                      : problem(TEXT_NO_DAY, locale);
 }
 
+wf_date wf_day_to_look_up(const char *text)
+{
+    return wf_typed_day(text, wf_plausible_days(WF_ANY_DAY, 0), NULL).days.first;
+}
+
 struct wf_typed wf_typed_written_days(const char *text, enum wf_day_order order,
                                       struct wf_plausible_days plausible, const char *locale)
 {

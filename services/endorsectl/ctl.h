@@ -12,6 +12,7 @@
 #include "wf_json_array.h"
 #include "wf_member.h"
 #include "wf_messages.h"
+#include "wf_typed.h"
 
 #include <jansson.h>
 #include <protobuf-c/protobuf-c.h>
@@ -59,6 +60,8 @@ char *ctl_value_or(const struct ctl *ctl, const char *name, const char *otherwis
 /* For an option that may be repeated; NULL after the last. */
 char *ctl_value_at(const struct ctl *ctl, const char *name, unsigned index);
 bool ctl_flag(const struct ctl *ctl, const char *name);
+/* Fails on a reader's problem, and on its question unless `is_sure`, which the command takes from --yes. */
+int ctl_typed(struct wf_typed typed, bool is_sure, struct wf_error *error) WF_MUST_CHECK;
 /* Prints the help of the running command on standard error and returns CTL_USAGE. */
 int ctl_usage(const struct ctl *ctl);
 

@@ -160,6 +160,15 @@ bool ctl_flag(const struct ctl *ctl, const char *name)
     return ctl_value(ctl, name) != NULL;
 }
 
+int ctl_typed(struct wf_typed typed, bool is_sure, struct wf_error *error)
+{
+    if (typed.verdict == WF_TYPED_PROBLEM)
+        return wf_fail(error, WF_INVALID, "%s", typed.sentence);
+    if (typed.verdict == WF_TYPED_QUESTION && !is_sure)
+        return wf_fail(error, WF_INVALID, "%s %s", typed.sentence, TEXT_CORRECT_OR_YES);
+    return 0;
+}
+
 /* ---- the command line ---- */
 
 struct parser {

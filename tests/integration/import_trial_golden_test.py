@@ -46,7 +46,7 @@ def check_later_questions(office):
          "1 ready", "0 with a question", "more hours than fit between its dates")
     member = office.workspace.add("coordinator", "NAIMH")  # it has a cycle of three years
     rows = as_csv(HEADINGS, ["Gil Cycle", "no address", "IFA", "2019-05-20", f"{office.year + 1}-06-17"])
-    sees(member.get("/staff/NAIMH/import").submit("Start the trial run", file=("list.csv", rows)), "is not valid", "but your cycle ends")
+    sees(member.get("/staff/NAIMH/import").submit("Start the trial run", file=("list.csv", rows)), "Please enter an email address", "but your cycle ends")
 
 
 def check_a_death_is_named(office):

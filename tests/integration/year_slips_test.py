@@ -40,6 +40,9 @@ def main():
                         "renewal" in way and re.search(r"name of the month[^.]*\d{4}", text)):
                     faults.append(f"{way}, {day}: {text[:400]}")
         assert not faults, "\n".join(faults)
+        # A sheet asks what the form beside it asks.
+        text = paste(ada, "Title\tDate\tHours\nSleep\t4/22/1962\t2\nPlay\t4/22/2020\t400").text
+        assert "Row 2: Is 1962 the right year?" in text and "Row 3: Is 400 hours right?" in text, text
 
 
 if __name__ == "__main__":

@@ -316,6 +316,15 @@ static const struct {
     {IMPORT_HOURS,
      "Name,Kind,Hours,From,To\nB,RSC,2,1926-01-05,2026-12-01\nC,RSC,2,2026-01-05,2062-12-01", NULL,
      "2 ? day-implausible; 3 ? day-implausible"},
+    /* What a form would ask about, and the answer to it */
+    {IMPORT_HOURS,
+     "Name,Kind,Hours,From,To\nB,Training,400,2026-12-01,\nC,RSC,3000,2016-01-05,2026-12-01\nD,"
+     "Training,400,2026-01-05,2026-12-01\nE,RSC,900,2016-01-05,2026-12-01",
+     "900 hours=import", "2 ? 400 hours; 3 ? 3000 hours; 4 D *40000*; 5 E *90000*"},
+    {IMPORT_PAYMENTS, "Name,Date,Amount,Check number\nB,2026-12-01,1001,25.00", NULL,
+     "2 ? check 25.00"},
+    {0, HEAD ",Email\nB,IFS" DAYS ",b@example\nc@example.org,IFS" DAYS ",", NULL,
+     "2 ? b@example; 3 ? c@example.org"},
     /* Endorsements */
     {0, HEAD "\nB,\"IMHM-C, IMHM-R/F\"" DAYS "\nC,IFS and ERS" DAYS, NULL,
      "2 B IMHM-C" READ "; 2 B IMHM-R/F" READ "; 3 C IFS" READ "; 3 C ERS" READ
@@ -1194,7 +1203,8 @@ static const struct {
      "46357|46357.|0/2026|13/2026|12/26|:30|2026-12-01 1:5|Dec 1 2 2026",
      "2 ? no-such-day"},
     {DATED, "20000|1979-12-31|Jan 1 70", "2 ? day-implausible"},
-    {DATED, "1980-01-01", "2 B ~ 2500"},
+    {DATED, "1980-01-01", "2 ? day 1980-01-01"},
+    {DATED, "2002-01-01", "2 B ~ 2500"},
     {DATED, "12/2026|2026-12|Dec 2026", "2 ? *month*"},
     {DATED, "-|", "2 ? day-missing"},
     {IMPORT_MEMBERSHIPS, "Name,Until,ID\nB,~,7", "-", "2 ? day-missing"},

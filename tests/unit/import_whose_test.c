@@ -259,6 +259,8 @@ static const struct test {
      .entries = "{'refusal':'Too many.'}"},
     {"far more than an application's fee", PAYMENTS("Ana Sample,,250,2026-12-10"), "? amount-high",
      .standing = "{}", .entries = OWES, .fee = "2=A1:processing"},
+    {"or far less", PAYMENTS("Ana Sample,,0.25,2026-12-10"), "? amount-low", .standing = "{}",
+     .entries = OWES, .fee = "2=A1:processing"},
     {"but not for both fees of a return", PAYMENTS("Ana Sample,,220,2026-12-10"),
      "A1 application.fee.paid 5", .standing = "{}",
      .entries = "{'fees':[{'application':'A1','kind':5,'owed':2000,'isReturn':true},{'application':"

@@ -2,6 +2,7 @@
  * import_day_cell() reads one cell, or asks the coordinator about a date that is missing, ambiguous, or implausible. */
 #include "import_reading.h"
 
+#include "wf_bare.h"
 #include "wf_locale.h"
 
 #include <string.h>
@@ -9,8 +10,24 @@
 #include "import_reading_texts.def"
 #include "import_row_texts.def"
 
-enum { FIRST_DAY = 3652 /* January 1, 1980 */ };
+enum { YEARS_BACK = 25, FIRST_DAY = 3652 /* January 1, 1980 */ };
 enum { DUE_DATES_AHEAD = 3 }; /* as many as renewal allows when a due date is corrected */
+
+int32_t import_clock_read(const char *text, bool *is_sure)
+{
+    text += strspn(text, " ");
+    int digits = (int)strspn(text, "0123456789");
+    bool is_hour = (digits == 1 || digits == 2) && !strchr(text, ':');
+    g_autofree char *whole =
+        is_hour ? g_strdup_printf("%.*s:00%s", digits, text, text + digits) : g_strdup(text);
+    struct bare_clock clock = bare_clock(whole);
+    if (!clock.start || clock.minutes > 24 * 60 || (is_hour && *clock.zone))
+        return -1;
+    const char *mark = strpbrk(clock.start, "aApP");
+    /* The half of the day is sure with AM or PM, with a leading zero, or from 13:00 on. */
+    *is_sure = (mark && mark < clock.zone) || *clock.start == '0' || clock.minutes >= 13 * 60;
+    return (int32_t)clock.minutes;
+}
 
 /* Moves a day to the association's own, if the text has a time with a zone.  `zone` is for a text without one, or "".
  * Midnight in UTC is how programs write a day that has no time, so it stays.  Returns an unknown zone, or NULL. */
@@ -264,8 +281,8 @@ static wf_date latest_due(const struct import_answers *answers)
     return due;
 }
 
-/* Reads a date, and asks about one before 1980 or a due date too far ahead.  A distant end of a membership needs
- * only a confirmation, since it may be for life.  Callers check the other dates in the future. */
+/* Renewal takes no date before 1980 and no due date too far ahead, so those must be corrected.  Other implausible dates
+ * need only a confirmation.  Callers check the dates in the future, except the end of a membership. */
 void import_day_cell(const struct import_reading *reading, struct import_row *row,
                      enum import_column column, wf_date *day)
 {
@@ -283,14 +300,29 @@ void import_day_cell(const struct import_reading *reading, struct import_row *ro
             import_format_text(reading->list, *day < FIRST_DAY ? TEXT_TOO_EARLY : TEXT_TOO_FAR,
                                {"column", date_name(reading, column)},
                                {"date", wf_day(import_locale_of(reading), *day)}));
-    } else if (is_membership && !about &&
-               *day > wf_date_add_months(answers->today, 12 * IMPORT_YEARS_AHEAD)) {
-        char until[WF_DATE_TEXT];
-        wf_date_format(*day, until);
-        (void)import_confirm(
-            reading, row, "day-implausible",
-            import_format_text(reading->list, "member through {{date}}", {"date", until}),
-            import_format_text(reading->list, TEXT_LONG_MEMBERSHIP,
-                               {"date", wf_day(import_locale_of(reading), *day)}));
+    } else if (!about && (is_membership || answers->kind != IMPORT_ENDORSEMENTS)) {
+        /* A list may hold the whole history of an association. */
+        struct wf_plausible_days plausible = {
+            .first = wf_date_add_months(answers->today, -12 * YEARS_BACK),
+            .last =
+                is_membership ? wf_plausible_days(WF_MEMBERSHIP, answers->today).last : INT32_MAX};
+        struct wf_typed typed = wf_typed_judge_day(*day, plausible, NULL);
+        import_take(reading, row, column, "day-implausible",
+                    is_membership ? "member through {{value}}" : "day {{value}}", &typed);
     }
+}
+
+bool import_is_day_before(const struct import_reading *reading, const char *text, wf_date limit)
+{
+    wf_date day = 0, other = 0;
+    enum import_day read = import_day_read(text, reading->dates, &day, &other);
+    return day < limit && (read == IMPORT_DAY_GOOD || (read == IMPORT_DAY_EITHER && other < limit));
+}
+
+bool import_take_until(struct import_answers *answers, const char *text)
+{
+    wf_date day = 0, other = 0;
+    answers->until =
+        import_day_read(text, WF_ORDER_UNKNOWN, &day, &other) == IMPORT_DAY_GOOD ? day : 0;
+    return answers->until != 0;
 }

@@ -345,14 +345,20 @@ static void judge_registry_name(const struct import_reading *reading, struct imp
 void import_name_judge(const struct import_reading *reading, struct import_row *row)
 {
     const char *comma = find_comma(row->name);
+    bool is_endorsed = reading->answers->kind == IMPORT_ENDORSEMENTS;
+    struct wf_typed typed = wf_typed_name(row->name, NULL);
+    /* Other lists only look the name up, and may have an address or a phone number in its place. */
+    bool is_judged = is_endorsed || wf_text_is_garbled(row->name, true);
     if (*row->name == '#') /* a formula's error */
         import_ask_cell(reading, row, IMPORT_NAME, "name-invalid", TEXT_CORRECT_CELL,
                         TEXT_BAD_NAME);
-    if (wf_text_is_garbled(row->name, true))
+    else if (is_judged && typed.verdict == WF_TYPED_PROBLEM)
+        import_take(reading, row, IMPORT_NAME, "name-invalid", "", &typed);
+    else if (is_judged && typed.verdict == WF_TYPED_QUESTION)
         (void)import_confirm(
             reading, row, "name-invalid", row->name,
-            import_format_text(reading->list, TEXT_GARBLED_NAME, {"name", row->name}));
-    else if (reading->answers->kind == IMPORT_ENDORSEMENTS)
+            import_format_text(reading->list, TEXT_DOUBTFUL_NAME, {"question", typed.sentence}));
+    else if (is_endorsed)
         judge_registry_name(reading, row);
     if (!comma || strchr(row->name, '\n'))
         return;

@@ -506,7 +506,7 @@ static void fill_fee(struct import_act *act, const struct import_row *row,
     /* The title becomes the payment's reference only if it is a check's number. */
     if ((row->has_check_number || (row->method == ENDORSE__V1__PAYMENT_METHOD__METHOD_CHECK &&
                                    strpbrk(row->title, "0123456789"))) &&
-        wf_text_is_clean(row->title, strlen(row->title), WF_MAX_fee_paid_reference))
+        row->title[0] && wf_typed_check_number(row->title, NULL).verdict != WF_TYPED_PROBLEM)
         fee->reference = row->title;
 }
 

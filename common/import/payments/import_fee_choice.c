@@ -181,20 +181,22 @@ static void judge_day(const struct entry_comparison *comparison, struct import_r
                                               {"registered", format_day(comparison, registered)}));
 }
 
-/* Asks about an amount far above the debt. Rows with the same amount and debt share the answer. */
+/* Asks about an amount far from the debt. Rows with the same amount and debt share the answer. */
 static void judge_amount(const struct entry_comparison *comparison, struct import_row *row,
                          int64_t owed)
 {
-    if (!row->has_more_than_fee && import_is_far_above(amount_for_fees(row), owed))
-        (void)is_confirmed(
-            comparison, row, "amount-high",
-            import_format_text(comparison->list, "{{amount}} for {{owed}}",
-                               {"amount", wf_hundredths(row->hundredths, "", "")},
-                               {"owed", wf_hundredths(owed, "", "")}),
-            import_format_text(comparison->list,
-                               owed > 0 ? TEXT_FAR_TOO_MUCH : TEXT_MUCH_FOR_NOTHING,
-                               {"amount", format_amount(comparison, row->hundredths)},
-                               {"owed", format_amount(comparison, owed)}));
+    struct wf_typed typed =
+        wf_typed_judge_amount(row->hundredths,
+                              (struct wf_plausible_amount){comparison->source->currency, owed,
+                                                           row->set_aside, .is_payment = true},
+                              import_locale(comparison->source));
+    if (!row->has_more_than_fee && typed.verdict == WF_TYPED_QUESTION)
+        (void)is_confirmed(comparison, row, row->hundredths < owed ? "amount-low" : "amount-high",
+                           import_format_text(comparison->list, "{{amount}} for {{owed}}",
+                                              {"amount", typed.text},
+                                              {"owed", wf_hundredths(owed, "", "")}),
+                           import_format_text(comparison->list, TEXT_DOUBTFUL_AMOUNT,
+                                              {"question", typed.sentence}));
 }
 
 /* Returns what is owed on `fee`. For a reinstatement fee it adds the other fees of the same application, since the

@@ -25,11 +25,13 @@ void import_ask_whom_for(struct import_list *list, struct import_row *row, const
 }
 
 /* Reads "Jo Sample $40" or "jo@home.example".  Without an amount, the part has 0. */
-static struct import_row part_of(struct import_list *list, struct import_row row, char *text)
+static struct import_row part_of(const struct import_reading *reading, struct import_row row,
+                                 char *text)
 {
+    struct import_list *list = reading->list;
     char *last = strrchr(g_strstrip(text), ' ');
     row.payer = row.name[0] ? row.name : row.email;
-    row.hundredths = last ? import_hundredths(last + 1) : 0;
+    row.hundredths = last ? import_amount_of(reading, last + 1).hundredths : 0;
     if (row.hundredths)
         *last = '\0';
     const char *who = g_string_chunk_insert_const(list->texts, g_strchomp(text));
@@ -44,14 +46,14 @@ static struct import_row part_of(struct import_list *list, struct import_row row
 
 /* Appends a row to `rows` for each person in the answer. Those without an amount share the rest evenly. Returns
  * false, and appends nothing, if the parts do not add up to the payment. */
-static bool add_parts(struct import_list *list, GArray *rows, const struct import_row *row,
-                      const char *answer)
+static bool add_parts(const struct import_reading *reading, GArray *rows,
+                      const struct import_row *row, const char *answer)
 {
     g_auto(GStrv) each = g_regex_split_simple("(?i)[,;]| and | & ", answer, 0, 0);
     g_autoptr(GArray) parts = g_array_new(FALSE, FALSE, sizeof *row);
     int64_t rest = row->hundredths, sharing = 0;
     for (char **text = each; *text; text++) {
-        struct import_row part = part_of(list, *row, *text);
+        struct import_row part = part_of(reading, *row, *text);
         part.sibling = parts->len;
         if (!part.name[0] && !part.email[0])
             continue;
@@ -82,7 +84,7 @@ void import_payments_split(const struct import_reading *reading)
             is_out || !row->hundredths
                 ? NULL
                 : import_answer_for(reading, IMPORT_PAYMENT_FOR, import_whom_for_key(list, row));
-        if (answer && add_parts(list, list->rows, row, answer))
+        if (answer && add_parts(reading, list->rows, row, answer))
             continue;
         if (answer)
             import_ask_whom_for(

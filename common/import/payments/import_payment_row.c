@@ -57,25 +57,20 @@ static bool is_zero(const char *amount)
     return strchr(amount, '0') && !amount[strspn(amount, "0.,$ ")];
 }
 
-/* A whole number of cents, also where a spreadsheet has made "$4,500.00" of it, or 0. */
-static int32_t whole_cents(const char *text)
+struct wf_typed import_amount_of(const struct import_reading *reading, const char *text)
 {
-    size_t length = strlen(text);
-    if (length <= 6 && strspn(text, "0123456789") == length)
-        return (int32_t)g_ascii_strtoll(text, NULL, 10);
-    return import_hundredths(text) % 100 == 0 ? import_hundredths(text) / 100 : 0;
+    return wf_typed_amount(text, (struct wf_plausible_amount){.currency = currency_of(reading)},
+                           NULL);
 }
 
-/* The association's own currency may stand beside the number, as "USD" or "US$".  Any other makes it no amount. */
+/* Cents must be a whole number, also where a spreadsheet has made "$4,500.00" of it.  0: the text is no amount. */
 static int32_t amount_of(const struct import_reading *reading, const char *text)
 {
-    const char *currency = currency_of(reading);
-    g_autoptr(GString) rest = g_string_new(text);
-    (void)g_string_replace(rest, currency, "", 1);
-    (void)g_string_replace(rest, strcmp(currency, "AUD") == 0 ? "A$" : "US$", "", 1);
-    if (reading->is_in_cents)
-        return whole_cents(g_strstrip(rest->str));
-    return strpbrk(rest->str, "USA") ? 0 : import_hundredths(rest->str);
+    size_t digits = strspn(text, "0123456789");
+    if (reading->is_in_cents && digits <= 6 && !text[digits])
+        return (int32_t)g_ascii_strtoll(text, NULL, 10);
+    int32_t amount = import_amount_of(reading, text).hundredths;
+    return !reading->is_in_cents ? amount : amount % 100 == 0 ? amount / 100 : 0;
 }
 
 /* "-25.00" and "(25.00)" without their signs. */
@@ -362,16 +357,26 @@ static void judge_debit(const struct import_reading *reading, struct import_row 
                                   .choices = {{"import", TEXT_DO_IMPORT}}});
 }
 
+/* Whether the amount is plausible is judged once its fee is known. */
+static void judge_amount_and_number(const struct import_reading *reading, struct import_row *row)
+{
+    struct wf_typed amount = import_amount_of(reading, ""),
+                    number = wf_typed_check_number(row->title, NULL);
+    if (!row->hundredths)
+        import_take(reading, row, IMPORT_AMOUNT, "number-invalid", "", &amount);
+    /* A longer reference is only left off the payment. */
+    if (row->has_check_number && number.verdict == WF_TYPED_QUESTION)
+        import_take(reading, row, IMPORT_TITLE, "number-invalid", "check {{value}}", &number);
+}
+
 void import_payment_read(struct import_reading *reading, struct import_row *row)
 {
     const char *text = import_amount_cell(reading, row);
     row->hundredths = is_negative(text) ? unsigned_amount(reading, text) : amount_of(reading, text);
     if (is_negative(text) || is_zero(text) || (!*text && debit_column(reading, row->index) >= 0))
         import_leave_out(row, is_zero(text) ? TEXT_OUT_NOTHING_PAID : TEXT_OUT_NEGATIVE);
-    else if (!row->hundredths)
-        import_ask_cell(reading, row, IMPORT_AMOUNT, "number-invalid", TEXT_CORRECT_CELL,
-                        import_format_text(reading->list, TEXT_BAD_NUMBER,
-                                           {"text", import_short(reading->list, text, 200)}));
+    else
+        judge_amount_and_number(reading, row);
     read_currency(reading, row);
     read_method(reading, row);
     bool is_refunded = read_refund(reading, row), is_fee = import_purpose_read(reading, row);

@@ -26,10 +26,10 @@ static void judge_contact(const struct import_reading *reading, struct import_ro
             reading, row, IMPORT_ID, "id-invalid", TEXT_CORRECT_CELL,
             import_format_text(reading->list, TEXT_BAD_ID,
                                {"text", import_short(reading->list, row->given_id, 200)}));
-    if (*row->email && !wf_email_is_valid(row->email))
-        import_ask_cell(reading, row, IMPORT_EMAIL, "email-invalid", TEXT_CORRECT_CELL,
-                        import_format_text(reading->list, TEXT_BAD_EMAIL,
-                                           {"text", import_short(reading->list, row->email, 200)}));
+    if (!*row->email)
+        return;
+    struct wf_typed email = wf_typed_address(row->email, NULL);
+    import_take(reading, row, IMPORT_EMAIL, "email-invalid", "{{value}}", &email);
 }
 
 /* Asks whether two names with one email address are one person, unless both rows have IDs. */
@@ -217,10 +217,10 @@ static wf_date read_renewed(const struct import_reading *reading, struct import_
 {
     const char *text = import_filled(reading, row, IMPORT_RENEWED);
     unsigned before = row->questions;
-    wf_date day = 0, other = 0;
+    wf_date day = 0;
     if (!*text)
         return 0;
-    if (has_until && import_day_read(text, reading->dates, &day, &other) == IMPORT_DAY_WRONG) {
+    if (has_until && !import_is_day_before(reading, text, INT32_MAX)) {
         import_note_judge(reading, row, import_heading(reading, IMPORT_RENEWED), text);
         return 0;
     }
@@ -306,9 +306,8 @@ static bool is_undated(const struct import_reading *reading, struct import_row *
 static bool read_until(const struct import_reading *reading, struct import_row *row,
                        enum import_column column)
 {
-    wf_date day = 0, other = 0;
-    bool has_until = import_day_read(import_cell(reading, row->index, column), reading->dates, &day,
-                                     &other) != IMPORT_DAY_NONE;
+    const char *text = import_cell(reading, row->index, column);
+    bool has_until = *text && strcmp(text, "-") != 0;
     unsigned questions_before = row->questions;
     wf_date renewed = column == IMPORT_UNTIL && reading->answers->policy
                           ? read_renewed(reading, row, has_until)
@@ -451,11 +450,8 @@ static void judge_offered(const struct import_reading *reading, struct import_ro
 static void judge_leave_cell(const struct import_reading *reading, struct import_row *row)
 {
     const char *text = import_filled(reading, row, IMPORT_LEAVE_UNTIL);
-    wf_date day = 0, other = 0;
-    enum import_day read = import_day_read(text, reading->dates, &day, &other);
     if (*text && row->standing == IMPORT_ACTIVE &&
-        (read == IMPORT_DAY_WRONG ||
-         MAX(day, read == IMPORT_DAY_EITHER ? other : 0) >= reading->answers->today))
+        !import_is_day_before(reading, text, reading->answers->today))
         import_status_judge(reading, row, import_heading(reading, IMPORT_LEAVE_UNTIL), text);
 }
 

@@ -171,14 +171,22 @@ static void read_hours(const struct import_reading *reading, struct import_row *
 {
     const char *text = import_amount_cell(reading, row);
     g_autofree char *heading = import_words(import_heading(reading, IMPORT_AMOUNT));
-    row->hundredths = import_duration(text, import_has_any(heading, "minutes|min|mins"));
+    struct wf_plausible_hours plausible = {.is_minutes =
+                                               import_has_any(heading, "minutes|min|mins")};
+    struct wf_typed typed = wf_typed_hours(text, plausible, NULL);
+    row->hundredths = typed.hundredths;
     if (!row->hundredths)
-        import_ask_cell(reading, row, IMPORT_AMOUNT, "number-invalid", TEXT_CORRECT_CELL,
-                        import_format_text(reading->list, TEXT_BAD_NUMBER,
-                                           {"text", import_short(reading->list, text, 200)}));
+        import_take(reading, row, IMPORT_AMOUNT, "number-invalid", "", &typed);
     else
         read_unit(reading, row, heading, text);
     read_topic(reading, row);
+    /* What is plausible depends on the days, the unit, and the kind, so those questions come first. */
+    if (row->questions || row->is_left_out)
+        return;
+    plausible.of = row->topic < IMPORT_SUPERVISION ? WF_HOURS_TRAINING : WF_HOURS_SUPERVISION;
+    plausible.days = (struct wf_range){row->on, row->until};
+    typed = wf_typed_judge_hours(row->hundredths, plausible, NULL);
+    import_take(reading, row, IMPORT_AMOUNT, "hours-implausible", "{{value}} hours", &typed);
 }
 
 /* Leaves out a row without an end date, since a membership program exports nonmembers too. */

@@ -380,10 +380,9 @@ void import_status_judge(const struct import_reading *reading, struct import_row
 static bool is_receipt(const struct import_reading *reading, const struct import_row *row,
                        const char *text)
 {
-    wf_date day = 0, other = 0;
-    enum import_day read = import_day_read(text, reading->dates, &day, &other);
-    return read == IMPORT_DAY_GOOD || read == IMPORT_DAY_EITHER ||
-           (import_hundredths(text) > 0 && import_hundredths(text) >= row->hundredths);
+    int32_t amount = import_amount_of(reading, text).hundredths;
+    return import_is_day_before(reading, text, INT32_MAX) ||
+           (amount > 0 && amount >= row->hundredths);
 }
 
 static void read_columns(struct import_reading *reading, struct import_row *row)

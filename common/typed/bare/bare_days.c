@@ -39,22 +39,6 @@ struct bare_clock bare_clock(const char *text)
     return clock;
 }
 
-int32_t import_clock_read(const char *text, bool *is_sure)
-{
-    text += strspn(text, " ");
-    int digits = (int)strspn(text, "0123456789");
-    bool is_hour = (digits == 1 || digits == 2) && !strchr(text, ':');
-    g_autofree char *whole =
-        is_hour ? g_strdup_printf("%.*s:00%s", digits, text, text + digits) : g_strdup(text);
-    struct bare_clock clock = bare_clock(whole);
-    if (!clock.start || clock.minutes > 24 * 60 || (is_hour && *clock.zone))
-        return -1;
-    const char *mark = strpbrk(clock.start, "aApP");
-    /* The half of the day is sure with AM or PM, with a leading zero, or from 13:00 on. */
-    *is_sure = (mark && mark < clock.zone) || *clock.start == '0' || clock.minutes >= 13 * 60;
-    return (int32_t)clock.minutes;
-}
-
 bool bare_zone(const char *zone, long *minutes)
 {
     static const struct {

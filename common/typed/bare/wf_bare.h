@@ -35,7 +35,5 @@ struct bare_clock {
 struct bare_clock bare_clock(const char *text);
 /* Minutes east of UTC, for "PST", "Z", "-05:00", or "GMT+0800 (its name)". */
 bool bare_zone(const char *zone, long *minutes);
-/* The minutes after midnight of "9:05", "9am", or a date with a time, or -1.  *is_sure: it cannot be 12 hours later. */
-int32_t import_clock_read(const char *text, bool *is_sure);
 
 #endif

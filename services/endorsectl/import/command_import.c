@@ -57,8 +57,7 @@ static bool take_endorsed_answers(const struct ctl *ctl, struct import_answers *
     answers->age_line = ages;
     answers->passed = passed;
     answers->shared = shared;
-    return ages >= 0 && passed >= 0 && shared >= 0 &&
-           (!until || wf_date_parse(until, &answers->until));
+    return ages >= 0 && passed >= 0 && shared >= 0 && (!until || import_take_until(answers, until));
 }
 
 static int read_list(const struct ctl *ctl, struct wf_table **table, struct wf_error *error)

@@ -83,7 +83,7 @@ int ctl_mails_test(struct ctl *ctl, struct wf_error *error)
     /* The command takes either --last or an address. */
     if (is_last == (ctl->word_count == 1))
         return ctl_usage(ctl);
-    if (!is_last && !(g_utf8_validate(ctl->words[0], -1, NULL) && wf_email_is_valid(ctl->words[0])))
+    if (!is_last && wf_typed_address(ctl->words[0], NULL).verdict == WF_TYPED_PROBLEM)
         return ctl_refuse(CTL_USAGE, TEXT_TEST_NOT_AN_ADDRESS);
     const json_t *report = is_last ? ask(ctl, json_pack("{s:b}", "last", true), error)
                                    : send_and_follow(ctl, ctl->words[0], error);

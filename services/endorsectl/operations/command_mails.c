@@ -40,10 +40,10 @@ static bool is_failed_state(const char *state)
 static bool read_filter(const struct ctl *ctl, struct mail_filter *filter)
 {
     const char *since = ctl_value(ctl, "--since");
-    wf_date day = 0;
+    wf_date day = since ? wf_day_to_look_up(since) : 0;
     *filter = (struct mail_filter){.association = ctl_value(ctl, "--association"),
                                    .only_failed = ctl_flag(ctl, "--failed")};
-    if (since && !wf_date_parse(since, &day))
+    if (day == WF_NO_DATE)
         return false;
     filter->since_ms = since ? wf_time_from_utc_date(day) : 0;
     return true;

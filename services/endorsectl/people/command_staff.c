@@ -32,11 +32,12 @@ struct member {
 static int find_member(struct ctl *ctl, const char *typed, struct member *member,
                        struct wf_error *error)
 {
-    g_autofree char *email = wf_email_read(typed);
+    struct wf_typed address = wf_typed_address(typed, NULL);
+    const char *email = address.text;
     if (ctl_installation_read(ctl, error) ||
         ctl_signing_key(ctl, "staff-link-key", member->link_key, error))
         return -1;
-    if (!wf_email_is_valid(email))
+    if (address.verdict == WF_TYPED_PROBLEM)
         return wf_fail(error, WF_INVALID, "%s", TEXT_STAFF_BAD_EMAIL);
     wf_account_id(member->link_key, email, member->id);
     const json_t *account =
@@ -271,7 +272,10 @@ int ctl_staff_add(struct ctl *ctl, struct wf_error *error)
     act.is_quiet = ctl_flag(ctl, "--no-email");
     if (!act.role)
         return ctl_refuse(CTL_USAGE, TEXT_STAFF_BAD_ROLE);
-    if (find_member(ctl, ctl->words[0], &member, error))
+    bool is_sure = ctl_flag(ctl, "--yes");
+    if (find_member(ctl, ctl->words[0], &member, error) ||
+        ctl_typed(wf_typed_address(member.email, NULL), is_sure, error) ||
+        (act.name[0] && ctl_typed(wf_typed_name(act.name, NULL), is_sure, error)))
         return -1;
     act.email = member.email;
     if (!act.person[0] && act.role != STAFF_OPERATIONS)

@@ -59,8 +59,8 @@ const char *ctl_policy_folder(struct ctl *ctl)
 bool ctl_policy_date(const struct ctl *ctl, const char *name, wf_date *date)
 {
     const char *text = ctl_value(ctl, name);
-    *date = wf_time_to_utc_date(ctl_wall_clock());
-    if (!text || wf_date_parse(text, date))
+    *date = text ? wf_day_to_look_up(text) : wf_time_to_utc_date(ctl_wall_clock());
+    if (*date != WF_NO_DATE)
         return true;
     (void)ctl_refuse(CTL_USAGE, ctl_fill(TEXT_POLICY_BAD_DATE, {"option", name}));
     return false;

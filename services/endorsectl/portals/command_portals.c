@@ -386,11 +386,14 @@ static struct changes take_changes(const struct ctl *ctl)
 }
 
 /* Comes before any act, so that a mistyped address leaves nothing half done. */
-static int check_contact(const struct changes *changes, struct wf_error *error)
+static int check_contact(const struct ctl *ctl, const struct changes *changes,
+                         struct wf_error *error)
 {
-    if (!changes->contact || strcmp(changes->contact, "none") == 0 ||
-        wf_email_is_valid(changes->contact))
+    if (!changes->contact || strcmp(changes->contact, "none") == 0)
         return 0;
+    struct wf_typed contact = wf_typed_address(changes->contact, NULL);
+    if (contact.verdict != WF_TYPED_PROBLEM)
+        return ctl_typed(contact, ctl_flag(ctl, "--yes"), error);
     return wf_fail(error, WF_CONFIG, "%s", TEXT_CONTACT_INVALID);
 }
 
@@ -441,7 +444,7 @@ static int change(struct ctl *ctl, const char *portal, const struct changes *cha
 {
     char secret[WF_WEBHOOK_SECRET_TEXT] = "";
     json_auto_t *row = NULL;
-    if (check_contact(changes, error) || make_changes(ctl, portal, changes, error) ||
+    if (check_contact(ctl, changes, error) || make_changes(ctl, portal, changes, error) ||
         (changes->secret ? find_webhook_secret(ctl, portal, secret, &row, error)
                          : portals_find(ctl, portal, &row, error)))
         return -1;
@@ -601,7 +604,7 @@ static int put_new(struct ctl *ctl, const char *portal, const struct changes *as
         (ProtobufCBinaryData){.data = keys.token_hash, .len = sizeof keys.token_hash};
     put.webhook_url = asked->webhook ? asked->webhook : "";
     put.id_prefix = strcmp(asked->prefix, "none") == 0 ? "" : asked->prefix;
-    if (check_contact(asked, error) ||
+    if (check_contact(ctl, asked, error) ||
         send_to_portal(ctl, WF_MESSAGE_PORTAL_PUT, portal, &put.base, error) ||
         find_webhook_secret(ctl, portal, keys.webhook_secret, &row, error) ||
         keep_secret_key(ctl, portal, &keys, error))

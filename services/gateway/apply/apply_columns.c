@@ -80,12 +80,13 @@ static enum meaning by_heading(const char *heading, bool *is_sure)
 
 static enum meaning by_content(const char *cell)
 {
-    struct wf_range days, other;
-    enum import_day day = import_range_read(cell, WF_ORDER_UNKNOWN, &days, &other);
-    if (day == IMPORT_DAY_GOOD || day == IMPORT_DAY_EITHER ||
-        (import_month_read(cell, &(wf_date){0}) && !import_hundredths(cell)))
+    struct wf_typed day =
+        wf_typed_written_days(cell, WF_ORDER_UNKNOWN, wf_plausible_days(WF_ANY_DAY, 0), NULL);
+    bool is_hours =
+        wf_typed_hours(cell, (struct wf_plausible_hours){}, NULL).verdict != WF_TYPED_PROBLEM;
+    if (day.is_ambiguous || (day.verdict != WF_TYPED_PROBLEM && !(day.is_month && is_hours)))
         return DAY;
-    return import_duration(cell, false) || apply_units_in(cell) ? HOURS : cell[0] ? TITLE : UNUSED;
+    return is_hours || apply_units_in(cell) ? HOURS : cell[0] ? TITLE : UNUSED;
 }
 
 /* Sets `rows`, `width`, and `first`, which stays 0 if there are no headings.  The headings are the row with the most

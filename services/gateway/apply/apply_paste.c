@@ -18,7 +18,7 @@
 #include "apply_trainings_texts.def"
 #include "renew_texts.def"
 
-enum { ROWS_MAX = 300, FIRST_DAY = -7305 /* of 1950 */, HOURS_USUAL = 6000, HOURS_MAX = 208000 };
+enum { ROWS_MAX = 300 };
 enum { HOURS_USUAL_OF_UNITS = 1200 /* one answer covers all CEUs, and may not fit each row */ };
 enum { SUPERVISORS_MAX = 10 /* each may become a record and a question for the coordinator */ };
 enum { DAY_HUNDREDTHS = 2400 };
@@ -30,11 +30,12 @@ struct paste {
     json_t *known;                /* the entries on record, and then the rows that will be added */
     json_t *topics;               /* the choices */
     json_t *supervisor_questions; /* a question for each supervisor of the rows */
-    int dates;
+    enum wf_day_order dates;
     int64_t room;
     struct wf_hours hours;
     bool lacks_order, lacks_unit, lacks_topic;
     struct wf_range days; /* of the row, once it has a "completedOn" */
+    struct wf_typed day;  /* what the reader says of them */
     const char *number;   /* of the row that is being read */
     json_t *row, *data;   /* as it is shown, and as it is sent */
 };
@@ -94,9 +95,10 @@ static void ask_order(struct paste *paste, const char *cell)
 {
     struct visit *visit = paste->visit;
     const char *locale = visit->page->web.locale;
-    struct wf_range days, other;
-    if (import_range_read(cell, WF_ORDER_UNKNOWN, &days, &other) == IMPORT_DAY_EITHER &&
-        (!paste->dates || page_field(visit->page, "dates")[0])) {
+    struct wf_typed typed =
+        wf_typed_written_days(cell, WF_ORDER_UNKNOWN, page_days(visit->page, WF_ANY_DAY), NULL);
+    struct wf_range days = typed.readings[0], other = typed.readings[1];
+    if (typed.is_ambiguous && (!paste->dates || page_field(visit->page, "dates")[0])) {
         bool shows_last = days.last != other.last;
         wf_put(visit->model, "order",
                json_pack("{s:s s:s s:s}", "cell", cell, "month_first",
@@ -105,26 +107,35 @@ static void ask_order(struct paste *paste, const char *cell)
     }
 }
 
+/* A problem is noted here.  A question waits until it is clear that the row will be added. */
+static struct wf_typed read_days(struct paste *paste, const char *cell)
+{
+    struct visit *visit = paste->visit;
+    struct wf_plausible_days plausible = page_days(visit->page, WF_CAREER);
+    plausible.last = visit->today;
+    struct wf_typed typed = wf_typed_written_days(cell_of(paste, cell), paste->dates, plausible,
+                                                  visit->page->web.locale);
+    paste->lacks_order |= typed.is_ambiguous;
+    if (typed.verdict == WF_TYPED_PROBLEM && !typed.is_ambiguous)
+        complain(paste, cell, typed.days.first == WF_NO_DATE ? TEXT_ROW_NO_DAY : typed.sentence);
+    return typed;
+}
+
 /* Sets "fromOn" and "untilOn" for a renewal, which keeps all the days of a row.  The cell "began" can give the first
  * day.  As on the renewal's form, a month lasts to its end, or through today. */
 static void keep_days(struct paste *paste, struct wf_range days)
 {
     struct visit *visit = paste->visit;
-    const char *cell = cell_of(paste, "began");
-    struct wf_range began = days;
-    enum import_day read = import_range_read(cell, paste->dates, &began, &(struct wf_range){0});
+    struct wf_typed began = cell_of(paste, "began")[0] ? read_days(paste, "began") : paste->day;
     if (wf_flag_in(paste->data, "monthOnly"))
         days.last = MIN(wf_date_add_months(days.first, 1) - 1, visit->today);
-    if (read == IMPORT_DAY_EITHER) {
-        ask_order(paste, cell);
-        paste->lacks_order = true;
+    if (began.is_ambiguous) {
+        ask_order(paste, cell_of(paste, "began"));
         (void)json_object_del(paste->data, "completedOn");
-    } else if (cell[0] && read != IMPORT_DAY_GOOD && !import_month_read(cell, &began.first)) {
-        complain(paste, "began", TEXT_RENEW_ENTER_DAY_OR_MONTH);
-    } else if (cell[0] && began.first > days.last) {
+    } else if (began.verdict != WF_TYPED_PROBLEM && began.days.first > days.last) {
         complain(paste, "began", TEXT_RENEW_REVERSED);
-    } else if (cell[0]) {
-        days.first = began.first;
+    } else if (began.verdict != WF_TYPED_PROBLEM) {
+        days.first = began.days.first;
     }
     paste->days = days;
     wf_put_text(paste->data, "fromOn", apply_iso(visit, days.first));
@@ -137,37 +148,25 @@ static void keep_days(struct paste *paste, struct wf_range days)
 /* A training of several days was completed on the last. */
 static void read_day(struct paste *paste)
 {
-    struct visit *visit = paste->visit;
-    const char *cell = cell_of(paste, "day");
-    struct wf_range days, other;
-    ask_order(paste, cell);
-    enum import_day read = import_range_read(cell, paste->dates, &days, &other);
-    wf_date day = days.last;
-    if (read == IMPORT_DAY_WRONG && import_month_read(cell, &day)) {
-        read = IMPORT_DAY_GOOD;
-        days.first = days.last = day;
+    ask_order(paste, cell_of(paste, "day"));
+    paste->day = read_days(paste, "day");
+    paste->days = paste->day.days;
+    if (paste->day.verdict == WF_TYPED_PROBLEM)
+        return;
+    if (paste->day.is_month)
         wf_put_flag(paste->data, "monthOnly", true);
-    }
-    if (read == IMPORT_DAY_EITHER)
-        paste->lacks_order = true;
-    else if (read != IMPORT_DAY_GOOD)
-        complain(paste, "day", TEXT_ROW_NO_DAY);
-    else if (day < FIRST_DAY)
-        complain(paste, "day", TEXT_DAY_TOO_EARLY);
-    else if (day > visit->today)
-        complain(paste, "day", TEXT_DAY_AHEAD);
-    else
-        wf_put_text(paste->data, "completedOn", apply_iso(visit, day));
-    if (paste->renewal && json_object_get(paste->data, "completedOn"))
-        keep_days(paste, days);
+    wf_put_text(paste->data, "completedOn", apply_iso(paste->visit, paste->days.last));
+    if (paste->renewal)
+        keep_days(paste, paste->days);
 }
 
 int32_t apply_units_in(const char *cell)
 {
     size_t length = strspn(cell, "0123456789.,/ ");
     g_autofree char *number = g_strndup(cell, length), *words = import_words(cell + length);
-    return import_is_units(words) && !strpbrk(words, "0123456789") ? import_duration(number, false)
-                                                                   : 0;
+    return import_is_units(words) && !strpbrk(words, "0123456789")
+               ? wf_typed_hours(number, (struct wf_plausible_hours){}, NULL).hundredths
+               : 0;
 }
 
 /* Only the certificate says whether a CEU is one hour or ten.  0: the applicant has not said it yet. */
@@ -185,15 +184,19 @@ static int32_t hours_of_units(struct paste *paste, int32_t units)
 
 static void read_hours(struct paste *paste)
 {
-    int32_t units = apply_units_in(cell_of(paste, "hours"));
-    int32_t hundredths =
-        units ? hours_of_units(paste, units) : import_duration(cell_of(paste, "hours"), false);
-    if (units && !hundredths) {
+    const char *cell = cell_of(paste, "hours"), *locale = paste->visit->page->web.locale;
+    int32_t units = apply_units_in(cell), of_units = units ? hours_of_units(paste, units) : 0;
+    if (units && !of_units) {
         paste->lacks_unit = true;
         return;
     }
-    if (hundredths <= 0 || hundredths > HOURS_MAX) {
-        complain(paste, "hours", TEXT_ENTER_SOME_HOURS);
+    /* The questions come later, with the row's topic. */
+    struct wf_typed typed =
+        units ? wf_typed_judge_hours(of_units, (struct wf_plausible_hours){}, locale)
+              : wf_typed_hours(cell, (struct wf_plausible_hours){}, locale);
+    int32_t hundredths = typed.hundredths;
+    if (typed.verdict == WF_TYPED_PROBLEM) {
+        complain(paste, "hours", typed.sentence);
         return;
     }
     wf_put_number(paste->data, "hoursHundredths", hundredths);
@@ -440,8 +443,17 @@ static void ask_about_doubts(struct paste *paste, bool was_removed)
         doubt(paste, paste->renewal ? TEXT_ROW_SHARES_DAYS : TEXT_ROW_ALIKE);
     if (split[0])
         doubt(paste, strcmp(split, "marked") == 0 ? TEXT_ROW_MARKED : TEXT_ROW_SPLIT);
-    if (wf_number_in(paste->data, "hoursHundredths") >
-        (apply_units_in(cell_of(paste, "hours")) ? HOURS_USUAL_OF_UNITS : HOURS_USUAL))
+    if (paste->day.verdict == WF_TYPED_QUESTION)
+        doubt(paste, paste->day.sentence);
+    struct wf_plausible_hours plausible = {
+        .of = wf_flag_in(paste->data, "is_supervision") ? WF_HOURS_SUPERVISION : WF_HOURS_TRAINING,
+        .days = paste->days};
+    struct wf_typed hours =
+        wf_typed_judge_hours((int32_t)wf_number_in(paste->data, "hoursHundredths"), plausible,
+                             paste->visit->page->web.locale);
+    if (hours.verdict == WF_TYPED_QUESTION)
+        doubt(paste, hours.sentence);
+    else if (apply_units_in(cell_of(paste, "hours")) && hours.hundredths > HOURS_USUAL_OF_UNITS)
         doubt(paste, TEXT_ROW_MANY_HOURS);
 }
 

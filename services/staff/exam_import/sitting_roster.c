@@ -32,8 +32,9 @@ void sitting_add_marks(struct page *page, enum roster_depth depth, const json_t 
 bool sitting_roster_read(struct page *page, enum roster_depth depth, const json_t *among,
                          struct sitting_roster *roster)
 {
+    roster->on = wf_day_to_look_up(page->id);
     const json_t *answer =
-        wf_date_parse(page->id, &roster->on)
+        roster->on != WF_NO_DATE
             ? staff_ask_list(page, WF_MESSAGE_EXAMINEES_ASKED, "intake",
                              json_pack("{s:s s:s s:s s:o* s:o*}", "view", "sitting", "on", page->id,
                                        "only", depth == ROSTER_WHOLE ? "" : "roster", "limit",

@@ -137,7 +137,6 @@ static const char *why_not_taken(const struct question_draft *draft, const char 
 {
     bool is_cell = g_str_has_prefix(about, "cell ");
     const char *code = draft->question->code;
-    wf_date day = 0, other = 0;
     if (!answer[0] || strcmp(answer, IMPORT_ASK) == 0 ||
         (is_cell && strcmp(answer, listed_cell(draft)) == 0))
         return "";
@@ -147,11 +146,13 @@ static const char *why_not_taken(const struct question_draft *draft, const char 
         return TEXT_ANSWER_EQUALS;
     if (is_cell || (strcmp(code, "day-missing") != 0 && strcmp(code, "no-such-day") != 0))
         return TEXT_ANSWER_REFUSED;
-    if (import_day_read(answer, WF_ORDER_UNKNOWN, &day, &other) != IMPORT_DAY_EITHER)
+    struct wf_typed day =
+        wf_typed_written_days(answer, WF_ORDER_UNKNOWN, page_days(draft->page, WF_ANY_DAY), NULL);
+    if (!day.is_ambiguous)
         return TEXT_ANSWER_NO_DAY;
     return page_format_text(draft->page, TEXT_ANSWER_TWO_DAYS,
-                            {"first", staff_day(draft->page, day)},
-                            {"second", staff_day(draft->page, other)});
+                            {"first", staff_day(draft->page, day.readings[0].first)},
+                            {"second", staff_day(draft->page, day.readings[1].first)});
 }
 
 static bool was_asked(struct page *page, const char *about)

@@ -38,7 +38,6 @@ static void take_answer(struct trial *trial, const char *about, const char *answ
                  {"person ", trial->people}, {"on-record ", trial->on_record},
                  {"fee ", trial->fees},      {"shared ", trial->sharings}};
     struct import_answers *answers = &trial->answers;
-    wf_date day_first = 0;
     wf_put_text(trial->given, about, answer);
     for (size_t i = 0; i < G_N_ELEMENTS(lists); i++) {
         if (g_str_has_prefix(about, lists[i].prefix))
@@ -54,9 +53,8 @@ static void take_answer(struct trial *trial, const char *about, const char *answ
                                                           : ENDORSE__V1__AGE_LINE__ECMH;
     if (strcmp(about, "passed") == 0)
         answers->passed = strcmp(answer, "import") == 0 ? IMPORT_PASSED_TAKE : IMPORT_PASSED_LEAVE;
-    if (strcmp(about, "until") == 0 &&
-        import_day_read(answer, WF_ORDER_UNKNOWN, &answers->until, &day_first) != IMPORT_DAY_GOOD)
-        answers->until = 0;
+    if (strcmp(about, "until") == 0)
+        import_take_until(answers, answer);
 }
 
 static void read_answers(struct page *page, struct trial *trial)
