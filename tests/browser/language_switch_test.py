@@ -10,9 +10,8 @@ from system import skip
 
 
 def switch(visitor, language):
-    visitor.browser.follow(visitor.driver.find_element("css selector", f".language [value='{language}']"), visitor.activate)
     visitor.kinds_seen.clear()
-    visitor.look()
+    visitor.press(language)
 
 
 def main():
@@ -35,6 +34,24 @@ def main():
         ada.fill("Hours", "2")
         browser.follow(ada.find("input", "Hours"), lambda box: box.send_keys(Keys.ENTER))
         ada.sees("is saved", "Listening to babies")
+        ada.open(f"{house.system.http}{mailbox.url}/documents")
+        switch(ada, "Español")  # Its required fields are empty.
+        ada.sees("vuelva a elegirlo")
+        ada.picture("language-switch-file")
+        ada.open(f"{house.system.http}/?lang=en")
+        ada.fill("Name", "Muñoz & Co")
+        switch(ada, "Español")
+        assert ada.value("Nombre") == "Muñoz & Co" and "/registry" not in ada.driver.current_url
+        browser.follow(ada.find("input", "Nombre"), lambda box: box.send_keys(Keys.ENTER))
+        assert "/registry?name=" in ada.driver.current_url and "keep-typed" not in ada.driver.current_url
+        ada.open(f"{house.system.http}{mailbox.url}/fees?lang=en")
+        ada.toggle("Someone else pays")
+        ada.driver.execute_script("document.querySelector('form[target]').removeAttribute('target')")
+        ada.press("Show the invoice")
+        ada.fill("Name and address", "Example County")
+        ada.press("Put this on the invoice")
+        ada.sees("Bill to", "Example County")
+        ada.picture("invoice")
 
 
 main()

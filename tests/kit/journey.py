@@ -47,7 +47,7 @@ FIND = """
 const [selector, words, within] = arguments;
 const tidy = text => (text || '').replace(/\\s+/g, ' ').trim();
 const names = e => [e.getAttribute('aria-label'), ...[...(e.labels || [])].map(label => label.textContent),
-                    e.matches('a, button, summary') ? e.textContent : null].map(tidy);
+                    e.matches('a, button, summary') ? e.textContent : e.type === 'submit' ? e.value : null].map(tidy);
 const all = [...(within || document).querySelectorAll(selector)].filter(e => e.checkVisibility());
 const exact = all.filter(e => names(e).includes(words));
 return exact.length ? exact : all.filter(e => names(e).some(name => name.includes(words)));
@@ -121,7 +121,7 @@ class Visitor:
 
     def press(self, words, within=None):
         """A link or button that leads to another page."""
-        element = self.find("a, button", words, within)
+        element = self.find("a, button, .language [formaction]", words, within)
         self.browser.follow(element, self.activate)
         self.look()
 

@@ -190,6 +190,22 @@ START_TEST(what_a_rater_wrote_is_escaped_on_the_page)
 }
 END_TEST
 
+START_TEST(the_language_switch_gets_the_one_form_to_type_in)
+{
+    struct wf_error error = {0};
+    json_auto_t *layout = json_object();
+    g_autoptr(GString) html = g_string_new(
+        "<form method=\"post\"><input type=\"hidden\" name=\"a\"><button>A</button></form>"
+        "<form><textarea name=\"b\"></textarea><button type=\"button\" name=\"c\">C</button>"
+        "<button name=\"d\">D</button></form><form><input type=\"file\" name=\"e\"></form>");
+    ck_assert_int_eq(page_find_kept_form(html, false, layout, &error), 0);
+    ck_assert_ptr_nonnull(strstr(html->str, "<form id=\"kept\"><textarea"));
+    ck_assert_str_eq(wf_text_in(json_object_get(layout, "kept_form"), "button_name"), "d");
+    g_string_append(html, "<form><select name=\"f\"></select></form>");
+    ck_assert_int_ne(page_find_kept_form(html, false, layout, &error), 0);
+}
+END_TEST
+
 START_TEST(a_score_is_one_to_three_digits)
 {
     static const char *const scores[] = {"001", "0001", "", "1x"};

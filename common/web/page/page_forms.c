@@ -52,9 +52,9 @@ struct restoring {
     struct page *page;
     const json_t *typed; /* as in struct page_base */
     json_t *chosen;      /* for each field so far, the set of its escaped values */
-    json_t *used;        /* for each field of this form, how many of its typed values have a place */
-    const char *list;    /* the name of the enclosing <select>, or NULL */
-    GArray *folds;       /* for each enclosing <details>, where " open" would go, or 0 */
+    json_t *used;     /* for each field of this form, how many of its typed values have a place */
+    const char *list; /* the name of the enclosing <select>, or NULL */
+    GArray *folds;    /* for each enclosing <details>, where " open" would go, or 0 */
     GString *out;
 };
 
