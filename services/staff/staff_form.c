@@ -90,16 +90,9 @@ void staff_read_day(struct staff_form *form, const struct staff_row *row)
     staff_read_day_within(form, row, page_days(form->page, row->type->period));
 }
 
-struct wf_plausible_amount staff_payment_of(const struct page *page, int64_t owed)
-{
-    return (struct wf_plausible_amount){staff_edition(page)->currency, owed, .is_payment = true};
-}
-
 void staff_read_money(struct staff_form *form, const struct staff_row *row)
 {
-    struct wf_plausible_amount plausible =
-        staff_payment_of(form->page, row->owed ? wf_number_in(form->facts, row->owed) : 0);
-    plausible.is_payment = row->owed != NULL;
+    struct wf_plausible_amount plausible = {.currency = staff_edition(form->page)->currency};
     if (is_filled(form, row))
         wf_put_number(form->data, row->name,
                       page_amount_field(form->page, field_of(row), plausible));
@@ -301,6 +294,7 @@ static json_t *field_model(const struct staff_form *form, const struct staff_row
                                   : wf_text_in(form->facts, row->source));
     if (choices && !type->section && wf_text_in(edited, row->name)[0])
         select_stored_choice(choices, wf_text_in(edited, row->name));
+    wf_put_text(field, "html", type->draw ? type->draw(form, row) : "");
     wf_put_text(field, "problem", page_error_of(page, key));
     wf_put_text(field, "marks", page_invalid_of(page, key));
     wf_put_flag(field, "needs_email", strcmp(row->source, "emailed") == 0);

@@ -29,9 +29,11 @@ struct staff_field {
     bool is_short, is_decimal;
     json_t *(*choices)(const struct staff_form *form,
                        const struct staff_row *row); /* of a <select> */
-    const char *section;                             /* of fields.html, if it has neither */
-    size_t max;                                      /* bytes, for staff_read_text; 0: the row's */
-    enum wf_period period;                           /* of a day */
+    /* The HTML of a type that is several fields in one. */
+    const char *(*draw)(const struct staff_form *form, const struct staff_row *row);
+    const char *section;   /* of fields.html, if it has neither */
+    size_t max;            /* bytes, for staff_read_text; 0: the row's */
+    enum wf_period period; /* of a day */
     enum wf_hours_kind hours_of;
 };
 extern const struct staff_field fixed_field, fact_field, reason_field, flag_field;
@@ -42,7 +44,7 @@ extern const struct staff_field fixed_field, fact_field, reason_field, flag_fiel
     }
 extern const struct staff_field recent_day_field, career_day_field, term_day_field,
     coming_day_field, membership_day_field;
-/* The other kinds of wf_typed.h.  Money and hours are stored in hundredths.  Money is a payment if its row has `.owed`. */
+/* The other kinds of wf_typed.h.  Money and hours are stored in hundredths.  A payment has payment_entry.h. */
 extern const struct staff_field money_field, training_hours_field, supervision_hours_field,
     address_field, person_name_field, check_number_field;
 
@@ -64,7 +66,6 @@ struct staff_row {
     const char *replaces;  /* the fact with its stored value: its source, or else words for it */
     const char *if_number; /* it is drawn only if this fact is not 0 */
     const char *if_empty;  /* in place of "Please fill in" */
-    const char *owed;      /* of a payment: the fact with what is owed, in minor units */
     const char *from,
         *until; /* of hours: the fields with their days, if not "fromOn" and "untilOn" */
     size_t max; /* bytes, for a type that has no limit of its own */
@@ -132,8 +133,6 @@ const char *staff_typed(const struct staff_form *form, const struct staff_row *r
 /* An empty one is left out. */
 staff_read_f staff_read_text, staff_read_day, staff_read_money, staff_read_hours,
     staff_read_address, staff_read_name;
-/* What is plausible for a payment to this association by someone who owes that much. */
-struct wf_plausible_amount staff_payment_of(const struct page *page, int64_t owed);
 void staff_read_day_within(struct staff_form *form, const struct staff_row *row,
                            struct wf_plausible_days days);
 

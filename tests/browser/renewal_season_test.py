@@ -8,7 +8,8 @@ import re
 
 from browser import IN_SIGHT, Browser
 from journey import visitors
-from renewal_office import HEADINGS, as_csv, email_of, open_office, sees
+from owners import give_fee_notices
+from renewal_office import ASSOCIATION, HEADINGS, as_csv, email_of, open_office, sees
 from system import skip
 
 FIRST = ["Avery", "Blake", "Casey", "Devon", "Emery", "Finley", "Harper", "Jules", "Kai", "Lane"]
@@ -200,6 +201,37 @@ def a_second_season_fits_one_look(office, robin):
     robin.picture("second-season-unfolded")
 
 
+def a_line_among_many_asks(office, robin):
+    names = "Nan Notice", "Ned Notice", "Stu Stack"
+    day = str(office.system.doors.today())
+    office.endorse(*map(office.row, names))
+    give_fee_notices(office.system, ASSOCIATION, map(office.id_of, names[:2]))
+    robin.open(office.robin.link())
+    robin.press("Sign in")
+    robin.press("Renewals")
+    robin.press("Confirm payments and memberships")
+    for name, amount in zip(names, ("2500", "80")):
+        for label, text in ("Amount", amount), ("Of this, dues", "55"), ("Date on the check", day), ("Check number", "1042"):
+            robin.fill(f"{label}, {name}", text)
+        robin.fill(f"Has {name} paid?", "Yes")
+    robin.press("Save the answers")
+    robin.picture("notices")
+    robin.choose("Yes, they paid $2500")
+    robin.press("Save the answers")
+    robin.sees("2 answers are saved")
+    robin.press("Renewals")
+    robin.press("Enter checks")
+    for line, (name, amount) in enumerate(((names[2], "60"), (names[1], "80")), 1):
+        for label, text in ("Person", name), ("Amount", amount), ("Check number", "1042"):
+            robin.fill(f"{label}, line {line}", text)
+    robin.press("Preview and add lines")
+    robin.picture("checks")
+    robin.choose("This is another one")
+    robin.press("Preview and add lines")
+    robin.press("Save 2 checks")
+    robin.sees("We saved 2 checks, $140")
+
+
 def main():
     with open_office() as office, Browser(skip) as browser:
         for robin, last in zip(visitors("a coordinator runs the renewal season", browser=browser), LAST):
@@ -215,6 +247,7 @@ def main():
             act_by_hand(office, robin, names[6], names[7])
         for visitor, name in zip(visitors("someone renews", browser=browser, spanish=True), names):
             renew(office, visitor, name)
+        a_line_among_many_asks(office, next(visitors("a coordinator enters many payments", browser=browser)))
         a_second_season_fits_one_look(office, next(visitors("a coordinator looks someone up", browser=browser)))
 
 

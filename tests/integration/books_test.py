@@ -70,7 +70,7 @@ def one_check_for_three_is_returned_at_once(office):
     stack = {f"{name}-{line}": value for line, check in enumerate(((BLAKE, "25"), (CASEY, "60"), ("Ada Sample", "95")), 1)
              for name, value in zip(("person", "amount", "number", "date"), (*check, "7710", day))}
     preview = sees(office.get("/renewals").follow("Enter checks").submit("Preview and add lines", **stack), "$35")
-    sees(preview.submit("Preview and add lines", **{"aside-2": "3500"}).submit("Save"))
+    sees(preview.submit("Preview and add lines", **{"aside-2": "35"}).submit("Save"))
     assert "Method of payment: check" in receipts(office, CASEY)[0]
     is_even(office, CASEY)
     assert len(receipts(office, "Ada Sample")) == 1

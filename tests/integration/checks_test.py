@@ -1,7 +1,9 @@
-"""What comes by mail: a stack of checks on one page, and a paper renewal on one form."""
+"""What comes by mail: a stack of checks on one page, a paper renewal on one form, and what every page asks about a payment."""
 import contextlib
 import re
 
+from cash_book import book
+from owners import give_fee_notices
 from portals import HttpPortal, cloud_event
 from relay import Relay
 from renewal_office import ASSOCIATION, Office, email_of, sees
@@ -19,11 +21,16 @@ def lines(*checks, first=1):
 
 
 def does(page, line):
-    return " ".join(re.sub("<[^>]*>", " ", re.search(f'id="does-{line}">(.*?)</td>', page.html, re.S)[1]).split())
+    return " ".join(re.sub("<[^>]*>", " ", re.search(f'id="number-{line}"[^>]*>(.*?)</tr>', page.html, re.S)[1]).split())
 
 
 def choice(page, name, words):
     return {name: re.search(f'name="{name}" value="([^"]*)"[^>]*> [^<]*{words}', page.html)[1]}
+
+
+def yes(page):
+    """Checks the box of each question."""
+    return {name: box.attributes["value"] for box in page.all("input") if re.match("sure-|another", name := box.attributes.get("name", ""))}
 
 
 def hours(line, amount, day, topic=DIVERSITY, what=""):
@@ -49,13 +56,13 @@ def a_paper_renewal_is_one_form(office):
         | hours(3, "12", f"May {year}", "Reflective supervision", "Ana Sample") \
         | {"ethics": "yes", "statement": "yes", "on": f"{year}-10-05", "until": f"{year + 1}-06-30", "amount": "25", "number": "7001"}
     sees(form.submit("Save", **whole | hours(2, "6", f"October 8, {year}")), "dated after the form", status=422)
-    sees(form.submit("Save", **whole | {"amount": ""}), "Enter a number above zero", status=422)
+    sees(form.submit("Save", **whole | {"amount": ""}), "enter an amount above 0", status=422)
     partly = sees(form.submit("Save", **whole | hours(2, "60", f"October 2, {year}")), "saved only line 1 of the hours", status=422)
     sees(partly.submit("Save", **hours(1, "8", f"March {year}")), "already saved with other details", status=422)
     sees(partly.submit("Save", **hours(2, "6", f"October {year}")), "The renewal is saved", "Up to date", "Sleep and play", "7001")
     stale = sees(form.submit("Save", **whole), "made a change after you opened", status=422)
     sees(stale.submit("Save", endorsement="FA-IMH"), "already renewed", status=422)
-    again = sees(paper(office, name).submit("Save", **whole), "An entry of 9 hours", "An entry of $25", status=422)
+    again = sees(paper(office, name).submit("Save", **whole), "An entry of 9 hours", "$25, paid on", status=422)
     assert again.html.count('name="sure"') == 1
     assert standing(office, name)["hours"] == 3
     assert paid(office, name) == [2500]
@@ -106,15 +113,16 @@ def a_line_asks_or_is_kept(office):
     stack = lines(("Sam Twin", "25"), ("Eli Exampel", "25", "55"), ("Nobody Atall", "25"), ("Ana Sample", "25"), ("Eli Example", "2500"),
                   ("Cy Coordinator", "25"), ("Gia Mockup", "5", "", f"{year + 1}-01-01"), ("Bo Both", "20"))
     page = sees(office.get("/renewals/checks").submit(PREVIEW, **stack), status=422)
-    for line, words in enumerate(("Several people fit", "No one fits exactly", "No one on record", "An entry of $25", "far more",
+    for line, words in enumerate(("Several people fit", "No one fits exactly", "No one on record", "$25, paid on", "far more",
                                   "your own", "in the future", "What is the check for"), 1):
         assert words in does(page, line), (line, does(page, line))
     assert "Save " not in page.text
-    page = page.submit(PREVIEW, **choice(page, "who-1", "second@"), **choice(page, "who-2", "Eli Example"), **choice(page, "sure-4", "No"),
-                       **choice(page, "for-8", "application"), **lines(("Eli Example", "30", "55"), first=5))
-    assert "Line 2 may be the same check" in does(page, 5) and "Left out" in does(page, 4), page
-    page = sees(page.submit(PREVIEW, **choice(page, "sure-5", "Yes")), "Save 4 checks, $100", status=422)
+    page = page.submit(PREVIEW, **choice(page, "who-1", "second@"), **choice(page, "who-2", "Eli Example"),
+                       **choice(page, "for-8", "application"), **lines(("", ""), ("Eli Example", "30", "55"), first=4))
+    assert "Line 2 may be the same check" in does(page, 5), page
+    page = sees(page.submit(PREVIEW, **yes(page)), "Save 4 checks, $100", status=422)
     kept = sees(page.submit("Save"), "We could not save 3 checks", "We saved 4 checks, $100.", status=422)
+    assert not yes(kept), "the box of a saved line has stayed"
     assert [name for name, values in kept.fields(PREVIEW).items() if name.startswith("person") and values[0]] == ["person-3", "person-6", "person-7"]
     sees(page.submit("Save"), "Already saved", status=422)
     assert paid(office, "Eli Example") == [2500, 3000] and paid(office, "Ana Sample") == [2500]
@@ -126,8 +134,8 @@ def a_check_that_another_payment_overtook_pays_twice(office):
     name, early = "Tia Twice", f"{office.year}-10-01"
     sees(office.person(name).follow("Enter a payment").submit("Save", amount="25", method="METHOD_CARD"), "The payment is saved")
     sees(office.trial(["Name", "Amount", "Date"], [name, "45", early], kind="payments"), "is already paid")
-    page = sees(office.get("/renewals/checks").submit(PREVIEW, **lines((name, "25", "61", early))), "pay the fee a second time", status=422)
-    page = page.submit(PREVIEW, **choice(page, "sure-1", "Yes"))
+    page = sees(office.get("/renewals/checks").submit(PREVIEW, **lines((name, "25", "61", early))), "Pays the fee a second time", status=422)
+    page = page.submit(PREVIEW, **yes(page))
     assert "Pays the fee a second time Today will list the extra $25" in does(page, 1), page
     sees(page.submit("Save"), "We saved 1 check")
     office.system.wait_quiet()
@@ -210,7 +218,7 @@ def a_new_check_pays_an_approved_application(office):
         assert HOW_TO_PAY in wait_until(f"the letter to {who}", lambda: office.letters(who, "was returned"))[0].text, who
 
     stack = office.get("/renewals/checks")
-    sees(stack.submit(PREVIEW, **lines((name, "50", "801", f"{office.year}-12-26"))), "is on record already", status=422)
+    sees(stack.submit(PREVIEW, **lines((name, "50", "801", f"{office.year}-12-26"))), "on record already", status=422)
     for typed in name, application:
         page = sees(stack.submit(PREVIEW, **lines((typed, "50", "802"))), "Pays the application fee")
     sees(page.submit("Save"), "We saved 1 check")
@@ -225,8 +233,43 @@ def an_application_number_says_what_a_check_is_for(office):
     assert "on their application" in does(sees(stack.submit(PREVIEW, **lines(("APP-2", "9")))), 1)
 
 
+def every_page_asks_the_same(office):
+    """Each page takes the same doubtful payment of someone who has $7 on record, with check 41."""
+    day, old = f"{office.year}-10-02", f"{office.year}-05-02"
+    give_fee_notices(office.system, ASSOCIATION, [office.id_of("Nan Notice")])
+    key = "paid-" + office.id_of("Nan Notice")
+    office.tell("application.registered", "application/APP-3", association=ASSOCIATION, personId=office.id_of("Fay File"),
+                category="FS", ageLine="IMH", registeredOn=day)
+    office.system.wait_quiet()
+    for name, path, button, names, more in (
+            ("Una Alone", f"/people/{office.id_of('Una Alone')}/payment", "Save", "amount on method reference aside", {}),
+            ("Pat Posted", f"/people/{office.id_of('Pat Posted')}/renewal", "Save", "amount received method number aside", {"endorsement": []}),
+            ("Fay File", "/applications/APP-3/do/payment", "Save", "amountMinor paidOn method reference aside", {"kind": "FEE_PROCESSING"}),
+            ("Nan Notice", "/renewals/notices", "Save", f"amount-{key} date-{key} method-{key} number-{key} aside-{key}", {f"answer-{key}": "yes"}),
+            ("Stu Stack", "/renewals/checks", PREVIEW, "amount-1 date-1 method-1 number-1 aside-1", {"person-1": "Stu Stack"})):
+        def send(*values):
+            return form.submit(button, **dict(zip(names.split(), values)), **more)
+
+        sees(office.person(name).follow("Enter a payment").submit("Save", amount="7", on=day, reference="41"), "is saved")
+        office.system.wait_quiet()
+        form = sees(office.get(path), "Amount", "Date on the check", "Paid by", "Check number", "Of this, dues")
+        sees(send("7", day), "$7, paid on October 2", status=422)
+        sees(send("25", f"{office.year}-12-01"), "in the future", status=422)
+        sees(send("25", day, "METHOD_CHECK", "4" * 25, "25"), "at most 24", "dues must be less", status=422)
+        page = sees(send("2500", old, "METHOD_TRANSFER", "#41", "55"), "$2500 is far more", "the right year", "the same check number", status=422)
+        assert len(yes(page)) == 3 and paid(office, name) == [700], page
+        if button == PREVIEW:
+            page = sees(page.submit(PREVIEW, **yes(page)))
+        sees(page.submit("Save", **yes(page)))
+        page.submit("Save", **yes(page))
+        office.system.wait_quiet()
+        assert [(one.on, one.method, one.reference, one.cents, one.aside) for one in book(office, old, day) if one.name == name] == [
+            (old, "Bank transfer", "#41", 250000, 5500), (day, "Check", "41", 700, 0)], name
+
+
 def fill(office):
     names = "Ana Sample", "Ben Placeholder", "Pia Paper", "Ola Short", "Eli Example", "Cy Coordinator", "Bo Both", "Sam Twin", "Lee Late", "Tia Twice"
+    names += "Una Alone", "Pat Posted", "Fay File", "Nan Notice", "Stu Stack"
     office.endorse(*map(office.row, names), office.row("Gia Mockup", email=""))
     office.get("/my-records").submit("This record is mine", record=email_of("Cy Coordinator"))
     office.system.add_portal("office", ASSOCIATION)
@@ -253,7 +296,7 @@ def filled_office():
 
 
 SCENES = (a_paper_renewal_is_one_form, a_form_is_corrected_or_says_how, a_stack_is_previewed_and_saved_once, a_line_asks_or_is_kept,
-          a_check_that_another_payment_overtook_pays_twice, an_owner_refuses_one_line, a_check_is_late_by_its_date,
+          a_check_that_another_payment_overtook_pays_twice, an_owner_refuses_one_line, every_page_asks_the_same, a_check_is_late_by_its_date,
           a_new_check_pays_an_approved_application, an_application_number_says_what_a_check_is_for)
 
 if __name__ == "__main__":

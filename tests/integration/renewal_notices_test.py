@@ -48,7 +48,7 @@ def offered_no(page):
 
 def values(page):
     return {field.attributes["name"]: field.values() for field in page.all("input", "select")
-            if re.match("answer-|amount-|method-|date-", field.attributes.get("name", ""))}
+            if re.match("answer-|amount-|method-|date-|number-|aside-", field.attributes.get("name", ""))}
 
 
 def only_confirms(office, today, person):
@@ -69,9 +69,11 @@ def one_wrong_line_loses_nothing(office, day):
     keys = [key for key in lines(page) if key.startswith("paid-")]
     assert len(keys) == 50 and all(values(page)[f"date-{key}"] == [""] for key in keys), "a date is proposed"
     typed = {f"{name}-{key}": value for number, key in enumerate(keys, 1)
-             for name, value in (("answer", "yes"), ("amount", str(number)), ("method", "METHOD_CASH"), ("date", day))}
-    for wrong, error in (("date", "Invented: Enter the date on the check"), ("answer", "Invented: Choose “Yes” to enter this payment")):
-        sent = typed | {f"{wrong}-{keys[25]}": ""}
+             for name, value in (("answer", "yes"), ("amount", str(20 + number)), ("method", "METHOD_CASH"), ("date", day),
+                                 ("number", str(number)), ("aside", "5"))}
+    for wrong, text, error in (("date", "", "Invented: Enter the date on the check"), ("amount", "2500", "Invented: $2500 is far more"),
+                               ("answer", "", "Invented: Choose “Yes” to enter this payment")):
+        sent = typed | {f"{wrong}-{keys[25]}": text}
         again = sees(page.submit("Save the answers", **sent), error, status=422)
         assert values(again) == values(page) | {name: [value] for name, value in sent.items()}, "something typed is lost"
 
@@ -120,7 +122,7 @@ def main():
         assert 'value="25"' in form.html, form
         sees(form.submit("Save"), "Enter the date on the check", status=422)
         sees(answer(office), "Choose an answer", status=422)
-        sees(answer(office, **{f"answer-paid-{avery}": "yes", f"amount-paid-{avery}": "lots"}), "Enter a number above zero", status=422)
+        sees(answer(office, **{f"answer-paid-{avery}": "yes", f"amount-paid-{avery}": "lots"}), "enter an amount above 0", status=422)
         left = sees(answer(office, **{f"answer-member-{each}": "yes" for each in (avery, blake, casey)},
                            **{f"answer-paid-{avery}": "yes", f"answer-paid-{blake}": "yes", f"amount-paid-{blake}": "10",
                               f"date-paid-{avery}": f"{year}-12-20", f"date-paid-{blake}": f"{year}-12-20",

@@ -161,7 +161,7 @@ def check_renewal_by_hand(office):
     short = sees(undone.follow("Enter a payment").submit("Save", amount="10"), "They still owe $15")
     assert short.follow("Enter a payment").fields("Save")["amount"] == ["15"]
     short.follow("Remove the payment").submit("Remove", reason=WHY)
-    sees(undone.follow("Enter a payment").submit("Save", reference="1" * 25), "too long", status=422)
+    sees(undone.follow("Enter a payment").submit("Save", reference="1" * 25), "at most 24", status=422)
     over = sees(undone.follow("Enter a payment").submit("Save", amount="30", reference="1043"), "This completes their renewal", "a credit of $5")
     sees(over.follow("Remove the payment").submit("Remove", reason=WHY), "$25 to pay")
 

@@ -22,9 +22,6 @@ static inline bool import_is_another(const json_t *found, const char *field)
 {
     return !json_object_get(found, "alike") || strcmp(wf_text_in(found, "answer"), field) == 0;
 }
-/* Whether an amount is so far above the debt that the decimal point may have slipped. A check that
- * also covers a late fee or a membership is not. Both are in minor units. */
-bool import_is_far_above(int64_t amount, int64_t owed);
 /* Whether a payment is over 90 days older than its application, as with a mistyped year. */
 bool import_is_long_before(wf_date paid, wf_date registered);
 /* Reads a standing as renewal shows it. */

@@ -157,12 +157,6 @@ static void judge_earlier(const struct entry_comparison *comparison, struct impo
 
 /* ---- an amount that does not fit ---- */
 
-bool import_is_far_above(int64_t amount, int64_t owed)
-{
-    enum { FAR_TIMES = 3, FAR_BY = 10000, FAR_WITHOUT_DEBT = 24900 };
-    return amount > (owed > 0 ? FAR_TIMES * owed : FAR_WITHOUT_DEBT) && amount >= owed + FAR_BY;
-}
-
 bool import_is_long_before(wf_date paid, wf_date registered)
 {
     return paid + EARLY_DAYS < registered;

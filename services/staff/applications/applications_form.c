@@ -8,6 +8,7 @@
  * coordinator answers it.  A page function runs again from the top whenever answers arrive (page.h). */
 #include "applications.h"
 
+#include "people/payment/payment_entry.h"
 #include "people/people.h"
 #include "people/people_form.h"
 
@@ -317,6 +318,40 @@ const char *applications_format_owed(struct page *page, const json_t *file)
         wf_money(page->locale, wf_text_in(file, "currency"), applications_owed(page, file)));
 }
 
+/* Where several forms share a page, the row's `field` begins the names. */
+static struct payment_fields fee_fields(const struct staff_form *form, const struct staff_row *row)
+{
+    struct page *page = form->page;
+    const char *stem = row->field ? row->field : "";
+    bool has_amount = staff_form_is(form, "payment");
+    return (struct payment_fields){.amount = has_amount ? "amountMinor" : NULL,
+                                   .day = page_format(page, "%spaidOn", stem),
+                                   .method = page_format(page, "%smethod", stem),
+                                   .number = page_format(page, "%sreference", stem),
+                                   .aside = has_amount ? "aside" : NULL,
+                                   .another = page_format(page, "%sanother", stem),
+                                   .first_day = staff_iso(page, page->today)};
+}
+
+static void read_fee(struct staff_form *form, const struct staff_row *row)
+{
+    const ProtobufCEnumValue *kind = protobuf_c_enum_descriptor_get_value_by_name(
+        &endorse__v1__fee_kind__descriptor, wf_text_in(form->data, "kind"));
+    struct payment_entry entry = {.person = wf_text_in(form->facts, "applicant_id"),
+                                  .application = form->id,
+                                  .id = wf_text_in(form->facts, "new_id"),
+                                  .kind = kind ? kind->value : 0,
+                                  .owed = applications_owed(form->page, form->facts),
+                                  .applied_on = people_int(form->facts, "registered_on")};
+    if (payment_read(form->page, fee_fields(form, row), &entry, form->facts))
+        payment_put(form->page, &entry, form->data);
+}
+
+static const char *draw_fee(const struct staff_form *form, const struct staff_row *row)
+{
+    return payment_draw(form->page, fee_fields(form, row), form->facts);
+}
+
 /* Each fee keeps its number when the form is sent again after another fee was saved. */
 static bool send_owed(struct staff_form *form, struct page_call call)
 {
@@ -382,6 +417,7 @@ static json_t *choices_of(const struct staff_form *form, const struct staff_row 
 
 static const struct staff_field rater_address_field = {read_rater_address, .input = "email"};
 static const struct staff_field rater_field = {read_rater, .section = "is_person"};
+static const struct staff_field fee_field = {read_fee, .draw = draw_fee};
 static const struct staff_field number_field = {read_number, "text", .is_short = true};
 const struct staff_field scholarship_field = {read_scholarship, "text", true, .is_decimal = true};
 static const struct staff_field region_field = {read_region, "text", .is_short = true};

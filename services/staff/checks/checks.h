@@ -4,30 +4,18 @@
 
 #include "staff_form.h"
 
-#include "import_list.h"
-
 enum { CHECKS_KEY_DIGITS = 16 };
 
-/* ---- checks_typed.c ---- */
-struct checks_fields {
-    const char *amount, *date, *number;
-};
-/* Sets the row's amount and days.  Returns a sentence and its field, or no sentence if all is well. */
-struct wf_value checks_read(struct page *page, struct checks_fields fields, struct import_row *row);
+/* ---- checks_marks.c ---- */
 /* The random mark that a form carries in this field from one try to the next, so that its entries keep their IDs. */
 const char *checks_key(struct page *page, const char *field);
-/* Adds a sentence for each reason to ask about a payment or hours.  Entries whose IDs begin with `key` are no reason. */
-void checks_doubt_repeat(struct page *page, const struct import_row *row, const char *key,
-                         json_t *doubts);
-void checks_doubt_slip(struct page *page, const struct import_row *row, int64_t owed,
-                       json_t *doubts);
 /* A digest of `seen`.  A form sends it back to prove that the coordinator saw exactly that. */
 const char *checks_mark(struct page *page, const json_t *seen);
 
 /* ---- checks_line.c ---- */
-/* Reads a line of the stack, and appends its model to `lines`.  It then has a "problem", or "payments" to send, or
- * neither. */
-void checks_add_line(struct page *page, json_t *lines, int number);
+/* Reads a line of the stack, and appends its model to `lines`.  It then has "problems", or "payments" to send, or
+ * neither.  A line that was not sent starts with the date `first_day`. */
+void checks_add_line(struct page *page, json_t *lines, int number, const char *first_day);
 const char *checks_field(struct page *page, const char *name, const json_t *line);
 
 /* ---- paper_renewal.c: for the rows of "Enter a renewal" in people_forms.def ---- */

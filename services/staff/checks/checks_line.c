@@ -1,17 +1,17 @@
 /* Judges one line of "Enter checks", the page on which a coordinator types a stack of checks.  Nothing is saved here:
  * checks_add_line() builds the line's model, and checks_page.c shows it or sends its "payments".
  *
- * judge() takes three steps.  It finds whose check it is.  It finds what the check pays, either an application's fees
- * or the person's account for renewals, and counts the lines above as paid.  Then it asks whether a doubtful check,
- * such as a likely duplicate, is meant.  A step that cannot go on calls put_problem() or ask(), which mark the line.
+ * judge() takes three steps.  It finds whose check it is.  It finds what the check is for, either an application's fees
+ * or the person's account for renewals.  Then it reads the payment (payment_entry.h) and works out what that does, with
+ * the lines above counted as paid.  A step that cannot go on calls put_problem() or ask(), which mark the line.
  * Amounts are in minor units, and a "return" is the reinstatement of a lapsed endorsement. */
 #include "checks.h"
 
 #include "import_entries_on_record.h"
 #include "people/import_trial.h"
+#include "people/payment/payment_entry.h"
 #include "people/person_payment.h"
 #include "wf_invoice_number.h"
-#include "wf_payment.h"
 
 #include "checks_texts.def"
 
@@ -22,7 +22,8 @@ struct check {
     struct page *page;
     json_t *line;
     const json_t *earlier; /* the lines above it */
-    struct import_row row;
+    struct payment_fields fields;
+    struct payment_entry entry;
     const json_t *person;
     json_t *fees; /* those that their applications owe, less what earlier lines pay */
 };
@@ -37,11 +38,10 @@ static const char *typed(const struct check *check, const char *name)
     return page_field(check->page, checks_field(check->page, name, check->line));
 }
 
-/* Puts a problem on the line, at the field `name`.  Returns false, so that a step can end with it. */
+/* Returns false, so that a step can end with it. */
 static bool put_problem(const struct check *check, const char *name, const char *sentence)
 {
-    wf_put_text(check->line, "field", checks_field(check->page, name, check->line));
-    wf_put_text(check->line, "problem", sentence);
+    page_problem(check->page, checks_field(check->page, name, check->line), sentence);
     return false;
 }
 
@@ -60,7 +60,6 @@ static const char *ask(const struct check *check, const char *name, const char *
                         "question", question, "choices", choices));
     if (wf_array_find(choices, "value", typed(check, name)))
         return typed(check, name);
-    wf_put_flag(check->line, "is_asked", true);
     (void)put_problem(check, name, question);
     return NULL;
 }
@@ -120,7 +119,7 @@ static bool open_payer(struct check *check)
     if (wf_text_in(barred, id)[0])
         return put_problem(check, "person", wf_text_in(barred, id));
     check->person = people_one(check->page, id);
-    (void)g_strlcpy(check->row.id, id, sizeof check->row.id);
+    check->entry.person = id;
     wf_put_text(check->line, "id", id);
     return check->person != NULL;
 }
@@ -130,7 +129,7 @@ static json_t *paid_above(const struct check *check, const char *application)
 {
     json_t *paid = page_keep(check->page, json_array());
     FOR_EACH_IN (line, check->earlier) {
-        if (staff_is(line, "id", check->row.id) && staff_is(line, "application", application))
+        if (staff_is(line, "id", check->entry.person) && staff_is(line, "application", application))
             (void)json_array_extend(paid, json_object_get(line, "payments"));
     }
     return paid;
@@ -143,12 +142,12 @@ static bool open_fees(struct check *check)
     const json_t *found = json_array_get(
         page_keep(check->page, import_ask_rows(&source, WF_MESSAGE_PEOPLE_READ, "entries",
                                                json_pack("{s:s s:[{s:s s:s}]}", "of", "payments",
-                                                         "rows", "person", check->row.id, "entry",
-                                                         check->row.whose.entry))),
+                                                         "rows", "person", check->entry.person,
+                                                         "entry", check->entry.id))),
         0);
     const json_t *fees = json_object_get(found, "fees");
-    if (wf_array_find(json_object_get(found, "alike"), "id", check->row.whose.entry) ||
-        wf_array_find(json_object_get(check->person, "payments"), "id", check->row.whose.entry)) {
+    if (wf_array_find(json_object_get(found, "alike"), "id", check->entry.id) ||
+        wf_array_find(json_object_get(check->person, "payments"), "id", check->entry.id)) {
         wf_put_text(check->line, "does", TEXT_CHECK_SAVED_BEFORE);
         note(check, TEXT_CHECK_TO_CORRECT);
         return false;
@@ -197,28 +196,26 @@ static const char *find_purpose(const struct check *check)
 static void add_payment(const struct check *check, json_t *payments, int64_t kind, int64_t amount)
 {
     size_t index = json_array_size(payments);
-    const char *id = check->row.whose.entry;
+    const char *id = check->entry.id;
     wf_append(payments,
-              json_pack("{s:s s:s s:I s:I s:i}", "person", check->row.id, "id",
+              json_pack("{s:s s:s s:I s:I s:i}", "person", check->entry.person, "id",
                         index ? page_format(check->page, "%s-%zu", id, index) : id, "kind",
-                        (json_int_t)kind, "amount", (json_int_t)amount, "on", check->row.on));
+                        (json_int_t)kind, "amount", (json_int_t)amount, "on", check->entry.on));
 }
 
-/* Offers to set aside what the line's last payment has too much, and returns true if the coordinator has chosen that for
- * this very amount. */
-static bool sets_aside(const struct check *check, json_t *payments, int64_t extra)
+/* The dues stay with the line's last payment. */
+static void add_dues(const struct check *check, json_t *payments)
 {
     json_t *last = json_array_get(payments, json_array_size(payments) - 1);
-    if (extra <= 0 || extra >= wf_required_number(last, "amount"))
-        return false;
-    bool is_chosen = strcmp(typed(check, "aside"), wf_number(extra)) == 0;
-    wf_put(check->line, "aside",
-           json_pack("{s:s s:s}", "extra", wf_number(extra), "offer",
-                     page_format_text(check->page, TEXT_OFFER_ASIDE,
-                                      {"amount", staff_money(check->page, extra)})));
-    if (is_chosen)
-        wf_put_number(last, "setAside", extra);
-    return is_chosen;
+    wf_put_more(last, "amount", check->entry.aside);
+    wf_put_number(last, "setAside", check->entry.aside);
+}
+
+static void suggest_dues(const struct check *check, int64_t extra)
+{
+    if (extra > 0 && extra < check->entry.amount && check->entry.aside == 0)
+        note(check, page_format_text(check->page, TEXT_MAY_BE_DUES,
+                                     {"amount", staff_money(check->page, extra)}));
 }
 
 /* Says what the check does, and marks the line as one that the coordinator should look at. */
@@ -229,16 +226,15 @@ static void warn_of_result(const struct check *check, const char *sentence)
 }
 
 /* Divides the check among the fees of one application, since a payment counts for only one. A fee of exactly that
- * amount goes first, and the last fee takes any excess. Returns what the fees owed. */
-static int64_t pay_application(const struct check *check, const char *application, json_t *payments)
+ * amount goes first, and the last fee takes any excess. */
+static void pay_application(const struct check *check, json_t *payments)
 {
     struct page *page = check->page;
     json_t *fees = page_keep(page, json_array());
-    int64_t owed = 0, rest = check->row.hundredths;
+    int64_t rest = check->entry.amount - check->entry.aside, left = check->entry.owed - rest;
     FOR_EACH_IN (fee, check->fees) {
-        if (!staff_is(fee, "application", application))
+        if (!staff_is(fee, "application", check->entry.application))
             continue;
-        owed += wf_required_number(fee, "owed");
         (void)json_array_insert(
             fees, wf_required_number(fee, "owed") == rest ? 0 : json_array_size(fees), fee);
     }
@@ -251,15 +247,15 @@ static int64_t pay_application(const struct check *check, const char *applicatio
                                 staff_money(page, part)));
         rest -= part;
     }
-    int64_t left = owed - check->row.hundredths;
-    wf_put_text(check->line, "application", application);
+    add_dues(check, payments);
+    wf_put_text(check->line, "application", check->entry.application);
     wf_put_text(check->line, "does", TEXT_PAYS_APPLICATION);
-    if (left != 0 && !sets_aside(check, payments, -left))
+    if (left != 0)
         warn_of_result(check, page_format_text(page,
                                                left > 0 ? TEXT_LEAVES_ON_APPLICATION
                                                         : TEXT_OVERPAYS_APPLICATION,
                                                {"amount", staff_money(page, ABS(left))}));
-    return owed;
+    suggest_dues(check, -left);
 }
 
 /* Whether the check pays for a return: one is owed that needs no application, and the check is dated on or after its
@@ -268,8 +264,8 @@ static bool is_for_return(const struct check *check)
 {
     const json_t *way_back = json_object_get(check->person, "wayBack");
     return wf_number_in(way_back, "owed") > 0 && !wf_flag_in(way_back, "isByApplication") &&
-           check->row.on >= people_int(way_back, "since") &&
-           check->row.on > people_int(check->person, "missedUntil");
+           check->entry.on >= people_int(way_back, "since") &&
+           check->entry.on > people_int(check->person, "missedUntil");
 }
 
 /* Adds a note if the check is dated after the due date, and a late fee of this renewal explains all that is still
@@ -278,7 +274,7 @@ static void note_late(const struct check *check, int64_t owed)
 {
     const json_t *entries = json_object_get(json_object_get(check->person, "account"), "entries");
     wf_date due = people_int(check->person, "due");
-    for (size_t i = 0; due != 0 && check->row.on > due && i < json_array_size(entries); i++) {
+    for (size_t i = 0; due != 0 && check->entry.on > due && i < json_array_size(entries); i++) {
         const json_t *one = json_array_get(entries, i);
         if (staff_is(one, "item", "late-fee") &&
             people_int(one, "due") >= people_int(check->person, "opensOn") &&
@@ -295,8 +291,6 @@ static void describe_effect(const struct check *check, const json_t *effect)
     const char *credit =
         page_format_text(page, TEXT_LEAVES_CREDIT, {"amount", staff_money(page, left)});
     bool is_return = is_for_return(check);
-    wf_put_flag(check->line, "is_owed", left == 0);
-    wf_put_flag(check->line, "pays_twice", wf_flag_in(effect, "paysTwice"));
     if (wf_flag_in(effect, "completes")) {
         wf_put_text(check->line, "does",
                     is_return ? TEXT_COMPLETES_RETURN : TEXT_COMPLETES_RENEWAL);
@@ -310,7 +304,7 @@ static void describe_effect(const struct check *check, const json_t *effect)
         warn_of_result(check, credit);
         if (people_int(check->person, "due") == 0)
             note(check, TEXT_PAYER_INACTIVE);
-        else if (left == check->row.hundredths && owed == 0)
+        else if (left == check->entry.amount && owed == 0)
             note(
                 check,
                 page_format_text(
@@ -352,137 +346,94 @@ static const json_t *try_on_account(const struct check *check, json_t *payments)
         json_array_size(tried) - 1);
 }
 
-/* False: renewal would refuse the check. */
-static bool pay_account(const struct check *check, json_t *payments)
+static void pay_account(const struct check *check, json_t *payments)
 {
     struct page *page = check->page;
     add_payment(check, payments, is_for_return(check) ? FEE(REINSTATEMENT) : FEE(RENEWAL),
-                check->row.hundredths);
+                check->entry.amount - check->entry.aside);
+    add_dues(check, payments);
     const json_t *effect = try_on_account(check, payments);
-    if (sets_aside(check, payments, wf_number_in(effect, "left")))
-        effect = try_on_account(check, payments);
-    if (!wf_flag_in(effect, "isTaken"))
-        return put_problem(check, "amount", wf_text_in(effect, "text"));
+    if (!wf_flag_in(effect, "isTaken")) {
+        (void)put_problem(check, "amount", wf_text_in(effect, "text"));
+        return;
+    }
     if (json_array_size(json_object_get(check->person, "endorsements")) > 0) {
         describe_effect(check, effect);
     } else {
-        warn_of_result(check,
-                       page_format_text(page, TEXT_LEAVES_CREDIT,
-                                        {"amount", staff_money(page, check->row.hundredths)}));
+        warn_of_result(
+            check, page_format_text(
+                       page, TEXT_LEAVES_CREDIT,
+                       {"amount", staff_money(page, check->entry.amount - check->entry.aside)}));
         note(check, TEXT_NEVER_ENDORSED);
     }
+    suggest_dues(check, wf_number_in(effect, "left"));
     if (people_unreachable(check->person)[0])
         note(check, wf_flag_in(check->person, "hasDied") ? TEXT_PAYER_DIED : TEXT_NO_RECEIPT);
-    return true;
 }
 
-/* ---- whether it is meant ---- */
+/* ---- the line ---- */
 
-/* Adds a doubt if the person has a payment with this number on record, and one for each of their lines above with
- * the same number or amount. The same amount is no doubt if the two checks have different numbers and all of this
- * one is owed. */
-static void doubt_number(const struct check *check, json_t *doubts)
+static bool read_payment(struct check *check, const char *purpose)
 {
-    struct page *page = check->page;
-    const char *number = typed(check, "number");
-    const json_t *payments = json_object_get(check->person, "payments"),
-                 *kept = FIRST_IN(one, payments,
-                                  wf_is_same_check_number(wf_text_in(one, "reference"), number));
-    if (kept)
-        wf_append(doubts, json_string(page_format_text(page, TEXT_DOUBT_NUMBER,
-                                                       {"date", people_day(page, kept, "on")})));
-    FOR_EACH_IN (line, check->earlier) {
-        if (staff_is(line, "id", check->row.id) && json_object_get(line, "payments") &&
-            ((wf_number_in(line, "sum") == check->row.hundredths &&
-              !(number[0] && wf_text_in(line, "number")[0] &&
-                wf_flag_in(check->line, "is_owed"))) ||
-             wf_is_same_check_number(wf_text_in(line, "number"), number)))
-            wf_append(doubts, json_string(page_format_text(
-                                  page, TEXT_DOUBT_TWICE,
-                                  {"line", wf_number(wf_number_in(line, "line"))})));
+    struct payment_entry *entry = &check->entry;
+    entry->above = page_keep(check->page, THOSE_IN(line, check->earlier,
+                                                   staff_is(line, "id", entry->person) &&
+                                                       json_object_get(line, "payments")));
+    FOR_EACH_IN (fee, check->fees) {
+        if (!staff_is(fee, "application", purpose))
+            continue;
+        entry->application = purpose;
+        entry->applied_on = people_int(fee, "registeredOn");
+        entry->owed += wf_required_number(fee, "owed");
     }
-}
-
-/* Asks the coordinator to confirm a doubtful check.  The answer is bound to this person and these
- * doubts, so the line asks again if either changes. */
-static bool is_meant(const struct check *check, int64_t owed)
-{
-    struct page *page = check->page;
-    json_t *doubts = page_keep(page, json_array());
-    g_autoptr(GString) question = g_string_new(NULL);
-    checks_doubt_repeat(page, &check->row, check->row.whose.entry, doubts);
-    doubt_number(check, doubts);
-    checks_doubt_slip(page, &check->row, owed, doubts);
-    if (json_array_size(doubts) == 0)
-        return true;
-    /* A line that asks does not show yet what it will do, and the answer may depend on this. */
-    if (wf_flag_in(check->line, "pays_twice"))
-        wf_append(doubts, json_string(TEXT_DOUBT_PAID));
-    FOR_EACH_IN (doubt, doubts)
-        g_string_append_printf(question, "%s ", json_string_value(doubt));
-    const char *yes = checks_mark(page, page_keep(page, json_pack("[s O]", check->row.id, doubts)));
-    json_t *choices = json_array();
-    staff_add_choice(choices, yes, TEXT_CHECK_YES);
-    staff_add_choice(choices, page_format(page, "not-%s", yes), TEXT_CHECK_NO);
-    const char *answer =
-        ask(check, "sure", g_string_append(question, TEXT_CHECK_COUNTS)->str, choices);
-    if (g_strcmp0(answer, yes) == 0)
-        return true;
-    wf_put_text(check->line, "does", answer ? TEXT_CHECK_LEFT_OUT : "");
-    (void)json_array_clear(json_object_get(check->line, "notes"));
-    return false;
+    return payment_read(check->page, check->fields, entry, check->line);
 }
 
 static void judge(struct check *check)
 {
     struct page *page = check->page;
-    struct wf_value fault =
-        checks_read(page,
-                    (struct checks_fields){checks_field(page, "amount", check->line),
-                                           checks_field(page, "date", check->line),
-                                           checks_field(page, "number", check->line)},
-                    &check->row);
     /* The check number is part of the ID, so a saved line whose number is edited becomes a new
      * check. */
-    (void)g_strlcpy(
-        check->row.whose.entry,
+    check->entry.id =
         checks_mark(page, page_keep(page, json_pack("[s s]", wf_text_in(check->line, "key"),
-                                                    wf_text_in(check->line, "number")))),
-        sizeof check->row.whose.entry);
+                                                    typed(check, "number"))));
     if (!(typed(check, "person")[0] ? open_payer(check)
                                     : put_problem(check, "person", TEXT_CHECK_WHOSE)))
         return;
-    if (fault.value) {
-        wf_put_text(check->line, "field", fault.name);
-        wf_put_text(check->line, "problem", fault.value);
-        return;
-    }
     const char *purpose = open_fees(check) ? find_purpose(check) : NULL;
-    json_t *payments = page_keep(page, json_array());
-    int64_t owed = payment_max_owed(page, check->row.id);
-    if (purpose && strcmp(purpose, FOR_ACCOUNT) != 0)
-        owed = pay_application(check, purpose, payments);
-    else if (!purpose || !pay_account(check, payments))
+    if (!purpose || !read_payment(check, purpose))
         return;
-    if (!is_meant(check, owed))
+    /* A line with a question also says what it would do, since the answer may depend on that. */
+    json_t *payments = page_keep(page, json_array());
+    (check->entry.application ? pay_application : pay_account)(check, payments);
+    if (page_has_problems(page))
         return;
     wf_put(check->line, "payments", json_incref(payments));
-    wf_put_number(check->line, "sum", check->row.hundredths);
+    wf_put_number(check->line, "sum", check->entry.amount);
+    wf_put_text(check->line, "method", check->entry.method);
+    wf_put_text(check->line, "number", check->entry.number);
 }
 
-void checks_add_line(struct page *page, json_t *lines, int number)
+void checks_add_line(struct page *page, json_t *lines, int number, const char *first_day)
 {
-    static const char *const fields[] = {"person", "amount", "date", "number"};
     struct check check = {page, json_pack("{s:i s:[] s:[]}", "line", number, "notes", "questions"),
-                          .earlier = lines, .row = import_row_new(0)};
-    for (size_t i = 0; i < G_N_ELEMENTS(fields); i++)
-        wf_put_text(check.line, fields[i], typed(&check, fields[i]));
+                          .earlier = lines,
+                          .fields = payment_line_fields(page, wf_number(number),
+                                                        page_format(page, "line %d", number))};
+    const char *person = checks_field(page, "person", check.line);
+    check.fields.first_day = first_day;
+    wf_put_text(check.line, "person", page_field(page, person));
+    wf_put_text(check.line, "date", page_field(page, check.fields.day));
     wf_put_text(check.line, "key", checks_key(page, checks_field(page, "key", check.line)));
-    if (typed(&check, "person")[0] || typed(&check, "amount")[0] || typed(&check, "number")[0])
+    if (page_field(page, person)[0] || payment_is_typed(page, check.fields))
         judge(&check);
     else
         wf_put_flag(check.line, "is_empty", true);
-    if (check.person && strcmp(people_name(page, check.person), typed(&check, "person")) != 0)
+    if (check.person && strcmp(people_name(page, check.person), page_field(page, person)) != 0)
         wf_put_text(check.line, "payer", people_name(page, check.person));
+    wf_put_text(check.line, "payment", payment_draw(page, check.fields, check.line));
+    wf_put_text(check.line, "person_problem", page_error_of(page, person));
+    wf_put_text(check.line, "person_marks", page_invalid_of(page, person));
+    payment_hold_problems(page, check.line);
     wf_append(lines, check.line);
 }

@@ -4,6 +4,7 @@
  * on the page. */
 #include "checks.h"
 
+#include "people/payment/payment_entry.h"
 #include "people/people.h"
 #include "staff_work.h"
 
@@ -27,7 +28,9 @@ static void add_item(struct page *page, struct wf_bulk *bulk, const json_t *line
         fee.paid_on = staff_iso(page, people_int(payment, "on"));
         fee.association = application[0] ? "" : page->association;
         fee.reference = wf_text_in(line, "number");
-        fee.method = ENDORSE__V1__PAYMENT_METHOD__METHOD_CHECK;
+        fee.method = (Endorse__V1__PaymentMethod)protobuf_c_enum_descriptor_get_value_by_name(
+                         &endorse__v1__payment_method__descriptor, wf_text_in(line, "method"))
+                         ->value;
         fee.set_aside_minor = wf_number_in(payment, "setAside");
         wf_bulk_add_step(bulk, &(struct wf_bulk_step){application[0] ? WF_MESSAGE_FEE_PAID
                                                                      : WF_MESSAGE_STANDING_FEE_PAID,
@@ -80,11 +83,12 @@ static json_t *save(struct page *page, const json_t *lines, json_t *model)
         if (json_object_get(line, "payments") && !refusal) {
             (void)json_array_append(saved, line);
         } else if (json_object_del(line, "payments") == 0) {
-            (void)json_object_update_new(
-                line, json_pack("{s:s s:s s:s s:[] s:i}", "problem", refusal, "field",
-                                checks_field(page, "person", line), "does", "", "notes", "sum", 0));
+            (void)json_object_update_new(line, json_pack("{s:s s:s s:[] s:i}", "refusal", refusal,
+                                                         "does", "", "notes", "sum", 0));
+            page_problem(page, checks_field(page, "person", line), refusal);
+            payment_hold_problems(page, line);
         }
-        if (json_object_get(line, "problem"))
+        if (json_array_size(json_object_get(line, "problems")) > 0)
             (void)json_array_append(kept, line);
     }
     const char *sentence =
@@ -118,10 +122,8 @@ static void add_empty_lines(struct page *page, json_t *lines, int last, json_t *
         if (!wf_flag_in(line, "is_empty") && wf_text_in(line, "date")[0])
             date = wf_text_in(line, "date");
     }
-    for (; wanted > 0 && last < LINES_MAX; wanted--) {
-        checks_add_line(page, lines, ++last);
-        wf_put_text(json_array_get(lines, json_array_size(lines) - 1), "date", date);
-    }
+    for (; wanted > 0 && last < LINES_MAX; wanted--)
+        checks_add_line(page, lines, ++last, date);
     wf_put_flag(model, "is_full", wanted > 0);
 }
 
@@ -129,20 +131,13 @@ static void show(struct page *page, json_t *lines, json_t *model)
 {
     wf_put_text(model, "seen", mark_of(page, lines));
     (void)total_of(page, lines, model);
-    FOR_EACH_IN (line, lines) {
-        const char *field = wf_text_in(line, "field");
-        if (!field[0])
-            continue;
-        page_problem(
-            page, field,
-            page_format(page, "%s: %s",
-                        wf_text_in(line, "person")[0]
-                            ? wf_text_in(line, "person")
-                            : page_format_text(page, TEXT_CHECK_LINE,
-                                               {"line", wf_number(wf_number_in(line, "line"))}),
-                        wf_text_in(line, "problem")));
-        wf_put_flag(line, page_format(page, "bad_%.*s", (int)strcspn(field, "-"), field), true);
-    }
+    FOR_EACH_IN (line, lines)
+        payment_list_problems(
+            page, line,
+            wf_text_in(line, "person")[0]
+                ? wf_text_in(line, "person")
+                : page_format_text(page, TEXT_CHECK_LINE,
+                                   {"line", wf_number(wf_number_in(line, "line"))}));
     wf_put(model, "lines", json_incref(lines));
     page_show(page, "checks.html", TEXT_CHECKS_TITLE, json_incref(model));
 }
@@ -159,7 +154,7 @@ static void checks_page(struct page *page)
     }
     for (int number = 1; page->web.is_post && number <= LINES_MAX; number++) {
         if (json_object_get(page->web.fields, page_format(page, "person-%d", number)))
-            checks_add_line(page, lines, last = number);
+            checks_add_line(page, lines, last = number, "");
     }
     if (page_is_waiting(page) || page->web.run.failure)
         return;

@@ -4,11 +4,13 @@
  *
  * The parts are separate acts, so a refusal can leave some of them saved, and the page then says which.  The IDs of the
  * hours and the check come from one key that the form carries from try to try, so sending it again enters nothing
- * twice.  Doubts, such as a likely duplicate, are collected and asked as one question.  The check is sent last, because
- * it may take the form's date, which renewal must accept first. */
+ * twice.  The check is sent last, because it may take the form's date, which renewal must accept first. */
 #include "checks.h"
 
+#include "import_entries_on_record.h"
 #include "import_person_and_events.h"
+#include "people/import_trial.h"
+#include "people/payment/payment_entry.h"
 #include "people/people.h"
 #include "people/people_form.h"
 #include "people/person_payment.h"
@@ -19,6 +21,9 @@
 #include "people/people_texts.def"
 
 enum { HOURS_LINES = 6, LINES_IN_SIGHT = 2 };
+
+static const struct payment_fields check_fields = {"amount", "received", "method",
+                                                   "number", "aside",    .another = "another"};
 
 static const char *field(struct page *page, const char *name, int line)
 {
@@ -36,15 +41,9 @@ static bool has_hours(struct page *page, int line)
            typed(page, "until", line)[0] || typed(page, "what", line)[0];
 }
 
-static bool has_check(struct page *page)
-{
-    return page_field(page, "amount")[0] || page_field(page, "received")[0] ||
-           page_field(page, "number")[0];
-}
-
 bool paper_has_entries(struct page *page)
 {
-    bool has = has_check(page) || page_field(page, "until")[0];
+    bool has = payment_is_typed(page, check_fields) || page_field(page, "until")[0];
     for (int line = 1; line <= HOURS_LINES; line++)
         has |= has_hours(page, line);
     return has;
@@ -79,10 +78,27 @@ static bool read_line(struct page *page, int line, struct import_row *row)
     return row->topic && row->hundredths && row->on && (!row->provider[0] || row->provider_id[0]);
 }
 
+/* Hours whose IDs begin with `key` are this form's own, from an earlier try. */
+static void doubt_repeat(struct page *page, const struct import_row *row, const char *key,
+                         json_t *doubts)
+{
+    struct import_source source = people_source(page);
+    const json_t *alike =
+        json_object_get(page_keep(page, import_ask_alike(&source, IMPORT_HOURS, row)), "alike");
+    FOR_EACH_IN (one, alike) {
+        const char *hours = wf_hundredths(wf_required_number(one, "amount"), TEXT_HOUR, TEXT_HOURS);
+        if (!g_str_has_prefix(wf_text_in(one, "id"), key))
+            wf_append(doubts,
+                      json_string(page_format_text(page, TEXT_DOUBT_ON_RECORD, {"amount", hours},
+                                                   {"date", people_day(page, one, "on")})));
+    }
+}
+
 static void read_hours(struct staff_form *form, const struct staff_row *field_row)
 {
     struct page *page = form->page;
     const char *key = checks_key(page, "paper");
+    json_t *doubts = staff_list_in(form->facts, "doubts");
     for (int line = 1; line <= HOURS_LINES; line++) {
         struct import_row row;
         struct import_act act;
@@ -91,12 +107,17 @@ static void read_hours(struct staff_form *form, const struct staff_row *field_ro
         json_t *data = json_object();
         (void)g_strlcpy(row.id, wf_text_in(form->facts, "id"), sizeof row.id);
         (void)g_snprintf(row.whose.entry, sizeof row.whose.entry, "%s-%d", key, line);
-        checks_doubt_repeat(page, &row, key, staff_list_in(form->facts, "doubts"));
+        doubt_repeat(page, &row, key, doubts);
         import_act_fill(&act, &row, IMPORT_PART_FACT, &(struct import_terms){.kind = IMPORT_HOURS});
         import_hours_event(&act.payload.base, NULL, data);
         wf_append(staff_list_in(form->data, field_row->name),
                   json_pack("{s:i s:o}", "line", line, "event", data));
     }
+    if (json_array_size(doubts) == 0)
+        return;
+    wf_put_text(form->facts, "doubts_mark", checks_mark(page, doubts));
+    if (strcmp(page_field(page, "sure"), checks_mark(page, doubts)) != 0)
+        page_problem(page, "sure", TEXT_PAPER_DOUBTS);
 }
 
 /* This form cannot shorten a membership.  That could reopen a renewal, and only the membership form
@@ -116,43 +137,17 @@ static void read_member(struct staff_form *form, const struct staff_row *row)
                                       {"date", people_day(page, person_of(form), "memberUntil")}));
 }
 
-static void add_check(struct staff_form *form, json_t *doubts)
-{
-    struct page *page = form->page;
-    const char *key = checks_key(page, "paper");
-    struct import_row row = import_row_new(0);
-    struct wf_value fault =
-        checks_read(page,
-                    (struct checks_fields){
-                        "amount", page_field(page, "received")[0] ? "received" : "on", "number"},
-                    &row);
-    if (fault.value) {
-        page_problem(page, fault.name, fault.value);
-        return;
-    }
-    (void)g_strlcpy(row.id, wf_text_in(form->facts, "id"), sizeof row.id);
-    (void)g_strlcpy(row.whose.entry, key, sizeof row.whose.entry);
-    checks_doubt_repeat(page, &row, key, doubts);
-    checks_doubt_slip(page, &row, payment_max_owed(page, row.id), doubts);
-    wf_put_text(form->data, "paymentId", key);
-    wf_put_number(form->data, "amountMinor", row.hundredths);
-    wf_put_text(form->data, "paidOn", staff_iso(page, row.on));
-    wf_put_optional(form->data, "reference", page_field(page, "number"));
-}
-
-/* It is the last row, so it asks one question about the hours and the check. */
 static void read_check(struct staff_form *form, const struct staff_row *row)
 {
     struct page *page = form->page;
-    json_t *doubts = staff_list_in(form->facts, "doubts");
+    struct payment_fields fields = check_fields;
+    struct payment_entry entry = {.person = wf_text_in(form->facts, "id"),
+                                  .id = checks_key(page, "paper")};
     (void)row;
-    if (has_check(page))
-        add_check(form, doubts);
-    if (json_array_size(doubts) == 0)
-        return;
-    wf_put_text(form->facts, "doubts_mark", checks_mark(page, doubts));
-    if (strcmp(page_field(page, "sure"), checks_mark(page, doubts)) != 0)
-        page_problem(page, "sure", TEXT_PAPER_DOUBTS);
+    if (!page_field(page, fields.day)[0])
+        fields.day = "on";
+    if (payment_is_typed(page, check_fields) && payment_read(page, fields, &entry, form->facts))
+        payment_put(page, &entry, form->data);
 }
 
 const struct staff_field paper_hours_field = {.read = read_hours};
@@ -254,5 +249,6 @@ void paper_add_facts(const struct staff_form *form)
     }
     wf_put_text(form->facts, "owed_now", payment_money(page, payment_sum(person, "owedMinor")));
     wf_put_text(form->facts, "paper_key", checks_key(page, "paper"));
+    wf_put_text(form->facts, "payment", payment_draw(page, check_fields, form->facts));
     report_saved_parts(form);
 }

@@ -10,14 +10,7 @@
     ASK(period##_day, member, source, label, __VA_ARGS__, .field = its_field,                      \
         .if_empty = TEXT_NO_DATE)
 
-/* person_payment.c: the rows that every form for a payment has. */
-extern const struct staff_field fund_field, method_field, set_aside_field, check_field;
-#define METHOD ASK(method, "method", "", "Paid by", "The receipt names it.")
-#define CHECK_NUMBER OFFER(check, "reference", "", "Check number", "")
-#define SET_ASIDE                                                                                  \
-    OFFER(set_aside, "setAsideMinor", "", "Part that is not for endorsement",                      \
-          "Such as membership dues. It is in the cash book, and pays no fee.", .field = "aside")
-
+extern const struct staff_field fund_field;
 #define REFUND_OF_SET_ASIDE                                                                        \
     OFFER(flag, "ofSetAside", "",                                                                  \
           "This pays back the part that is not for endorsement, such as dues", "",                 \
@@ -30,7 +23,7 @@ extern const struct staff_field cause_field, association_field, offered_field, e
 const json_t *person_of(const struct staff_form *form); /* NULL in an application's form */
 const struct page_answer *people_send(struct staff_form *form, struct page_call call);
 
-/* person_again.c: the last row of an act that enters a payment or hours.  Its member is the entry's ID, and its source
+/* person_again.c: the last row of an act that enters hours.  Its member is the entry's ID, and its source
  * is the fact that names the person. */
 extern const struct staff_field again_field;
 /* The last row of an act that enters a membership.  Its member is the day of purchase, and its source is the same. */
@@ -41,7 +34,7 @@ extern const struct staff_field endorsed_day_field;
 extern const struct staff_field someone_else_field;
 struct import_row;
 /* What again_field does, for an act that reads its own fields. */
-void people_ask_again(struct staff_form *form, bool is_payment, const struct import_row *row);
+void people_ask_again(struct staff_form *form, const struct import_row *row);
 
 extern const struct staff_field phone_field, postal_field, note_field; /* person_story.c */
 

@@ -44,14 +44,6 @@ static void read_email(struct staff_form *form, const struct staff_row *row)
     wf_put_text(form->data, row->name, is_as_stored ? stored : email);
 }
 
-static void read_amount(struct staff_form *form, const struct staff_row *row)
-{
-    int32_t hundredths = import_hundredths(page_field(form->page, row->field));
-    if (hundredths == 0)
-        page_problem(form->page, row->field, TEXT_ENTER_AMOUNT);
-    wf_put_number(form->data, row->name, hundredths);
-}
-
 /* The payment, waiver, or hours that the form is about. */
 static const json_t *chosen_of(struct page *page, const json_t *person, const char *list)
 {
@@ -112,7 +104,6 @@ static json_t *formats(const struct staff_form *form, const struct staff_row *ro
 
 static const struct staff_field format_field = {staff_read_text, .choices = formats};
 static const struct staff_field email_field = {read_email, .input = "email"};
-static const struct staff_field amount_field = {read_amount, "text", true, .is_decimal = true};
 static const struct staff_field later_day_field = STAFF_DAY(read_later_day, WF_ANY_DAY);
 static const struct staff_field parts_field = {.read = read_parts};
 static const struct staff_field result_field = {.read = read_result};
@@ -165,7 +156,7 @@ static bool send_hours(struct staff_form *form, struct page_call call)
     (void)g_strlcpy(row.id, wf_text_in(form->facts, "id"), sizeof row.id);
     (void)g_strlcpy(row.whose.entry, edited ? wf_text_in(edited, "id") : page->web.form_id,
                     sizeof row.whose.entry);
-    people_ask_again(form, false, &row);
+    people_ask_again(form, &row);
     import_act_fill(&event, &row, IMPORT_PART_FACT, &(struct import_terms){.kind = IMPORT_HOURS});
     import_hours_event(&event.payload.base, edited, json_incref(call.data));
     return staff_form_act(form, call)->is_ok;

@@ -1,55 +1,21 @@
-/* Fields that make a form ask what an import would: whether a payment or hours are on record already, whether a
- * payment's year is right, whether a membership began in time, and whether a name or address is someone else's.  Most
- * are rows that follow those they check, and look at what they put into `form->data`.  A doubt is a problem of the form until
- * the form comes back with the answer. */
+/* Fields that make a form ask what an import would: whether hours are on record already, whether a membership began
+ * in time, and whether a name or address is someone else's.  Most are rows that follow those they check, and look at
+ * what they put into `form->data`.  A doubt is a problem of the form until the form comes back with the answer. */
 #include "people.h"
 
 #include "applications/applications.h"
 #include "import_entries_on_record.h"
 #include "import_trial.h"
 #include "people_form.h"
-#include "person_payment.h"
 #include "wf_email.h"
 #include "wf_names.h"
 
 #include "again_texts.def"
 
-/* The kind of fee in the act's data.  An application's form gives it by name, and a person's form by number. */
-static int64_t fee_in(const json_t *data)
-{
-    const ProtobufCEnumValue *named = protobuf_c_enum_descriptor_get_value_by_name(
-        &endorse__v1__fee_kind__descriptor, wf_text_in(data, "kind"));
-    return named ? named->value : wf_number_in(data, "kind");
-}
-
-static const char *describe_payment(struct page *page, const struct import_row *row,
-                                    const json_t *one)
-{
-    const char *application = wf_text_in(one, "application");
-    int64_t amount = wf_required_number(one, "amount"), kind = wf_number_in(one, "kind");
-    const char *description = page_format_text(
-        page, application[0] ? TEXT_ALIKE_FEE : TEXT_ALIKE_PAYMENT,
-        {"amount", staff_money(page, amount)}, {"date", people_day(page, one, "on")},
-        {"fee", import_fee_name(kind)}, {"application", application});
-    if (wf_flag_in(one, "isClose"))
-        return page_format(page, "%s. %s", description, TEXT_ALIKE_CLOSE);
-    if (amount != row->hundredths)
-        return page_format(page, "%s. %s", description,
-                           amount < row->hundredths ? TEXT_ALIKE_PART : TEXT_ALIKE_WHOLE);
-    if (!kind || !row->whose.fee_kind || kind == row->whose.fee_kind)
-        return description;
-    return page_format(page, "%s. %s", description,
-                       page_format_text(page, TEXT_ALIKE_OTHER_FEE, {"kept", import_fee_name(kind)},
-                                        {"entered", import_fee_name(row->whose.fee_kind)}));
-}
-
-static const char *describe(struct page *page, bool is_payment, const struct import_row *row,
-                            const json_t *one)
+static const char *describe(struct page *page, const struct import_row *row, const json_t *one)
 {
     const char *day = people_day(page, one, "on");
     int64_t amount = wf_required_number(one, "amount");
-    if (is_payment)
-        return describe_payment(page, row, one);
     return page_format_text(
         page, people_int(one, "until") > people_int(one, "on") ? TEXT_ALIKE_DAYS : TEXT_ALIKE_DAY,
         {"kind",
@@ -58,60 +24,37 @@ static const char *describe(struct page *page, bool is_payment, const struct imp
         {"until", people_day(page, one, "until")});
 }
 
-static bool is_other_check(const struct staff_form *form, const struct import_row *row,
-                           const json_t *alike)
-{
-    const char *number = page_field(form->page, "reference");
-    bool is_other = number[0] && row->hundredths <= payment_sum(person_of(form), "owedMinor");
-    FOR_EACH_IN (other, alike)
-        is_other &= payment_is_other_check(person_of(form), wf_text_in(other, "id"), number,
-                                           row->hundredths);
-    return is_other;
-}
-
-void people_ask_again(struct staff_form *form, bool is_payment, const struct import_row *row)
+void people_ask_again(struct staff_form *form, const struct import_row *row)
 {
     struct page *page = form->page;
     struct import_source source = people_source(page);
-    const json_t *found = page_keep(
-                     page,
-                     import_ask_alike(&source, is_payment ? IMPORT_PAYMENTS : IMPORT_HOURS, row)),
+    const json_t *found = page_keep(page, import_ask_alike(&source, IMPORT_HOURS, row)),
                  *alike = json_object_get(found, "alike");
-    if (!alike || (is_payment && is_other_check(form, row, alike)))
+    if (!alike)
         return;
     json_t *lines = json_array();
     FOR_EACH_IN (other, alike)
-        wf_append(lines, json_string(describe(page, is_payment, row, other)));
+        wf_append(lines, json_string(describe(page, row, other)));
     wf_put(form->facts, "again",
            json_pack("{s:o s:s}", "alike", lines, "answer", wf_text_in(found, "answer")));
     if (!import_is_another(found, page_field(page, "another")))
-        page_problem(page, "another", is_payment ? TEXT_PAYMENT_AGAIN : TEXT_HOURS_AGAIN);
+        page_problem(page, "another", TEXT_HOURS_AGAIN);
 }
 
 static void read_again(struct staff_form *form, const struct staff_row *field)
 {
     const json_t *data = form->data;
-    bool is_payment = json_object_get(data, "paidOn"), is_period = json_object_get(data, "fromOn");
+    bool is_period = json_object_get(data, "fromOn");
     struct import_row row = import_row_new(0);
-    row.on = staff_date_in(data, is_payment ? "paidOn" : is_period ? "fromOn" : "completedOn", 0);
-    row.hundredths = people_int(data, is_payment ? "amountMinor" : "hoursHundredths");
+    row.on = staff_date_in(data, is_period ? "fromOn" : "completedOn", 0);
+    row.hundredths = people_int(data, "hoursHundredths");
     row.topic = is_period ? IMPORT_SUPERVISION : IMPORT_TRAINING;
-    row.whose.fee_kind = is_payment ? (int32_t)fee_in(data) : 0;
     row.whose.application = strcmp(form->kind, "application") == 0 ? form->id : NULL;
     row.until = staff_date_in(data, "untilOn", row.on);
     (void)g_strlcpy(row.id, wf_text_in(form->facts, field->source), sizeof row.id);
     (void)g_strlcpy(row.whose.entry, wf_text_in(data, field->name), sizeof row.whose.entry);
-    wf_date registered = people_int(form->facts, "registered_on");
-    if (is_payment && row.on && row.whose.application && import_is_long_before(row.on, registered))
-        page_check_day(
-            form->page, "paidOn", row.on,
-            (struct wf_plausible_days){
-                .first = registered,
-                .last = INT32_MAX,
-                .if_early = page_format_text(form->page, TEXT_PAID_EARLY,
-                                             {"date", staff_day(form->page, registered)})});
     if (!page_has_problems(form->page) && row.hundredths > 0)
-        people_ask_again(form, is_payment, &row);
+        people_ask_again(form, &row);
 }
 
 const struct staff_field again_field = {.read = read_again};

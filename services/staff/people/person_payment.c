@@ -10,7 +10,7 @@
 #include "wf_payment.h"
 
 #include "applications/applications.h"
-#include "import_entries_on_record.h"
+#include "payment/payment_entry.h"
 #include "people.h"
 #include "people_form.h"
 
@@ -19,7 +19,6 @@
 #define FEE(name) ENDORSE__V1__FEE_KIND__FEE_##name
 
 enum {
-    CHECK_MAX = 24, /* bytes, as in fields.def */
     LATE_CHECK_DAYS =
         60, /* A check that comes this long after a last day was probably written for it. */
     READ_AFTER = 100 /* tells the question after an act from those before it */
@@ -38,23 +37,6 @@ int64_t payment_sum(const json_t *person, const char *name)
 const char *payment_money(struct page *page, int64_t minor)
 {
     return minor > 0 ? staff_money(page, minor) : "";
-}
-
-int64_t payment_max_owed(struct page *page, const char *person)
-{
-    json_t *asked = json_pack("{s:[{s:s s:i s:i s:i}]}", "rows", "person", person, "amount", 0,
-                              "on", 0, "until", 0);
-    const json_t *answer = people_view(page, WF_MESSAGE_RENEWALS_READ, "payments", asked);
-    return wf_number_in(json_array_get(json_object_get(answer, "rows"), 0), "owed");
-}
-
-bool payment_is_other_check(const json_t *person, const char *id, const char *number,
-                            int64_t amount)
-{
-    const char *kept =
-        wf_text_in(wf_array_find(json_object_get(person, "payments"), "id", id), "reference");
-    return number[0] && kept[0] && !wf_is_same_check_number(kept, number) &&
-           amount <= payment_sum(person, "owedMinor");
 }
 
 static const char *purpose(struct page *page, const json_t *payment)
@@ -309,90 +291,49 @@ static void ask_meant(struct staff_form *form, const json_t *person, wf_date on)
                                       {"until", people_day(page, person, "earlierUntil")}));
 }
 
-static void ask_amount(struct staff_form *form)
+static struct payment_fields fields_of(const struct staff_form *form)
 {
-    struct page *page = form->page;
-    int64_t amount = wf_number_in(form->data, "amountMinor"),
-            owed = payment_max_owed(page, wf_text_in(form->facts, "id"));
-    if (!import_is_far_above(amount - wf_number_in(form->data, "setAsideMinor"), owed))
-        return;
-    page_ask_sure(
-        page, "much", wf_hundredths(amount, "", ""),
-        page_format_text(page, owed > 0 ? TEXT_FAR_ABOVE : TEXT_FAR_ABOVE_ANY,
-                         {"amount", staff_money(page, amount)}, {"owed", staff_money(page, owed)}),
-        page_format_text(page, TEXT_AMOUNT_IS_RIGHT, {"amount", staff_money(page, amount)}));
-    wf_put_flag(form->facts, "much", true);
+    return (struct payment_fields){"amount",
+                                   "on",
+                                   "method",
+                                   "reference",
+                                   "aside",
+                                   "another",
+                                   .first_amount = wf_text_in(form->facts, "owed"),
+                                   .first_day = wf_text_in(form->facts, "paid_on")};
 }
 
-static void read_purpose(struct staff_form *form, const struct staff_row *field)
+static void read_payment(struct staff_form *form, const struct staff_row *row)
 {
     struct page *page = form->page;
     const json_t *person = person_of(form);
-    const char *chosen = page_field(page, field->field);
+    const char *chosen = page_field(page, "fee");
     bool is_return =
         chosen[0] ? strcmp(chosen, "reinstatement") == 0 : is_likely_return(page, person);
-    wf_date on = WF_NO_DATE;
-    wf_put_number(form->data, field->name,
-                  is_return                          ? FEE(REINSTATEMENT)
-                  : g_str_has_prefix(chosen, "late") ? FEE(LATE)
-                                                     : FEE(RENEWAL));
+    struct payment_entry entry = {.person = wf_text_in(person, "id"),
+                                  .id = page->web.form_id,
+                                  .kind = is_return                          ? FEE(REINSTATEMENT)
+                                          : g_str_has_prefix(chosen, "late") ? FEE(LATE)
+                                                                             : FEE(RENEWAL)};
+    (void)row;
+    entry.earlier_until = is_return ? 0 : people_int(person, "earlierUntil");
     if (is_return && returns_on_file(person))
-        page_problem(page, field->field,
+        page_problem(page, "fee",
                      payment_return_file(person)[0] ? TEXT_PAY_ON_FILE : TEXT_ONLY_BY_FILE);
-    ask_amount(form);
-    if (!is_return && wf_date_parse(wf_text_in(form->data, "paidOn"), &on) &&
-        on <= people_int(person, "earlierUntil"))
-        ask_meant(form, person, on);
-}
-
-json_t *payment_methods(void)
-{
-    static const struct wf_value all[] = {{"METHOD_CHECK", TEXT_BY_CHECK},
-                                          {"METHOD_CARD", TEXT_BY_CARD},
-                                          {"METHOD_TRANSFER", TEXT_BY_TRANSFER},
-                                          {"METHOD_CASH", TEXT_BY_CASH},
-                                          {"METHOD_OTHER", TEXT_BY_OTHER}};
-    json_t *choices = json_array();
-    for (size_t i = 0; i < G_N_ELEMENTS(all); i++)
-        wf_put_flag(staff_add_choice(choices, all[i].name, all[i].value), "is_as_entered", i == 0);
-    return choices;
-}
-
-const char *payment_method_in(struct page *page, const char *field)
-{
-    const char *chosen = page_field(page, field);
-    return wf_array_find(page_keep(page, payment_methods()), "value", chosen) ? chosen : NULL;
-}
-
-static json_t *methods(const struct staff_form *form, const struct staff_row *row)
-{
-    (void)form, (void)row;
-    return payment_methods();
-}
-
-static void read_method(struct staff_form *form, const struct staff_row *row)
-{
-    wf_put_optional(form->data, row->name, payment_method_in(form->page, row->name));
-}
-
-/* The row's `field` is the name on the page.  It follows the row that reads the amount. */
-static void read_set_aside(struct staff_form *form, const struct staff_row *row)
-{
-    const char *typed = page_field(form->page, row->field);
-    int32_t minor = import_hundredths(typed);
-    /* An empty field, or a zero such as "$0.00", sets nothing aside. */
-    if (!typed[strspn(typed, "$0.")])
+    if (!payment_read(page, fields_of(form), &entry, form->facts))
         return;
-    if (minor == 0 || minor >= wf_number_in(form->data, "amountMinor"))
-        page_problem(form->page, row->field, TEXT_ASIDE_UNFIT);
-    wf_put_number(form->data, row->name, minor);
+    payment_put(page, &entry, form->data);
+    if (entry.on <= entry.earlier_until)
+        ask_meant(form, person, entry.on);
 }
 
-const struct staff_field method_field = {read_method, .choices = methods};
-const struct staff_field set_aside_field = {read_set_aside, "text", true, .is_decimal = true};
-const struct staff_field purpose_field = {.read = read_purpose};
-const struct staff_field check_field = {staff_read_text, "text", .is_short = true,
-                                        .max = CHECK_MAX};
+static const char *draw_payment(const struct staff_form *form, const struct staff_row *row)
+{
+    (void)row;
+    return payment_draw(form->page, fields_of(form), form->facts);
+}
+
+const struct staff_field payment_field = {read_payment, .draw = draw_payment};
 
 /* ---- what a payment did ---- */
 

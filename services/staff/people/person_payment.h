@@ -8,11 +8,6 @@ json_t *payment_model(struct page *page, const json_t *person, const json_t *pay
 /* A member of the person's account, such as "owedMinor". */
 int64_t payment_sum(const json_t *person, const char *name);
 const char *payment_money(struct page *page, int64_t minor); /* "" unless it is above 0 */
-/* The most that a payment to the account could be meant to cover.  An import gets the same figure from renewal. */
-int64_t payment_max_owed(struct page *page, const char *person);
-/* A check that is owed is no repeat of the payment `id`, if that has another number. */
-bool payment_is_other_check(const json_t *person, const char *id, const char *number,
-                            int64_t amount);
 /* The "debts" of those among the person's applications that were approved and owe a fee again. */
 void payment_add_debts(struct page *page, const json_t *files, json_t *model);
 /* The applications that are open or in debt, which take their own fees.  It follows payment_add_facts(). */
@@ -21,11 +16,8 @@ void payment_add_open_files(struct page *page, const json_t *person, json_t *fac
 void payment_add_facts(struct page *page, const json_t *person, json_t *facts);
 /* Asks for the account again after an act, and says where it stands.  The answer may not have come yet. */
 const char *payment_effect(struct page *page, const json_t *before);
-/* A new list of the choices for "Paid by", and the one that a field names, or NULL. */
-json_t *payment_methods(void);
-const char *payment_method_in(struct page *page, const char *field);
-/* Its row must follow that of "paidOn". */
-extern const struct staff_field purpose_field;
+/* The payment of "Enter a payment", with what it is for. */
+extern const struct staff_field payment_field;
 /* How far a reinstatement by request has come. */
 struct payment_request {
     bool is_open;

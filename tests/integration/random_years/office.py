@@ -3,6 +3,7 @@ import collections
 import datetime
 import re
 
+from cash_book import save
 from renewal_office import sees
 
 from .plan import home_of
@@ -84,7 +85,7 @@ def answer(world, home, person, topic, is_yes):
         if topic == "paid" and is_yes:
             sent = re.search(r"Payment, waiting since (\w+ \d+, \d+)", form.text)[1]
             fields[f"date-paid-{person}"] = f"{datetime.datetime.strptime(sent, '%B %d, %Y'):%F}"
-        sees(form.submit("Save the answers", **fields))
+        save(form, "Save the answers", **fields)
     world.touched.add(person)
     world.settle()
 

@@ -2,11 +2,10 @@
  * coordinator answers many notices at once, each on a line of its own.  A yes enters the payment or the membership.  A no
  * refuses the notice, and is offered only where renewal says that it "needsAnswer".  Each answer is a separate act, so
  * those that fail stay on the page while the others are saved. */
+#include "people/payment/payment_entry.h"
 #include "people/people.h"
-#include "people/person_payment.h"
 
 #include "notices_texts.def"
-#include "people/people_texts.def"
 
 static const struct topic {
     const char *name, *member, *about, *what;
@@ -76,10 +75,8 @@ static json_t *line_of(struct page *page, const json_t *person, const struct top
                          people_day(page, person, "due"), "late",
                          staff_money(page, wf_number_in(person, "feeOwed"))));
     put_field(page, line, "answer", "");
-    put_field(page, line, "amount", owed > 0 ? wf_hundredths(owed, "", "") : "");
-    put_field(page, line, "date",
-              topic->is_fee ? "" : staff_iso(page, people_int(notice, "memberThrough")));
-    wf_put_text(line, "date_problem", "");
+    if (!topic->is_fee)
+        put_field(page, line, "date", staff_iso(page, people_int(notice, "memberThrough")));
     wf_put_flag(line, "needs_answer", wf_flag_in(notice, "needsAnswer"));
     wf_put_flag(line, "is_yes", staff_is(line, "answer", "yes"));
     wf_put_flag(line, "is_no", staff_is(line, "answer", "no"));
@@ -99,46 +96,67 @@ static json_t *lines_of(struct page *page, const json_t *people)
     return lines;
 }
 
-static void add_problem(struct page *page, const json_t *line, const char *name, const char *text)
+static struct payment_fields fields_of(struct page *page, const json_t *line)
 {
-    page_problem(page, field_of(page, line, name),
-                 page_format(page, "%s: %s", wf_text_in(line, "name"), text));
+    int64_t owed = wf_required_number(line, "owed");
+    struct payment_fields fields =
+        payment_line_fields(page, wf_text_in(line, "key"), wf_text_in(line, "name"));
+    fields.first_amount = owed > 0 ? page_format(page, "%s", wf_hundredths(owed, "", "")) : "";
+    return fields;
 }
 
-static json_t *read_payment(struct page *page, const json_t *line, const char *day)
+static void read_payment(struct page *page, json_t *line, json_t *data)
 {
-    int32_t amount = import_hundredths(wf_text_in(line, "amount"));
+    struct payment_entry entry = {.person = wf_text_in(line, "id"),
+                                  .id = page->web.form_id,
+                                  .kind = ENDORSE__V1__FEE_KIND__FEE_RENEWAL};
     const char *seen = page_field(page, field_of(page, line, "owed"));
-    if (amount <= 0)
-        add_problem(page, line, "amount", TEXT_ENTER_AMOUNT);
+    if (payment_read(page, fields_of(page, line), &entry, line))
+        payment_put(page, &entry, data);
     if (strcmp(seen, wf_number(wf_required_number(line, "owed"))) != 0)
-        add_problem(page, line, "amount", TEXT_NOTICE_OWED_CHANGED);
-    return json_pack("{s:s* s:s s:s s:i s:s s:s}", "method",
-                     payment_method_in(page, field_of(page, line, "method")), "paymentId",
-                     page->web.form_id, "kind", "FEE_RENEWAL", "amountMinor", amount, "currency",
-                     staff_edition(page)->currency, "paidOn", day);
+        page_problem(page, field_of(page, line, "answer"), TEXT_NOTICE_OWED_CHANGED);
 }
 
-/* Gives the line the "data" and the "message" of its act. */
+static void read_membership(struct page *page, const json_t *line, json_t *data)
+{
+    const char *field = field_of(page, line, "date");
+    if (!page_required(page, field, SIZE_MAX, TEXT_NOTICE_MEMBER_DATE)[0])
+        return;
+    wf_date until = page_date_field(page, field, page_days(page, WF_MEMBERSHIP));
+    if (until != WF_NO_DATE)
+        wf_put_text(data, "untilOn", staff_iso(page, until));
+}
+
+/* Gives a line that is answered the "data" and the "message" of its act. */
 static void read_answer(struct page *page, json_t *line)
 {
     bool is_fee = wf_flag_in(line, "is_fee");
     if (wf_flag_in(line, "is_no")) {
         wf_put_number(line, "message", WF_MESSAGE_RENEWAL_NOTICE_REFUSED);
         wf_put(line, "data", json_pack("{s:b}", wf_text_in(line, "about"), true));
-        return;
+    } else if (wf_flag_in(line, "is_yes")) {
+        json_t *data = json_object();
+        wf_put_number(line, "message",
+                      is_fee ? WF_MESSAGE_STANDING_FEE_PAID : WF_MESSAGE_MEMBERSHIP_VERIFIED);
+        wf_put(line, "data", data);
+        if (is_fee)
+            read_payment(page, line, data);
+        else
+            read_membership(page, line, data);
+    } else if (is_fee && payment_is_typed(page, fields_of(page, line))) {
+        page_problem(page, field_of(page, line, "answer"), TEXT_NOTICE_DATED_ONLY);
     }
-    wf_date date = WF_NO_DATE;
-    if (!wf_date_parse(wf_text_in(line, "date"), &date))
-        add_problem(page, line, "date", is_fee ? TEXT_ENTER_CHECK_DATE : TEXT_NOTICE_MEMBER_DATE);
-    page_check_day(page, field_of(page, line, "date"), date,
-                   page_days(page, is_fee ? WF_RECENT : WF_MEMBERSHIP));
+}
+
+static void read_and_draw(struct page *page, json_t *line)
+{
+    if (page->web.is_post)
+        read_answer(page, line);
+    if (wf_flag_in(line, "is_fee"))
+        wf_put_text(line, "payment", payment_draw(page, fields_of(page, line), line));
+    wf_put_text(line, "answer_problem", page_error_of(page, field_of(page, line, "answer")));
     wf_put_text(line, "date_problem", page_error_of(page, field_of(page, line, "date")));
-    const char *day = date != WF_NO_DATE ? staff_iso(page, date) : "";
-    wf_put_number(line, "message",
-                  is_fee ? WF_MESSAGE_STANDING_FEE_PAID : WF_MESSAGE_MEMBERSHIP_VERIFIED);
-    wf_put(line, "data",
-           is_fee ? read_payment(page, line, day) : json_pack("{s:s}", "untilOn", day));
+    payment_hold_problems(page, line);
 }
 
 /* Returns how many answers are saved, which is 0 until all have had their reply. */
@@ -149,12 +167,8 @@ static size_t save(struct page *page, json_t *lines)
     size_t saved = 0;
     if (json_array_size(answered) == 0)
         page_problem(page, NULL, TEXT_NOTICE_CHOOSE);
-    FOR_EACH_IN (line, lines) {
-        if (wf_flag_in(line, "is_yes") || wf_flag_in(line, "is_no"))
-            read_answer(page, line);
-        else if (wf_flag_in(line, "is_fee") && wf_text_in(line, "date")[0])
-            add_problem(page, line, "answer", TEXT_NOTICE_DATED_ONLY);
-    }
+    FOR_EACH_IN (line, lines)
+        payment_list_problems(page, line, wf_text_in(line, "name"));
     if (page_has_problems(page))
         return 0;
     staff_record(page,
@@ -177,7 +191,9 @@ static size_t save(struct page *page, json_t *lines)
     if (page_is_waiting(page))
         return 0;
     FOR_EACH_IN (line, refused)
-        add_problem(page, line, "answer", wf_text_in(line, "refusal"));
+        page_problem(
+            page, field_of(page, line, "answer"),
+            page_format(page, "%s: %s", wf_text_in(line, "name"), wf_text_in(line, "refusal")));
     return saved;
 }
 
@@ -210,6 +226,8 @@ void renewal_notices_page(struct page *page)
     if (!people)
         return;
     json_t *lines = lines_of(page, people);
+    FOR_EACH_IN (line, lines)
+        read_and_draw(page, line);
     size_t saved = page->web.is_post ? save(page, lines) : 0;
     const char *said = page_format_text(
         page, TEXT_NOTICES_SAVED,
@@ -223,7 +241,6 @@ void renewal_notices_page(struct page *page)
     json_t *model = json_pack(
         "{s:o s:s s:s}", "lines", THOSE_IN(line, lines, !wf_flag_in(line, "is_saved")), "saved",
         saved > 0 ? said : "", "pages", chosen[0] ? "" : staff_pages(page, ids->len));
-    wf_put(model, "methods", payment_methods());
     wf_put_flag(model, "has_no", ANY_IN(line, lines, wf_flag_in(line, "needs_answer")));
     wf_put_flag(model, "has_early", ANY_IN(line, lines, !wf_flag_in(line, "needs_answer")));
     wf_put(model, "people", people_row_models(page, people));
