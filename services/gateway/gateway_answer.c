@@ -109,6 +109,7 @@ static void add_frame(struct page *page, json_t *model, const json_t *content)
     if (page->web.is_post)
         gateway_keep_place(page);
     wf_put_flag(model, "answers_post", page->web.is_post);
+    wf_put_flag(model, "is_judged", page_has_problems(page) || page->had_problems);
     gateway_frame_model(&page->frame, model);
 }
 

@@ -73,7 +73,7 @@ def check_switch_of_questions(ada):
     ada.get(ada.url + "?lang=en")
     sees(ada.add("rsc"), "is saved")
     asked = sees(ada.add("rsc"), "count both", status=422)
-    switch(asked, "Save these", other_hours=["yes"])
+    switch(switch(asked, "Save these", other_hours=["yes"]), "Guardar")
     assert ada.get(ada.url + "/entries?of=rsc&lang=en").html.count('name="remove"') == 1
     columns = ada.get(ada.url + "/paste").submit("Continue", text="Sleep\t2025-03-04\t2").submit("Change the columns")
     switch(columns, "Use these", column=["day", "title", "hours"])
