@@ -4,11 +4,11 @@
 #define IMPORT_LIST_H
 
 #include "wf_address.h"
-#include "wf_bare.h"
 #include "wf_format_text.h"
 #include "wf_policy.h"
 #include "wf_table.h"
 #include "wf_time.h"
+#include "wf_typed.h"
 
 #include <glib.h>
 #include <jansson.h>

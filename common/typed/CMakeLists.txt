@@ -1,4 +1,5 @@
-# The readers of what people type.  Only they and the import of lists see the bare parsers behind them.
+# The readers of what people type.  Linking them does not bring the header of the bare parsers behind them.
+add_library(wf_bare INTERFACE)
+target_include_directories(wf_bare INTERFACE bare)
 file(GLOB_RECURSE sources CONFIGURE_DEPENDS *.c)
-wf_library(wf_typed SOURCES ${sources} DEPENDS wf_base PRIVATE wf_language wf_table wf_wire PkgConfig::GLIB)
-target_include_directories(wf_typed PUBLIC bare)
+wf_library(wf_typed SOURCES ${sources} DEPENDS wf_base PRIVATE wf_bare wf_language wf_table wf_wire PkgConfig::GLIB)

@@ -98,7 +98,7 @@ struct wf_typed wf_typed_amount(const char *text, struct wf_plausible_amount pla
     g_autoptr(GString) rest = g_string_new(text);
     (void)g_string_replace(rest, currency, "", 1);
     (void)g_string_replace(rest, strcmp(currency, "AUD") == 0 ? "A$" : "US$", "", 1);
-    int32_t minor = strpbrk(rest->str, "USA") ? 0 : import_hundredths(rest->str);
+    int32_t minor = strpbrk(rest->str, "USA") ? 0 : bare_hundredths(rest->str);
     bool is_zero = strchr(rest->str, '0') && !rest->str[strspn(rest->str, "0.,$ ")];
     if (!minor && !(is_zero && plausible.takes_zero))
         return problem(plausible.takes_zero ? TEXT_NO_AMOUNT_OR_ZERO : TEXT_NO_AMOUNT, locale);
@@ -142,7 +142,7 @@ struct wf_typed wf_typed_judge_hours(int32_t hundredths, struct wf_plausible_hou
 struct wf_typed wf_typed_hours(const char *text, struct wf_plausible_hours plausible,
                                const char *locale)
 {
-    return wf_typed_judge_hours(import_duration(text, plausible.is_minutes), plausible, locale);
+    return wf_typed_judge_hours(bare_duration(text, plausible.is_minutes), plausible, locale);
 }
 
 /* ---- days ---- */
@@ -204,15 +204,14 @@ struct wf_typed wf_typed_written_days(const char *text, enum wf_day_order order,
                                       struct wf_plausible_days plausible, const char *locale)
 {
     struct wf_range days = {0}, other = {0};
-    bool is_month = import_month_read(text, &days.first);
+    bool is_month = bare_month(text, &days.first);
     days.last = days.first;
-    enum import_day read =
-        is_month ? IMPORT_DAY_GOOD : import_range_read(text, order, &days, &other);
+    enum bare_day_result read = is_month ? BARE_DAY_GOOD : bare_range(text, order, &days, &other);
     struct wf_typed typed = problem(TEXT_NO_WRITTEN_DAY, locale);
-    typed.is_ambiguous = read == IMPORT_DAY_EITHER;
+    typed.is_ambiguous = read == BARE_DAY_EITHER;
     typed.readings[0] = days;
     typed.readings[1] = other;
-    if (read != IMPORT_DAY_GOOD)
+    if (read != BARE_DAY_GOOD)
         return typed;
     typed =
         wf_typed_judge_day(days.last > plausible.last ? days.last : days.first, plausible, locale);

@@ -94,7 +94,7 @@ struct wf_typed wf_typed_written_days(const char *text, enum wf_day_order order,
 /* The questions alone, for a day that was worked out.  WF_NO_DATE is good. */
 struct wf_typed wf_typed_judge_day(wf_date day, struct wf_plausible_days plausible,
                                    const char *locale);
-/* A picked day that only chooses what to show, and is never saved.  WF_NO_DATE if the text is none. */
+/* A day that nothing new is saved with: it only chooses what to show, or is stored already.  WF_NO_DATE if it is none. */
 wf_date wf_day_to_look_up(const char *text);
 /* The order of month and day, if the text can be read in only one. */
 enum wf_day_order wf_day_order_of(const char *text);

@@ -51,6 +51,8 @@ FORBIDDEN = [
     (r"services/staff/.*\.c", r"\bimport_topic_read\(", "hours from a form: wf_hours_form_read"),
     (r"(common|services)/(?!import/import_list\.h|intake/).*\.[ch]", r"\bstruct import_row(\)| \w+ =)\s*\{", "a row of an import: import_row_new"),
     (r"services/(endorsectl|staff)/.*\.c", r'"match"|"isReplaceable"', "what the owners say about an import's rows: import_ask.h"),
+    (r"(common|services)/(?!typed/|import/columns/|import/cells/import_dates\.c).*", r"\bbare_(hundredths|duration|day|range|months?)\(|wf_bare\.h",
+     "a value that someone typed: a reader of wf_typed.h"),
     (r"services/endorsectl/import/.*\.c", r"\b(json_dump_file|g_file_set_contents|fopen)\(", "renewal keeps the one list of imports"),
     (r"(common/(domain|import|runtime)|services/(staff|intake|renewal|endorsectl/(people|import)))/.*\.c",
      r'"offset"|wf_number_in\(\w+, "(next|mark)"\)|wf_number_in\((asked|arguments), "from"\)|json_object_get\(\w+, "next"\)',
@@ -78,6 +80,19 @@ def other_ways(files):
         for path, code in files.items():
             if re.fullmatch(where, path) and (found := re.search(pattern, code, re.M)):
                 yield f"{path}:{code.count(chr(10), 0, found.start()) + 1}: {way}"
+
+
+def unread_values(files):
+    """A file that takes what people type may parse only stored members itself, so no variable can smuggle a field in."""
+    typed = r"\b(page_(fields?|required)|staff_typed|ctl_value\w*|wf_table_cell|import_(cell|filled|amount_cell))\(|ctl->words\b"
+    parsed = r"\b(wf_date_parse|wf_email_is_valid)\((?!\s*(wf_text_in|json_string_value)\()|\b(\w*strto[df]|atof)\("
+    for path, code in files.items():
+        # The import's columns/ only tells what a column holds.
+        if re.fullmatch(PRODUCT, path) and not path.startswith("common/import/columns/") and re.search(typed, code):
+            for found in re.finditer(parsed, code):
+                # An exam's score is no kind of wf_typed.h.
+                if found[1] or "/exam" not in path:
+                    yield f"{path}:{code.count(chr(10), 0, found.start()) + 1}: a value that someone typed: a reader of wf_typed.h"
 
 
 def lonely_headers(files):
@@ -174,8 +189,9 @@ def main():
              for path in sorted(pathlib.Path(top).rglob("*")) if path.suffix in (".c", ".h", ".def")}
     files |= {str(path): path.read_text() for top in ("deploy", "services") for path in sorted(pathlib.Path(top).rglob("*.py"))}
     defined, used = symbols(pathlib.Path(sys.argv[1]), files)
-    return "\n".join([*other_ways(files), *lonely_headers(files), *crowded_folders(files), *namesakes(files), *repeated_settings(files),
-                      *unnamed_waits(files), *long_template_lines(), *uncalled(files, defined, used), *circles(defined, used)]) or 0
+    return "\n".join([*other_ways(files), *unread_values(files), *lonely_headers(files), *crowded_folders(files), *namesakes(files),
+                      *repeated_settings(files), *unnamed_waits(files), *long_template_lines(), *uncalled(files, defined, used),
+                      *circles(defined, used)]) or 0
 
 
 if __name__ == "__main__":

@@ -1,9 +1,10 @@
-/* links: wf_import */
+/* links: wf_bare wf_import */
 /* Lists of endorsed people as associations keep them: what is plain is read, what is not becomes a question, and its
  * option settles it. */
 #include "check_main.h"
 #include "import_person_and_events.h"
 #include "import_reading.h"
+#include "wf_bare.h"
 
 #include "wf_name_letters.h"
 
@@ -361,7 +362,7 @@ START_TEST(amounts_and_kinds_of_hours_are_read_or_asked_about)
                    {"1:30", 0},
                    {"99999999999999", 0}};
     for (size_t i = 0; i < G_N_ELEMENTS(amounts); i++)
-        ck_assert_msg(import_hundredths(amounts[i].text) == amounts[i].hundredths, "%s",
+        ck_assert_msg(bare_hundredths(amounts[i].text) == amounts[i].hundredths, "%s",
                       amounts[i].text);
     for (enum import_topic topic = IMPORT_NO_TOPIC; topic < IMPORT_TOPIC_COUNT; topic++)
         ck_assert_int_eq(import_topic_read(import_topic_name(topic)), topic);

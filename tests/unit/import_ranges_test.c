@@ -1,7 +1,8 @@
-/* links: wf_import */
+/* links: wf_bare wf_import */
 /* A range of days is a date: in a cell, and in a list of hours. */
 #include "check_main.h"
 #include "import_person_and_events.h"
+#include "wf_bare.h"
 
 enum { TODAY = 20805 }; /* 2026-12-18 */
 enum { OPEN = WF_ORDER_UNKNOWN, MONTH = WF_MONTH_FIRST, DAY = WF_DAY_FIRST };
@@ -59,11 +60,11 @@ START_LOOP_TEST(a_cell_has_a_first_and_a_last_day, 0, G_N_ELEMENTS(cells))
 {
     const struct cell *cell = &cells[_i];
     struct wf_range days, other;
-    enum import_day read = import_range_read(cell->text, cell->dates, &days, &other);
-    if (read == IMPORT_DAY_GOOD)
+    enum bare_day_result read = bare_range(cell->text, cell->dates, &days, &other);
+    if (read == BARE_DAY_GOOD)
         has_days(cell->text, days.first, days.last, cell->days);
     else
-        ck_assert_msg(strcmp(read == IMPORT_DAY_EITHER ? "either" : "wrong", cell->days) == 0,
+        ck_assert_msg(strcmp(read == BARE_DAY_EITHER ? "either" : "wrong", cell->days) == 0,
                       "%s: %d", cell->text, read);
 }
 END_TEST

@@ -224,22 +224,22 @@ static const char *read_cell(const struct import_reading *reading, struct import
     const char *answer = about ? import_answer_for(reading, "no-such-day", about) : NULL;
     if (g_strcmp0(answer, IMPORT_LEAVE_OUT) == 0)
         import_leave_out(row, TEXT_OUT_ASKED);
-    enum import_day read = import_day_read(answer ? answer : text, reading->dates, day, &other);
-    if (read == IMPORT_DAY_WRONG && may_be_range(reading, row, column)) {
+    enum bare_day_result read = bare_day(answer ? answer : text, reading->dates, day, &other);
+    if (read == BARE_DAY_WRONG && may_be_range(reading, row, column)) {
         struct wf_range days, others;
-        read = import_range_read(answer ? answer : text, reading->dates, &days, &others);
+        read = bare_range(answer ? answer : text, reading->dates, &days, &others);
         /* If both readings begin on the same day, the question must show their last days to tell them apart. */
-        bool shows_last = read == IMPORT_DAY_EITHER && days.first == others.first;
+        bool shows_last = read == BARE_DAY_EITHER && days.first == others.first;
         *day = shows_last ? days.last : days.first;
         other = shows_last ? others.last : others.first;
         row->until = days.last;
     }
-    switch (is_meeting_day && read == IMPORT_DAY_NONE ? IMPORT_DAY_WRONG : read) {
-    case IMPORT_DAY_GOOD:
+    switch (is_meeting_day && read == BARE_DAY_NONE ? BARE_DAY_WRONG : read) {
+    case BARE_DAY_GOOD:
         apply_epoch(reading, row, what, answer ? answer : text, day);
         apply_zone(reading, row, column, day);
         break;
-    case IMPORT_DAY_EITHER:
+    case BARE_DAY_EITHER:
         import_list_ask(reading->list, row, "month-or-day-first",
                         "--dates month-first (or day-first)",
                         import_format_text(reading->list, TEXT_WHICH_DATE, {"column", what},
@@ -247,7 +247,7 @@ static const char *read_cell(const struct import_reading *reading, struct import
                                            {"first", wf_day(import_locale_of(reading), *day)},
                                            {"second", wf_day(import_locale_of(reading), other)}));
         break;
-    case IMPORT_DAY_NONE:
+    case BARE_DAY_NONE:
         *day = is_end ? reading->answers->until : 0;
         if (!*day)
             import_ask_cell(
@@ -256,7 +256,7 @@ static const char *read_cell(const struct import_reading *reading, struct import
                 import_format_text(reading->list, is_start(column) ? TEXT_NO_START : TEXT_NO_DATE,
                                    {"column", what}));
         break;
-    case IMPORT_DAY_WRONG:
+    case BARE_DAY_WRONG:
         if (read_part_of_day(reading, row, column, day))
             break;
         import_ask_cell(reading, row, column, "no-such-day", import_correct_or_skip(reading, row),
@@ -315,14 +315,13 @@ void import_day_cell(const struct import_reading *reading, struct import_row *ro
 bool import_is_day_before(const struct import_reading *reading, const char *text, wf_date limit)
 {
     wf_date day = 0, other = 0;
-    enum import_day read = import_day_read(text, reading->dates, &day, &other);
-    return day < limit && (read == IMPORT_DAY_GOOD || (read == IMPORT_DAY_EITHER && other < limit));
+    enum bare_day_result read = bare_day(text, reading->dates, &day, &other);
+    return day < limit && (read == BARE_DAY_GOOD || (read == BARE_DAY_EITHER && other < limit));
 }
 
 bool import_take_until(struct import_answers *answers, const char *text)
 {
     wf_date day = 0, other = 0;
-    answers->until =
-        import_day_read(text, WF_ORDER_UNKNOWN, &day, &other) == IMPORT_DAY_GOOD ? day : 0;
+    answers->until = bare_day(text, WF_ORDER_UNKNOWN, &day, &other) == BARE_DAY_GOOD ? day : 0;
     return answers->until != 0;
 }

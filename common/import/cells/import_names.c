@@ -408,7 +408,8 @@ static const char *read_email(const struct import_reading *reading, const struct
     start = bracket ? bracket + 1 : start;
     const char *end = sign + strcspn(sign, " >;,/\r\n"), *rest = end + strspn(end, " >;,/\r\n");
     g_autofree char *address = g_strndup(start, (size_t)(end - start));
-    if (!wf_email_is_valid(address) || (*rest && !strchr(rest, '@')))
+    if (wf_typed_address(address, NULL).verdict == WF_TYPED_PROBLEM ||
+        (*rest && !strchr(rest, '@')))
         return text;
     if (*rest)
         import_remark(reading->list, row->number, TEXT_UNUSED_EMAIL);

@@ -3,6 +3,7 @@
  * all.  The header is the first row that has all needed columns, or else the one with the most known headings, and the
  * sheet is chosen likewise.  A needed column that is still missing is then looked for by what its cells hold. */
 #include "import_reading.h"
+#include "wf_bare.h"
 
 #include "wf_validate.h"
 
@@ -234,11 +235,11 @@ static void share_paid(const struct wf_table *table, size_t header, int32_t *col
     for (size_t row = header + 1; columns[IMPORT_PAID] >= 0 && !*cell && row < wf_table_rows(table);
          row++)
         cell = wf_table_cell(table, row, (size_t)columns[IMPORT_PAID]);
-    enum import_day read = import_day_read(cell, WF_ORDER_UNKNOWN, &day, &other);
+    enum bare_day_result read = bare_day(cell, WF_ORDER_UNKNOWN, &day, &other);
     if (is_date_replaceable(table, header, columns[IMPORT_DATE]) &&
-        (read == IMPORT_DAY_GOOD || read == IMPORT_DAY_EITHER))
+        (read == BARE_DAY_GOOD || read == BARE_DAY_EITHER))
         columns[IMPORT_DATE] = columns[IMPORT_PAID];
-    else if (columns[IMPORT_AMOUNT] < 0 && import_hundredths(cell) > 100)
+    else if (columns[IMPORT_AMOUNT] < 0 && bare_hundredths(cell) > 100)
         columns[IMPORT_AMOUNT] = columns[IMPORT_PAID];
 }
 
@@ -317,8 +318,8 @@ static bool looks_like(enum import_column column, const char *cell)
     if (column == IMPORT_NAME)
         return !is_category &&
                g_regex_match_simple("^\\p{Lu}[^0-9@]* \\p{Lu}[^0-9@]*$", cell, 0, 0);
-    enum import_day read = import_day_read(cell, WF_ORDER_UNKNOWN, &day, &other);
-    return strpbrk(cell, "-/ ") && (read == IMPORT_DAY_GOOD || read == IMPORT_DAY_EITHER);
+    enum bare_day_result read = bare_day(cell, WF_ORDER_UNKNOWN, &day, &other);
+    return strpbrk(cell, "-/ ") && (read == BARE_DAY_GOOD || read == BARE_DAY_EITHER);
 }
 
 /* Whether over two thirds of the column's first cells look like `column`. If the heading looks so

@@ -6,6 +6,7 @@
  * through one row, including used cells that say more than belongs in them.  A word such as "deceased" is left to
  * import_row_status.c. */
 #include "import_reading.h"
+#include "wf_bare.h"
 
 #include "import_person_and_events.h"
 
@@ -321,11 +322,11 @@ static bool number_matters(const struct import_row *row, enum import_kind kind,
     if (!strpbrk(text, "123456789"))
         return kind == IMPORT_HOURS ? content >= RECEIVED && !is_money : content == RECEIVED;
     if (content == BILLED || (content == RECEIVED && is_money))
-        return kind == IMPORT_PAYMENTS && import_hundredths(text) != row->hundredths;
+        return kind == IMPORT_PAYMENTS && bare_hundredths(text) != row->hundredths;
     if (kind != IMPORT_PAYMENTS)
         return kind == IMPORT_MEMBERSHIPS && (content == BALANCE || (content == OWED && is_money));
     return content == BALANCE || content == OWED || is_money ||
-           import_hundredths(text) == row->hundredths;
+           bare_hundredths(text) == row->hundredths;
 }
 
 /* "A-1204" and "10:30 AM" have no word in them, and "DUES-2027" has. */
@@ -362,8 +363,8 @@ static bool cell_matters(const struct import_reading *reading, const struct impo
     wf_date day = 0, other = 0;
     if (import_status_covers(reading, row, index) || (strchr(text, '@') && !strchr(text, ' ')))
         return false;
-    enum import_day read = import_day_read(text, reading->dates, &day, &other);
-    if (strpbrk(text + 1, "-/ ") && (read == IMPORT_DAY_GOOD || read == IMPORT_DAY_EITHER))
+    enum bare_day_result read = bare_day(text, reading->dates, &day, &other);
+    if (strpbrk(text + 1, "-/ ") && (read == BARE_DAY_GOOD || read == BARE_DAY_EITHER))
         return false;
     if (is_number(text))
         return kind != IMPORT_ENDORSEMENTS && number_matters(row, kind, content, text);
@@ -441,7 +442,7 @@ static bool judge_quantity(const struct import_reading *reading, struct import_r
     const char *heading = import_column_title(reading->table, reading->list, index);
     if (!is_number(text))
         return false;
-    bool is_plain = strpbrk(text, "123456789") ? import_hundredths(text) == 100
+    bool is_plain = strpbrk(text, "123456789") ? bare_hundredths(text) == 100
                                                : reading->answers->kind == IMPORT_PAYMENTS;
     if (!row->is_left_out && !is_plain)
         (void)import_confirm(
@@ -474,16 +475,16 @@ static bool judge_second(const struct import_reading *reading, struct import_row
         judge_cell(reading, row, heading, text); /* zero here means not paid or not attended */
         return true;
     }
-    if (!is_hours && import_hundredths(text) == row->hundredths && !import_names_fee(column) &&
+    if (!is_hours && bare_hundredths(text) == row->hundredths && !import_names_fee(column) &&
         !import_has_any(column, "exam|penalty|fee|fees|additional|extra|installment|second|2|2nd"))
         return true; /* the row's own amount again */
     if (!is_marked && !(is_number(text) && strpbrk(text, "123456789")) &&
-        !(is_hours && import_duration(text, false)))
+        !(is_hours && bare_duration(text, false)))
         return false;
     if (is_hours &&
         import_has_only(column, "hours|hrs|minutes",
                         "total|duration|in|attended|completed|earned") &&
-        import_duration(text, import_has_any(column, "minutes")) == row->hundredths)
+        bare_duration(text, import_has_any(column, "minutes")) == row->hundredths)
         return true; /* the row's own hours again */
     const char *seen = import_format_column_quote(reading, heading, text),
                *used = import_heading(reading, IMPORT_AMOUNT);

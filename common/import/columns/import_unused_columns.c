@@ -5,6 +5,7 @@
  * import_unused_survey() classifies the columns once, and import_unused_read() looks at one cell.  Cells of other forms
  * are left to import_note_columns.c. */
 #include "import_reading.h"
+#include "wf_bare.h"
 
 #include "wf_email.h"
 
@@ -119,8 +120,8 @@ enum form { OTHER, EMPTY, YES, NO, MARK /* may be either */, DAY, ADDRESS };
 static wf_date day_in(const struct import_reading *reading, const char *text)
 {
     wf_date day = 0, other = 0;
-    enum import_day read = import_day_read(text, reading->dates, &day, &other);
-    return read == IMPORT_DAY_GOOD || read == IMPORT_DAY_EITHER ? day : 0;
+    enum bare_day_result read = bare_day(text, reading->dates, &day, &other);
+    return read == BARE_DAY_GOOD || read == BARE_DAY_EITHER ? day : 0;
 }
 
 /* Classifies a cell. A date may have either order of month and day, whatever other columns use. */
@@ -132,8 +133,7 @@ static enum form form_of(const char *text)
     if (strchr(text, '@') && !strchr(text, ' '))
         return ADDRESS;
     if ((strpbrk(text + 1, "-/ ") || strchr(text, '.') != strrchr(text, '.')) &&
-        !strchr(text, '$') &&
-        import_day_read(text, WF_ORDER_UNKNOWN, &day, &other) != IMPORT_DAY_WRONG)
+        !strchr(text, '$') && bare_day(text, WF_ORDER_UNKNOWN, &day, &other) != BARE_DAY_WRONG)
         return DAY;
     g_autofree char *words = import_words(text);
     if (strcmp(text, "0") == 0 || import_rank(words, "no|n|false"))
@@ -300,10 +300,10 @@ static void read_joining(const struct import_reading *reading, struct import_row
                          const struct import_unused *column, const char *text)
 {
     wf_date day = 0, other = 0;
-    enum import_day read = import_day_read(text, reading->dates, &day, &other);
-    if (form_of(text) != DAY || (read != IMPORT_DAY_GOOD && read != IMPORT_DAY_EITHER))
+    enum bare_day_result read = bare_day(text, reading->dates, &day, &other);
+    if (form_of(text) != DAY || (read != BARE_DAY_GOOD && read != BARE_DAY_EITHER))
         return;
-    other = read == IMPORT_DAY_EITHER ? other : day;
+    other = read == BARE_DAY_EITHER ? other : day;
     wf_date first = MIN(day, other), last = MAX(day, other);
     row->joined.first = row->joined.first ? MIN(row->joined.first, first) : first;
     row->joined.last = MAX(row->joined.last, last);

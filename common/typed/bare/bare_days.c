@@ -157,32 +157,32 @@ int bare_months(const char *text, wf_date *first)
     return month ? 1 : 12;
 }
 
-bool import_month_read(const char *text, wf_date *first)
+bool bare_month(const char *text, wf_date *first)
 {
     return bare_months(text, first) == 1;
 }
 
 /* Reads a date of three numbers.  A first number of four digits is the year.
- * For IMPORT_DAY_EITHER, *day is the month-first reading and *other the day-first one. */
-static enum import_day read_numbers(const struct parts *parts, int dates, wf_date *day,
-                                    wf_date *other)
+ * For BARE_DAY_EITHER, *day is the month-first reading and *other the day-first one. */
+static enum bare_day_result read_numbers(const struct parts *parts, int dates, wf_date *day,
+                                         wf_date *other)
 {
     const long *n = parts->numbers;
     if (parts->digits[0] == 4)
-        return make_date(n[0], n[1], n[2], day) ? IMPORT_DAY_GOOD : IMPORT_DAY_WRONG;
+        return make_date(n[0], n[1], n[2], day) ? BARE_DAY_GOOD : BARE_DAY_WRONG;
     bool month_first = make_date(n[2], n[0], n[1], day);
     bool day_first = make_date(n[2], n[1], n[0], other);
     if (dates == WF_DAY_FIRST) {
         *day = *other;
-        return day_first ? IMPORT_DAY_GOOD : IMPORT_DAY_WRONG;
+        return day_first ? BARE_DAY_GOOD : BARE_DAY_WRONG;
     }
     if (dates == WF_MONTH_FIRST)
-        return month_first ? IMPORT_DAY_GOOD : IMPORT_DAY_WRONG;
+        return month_first ? BARE_DAY_GOOD : BARE_DAY_WRONG;
     if (month_first && day_first && *day != *other)
-        return IMPORT_DAY_EITHER;
+        return BARE_DAY_EITHER;
     if (!month_first)
         *day = *other;
-    return month_first || day_first ? IMPORT_DAY_GOOD : IMPORT_DAY_WRONG;
+    return month_first || day_first ? BARE_DAY_GOOD : BARE_DAY_WRONG;
 }
 
 /* The 11 in "March 8-11", "8-11 March", and "3/8-11" is a day, and not the year 2011. */
@@ -197,29 +197,29 @@ static bool is_range_without_year(const char *text)
     return g_utf8_validate(text, -1, NULL) && g_regex_match(pattern, text, 0, NULL);
 }
 
-enum import_day import_day_read(const char *text, int dates, wf_date *day, wf_date *other)
+enum bare_day_result bare_day(const char *text, int dates, wf_date *day, wf_date *other)
 {
     struct parts parts;
     *day = *other = 0;
     if (!*text || strcmp(text, "-") == 0)
-        return IMPORT_DAY_NONE;
+        return BARE_DAY_NONE;
     if (!split_date(text, &parts) || is_range_without_year(text))
-        return IMPORT_DAY_WRONG;
+        return BARE_DAY_WRONG;
     if (parts.month && parts.count == 2) { /* "May 3, 2014", "3 May 2014", "2014 May 3" */
         bool is_year_first = parts.digits[0] == 4;
         return make_date(parts.numbers[!is_year_first], parts.month, parts.numbers[is_year_first],
                          day)
-                   ? IMPORT_DAY_GOOD
-                   : IMPORT_DAY_WRONG;
+                   ? BARE_DAY_GOOD
+                   : BARE_DAY_WRONG;
     }
     /* A spreadsheet date without its format: days since the end of 1899.  Accepted for 1954 to 2119. */
     if (parts.count == 1 && !parts.month && parts.digits[0] == 5 &&
         parts.numbers[0] >= SERIAL_MIN && parts.numbers[0] < SERIAL_END && strlen(text) == 5) {
         *day = (wf_date)parts.numbers[0] - SERIAL_OF_1970;
-        return IMPORT_DAY_GOOD;
+        return BARE_DAY_GOOD;
     }
     return parts.count == 3 && !parts.month ? read_numbers(&parts, dates, day, other)
-                                            : IMPORT_DAY_WRONG;
+                                            : BARE_DAY_WRONG;
 }
 
 /* ---- ranges ---- */
@@ -248,10 +248,9 @@ static bool read_ends(const char *from, const char *until, int dates, struct wf_
     if (!split_date(from, &start) || !split_date(until, &end))
         return false;
     bool is_whole = pieces_of(&end) == 3 &&
-                    import_day_read(until, dates, &range->last, &(wf_date){0}) == IMPORT_DAY_GOOD;
+                    bare_day(until, dates, &range->last, &(wf_date){0}) == BARE_DAY_GOOD;
     if (pieces_of(&start) >= 3)
-        return is_whole &&
-               import_day_read(from, dates, &range->first, &(wf_date){0}) == IMPORT_DAY_GOOD;
+        return is_whole && bare_day(from, dates, &range->first, &(wf_date){0}) == BARE_DAY_GOOD;
     if (!read_start(&start, dates, &month, &day))
         return false;
     if (!is_whole) /* "March 8-11, 2021", "3/8-11/2021" */
@@ -287,28 +286,28 @@ static bool read_range(const char *text, int dates, struct wf_range *range)
     return false;
 }
 
-enum import_day import_range_read(const char *text, int dates, struct wf_range *range,
-                                  struct wf_range *other)
+enum bare_day_result bare_range(const char *text, int dates, struct wf_range *range,
+                                struct wf_range *other)
 {
-    enum import_day read = import_day_read(text, dates, &range->first, &other->first);
+    enum bare_day_result read = bare_day(text, dates, &range->first, &other->first);
     range->last = range->first;
     other->last = other->first;
-    if (read != IMPORT_DAY_WRONG)
+    if (read != BARE_DAY_WRONG)
         return read;
     bool month_first = dates != WF_DAY_FIRST && read_range(text, WF_MONTH_FIRST, range);
     bool day_first = dates != WF_MONTH_FIRST && read_range(text, WF_DAY_FIRST, other);
     if (month_first && day_first && (range->first != other->first || range->last != other->last))
-        return IMPORT_DAY_EITHER;
+        return BARE_DAY_EITHER;
     if (!month_first)
         *range = day_first ? *other : (struct wf_range){0};
-    return month_first || day_first ? IMPORT_DAY_GOOD : IMPORT_DAY_WRONG;
+    return month_first || day_first ? BARE_DAY_GOOD : BARE_DAY_WRONG;
 }
 
 enum wf_day_order wf_day_order_of(const char *text)
 {
     struct wf_range days, other;
-    bool is_month_first = import_range_read(text, WF_MONTH_FIRST, &days, &other) == IMPORT_DAY_GOOD;
-    bool is_day_first = import_range_read(text, WF_DAY_FIRST, &days, &other) == IMPORT_DAY_GOOD;
+    bool is_month_first = bare_range(text, WF_MONTH_FIRST, &days, &other) == BARE_DAY_GOOD;
+    bool is_day_first = bare_range(text, WF_DAY_FIRST, &days, &other) == BARE_DAY_GOOD;
     if (is_month_first == is_day_first || strspn(text, "0123456789") == 4)
         return WF_ORDER_UNKNOWN;
     return is_month_first ? WF_MONTH_FIRST : WF_DAY_FIRST;

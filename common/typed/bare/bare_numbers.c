@@ -4,7 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-int32_t import_hundredths(const char *text)
+int32_t bare_hundredths(const char *text)
 {
     enum { HUNDREDTHS_MAX = 10000 * 100 };
     const char *at = text + strspn(text, "USA$ ");
@@ -37,7 +37,7 @@ static int32_t take_number(const char **at)
     /* A spreadsheet that divides 20 minutes by 60 writes 0.3333333. */
     int32_t hundredths = g_regex_match_simple("^[0-9]{1,4}\\.[0-9]{4,}$", number, 0, 0)
                              ? (int32_t)(g_ascii_strtod(number, NULL) * 200 + 1) / 2
-                             : import_hundredths(number);
+                             : bare_hundredths(number);
     *at += length + strspn(*at + length, " ");
     for (size_t i = 0; i < G_N_ELEMENTS(fractions); i++) {
         if (g_str_has_prefix(*at, fractions[i].text)) {
@@ -61,7 +61,7 @@ static int32_t take_unit(const char **at, int32_t fallback)
     return minutes ? minutes : fallback;
 }
 
-int32_t import_duration(const char *text, bool is_minutes)
+int32_t bare_duration(const char *text, bool is_minutes)
 {
     const char *at = text, *colon = text + strspn(text, "0123456789");
     int32_t minutes = 0; /* in hundredths */

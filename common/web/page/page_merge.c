@@ -81,7 +81,7 @@ static void report_dispute(struct page *page, const char *name, const json_t *st
 {
     const char *words =
         json_is_object(stored) ? wf_text_in(stored, "words") : json_string_value(stored);
-    bool is_readable = words && words[0] && !wf_date_parse(words, &(wf_date){0});
+    bool is_readable = words && words[0] && wf_day_to_look_up(words) == WF_NO_DATE;
     page_problem(page, name,
                  is_readable
                      ? page_format_text(page, wf_in(page_base(page)->locale, TEXT_CHANGED_TO),

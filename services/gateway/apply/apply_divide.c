@@ -15,9 +15,8 @@ struct span {
 
 static struct span span_of(const char *from, const char *until)
 {
-    struct span span = {0};
-    return wf_date_parse(from, &span.from) && wf_date_parse(until, &span.until) ? span
-                                                                                : (struct span){0};
+    struct span span = {wf_day_to_look_up(from), wf_day_to_look_up(until)};
+    return span.from != WF_NO_DATE && span.until != WF_NO_DATE ? span : (struct span){0};
 }
 
 static struct span days_of(const json_t *entry)

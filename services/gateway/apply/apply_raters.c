@@ -131,8 +131,9 @@ void apply_raters(struct page *page)
 static bool is_same_mailbox(struct page *page, const char *one, const char *other)
 {
     const uint8_t *key = page->gateway->person_key;
-    return wf_email_is_valid(other) && strcmp(page_own(page, wf_watcher_id(key, one)),
-                                              page_own(page, wf_watcher_id(key, other))) == 0;
+    return wf_typed_address(other, NULL).verdict != WF_TYPED_PROBLEM &&
+           strcmp(page_own(page, wf_watcher_id(key, one)),
+                  page_own(page, wf_watcher_id(key, other))) == 0;
 }
 
 /* Whether this rater is already awaited or has answered.  It compares addresses, or names if `email` is NULL. */

@@ -118,12 +118,10 @@ static const struct wf_material *signed_text(struct visit *visit, enum wf_materi
 {
     const struct wf_material *text = wf_ethics_signed(gateway_materials(visit->page->gateway), kind,
                                                       visit->association->id, version);
-    wf_date on = WF_NO_DATE;
     if (wf_material_is_withheld(gateway_materials(visit->page->gateway), text,
                                 visit->association->id, visit->page->web.now))
         return NULL;
-    return text && wf_date_parse(day, &on) && on >= gateway_published_on(visit->page, text) ? text
-                                                                                            : NULL;
+    return text && wf_day_to_look_up(day) >= gateway_published_on(visit->page, text) ? text : NULL;
 }
 
 void apply_sign(struct page *page)

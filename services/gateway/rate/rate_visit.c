@@ -69,7 +69,8 @@ static void make_view(struct rate_visit *visit)
                            .device_key = visit->device_key,
                            .may_change = page->may_change,
                            .uncounted_from = page->uncounted_from};
-    (void)wf_date_parse(page->due_on, &visit->view.due);
+    if (page->due_on[0])
+        visit->view.due = wf_day_to_look_up(page->due_on);
 }
 
 bool rate_visit_read(struct rate_visit *visit, const struct page_answer *answer)

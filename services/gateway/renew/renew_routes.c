@@ -298,10 +298,10 @@ bool renew_open(struct page *page, struct renewal *renewal)
     }
     if (!wf_renew_link_is_valid(&link, email, page->web.now))
         return refuse_link(renewal, 410);
+    bool has_email = wf_email_is_valid(wf_text_in(person->json, "email"));
     if (page->web.is_post)
-        (void)gateway_allows(page, LIMIT_FORMS, wf_email_is_valid(email) ? email : NULL, 1);
-    renewal->has_new_language =
-        wf_email_is_valid(email) && gateway_share_language(page, person->json);
+        (void)gateway_allows(page, LIMIT_FORMS, has_email ? email : NULL, 1);
+    renewal->has_new_language = has_email && gateway_share_language(page, person->json);
     return read_hours(renewal) && read_standing(renewal);
 }
 

@@ -175,11 +175,10 @@ static void save(struct page *page, const json_t *parts, bool is_undo)
 
 void book_returned_page(struct page *page)
 {
-    wf_date paid_on = 0;
-    const json_t *parts =
-        wf_date_parse(page_field(page, "paid"), &paid_on)
-            ? parts_of(page, page_field(page, "of"), page_field(page, "entry"), paid_on)
-            : page_keep(page, json_array());
+    wf_date paid_on = wf_day_to_look_up(page_field(page, "paid"));
+    const json_t *parts = paid_on != WF_NO_DATE ? parts_of(page, page_field(page, "of"),
+                                                           page_field(page, "entry"), paid_on)
+                                                : page_keep(page, json_array());
     const json_t *first = json_array_get(parts, 0);
     if (parts && !first)
         page_not_found(page);

@@ -207,9 +207,9 @@ static const char *month_of(struct page *page, wf_date day)
 
 static void show_month(struct page *page)
 {
-    wf_date first = 0;
-    if (!wf_date_parse(page_format(page, "%s-01", page_field(page, "month")), &first))
-        (void)wf_date_parse(page_format(page, "%s-01", month_of(page, page->today)), &first);
+    wf_date first = wf_day_to_look_up(page_format(page, "%s-01", page_field(page, "month")));
+    if (first == WF_NO_DATE)
+        first = wf_day_to_look_up(page_format(page, "%s-01", month_of(page, page->today)));
     const json_t *offered = page_ask(page, WF_MESSAGE_CARDS_OFFERED, "courier", NULL),
                  *orders = ask_list(page, month_of(page, first));
     if (!orders || !compare(page, orders))

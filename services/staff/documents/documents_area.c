@@ -72,8 +72,8 @@ static const char *format_size(struct page *page, int64_t bytes)
 
 static const char *format_day(struct page *page, const char *iso)
 {
-    wf_date date = WF_NO_DATE;
-    return wf_date_parse(iso, &date) ? staff_day(page, date) : "";
+    wf_date date = wf_day_to_look_up(iso);
+    return date != WF_NO_DATE ? staff_day(page, date) : "";
 }
 
 static json_t *entry_of(struct page *page, const json_t *file, const char *id)

@@ -225,7 +225,8 @@ static bool read_period(struct page *page, const json_t *sittings, struct period
     }
     period->from = sitting[0] ? sitting : page_format(page, "%s-01-01", year);
     period->until = sitting[0] ? sitting : page_format(page, "%s-12-31", year);
-    if (!wf_date_parse(period->from, &day))
+    day = wf_day_to_look_up(period->from);
+    if (day == WF_NO_DATE)
         return false;
     period->title =
         page_format_text(page, sitting[0] ? TEXT_REPORT_OF_SITTING : TEXT_REPORT_OF_YEAR,

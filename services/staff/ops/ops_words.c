@@ -37,9 +37,9 @@ void ops_add_weeks(struct page *page, json_t *counts, json_t *model)
     json_t *count = NULL;
     json_object_foreach(counts, monday, count)
     {
-        wf_date date = 0;
+        wf_date date = wf_day_to_look_up(monday);
         json_t *week = ops_add_row(model, "weeks");
-        wf_put_text(week, "monday", wf_date_parse(monday, &date) ? staff_day(page, date) : "");
+        wf_put_text(week, "monday", date != WF_NO_DATE ? staff_day(page, date) : "");
         wf_put_formatted(week, "about", json_integer_value(count) ? TEXT_AT_LEAST : TEXT_A_FEW,
                          {"count", wf_number(json_integer_value(count))});
         wf_put_flag(model, "any_weeks", true);

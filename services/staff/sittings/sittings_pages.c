@@ -10,8 +10,8 @@
 
 wf_date sittings_date(const char *text)
 {
-    wf_date day;
-    return wf_date_parse(text, &day) ? day : 0;
+    wf_date day = wf_day_to_look_up(text);
+    return day != WF_NO_DATE ? day : 0;
 }
 
 /* ---- words for intake's rows ---- */
