@@ -124,6 +124,20 @@ static void append_choice(struct restoring *form, const char *tag, const char *n
         g_string_append(form->out, tag);
 }
 
+/* No page can choose a file for its visitor, so it says that the input is empty, also to a screen reader there. */
+static void append_emptied_file(struct restoring *form, const char *tag)
+{
+    struct page *page = form->page;
+    g_autofree char *id = attribute(tag, "id"), *hints = attribute(tag, "aria-describedby");
+    const char *note = page_format(page, "%s-switch-error", id ? id : "file");
+    g_string_append_printf(form->out, "<p class=\"note\" id=\"%s\" role=\"status\">%s</p>", note,
+                           wf_in(page_base(page)->locale, TEXT_CHOOSE_FILE_AGAIN));
+    append_changed(form->out, tag,
+                   page_format(page, " aria-describedby=\"%s\"", hints ? hints : ""),
+                   page_format(page, " aria-describedby=\"%s\"",
+                               page_join(page, note, " ", hints ? hints : "")));
+}
+
 /* A question of page_ask_sure() is seldom shown again in the other language, but a yes to it goes on with the form. */
 static void carry_yeses(struct restoring *form)
 {
@@ -165,8 +179,7 @@ static const char *append_restored(struct restoring *form, const char *at)
         g_string_append_printf(form->out, "%s>%s%s", tag, text[0] == '\n' ? "\n" : "", text);
         rest += strcspn(rest, "<");
     } else if (control == FILE_INPUT && form->typed) {
-        g_string_append_printf(form->out, "<p class=\"note\" role=\"status\">%s</p>%s",
-                               wf_in(page_base(page)->locale, TEXT_CHOOSE_FILE_AGAIN), tag);
+        append_emptied_file(form, tag);
     } else {
         g_string_append(form->out, tag);
     }
