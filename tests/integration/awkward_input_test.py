@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""One table of awkward names, addresses, dates, and check numbers goes through the forms and lists that take them."""
+"""One table of awkward names, addresses, dates, figures, and check numbers goes through the forms and lists that take them."""
 import itertools
 import re
 import types
@@ -137,7 +137,7 @@ def check_years(office, ada):
                                    (act(office, "Glen Glade", "sanction"), "on", early, {"reason": "A letter"}),
                                    (office.robin.get(file + "membership"), "untilOn", far, {}),
                                    (office.robin.get(file + "ethics"), "signedOn", early, {}),
-                                   (office.robin.get(file + "work"), "fromOn", "1926-03-02", {}),
+                                   (office.robin.get(file + "work"), "fromOn", "1956-03-02", {}),
                                    (office.get("/paper"), "registeredOn", early, {})):
         sees(send(form, **{field: day}, **more), f"Is {day[:4]} the right year?", status=422)
     sees(ada.add("work", fromOn="1956-01-04"), "Is 1956 the right year?", status=422)
@@ -146,6 +146,25 @@ def check_years(office, ada):
     sees(send(asked, **{"sure-until": far, "until": far.replace("-03-", "-04-")}), "the right year?", status=422)
     sees(confirm(asked), far[:4])
     sees(office.trial(["Name", "Email", "Member through"], [SUPERVISOR, email_of(SUPERVISOR), far], kind="memberships"), "only if the year is right")
+
+
+def check_figures(office, ada):
+    day, file = f"{office.year - 1}-03-02", ada.staff_url + "/do/"
+    year = {"fromOn": f"{office.year - 2}-03-03", "untilOn": day}
+    training = office.robin.get(file + "training")
+    for asked, words in ((send(training, topic="TRAINING_IMH", hoursHundredths="400", completedOn=day), "Is 400 hours right?"),
+                         (ada.add("training", hoursHundredths="400"), "Is 400 hours right?"),
+                         (ada.add("rsc", hoursHundredths="3000", **year), "Is 3000 hours right?"),
+                         (send(office.robin.get(file + "supervision"), name=SUPERVISOR, hoursHundredths="3000", **year), "Is 3000 hours right?"),
+                         (send(office.robin.get(file + "waive"), requirement="processing-fee", amountMinor="2500", reason="A grant"), "$2500 is far more"),
+                         (send(office.get("/more/fees/change"), reason="A vote", **{"from": office.due, "fee-1-0": "500"}), "$500 is far more")):
+        assert 'name="sure-' in sees(asked, words, status=422).html
+    sees(send(training, topic="TRAINING_IMH", hoursHundredths="80", completedOn=f"May 3-14, {office.year - 1}"), "Entered training")
+    # A yes would lead nowhere here, since the hours cannot fit.
+    assert "sure-" not in sees(ada.add("rsc", hoursHundredths="400", fromOn=day, untilOn=day), "more hours than fit", status=422).html
+    many = office.get("/applications").submit("Give a scholarship", file=[ada.id])
+    asked = sees(many.submit("Continue", amountMinor="2500", reason="A grant"), "$2500 is far more", status=422)
+    sees(sees(confirm(asked), "1 of 1 can go ahead").submit("Give the scholarship"), "1 of 1 went through")
 
 
 def check_dots(office):
@@ -300,6 +319,7 @@ def main():
         check_returned_fees(office)
         check_returned_renewal_fees(office)
         check_known(office)
+        check_figures(office, ada)
 
 
 if __name__ == "__main__":

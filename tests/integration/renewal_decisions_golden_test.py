@@ -141,7 +141,7 @@ def change_fees(office):
     sees(form.submit("Save", reason=WHY, **{"from": office.due, "fee-3-0": "lots"}), "Please enter an amount", status=422)
     page = form.submit("Save", reason=WHY, **{"from": f"{office.year}-11-01", "fee-3-0": "45", "fee-4-0": "0", "fee-5-0": "20", "fee-1-1": "33.50"})
     sees(page, "Renewal fee: $45", f"the one due December 31, {office.year + 1}", "Set by Robin Example", WHY, "does not affect it")
-    page = page.follow("Change fees").submit("Save", reason=WHY, **{"from": office.due, "fee-3-0": "450"})
+    page = page.follow("Change fees").submit("Save", reason=WHY, **{"from": office.due, "fee-3-0": "450", "sure-fee-3-0": "450"})
     page = sees(page.follow("Withdraw").submit("Withdraw", reason=WHY), "Withdrawn by Robin Example")
     sees(page.follow("Say how to pay").submit("Save", text=HOW_TO_PAY.replace(" to ", " to\r\n"), link="pay.example.org/fees", reason=WHY), HOW_TO_PAY)
     office.person(FRANKIE).follow("Send a renewal link").submit("Send the link")

@@ -159,6 +159,13 @@ static json_t *row_of(struct page *page, const json_t *file)
     return page_keep(page, row);
 }
 
+/* A scholarship's amount is judged by the most that one of its files owes. */
+static void note_owed(struct page *page, const char *id, json_t *facts)
+{
+    int64_t owed = applications_owed(page, applications_try(page, id, "evidence", 0)->json);
+    wf_put_number(facts, "most_owed", MAX(wf_number_in(facts, "most_owed"), owed));
+}
+
 /* Adds one file to the bulk act, with the reason if it is left out.  `chosen` is "<file ID>", or for the form
  * "unwaive", "<file ID>/<scholarship ID>".  `reviewer` is NULL unless the form assigns one. */
 static void add_chosen_file(struct staff_bulk *bulk, const char *chosen, const json_t *reviewer)
@@ -179,9 +186,9 @@ static void add_chosen_file(struct staff_bulk *bulk, const char *chosen, const j
         page_ask(page, WF_MESSAGE_FILE_ASKED, applications_address(page, id), NULL);
     if (!file)
         return;
-    json_t *row = row_of(page, file), *facts = bulk->form.facts;
-    wf_put_number(facts, "most_owed",
-                  MAX(wf_number_in(facts, "most_owed"), applications_owed(page, file)));
+    json_t *row = row_of(page, file);
+    if (staff_form_is(&bulk->form, "waive"))
+        note_owed(page, id, bulk->form.facts);
     /* staff_bulk_send() adds a row's "act_data" to the act for that row. */
     if (slash && staff_form_is(&bulk->form, "unwaive")) {
         wf_put_text(row, "scholarship", slash + 1);
