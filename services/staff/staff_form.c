@@ -92,10 +92,18 @@ void staff_read_day(struct staff_form *form, const struct staff_row *row)
 
 void staff_read_money(struct staff_form *form, const struct staff_row *row)
 {
-    struct wf_plausible_amount plausible = {.currency = staff_edition(form->page)->currency};
-    if (is_filled(form, row))
-        wf_put_number(form->data, row->name,
-                      page_amount_field(form->page, field_of(row), plausible));
+    struct page *page = form->page;
+    struct wf_plausible_amount plausible = {
+        staff_edition(page)->currency, .due = row->due ? wf_number_in(form->facts, row->due) : 0};
+    if (!is_filled(form, row))
+        return;
+    struct wf_typed typed = wf_typed_amount(page_field(page, field_of(row)), plausible, NULL);
+    if (row->is_refund && plausible.due && typed.hundredths > plausible.due)
+        page_problem(page, field_of(row),
+                     page_format_text(page, TEXT_ABOVE_PAYMENT,
+                                      {"amount", staff_money(page, plausible.due)}));
+    else
+        wf_put_number(form->data, row->name, page_typed(page, field_of(row), typed).hundredths);
 }
 
 /* The day's own row reports what is wrong with it. */

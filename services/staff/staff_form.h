@@ -66,9 +66,11 @@ struct staff_row {
     const char *replaces;  /* the fact with its stored value: its source, or else words for it */
     const char *if_number; /* it is drawn only if this fact is not 0 */
     const char *if_empty;  /* in place of "Please fill in" */
+    const char *due;       /* of money: the fact with the amount that it is judged by */
     const char *from,
-        *until; /* of hours: the fields with their days, if not "fromOn" and "untilOn" */
-    size_t max; /* bytes, for a type that has no limit of its own */
+        *until;     /* of hours: the fields with their days, if not "fromOn" and "untilOn" */
+    size_t max;     /* bytes, for a type that has no limit of its own */
+    bool is_refund; /* of money: more than is `due` is refused, since a yes would lead nowhere */
     bool is_optional, is_only_drawn;
 };
 #define FORM(its_name, back, title, lead, its_button, its_did, ...)                                \

@@ -145,7 +145,7 @@ def check_years(office, ada):
     asked = send(act(office, "Glen Glade", "membership"), until=far)
     sees(send(asked, **{"sure-until": far, "until": far.replace("-03-", "-04-")}), "the right year?", status=422)
     sees(confirm(asked), far[:4])
-    sees(office.trial(["Name", "Email", "Member through"], [SUPERVISOR, email_of(SUPERVISOR), far], kind="memberships"), "only if the year is right")
+    sees(office.trial(["Name", "Email", "Member through"], [SUPERVISOR, email_of(SUPERVISOR), far], kind="memberships"), f"Is {far[:4]} the right year?")
 
 
 def check_figures(office, ada):
@@ -162,6 +162,11 @@ def check_figures(office, ada):
     sees(send(training, topic="TRAINING_IMH", hoursHundredths="80", completedOn=f"May 3-14, {office.year - 1}"), "Entered training")
     # A yes would lead nowhere here, since the hours cannot fit.
     assert "sure-" not in sees(ada.add("rsc", hoursHundredths="400", fromOn=day, untilOn=day), "more hours than fit", status=422).html
+    sees(send(office.robin.get(file + "payment"), kind="FEE_REGISTRATION", amountMinor="15"))
+    sees(send(act(office, SUPERVISOR, "payment"), amount="15", on=str(office.today())))
+    for page, field in (office.robin.get(ada.staff_url + "/exceptions"), "amountMinor"), (office.person(SUPERVISOR), "amount"):
+        refund = send(page.follow("Record a refund"), reason="Paid twice", **{field: "1500"})
+        assert "sure-" not in sees(refund, "The payment was $15.", status=422).html
     many = office.get("/applications").submit("Give a scholarship", file=[ada.id])
     asked = sees(many.submit("Continue", amountMinor="2500", reason="A grant"), "$2500 is far more", status=422)
     sees(sees(confirm(asked), "1 of 1 can go ahead").submit("Give the scholarship"), "1 of 1 went through")

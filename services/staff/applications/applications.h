@@ -77,10 +77,9 @@ int64_t applications_owed(struct page *page, const json_t *file);
 const char *applications_format_owed(struct page *page, const json_t *file);
 /* The rows that make the waiver of a fee a scholarship, for one file or many.  The fact "most_owed" is the most that
  * one of them owes. */
-extern const struct staff_field scholarship_field;
 #define SCHOLARSHIP                                                                                \
-    OFFER(scholarship, "amountMinor", "", "Amount that it covers",                                 \
-          "Only for a fee. Leave it empty to cover all that is owed.")                             \
+    OFFER(money, "amountMinor", "", "Amount that it covers",                                       \
+          "Only for a fee. Leave it empty to cover all that is owed.", .due = "most_owed")         \
     OFFER(detail, "fund", "", "Fund",                                                              \
           "The grant or scholarship that pays. Write it the same way each time, and name no "      \
           "applicant.",                                                                            \

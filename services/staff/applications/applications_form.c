@@ -32,15 +32,6 @@ static void read_number(struct staff_form *form, const struct staff_row *row)
                      page_format_text(form->page, TEXT_ENTER_NUMBER, {"field", row->label}));
 }
 
-static void read_scholarship(struct staff_form *form, const struct staff_row *row)
-{
-    struct page *page = form->page;
-    struct wf_plausible_amount plausible = {staff_edition(page)->currency,
-                                            .due = wf_number_in(form->facts, "most_owed")};
-    if (page_field(page, row->name)[0])
-        wf_put_number(form->data, row->name, page_amount_field(page, row->name, plausible));
-}
-
 static void read_choice(struct staff_form *form, const struct staff_row *row)
 {
     const char *value = staff_typed(form, row, TEXT_MAX);
@@ -419,7 +410,6 @@ static const struct staff_field rater_address_field = {read_rater_address, .inpu
 static const struct staff_field rater_field = {read_rater, .section = "is_person"};
 static const struct staff_field fee_field = {read_fee, .draw = draw_fee};
 static const struct staff_field number_field = {read_number, "text", .is_short = true};
-const struct staff_field scholarship_field = {read_scholarship, "text", true, .is_decimal = true};
 static const struct staff_field region_field = {read_region, "text", .is_short = true};
 static const struct staff_field choice_field = {read_choice, .choices = choices_of};
 static const struct staff_field endorsement_field = {read_endorsement, .choices = choices_of};

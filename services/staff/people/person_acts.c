@@ -297,6 +297,7 @@ static void add_removed(struct page *page, json_t *facts, const json_t *person)
         g_str_has_suffix(page->second_id, "returned")) {
         entry = chosen_of(page, person, "payments");
         wf_put(facts, "removed_payment", entry ? payment_model(page, person, entry) : NULL);
+        wf_put_number(facts, "paid_minor", wf_number_in(entry, "amount"));
         wf_put(facts, "setAsideMinor", json_incref(json_object_get(entry, "setAsideMinor")));
         wf_put_flag(facts, "came_with_paper",
                     entry && strcmp(page->second_id, "undo-payment") == 0 &&
