@@ -54,13 +54,7 @@ static void ask(struct wf_typed *typed, const char *locale, const char *yes, con
  * part payment is not far below. */
 static const char *doubt_of_amount(int64_t minor, struct wf_plausible_amount plausible)
 {
-    enum {
-        TIMES = 3,
-        BY = 100 * DOLLAR,
-        TINY = 10 * DOLLAR,
-        UNOWED = 249 * DOLLAR,
-        LARGE = 999 * DOLLAR
-    };
+    enum { TIMES = 3, BY = 100 * DOLLAR, UNOWED = 249 * DOLLAR, LARGE = 999 * DOLLAR };
     int64_t due = plausible.due, part = minor - plausible.set_aside;
     bool is_far_above = due > 0 && part > TIMES * due && part >= due + BY;
     if (!plausible.is_payment)
@@ -69,9 +63,9 @@ static const char *doubt_of_amount(int64_t minor, struct wf_plausible_amount pla
                                           : NULL;
     if (due <= 0)
         return part > UNOWED ? TEXT_LARGE_FOR_NOTHING : NULL;
-    return is_far_above                        ? TEXT_FAR_ABOVE_OWED
-           : minor < TINY && 10 * minor <= due ? TEXT_FAR_BELOW_OWED
-                                               : NULL;
+    bool is_far_below = minor < 10 * DOLLAR && (10 * minor == due || 100 * minor <= due ||
+                                                (minor < DOLLAR && minor < due));
+    return is_far_above ? TEXT_FAR_ABOVE_OWED : is_far_below ? TEXT_FAR_BELOW_OWED : NULL;
 }
 
 struct wf_typed wf_typed_judge_amount(int32_t minor, struct wf_plausible_amount plausible,

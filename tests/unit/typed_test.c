@@ -24,7 +24,8 @@ START_TEST(an_amount_is_held_against_what_is_due)
         int32_t minor;
     } rows[] = {{"$25.00", {.due = 2500, .is_payment = true}, GOOD, 2500},
                 {"US$75", {.due = 2500, .is_payment = true}, GOOD, 7500},
-                {"10", {.due = 2500, .is_payment = true}, GOOD, 1000},
+                {"2", {.due = 2500, .is_payment = true}, GOOD, 200},
+                {".25", {.due = 4000, .is_payment = true}, ASKS, 25},
                 {"2,500", {.due = 2500, .is_payment = true}, ASKS, 250000},
                 {"2,50", {.due = 2500, .is_payment = true}, ASKS, 250},
                 {"225", {.due = 2500, .set_aside = 20000, .is_payment = true}, GOOD, 22500},
