@@ -163,7 +163,7 @@ def check_figures(office, ada):
     # A yes would lead nowhere here, since the hours cannot fit.
     assert "sure-" not in sees(ada.add("rsc", hoursHundredths="400", fromOn=day, untilOn=day), "more hours than fit", status=422).html
     sees(send(office.robin.get(file + "payment"), kind="FEE_REGISTRATION", amountMinor="15"))
-    sees(send(act(office, SUPERVISOR, "payment"), amount="15", on=str(office.today())))
+    sees(send(act(office, SUPERVISOR, "payment"), amount="15", on=f"{office.year}-10-01"))
     for page, field in (office.robin.get(ada.staff_url + "/exceptions"), "amountMinor"), (office.person(SUPERVISOR), "amount"):
         refund = send(page.follow("Record a refund"), reason="Paid twice", **{field: "1500"})
         assert "sure-" not in sees(refund, "The payment was $15.", status=422).html

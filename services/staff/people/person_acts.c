@@ -297,7 +297,6 @@ static void add_removed(struct page *page, json_t *facts, const json_t *person)
         g_str_has_suffix(page->second_id, "returned")) {
         entry = chosen_of(page, person, "payments");
         wf_put(facts, "removed_payment", entry ? payment_model(page, person, entry) : NULL);
-        wf_put_number(facts, "paid_minor", wf_number_in(entry, "amount"));
         wf_put(facts, "setAsideMinor", json_incref(json_object_get(entry, "setAsideMinor")));
         wf_put_flag(facts, "came_with_paper",
                     entry && strcmp(page->second_id, "undo-payment") == 0 &&
@@ -335,6 +334,7 @@ static json_t *facts_of(struct page *page, json_t *person)
     wf_put_flag(facts, "has_portal", wf_flag_in(person, "hasPortal"));
     wf_put_flag(facts, "needs_statement", json_object_get(needs, "no-sanction") != NULL);
     wf_put_text(facts, "entry", page_field(page, "entry"));
+    wf_put_number(facts, "paid_minor", wf_number_in(chosen_of(page, person, "payments"), "amount"));
     wf_put_text(facts, "member_until", people_day(page, person, "memberUntil"));
     wf_put_flag(facts, "is_member_elsewhere", wf_flag_in(person, "isMemberElsewhere"));
     wf_put_text(facts, "phone", wf_text_in(person, "phone"));
