@@ -57,7 +57,8 @@ def a_paper_renewal_is_one_form(office):
         | {"ethics": "yes", "statement": "yes", "on": f"{year}-10-05", "until": f"{year + 1}-06-30", "amount": "25", "number": "7001"}
     sees(form.submit("Save", **whole | hours(2, "6", f"October 8, {year}")), "dated after the form", status=422)
     sees(form.submit("Save", **whole | {"amount": ""}), "enter an amount above 0", status=422)
-    partly = sees(form.submit("Save", **whole | hours(2, "60", f"October 2, {year}")), "saved only line 1 of the hours", status=422)
+    partly = sees(form.submit("Save", **whole | hours(2, "6", f"April {year}", "Reflective supervision", name)),
+                  "saved only line 1 of the hours", status=422)
     sees(partly.submit("Save", **hours(1, "8", f"March {year}")), "already saved with other details", status=422)
     sees(partly.submit("Save", **hours(2, "6", f"October {year}")), "The renewal is saved", "Up to date", "Sleep and play", "7001")
     stale = sees(form.submit("Save", **whole), "made a change after you opened", status=422)
@@ -255,6 +256,7 @@ def every_page_asks_the_same(office):
         form = sees(office.get(path), "Amount", "Date on the check", "Paid by", "Check number", "Of this, dues")
         sees(send("7", day), "$7, paid on October 2", status=422)
         sees(send("25", f"{office.year}-12-01"), "in the future", status=422)
+        assert not yes(sees(send("25", "1962-03-04"), "2000 or later", status=422)), "a yes would lead nowhere"
         sees(send("25", day, "METHOD_CHECK", "4" * 25, "25"), "at most 24", "dues must be less", status=422)
         page = sees(send("2500", old, "METHOD_TRANSFER", "#41", "55"), "$2500 is far more", "the right year", "the same check number", status=422)
         assert len(yes(page)) == 3 and paid(office, name) == [700], page

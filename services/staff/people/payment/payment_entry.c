@@ -11,7 +11,7 @@
 
 #include "payment_entry_texts.def"
 
-enum { PLAUSIBLE_DAYS = 90 };
+enum { EARLIEST_YEAR = 2000 /* as in fields.def */, PLAUSIBLE_DAYS = 90 };
 
 static const struct wf_value methods[] = {{"METHOD_CHECK", TEXT_BY_CHECK},
                                           {"METHOD_CARD", TEXT_BY_CARD},
@@ -62,7 +62,7 @@ static bool read_money(struct page *page, struct payment_fields fields, struct p
 static bool read_day(struct page *page, const char *field, struct payment_entry *entry)
 {
     struct wf_plausible_days days = {
-        .first = page->today - PLAUSIBLE_DAYS, .last = INT32_MAX, .if_early = TEXT_PAID_LONG_AGO};
+        .first = page->today - PLAUSIBLE_DAYS, .last = page->today, .if_early = TEXT_PAID_LONG_AGO};
     if (entry->applied_on) {
         days.first = entry->applied_on - PLAUSIBLE_DAYS;
         days.if_early =
@@ -73,11 +73,18 @@ static bool read_day(struct page *page, const char *field, struct payment_entry 
     entry->on = page_date_field(page, field, page_days(page, WF_ANY_DAY));
     if (entry->on == WF_NO_DATE)
         return false;
+    int year = wf_date_to_civil(entry->on).year;
+    if (entry->on > page->today || year < EARLIEST_YEAR) {
+        page_problem(page, field,
+                     year < EARLIEST_YEAR
+                         ? page_format_text(page, TEXT_PAID_TOO_EARLY,
+                                            {"year", page_format(page, "%d", year)})
+                         : TEXT_PAID_AHEAD);
+        return false;
+    }
     page_check_day(page, field, entry->on,
                    entry->on <= entry->earlier_until ? page_days(page, WF_RECENT) : days);
-    if (entry->on > page->today)
-        page_problem(page, field, TEXT_PAID_AHEAD);
-    return entry->on <= page->today;
+    return true;
 }
 
 static const char *read_method(struct page *page, const char *field)
