@@ -301,7 +301,7 @@ def check_whose_rows(system):
     sees(second.follow("Payment").submit("Save", kind="FEE_PROCESSING", amountMinor="7.89"), "Entered a payment")
     sees(cora.get(second.path.replace("/enter", "/do/withdraw")).submit("Withdraw", reason="He asked us to."))
     sees(page_of("Rob Whose").follow("Enter a payment").submit("Save", amount="7.89"), "$7.89, paid on", status=422)
-    sees(cora.get(file.path).follow("Payment").submit("Save", kind="FEE_REGISTRATION", amountMinor="900"))
+    sees(cora.get(file.path).follow("Payment").submit("Save", kind="FEE_REGISTRATION", amountMinor="900", **{"sure-amountMinor": "900"}))
     sees(cora.get(file.path.removesuffix("/enter")), "more than is required was paid for another fee").follow("take it out").named("a", "Correct")
     for form, typed in (("Training", {"topic": "TRAINING_IMH", "completedOn": str(day)}),
                         ("Reflective supervision", {"name": "Rob Whose", "fromOn": f"{day.year - 1}-01-06", "untilOn": str(day)})):
