@@ -34,7 +34,7 @@ def send(page, **fields):
 def confirm(page):
     """Checks the boxes of the page's questions."""
     return send(page, **{box.attributes["name"]: box.attributes["value"] for box in page.all("input")
-                         if box.attributes.get("name", "").startswith("sure-")})
+                         if box.attributes.get("name", "").startswith(("sure-", "another"))})
 
 
 def check_addresses(office, ada):
@@ -163,8 +163,8 @@ def check_figures(office, ada):
     # A yes would lead nowhere here, since the hours cannot fit.
     assert "sure-" not in sees(ada.add("rsc", hoursHundredths="400", fromOn=day, untilOn=day), "more hours than fit", status=422).html
     sees(send(office.robin.get(file + "payment"), kind="FEE_REGISTRATION", amountMinor="15"))
-    sees(send(act(office, SUPERVISOR, "payment"), amount="15", on=f"{office.year}-10-01"))
-    for page, field in (office.robin.get(ada.staff_url + "/exceptions"), "amountMinor"), (office.person(SUPERVISOR), "amount"):
+    sees(send(act(office, "Renée O'Brien", "payment"), amount="15", on=f"{office.year}-10-01"))
+    for page, field in (office.robin.get(ada.staff_url + "/exceptions"), "amountMinor"), (office.person("Renée O'Brien"), "amount"):
         refund = send(page.follow("Record a refund"), reason="Paid twice", **{field: "1500"})
         assert "sure-" not in sees(refund, "The payment was $15.", status=422).html
     many = office.get("/applications").submit("Give a scholarship", file=[ada.id])
@@ -274,7 +274,7 @@ def check_returned_renewal_fees(office):
     ways = {"Portal Renewer": lambda name, number: pay(name, 7, number),
             "List Renewer": lambda name, number: sees(office.trial(["Name", "Email", "Amount", "Paid on", "Check number"],
                                                                    [name, email_of(name), "7", today, number], kind="payments").submit("Import")),
-            "Form Renewer": lambda name, number: sees(send(act(office, name, "payment"), amount="7", reference=number, method="METHOD_CHECK")),
+            "Form Renewer": lambda name, number: sees(confirm(send(act(office, name, "payment"), amount="7", reference=number, method="METHOD_CHECK"))),
             "Stepwise Renewer": lambda name, number: pay(name, 7, number)}
     for name in ways:
         people[name] = person = "R-" + name.split()[0]
