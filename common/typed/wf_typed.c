@@ -12,7 +12,7 @@
 
 #include "typed_texts.def"
 
-enum { HOUR = 100, DOLLAR = 100, YEAR_1950 = -7305 };
+enum { HOUR = 100, DOLLAR = 100, FIRST_YEAR = 1950, LAST_YEAR = 2199 };
 enum { NAME_BYTES = 120, CHECK_NUMBER_BYTES = 24 }; /* as in fields.def */
 
 static void fill(char to[static WF_TYPED_SENTENCE], const char *text,
@@ -147,14 +147,16 @@ struct wf_plausible_days wf_plausible_days(enum wf_period period, wf_date today)
     static const struct {
         int32_t back, ahead; /* months */
         bool is_past;
-    } periods[] = {[WF_RECENT] = {36, 6, true},   [WF_CYCLE] = {60, 6, true},
-                   [WF_CAREER] = {720, 6, true},  [WF_TERM] = {720, 120, false},
-                   [WF_COMING] = {36, 48, false}, [WF_MEMBERSHIP] = {36, 120, false}};
+        int first_year; /* as in fields.def */
+    } periods[] = {[WF_RECENT] = {36, 6, true, 2000},   [WF_CYCLE] = {60, 6, true},
+                   [WF_CAREER] = {720, 6, true},        [WF_TERM] = {720, 120, false},
+                   [WF_COMING] = {36, 48, false, 2000}, [WF_MEMBERSHIP] = {36, 120, false, 2000}};
     if (period == WF_ANY_DAY)
         return (struct wf_plausible_days){.first = INT32_MIN, .last = INT32_MAX};
     return (struct wf_plausible_days){.first = wf_date_add_months(today, -periods[period].back),
                                       .last = wf_date_add_months(today, periods[period].ahead),
-                                      .is_past = periods[period].is_past};
+                                      .is_past = periods[period].is_past,
+                                      .first_year = periods[period].first_year};
 }
 
 struct wf_typed wf_typed_judge_day(wf_date day, struct wf_plausible_days plausible,
@@ -168,14 +170,18 @@ struct wf_typed wf_typed_judge_day(wf_date day, struct wf_plausible_days plausib
     const char *why = is_late              ? wf_in(locale, TEXT_DAY_FAR_AHEAD)
                       : plausible.if_early ? plausible.if_early
                                            : wf_in(locale, TEXT_DAY_LONG_AGO);
-    if (is_early && day < YEAR_1950)
-        typed = problem(TEXT_YEAR_IMPOSSIBLE, locale);
-    else if (is_early || is_late)
+    int first_year = MAX(plausible.first_year, FIRST_YEAR);
+    if (is_early && wf_date_to_civil(day).year < first_year) {
+        typed = problem("", locale);
+        fill(typed.sentence, wf_in(locale, TEXT_YEAR_IMPOSSIBLE),
+             (struct wf_value[2]){{"year", wf_number(first_year)}});
+    } else if (is_early || is_late) {
         ask(&typed, locale, TEXT_VALUE_IS_RIGHT, year,
             is_late && plausible.is_past ? TEXT_YEAR_TO_COME : TEXT_WHICH_YEAR,
             (struct wf_value[]){{"year", year}, {"why", why}});
-    /* A yes would lead nowhere, since what has happened cannot lie that far ahead. */
-    if (is_late && plausible.is_past)
+    }
+    /* A yes would lead nowhere, since no record takes a day that far ahead. */
+    if (is_late && (plausible.is_past || wf_date_to_civil(day).year > LAST_YEAR))
         typed.verdict = WF_TYPED_PROBLEM;
     typed.days = (struct wf_range){day, day};
     return typed;

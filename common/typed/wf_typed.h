@@ -83,6 +83,7 @@ struct wf_plausible_days {
     wf_date first, last;
     const char *if_early; /* why `first` is the first, as a sentence; may be NULL */
     bool is_past;         /* it has happened, so a day after `last` is a problem */
+    int first_year;       /* no record takes an earlier one, so that is a problem too; 0: 1950 */
 };
 struct wf_plausible_days wf_plausible_days(enum wf_period period, wf_date today);
 /* As a date picker or a command has it: "2022-03-04". */

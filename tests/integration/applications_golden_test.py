@@ -347,7 +347,7 @@ def an_application_on_paper(house, robin):
     rating = {"recommended": "yes", "endorsedCategory": "MHS-IMH"}
     for what, entered in [
             ("Payment", {"kind": "FEE_REGISTRATION", "amountMinor": "$199.99"}),
-            ("Payment", {"kind": "FEE_PROCESSING", "amountMinor": "500"}),
+            ("Payment", {"kind": "FEE_PROCESSING", "amountMinor": "500", "sure-amountMinor": "500"}),
             ("Membership", {"untilOn": day(300)}), ("Residence", {"region": "ma"}), ("Code of Ethics", {}), ("Agreement", {}),
             ("Degree", {"level": "EDUCATION_MASTER", "field": "Éarly Childhood!", "completedOn": day(-2000)}),
             ("Transcript", {"official": "yes"}),

@@ -99,6 +99,12 @@ START_TEST(a_day_is_judged_alike_however_it_is_written)
     }
     ck_assert(wf_typed_written_days("3/4/2022", WF_ORDER_UNKNOWN, career, NULL).is_ambiguous);
     ck_assert_str_eq(wf_typed_day("1962-03-04", career, "es-US").yes, "Sí, 1962 es correcto");
+    /* No record would take these, so a yes would lead nowhere. */
+    struct wf_plausible_days coming = wf_plausible_days(WF_COMING, career.last);
+    ck_assert_ptr_nonnull(
+        strstr(wf_typed_day("1999-12-31", coming, NULL).sentence, "be 2000 or later"));
+    ck_assert_int_eq(wf_typed_day("2000-01-01", coming, NULL).verdict, WF_TYPED_QUESTION);
+    ck_assert_int_eq(wf_typed_day("2200-01-01", coming, NULL).verdict, WF_TYPED_PROBLEM);
 }
 END_TEST
 

@@ -110,8 +110,6 @@ static void read_span(struct page *page, int number, json_t *spans)
         return;
     if (until < from)
         page_problem(page, last, TEXT_BAD_SPAN);
-    else if (wf_date_to_civil(from).year < 2000 || wf_date_to_civil(until).year > 2199)
-        page_problem(page, first, TEXT_BAD_YEAR);
     else
         wf_append(spans,
                   json_pack("{s:o s:o}", "fromOn", json_date(from), "untilOn", json_date(until)));
