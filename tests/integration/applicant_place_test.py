@@ -117,6 +117,13 @@ def check_rater(office, ada):
     assert [letter.subject.split(":")[0] for letter in office.letters("Rae Rater", "")] == ["Reference request", "Solicitud de referencia"]
 
 
+def check_raters_who_each_have_a_form(ada):
+    for name in "Kim", "Lee":
+        raters = ada.name_rater(f"{name} Kept", f"{name.lower()}@kept.example", waived="no")
+    assert sees(raters).text.count("You kept your right") == 2, raters
+    assert ada.get(ada.url + "/raters").submit("I waive my right to know what this rater says: Lee").text.count("You kept your right") == 1
+
+
 def check_raters_switch(office):
     link = re.findall(r"/rate/\S+", office.letters("Rae Rater", "")[-1].text)[-1]
     rae = stranger(office)
@@ -158,6 +165,7 @@ def main():
         check_switch_in_an_area(ada)
         check_rater(office, ada)
         check_raters_switch(office)
+        check_raters_who_each_have_a_form(ada)
         check_paste(ada)
         check_supervisors(office)
         check_renewer(office)

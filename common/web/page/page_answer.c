@@ -87,13 +87,11 @@ static void add_done(struct page *page, json_t *frame)
 static const char *bind_switch(struct page *page, const char *name, const char *content,
                                json_t *frame)
 {
-    struct page_run *run = &page_base(page)->run;
     struct wf_error error = {0};
     GString *html = g_string_new(content);
-    if (page_find_kept_form(html, run->carries_form, frame, &error)) {
+    /* The fault is ours to mend, and the visitor still gets the page. */
+    if (page_find_kept_form(html, page_base(page)->run.carries_form, frame, &error))
         page_report_failure(page, "template=%s why=%s", name, error.text);
-        run->failure = PAGE_BROKEN;
-    }
     return page_own(page, g_string_free(html, false));
 }
 

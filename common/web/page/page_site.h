@@ -106,7 +106,7 @@ int page_template(const struct wf_asset *assets, const char *name, const char *l
 /* Without a page: finds the form that the language switch must send, and gives it an id.  That is the one with
  * something to type or choose, or else the last that takes a file or `carries_form`.  The layout gets {{#kept_form}},
  * with "id", "action", "is_get", "has_file", and the "button_name" and "button_value" of its first button, all
- * escaped already.  WF_BROKEN: there are two to type in. */
+ * escaped already.  WF_BROKEN: there are two to type in, and the switch is left a link. */
 int page_find_kept_form(GString *html, bool carries_form, json_t *layout,
                         struct wf_error *error) WF_MUST_CHECK;
 /* Without a page: as page_cookie(), from a Cookie header, which may be NULL. */
