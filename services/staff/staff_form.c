@@ -11,6 +11,8 @@
 #include "page_merge.h"
 #include "staff_assets.h"
 #include "staff_work.h"
+#include "wf_fields.h"
+#include "wf_path.h"
 
 #include "staff_texts.def"
 
@@ -75,12 +77,30 @@ static void read_flag(struct staff_form *form, const struct staff_row *row)
     wf_put_flag(form->data, row->name, page_field(form->page, field_of(row))[0]);
 }
 
+/* The row of fields.def for a field's member, or NULL. */
+static const struct wf_field_row *limits_of(const struct staff_row *row)
+{
+    const struct staff_row *act = row;
+    while (act->kind == STAFF_FIELD)
+        act--;
+    const ProtobufCMessageDescriptor *message = wf_message_row(act->message)->descriptor;
+    const struct wf_field_row *const *rows = message ? wf_field_rows(message) : NULL;
+    const ProtobufCFieldDescriptor *member = rows ? wf_json_field(message, row->name) : NULL;
+    return member ? rows[member - message->fields] : NULL;
+}
+
 void staff_read_day_within(struct staff_form *form, const struct staff_row *row,
                            struct wf_plausible_days days)
 {
     char text[WF_DATE_TEXT];
     if (!is_filled(form, row))
         return;
+    /* A question about a year that the act cannot take would lead nowhere. */
+    const struct wf_field_row *limits = limits_of(row);
+    if (limits) {
+        days.first_year = (int)limits->min;
+        days.first = MAX(days.first, wf_date_from_civil((struct wf_civil){days.first_year, 1, 1}));
+    }
     wf_date_format(page_date_field(form->page, field_of(row), days), text);
     wf_put_text(form->data, row->name, text);
 }

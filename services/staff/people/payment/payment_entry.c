@@ -48,13 +48,16 @@ static bool read_money(struct page *page, struct payment_fields fields, struct p
         return entry->amount > 0;
     struct wf_plausible_amount plausible = {staff_edition(page)->currency, entry->owed,
                                             .is_payment = true};
-    if (page_field(page, fields.aside)[0])
-        plausible.set_aside = entry->aside = page_amount_field(
-            page, fields.aside,
-            (struct wf_plausible_amount){.currency = plausible.currency, .takes_zero = true});
+    const char *typed = page_field(page, fields.aside);
+    struct wf_typed aside = wf_typed_amount(
+        typed[0] ? typed : "0",
+        (struct wf_plausible_amount){.currency = plausible.currency, .takes_zero = true}, NULL);
+    plausible.set_aside = entry->aside = aside.hundredths;
     entry->amount = page_amount_field(page, fields.amount, plausible);
     if (entry->amount > 0 && entry->aside >= entry->amount)
         page_problem(page, fields.aside, TEXT_ASIDE_UNFIT);
+    else
+        (void)page_typed(page, fields.aside, aside);
     return entry->amount > entry->aside;
 }
 
