@@ -89,8 +89,8 @@ Attempt = collections.namedtuple("Attempt", "who way send is_own_place", default
 
 # ---- the table, and the product's own ----
 
-def read_table():
-    lines = enumerate(pathlib.Path(__file__).with_name("access.txt").read_text().splitlines(), 1)
+def read_table(path=pathlib.Path(__file__).with_name("access.txt")):
+    lines = enumerate(path.read_text().splitlines(), 1)
     cells = [(number, [*line.split("|", 2), ""]) for number, line in lines if line.strip() and not line.startswith("#")]
     return [Row(number, row[0].strip(), [who for word in row[1].split() for who in GROUPS.get(word, [word])], row[2].strip())
             for number, row in cells]
@@ -384,6 +384,11 @@ class House:
 
 # ---- one row ----
 
+def path_of(door, pattern, places):
+    path = pattern.format(*places)
+    return "/staff" + re.sub("^/A", f"/{HOME}", path) if door == "staff" and not path.startswith("/staff") else path
+
+
 class Trial:
     def __init__(self, house, row):
         self.house, self.row, self.message = house, row, MESSAGES.get(row.what)
@@ -455,9 +460,7 @@ class Trial:
 
     def of_route(self, door, method, pattern):
         house, first = self.house, self.row.who[0]
-        path = pattern.format(*self.places)
-        if door == "staff" and not path.startswith("/staff"):
-            path = "/staff" + re.sub("^/A", f"/{HOME}", path)
+        path = path_of(door, pattern, self.places)
         signed_in = {"staff": house.staff, "desk": house.readers}.get(door, {})
         if first == "applicant":
             signed_in = {first: house.applicants[first]} if "own" in self.flags else house.applicants
@@ -517,15 +520,20 @@ def changed(before, after):
     return sorted({key.split(":a:")[1] for key, _ in before.items() ^ after.items()})
 
 
+def move_on(house, row):
+    """Runs the row's step, or lets only the first who may send it.  Returns the faults."""
+    if not row.who:
+        getattr(house, "step_" + row.what.replace("-", "_"))(*shlex.split(row.how))
+        return []
+    trial = Trial(house, row)
+    return list(trial.faults_of(next(each for each in trial.attempts() if each.who == row.who[0])))
+
+
 def play(house, row, before):
     """Returns the row's faults, and what is stored afterward if it has looked."""
     if row.what.startswith("+"):
         house.system.wait_quiet()
-        if not row.who:
-            getattr(house, "step_" + row.what[2:].replace("-", "_"))(*shlex.split(row.how))
-            return [], None
-        trial = Trial(house, row._replace(what=row.what[2:]))
-        return list(trial.faults_of(next(each for each in trial.attempts() if each.who == row.who[0]))), None
+        return move_on(house, row._replace(what=row.what[2:])), None
     before = before or house.stored()
     trial = Trial(house, row)
     attempts = trial.attempts()
