@@ -72,6 +72,12 @@ START_TEST(hours_are_held_against_their_days)
         expect(rows[i].text, wf_typed_hours(rows[i].text, plausible, NULL), rows[i].verdict,
                rows[i].hundredths);
     }
+    wf_date june = wf_date_from_civil((struct wf_civil){2026, 6, 1});
+    for (int later = 0; later <= 1; later++) {
+        struct wf_plausible_hours month = {.of = WF_HOURS_TRAINING,
+                                           .days = {june + later, june + later + 29}};
+        expect("150", wf_typed_hours("150", month, NULL), later ? GOOD : ASKS, 15000);
+    }
     expect("400",
            wf_typed_hours("400", (struct wf_plausible_hours){.days = {WF_NO_DATE, TODAY}}, NULL),
            ASKS, 40000);
