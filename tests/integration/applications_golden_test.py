@@ -346,7 +346,7 @@ def an_application_on_paper(house, robin):
     sees(page.follow("Payment").submit("Save", kind="FEE_PROCESSING", amountMinor="1e3"), "enter an amount", status=422)
     rating = {"recommended": "yes", "endorsedCategory": "MHS-IMH"}
     for what, entered in [
-            ("Payment", {"kind": "FEE_REGISTRATION", "amountMinor": "$199.99"}),
+            ("Payment", {"kind": "FEE_REGISTRATION", "amountMinor": "$199.99", "sure-amountMinor": "199.99"}),
             ("Payment", {"kind": "FEE_PROCESSING", "amountMinor": "500", "sure-amountMinor": "500"}),
             ("Membership", {"untilOn": day(300)}), ("Residence", {"region": "ma"}), ("Code of Ethics", {}), ("Agreement", {}),
             ("Degree", {"level": "EDUCATION_MASTER", "field": "Éarly Childhood!", "completedOn": day(-2000)}),

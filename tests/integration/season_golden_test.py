@@ -123,7 +123,7 @@ def check_reminders(office):
 def check_renewal_by_hand(office):
     page = office.person(AVERY)
     payment = page.follow("Enter a payment")
-    assert sees(payment.submit("Save", amount="25 or so"), "Enter a number", status=422).fields("Save")["amount"] == ["25 or so"]
+    assert sees(payment.submit("Save", amount="25 or so"), "Please enter an amount", status=422).fields("Save")["amount"] == ["25 or so"]
     sees(page.follow("Enter a payment").submit("Save", on=office.due), "in the future", status=422)
     payment, old_tab = page.follow("Enter a payment"), page.follow("Enter a payment")
     for said in "They owe nothing more", "We did nothing twice":

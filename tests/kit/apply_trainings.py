@@ -62,7 +62,7 @@ def a_sheet_is_asked_about_and_saved_once(pia):
                 "Row 7: Please check the year and the day", "Row 7: Please enter a number", "repeats an earlier row", "in your application already",
                 "looks like a total", "August 5, 2024 · 2 hours")
     page = page.submit("Check again", dates="month", topic="TRAINING_IMH", topic6="TRAINING_DEI", day7="1/2/2199", hours7="1")
-    page = sees(asks(page, "Row 7: This day has not come").submit("Check again", day7="May 1, 2025"), "4 ready to add", "That is 6 hours")
+    page = sees(asks(page, "Row 7: Is 2199 the right year? This date cannot be in the future").submit("Check again", day7="May 1, 2025"), "4 ready to add", "That is 6 hours")
     assert "room for" not in page.text and "Separations" not in pia.get(pia.url + "/entries?of=training").text
     form = page.fields("Add these")
     pia.send(page.path, form | {"row": form["row"][:2]})  # as if the rest had not been saved
