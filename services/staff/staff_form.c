@@ -107,7 +107,12 @@ void staff_read_day_within(struct staff_form *form, const struct staff_row *row,
 
 void staff_read_day(struct staff_form *form, const struct staff_row *row)
 {
-    staff_read_day_within(form, row, page_days(form->page, row->type->period));
+    /* A day that starts as today is seldom a year old, unless last year was typed for this one. */
+    enum { ALMOST_A_YEAR = 360 };
+    struct wf_plausible_days days = page_days(form->page, row->type->period);
+    if (g_strcmp0(row->source, "today") == 0)
+        days.first = MAX(days.first, form->page->today - ALMOST_A_YEAR);
+    staff_read_day_within(form, row, days);
 }
 
 void staff_read_money(struct staff_form *form, const struct staff_row *row)

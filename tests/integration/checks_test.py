@@ -269,9 +269,38 @@ def every_page_asks_the_same(office):
             (old, "Bank transfer", "#41", 250000, 5500), (day, "Check", "41", 700, 0)], name
 
 
+def every_page_asks_which_renewal_an_old_check_is_for(office):
+    old = f"{office.year - 2}-12-19"
+    give_fee_notices(office.system, ASSOCIATION, [office.id_of("Old Notice")])
+    key = "paid-" + office.id_of("Old Notice")
+    for name, path, button, meant, typed in (
+            ("Old Alone", f"/people/{office.id_of('Old Alone')}/payment", "Save", "meant", {"amount": "25", "on": old}),
+            ("Old Notice", "/renewals/notices", "Save", f"meant-{key}", {f"amount-{key}": "25", f"date-{key}": old, f"answer-{key}": "yes"}),
+            ("Old Stack", "/renewals/checks", PREVIEW, "meant-1", lines(("Old Stack", "25", "", old)))):
+        page = sees(office.get(path).submit(button, **typed), "Which renewal is it for?", status=422)
+        answer = {meant: [f"earlier-{old}"]}
+        if button == PREVIEW:
+            page = sees(page.submit(PREVIEW, **answer), "Counts only in the figures")
+        sees(page.submit("Save", **answer))
+        office.system.wait_quiet()
+        assert paid(office, name) == [2500]
+        sees(office.person(name).follow("Enter a payment"), "They owe $25")
+
+
+def slips_of_january_and_of_two_fees_are_asked_about(office):
+    last_year = f"{office.year - 1}-10-01"
+    sees(paper(office, "Old Alone").submit("Save", ethics="yes", statement="yes", on=last_year), "the right year", status=422)
+    office.tell("application.registered", "application/APP-4", association=ASSOCIATION, personId=office.id_of("Old Alone"),
+                category="FS", ageLine="IMH", registeredOn=f"{office.year}-10-01")
+    office.system.wait_quiet()
+    owed = re.search(r"owed as paid: \$([\d.]+\d)", office.get("/applications/APP-4/do/confirm-fees").text)[1]
+    page = sees(office.get("/applications/APP-4/do/payment").submit("Save", kind="FEE_REGISTRATION", amountMinor=owed), "only one", status=422)
+    sees(page.submit("Save", **yes(page)))
+
+
 def fill(office):
     names = "Ana Sample", "Ben Placeholder", "Pia Paper", "Ola Short", "Eli Example", "Cy Coordinator", "Bo Both", "Sam Twin", "Lee Late", "Tia Twice"
-    names += "Una Alone", "Pat Posted", "Fay File", "Nan Notice", "Stu Stack"
+    names += "Una Alone", "Pat Posted", "Fay File", "Nan Notice", "Stu Stack", "Old Alone", "Old Notice", "Old Stack"
     office.endorse(*map(office.row, names), office.row("Gia Mockup", email=""))
     office.get("/my-records").submit("This record is mine", record=email_of("Cy Coordinator"))
     office.system.add_portal("office", ASSOCIATION)
@@ -298,7 +327,8 @@ def filled_office():
 
 
 SCENES = (a_paper_renewal_is_one_form, a_form_is_corrected_or_says_how, a_stack_is_previewed_and_saved_once, a_line_asks_or_is_kept,
-          a_check_that_another_payment_overtook_pays_twice, an_owner_refuses_one_line, every_page_asks_the_same, a_check_is_late_by_its_date,
+          a_check_that_another_payment_overtook_pays_twice, an_owner_refuses_one_line, every_page_asks_the_same,
+          every_page_asks_which_renewal_an_old_check_is_for, slips_of_january_and_of_two_fees_are_asked_about, a_check_is_late_by_its_date,
           a_new_check_pays_an_approved_application, an_application_number_says_what_a_check_is_for)
 
 if __name__ == "__main__":

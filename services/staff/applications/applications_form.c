@@ -324,6 +324,17 @@ static struct payment_fields fee_fields(const struct staff_form *form, const str
                                    .first_day = staff_iso(page, page->today)};
 }
 
+/* A payment counts for one fee, so a check for two would leave the second missing. */
+static void ask_two_fees(struct staff_form *form, const struct payment_entry *entry)
+{
+    struct page *page = form->page;
+    const char *kind = wf_text_in(form->data, "kind");
+    int64_t owed =
+        wf_number_in(wf_array_find(fees_owed(page, form->facts), "kind", kind), "amountMinor");
+    if (owed > 0 && entry->amount - entry->aside == entry->owed && owed < entry->owed)
+        page_ask_sure(page, "kind", kind, TEXT_MAY_BE_TWO_FEES, TEXT_ALL_FOR_THIS_FEE);
+}
+
 static void read_fee(struct staff_form *form, const struct staff_row *row)
 {
     const ProtobufCEnumValue *kind = protobuf_c_enum_descriptor_get_value_by_name(
@@ -334,8 +345,10 @@ static void read_fee(struct staff_form *form, const struct staff_row *row)
                                   .kind = kind ? kind->value : 0,
                                   .owed = applications_owed(form->page, form->facts),
                                   .applied_on = people_int(form->facts, "registered_on")};
-    if (payment_read(form->page, fee_fields(form, row), &entry, form->facts))
-        payment_put(form->page, &entry, form->data);
+    if (!payment_read(form->page, fee_fields(form, row), &entry, form->facts))
+        return;
+    ask_two_fees(form, &entry);
+    payment_put(form->page, &entry, form->data);
 }
 
 static const char *draw_fee(const struct staff_form *form, const struct staff_row *row)

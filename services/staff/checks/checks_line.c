@@ -352,12 +352,15 @@ static void pay_account(const struct check *check, json_t *payments)
     add_payment(check, payments, is_for_return(check) ? FEE(REINSTATEMENT) : FEE(RENEWAL),
                 check->entry.amount - check->entry.aside);
     add_dues(check, payments);
+    wf_put_flag(json_array_get(payments, 0), "isForEarlier", check->entry.is_for_earlier);
     const json_t *effect = try_on_account(check, payments);
     if (!wf_flag_in(effect, "isTaken")) {
         (void)put_problem(check, "amount", wf_text_in(effect, "text"));
         return;
     }
-    if (json_array_size(json_object_get(check->person, "endorsements")) > 0) {
+    if (check->entry.is_for_earlier) {
+        wf_put_text(check->line, "does", TEXT_COUNTS_IN_FIGURES);
+    } else if (json_array_size(json_object_get(check->person, "endorsements")) > 0) {
         describe_effect(check, effect);
     } else {
         warn_of_result(

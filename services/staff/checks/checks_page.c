@@ -32,6 +32,7 @@ static void add_item(struct page *page, struct wf_bulk *bulk, const json_t *line
                          &endorse__v1__payment_method__descriptor, wf_text_in(line, "method"))
                          ->value;
         fee.set_aside_minor = wf_number_in(payment, "setAside");
+        fee.for_earlier = wf_flag_in(payment, "isForEarlier");
         wf_bulk_add_step(bulk, &(struct wf_bulk_step){application[0] ? WF_MESSAGE_FEE_PAID
                                                                      : WF_MESSAGE_STANDING_FEE_PAID,
                                                       .payload = &fee.base});

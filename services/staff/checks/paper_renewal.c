@@ -22,8 +22,8 @@
 
 enum { HOURS_LINES = 6, LINES_IN_SIGHT = 2 };
 
-static const struct payment_fields check_fields = {"amount", "received", "method",
-                                                   "number", "aside",    .another = "another"};
+static const struct payment_fields check_fields = {"amount", "received", "method",        "number",
+                                                   "aside",  "another",  .meant = "meant"};
 
 static const char *field(struct page *page, const char *name, int line)
 {

@@ -272,25 +272,6 @@ void payment_add_open_files(struct page *page, const json_t *person, json_t *fac
         wf_put_text(facts, "outlook", "");
 }
 
-/* Asks whether the payment was meant for an earlier renewal.  The answer is bound to the payment's
- * date, so the form asks again if the date changes. */
-static void ask_meant(struct staff_form *form, const json_t *person, wf_date on)
-{
-    struct page *page = form->page;
-    const char *answer = staff_iso(page, on);
-    bool is_answered = g_str_has_suffix(page_field(page, "meant"), answer);
-    bool is_earlier = is_answered && g_str_has_prefix(page_field(page, "meant"), "earlier-");
-    wf_put(form->facts, "meant",
-           json_pack("{s:s s:b s:b}", "answer", answer, "is_later", is_answered && !is_earlier,
-                     "is_earlier", is_earlier));
-    if (is_earlier)
-        wf_put_flag(form->data, "forEarlier", true);
-    if (!is_answered)
-        page_problem(page, "meant",
-                     page_format_text(page, TEXT_MAY_BE_EARLIER,
-                                      {"until", people_day(page, person, "earlierUntil")}));
-}
-
 static struct payment_fields fields_of(const struct staff_form *form)
 {
     return (struct payment_fields){"amount",
@@ -299,6 +280,7 @@ static struct payment_fields fields_of(const struct staff_form *form)
                                    "reference",
                                    "aside",
                                    "another",
+                                   "meant",
                                    .first_amount = wf_text_in(form->facts, "owed"),
                                    .first_day = wf_text_in(form->facts, "paid_on")};
 }
@@ -316,15 +298,11 @@ static void read_payment(struct staff_form *form, const struct staff_row *row)
                                           : g_str_has_prefix(chosen, "late") ? FEE(LATE)
                                                                              : FEE(RENEWAL)};
     (void)row;
-    entry.earlier_until = is_return ? 0 : people_int(person, "earlierUntil");
     if (is_return && returns_on_file(person))
         page_problem(page, "fee",
                      payment_return_file(person)[0] ? TEXT_PAY_ON_FILE : TEXT_ONLY_BY_FILE);
-    if (!payment_read(page, fields_of(form), &entry, form->facts))
-        return;
-    payment_put(page, &entry, form->data);
-    if (entry.on <= entry.earlier_until)
-        ask_meant(form, person, entry.on);
+    if (payment_read(page, fields_of(form), &entry, form->facts))
+        payment_put(page, &entry, form->data);
 }
 
 static const char *draw_payment(const struct staff_form *form, const struct staff_row *row)

@@ -27,18 +27,20 @@ struct payment_fields payment_line_fields(struct page *page, const char *key, co
                                    .number = page_format(page, "number-%s", key),
                                    .aside = page_format(page, "aside-%s", key),
                                    .another = page_format(page, "another-%s", key),
+                                   .meant = page_format(page, "meant-%s", key),
                                    .whose = whose};
 }
 
 /* ---- the values ---- */
 
-/* The most that a payment to the account could be meant to cover.  An import gets the same figure from renewal. */
-static int64_t max_owed(struct page *page, const char *person)
+/* What an import also learns from renewal: the most that a payment could be meant to cover ("owed"), and the last day on
+ * which it could be for an earlier renewal ("earlierUntil"). */
+static const json_t *account_of(struct page *page, const char *person)
 {
     json_t *asked = json_pack("{s:[{s:s s:i s:i s:i}]}", "rows", "person", person, "amount", 0,
                               "on", 0, "until", 0);
     const json_t *answer = people_view(page, WF_MESSAGE_RENEWALS_READ, "payments", asked);
-    return wf_number_in(json_array_get(json_object_get(answer, "rows"), 0), "owed");
+    return json_array_get(json_object_get(answer, "rows"), 0);
 }
 
 static bool read_money(struct page *page, struct payment_fields fields, struct payment_entry *entry)
@@ -62,7 +64,8 @@ static bool read_money(struct page *page, struct payment_fields fields, struct p
 }
 
 /* The day decides whether a fee was on time, so last year typed for this one must not pass. */
-static bool read_day(struct page *page, const char *field, struct payment_entry *entry)
+static bool read_day(struct page *page, const char *field, struct payment_entry *entry,
+                     wf_date earlier_until)
 {
     struct wf_plausible_days days = {
         .first = page->today - PLAUSIBLE_DAYS, .last = page->today, .if_early = TEXT_PAID_LONG_AGO};
@@ -86,8 +89,24 @@ static bool read_day(struct page *page, const char *field, struct payment_entry 
         return false;
     }
     page_check_day(page, field, entry->on,
-                   entry->on <= entry->earlier_until ? page_days(page, WF_RECENT) : days);
+                   entry->on <= earlier_until ? page_days(page, WF_RECENT) : days);
     return true;
+}
+
+/* The answer is bound to the payment's date, so the page asks again if the date changes. */
+static void ask_meant(struct page *page, const char *field, struct payment_entry *entry,
+                      wf_date earlier_until, json_t *model)
+{
+    const char *answer = staff_iso(page, entry->on);
+    bool is_answered = g_str_has_suffix(page_field(page, field), answer);
+    entry->is_for_earlier = is_answered && g_str_has_prefix(page_field(page, field), "earlier-");
+    wf_put(model, "meant",
+           json_pack("{s:s s:s s:b s:b}", "key", field, "answer", answer, "is_later",
+                     is_answered && !entry->is_for_earlier, "is_earlier", entry->is_for_earlier));
+    if (!is_answered)
+        page_problem(
+            page, field,
+            page_format_text(page, TEXT_MAY_BE_EARLIER, {"until", staff_day(page, earlier_until)}));
 }
 
 static const char *read_method(struct page *page, const char *field)
@@ -189,9 +208,16 @@ static void ask_repeat(struct page *page, const char *field, const struct paymen
 bool payment_read(struct page *page, struct payment_fields fields, struct payment_entry *entry,
                   json_t *model)
 {
+    const json_t *account = entry->application ? NULL : account_of(page, entry->person);
     if (!entry->application)
-        entry->owed = max_owed(page, entry->person);
-    bool has_money = read_money(page, fields, entry), has_day = read_day(page, fields.day, entry);
+        entry->owed = wf_number_in(account, "owed");
+    wf_date earlier_until = entry->kind == ENDORSE__V1__FEE_KIND__FEE_REINSTATEMENT
+                                ? 0
+                                : people_int(account, "earlierUntil");
+    bool has_money = read_money(page, fields, entry),
+         has_day = read_day(page, fields.day, entry, earlier_until);
+    if (has_day && entry->on <= earlier_until)
+        ask_meant(page, fields.meant, entry, earlier_until, model);
     entry->method = read_method(page, fields.method);
     entry->number = page_check_number_field(page, fields.number);
     if (has_money && has_day)
@@ -210,6 +236,8 @@ void payment_put(struct page *page, const struct payment_entry *entry, json_t *d
     wf_put_text(data, "paidOn", staff_iso(page, entry->on));
     wf_put_text(data, "method", entry->method);
     wf_put_optional(data, "reference", entry->number);
+    if (entry->is_for_earlier)
+        wf_put_flag(data, "forEarlier", true);
 }
 
 /* ---- the page ---- */
@@ -257,6 +285,8 @@ const char *payment_draw(struct page *page, struct payment_fields fields, const 
     wf_put_text(shown, "another", fields.another);
     wf_put_text(shown, "another_problem", page_error_of(page, fields.another));
     wf_put(shown, "repeat", json_incref(json_object_get(model, "repeat")));
+    wf_put(shown, "meant", json_incref(json_object_get(model, "meant")));
+    wf_put_text(shown, "meant_problem", fields.meant ? page_error_of(page, fields.meant) : "");
     return page_render(page, "payment_fields.html", shown);
 }
 

@@ -5,8 +5,9 @@
 #include "staff_page.h"
 
 struct payment_fields {
-    /* Their names on the page.  Without `amount` and `aside`, the payment is all that is owed. */
-    const char *amount, *day, *method, *number, *aside, *another;
+    /* Their names on the page.  Without `amount` and `aside`, the payment is all that is owed.  An
+     * application's has no `meant`. */
+    const char *amount, *day, *method, *number, *aside, *another, *meant;
     const char *first_amount, *first_day; /* what they start with; may be NULL */
     const char *whose; /* on a page of many, it names the line for screen readers; else NULL */
 };
@@ -17,16 +18,16 @@ struct payment_entry {
     /* The page sets these. */
     const char *person;
     const char *application; /* NULL: it goes to the person's account */
-    const char *id;        /* a payment whose ID begins with it is this one, from an earlier try */
-    int32_t kind;          /* the FeeKind that was chosen, or 0 */
-    int64_t owed;          /* by the application; the reader asks for an account's */
-    wf_date applied_on;    /* of the application, whose fees may be as old as it is; or 0 */
-    wf_date earlier_until; /* the page itself asks about a payment that is dated by then; or 0 */
-    const json_t *above;   /* the person's unsaved payments on this page, as {line, sum, number} */
+    const char *id;      /* a payment whose ID begins with it is this one, from an earlier try */
+    int32_t kind;        /* the FeeKind that was chosen, or 0 */
+    int64_t owed;        /* by the application; the reader asks for an account's */
+    wf_date applied_on;  /* of the application, whose fees may be as old as it is; or 0 */
+    const json_t *above; /* the person's unsaved payments on this page, as {line, sum, number} */
 
     int64_t amount, aside;
     wf_date on;
     const char *method, *number; /* `method` is the name of a PaymentMethod */
+    bool is_for_earlier;         /* it paid a renewal that the account never charged */
 };
 
 /* Reads the fields, and notes their problems and questions on the page.  `model` keeps what payment_draw() needs of them.
