@@ -37,6 +37,12 @@ class SettingsFile(unittest.TestCase):
         self.assertEqual((done.returncode, done.stdout), (78, ""))
         self.assertIn(f"{self.here.config}:2: ", done.stderr)
 
+    def test_a_comment_that_never_ends_is_a_mistake(self):
+        self.here.config.write_text(f"{OLD}/* Before the move:\nsandbox = yes\n")
+        done = subprocess.run([SHARE / "service", "doors"], env=os.environ | self.here.places(self.here.config), capture_output=True, text=True)
+        self.assertEqual((done.returncode, done.stdout), (78, ""))
+        self.assertIn(f"{self.here.config}:2: this comment has no */", done.stderr)
+
     def test_after_a_mistake_backups_go_by_the_last_start(self):
         self.here.config.write_text(MISTAKEN)
         self.assertEqual(self.here.backups(), self.here.default_backups())

@@ -140,6 +140,12 @@ int wf_conf_file_read(const char *path, const char *name, const struct wf_conf_k
     struct wf_buffer text = {0};
     *file = NULL;
     int result = wf_conf_text_load(path, name, &text, error);
+    g_autofree char *blanked = g_strdup(result ? "" : (const char *)text.data);
+    int endless = wf_conf_text_blank(blanked);
+    if (endless)
+        result =
+            wf_fail(error, WF_CONFIG, "%s:%d: this comment has no %s, so it hides all that follows",
+                    name, endless, "*/");
     if (!result)
         result = wf_conf_file_parse((const char *)text.data, name, kind, context, file, error);
     wf_buffer_fini(&text);

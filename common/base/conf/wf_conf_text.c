@@ -34,10 +34,21 @@ static char *blank_comment(char *at)
     return blank_until(at, at + strcspn(at, "\n"));
 }
 
-void wf_conf_text_blank(char *text)
+static int line_of(const char *text, const char *place)
+{
+    int line = 1;
+    for (const char *at = text; at < place; at++)
+        line += *at == '\n';
+    return line;
+}
+
+int wf_conf_text_blank(char *text)
 {
     char *at = text;
+    int endless = 0;
     while (*at) {
+        if (g_str_has_prefix(at, "/*") && !strstr(at + 2, "*/"))
+            endless = line_of(text, at);
         bool comment = *at == '#' || (*at == '/' && (at[1] == '/' || at[1] == '*'));
         if (*at == '"' || *at == '\'')
             at = past_quotes(at);
@@ -48,18 +59,17 @@ void wf_conf_text_blank(char *text)
         else
             at++;
     }
+    return endless;
 }
 
 /* NUL is refused too, which catches files saved as UTF-16. */
 static int check_utf8(const char *name, const char *text, size_t length, struct wf_error *error)
 {
     const char *wrong = NULL;
-    int line = 1;
     if (g_utf8_validate(text, (gssize)length, &wrong))
         return 0;
-    for (const char *at = text; at < wrong; at++)
-        line += *at == '\n';
-    return wf_fail(error, WF_CONFIG, "%s:%d: not UTF-8; save it as UTF-8", name, line);
+    return wf_fail(error, WF_CONFIG, "%s:%d: not UTF-8; save it as UTF-8", name,
+                   line_of(text, wrong));
 }
 
 /* Removes the byte order mark and the CR of each CR LF; returns the new length. */

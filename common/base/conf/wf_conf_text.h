@@ -18,7 +18,7 @@ enum { WF_CONF_TEXT_MAX = 512 * 1024 };
 int wf_conf_text_load(const char *path, const char *name, struct wf_buffer *text,
                       struct wf_error *error) WF_MUST_CHECK;
 /* Blanks the comments of a text: "#" and "//" to the end of the line, and C comments, outside
- * quotes.  The "//" of "://" begins none. */
-void wf_conf_text_blank(char *text);
+ * quotes.  The "//" of "://" begins none.  Returns the line of a C comment that never ends, or 0. */
+int wf_conf_text_blank(char *text);
 
 #endif
