@@ -421,7 +421,7 @@ def entries_end_at_their_limits(house, kit):
     sees(kit.add("training", competencies=["safe-visits"])).submit("Remove")
     form = kit.get(kit.url + "/paste")
     back = refused(form.submit("Continue", text="Listening to babies\t2025-03-03\t3"), "Do you want it back?")
-    sees(back.submit("Check again", sure1="yes", topic="TRAINING_IMH").submit("Add these"), "Competencies named: 1")
+    sees(back.submit("Check again", sure1=["2025-03-03/300"], topic="TRAINING_IMH").submit("Add these"), "Competencies named: 1")
     for rows in (["Title\tDate\tHours\tType\tPresenter\tDescription", "Early\t1949-12-31\t0\tDEI", "First\t1950-01-01\t60\tDEI",
                   f"Today\t{today}\t60.01\tDEI", f"Ahead\t{tomorrow}\t2080\tDEI", "Year\t2025-01-02\t2080.01\tDEI", "Title\tDate\tHours",
                   "Only a heading", f"{'x' * 160}\t2025-01-03\t1\tDEI\t{'y' * 160}\t{'*' * 2000}",

@@ -75,7 +75,8 @@ def a_sheet_counts_once(office):
         return own.get(link).follow("Add from a spreadsheet").submit("Read the file", file=("hours.csv", as_csv(*rows)))
 
     page = sees(upload(), "Row 3: Please choose the topic", "It is from before", "Row 8: You already have hours with this supervisor",
-                "Row 9: These are more hours than fit", "Supervision that names no one", "looks like a total",
+                "Row 9: These are more hours than fit in that time. If it took several days",
+                "Supervision that names no one", "looks like a total",
                 "What we assumed", status=422)
     assert len(field(page, "supervisor")) == 2 and ADD not in page.text
     sees(own.send(page.path, page.fields("Check again") | {"save": "yes"}), status=422)

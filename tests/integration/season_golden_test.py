@@ -492,7 +492,7 @@ def lapses_are_told_and_counted(office):
     form = sees(office.person(CASEY).follow("Enter an application"), "a reinstatement may ask less")
     file = sees(form.submit("Open the file", category="FA-IMH"), "Enter what arrived", "a reinstatement may ask less")
     file = "/applications/" + file.path.split("/applications/")[1].split("/")[0]
-    early = office.get(file + "/do/payment").submit("Save", kind="FEE_REGISTRATION", amountMinor="7", paidOn=f"{office.year}-02-03")
+    early = office.get(file + "/do/payment").submit("Save", kind="FEE_REGISTRATION", amountMinor="8", paidOn=f"{office.year}-02-03")
     sees(sees(early, "long before the application", status=422).submit("Save", **{"sure-paidOn": f"{office.year}-02-03"}))
     sees(office.get(file + "/do/membership").submit("Save", untilOn=office.due))
     mia = office.workspace.add("coordinator", "MI-AIMH")

@@ -21,7 +21,6 @@
 enum { ROWS_MAX = 300 };
 enum { HOURS_USUAL_OF_UNITS = 1200 /* one answer covers all CEUs, and may not fit each row */ };
 enum { SUPERVISORS_MAX = 10 /* each may become a record and a question for the coordinator */ };
-enum { DAY_HUNDREDTHS = 2400 };
 enum { ROOM_LITTLE = 20 /* entries: from here on, the page says how many are left */ };
 
 struct paste {
@@ -63,11 +62,14 @@ static void complain(struct paste *paste, const char *cell, const char *sentence
 }
 
 /* Asks the applicant to confirm a doubtful row.  One checkbox answers all of a row's doubts, and it
- * is shown as long as the row has one. */
+ * is shown as long as the row has one.  Its yes holds only for the day and the hours that were seen. */
 static void doubt(struct paste *paste, const char *question)
 {
-    wf_put_flag(paste->row, "is_doubted", true);
-    if (!cell_of(paste, "sure")[0])
+    const char *yes =
+        page_format(paste->visit->page, "%s/%d", wf_text_in(paste->data, "completedOn"),
+                    (int)wf_number_in(paste->data, "hoursHundredths"));
+    wf_put_text(paste->row, "yes", yes);
+    if (strcmp(cell_of(paste, "sure"), yes) != 0)
         complain(paste, "sure", question);
 }
 
@@ -367,9 +369,6 @@ static const char *judge_for_renewal(struct paste *paste)
     if (paste->days.first < since)
         complain(paste, cell_of(paste, "began")[0] ? "began" : "day",
                  renew_format_since(paste->renewal, TEXT_RENEW_TOO_EARLY));
-    if (wf_number_in(data, "hoursHundredths") >
-        (int64_t)DAY_HUNDREDTHS * (paste->days.last - paste->days.first + 1))
-        complain(paste, "hours", TEXT_RENEW_TOO_MANY_HOURS);
     const json_t *other =
         FIRST_IN(one, paste->known, has_same(one, data, "providerId") && shares_a_day(one, data));
     if (other && has_same(other, data, "fromOn") && has_same(other, data, "hoursHundredths"))
@@ -447,11 +446,14 @@ static void ask_about_doubts(struct paste *paste, bool was_removed)
         doubt(paste, paste->day.sentence);
     struct wf_plausible_hours plausible = {
         .of = wf_flag_in(paste->data, "is_supervision") ? WF_HOURS_SUPERVISION : WF_HOURS_TRAINING,
-        .days = paste->days};
+        .days = paste->days,
+        .has_all_days = paste->renewal && json_object_get(paste->data, "completedOn")};
     struct wf_typed hours =
         wf_typed_judge_hours((int32_t)wf_number_in(paste->data, "hoursHundredths"), plausible,
                              paste->visit->page->web.locale);
-    if (hours.verdict == WF_TYPED_QUESTION)
+    if (hours.verdict == WF_TYPED_PROBLEM && json_object_get(paste->data, "hoursHundredths"))
+        complain(paste, "day", TEXT_ROW_NEEDS_DAYS);
+    else if (hours.verdict == WF_TYPED_QUESTION)
         doubt(paste, hours.sentence);
     else if (apply_units_in(cell_of(paste, "hours")) && hours.hundredths > HOURS_USUAL_OF_UNITS)
         doubt(paste, TEXT_ROW_MANY_HOURS);
