@@ -421,7 +421,7 @@ def entries_end_at_their_limits(house, kit):
     sees(kit.add("training", competencies=["safe-visits"])).submit("Remove")
     form = kit.get(kit.url + "/paste")
     back = refused(form.submit("Continue", text="Listening to babies\t2025-03-03\t3"), "Do you want it back?")
-    sees(back.submit("Check again", sure1=["2025-03-03/300"], topic="TRAINING_IMH").submit("Add these"), "Competencies named: 1")
+    sees(back.submit("Check again", sure1="yes", topic="TRAINING_IMH").submit("Add these"), "Competencies named: 1")
     for rows in (["Title\tDate\tHours\tType\tPresenter\tDescription", "Early\t1949-12-31\t0\tDEI", "First\t1950-01-01\t60\tDEI",
                   f"Today\t{today}\t60.01\tDEI", f"Ahead\t{tomorrow}\t2080\tDEI", "Year\t2025-01-02\t2080.01\tDEI", "Title\tDate\tHours",
                   "Only a heading", f"{'x' * 160}\t2025-01-03\t1\tDEI\t{'y' * 160}\t{'*' * 2000}",
@@ -468,7 +468,7 @@ def hours_for_a_renewal_are_checked(house, mia):
     shown(saved.submit("Remove"))
     mia.start("Mia Example", "MHS-IMH")
     for hours in "24", "24.01", "2080", "2080.01":
-        mia.add("training", title=f"Course of {hours}", completedOn=right["from"], hoursHundredths=hours)
+        mia.add("training", title=f"Course of {hours}", completedOn=right["from"], hoursHundredths=hours, **{"sure-hoursHundredths": hours})
     sees(mia.get(mia.home + "/hours"), "Course of 2080")
 
 

@@ -164,7 +164,7 @@ def columns_are_not_guessed(pia):
     asks(paste(pia, "Title,Date,Time\nCrying,2025-01-09,9:00"), "our best guess")
     page = asks(paste(pia, "Title,Date,Hours\nCrying,2025-01-09,1,5\nSeparations,2025-03-04,2\nLong,2025-01-08,90"),
                 "Row 2: This row has more commas", "Row 3: You have a training like", "Row 4: Is 90 hours right?")
-    page = asks(page.submit("Check again", sure4=["2025-01-08/9000"]), "1 ready")
+    page = asks(page.submit("Check again", sure4=["yes90"]), "1 ready")
     asks(page.submit("Check again", hours4="900"), "Row 4: Is 900 hours right?")
     for text, words in ((" ", "Please paste"), ("Title,Date,Hours", "no trainings below"), ('"Open,2025-01-09,1', "quotation"), ("Hello", "Each row"),
                         ("a,b,c\n" * 301, "too much for one time"), ("a" * 300001, "too much for one time")):

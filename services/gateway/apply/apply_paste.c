@@ -62,14 +62,11 @@ static void complain(struct paste *paste, const char *cell, const char *sentence
 }
 
 /* Asks the applicant to confirm a doubtful row.  One checkbox answers all of a row's doubts, and it
- * is shown as long as the row has one.  Its yes holds only for the day and the hours that were seen. */
+ * is shown as long as the row has one.  The row's "yes" is the box's value. */
 static void doubt(struct paste *paste, const char *question)
 {
-    const char *yes =
-        page_format(paste->visit->page, "%s/%d", wf_text_in(paste->data, "completedOn"),
-                    (int)wf_number_in(paste->data, "hoursHundredths"));
-    wf_put_text(paste->row, "yes", yes);
-    if (strcmp(cell_of(paste, "sure"), yes) != 0)
+    wf_put_flag(paste->row, "is_doubted", true);
+    if (strcmp(cell_of(paste, "sure"), wf_text_in(paste->row, "yes")) != 0)
         complain(paste, "sure", question);
 }
 
@@ -436,6 +433,18 @@ static bool is_ready(const struct paste *paste)
 static void ask_about_doubts(struct paste *paste, bool was_removed)
 {
     const char *split = cell_of(paste, "split");
+    struct wf_plausible_hours plausible = {
+        .of = wf_flag_in(paste->data, "is_supervision") ? WF_HOURS_SUPERVISION : WF_HOURS_TRAINING,
+        .days = paste->days,
+        .has_all_days = paste->renewal && json_object_get(paste->data, "completedOn")};
+    struct wf_typed hours =
+        wf_typed_judge_hours((int32_t)wf_number_in(paste->data, "hoursHundredths"), plausible,
+                             paste->visit->page->web.locale);
+    /* A yes to a day or to hours holds only for that value. */
+    wf_put_text(paste->row, "yes",
+                page_format(paste->visit->page, "yes%s%s",
+                            paste->day.verdict == WF_TYPED_QUESTION ? paste->day.text : "",
+                            hours.verdict == WF_TYPED_QUESTION ? hours.text : ""));
     if (was_removed)
         doubt(paste, TEXT_ROW_REMOVED);
     else if (is_ready(paste) && has_alike(paste))
@@ -444,13 +453,6 @@ static void ask_about_doubts(struct paste *paste, bool was_removed)
         doubt(paste, strcmp(split, "marked") == 0 ? TEXT_ROW_MARKED : TEXT_ROW_SPLIT);
     if (paste->day.verdict == WF_TYPED_QUESTION)
         doubt(paste, paste->day.sentence);
-    struct wf_plausible_hours plausible = {
-        .of = wf_flag_in(paste->data, "is_supervision") ? WF_HOURS_SUPERVISION : WF_HOURS_TRAINING,
-        .days = paste->days,
-        .has_all_days = paste->renewal && json_object_get(paste->data, "completedOn")};
-    struct wf_typed hours =
-        wf_typed_judge_hours((int32_t)wf_number_in(paste->data, "hoursHundredths"), plausible,
-                             paste->visit->page->web.locale);
     if (hours.verdict == WF_TYPED_PROBLEM && json_object_get(paste->data, "hoursHundredths"))
         complain(paste, "day", TEXT_ROW_NEEDS_DAYS);
     else if (hours.verdict == WF_TYPED_QUESTION)
