@@ -39,7 +39,7 @@ foreach(script ${scripts})
                        "${script_environment};PYTHONPATH=${CMAKE_SOURCE_DIR}/tests/kit")
 endforeach()
 # The longest start first, so that none runs alone at the end.
-set_tests_properties(upgrade_test import_test access_test fields_test install_test status_test two_years_test erasure_words_test
+set_tests_properties(upgrade_test import_test access_test every_form_test install_test status_test two_years_test erasure_words_test
                      portal_journey_test season_golden_test import_undo_golden_test released_format_4_test released_format_5_test
                      released_format_6_test released_format_7_test released_format_8_test exam_canary_test sanctions_test rights_test restart_test
                      webhooks_test PROPERTIES COST 100)

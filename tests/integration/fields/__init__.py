@@ -1,1 +1,1 @@
-"""The parts of fields_test.py."""
+"""The parts of every_form_test.py."""

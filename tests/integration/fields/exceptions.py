@@ -1,4 +1,4 @@
-"""What fields_test.py does not ask of a form, and why.  A fault is never listed here."""
+"""What every_form_test.py does not ask of a form, and why.  A fault is never listed here."""
 import collections
 import re
 
