@@ -2,6 +2,8 @@ add_library(check_main OBJECT check_main.c check_marks.c)
 target_include_directories(check_main PUBLIC .)
 target_link_libraries(check_main PUBLIC PkgConfig::CHECK PRIVATE wf_warnings)
 target_link_options(check_main INTERFACE LINKER:--wrap=_mark_point)
+# The programs are built, so the deploy/run of each installation neither installs packages nor builds.
+set(script_environment ENDORSE_BUILD=${CMAKE_BINARY_DIR} ENDORSE_BUILT=${CMAKE_BINARY_DIR}/bin)
 # Every *_test.c below a layer's folder is a test of that label; a file states what it links in its
 # first lines: `/* links: wf_base wf_wire */`.
 foreach(label unit table property codec conformance sim regress)
@@ -18,12 +20,11 @@ foreach(label unit table property codec conformance sim regress)
     foreach(script ${scripts})
       get_filename_component(name ${script} NAME_WE)
       add_test(NAME ${name} COMMAND /usr/bin/python3 -B ${script})
-      set_tests_properties(${name} PROPERTIES LABELS ${label} ENVIRONMENT "ENDORSE_BUILD=${CMAKE_BINARY_DIR};PYTHONPATH=${CMAKE_SOURCE_DIR}/services:${CMAKE_SOURCE_DIR}/tests/kit")
+      set_tests_properties(${name} PROPERTIES LABELS ${label} ENVIRONMENT
+                           "${script_environment};PYTHONPATH=${CMAKE_SOURCE_DIR}/services:${CMAKE_SOURCE_DIR}/tests/kit")
     endforeach()
   endif()
 endforeach()
-# The programs are built, so the deploy/run of each installation neither installs packages nor builds.
-set(script_environment ENDORSE_BUILD=${CMAKE_BINARY_DIR} ENDORSE_BUILT=${CMAKE_BINARY_DIR}/bin)
 # Says which tests cannot run on this machine, now and again at the end of a plain ctest.
 function(wf_not_tried text)
   message(STATUS "Not tried, ${text}")
