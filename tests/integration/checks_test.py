@@ -236,7 +236,7 @@ def an_application_number_says_what_a_check_is_for(office):
 
 def every_page_asks_the_same(office):
     """Each page takes the same doubtful payment of someone who has $7 on record, with check 41."""
-    day, old = f"{office.year}-10-02", f"{office.year}-05-02"
+    day, old = f"{office.year}-10-02", f"{office.year}-04-05"
     give_fee_notices(office.system, ASSOCIATION, [office.id_of("Nan Notice")])
     key = "paid-" + office.id_of("Nan Notice")
     office.tell("application.registered", "application/APP-3", association=ASSOCIATION, personId=office.id_of("Fay File"),

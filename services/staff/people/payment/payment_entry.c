@@ -11,7 +11,11 @@
 
 #include "payment_entry_texts.def"
 
-enum { EARLIEST_YEAR = 2000 /* as in fields.def */, PLAUSIBLE_DAYS = 90 };
+enum {
+    EARLIEST_YEAR = 2000, /* as in fields.def */
+    PLAUSIBLE_MONTHS = 6, /* a check from the start of a season may be entered after its end */
+    DAYS_BEFORE_APPLYING = 90
+};
 
 static const struct wf_value methods[] = {{"METHOD_CHECK", TEXT_BY_CHECK},
                                           {"METHOD_CARD", TEXT_BY_CARD},
@@ -67,10 +71,11 @@ static bool read_money(struct page *page, struct payment_fields fields, struct p
 static bool read_day(struct page *page, const char *field, struct payment_entry *entry,
                      wf_date earlier_until)
 {
-    struct wf_plausible_days days = {
-        .first = page->today - PLAUSIBLE_DAYS, .last = page->today, .if_early = TEXT_PAID_LONG_AGO};
+    struct wf_plausible_days days = {.first = wf_date_add_months(page->today, -PLAUSIBLE_MONTHS),
+                                     .last = page->today,
+                                     .if_early = TEXT_PAID_LONG_AGO};
     if (entry->applied_on) {
-        days.first = entry->applied_on - PLAUSIBLE_DAYS;
+        days.first = entry->applied_on - DAYS_BEFORE_APPLYING;
         days.if_early =
             page_format_text(page, TEXT_PAID_EARLY, {"date", staff_day(page, entry->applied_on)});
     }
