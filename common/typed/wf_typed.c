@@ -157,7 +157,7 @@ struct wf_plausible_days wf_plausible_days(enum wf_period period, wf_date today)
         int first_year; /* as in fields.def */
     } periods[] = {[WF_RECENT] = {36, 6, true, 2000},   [WF_CYCLE] = {60, 6, true},
                    [WF_CAREER] = {720, 6, true},        [WF_TERM] = {720, 120, false},
-                   [WF_COMING] = {36, 48, false, 2000}, [WF_MEMBERSHIP] = {36, 120, false, 2000}};
+                   [WF_COMING] = {36, 48, false, 2000}, [WF_MEMBERSHIP] = {6, 120, false, 2000}};
     if (period == WF_ANY_DAY)
         return (struct wf_plausible_days){.first = INT32_MIN, .last = INT32_MAX};
     return (struct wf_plausible_days){.first = wf_date_add_months(today, -periods[period].back),

@@ -105,13 +105,28 @@ void staff_read_day_within(struct staff_form *form, const struct staff_row *row,
     wf_put_text(form->data, row->name, text);
 }
 
+/* The day near which the field's value is expected, or 0. */
+static wf_date expected_day(const struct staff_form *form, const struct staff_row *row)
+{
+    if (row->type->period == WF_MEMBERSHIP)
+        return (wf_date)wf_number_in(form->facts, "member_on");
+    if (row->type->period != WF_RECENT && g_strcmp0(row->source, "today") != 0)
+        return 0;
+    wf_date proposed = wf_day_to_look_up(wf_text_in(form->facts, row->source));
+    return proposed == WF_NO_DATE ? form->page->today : proposed;
+}
+
 void staff_read_day(struct staff_form *form, const struct staff_row *row)
 {
-    /* A day that starts as today is seldom a year old, unless last year was typed for this one. */
+    /* A day is seldom a year before the expected one, unless last year was typed for this one. */
     enum { ALMOST_A_YEAR = 360 };
     struct wf_plausible_days days = page_days(form->page, row->type->period);
-    if (g_strcmp0(row->source, "today") == 0)
-        days.first = MAX(days.first, form->page->today - ALMOST_A_YEAR);
+    wf_date expected = expected_day(form, row);
+    if (expected > 0)
+        days.first = MAX(days.first, expected - ALMOST_A_YEAR);
+    if (expected > 0 && row->type->period == WF_MEMBERSHIP)
+        days.if_early = page_format_text(form->page, TEXT_MEMBER_ON_RECORD,
+                                         {"date", staff_day(form->page, expected)});
     staff_read_day_within(form, row, days);
 }
 

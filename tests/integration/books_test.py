@@ -140,6 +140,7 @@ def a_fund_pays_for_many(office):
     people = [office.applicant(f"{name} Scholar") for name in ("Cy", "Di", "Ed")]
     form = office.get("/applications").submit("Give a scholarship", file=[one.id for one in people])
     sees(form.submit("Continue", amountMinor="0", fund="Example Fund", reason=WHY), status=422)
+    sees(form.submit("Continue", amountMinor="60", untilOn=f"{office.year - 1}-01-01", fund="Example Fund", reason=WHY), "the right year", status=422)
     check = sees(form.submit("Continue", amountMinor="60", fund="Example Fund", reason=WHY), "3 of 3 can go ahead", "up to $60")
     for _ in range(2):
         sees(check.submit("Give the scholarship"), "3 of 3 went through")

@@ -289,13 +289,19 @@ def every_page_asks_which_renewal_an_old_check_is_for(office):
 
 def slips_of_january_and_of_two_fees_are_asked_about(office):
     last_year = f"{office.year - 1}-10-01"
-    sees(paper(office, "Old Alone").submit("Save", ethics="yes", statement="yes", on=last_year), "the right year", status=422)
+    page = sees(paper(office, "Old Alone").submit("Save", ethics="yes", statement="yes", on=last_year), "the right year", status=422)
+    sees(page.submit("Save", **yes(page)), "This renewal opened on", f"{office.year}, and an earlier form", status=422)
     office.tell("application.registered", "application/APP-4", association=ASSOCIATION, personId=office.id_of("Old Alone"),
                 category="FS", ageLine="IMH", registeredOn=f"{office.year}-10-01")
     office.system.wait_quiet()
     owed = re.search(r"owed as paid: \$([\d.]+\d)", office.get("/applications/APP-4/do/confirm-fees").text)[1]
     page = sees(office.get("/applications/APP-4/do/payment").submit("Save", kind="FEE_REGISTRATION", amountMinor=owed), "only one", status=422)
     sees(page.submit("Save", **yes(page)))
+    membership = f"/people/{office.id_of('Old Alone')}/membership"
+    sees(office.get(membership).submit("Save", until=f"{office.year + 2}-12-31"))
+    office.system.wait_quiet()
+    for path, field in ((membership, "until"), ("/applications/APP-4/do/membership", "untilOn")):
+        sees(office.get(path).submit("Save", **{field: f"{office.year + 1}-12-31"}), f"lasts through December 31, {office.year + 2}", status=422)
 
 
 def fill(office):

@@ -51,6 +51,17 @@ bool paper_has_entries(struct page *page)
 
 /* ---- reading ---- */
 
+/* Renewal would refuse the form too, but only after its hours were saved, and in words for someone who is early. */
+void paper_refuse_early_form(const struct staff_form *form)
+{
+    struct page *page = form->page;
+    wf_date on = wf_day_to_look_up(page_field(page, "on"));
+    wf_date opens = people_int(person_of(form), "opensOn");
+    if (on != WF_NO_DATE && on < opens && opens <= page->today)
+        page_problem(page, "on",
+                     page_format_text(page, TEXT_PAPER_EARLY, {"date", staff_day(page, opens)}));
+}
+
 /* A paper form can list hours only through its own date.  For a form dated March 10, "March" ends
  * on March 10, and a later day is an error. */
 static bool read_line(struct page *page, int line, struct import_row *row)

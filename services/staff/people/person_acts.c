@@ -64,10 +64,13 @@ static void read_later_day(struct staff_form *form, const struct staff_row *row)
 static void read_parts(struct staff_form *form, const struct staff_row *row)
 {
     struct page *page = form->page;
+    bool is_renewal = staff_form_is(form, "renewal");
+    bool has_part = page_field(page, "ethics")[0] || page_field(page, "statement")[0] ||
+                    page_field(page, "endorsement")[0] || page_field(page, "request")[0];
     (void)row;
-    if (!page_field(page, "ethics")[0] && !page_field(page, "statement")[0] &&
-        !page_field(page, "endorsement")[0] && !page_field(page, "request")[0] &&
-        !(staff_form_is(form, "renewal") && paper_has_entries(page)))
+    if (has_part && is_renewal)
+        paper_refuse_early_form(form);
+    if (!has_part && !(is_renewal && paper_has_entries(page)))
         page_problem(page, "parts", TEXT_CHOOSE_PARTS);
     else if (page_field(page, "request")[0] && payment_return_file(person_of(form))[0])
         page_problem(page, "parts",
@@ -336,6 +339,7 @@ static json_t *facts_of(struct page *page, json_t *person)
     wf_put_text(facts, "entry", page_field(page, "entry"));
     wf_put_number(facts, "paid_minor", wf_number_in(chosen_of(page, person, "payments"), "amount"));
     wf_put_text(facts, "member_until", people_day(page, person, "memberUntil"));
+    wf_put_number(facts, "member_on", people_int(person, "memberUntil"));
     wf_put_flag(facts, "is_member_elsewhere", wf_flag_in(person, "isMemberElsewhere"));
     wf_put_text(facts, "phone", wf_text_in(person, "phone"));
     wf_put_text(facts, "own_postal", wf_text_in(person, "enteredPostal"));
