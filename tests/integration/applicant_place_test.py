@@ -129,12 +129,13 @@ def check_raters_switch(office):
     rae = stranger(office)
     intro = switch(rae.get(link + "?lang=en"), "Decline", reason=["We have not met"])
     assert "open" in next(each for each in intro.all("details") if "aside" in each.attributes.get("class", "")).attributes
-    switch(rae.get(link + "/decline?lang=en"), "Decline", reason=["We have not met"])
+    sees(switch(rae.get(link + "/decline?lang=en"), "Decline", reason=["We have not met"]))
     form = rae.get(link + "?lang=en").submit("Begin")
     item = next(name for name in boxes(form) if name.startswith("item:"))
-    other = switch(form, "Save", remarks=["Warm and steady"], **{item: [boxes(form)[item].attributes["value"]]})
-    assert "Warm and steady" not in rae.get(link).html
+    # The switch must not count this save as seen, or the older form would overwrite it.
     sees(rae.get(link + "?lang=en").submit("Save", remarks="From my laptop"))
+    other = sees(switch(form, "Save", remarks=["Warm and steady"], **{item: [boxes(form)[item].attributes["value"]]}))
+    assert "Warm and steady" not in rae.get(link).html
     sees(other.submit("Guardar"), "Warm and steady", "From my laptop", status=422)
 
 
