@@ -22,8 +22,6 @@ static inline bool import_is_another(const json_t *found, const char *field)
 {
     return !json_object_get(found, "alike") || strcmp(wf_text_in(found, "answer"), field) == 0;
 }
-/* Whether a payment is over 90 days older than its application, as with a mistyped year. */
-bool import_is_long_before(wf_date paid, wf_date registered);
 /* Reads a standing as renewal shows it. */
 struct import_missed import_missed_of(const json_t *standing);
 /* The name of a FeeKind. */

@@ -157,16 +157,12 @@ static void judge_earlier(const struct entry_comparison *comparison, struct impo
 
 /* ---- an amount that does not fit ---- */
 
-bool import_is_long_before(wf_date paid, wf_date registered)
-{
-    return paid + EARLY_DAYS < registered;
-}
-
+/* A payment that is much older than its application may have a mistyped year. */
 static void judge_day(const struct entry_comparison *comparison, struct import_row *row,
                       const json_t *fee)
 {
     wf_date registered = (wf_date)wf_number_in(fee, "registeredOn");
-    if (import_is_long_before(row->on, registered))
+    if (row->on + EARLY_DAYS < registered)
         (void)is_confirmed(comparison, row, "paid-early",
                            import_format_text(comparison->list, "row {{row}} paid early",
                                               {"row", wf_number(row->number)}),
