@@ -194,6 +194,13 @@ def check_each_has_its_own_part_of_a_shared_person(system, relay, east, west):
     assert west.get("/people/both/undo-hours?entry=of-east").submit("Remove", reason="Not ours").status == 422
     assert withdraw(west, "of-west") == withdraw(east, "of-east") == "applied"
 
+    # Neither the question about a repeat nor its absence tells of a title that the other association entered.
+    assert hours(west, "titled", title="Lullabies") == "applied"
+    for side, title in (east, "LULLABIES"), (east, "Play"), (west, "LULLABIES"):
+        asked = side.get("/people/both").follow("Enter hours").submit("Save", topic="Training", title=title, amount="1", on=day(9))
+        assert ("Lullabies: Training" in sees(asked, "may be on record already", status=422).text) == (side is west)
+    assert withdraw(west, "titled") == "applied"
+
     east.enter("double", endorsed=False)
     east.tell("person.joined", "person/double", otherPersonId="both", reason="By mistake")
     assert "joined-shared" in heard(east) + heard(east, "double") and "Aardvark double" not in west.reads()

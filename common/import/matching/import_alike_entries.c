@@ -2,6 +2,7 @@
  * rows of lists and for forms. */
 #include "import_entry_comparison.h"
 
+#include "import_person_and_events.h"
 #include "wf_member.h"
 
 #include <string.h>
@@ -11,10 +12,16 @@ enum { PARTS_MAX = 8 }; /* payments of one day; every subset is summed */
 json_t *import_entry_query(enum import_kind kind, const struct import_row *row)
 {
     int32_t days = kind == IMPORT_PAYMENTS ? IMPORT_NEAR_DAYS : 0;
-    return json_pack("{s:s s:i s:i s:i s:s s:b s:s*}", "person", row->id, "on", row->on - days,
+    bool is_training = kind == IMPORT_HOURS && row->topic < IMPORT_SUPERVISION;
+    struct import_act stored; /* A long title is compared as it would be stored, which is cut. */
+    static_assert(sizeof stored.title > WF_MAX_training_added_title);
+    if (is_training)
+        import_act_fill(&stored, row, IMPORT_PART_FACT, &(struct import_terms){.kind = kind});
+    return json_pack("{s:s s:i s:i s:i s:s s:b s:s* s:s*}", "person", row->id, "on", row->on - days,
                      "until", row->until + days, "amount", row->hundredths, "provider",
                      row->provider_id, "isSupervision", row->topic >= IMPORT_SUPERVISION,
-                     "application", row->whose.application);
+                     "application", row->whose.application, "title",
+                     is_training ? stored.title : NULL);
 }
 
 bool import_ask_entries(const struct import_source *source, enum import_kind kind, json_t *asked,
@@ -75,16 +82,21 @@ static bool differ_by_card_fee(int64_t one, int64_t other)
 }
 
 /* A new array of the entries that the row may duplicate. For hours, the owners have already
- * compared the days. A payment is compared by day and amount, never by purpose, since two people
+ * compared the days and titles. A payment is compared by day and amount, never by purpose, since two people
  * may label one check differently. The row may also be the sum of one day's payments, or a part of
  * a payment whose other parts are on record or among the rows `beside`. Each part of a sum lists
  * the others as `with`, and an amount that differs by a card fee has `isClose`. */
 json_t *import_near_entries(enum import_kind kind, const struct import_row *row, json_t *entries,
                             json_t *beside)
 {
-    if (kind == IMPORT_HOURS)
-        return json_copy(entries);
     json_t *near = json_array();
+    if (kind == IMPORT_HOURS) {
+        FOR_EACH_IN (one, entries) {
+            if (!wf_flag_in(one, "isOtherTitle"))
+                (void)json_array_append(near, one);
+        }
+        return near;
+    }
     json_auto_t *others = json_array();
     (void)json_array_extend(others, beside);
     (void)json_array_extend(others, entries);
@@ -130,7 +142,9 @@ json_t *import_ask_alike(const struct import_source *source, enum import_kind ki
                 *kept = without_replaced(row, alike),
                 *near = import_near_entries(kind, row, kept, NULL);
     FOR_EACH_IN (one, alike) {
-        if (strcmp(wf_text_in(one, "id"), row->whose.entry) == 0 ||
+        /* An entry that gets another title is compared anew. */
+        if ((strcmp(wf_text_in(one, "id"), row->whose.entry) == 0 &&
+             !wf_flag_in(one, "isOtherTitle")) ||
             wf_flag_in(one, "isSameProvider"))
             return json_object();
     }

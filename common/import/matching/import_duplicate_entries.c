@@ -3,6 +3,7 @@
  * that the Undo of an earlier import leaves it in place. */
 #include "import_entry_comparison.h"
 
+#include "import_reading.h"
 #include "wf_member.h"
 
 #include <string.h>
@@ -124,8 +125,10 @@ static const char *question_about(const struct entry_comparison *comparison,
 {
     int64_t entry_amount = wf_number_in(other, "amount");
     size_t other_parts = json_array_size(json_object_get(other, "with"));
-    const char *application = wf_text_in(other, "application");
-    const char *text = was_removed ? TEXT_HOURS_WERE_REMOVED : TEXT_MAY_BE_ENTERED;
+    const char *application = wf_text_in(other, "application"), *title = wf_text_in(other, "title");
+    const char *text = was_removed ? TEXT_HOURS_WERE_REMOVED
+                       : title[0]  ? TEXT_MAY_BE_TITLED
+                                   : TEXT_MAY_BE_ENTERED;
     if (comparison->answers->kind == IMPORT_PAYMENTS)
         text = was_removed                         ? TEXT_PAYMENT_WAS_REMOVED
                : wf_number_in(other, "returnedOn") ? TEXT_PAYMENT_WAS_RETURNED
@@ -139,6 +142,7 @@ static const char *question_about(const struct entry_comparison *comparison,
         {"amount", format_amount(comparison, other_parts ? row->hundredths : entry_amount)},
         {"date", format_day(comparison, wf_number_in(other, "on"))},
         {"count", wf_number((int64_t)other_parts + 1)}, {"application", application},
+        {"title", import_short(comparison->list, title, 80)},
         {"fee", import_fee_name(wf_number_in(other, "kind"))});
 }
 

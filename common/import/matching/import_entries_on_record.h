@@ -11,8 +11,8 @@
 enum { IMPORT_NEAR_DAYS = 31 }; /* a check is often entered weeks before the bank has it */
 
 /* Finds entries on record that a form may duplicate. The row needs the person's `id`,
- * `whose.entry`, and for an application `whose.application`. Returns a new {alike: [{id, on, until,
- * amount, application, kind}], answer}. `answer` is a digest of these entries, so a confirmation
+ * `whose.entry`, a training's `title`, and for an application `whose.application`. Returns a new {alike: [{id, on,
+ * until, amount, title, application, kind}], answer}. `answer` is a digest of these entries, so a confirmation
  * covers only them. The object is empty if nothing is alike, if this very form is on record, or if
  * the owner will refuse it anyway. NULL: an owner did not answer. */
 json_t *import_ask_alike(const struct import_source *source, enum import_kind kind,

@@ -9,6 +9,7 @@
 #include "renew.h"
 #include "wf_sealed_text.h"
 #include "wf_slice.h"
+#include "wf_titles.h"
 
 #include "wf_labels.h"
 
@@ -98,12 +99,14 @@ static bool ends_before(const json_t *one, const json_t *other)
     return until[0] && strcmp(until, wf_text_in(other, "fromOn")) < 0;
 }
 
-/* Whether two entries could be the same thing.  Trainings, which alone have a "topic", must have the same day.
- * Other entries must have the same level and kind, and neither may end before the other begins. */
+/* Whether two entries could be the same thing.  Trainings, which alone have a "topic", must have the same day,
+ * and titles that do not tell them apart.  Other entries must have the same level and kind, and neither may end before
+ * the other begins. */
 static bool are_alike(const json_t *one, const json_t *other)
 {
     if (json_object_get(one, "topic"))
-        return are_same(one, other, "completedOn");
+        return are_same(one, other, "completedOn") &&
+               !wf_titles_plainly_differ(wf_text_in(one, "title"), wf_text_in(other, "title"));
     return are_same(one, other, "level") && are_same(one, other, "kind") &&
            !ends_before(one, other) && !ends_before(other, one);
 }

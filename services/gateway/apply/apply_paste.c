@@ -13,6 +13,7 @@
 #include "wf_locale.h"
 #include "wf_names.h"
 #include "wf_payload.h"
+#include "wf_titles.h"
 
 #include "apply_texts.def"
 #include "apply_trainings_texts.def"
@@ -339,14 +340,38 @@ static const json_t *find_twin(struct paste *paste)
     return twin;
 }
 
-static bool has_alike(const struct paste *paste)
+static const json_t *find_alike(const struct paste *paste)
 {
     const json_t *data = paste->data;
     bool is_supervision = wf_flag_in(data, "is_supervision");
-    return ANY_IN(one, paste->known,
-                  shares_a_day(one, data) && !wf_flag_in(one, "dropped") &&
-                      wf_flag_in(one, "is_supervision") == is_supervision &&
-                      (is_supervision || apply_titles_fit(one, data)));
+    return FIRST_IN(one, paste->known,
+                    shares_a_day(one, data) && !wf_flag_in(one, "dropped") &&
+                        wf_flag_in(one, "is_supervision") == is_supervision &&
+                        (is_supervision || !wf_titles_plainly_differ(wf_text_in(one, "title"),
+                                                                     wf_text_in(data, "title"))));
+}
+
+static const char *day_in(struct page *page, const json_t *entry, const char *name)
+{
+    wf_date day = WF_NO_DATE;
+    return wf_date_parse(wf_text_in(entry, name), &day)
+               ? page_format(page, "%s", wf_day(page->web.locale, day))
+               : "";
+}
+
+/* The question ends with the title, hours, and days of the entry or earlier row that this one may repeat. */
+static const char *question_of_repeat(const struct paste *paste, const json_t *alike)
+{
+    struct visit *visit = paste->visit;
+    struct page *page = visit->page;
+    const char *first = day_in(page, alike, "fromOn"),
+               *last = day_in(page, alike, first[0] ? "untilOn" : "completedOn");
+    const char *figures =
+        page_join(page, apply_hours_words(visit, wf_number_in(alike, "hoursHundredths")), ", ",
+                  page_join(page, first, " – ", strcmp(first, last) == 0 ? "" : last));
+    return page_format(page, "%s (%s)",
+                       apply_in(visit, paste->renewal ? TEXT_ROW_SHARES_DAYS : TEXT_ROW_ALIKE),
+                       page_join(page, wf_text_in(alike, "title"), ": ", figures));
 }
 
 /* The sentence for a row that has a twin.  A twin without "kind_of_entry" is an earlier row of this sheet. */
@@ -445,10 +470,11 @@ static void ask_about_doubts(struct paste *paste, bool was_removed)
                 page_format(paste->visit->page, "yes%s%s",
                             paste->day.verdict == WF_TYPED_QUESTION ? paste->day.text : "",
                             hours.verdict == WF_TYPED_QUESTION ? hours.text : ""));
+    const json_t *alike = is_ready(paste) ? find_alike(paste) : NULL;
     if (was_removed)
         doubt(paste, TEXT_ROW_REMOVED);
-    else if (is_ready(paste) && has_alike(paste))
-        doubt(paste, paste->renewal ? TEXT_ROW_SHARES_DAYS : TEXT_ROW_ALIKE);
+    else if (alike)
+        doubt(paste, question_of_repeat(paste, alike));
     if (split[0])
         doubt(paste, strcmp(split, "marked") == 0 ? TEXT_ROW_MARKED : TEXT_ROW_SPLIT);
     if (paste->day.verdict == WF_TYPED_QUESTION)

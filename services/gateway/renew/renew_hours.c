@@ -277,9 +277,11 @@ static void put_overlap(struct renewal *renewal, const json_t *overlap, const ch
 static bool confirm_not_duplicate(struct renewal *renewal, const struct import_row *hours)
 {
     struct page *page = renewal->page;
+    struct import_row titled = *hours;
+    titled.title = page_field(page, "title");
     const json_t *overlap = page_keep(
         page, import_ask_alike(&(struct import_source){.ask = renew_ask, .context = renewal},
-                               IMPORT_HOURS, hours));
+                               IMPORT_HOURS, &titled));
     if (!overlap && !page_is_waiting(page) && !page_has_problems(page))
         page_problem(page, "send", TEXT_RENEW_REFUSED);
     put_overlap(renewal, overlap, kind_of(hours->topic));

@@ -6,14 +6,18 @@
 #include "read_import_repeats.h"
 
 #include "application_codec.h"
+#include "application_details.h"
 #include "application_judge.h"
 #include "application_statement.h"
 #include "own_case.h"
+#include "person_belonging_core.h"
 #include "person_contact_view.h"
 #include "person_directory.h"
+#include "person_hours_details.h"
 #include "person_rules.h"
 #include "person_sender.h"
 #include "read.h"
+#include "wf_titles.h"
 #include "wf_views.h"
 
 #include <glib.h>
@@ -24,25 +28,61 @@ enum { ALIKE_MAX = 8 }; /* so that the answer fits a frame */
 struct lookup_state {
     struct intake *intake;
     const char *association;
+    bool is_staff;
     const json_t *row;
     struct person_state person;
     struct application_state file;
     struct requirement_list judged;
 };
 
-/* Appends an entry of hours to the answer's "alike" if it shares a day with the row, and returns the new element.
- * NULL: it has no hours, shares no day, or the list is full. */
-static json_t *add_overlapping_hours(const struct lookup_state *lookup, json_t *answer,
-                                     const char *id, wf_date from, wf_date until, int32_t amount)
+static bool shares_a_day(const struct lookup_state *lookup, wf_date from, wf_date until)
+{
+    return from <= wf_required_number(lookup->row, "until") &&
+           until >= wf_required_number(lookup->row, "on");
+}
+
+/* Adds an entry of hours to the answer's "alike", and returns the new element, or NULL if the list is full.  Entries
+ * with another title come last, so that the many sessions of a conference cannot crowd out a real repeat. */
+static json_t *add_hours(json_t *answer, const char *id, wf_date from, wf_date until,
+                         int32_t amount, const char *title, bool is_other_title)
 {
     json_t *alike = json_object_get(answer, "alike");
-    if (amount <= 0 || from > wf_required_number(lookup->row, "until") ||
-        until < wf_required_number(lookup->row, "on") || json_array_size(alike) == ALIKE_MAX)
+    size_t place = json_array_size(alike);
+    while (!is_other_title && place > 0 &&
+           wf_flag_in(json_array_get(alike, place - 1), "isOtherTitle"))
+        place--;
+    if (place == ALIKE_MAX)
         return NULL;
     json_t *entry =
         json_pack("{s:s s:i s:i s:i}", "id", id, "on", from, "until", until, "amount", amount);
-    wf_append(alike, entry);
+    if (is_other_title)
+        wf_put_flag(entry, "isOtherTitle", true);
+    else
+        wf_put_optional(entry, "title", title);
+    (void)json_array_insert_new(alike, place, entry);
+    (void)json_array_remove(alike, ALIKE_MAX); /* does nothing unless the list is too long */
     return entry;
+}
+
+static bool differs_from_row(const struct lookup_state *lookup, const char *title)
+{
+    return wf_titles_plainly_differ(title, wf_text_in(lookup->row, "title"));
+}
+
+/* Whether the entry's title may be compared and told.  A title that was given to another association counts as none
+ * for this one's staff, who could otherwise guess it from which titles are questioned. */
+static bool may_use_title(const struct lookup_state *lookup, const struct person_activity *one)
+{
+    if (!json_object_get(lookup->row, "title"))
+        return false;
+    if (!lookup->is_staff)
+        return true;
+    struct person_associations keeper_serves;
+    person_served_by(lookup->intake, lookup->person.keeper, &keeper_serves);
+    return person_entry_is_open_to(
+               person_directory_get(lookup->intake, wf_text_in(lookup->row, "person")),
+               lookup->association) &&
+           person_manages_hours(&lookup->person, one, lookup->association, &keeper_serves);
 }
 
 /* Sets "refusal" to the reason for which the row's hours would be refused, if any.  An import at the terminal needs
@@ -72,40 +112,73 @@ static void put_provider(const struct lookup_state *lookup, json_t *object, cons
                     person_directory_name(lookup->intake, id, lookup->association));
 }
 
-static void put_hours(const struct lookup_state *lookup, json_t *answer)
+static int put_overlapping_hours(const struct lookup_state *lookup, json_t *answer,
+                                 struct wf_error *error)
 {
     bool is_supervision = wf_flag_in(lookup->row, "isSupervision");
-    for (int32_t i = 0; i < lookup->person.activity_count; i++) {
-        const struct person_activity *one = &lookup->person.activities[i];
-        json_t *entry = add_overlapping_hours(lookup, answer, one->id, one->from, one->until,
-                                              is_supervision ? one->rsc : one->training);
+    g_autofree struct person_activity *near =
+        g_new(struct person_activity, (size_t)lookup->person.activity_count);
+    size_t count = 0;
+    FOR_EACH (one, activities, &lookup->person) {
+        if ((is_supervision ? one->rsc : one->training) <= 0 ||
+            !shares_a_day(lookup, one->from, one->until))
+            continue;
+        near[count] = *one;
+        near[count++].details = may_use_title(lookup, one) ? one->details : 0;
+    }
+    json_auto_t *details =
+        count ? person_details_open(lookup->intake, wf_text_in(lookup->row, "person"),
+                                    &lookup->person, near, count, error)
+              : json_array();
+    for (size_t i = 0; details && i < count; i++) {
+        const struct person_activity *one = &near[i];
+        const char *title = wf_text_in(json_array_get(details, i), "title");
+        /* An entry that a join made of two has kept only one of their titles. */
+        bool is_joined = memcmp(&one->former, &(struct wf_former){}, sizeof one->former) != 0;
+        json_t *entry = add_hours(answer, one->id, one->from, one->until,
+                                  is_supervision ? one->rsc : one->training, title,
+                                  !is_joined && differs_from_row(lookup, title));
         if (entry)
             put_provider(lookup, entry, one->provider);
         if (entry && one->provider[0] &&
             strcmp(one->provider, wf_text_in(lookup->row, "provider")) == 0)
             wf_put_flag(entry, "isSameProvider", true);
     }
+    return details ? 0 : -1;
+}
+
+static int put_hours(const struct lookup_state *lookup, json_t *answer, struct wf_error *error)
+{
     wf_view_removed(answer, &lookup->person.removed_hours, lookup->row, /* is_hours */ true);
     put_refusal(lookup, answer);
-    if (is_supervision)
+    if (wf_flag_in(lookup->row, "isSupervision"))
         put_provider(lookup, answer, wf_text_in(lookup->row, "provider"));
     const struct person_link *open = NULL;
     for (int32_t index = 0; (open = person_next_application(&lookup->person, &index));) {
         if (strcmp(open->association, lookup->association) == 0)
             wf_put_flag(answer, "isApplying", true);
     }
+    return put_overlapping_hours(lookup, answer, error);
 }
 
-static void put_filed_hours(const struct lookup_state *lookup, json_t *answer)
+static int put_filed_hours(const struct lookup_state *lookup, const char *id, json_t *answer,
+                           struct wf_error *error)
 {
     int kind = wf_flag_in(lookup->row, "isSupervision") ? ENTRY_RSC : ENTRY_TRAINING;
-    for (int32_t i = 0; i < lookup->file.entry_count; i++) {
+    json_auto_t *details =
+        json_object_get(lookup->row, "title")
+            ? application_trainings_open(lookup->intake, id, &lookup->file, error)
+            : json_object();
+    for (int32_t i = 0; details && i < lookup->file.entry_count; i++) {
         const struct application_entry *one = &lookup->file.entries[i];
-        wf_date from = kind == ENTRY_RSC ? one->from : one->until;
-        if (one->kind == kind && !one->withdrawn)
-            (void)add_overlapping_hours(lookup, answer, one->id, from, MAX(from, one->until),
-                                        one->hours_hundredths);
+        const char *title = wf_text_in(json_object_get(details, one->id), "title");
+        wf_date from = kind == ENTRY_RSC ? one->from : one->until, until = MAX(from, one->until);
+        if (one->kind == kind && !one->withdrawn && one->hours_hundredths > 0 &&
+            shares_a_day(lookup, from, until))
+            (void)add_hours(answer, one->id, from, until, one->hours_hundredths, title,
+                            differs_from_row(lookup, title));
     }
+    return details ? 0 : -1;
 }
 
 static void add_owed_fees(struct lookup_state *lookup, const char *id, json_t *fees)
@@ -199,10 +272,8 @@ static int add_application(struct lookup_state *lookup, const char *id, bool is_
     int result = 0;
     if (!load_file(lookup, id, &result, error))
         return result;
-    if (is_hours) {
-        put_filed_hours(lookup, answer);
-        return 0;
-    }
+    if (is_hours)
+        return put_filed_hours(lookup, id, answer, error);
     for (int32_t i = 0; i < lookup->file.fee_count; i++)
         add_payment(lookup, id, &lookup->file.fees[i], json_object_get(answer, "alike"));
     wf_view_removed(answer, &lookup->file.removed_fees, lookup->row, /* is_hours */ false);
@@ -266,10 +337,8 @@ static int answer_row(struct lookup_state *lookup, const struct own *own, const 
         wf_put(answer, "alike", json_array());
     if (is_payments || (is_hours && json_object_get(lookup->row, "application")))
         return put_applications(lookup, is_hours, answer, error);
-    if (is_hours) {
-        put_hours(lookup, answer);
-        return 0;
-    }
+    if (is_hours)
+        return put_hours(lookup, answer, error);
     /* The rest answers "memberships". */
     struct person_sanction sanction = person_sanction_at(&lookup->person, lookup->association);
     if (sanction.state == SANCTION_IN_FORCE)
@@ -361,7 +430,7 @@ static int put_payers(struct lookup_state *lookup, const struct own *own, const 
 }
 
 json_t *person_entries(struct intake *intake, const char *association, const char *account,
-                       const json_t *asked, struct wf_error *error)
+                       bool is_staff, const json_t *asked, struct wf_error *error)
 {
     const json_t *rows = json_object_get(asked, "rows");
     json_auto_t *answers = json_array();
@@ -371,6 +440,7 @@ json_t *person_entries(struct intake *intake, const char *association, const cha
     struct lookup_state *lookup = g_new0(struct lookup_state, 1);
     lookup->intake = intake;
     lookup->association = association;
+    lookup->is_staff = is_staff;
     int result = 0;
     if (strcmp(wf_text_in(asked, "of"), "payments") == 0)
         result = read_files_refresh(intake, error);

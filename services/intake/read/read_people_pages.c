@@ -385,7 +385,8 @@ static json_t *view_trainings(void *viewing, const json_t *asked, struct wf_erro
 static json_t *view_entries(void *context, const json_t *asked, struct wf_error *error)
 {
     const struct viewing *viewing = context;
-    return person_entries(viewing->intake, viewing->association, viewing->account, asked, error);
+    return person_entries(viewing->intake, viewing->association, viewing->account,
+                          viewing->is_staff, asked, error);
 }
 
 static json_t *view_own_copy(void *context, const json_t *asked, struct wf_error *error)

@@ -35,6 +35,9 @@ extern const struct staff_field someone_else_field;
 struct import_row;
 /* What again_field does, for an act that reads its own fields. */
 void people_ask_again(struct staff_form *form, const struct import_row *row);
+/* The title, kind, hours, and days of `one` entry that import_ask_alike() found for the row. */
+const char *people_describe_hours(struct page *page, const struct import_row *row,
+                                  const json_t *one);
 
 extern const struct staff_field phone_field, postal_field, note_field; /* person_story.c */
 

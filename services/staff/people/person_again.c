@@ -12,29 +12,33 @@
 
 #include "again_texts.def"
 
-static const char *describe(struct page *page, const struct import_row *row, const json_t *one)
+const char *people_describe_hours(struct page *page, const struct import_row *row,
+                                  const json_t *one)
 {
     const char *day = people_day(page, one, "on");
     int64_t amount = wf_required_number(one, "amount");
-    return page_format_text(
+    const char *figures = page_format_text(
         page, people_int(one, "until") > people_int(one, "on") ? TEXT_ALIKE_DAYS : TEXT_ALIKE_DAY,
         {"kind",
          import_topic_name(row->topic < IMPORT_SUPERVISION ? IMPORT_TRAINING : IMPORT_SUPERVISION)},
         {"hours", wf_hundredths(amount, TEXT_ALIKE_HOUR, TEXT_ALIKE_HOURS)}, {"date", day},
         {"until", people_day(page, one, "until")});
+    return page_join(page, wf_text_in(one, "title"), ": ", figures);
 }
 
 void people_ask_again(struct staff_form *form, const struct import_row *row)
 {
     struct page *page = form->page;
     struct import_source source = people_source(page);
-    const json_t *found = page_keep(page, import_ask_alike(&source, IMPORT_HOURS, row)),
+    struct import_row titled = *row;
+    titled.title = page_field(page, "title");
+    const json_t *found = page_keep(page, import_ask_alike(&source, IMPORT_HOURS, &titled)),
                  *alike = json_object_get(found, "alike");
     if (!alike)
         return;
     json_t *lines = json_array();
     FOR_EACH_IN (other, alike)
-        wf_append(lines, json_string(describe(page, row, other)));
+        wf_append(lines, json_string(people_describe_hours(page, row, other)));
     wf_put(form->facts, "again",
            json_pack("{s:o s:s}", "alike", lines, "answer", wf_text_in(found, "answer")));
     if (!import_is_another(found, page_field(page, "another")))

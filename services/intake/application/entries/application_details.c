@@ -469,13 +469,14 @@ json_t *application_details_open(const struct intake *intake, const char *id,
                : erasure_texts_opened(intake, found, error);
 }
 
-json_t *application_supervision_open(const struct intake *intake, const char *id,
-                                     const struct application_state *state, struct wf_error *error)
+/* `kinds` has a bit for each kind of entry. */
+static json_t *open_working_copy(const struct intake *intake, const char *id,
+                                 const struct application_state *state, unsigned kinds,
+                                 struct wf_error *error)
 {
     json_auto_t *members = json_object(), *found = json_object();
     for (int32_t i = 0; i < state->entry_count; i++) {
-        if ((state->entries[i].kind == ENTRY_RSC || state->entries[i].kind == ENTRY_WORK) &&
-            !state->entries[i].withdrawn)
+        if (kinds >> state->entries[i].kind & 1 && !state->entries[i].withdrawn)
             add_member(members, &state->entries[i]);
     }
     json_auto_t *rows = json_object_size(members)
@@ -485,6 +486,18 @@ json_t *application_supervision_open(const struct intake *intake, const char *id
         take_if_missing(&(struct search){members, found}, json_object_iter_key(at),
                         json_string_value(json_object_iter_value(at)));
     return rows ? erasure_texts_opened(intake, found, error) : NULL;
+}
+
+json_t *application_supervision_open(const struct intake *intake, const char *id,
+                                     const struct application_state *state, struct wf_error *error)
+{
+    return open_working_copy(intake, id, state, 1u << ENTRY_RSC | 1u << ENTRY_WORK, error);
+}
+
+json_t *application_trainings_open(const struct intake *intake, const char *id,
+                                   const struct application_state *state, struct wf_error *error)
+{
+    return open_working_copy(intake, id, state, 1u << ENTRY_TRAINING, error);
 }
 
 json_t *application_identifiers_open(const struct intake *intake, const char *id,

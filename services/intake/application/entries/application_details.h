@@ -27,6 +27,9 @@ json_t *application_details_open(const struct intake *intake, const char *id,
  * so it can be called anywhere. */
 json_t *application_supervision_open(const struct intake *intake, const char *id,
                                      const struct application_state *state, struct wf_error *error);
+/* The same for trainings. */
+json_t *application_trainings_open(const struct intake *intake, const char *id,
+                                   const struct application_state *state, struct wf_error *error);
 /* A new object with a list of names for each identifying detail of the entries, or NULL. */
 json_t *application_identifiers_open(const struct intake *intake, const char *id,
                                      struct wf_error *error);

@@ -1,0 +1,10 @@
+/* wf_titles.h - whether the titles of two trainings on the same days tell them apart.  Every form, sheet, and import
+ * asks this before it questions an entry as a repeat. */
+#ifndef WF_TITLES_H
+#define WF_TITLES_H
+
+/* False if a title is missing, if they differ only in case, accents, spacing, or punctuation, or if one only adds
+ * words before or after the other, as "Infant sleep (webinar)" does to "Infant sleep". */
+bool wf_titles_plainly_differ(const char *one, const char *other);
+
+#endif

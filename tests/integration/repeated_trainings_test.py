@@ -1,0 +1,107 @@
+#!/usr/bin/python3
+"""Every way to enter a training questions the same ones as repeats, and names the earlier entry."""
+from applicant import Applicant
+from apply_trainings import paste
+from applications_house import MASS, applications_house
+from own_pages import switch_on_own_pages
+from renewal_office import email_of, open_office, sees, stranger
+
+FIRST = "Baby’s sleep, día 1"
+OTHERS = "Play", "Baby's sleep, día 12"
+REPEATS = "BABYS  SLEEP - DIA 1!", "Baby's sleep, día 1 (webinar)", ""
+NAMES = "Mia Sample", "Ben Invented", "Cam Example", "Dee Mockup", "Eli Madeup", "Fay Fiction"
+
+
+def saved(page, button):
+    return page.submit(button) if not is_asked(page) else page
+
+
+def is_asked(page):
+    return page.status == 422 or "Is this row that entry?" in page.text
+
+
+def follows_the_rule(enter, day, repeats=REPEATS):
+    """There are more sessions than a question lists, and the repeated one is entered last."""
+    for title in *OTHERS, *(f"Session {number}" for number in range(8)), FIRST:
+        page = enter(title, "2")
+        assert page.status == 200 and not is_asked(page), (title, page)
+    for title in repeats:
+        page = enter(title, "3")
+        assert is_asked(page), (title, page)
+        assert all(words in page.text for words in (FIRST if title else "", "2 hours", day)), (title, page)
+
+
+def on_a_record(office):
+    month, day = f"March {office.year}", f"March 4, {office.year}"
+    own = stranger(office)
+    mia, ben, cam, dee, eli, _ = NAMES
+    pages = {name: f"/people/{office.id_of(name)}" for name in NAMES}
+
+    def by_staff(title, hours):
+        return office.get(pages[mia]).follow("Enter hours").submit("Save", topic="Training", title=title, amount=hours, on=month)
+
+    def by_import(title, hours):
+        return saved(office.trial(["Email", "Kind", "Title", "Hours", "Date"], [email_of(ben), "Training", title, hours, day], kind="hours"), "Import")
+
+    def by_own_form(title, hours):
+        return own.get(office.link(cam) + "/hours").submit("Save these", topic="Training", title=title, amount=hours, **{"from": month})
+
+    def by_own_sheet(title, hours):
+        text = f"Date\tTitle\tHours\tTopic\n{day}\t{title}\t{hours}\tTraining"
+        return saved(own.get(office.link(dee) + "/paste").submit("Continue", text=text), "Add these hours")
+
+    follows_the_rule(by_staff, f"March 1, {office.year} to March 31")
+    follows_the_rule(by_import, day)
+    follows_the_rule(by_own_form, f"March 1, {office.year} – March 31")
+    follows_the_rule(by_own_sheet, day)
+
+    def on_paper():
+        office.get(pages[eli]).follow("Enter hours").submit("Save", topic="Training", title=FIRST, amount="2", on=month)
+        form = office.get(pages[eli] + "/renewal")
+        line = {"hours-topic-1": "Training", "hours-amount-1": "3", "hours-from-1": day, "ethics": "yes", "statement": "yes"}
+        sees(form.submit("Save", **line, **{"hours-what-1": REPEATS[0]}), "is on record already", status=422)
+        sees(form.submit("Save", **line, **{"hours-what-1": "Play"}), "Play")
+
+    def by_a_new_title():
+        edit = own.get(office.link(cam)).follow("Change: Play")
+        sees(edit.submit("Save", title=REPEATS[0]), "already have hours", FIRST, status=422)
+        sees(edit.submit("Save", title="Games"), "Games")
+
+    on_paper()
+    by_a_new_title()
+
+
+def a_long_title_is_compared_as_stored(office):
+    def trial(hours):
+        return office.trial(["Email", "Kind", "Title", "Hours", "Date"],
+                            [email_of(NAMES[-1]), "Training", "Babbling " * 40, hours, f"{office.year}-03-04"], kind="hours")
+
+    trial("2").submit("Import")
+    sees(office.get(f"/people/{office.id_of(NAMES[-1])}"), "Babbling")
+    assert is_asked(trial("3"))
+
+
+def in_an_application(house):
+    robin = switch_on_own_pages(house.workspace, MASS)
+    ada, pia = (Applicant(house, f"{name}@home.example").sign_in() for name in ("ada", "pia"))
+    ada.start("Ada Example", "FS-IMH")
+    pia.start("Pia Example", "FS-IMH")
+
+    def by_staff(title, hours):
+        return robin.get(ada.staff_url + "/do/training").submit("Save", topic="TRAINING_IMH", title=title, hoursHundredths=hours, completedOn="2025-03-04")
+
+    def by_sheet(title, hours):
+        return saved(paste(pia, f"Date\tTitle\tHours\n2025-03-04\t{title}\t{hours}"), "Add these")
+
+    follows_the_rule(by_staff, "March 4, 2025")
+    follows_the_rule(by_sheet, "March 4, 2025", repeats=REPEATS[:2])
+
+
+if __name__ == "__main__":
+    with open_office() as season:
+        season.endorse(*(season.row(name, "IMHS") for name in NAMES))
+        season.advance("1d")
+        on_a_record(season)
+        a_long_title_is_compared_as_stored(season)
+    with applications_house() as applications:
+        in_an_application(applications)
