@@ -64,6 +64,12 @@ static json_t *add_hours(json_t *answer, const char *id, wf_date from, wf_date u
     return entry;
 }
 
+/* A row of training has one, even if it is empty.  For other rows, no titles are unsealed. */
+static bool has_title(const struct lookup_state *lookup)
+{
+    return json_string_value(json_object_get(lookup->row, "title")) != NULL;
+}
+
 static bool differs_from_row(const struct lookup_state *lookup, const char *title)
 {
     return wf_titles_plainly_differ(title, wf_text_in(lookup->row, "title"));
@@ -73,7 +79,7 @@ static bool differs_from_row(const struct lookup_state *lookup, const char *titl
  * for this one's staff, who could otherwise guess it from which titles are questioned. */
 static bool may_use_title(const struct lookup_state *lookup, const struct person_activity *one)
 {
-    if (!json_object_get(lookup->row, "title"))
+    if (!has_title(lookup))
         return false;
     if (!lookup->is_staff)
         return true;
@@ -166,9 +172,8 @@ static int put_filed_hours(const struct lookup_state *lookup, const char *id, js
 {
     int kind = wf_flag_in(lookup->row, "isSupervision") ? ENTRY_RSC : ENTRY_TRAINING;
     json_auto_t *details =
-        json_object_get(lookup->row, "title")
-            ? application_trainings_open(lookup->intake, id, &lookup->file, error)
-            : json_object();
+        has_title(lookup) ? application_trainings_open(lookup->intake, id, &lookup->file, error)
+                          : json_object();
     for (int32_t i = 0; details && i < lookup->file.entry_count; i++) {
         const struct application_entry *one = &lookup->file.entries[i];
         const char *title = wf_text_in(json_object_get(details, one->id), "title");
