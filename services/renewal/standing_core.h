@@ -164,6 +164,7 @@ struct standing_designation {
     wf_date since;
     wf_date applied_on;  /* the application was submitted */
     wf_date endorsed_on; /* and approved */
+    bool is_emerging;    /* it rests on an emerging approval alone */
     bool began_earlier;  /* both dates are a return's; the originals are unknown */
     struct standing_term term;
     struct standing_term last;              /* the previous term, for corrections; due 0: none */
@@ -982,6 +983,13 @@ bool standing_is_undated(const struct standing_designation *one);
 bool standing_has_assumed_due(const struct standing_designation *one);
 /* Whether `day` is the first day that an import only assumed for the designation. */
 bool standing_is_assumed_start(const struct standing_designation *one, wf_date day);
+/* The last time in which a designation was active without a break, which the registry and intake copy. It can be empty.
+ * It is all zeros for one that is not held. */
+struct standing_period {
+    wf_date from; /* the first active day */
+    wf_date gone; /* the first day off the registry; 0: it is still active */
+};
+struct standing_period standing_last_period(const struct standing_designation *one);
 /* Whether the inactive registry lists a designation, unless the person is unlisted. */
 bool standing_is_inactive(const struct standing *standing, int32_t designation);
 /* Whether the person died, or nothing is left of what they held since staff recorded an ending. */

@@ -211,6 +211,7 @@ static const struct record_member designation[] = {
     RECORD(121, BOOL, standing_designation, takes_later_hours),
     RECORD(122, TEXT, standing_designation, short_form.portal),
     RECORD(123, TEXT, standing_designation, short_form.event),
+    RECORD(150, BOOL, standing_designation, is_emerging),
     TERM(INT, due, 5, 13, 30, 35, 78),
     TERM(INT, renewal_on, 8, 15, 32, 37, 80),
     TERM(INT, hours_from, 11, 14, 31, 36, 79),

@@ -41,12 +41,7 @@ static void report(const struct standing_case *at, const struct standing_event *
 {
     const struct standing *standing = at->standing;
     const struct standing_designation *one = &standing->designations[index];
-    bool is_put_back =
-        event->kind == STANDING_ON_MISTAKEN && event->is_undone && IS_SAME_KIND(one, event);
-    bool is_imported_ended = event->kind == STANDING_ON_IMPORTED &&
-                             event->import.status != STANDING_IS_NOTHING &&
-                             one->status == event->import.status;
-    bool came_ended = is_imported_ended || (is_put_back && one->status != STANDING_IS_ACTIVE);
+    struct standing_period period = standing_last_period(one);
     Endorse__V1__StandingChanged message = ENDORSE__V1__STANDING_CHANGED__INIT;
     message.association = standing->association;
     message.person_id = standing->person;
@@ -57,7 +52,12 @@ static void report(const struct standing_case *at, const struct standing_event *
     message.renewal_due_on =
         DATE_TEXT(one->status == STANDING_IS_ACTIVE ? standing_valid_until(standing, index) : 0);
     message.listed_until_on = DATE_TEXT(listed_until(at, index));
-    message.held_from_on = DATE_TEXT(came_ended ? one->endorsed_on : 0);
+    message.held_from_on = DATE_TEXT(period.from);
+    message.gone_on = DATE_TEXT(period.gone);
+    message.endorsed_on = DATE_TEXT(
+        one->began_earlier || standing_is_assumed_start(one, one->endorsed_on) ? 0
+                                                                               : one->endorsed_on);
+    message.is_emerging = one->is_emerging;
     message.application_id = one->imported_on == 0 ? one->application : "";
     message.has_moved = standing_has_moved(one);
     message.ended_by = (Endorse__V1__EndingCause)one->ended.by;
@@ -94,6 +94,13 @@ static bool has_last_day_changed(const struct standing_case *at, const struct st
             listed_until(&earlier, index) != listed_until(at, index));
 }
 
+static bool has_period_changed(const struct standing_designation *was,
+                               const struct standing_designation *is)
+{
+    struct standing_period old = standing_last_period(was), new = standing_last_period(is);
+    return old.from != new.from || old.gone != new.gone;
+}
+
 /* A corrected designation goes first, so that it takes over the periods of the mistaken one. */
 static void report_all(const struct standing_case *at, const struct standing *before,
                        const struct standing_event *event, const struct standing_effects *done,
@@ -103,7 +110,8 @@ static void report_all(const struct standing_case *at, const struct standing *be
         report(at, event, __builtin_ctz(done->corrected), STANDING_LIKE(before, event), plan);
     for (int32_t i = 0; i < at->standing->designation_count; i++) {
         if ((done->corrected >> i & 1) == 0 &&
-            ((done->reports >> i & 1) != 0 || has_last_day_changed(at, before, i)))
+            ((done->reports >> i & 1) != 0 || has_last_day_changed(at, before, i) ||
+             has_period_changed(&before->designations[i], &at->standing->designations[i])))
             report(at, event, i, NULL, plan);
     }
 }

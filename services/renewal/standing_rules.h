@@ -662,13 +662,13 @@ wf_date standing_return_due(const struct standing_work *work, wf_date on);
 standing_rule_f standing_sanction, standing_lift;
 /* Makes a designation that arrives under a sanction inactive. */
 void standing_arrive_sanctioned(struct standing_work *work, struct standing_designation *one);
-/* Puts a designation whose ending is undone under the sanction, saving what its Undo needs. */
-void standing_put_under_sanction(struct standing_work *work, struct standing_designation *one);
+/* Every Undo that restores a status calls this.  While the person is barred, the sanction applies to that status. */
+void standing_keep_under_sanction(struct standing_work *work, struct standing_designation *one);
 /* The letter that a sanction in force made this designation inactive. */
 void standing_notify_sanctioned(struct standing_work *work, const struct standing_designation *one);
 /* Call after a withdrawn grant's designation is restored, so that a sanction reported since applies
  * to the restored one. Returns the sanction that had made the grant inactive, or NULL. */
-struct standing_sanction *standing_sanction_instead(struct standing *standing,
+struct standing_sanction *standing_sanction_instead(struct standing_work *work,
                                                     struct standing_designation *one,
                                                     wf_date sanctioned_on);
 /* The index of a sanction that the last lift ended, if no sanction began since; else -1. */
@@ -697,9 +697,14 @@ enum standing_phase standing_resting(const struct standing *standing);
 bool standing_is_after_sanction(const struct standing *standing);
 /* The event's date, or today if it has none or a later one. */
 wf_date standing_change_day(const struct standing_work *work);
-/* Records enough about a change to undo it completely. */
-void standing_note_change(struct standing_designation *one, enum standing_status to, wf_date since,
-                          wf_date leave_until);
+/* The only way to give a designation an inactive status, other than by restoring a saved one. It keeps what an Undo
+ * needs, and reports it. A day before the last period is raised to its first, so no act can pass a return. */
+void standing_stop(struct standing_work *work, struct standing_designation *one,
+                   enum standing_status to, wf_date on);
+/* Whether a leave, a retirement, or a sanction can decide this status: it is held, and has not ended. */
+bool standing_follows_changes(enum standing_status status);
+/* Whether a sanction is in force, or was lifted and the person is not back yet. No Undo makes them active then. */
+bool standing_is_barred(const struct standing *standing);
 /* Whether everything had lapsed by the event's date. */
 bool standing_has_lapsed_before(const struct standing_work *work);
 /* Gives a new status to every designation that has one of `statuses`, or would have had it in place of its lapse.

@@ -300,7 +300,8 @@ static void registry_agrees(const struct standing *state)
 {
     for (int32_t i = 0; i < state->designation_count; i++) {
         char value[STANDING_VALUE_TEXT];
-        bool shown = standing_registry_value(state, i, value);
+        standing_registry_value(state, i, value);
+        bool shown = value[0] != '\0';
         bool active = state->designations[i].status == STANDING_IS_ACTIVE;
         ck_assert_int_eq(shown && strncmp(value, "active|", 7) == 0, active);
         ck_assert(!shown || (strstr(value, "|unlisted") != NULL) == state->is_unlisted);

@@ -94,10 +94,9 @@ START_LOOP_TEST(the_registry_forgets_the_day_of_an_undone_return, 0, G_N_ELEMENT
     char row[STANDING_VALUE_TEXT];
     script_play("at VAIMH; 2026-03-01 grant FA endorsed 2022-06-01; 2026-03-01 member 2035-06-30");
     script_play(undone_returns[_i].way_back);
-    const struct standing returned = state;
-    ck_assert_int_eq(returned.designations[0].status, STANDING_IS_ACTIVE);
+    ck_assert_int_eq(state.designations[0].status, STANDING_IS_ACTIVE);
     script_act(undone_returns[_i].undo, "2026-06-02");
-    ck_assert(standing_registry_ending(&returned, &state, 0, row));
+    standing_registry_ending(&state, 0, row);
     ck_assert_msg(g_str_has_prefix(row, "ended|2022-06-01|2026-05-01"), "%s", row);
 }
 END_TEST

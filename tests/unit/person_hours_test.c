@@ -510,7 +510,7 @@ START_TEST(spec_3_6_what_is_imported_as_lapsed_was_held_until_then)
         begin(PERSON_EVENT_STANDING_CHANGED, "");
         event->is.standing = (struct person_standing){
             "One", 6, 1, .status = 2, .since = today - 100, .renewal_due = WF_NO_DATE};
-        event->endorsed_from = from;
+        event->is.standing.held_from = from;
         step();
         ck_assert_int_eq(state->span_count, 1);
         ck_assert_int_eq(state->spans[0].from, from);

@@ -79,7 +79,8 @@ static const struct record_member standing_rows[] = {
     RECORD(7, TEXT, person_standing, application), RECORD(8, INT, person_standing, ended),
     RECORD(20, INT, person_standing, ended_by),    RECORD(21, INT, person_standing, listed_until),
     RECORD(22, BOOL, person_standing, has_moved),  RECORD(23, INT, person_standing, remains),
-    RECORD(24, LONG, person_standing, valid_from),
+    RECORD(24, LONG, person_standing, valid_from), RECORD(25, INT, person_standing, held_from),
+    RECORD(26, INT, person_standing, endorsed_on), RECORD(27, BOOL, person_standing, is_emerging),
 };
 static const struct record_member arrival_rows[] = {
     RECORD(1, TEXT, person_arrival, association),

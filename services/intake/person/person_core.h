@@ -110,6 +110,9 @@ struct person_standing {
     int32_t category, age_line;
     int32_t status; /* the protocol's StandingStatus */
     wf_date since, renewal_due;
+    wf_date held_from;   /* the first day of its last period; 0: format 8 did not store it */
+    wf_date endorsed_on; /* the day on which it was first granted; 0: not known */
+    bool is_emerging;
     wf_date listed_until; /* its last day on the registry; 0: the policy gives it */
     wf_time valid_from;   /* of its credential, as of the last report; 0: none is stored yet */
     char application[WF_ID_MAX + 1];
@@ -380,8 +383,8 @@ struct person_event {
     struct wf_event_meta meta;
     struct person_sender sender;
     enum person_event_id kind;
-    wf_date endorsed_from;          /* STANDING_CHANGED of what was imported as ended; else 0 */
-    struct person_mistake mistake;  /* STANDING_CHANGED */
+    wf_date gone_on;               /* STANDING_CHANGED: the first day after its last period, or 0 */
+    struct person_mistake mistake; /* STANDING_CHANGED */
     bool same_payments, same_hours; /* JOINED, JOINING, SAID: alike entries were entered twice */
     struct {                        /* STANDING_CHANGED by a transfer; else "" */
         char from[32], to[32], sender[WF_ID_MAX + 1];

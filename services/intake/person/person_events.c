@@ -131,7 +131,12 @@ DECODING(standing, StandingChanged)
     if (from->listed_until_on[0])
         PAYLOAD_DATE(reader, event->is.standing.listed_until, from, listed_until_on);
     if (from->held_from_on[0])
-        PAYLOAD_DATE(reader, event->endorsed_from, from, held_from_on);
+        PAYLOAD_DATE(reader, event->is.standing.held_from, from, held_from_on);
+    if (from->gone_on[0])
+        PAYLOAD_DATE(reader, event->gone_on, from, gone_on);
+    if (from->endorsed_on[0])
+        PAYLOAD_DATE(reader, event->is.standing.endorsed_on, from, endorsed_on);
+    event->is.standing.is_emerging = from->is_emerging;
     event->is.standing.ended_by = (int32_t)from->ended_by;
     event->is.standing.has_moved = from->has_moved;
     if (from->transfer) {

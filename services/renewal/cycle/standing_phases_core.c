@@ -14,12 +14,8 @@ static wf_time due_ends(const struct standing_work *work)
 void standing_lapse_overdue(struct standing_work *work, struct standing_designation *one,
                             wf_date since)
 {
-    one->active_since = one->since;
-    one->leave_on = one->leave_until = one->retired_on = one->sanctioned_on = one->lapsed_since = 0;
-    one->status = STANDING_IS_LAPSED;
-    one->since = since;
+    standing_stop(work, one, STANDING_IS_LAPSED, since);
     one->overdue = one->takes_later_hours = true;
-    standing_report(work, one);
 }
 
 void standing_undo_lapse(struct standing_work *work, struct standing_designation *one)

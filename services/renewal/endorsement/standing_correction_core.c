@@ -179,8 +179,7 @@ static bool is_correctable(const struct standing_work *work, const struct standi
     const struct standing_event *event = work->event;
     return one->status == STANDING_IS_ACTIVE ||
            (one->overdue && event->correction.due > one->term.due &&
-            work->after->leave_until == 0 && work->after->phase != STANDING_SANCTIONED &&
-            work->after->lifted_on == 0);
+            work->after->leave_until == 0 && !standing_is_barred(work->after));
 }
 
 struct wf_verdict standing_correct(struct standing_work *work)

@@ -125,7 +125,6 @@ static void activate(struct standing_work *work, struct standing_designation *on
         apply_return(work, one, &was);
     one->began_earlier |= event->grant.began_earlier;
     if (is_sanctioned) {
-        one->sanctioned_on = since;
         standing_arrive_sanctioned(work, one);
         if (was.status != STANDING_IS_SANCTIONED)
             standing_notify_sanctioned(work, one);

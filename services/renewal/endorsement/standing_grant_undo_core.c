@@ -153,6 +153,7 @@ struct wf_verdict standing_withdraw_grant(struct standing_work *work)
         has_saved_copy || work->after->before_grant.is_kept ? one->sanctioned_on : 0;
     one->status = one->status_over;
     one->since = one->since_over != 0 ? one->since_over : one->since;
+    one->active_since = (wf_date)wf_earlier(one->active_since, one->since);
     one->status_over = STANDING_IS_NOTHING;
     one->since_over = 0;
     one->term.renewal_on = 0;
@@ -161,7 +162,8 @@ struct wf_verdict standing_withdraw_grant(struct standing_work *work)
     one->granted = (struct standing_granted){0};
     if (has_saved_copy)
         memcpy(one, &replaced, sizeof *one);
-    struct standing_sanction *later = standing_sanction_instead(work->after, one, sanctioned_on);
+    struct standing_sanction *later = standing_sanction_instead(work, one, sanctioned_on);
+    standing_keep_under_sanction(work, one);
     standing_report(work, one);
     standing_recompute_phase(work);
     standing_restore_before_grant(work, later);

@@ -116,14 +116,12 @@ static void arrive_overdue(struct standing_work *work, struct standing_designati
  * the day after "renewed until", or today if that is earlier. A leave counts from today. */
 static void arrive_ended(struct standing_work *work, struct standing_designation *one)
 {
-    one->status = one->imported_as = work->event->import.status;
-    one->since = one->term.due < work->today ? one->term.due + 1 : work->today;
-    if (one->status == STANDING_IS_EMERITUS)
-        one->retired_on = one->since;
-    if (one->status == STANDING_IS_ON_LEAVE) {
-        one->leave_on = one->since = work->today;
-        one->leave_until = work->event->import.leave_until;
-    }
+    const struct standing_import *import = &work->event->import;
+    bool is_dated = import->status != STANDING_IS_ON_LEAVE && one->term.due < work->today;
+    one->imported_as = import->status;
+    standing_stop(work, one, import->status, is_dated ? one->term.due + 1 : work->today);
+    if (import->status == STANDING_IS_ON_LEAVE)
+        one->leave_until = import->leave_until;
 }
 
 /* A hash of the facts that serve all of a person's endorsements; 0 if there are none. An import
@@ -211,10 +209,8 @@ struct wf_verdict standing_import(struct standing_work *work)
         arrive_ended(work, one);
     else
         one->renewed_before = renewed_before(work, one);
-    if (after->phase == STANDING_SANCTIONED && one->status != STANDING_IS_LAPSED) {
-        one->sanctioned_on = work->today;
+    if (after->phase == STANDING_SANCTIONED && one->status != STANDING_IS_LAPSED)
         standing_arrive_sanctioned(work, one);
-    }
     if (one->status == STANDING_IS_ACTIVE)
         after->leave_until = after->return_on = 0;
     standing_report(work, one);

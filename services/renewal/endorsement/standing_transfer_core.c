@@ -169,7 +169,6 @@ static bool send_away(struct standing_work *work, struct standing_designation *o
             go_back_to(work, one, &own);
         return true;
     }
-    one->active_since = one->since;
     one->left = one->term;
     one->left_last = one->last;
     if (!is_undo && has_just_arrived(one, work->today))
@@ -180,8 +179,7 @@ static bool send_away(struct standing_work *work, struct standing_designation *o
                sizeof one->moved.association);
         one->moved.on = work->today;
     }
-    one->status = STANDING_IS_ARCHIVED;
-    one->since = since;
+    standing_stop(work, one, STANDING_IS_ARCHIVED, since);
     one->term = one->last = (struct standing_term){0}; /* it cannot be unarchived here */
     return false;
 }
@@ -215,7 +213,7 @@ struct wf_verdict standing_move_away(struct standing_work *work)
         return standing_refuse(STANDING_BECAUSE_AUDIT_UNSETTLED);
     if (would_strand(work))
         return standing_refuse(STANDING_BECAUSE_TRANSFER_CHANGED);
-    wf_date since = standing_change_day(work);
+    wf_date since = standing_change_day(work), gone = since;
     const struct wf_edition *edition = wf_policy_edition(target, since);
     unsigned moves = 0;
     bool is_own_back = false;
@@ -231,6 +229,7 @@ struct wf_verdict standing_move_away(struct standing_work *work)
         is_own_back |= send_away(work, one, since);
         standing_report(work, one);
         moves |= standing_bit(after, one);
+        gone = standing_later(gone, standing_last_period(one).gone);
     }
     if (moves == 0)
         return standing_refuse(event->is_undone ? STANDING_BECAUSE_TRANSFER_UNKNOWN
@@ -243,7 +242,7 @@ struct wf_verdict standing_move_away(struct standing_work *work)
     }
     struct standing_mail *mail = standing_mail_add(work, STANDING_MAIL_TRANSFERRED);
     mail->designations = (uint16_t)moves;
-    mail->due = since;
+    mail->due = gone;
     if (is_own_back && after->leave_until != 0)
         standing_notify_leave(work);
     return wf_applied();

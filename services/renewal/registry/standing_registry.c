@@ -22,80 +22,47 @@ static const char *listing_mark(const struct standing *standing)
     return standing->is_unlisted ? "|unlisted" : "";
 }
 
-static void format_start(const struct standing_designation *one, wf_date since,
-                         char text[static WF_DATE_TEXT])
+static void format_start(const struct standing_designation *one, char text[static WF_DATE_TEXT])
 {
-    wf_date_format(standing_is_assumed_start(one, since) ? WF_NO_DATE : since, text);
+    wf_date from = standing_last_period(one).from;
+    wf_date_format(standing_is_assumed_start(one, from) ? WF_NO_DATE : from, text);
 }
 
-bool standing_registry_value(const struct standing *standing, int32_t designation,
+void standing_registry_value(const struct standing *standing, int32_t designation,
                              char value[static STANDING_VALUE_TEXT])
 {
     const struct standing_designation *one = &standing->designations[designation];
-    char since[WF_DATE_TEXT];
-    char due[WF_DATE_TEXT];
+    char since[WF_DATE_TEXT], due[WF_DATE_TEXT];
+    value[0] = '\0';
     if (one->status != STANDING_IS_ACTIVE)
-        return false;
-    format_start(one, one->since, since);
+        return;
+    format_start(one, since);
     wf_date_format(standing_valid_until(standing, designation), due);
-    (void)snprintf(value, STANDING_VALUE_TEXT, "active|%s|%s%s", since, due,
-                   listing_mark(standing));
-    return true;
+    (void)snprintf(value, STANDING_VALUE_TEXT, "active|%s|%s%s%s", since, due,
+                   one->is_emerging ? "|emerging" : "", listing_mark(standing));
 }
 
-/* The first day off the registry. A later change, as from a leave to a lapse, must not move it. */
-static wf_date gone_since(const struct standing_designation *one)
+/* An import does not say since when someone is on leave, or has left before their due date. */
+static bool is_assumed_end(const struct standing_designation *one, wf_date gone)
 {
-    const wf_date ways[] = {one->leave_on, one->retired_on, one->sanctioned_on};
-    wf_date since = one->since;
-    bool ended_inactive = one->ended.since != 0 && one->ended.status != STANDING_IS_ACTIVE;
-    if (one->status == STANDING_IS_ARCHIVED && !ended_inactive)
-        return since;
-    if (ended_inactive && one->ended.since < since)
-        since = one->ended.since;
-    for (size_t i = 0; i < sizeof ways / sizeof ways[0]; i++)
-        since = ways[i] != 0 && ways[i] < since ? ways[i] : since;
-    return since;
+    return one->imported_as && gone == one->imported_on &&
+           (one->imported_as == STANDING_IS_ON_LEAVE || one->term.due >= one->imported_on);
 }
 
-bool standing_registry_ending(const struct standing *before, const struct standing *after,
-                              int32_t designation, char value[static STANDING_VALUE_TEXT])
+void standing_registry_ending(const struct standing *standing, int32_t designation,
+                              char value[static STANDING_VALUE_TEXT])
 {
-    const struct standing_designation *old = &before->designations[designation];
-    const struct standing_designation *fresh = &after->designations[designation];
-    bool was_active = old->status == STANDING_IS_ACTIVE;
-    bool is_inactive = standing_is_inactive(after, designation);
+    const struct standing_designation *one = &standing->designations[designation];
+    wf_date gone = standing_last_period(one).gone;
     char since[WF_DATE_TEXT], ended[WF_DATE_TEXT];
     value[0] = '\0';
-    if (fresh->status == STANDING_IS_NOTHING && after->joined_to[0] != '\0') {
-        (void)snprintf(value, STANDING_VALUE_TEXT, "ended|||joined:%s", after->joined_to);
-        return designation < before->designation_count && old->status != STANDING_IS_NOTHING;
-    }
-    /* These statuses have no ending. Return true with the empty value if the old status may have
-     * had one. */
-    if (fresh->status == STANDING_IS_ACTIVE || fresh->status == STANDING_IS_ERASED ||
-        fresh->status == STANDING_IS_NOTHING)
-        return designation < before->designation_count && old->status != fresh->status &&
-               !was_active;
-    /* After the Undo of a return, the time that ended is the one before that return. */
-    bool ends_this_time = was_active && old->since <= fresh->since;
-    format_start(fresh,
-                 ends_this_time             ? old->since
-                 : fresh->active_since != 0 ? fresh->active_since
-                                            : fresh->endorsed_on,
-                 since);
-    wf_date gone = was_active ? fresh->since : gone_since(fresh);
-    bool is_undated =
-        standing_is_undated(fresh) ||
-        (!was_active && fresh->imported_as == STANDING_IS_ON_LEAVE && gone == fresh->imported_on);
-    wf_date_format(is_undated ? WF_NO_DATE : gone, ended);
+    if (one->category != 0 && one->status == STANDING_IS_NOTHING && standing->joined_to[0] != '\0')
+        (void)snprintf(value, STANDING_VALUE_TEXT, "ended|||joined:%s", standing->joined_to);
+    if (gone == 0)
+        return;
+    format_start(one, since);
+    wf_date_format(is_assumed_end(one, gone) ? WF_NO_DATE : gone, ended);
     (void)snprintf(value, STANDING_VALUE_TEXT, "ended|%s|%s%s%s", since, ended,
-                   is_inactive ? "|inactive" : "", listing_mark(after));
-    bool is_corrected = is_inactive && fresh->imported_as && fresh->unreleased &&
-                        (old->since != fresh->since || old->endorsed_on != fresh->endorsed_on);
-    is_corrected |= old->since != fresh->since && (fresh->ended.by != STANDING_ENDED_BY_NOTHING ||
-                                                   old->ended.status == STANDING_IS_ARCHIVED);
-    return was_active || is_corrected || standing_is_unindexed(before) ||
-           before->is_unlisted != after->is_unlisted ||
-           is_inactive != standing_is_inactive(before, designation);
+                   standing_is_inactive(standing, designation) ? "|inactive" : "",
+                   listing_mark(standing));
 }

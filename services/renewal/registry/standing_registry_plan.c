@@ -2,6 +2,7 @@
 #include "standing_registry.h"
 #include "standing_service.h"
 
+#include <glib.h>
 #include <string.h>
 
 /* An empty value drops the designation's entry. */
@@ -19,21 +20,23 @@ static void put(struct wf_plan *plan, const char *index, const struct standing *
 void standing_registry_plan(const struct standing *before, const struct standing *after,
                             struct wf_plan *plan)
 {
+    static const struct {
+        const char *name;
+        typeof(standing_registry_value) *value_of;
+    } indexes[] = {{"registry", standing_registry_value},
+                   {"registry-ended", standing_registry_ending}};
     bool changed = false;
     for (int32_t i = 0; i < after->designation_count; i++) {
-        char old[STANDING_VALUE_TEXT] = "", new[STANDING_VALUE_TEXT] = "",
-             ended[STANDING_VALUE_TEXT];
-        (void)standing_registry_value(before, i, old);
-        /* Until its standing is indexed, an inactive designation can still have an entry. */
-        bool is_left_over =
-            !standing_registry_value(after, i, new) && standing_is_unindexed(before);
-        if (strcmp(old, new) != 0 || is_left_over) {
-            put(plan, "registry", after, i, new);
-            changed = true;
-        }
-        /* Someone with a link to a removed entry is shown since when it is gone. */
-        if (standing_registry_ending(before, after, i, ended)) {
-            put(plan, "registry-ended", after, i, ended);
+        /* Until its standing is indexed, an inactive designation has an earlier release's rows. */
+        bool is_stale =
+            standing_is_unindexed(before) && after->designations[i].status != STANDING_IS_ACTIVE;
+        for (size_t n = 0; n < G_N_ELEMENTS(indexes); n++) {
+            char old[STANDING_VALUE_TEXT], new[STANDING_VALUE_TEXT];
+            indexes[n].value_of(before, i, old);
+            indexes[n].value_of(after, i, new);
+            if (strcmp(old, new) == 0 && !is_stale)
+                continue;
+            put(plan, indexes[n].name, after, i, new);
             changed = true;
         }
     }

@@ -354,8 +354,8 @@ struct wf_verdict standing_audit_answer(struct standing_work *work)
 static bool has_lapsed_by_result(const struct standing *standing,
                                  const struct standing_designation *one)
 {
-    return standing->phase == STANDING_LAPSED && !standing->result.is_satisfied &&
-           one->status == STANDING_IS_LAPSED && !one->overdue &&
+    return standing->phase == STANDING_LAPSED && !standing_is_barred(standing) &&
+           !standing->result.is_satisfied && one->status == STANDING_IS_LAPSED && !one->overdue &&
            one->since == standing->result.on && one->due_at_result != 0;
 }
 

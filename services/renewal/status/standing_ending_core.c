@@ -34,18 +34,15 @@ bool standing_has_ended(const struct standing *standing)
 
 /* Gives a designation the status `to`, and saves what bring_back() needs to undo that. */
 static void take_out(struct standing_work *work, struct standing_designation *one,
-                     enum standing_status to)
+                     enum standing_status to, wf_date on)
 {
     one->ended.recorded_on = work->today;
     one->ended.status = one->status;
     one->ended.since = one->since;
     one->ended.return_on = work->after->return_on;
     one->ended.was_overdue = one->overdue;
-    if (one->status == STANDING_IS_ACTIVE)
-        one->active_since = one->since;
-    one->status = to;
     one->overdue = false;
-    standing_report(work, one);
+    standing_stop(work, one, to, on);
 }
 
 /* Archives all designations, and returns their bits. A sanction stays in force, so that no one can
@@ -59,8 +56,7 @@ static unsigned end_all(struct standing_work *work, enum standing_ending by, wf_
     FOR_EACH_OF (one, after, ended) {
         one->ended.by = by;
         one->ended.number = number;
-        take_out(work, one, STANDING_IS_ARCHIVED);
-        one->since = on > one->active_since ? on : one->active_since;
+        take_out(work, one, STANDING_IS_ARCHIVED, on);
     }
     if (ended == 0)
         return 0;
@@ -76,12 +72,9 @@ struct wf_verdict standing_end(struct standing_work *work)
     if (event->ending == STANDING_ENDED_BY_DEATH) { /* the person's record has judged the date */
         after->died_on = event->dated_on;
         FOR_EACH (one, designations, after) {
-            wf_date since =
-                event->dated_on > one->active_since ? event->dated_on : one->active_since;
-            if (one->ended.by != STANDING_ENDED_BY_DEATH || one->since == since)
-                continue;
-            one->since = since;
-            standing_report(work, one);
+            if (one->ended.by == STANDING_ENDED_BY_DEATH &&
+                one->since != standing_later(event->dated_on, one->active_since))
+                standing_stop(work, one, STANDING_IS_ARCHIVED, event->dated_on);
         }
         return wf_applied(); /* standing_apply_death() ends the rest */
     }
@@ -216,13 +209,10 @@ struct wf_verdict standing_undo_end(struct standing_work *work)
         if (is_death ? one->ended.by != STANDING_ENDED_BY_DEATH : one->ended.number != number)
             continue;
         from = one->ended.recorded_on < from ? one->ended.recorded_on : from;
-        bool is_sanctioned = after->phase == STANDING_SANCTIONED || after->lifted_on != 0;
         return_on = bring_back(work, one);
         if (one->status == STANDING_IS_ARCHIVED)
-            continue; /* its emerging status has ended since */
-        if (is_sanctioned && one->status != STANDING_IS_LAPSED &&
-            one->status != STANDING_IS_SANCTIONED) /* a sanction was reported after the ending */
-            standing_put_under_sanction(work, one);
+            continue;                            /* its emerging status has ended since */
+        standing_keep_under_sanction(work, one); /* it may have been reported after the ending */
         back |= standing_bit(after, one);
     }
     if (back == 0)
@@ -256,10 +246,9 @@ bool standing_is_removable(const struct standing_designation *one)
 static void set_apart(struct standing_work *work, struct standing_designation *one,
                       enum standing_status to)
 {
-    take_out(work, one, to);
     /* A designation that missed its renewal ends on its due date, in place of the lapse. */
-    bool is_entered_late = to == STANDING_IS_ARCHIVED && one->ended.was_overdue;
-    one->since = is_entered_late ? one->term.due : work->today;
+    bool is_entered_late = to == STANDING_IS_ARCHIVED && one->overdue;
+    take_out(work, one, to, is_entered_late ? one->term.due : work->today);
     standing_recompute_phase(work);
     /* The wait for the release held up the other endorsements too. */
     if (standing_is_unreleased(work->before) && !standing_is_unreleased(work->after))
@@ -280,7 +269,7 @@ struct wf_verdict standing_repair(struct standing_work *work)
     }
     if (one == NULL || !standing_is_taken_out(one))
         return standing_refuse(STANDING_BECAUSE_CHANGE_UNKNOWN);
-    if (work->after->lifted_on != 0 && one->ended.status != STANDING_IS_LAPSED)
+    if (standing_is_barred(work->after) && one->ended.status != STANDING_IS_LAPSED)
         return standing_refuse(STANDING_BECAUSE_INACTIVE); /* that would get around the sanction */
     wf_date from = one->ended.recorded_on;
     (void)bring_back(work, one);
@@ -302,10 +291,8 @@ struct wf_verdict standing_archive(struct standing_work *work)
         set_apart(work, designation, STANDING_IS_ARCHIVED);
         return wf_applied();
     }
-    designation->status = STANDING_IS_ARCHIVED;
-    designation->since = work->today;
+    standing_stop(work, designation, STANDING_IS_ARCHIVED, work->today);
     designation->term.renewal_on = 0;
-    standing_report(work, designation);
     standing_cycle_settle(work);
     return wf_applied();
 }
@@ -320,18 +307,17 @@ struct wf_verdict standing_end_emerging(struct standing_work *work)
     if (one == NULL || one->status == STANDING_IS_NOTHING || standing_has_moved(one) ||
         after->died_on != 0)
         return wf_ignored();
+    /* Unless it was inactive before any ending, these dates precede its last period. */
+    if ((can_end(one) ? one->status : one->ended.status) <= STANDING_IS_ACTIVE)
+        one->leave_on = one->retired_on = one->sanctioned_on = 0;
     if (one->ended.by == STANDING_ENDED_BY_NOTHING) {
         memset(&one->ended, 0, sizeof one->ended); /* staff can no longer put it back */
         one->ended.since = one->since;
     }
     if (one->status == STANDING_IS_ACTIVE || one->ended.status == STANDING_IS_ACTIVE)
         one->ended.since = work->today;
-    if (can_end(one)) {
-        standing_note_change(one, STANDING_IS_ARCHIVED, work->today, 0);
-        one->status = STANDING_IS_ARCHIVED;
-        one->since = work->today;
-        standing_report(work, one);
-    }
+    if (can_end(one))
+        standing_stop(work, one, STANDING_IS_ARCHIVED, work->today);
     one->ended.status = STANDING_IS_ARCHIVED;
     one->overdue = one->ended.was_overdue = false;
     one->term = (struct standing_term){0};
@@ -358,6 +344,8 @@ struct wf_verdict standing_unarchive(struct standing_work *work)
         return standing_refuse(STANDING_BECAUSE_NEEDS_APPLICATION);
     if (designation->term.due < work->today)
         return standing_refuse(STANDING_BECAUSE_ARCHIVE_OVER);
+    if (standing_is_barred(after))
+        return standing_refuse(STANDING_BECAUSE_INACTIVE);
     memset(&designation->ended, 0, sizeof designation->ended);
     designation->status = STANDING_IS_ACTIVE;
     designation->since = work->today;

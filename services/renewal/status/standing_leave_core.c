@@ -24,7 +24,7 @@ struct wf_verdict standing_take_leave(struct standing_work *work)
         return standing_refuse(STANDING_BECAUSE_LEAVE_TOO_LONG);
     unsigned moved = standing_change_all(work, STANDING_BIT(ACTIVE), STANDING_IS_ON_LEAVE, since);
     standing_rest_in(work, STANDING_LEAVE);
-    work->after->leave_until = event->leave.until;
+    standing_end_leave_on(work->after, event->leave.until);
     work->after->entered.leave = work->today;
     standing_notify(work, STANDING_MAIL_LEAVE, moved, since);
     return wf_applied();
@@ -61,11 +61,8 @@ bool standing_resume_leave(struct standing_work *work)
     unsigned ran_out = THOSE(one, after, standing_leave_ran_out(after, one));
     if (ran_out == 0)
         return false;
-    FOR_EACH_OF (one, after, ran_out) {
-        one->status = STANDING_IS_ON_LEAVE;
-        one->since = one->leave_on;
-        standing_report(work, one);
-    }
+    FOR_EACH_OF (one, after, ran_out)
+        standing_stop(work, one, STANDING_IS_ON_LEAVE, one->leave_on);
     after->phase = STANDING_LEAVE;
     standing_end_leave_on(after, work->event->extension.until);
     if (after->before_return.cut_off_on == 0) {

@@ -10,6 +10,8 @@
 /* A sanction's `spared` if another one was in force when it came. */
 enum { ALL_SPARED = UINT16_MAX };
 
+#define CAN_BE_SANCTIONED (STANDING_BIT(ACTIVE) | STANDING_BIT(ON_LEAVE) | STANDING_BIT(EMERITUS))
+
 /* Tells someone who is inactive already about a sanction, although no status changes. */
 static void notify_inactive(struct standing_work *work, enum standing_template template,
                             wf_date day)
@@ -65,9 +67,7 @@ struct wf_verdict standing_sanction(struct standing_work *work)
         .found = {after->lifted_on, after->cycle.no_sanction_on, after->return_on},
         .dates_arrivals = true};
     wf_date since = standing_change_day(work);
-    unsigned moved = standing_change_all(
-        work, STANDING_BIT(ACTIVE) | STANDING_BIT(ON_LEAVE) | STANDING_BIT(EMERITUS),
-        STANDING_IS_SANCTIONED, since);
+    unsigned moved = standing_change_all(work, CAN_BE_SANCTIONED, STANDING_IS_SANCTIONED, since);
     standing_rest_in(work, STANDING_SANCTIONED);
     standing_notify(work, STANDING_MAIL_INACTIVE, moved, since);
     if (moved == 0)
@@ -91,18 +91,16 @@ static wf_date first_day_under(const struct standing_work *work,
 
 void standing_arrive_sanctioned(struct standing_work *work, struct standing_designation *one)
 {
-    one->status = STANDING_IS_SANCTIONED;
-    if (work->event->kind == STANDING_ON_IMPORTED ||
-        ANY(sanction, sanctions, work->after, sanction->dates_arrivals))
-        one->since = one->sanctioned_on = first_day_under(work, one);
+    bool is_dated = work->event->kind == STANDING_ON_IMPORTED ||
+                    ANY(sanction, sanctions, work->after, sanction->dates_arrivals);
+    standing_stop(work, one, STANDING_IS_SANCTIONED,
+                  is_dated ? first_day_under(work, one) : one->since);
 }
 
-void standing_put_under_sanction(struct standing_work *work, struct standing_designation *one)
+void standing_keep_under_sanction(struct standing_work *work, struct standing_designation *one)
 {
-    wf_date since = first_day_under(work, one);
-    standing_note_change(one, STANDING_IS_SANCTIONED, since, 0);
-    one->status = STANDING_IS_SANCTIONED;
-    one->since = since;
+    if (standing_is_barred(work->after) && (CAN_BE_SANCTIONED >> one->status & 1) != 0)
+        standing_stop(work, one, STANDING_IS_SANCTIONED, first_day_under(work, one));
 }
 
 void standing_notify_sanctioned(struct standing_work *work, const struct standing_designation *one)
@@ -114,10 +112,11 @@ void standing_notify_sanctioned(struct standing_work *work, const struct standin
         standing_notify(work, STANDING_MAIL_INACTIVE, its_bit, first_day_under(work, one));
 }
 
-struct standing_sanction *standing_sanction_instead(struct standing *standing,
+struct standing_sanction *standing_sanction_instead(struct standing_work *work,
                                                     struct standing_designation *one,
                                                     wf_date sanctioned_on)
 {
+    struct standing *standing = work->after;
     int32_t its_bit = 1 << (one - standing->designations);
     int32_t index = standing->sanction_count - 1;
     while (index >= 0 && (standing->sanctions[index].spared & its_bit) != 0)
@@ -126,10 +125,8 @@ struct standing_sanction *standing_sanction_instead(struct standing *standing,
         return NULL;
     if (one->status == STANDING_IS_SANCTIONED)
         standing->sanctions[index].spared |= its_bit;
-    if (one->status == STANDING_IS_ON_LEAVE || one->status == STANDING_IS_EMERITUS) {
-        one->status = STANDING_IS_SANCTIONED;
-        one->since = one->sanctioned_on = sanctioned_on;
-    }
+    if (one->status == STANDING_IS_ON_LEAVE || one->status == STANDING_IS_EMERITUS)
+        standing_stop(work, one, STANDING_IS_SANCTIONED, sanctioned_on);
     return &standing->sanctions[index];
 }
 
@@ -207,8 +204,7 @@ struct wf_verdict standing_undo_lift(struct standing_work *work)
         return standing_refuse(STANDING_BECAUSE_CHANGE_UNKNOWN);
     if (standing_last_lifted(after) < 0)
         return standing_refuse(STANDING_BECAUSE_SANCTIONED_SINCE);
-    if (standing_with_status(after, STANDING_BIT(ACTIVE) | STANDING_BIT(ON_LEAVE) |
-                                        STANDING_BIT(EMERITUS)))
+    if (standing_with_status(after, CAN_BE_SANCTIONED))
         return standing_refuse(STANDING_BECAUSE_ENDORSED_SINCE);
     FOR_EACH (one, sanctions, after) {
         if (is_lifted_with(one, &last))

@@ -1,5 +1,5 @@
 /* Helpers that leaves, retirements, sanctions, and lapses share. Each designation (one endorsement) has a status, and
- * the standing as a whole has a phase. standing_change_all() changes the statuses, and keeps the dates that an Undo
+ * the standing as a whole has a phase. standing_stop() changes a status, and keeps the dates that an Undo
  * needs. A standing "rests" when nothing is active, and standing_resting() derives its phase from the statuses. A
  * `statuses` argument is a set of STANDING_BIT() values, and a set of designations has one bit for each index. */
 #include "standing_rules.h"
@@ -10,22 +10,57 @@ wf_date standing_change_day(const struct standing_work *work)
     return on == 0 || on > work->today ? work->today : on;
 }
 
-void standing_note_change(struct standing_designation *one, enum standing_status to, wf_date since,
-                          wf_date leave_until)
+void standing_stop(struct standing_work *work, struct standing_designation *one,
+                   enum standing_status to, wf_date on)
 {
-    if (one->status == STANDING_IS_ACTIVE) {
-        one->active_since = one->since;
+    /* An ending keeps these dates, so that after its Undo an earlier leave can still be undone. */
+    if (one->status == STANDING_IS_ACTIVE && standing_follows_changes(to))
         one->leave_on = one->leave_until = one->retired_on = one->sanctioned_on =
             one->lapsed_since = 0;
-    }
-    if (to == STANDING_IS_ON_LEAVE) {
-        one->leave_on = since;
-        one->leave_until = leave_until;
-    } else if (to == STANDING_IS_EMERITUS) {
-        one->retired_on = since;
-    } else if (to == STANDING_IS_SANCTIONED) {
-        one->sanctioned_on = since;
-    }
+    if (one->status == STANDING_IS_ACTIVE)
+        one->active_since = one->since;
+    one->status = to;
+    one->since = standing_later(on, one->active_since);
+    /* These keep the act's own date, by which its Undo finds all that it changed. */
+    if (to == STANDING_IS_ON_LEAVE)
+        one->leave_on = on;
+    else if (to == STANDING_IS_EMERITUS)
+        one->retired_on = on;
+    else if (to == STANDING_IS_SANCTIONED)
+        one->sanctioned_on = on;
+    standing_report(work, one);
+}
+
+bool standing_follows_changes(enum standing_status status)
+{
+    return status != STANDING_IS_NOTHING && status != STANDING_IS_ARCHIVED &&
+           status != STANDING_IS_ERASED;
+}
+
+/* The first day off the registry. A later change, as from a leave to a lapse, must not move it. */
+static wf_date gone_since(const struct standing_designation *one)
+{
+    const wf_date ways[] = {one->leave_on, one->retired_on, one->sanctioned_on};
+    wf_date since = one->since;
+    bool ended_inactive = one->ended.since != 0 && one->ended.status != STANDING_IS_ACTIVE;
+    if (one->status == STANDING_IS_ARCHIVED && !ended_inactive)
+        return since;
+    if (ended_inactive && one->ended.since < since)
+        since = one->ended.since;
+    for (size_t i = 0; i < sizeof ways / sizeof ways[0]; i++)
+        since = ways[i] != 0 && ways[i] < since ? ways[i] : since;
+    return since;
+}
+
+/* A change that is dated before the period leaves it empty. */
+struct standing_period standing_last_period(const struct standing_designation *one)
+{
+    if (one->status == STANDING_IS_NOTHING || one->status == STANDING_IS_ERASED)
+        return (struct standing_period){0};
+    if (one->status == STANDING_IS_ACTIVE)
+        return (struct standing_period){.from = one->since};
+    wf_date from = one->active_since != 0 ? one->active_since : one->endorsed_on;
+    return (struct standing_period){from, standing_later(gone_since(one), from)};
 }
 
 /* Whether the designation was active on the event's date, and has missed its renewal since. */
@@ -52,11 +87,7 @@ unsigned standing_change_all(struct standing_work *work, unsigned statuses, enum
         } else if ((statuses >> one->status & 1) == 0) {
             continue;
         }
-        standing_note_change(one, to, since,
-                             to == STANDING_IS_ON_LEAVE ? work->event->leave.until : 0);
-        one->status = to;
-        one->since = since;
-        standing_report(work, one);
+        standing_stop(work, one, to, since);
         moved |= standing_bit(work->after, one);
     }
     return moved;
@@ -65,6 +96,11 @@ unsigned standing_change_all(struct standing_work *work, unsigned statuses, enum
 unsigned standing_with_status(const struct standing *standing, unsigned statuses)
 {
     return THOSE(one, standing, statuses >> one->status & 1);
+}
+
+bool standing_is_barred(const struct standing *standing)
+{
+    return standing->phase == STANDING_SANCTIONED || standing->lifted_on != 0;
 }
 
 bool standing_is_after_sanction(const struct standing *standing)

@@ -49,11 +49,13 @@ static enum standing_status status_by_changes(const struct standing_designation 
                                               wf_date *since)
 {
     if (one->sanctioned_on != 0 || one->retired_on != 0) {
-        *since = one->sanctioned_on != 0 ? one->sanctioned_on : one->retired_on;
+        *since = standing_later(one->sanctioned_on != 0 ? one->sanctioned_on : one->retired_on,
+                                one->active_since);
         return one->sanctioned_on != 0 ? STANDING_IS_SANCTIONED : STANDING_IS_EMERITUS;
     }
     if (one->leave_on != 0) {
-        *since = one->leave_until < today ? one->leave_until + 1 : one->leave_on;
+        *since = one->leave_until < today ? one->leave_until + 1
+                                          : standing_later(one->leave_on, one->active_since);
         return one->leave_until < today ? STANDING_IS_LAPSED : STANDING_IS_ON_LEAVE;
     }
     *since = one->lapsed_since != 0 ? one->lapsed_since : one->active_since;
@@ -77,13 +79,14 @@ void standing_take_term_back(struct standing_designation *one,
 }
 
 /* Gives a designation the status that follows from its remaining changes. One that is already active again
- * regains its original start. A sanction still in force applies to whatever is restored. */
+ * regains its original start, unless another change remains. A sanction applies to whatever is restored, even after its
+ * lift. */
 static void restore(struct standing_work *work, struct standing_designation *one)
 {
     wf_date since = 0;
     enum standing_status status = status_by_changes(one, work->today, &since);
-    if (one->status == STANDING_IS_ACTIVE && one->lapsed_since != 0)
-        return; /* a return was needed for the lapse anyway */
+    if (one->status == STANDING_IS_ACTIVE && status != STANDING_IS_ACTIVE)
+        return; /* a return was needed anyway */
     if (status == STANDING_IS_LAPSED && one->leave_on == 0) {
         one->overdue = true;
         one->lapsed_since = 0;
@@ -95,26 +98,15 @@ static void restore(struct standing_work *work, struct standing_designation *one
     if (one->status == STANDING_IS_ACTIVE) {
         const struct standing_designation *was =
             FIRST(kept, returned, work->before, IS_SAME_KIND(kept, one));
-        if (status == STANDING_IS_ACTIVE && was != NULL)
+        if (was != NULL)
             standing_take_term_back(one, was);
-        status = STANDING_IS_ACTIVE, since = one->active_since;
         standing_settle_return(work->after); /* there was nothing to return from */
-    }
-    bool is_sanction_in_force = work->after->phase == STANDING_SANCTIONED &&
-                                !standing_withdraws(work->event, STANDING_CHANGE_SANCTION);
-    if (is_sanction_in_force && status != STANDING_IS_SANCTIONED) {
-        status = STANDING_IS_SANCTIONED;
-        one->sanctioned_on = since = work->today;
     }
     one->status = status;
     one->since = since;
     standing_report(work, one);
-}
-
-static bool follows_changes(enum standing_status status)
-{
-    return status != STANDING_IS_NOTHING && status != STANDING_IS_ARCHIVED &&
-           status != STANDING_IS_ERASED;
+    if (!standing_withdraws(work->event, STANDING_CHANGE_SANCTION))
+        standing_keep_under_sanction(work, one);
 }
 
 /* The date of a sanction, a leave, or a retirement, or 0 if this designation did not have it. */
@@ -124,7 +116,7 @@ static bool follows_changes(enum standing_status status)
                                             : &(one)->retired_on))
 static wf_date day_of_change(const struct standing_designation *one, enum standing_change change)
 {
-    return follows_changes(one->status) ? DAY_OF(one, change) : 0;
+    return standing_follows_changes(one->status) ? DAY_OF(one, change) : 0;
 }
 
 /* Sends one letter for each restored status. */

@@ -123,7 +123,8 @@ static void write_standing(struct writing *writing, struct standing *standing, s
     standing_write(standing, &writing->fields[at]);
     put_fields(writing, commit);
     standing_registry_member(standing, 0, writing->members[at]);
-    if (!standing_registry_value(standing, 0, value))
+    standing_registry_value(standing, 0, value);
+    if (!value[0])
         deadline_give_up("the standing has no entry");
     writing->indexes[at] = (struct wf_index){.op = WF_INDEX_HASH_PUT,
                                              .name = text("registry"),

@@ -98,12 +98,6 @@ static bool is_of(const struct person_span *span, const struct person_standing *
            strcmp(span->association, standing->association) == 0;
 }
 
-static struct person_span *open_span(struct person_state *state,
-                                     const struct person_standing *standing)
-{
-    return FIRST(span, spans, state, span->until == WF_NO_DATE && is_of(span, standing));
-}
-
 void person_drop_span(struct person_state *state, int32_t index)
 {
     state->span_count--;
@@ -125,71 +119,86 @@ static void drop_oldest(struct person_state *state)
     person_drop_span(state, oldest);
 }
 
-/* Drops the last period of this endorsement, as if it was never held.  Returns false if there is none. */
-static bool forget_span(struct person_state *state, const struct person_standing *standing)
+/* Drops the last period of this endorsement, as if it was never held. */
+static void forget_span(struct person_state *state, const struct person_standing *standing)
 {
     for (int32_t i = state->span_count; i-- > 0;) {
         if (is_of(&state->spans[i], standing)) {
             person_drop_span(state, i);
-            return true;
+            return;
         }
     }
-    return false;
 }
 
-/* Reopens a period if the endorsement is active again without a gap. */
-static bool reopen_span(struct person_state *state, const struct person_standing *standing)
+/* The period that renewal reports.  A report of format 8 has none, and opens or closes one at `since`. */
+static struct person_span reported_span(const struct person_work *work,
+                                        const struct person_standing *standing)
 {
-    for (int32_t i = state->span_count; i-- > 0;) {
-        struct person_span *span = &state->spans[i];
-        if (is_of(span, standing) && span->until >= standing->since - 1) {
-            span->until = WF_NO_DATE;
-            span->from = span->from < standing->since ? span->from : standing->since;
-            return true;
-        }
-    }
-    return false;
+    const struct person_span *open =
+        FIRST(span, spans, work->after, span->until == WF_NO_DATE && is_of(span, standing));
+    wf_date gone = work->event->gone_on != 0 ? work->event->gone_on : standing->since;
+    struct person_span span = {.category = standing->category,
+                               .age_line = standing->age_line,
+                               .from = standing->held_from != 0 ? standing->held_from
+                                       : open != NULL           ? open->from
+                                                                : standing->since,
+                               .until =
+                                   standing->status == STANDING_ACTIVE ? WF_NO_DATE : gone - 1};
+    memcpy(span.association, standing->association, sizeof span.association);
+    return span;
 }
 
-static void begin_span(struct person_state *state, const struct person_standing *standing)
-{
-    if (state->span_count == PERSON_SPANS)
-        drop_oldest(state);
-    struct person_span *span = &state->spans[state->span_count++];
-    memcpy(span->association, standing->association, sizeof span->association);
-    span->category = standing->category;
-    span->age_line = standing->age_line;
-    span->from = standing->since;
-    span->until = WF_NO_DATE;
-}
-
-/* Updates the periods for a reported standing, and sends them to the links if they changed:
- *   withdrawn                   its last period is dropped
- *   imported as already ended   a closed period replaces its last one
- *   inactive, a period is open  that period ends on the day before `since`
- *   active, no period is open   a period without a gap is reopened, or else a new one begins */
-static void person_note_span(struct person_work *work, const struct person_standing *standing)
+/* Makes the reported period the endorsement's last.  It replaces the later ones, and the one that began on `held_from`,
+ * unless that was over by its first day.  Any other that is still open came from a joined record, or
+ * an earlier release made one of two, so it keeps its earlier days. */
+static void copy_span(struct person_work *work, const struct person_standing *standing,
+                      wf_date held_from)
 {
     struct person_state *after = work->after;
-    struct person_span *span = open_span(after, standing);
-    bool active = standing->status == STANDING_ACTIVE;
-    if (standing->status == STANDING_WITHDRAWN) {
-        if (!forget_span(after, standing))
-            return;
-    } else if (work->event->endorsed_from != 0) { /* an endorsement imported as ended */
-        (void)forget_span(after, standing);       /* from an earlier import, if any */
-        begin_span(after, standing);
-        span = &after->spans[after->span_count - 1];
-        span->from = work->event->endorsed_from;
-        span->until = standing->since - 1;
-    } else if (active == (span != NULL) || standing->since == WF_NO_DATE) {
-        return;
-    } else if (!active) {
-        span->until = standing->since - 1;
-    } else if (!reopen_span(after, standing)) {
-        begin_span(after, standing);
+    const struct person_span last = reported_span(work, standing);
+    bool is_missing = last.until == WF_NO_DATE || last.until >= last.from;
+    for (int32_t i = after->span_count; i-- > 0;) {
+        struct person_span *span = &after->spans[i];
+        bool is_open = span->until == WF_NO_DATE;
+        if (!is_of(span, standing))
+            continue;
+        if (span->from < last.from &&
+            (span->from != held_from || (!is_open && span->until < last.from))) {
+            span->until = is_open ? last.from - 1 : span->until;
+        } else if (is_missing) { /* in its place, so that a repeat changes nothing */
+            span->from = last.from;
+            span->until = last.until;
+            is_missing = false;
+        } else {
+            person_drop_span(after, i);
+        }
     }
-    person_send_spans(work);
+    if (is_missing && after->span_count == PERSON_SPANS)
+        drop_oldest(after);
+    if (is_missing)
+        after->spans[after->span_count++] = last;
+}
+
+/* Updates the periods for a reported standing.  Returns true if they changed. */
+static bool note_span(struct person_work *work, const struct person_standing *standing,
+                      const struct person_standing *was)
+{
+    struct person_span spans[PERSON_SPANS];
+    memcpy(spans, work->after->spans, sizeof spans);
+    /* A return or an approval begins a new period, even if it is dated before the end of the last. */
+    bool is_new = was->status != STANDING_ACTIVE &&
+                  (standing->status == STANDING_ACTIVE || standing->application[0]);
+    wf_date held_from = was->held_from != 0 ? was->held_from : was->since;
+    if (standing->status == STANDING_WITHDRAWN)
+        forget_span(work->after, standing);
+    else if (standing->since != WF_NO_DATE)
+        copy_span(work, standing, is_new ? 0 : held_from);
+    for (size_t i = 0; i < PERSON_SPANS; i++) {
+        const struct person_span *span = &work->after->spans[i];
+        if (span->from != spans[i].from || span->until != spans[i].until)
+            return true;
+    }
+    return false;
 }
 
 /* Moves the periods to the corrected endorsement, so hours that the person supervised count by
@@ -307,13 +316,11 @@ bool person_has_given_up(const struct person_state *state, const struct person_s
 
 /* True if an inactive endorsement was given up, or that was undone.  No period changes, but an open
  * application for reinstatement must be told. */
-static bool changes_only_cause(const struct person_state *state,
+static bool changes_only_cause(const struct person_standing *was,
                                const struct person_standing *standing)
 {
-    int32_t index = find_standing(state, standing);
-    return index < state->standing_count && state->standings[index].status != STANDING_ACTIVE &&
-           standing->status > STANDING_ACTIVE &&
-           is_given_up(&state->standings[index]) != is_given_up(standing);
+    return was->status > STANDING_ACTIVE && standing->status > STANDING_ACTIVE &&
+           is_given_up(was) != is_given_up(standing);
 }
 
 static void cut_standing(struct person_state *state, int32_t index)
@@ -385,7 +392,9 @@ struct wf_verdict person_rule_standing_changed(struct person_work *work)
     const struct person_standing *standing = &work->event->is.standing;
     bool is_first_at_association =
         !person_has_standing_at(after, standing->association, after->standing_count);
-    bool has_new_cause = changes_only_cause(after, standing) && work->event->endorsed_from == 0;
+    int32_t index = find_standing(after, standing);
+    const struct person_standing was =
+        index < after->standing_count ? after->standings[index] : (struct person_standing){0};
     enum person_reason_id reason =
         keep_standing(work, standing, work->event->mistake.category != 0);
     if (reason != PERSON_REASON_NONE)
@@ -395,9 +404,10 @@ struct wf_verdict person_rule_standing_changed(struct person_work *work)
     follow_transfer(work);
     if (work->event->mistake.category != 0)
         correct_spans(work, standing);
-    if (!person_is_erased_at(after, standing->association))
-        person_note_span(work, standing);
-    if (has_new_cause && !person_is_erased_at(after, standing->association))
+    bool is_erased = person_is_erased_at(after, standing->association);
+    if (!is_erased && note_span(work, standing, &was))
+        person_send_spans(work);
+    else if (!is_erased && changes_only_cause(&was, standing))
         person_notify_links(work, PERSON_FACTS, LINKED_APPLICANT, NULL);
     person_notify_portals(work, PERSON_NOTIFY_STANDING, 0, standing->association);
     if (is_first_at_association &&
