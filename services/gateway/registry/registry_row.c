@@ -61,6 +61,7 @@ bool registry_row_read(const char *member, const char *value, struct registry_ro
     }
     char *mark = strchr(due, '|');
     row->is_inactive = mark && g_str_has_prefix(mark, "|inactive");
+    row->is_emerging = mark && g_str_has_prefix(mark, "|emerging");
     row->is_unlisted = mark && g_str_has_suffix(mark, "|unlisted");
     if (mark && g_str_has_prefix(mark, "|joined:"))
         (void)g_strlcpy(row->joined, mark + strlen("|joined:"), sizeof row->joined);

@@ -31,6 +31,7 @@ struct registry_row {
     char status[REGISTRY_STATUS_MAX + 1]; /* "active", "inactive", or "ended" */
     wf_date since, due;                   /* ended: `due` is the first day off the registry */
     bool is_inactive;                     /* ended, and the inactive registry would name it */
+    bool is_emerging;                     /* active, and it rests on an emerging approval alone */
     bool is_unlisted;                     /* it opens only by its link or number */
     bool is_damaged;                      /* only its member could be read */
     char joined[WF_ID_MAX + 1]; /* ended, because it went to this record of the same person */
