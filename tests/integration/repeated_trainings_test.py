@@ -8,7 +8,7 @@ from renewal_office import email_of, open_office, sees, stranger
 
 FIRST = "Baby’s sleep, día 1"
 OTHERS = "Play", "Baby's sleep, día 12"
-REPEATS = "BABYS  SLEEP - DIA 1!", "Baby's sleep, día 1 (webinar)", ""
+REPEATS = "BABYS  SLEEP - DIA 1!", "Baby's sleep, día 1 (webinar)", "Baby's slep, día 1", ""
 NAMES = "Mia Sample", "Ben Invented", "Cam Example", "Dee Mockup", "Eli Madeup", "Fay Fiction"
 
 
@@ -59,7 +59,7 @@ def on_a_record(office):
         office.get(pages[eli]).follow("Enter hours").submit("Save", topic="Training", title=FIRST, amount="2", on=month)
         form = office.get(pages[eli] + "/renewal")
         line = {"hours-topic-1": "Training", "hours-amount-1": "3", "hours-from-1": day, "ethics": "yes", "statement": "yes"}
-        sees(form.submit("Save", **line, **{"hours-what-1": REPEATS[0]}), "is on record already", status=422)
+        sees(form.submit("Save", **line, **{"hours-what-1": REPEATS[0]}), "is on record already", FIRST, status=422)
         sees(form.submit("Save", **line, **{"hours-what-1": "Play"}), "Play")
 
     def by_a_new_title():

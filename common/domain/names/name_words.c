@@ -368,13 +368,9 @@ static bool is_short_form(const struct name_term *term, struct name_span word)
     return equal(term->word, word);
 }
 
-/* Whether the two words are at most one edit apart: a letter added, dropped, or replaced, or two neighbors
- * swapped. It strips their common beginning and end, and looks at what is left. */
-static bool is_mistyped(const struct name_term *term, struct name_span word)
+/* It strips their common beginning and end, and looks at what is left. */
+bool name_is_one_edit_apart(struct name_span typed, struct name_span word)
 {
-    struct name_span typed = term->word;
-    if (!term->may_be_mistyped || MAX(word.length, typed.length) < 4 || !is_latin(word))
-        return false;
     while (typed.length && word.length && *typed.text == *word.text) {
         typed = (struct name_span){typed.text + 1, typed.length - 1};
         word = (struct name_span){word.text + 1, word.length - 1};
@@ -387,6 +383,12 @@ static bool is_mistyped(const struct name_term *term, struct name_span word)
     if (typed.length == 2 && word.length == 2)
         return typed.text[0] == word.text[1] && typed.text[1] == word.text[0];
     return typed.length <= 1 && word.length <= 1;
+}
+
+static bool is_mistyped(const struct name_term *term, struct name_span word)
+{
+    return term->may_be_mistyped && MAX(word.length, term->word.length) >= 4 && is_latin(word) &&
+           name_is_one_edit_apart(term->word, word);
 }
 
 static bool take_similar(struct pairing *pairing, const struct name_term *term,

@@ -1,5 +1,6 @@
 #include "wf_titles.h"
 
+#include "name_words.h"
 #include "wf_names.h"
 
 #include <glib.h>
@@ -19,6 +20,13 @@ static GString *words_of(const char *title)
     return g_str_has_suffix(words->str, " ") ? words : g_string_append_c(words, ' ');
 }
 
+static GString *keep_digits(GString *text)
+{
+    (void)g_strcanon(text->str, "0123456789", ' ');
+    (void)g_string_replace(text, " ", "", 0);
+    return text;
+}
+
 bool wf_titles_plainly_differ(const char *one, const char *other)
 {
     g_autoptr(GString) first = words_of(one), second = words_of(other);
@@ -26,5 +34,9 @@ bool wf_titles_plainly_differ(const char *one, const char *other)
         return false;
     (void)g_string_replace(first, " ", "", 0);
     (void)g_string_replace(second, " ", "", 0);
-    return !g_string_equal(first, second);
+    if (!name_is_one_edit_apart((struct name_span){first->str, first->len},
+                                (struct name_span){second->str, second->len}))
+        return true;
+    /* A list may come again with a typing error corrected, but "Day 1" is not "Day 2". */
+    return !g_string_equal(keep_digits(first), keep_digits(second));
 }

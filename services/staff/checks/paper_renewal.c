@@ -97,11 +97,10 @@ static void doubt_repeat(struct page *page, const struct import_row *row, const 
     const json_t *alike =
         json_object_get(page_keep(page, import_ask_alike(&source, IMPORT_HOURS, row)), "alike");
     FOR_EACH_IN (one, alike) {
-        const char *hours = wf_hundredths(wf_required_number(one, "amount"), TEXT_HOUR, TEXT_HOURS);
         if (!g_str_has_prefix(wf_text_in(one, "id"), key))
-            wf_append(doubts,
-                      json_string(page_format_text(page, TEXT_DOUBT_ON_RECORD, {"amount", hours},
-                                                   {"date", people_day(page, one, "on")})));
+            wf_append(doubts, json_string(page_format_text(
+                                  page, TEXT_DOUBT_ON_RECORD,
+                                  {"entry", people_describe_hours(page, row, one)})));
     }
 }
 
