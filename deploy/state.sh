@@ -79,10 +79,11 @@ json_text() {
 }
 
 # What endorsectl needs to find the programs, and what backups and repairs need if the settings file gets a mistake.
+# Everyone may read it, so it leaves out backup_copy_command, which may hold a secret.
 write_installation() {
     local name counts="" kept=""
     for name in "${!in_file[@]}"; do
-        [[ $name != @(backup_*|*_dir) ]] || kept+="\"$name\":$(json_text "$(setting "$name")"),"
+        [[ $name != @(backup_*|*_dir) || $name == backup_copy_command ]] || kept+="\"$name\":$(json_text "$(setting "$name")"),"
     done
     for name in $spokes; do counts+="\"$name\":${instances[$name]:-1},"; done
     cat >"$state_dir/installation.new" <<JSON
@@ -92,6 +93,7 @@ write_installation() {
  "audit_dir":$(json_text "$(setting audit_dir)"),
  "keeps_mail":$([ -z "$(setting smtp_url)" ] && echo true || echo false),
  "settings":{${kept%,}},
+ "copies_backups":$([ -n "$(setting backup_copy_command)" ] && echo true || echo false),
  "machines":$(is_member && echo true || echo false),
  "supervisor":"$supervisor","config":$(json_text "$config_file"),"instances":{${counts%,}}}
 JSON

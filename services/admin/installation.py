@@ -100,14 +100,20 @@ class Installation:
         return {"ENDORSE_STATE": str(self.state), "ENDORSE_RUN_DIR": str(self.run), "ENDORSE_CONFIG": str(config),
                 "ENDORSE_OWN_DIR": str(self.own), "ENDORSE_BUILD": str(self.endorsectl.parent.parent)}
 
-    def setting(self, name: str, default: str | Path = "") -> str:
-        """If the file cannot be understood, the settings of the last start count, so that backups and repairs go on."""
+    def sure_setting(self, name: str, default: str | Path = "") -> str:
+        """Refuses if the file cannot be understood."""
         config, content = self.config if self.config.exists() else Path(os.devnull), None
         with contextlib.suppress(OSError):
             content = config.read_bytes()
         variable = os.environ.get(f"ENDORSE_{name.upper()}")
+        return setting_in(self.state, config, self.endorsectl.parent.parent, name, str(default), (content, variable, self.is_rehearsal()))
+
+    def setting(self, name: str, default: str | Path = "") -> str:
+        """If the file cannot be understood, the settings of the last start count, so that backups and repairs go on.
+        That is a guess, so whatever deletes asks sure_setting()."""
         with contextlib.suppress(Refused):
-            return setting_in(self.state, config, self.endorsectl.parent.parent, name, str(default), (content, variable, self.is_rehearsal()))
+            return self.sure_setting(name, default)
+        variable = os.environ.get(f"ENDORSE_{name.upper()}")
         with contextlib.suppress(OSError, KeyError, ValueError):
             return str(variable or self.described()["settings"][name] or default)
         return str(variable or default)

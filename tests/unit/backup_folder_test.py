@@ -124,6 +124,13 @@ class Folder(unittest.TestCase):
         self.assertIn(older.name, "".join(commands.delete_old(self.here)))
         self.assertEqual(catalog.read(older).verdict(), "failed")
 
+    def test_nothing_is_deleted_while_the_settings_have_a_mistake(self):
+        old, _ = self.add(1, is_old=True), self.add(2)
+        self.here.config.write_text('backup_keep_days = 36500\nmail_from "endorse@association.example"\n')
+        said = "".join(commands.delete_old(self.here))
+        self.assertTrue(old.exists())
+        self.assertIn(f"{self.here.config}:2: ", said)
+
     def test_advice_names_a_backup_that_can_be_restored(self):
         site, (good, rotten, failed) = notes.Site(self.here.state), map(self.add, (1, 2, 3))
         failed.write_text("cut")

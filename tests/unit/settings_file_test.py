@@ -1,5 +1,6 @@
 #!/usr/bin/python3
 """Scripts read endorse.conf as the programs do, however it was saved."""
+import contextlib
 import json
 import os
 import pathlib
@@ -7,7 +8,8 @@ import subprocess
 import tempfile
 import unittest
 
-from admin.installation import SHARE, Installation
+from admin.backup import far_copy, marks
+from admin.installation import SHARE, Installation, Refused
 
 NEW, OLD = 'backup_dir = "/new"\n', 'backup_dir = "/old"\n'
 MEAN_NEW = {"a byte order mark": "\ufeff" + NEW, "a block comment": f"{NEW}/* Before the move:\n{OLD}*/\n", "line comments": f"{NEW}# {OLD}// {OLD}",
@@ -48,6 +50,28 @@ class SettingsFile(unittest.TestCase):
         self.assertEqual(self.here.backups(), self.here.default_backups())
         (self.here.state / "installation.json").write_text(json.dumps({"settings": {"backup_dir": "/new"}}))
         self.assertEqual((self.here.backups(), self.here.setting("backup_keep_days", "14")), (pathlib.Path("/new"), "14"))
+
+    def describe(self, settings):
+        """Writes installation.json as a start does."""
+        self.here.config.write_text(settings)
+        (self.here.state / "door.public").touch()
+        places = {"share": SHARE, "bin": self.here.endorsectl.parent, "state_dir": self.here.state, "config_file": self.here.config}
+        subprocess.run(["bash", "-ec", '. "$share/state.sh"; guard_files() { :; }; parse_settings; write_installation'],
+                       env=os.environ | places, check=True)
+        return (self.here.state / "installation.json").read_text()
+
+    def test_the_copy_command_stays_in_the_settings_file(self):
+        described = self.describe(NEW + "backup_copy_command = 'true --password marzipan'\n")
+        self.assertIn("/new", described)
+        self.assertNotIn("marzipan", described)
+
+    def test_after_a_mistake_a_copy_that_was_set_up_fails_aloud(self):
+        for settings, is_set_up in (NEW, False), ("backup_copy_command = 'true'\n", True):
+            self.describe(settings)
+            self.here.config.write_text(MISTAKEN)
+            with contextlib.suppress(Refused):
+                far_copy.run(self.here)
+            self.assertEqual(f"{self.here.config}:2: " in marks.troubles(self.here.state).get(marks.COPY_FAILED, ""), is_set_up)
 
 
 if __name__ == "__main__":

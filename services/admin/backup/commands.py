@@ -51,13 +51,18 @@ def unit_ended(here: Installation, trouble: str) -> None:
         marks.put(here.state, trouble, f"its unit ended with {result} {os.environ.get('EXIT_STATUS', '')}")
 
 
-def expiry_ms(here: Installation) -> float:
-    return (time.time() - max(1, int(here.setting("backup_keep_days", "14"))) * 86400) * 1000
+def expiry_ms(here: Installation) -> tuple[float, list[str]]:
+    """Also returns what to tell the operator.  Nothing expires while the settings cannot be understood."""
+    try:
+        return (time.time() - max(1, int(here.sure_setting("backup_keep_days", "14"))) * 86400) * 1000, []
+    except Refused as mistake:
+        return 0, [f"No old backup is deleted until the settings can be read: {mistake}"]
 
 
 def delete_old(here: Installation) -> list[str]:
     """Returns what to tell the operator."""
-    known, expiry = [catalog.read(file) for file in catalog.files_in(here.backups(), here.name())], expiry_ms(here)
+    known = [catalog.read(file) for file in catalog.files_in(here.backups(), here.name())]
+    expiry, doubts = expiry_ms(here)
     backups = [catalog.reread(each) for each in known]
     held, lines = retention.held(backups), [f"{each.file.name}: {each.failure}" for each in backups if catalog.is_newly_failed(each)]
     for each in backups:
@@ -71,7 +76,7 @@ def delete_old(here: Installation) -> list[str]:
     for file in here.backups().glob(f"endorse-{here.name()}-*Z.age-proof"):
         if not file.with_suffix(".age").exists():
             file.unlink()
-    return lines
+    return lines + doubts
 
 
 def note_left_out(here: Installation) -> None:
@@ -256,7 +261,7 @@ def show_list(here: Installation, folder: Path | None) -> Result:
     backups = [catalog.read(file) for file in catalog.files_in(shown)]
     # The slow pass may have been unable to write down beside the file what it found.
     backups = [catalog.reread(each) if standing.is_marked_failed(here, each.file) else each for each in backups]
-    own, expiry = own_files(here), expiry_ms(here)
+    own, (expiry, _) = own_files(here), expiry_ms(here)
     held = retention.held([each for each in backups if each.file in own])
     lines = [f"Backups in {shown}, newest first:" if backups else f"There is no backup in {shown}. Run `endorsectl backup save`."]
     for each in backups:
@@ -326,7 +331,7 @@ def settle_backups(here: Installation, backup: catalog.Backup) -> list[str]:
             record_check(here, backup)
             marks.clear(here.state, *[marks.CHECK_FAILED] * standing.is_marked_failed(here, backup.file))
         standing.review(here, backup)
-        if marks.GONE in marks.troubles(here.state) or here.setting(far_copy.SETTING) and far_copy.is_other_folder(here):
+        if marks.GONE in marks.troubles(here.state) or far_copy.is_set_up(here) and far_copy.is_other_folder(here):
             lines.append(f"{here.backups()} is not the folder that had the earlier backups. Mount its disk, or after the start run "
                          "`endorsectl backup save --new-folder`.")
         elif marks.troubles(here.state):

@@ -75,10 +75,20 @@ def refuse_other_folder(here: Installation) -> None:
         raise Refused(f"{here.backups()} has no good backup. Mount its disk, or run `endorsectl backup save`.")
 
 
+def is_set_up(here: Installation) -> bool:
+    """The command may hold a secret, so the last start wrote down only whether there was one."""
+    with contextlib.suppress(Refused):
+        return bool(here.sure_setting(SETTING))
+    with contextlib.suppress(OSError, KeyError, ValueError):
+        return bool(here.described()["copies_backups"])
+    return (here.state / marks.COPIED).exists()
+
+
 def run(here: Installation) -> None:
     with marks.watched(here.state, marks.COPY_FAILED):
-        if not (command := here.setting(SETTING)):
+        if not is_set_up(here):
             return
+        command = here.sure_setting(SETTING)
         refuse_other_folder(here)
         with open(deleted_list(here), "ab") as lock:
             fcntl.flock(lock, fcntl.LOCK_EX)
@@ -97,7 +107,7 @@ def has_unit(here: Installation) -> bool:
 
 def follow(here: Installation) -> str:
     """After a change in the folder.  Returns what to tell the operator."""
-    if not here.setting(SETTING):
+    if not is_set_up(here):
         with contextlib.suppress(OSError):  # the unit of the erasures may not write there
             marks.clear(here.state, marks.COPY_FAILED)
         return ""
@@ -115,7 +125,7 @@ def copy(here: Installation, new_folder: bool) -> Result:
     """The service copies in its unit, so that what works by hand also works at night."""
     here.refuse_if_absent()
     here.refuse_rehearsal()
-    if not here.setting(SETTING):
+    if not is_set_up(here):
         marks.clear(here.state, marks.COPY_FAILED)
         raise Refused(f"Nothing was copied, because {SETTING} is not set. The manual has examples under \"Back up\".")
     if new_folder:
