@@ -76,6 +76,9 @@ def one_wrong_line_loses_nothing(office, day):
         sent = typed | {f"{wrong}-{keys[25]}": text}
         again = sees(page.submit("Save the answers", **sent), error, status=422)
         assert values(again) == values(page) | {name: [value] for name, value in sent.items()}, "something typed is lost"
+    sees(page.submit("Save the answers", **{f"amount-{keys[0]}": "10"}), "Choose “Yes” to enter this payment", status=422)
+    stale = page.submit("Save the answers", **{f"amount-{keys[0]}": "10", f"owed-{keys[0]}": "1000"})
+    assert "to enter this payment" not in sees(stale, "Choose an answer", status=422).text, "an earlier proposal counts as typed"
 
 
 def a_slip_about_supervision_has_a_way_back(office, name):

@@ -98,7 +98,9 @@ static json_t *lines_of(struct page *page, const json_t *people)
 
 static struct payment_fields fields_of(struct page *page, const json_t *line)
 {
-    int64_t owed = wf_required_number(line, "owed");
+    /* A line that was sent began with what was owed when it was drawn. */
+    const char *seen = page_field(page, field_of(page, line, "owed"));
+    int64_t owed = seen[0] ? g_ascii_strtoll(seen, NULL, 10) : wf_required_number(line, "owed");
     struct payment_fields fields =
         payment_line_fields(page, wf_text_in(line, "key"), wf_text_in(line, "name"));
     fields.first_amount = owed > 0 ? page_format(page, "%s", wf_hundredths(owed, "", "")) : "";

@@ -249,7 +249,8 @@ void payment_put(struct page *page, const struct payment_entry *entry, json_t *d
 
 bool payment_is_typed(struct page *page, struct payment_fields fields)
 {
-    return (!fields.first_amount && page_field(page, fields.amount)[0]) ||
+    const char *amount = page_field(page, fields.amount);
+    return (amount[0] && g_strcmp0(amount, fields.first_amount) != 0) ||
            (!fields.first_day && page_field(page, fields.day)[0]) ||
            page_field(page, fields.number)[0] || page_field(page, fields.aside)[0];
 }
