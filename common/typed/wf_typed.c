@@ -250,7 +250,7 @@ struct wf_typed wf_typed_name(const char *text, const char *locale)
     /* An address or a number belongs in the next field, and "#REF!" is a spreadsheet's error. */
     const char *doubt =
         wf_text_is_garbled(name, true) ? TEXT_NAME_GARBLED
-        : name[0] == '#' || wf_email_is_valid(name) || !name[strspn(name, "0123456789 ()+-./?")]
+        : name[0] == '#' || strchr(name, '@') || !name[strspn(name, "0123456789 ()+-./?")]
             ? TEXT_NAME_UNLIKELY
             : NULL;
     if (doubt)

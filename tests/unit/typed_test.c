@@ -127,6 +127,7 @@ START_TEST(a_text_in_the_wrong_field_is_asked_about)
                 {wf_typed_name, "李明", GOOD},
                 {wf_typed_name, "RamÃ³n Ruiz", ASKS},
                 {wf_typed_name, "ana@example.org", ASKS},
+                {wf_typed_name, "Sam sam@example.org", ASKS},
                 {wf_typed_name, "555-0100", ASKS},
                 {wf_typed_name, " ", BAD},
                 {wf_typed_check_number, "", GOOD},
