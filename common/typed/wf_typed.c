@@ -101,12 +101,6 @@ struct wf_typed wf_typed_amount(const char *text, struct wf_plausible_amount pla
 
 /* ---- hours ---- */
 
-static bool is_one_month(struct wf_range range)
-{
-    return wf_date_to_civil(range.first).day == 1 &&
-           wf_date_add_months(range.first, 1) == range.last + 1;
-}
-
 struct wf_typed wf_typed_judge_hours(int32_t hundredths, struct wf_plausible_hours plausible,
                                      const char *locale)
 {
@@ -125,7 +119,7 @@ struct wf_typed wf_typed_judge_hours(int32_t hundredths, struct wf_plausible_hou
     if (hundredths < (is_week ? HOUR : 1) || hundredths > (is_week ? WEEK : ENTRY) * HOUR)
         return problem(is_week ? TEXT_NO_WEEK : TEXT_NO_HOURS, locale);
     /* "June 2026" is one date whose day was forgotten, and not a month of training. */
-    bool has_days = is_dated && range.last > range.first && !is_one_month(range);
+    bool has_days = is_dated && range.last > range.first && !plausible.is_month;
     int64_t days = is_dated ? (int64_t)range.last - range.first + 1 : 1,
             a_day = plausible.of == WF_HOURS_TRAINING ? TRAINING_A_DAY : SUPERVISION_A_DAY,
             usual = has_days ? days * a_day : 0;

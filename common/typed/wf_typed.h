@@ -56,6 +56,7 @@ struct wf_plausible_hours {
     enum wf_hours_kind { WF_HOURS_TRAINING, WF_HOURS_SUPERVISION, WF_HOURS_WORK_WEEK } of;
     struct wf_range days; /* of the entry.  If either is 0 or WF_NO_DATE, they count as one day. */
     bool has_all_days; /* no hours lie outside the days, so more than fit into them are a problem */
+    bool is_month;     /* the days stand for one date that names only a month */
     bool is_minutes;   /* a number without a unit means minutes */
 };
 struct wf_typed wf_typed_hours(const char *text, struct wf_plausible_hours plausible,

@@ -65,6 +65,16 @@ def the_released_form_is_still_taken(office):
     sees(own.send(link, {"remove": entry}), "The hours are removed", "Total: 2 hours")
 
 
+def many_hours_in_this_month_are_asked_about(office):
+    office.go_to(office.year, 11, 28)
+    own, link = stranger(office), office.link(BEN)
+    for month in f"October {office.year}", f"November {office.year}":
+        form = own.get(link).follow("Add hours of training")
+        sees(form.submit("Save these", title="Long", topic="Training", amount="150", **{"from": month}), "Is 150 hours right?", status=422)
+        sheet = own.get(link + "/paste").submit("Continue", text=f"Date\tTitle\tHours\n{month}\tLong\t150")
+        sees(sheet, "Is 150 hours right?", status=422)
+
+
 def a_sheet_counts_once(office):
     year, own, link = office.year, stranger(office), office.link(CAM)
     rows = [("Date", "Title", "Hours", "Presenter"), (f"3/8-3/11/{year}", "Sleep", 30, "Hollow"), (f"4/20/{year}", "Equity at the door", 1, ""),
@@ -209,4 +219,5 @@ if __name__ == "__main__":
         for scene in the_form_adds_one_after_another, the_released_form_is_still_taken, a_sheet_counts_once, a_long_list_is_folded:
             scene(season)
         proof_after_a_failed_audit_is_news(season)
+        many_hours_in_this_month_are_asked_about(season)
     a_pick_leads_to_the_same_record()

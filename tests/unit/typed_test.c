@@ -73,10 +73,9 @@ START_TEST(hours_are_held_against_their_days)
                rows[i].hundredths);
     }
     wf_date june = wf_date_from_civil((struct wf_civil){2026, 6, 1});
-    for (int later = 0; later <= 1; later++) {
-        struct wf_plausible_hours month = {.of = WF_HOURS_TRAINING,
-                                           .days = {june + later, june + later + 29}};
-        expect("150", wf_typed_hours("150", month, NULL), later ? GOOD : ASKS, 15000);
+    for (int is_month = 0; is_month <= 1; is_month++) {
+        struct wf_plausible_hours month = {.days = {june, june + 29}, .is_month = is_month};
+        expect("150", wf_typed_hours("150", month, NULL), is_month ? ASKS : GOOD, 15000);
     }
     expect("400",
            wf_typed_hours("400", (struct wf_plausible_hours){.days = {WF_NO_DATE, TODAY}}, NULL),

@@ -17,7 +17,8 @@ static void check_days(struct page *page, const struct wf_hours_form *form, cons
 }
 
 /* Both days are 0 unless they can be read and are in order. */
-static struct wf_range read_days(struct page *page, const struct wf_hours_form *form)
+static struct wf_range read_days(struct page *page, const struct wf_hours_form *form,
+                                 bool *is_month)
 {
     struct wf_plausible_days any = page_days(page, WF_ANY_DAY);
     struct wf_typed from = page_written_days_field(page, form->from, any, form->locale);
@@ -35,7 +36,8 @@ static struct wf_range read_days(struct page *page, const struct wf_hours_form *
     }
     if (has_until && days.last > form->latest)
         check_days(page, form, form->until, (struct wf_range){days.last, days.last});
-    if (!has_until && from.is_month)
+    *is_month = !has_until && from.is_month;
+    if (*is_month)
         days.last = MIN(wf_date_add_months(days.first, 1) - 1, form->latest);
     return days;
 }
@@ -48,10 +50,9 @@ void wf_hours_form_read(struct page *page, const struct wf_hours_form *form, str
     if (row->topic == IMPORT_NO_TOPIC)
         page_problem(page, form->topic, TEXT_CHOOSE_TOPIC);
     bool is_supervision = row->topic >= IMPORT_SUPERVISION;
-    struct wf_plausible_hours plausible = {.of = is_supervision ? WF_HOURS_SUPERVISION
-                                                                : WF_HOURS_TRAINING,
-                                           .days = read_days(page, form),
-                                           .has_all_days = true};
+    struct wf_plausible_hours plausible = {
+        .of = is_supervision ? WF_HOURS_SUPERVISION : WF_HOURS_TRAINING, .has_all_days = true};
+    plausible.days = read_days(page, form, &plausible.is_month);
     row->on = plausible.days.first;
     row->until = plausible.days.last;
     row->hundredths = page_hours_field(page, form->amount, plausible);

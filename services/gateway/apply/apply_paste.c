@@ -461,6 +461,7 @@ static void ask_about_doubts(struct paste *paste, bool was_removed)
     struct wf_plausible_hours plausible = {
         .of = wf_flag_in(paste->data, "is_supervision") ? WF_HOURS_SUPERVISION : WF_HOURS_TRAINING,
         .days = paste->days,
+        .is_month = paste->day.is_month && paste->days.first == paste->day.days.first,
         .has_all_days = paste->renewal && json_object_get(paste->data, "completedOn")};
     struct wf_typed hours =
         wf_typed_judge_hours((int32_t)wf_number_in(paste->data, "hoursHundredths"), plausible,
