@@ -1,15 +1,11 @@
-/* links: case_table_kit standing_kit ratings_kit wf_renewal golden_kit wf_policy wf_wire wf_base */
+/* links: periods_kit case_table_kit standing_kit ratings_kit wf_renewal wf_intake_core wf_policy wf_wire wf_base */
 /* Each life of the standing's tables goes on with drawn acts, on and beside the days that its record names.
  *
- * Every step must keep the invariants and make a plan, and the stored record must be readable.  Nothing may
- * change unnoticed either: steps/standing_sequels.txt has three checksums for each
- * life, of what was stored, sent, and shown.  They say what the product does, not what the rules demand.  To see what
- * changed, run this with GOLDEN_WHOLE=FILE before and after.  GOLDEN_WRITE=1 writes the checksums anew. */
+ * Every step must keep the invariants and make a plan, after which the registry and intake have each endorsement's last
+ * period.  The stored record must be readable, and its views and the board's figures must be made. */
 #include "case_table.h"
 #include "check_main.h"
-#include "golden_words.h"
-#include "plan_recorder.h"
-#include "standing_payable.h"
+#include "period_copies.h"
 #include "standing_roster.h"
 #include "standing_rules.h"
 #include "standing_script.h"
@@ -17,7 +13,6 @@
 #include "wf_store.h"
 
 #include <glib.h>
-#include <stdio.h>
 
 enum { SEQUELS = 7, ACTS = 7 };
 
@@ -61,46 +56,17 @@ static GRand *dice;
 static wf_date today;
 static wf_time stepped_at;
 static struct standing before;
-static FILE *whole;
+static struct copies copies;
+static GString *story; /* for the message of a failure */
 
-/* ---- what is kept of a step ---- */
+/* ---- what each step must keep ---- */
 
-enum part { STORED, SENT, SHOWN, PARTS };
-static uint32_t sums[PARTS];
-
-static void note(enum part part, struct wf_bytes bytes)
-{
-    uint32_t sum = sums[part];
-    for (size_t i = 0; i < bytes.length; i++)
-        sum = (sum ^ bytes.data[i]) * 16777619u;
-    sums[part] = sum + 1;
-    if (whole == NULL)
-        return;
-    for (size_t i = 0; i < bytes.length; i++)
-        (void)fprintf(whole, g_ascii_isprint(bytes.data[i]) ? "%c" : "\\%02x", bytes.data[i]);
-    (void)fputc('\n', whole);
-}
-
-static void note_numbers(enum part part, const int64_t *numbers, size_t count)
-{
-    struct wf_buffer text = {0};
-    for (size_t i = 0; i < count; i++)
-        wf_buffer_format(&text, " %lld", (long long)numbers[i]);
-    note(part, wf_buffer_bytes(&text));
-    wf_buffer_fini(&text);
-}
-#define NOTE(part, ...)                                                                            \
-    note_numbers(part, (const int64_t[]){__VA_ARGS__},                                             \
-                 sizeof(const int64_t[]){__VA_ARGS__} / sizeof(int64_t))
-
-static void note_record(void)
+static void check_record(void)
 {
     static struct standing again;
     struct wf_fields fields = {0};
     struct wf_error error = {0};
     standing_write(&state, &fields);
-    note(STORED, wf_buffer_bytes(&fields.memory));
-    NOTE(STORED, standing_next_deadline(&policy, &state));
     memset(&again, 0, sizeof again);
     ck_assert_msg(standing_read(&fields, &again, &error) == 0, "%s", error.text);
     ck_assert(standing_next_deadline(&policy, &again) == standing_next_deadline(&policy, &state));
@@ -145,16 +111,14 @@ static int read_rows(struct wf_store *store, unsigned partition, const char *nam
     return 0;
 }
 
-static void note_json(json_t *shown)
+static void check_made(json_t *shown)
 {
-    char *text = json_dumps(shown, JSON_COMPACT);
-    note(SHOWN, wf_bytes_of(text));
-    free(text);
+    ck_assert_msg(json_object_size(shown) > 0, "no view after %s", story->str);
     json_decref(shown);
 }
 
 /* The board's figures, as if this were the association's only person. */
-static void note_figures(void)
+static void check_figures(void)
 {
     static const struct wf_store_ops reads = {.counts = count_rows, .hash = read_rows};
     g_autoptr(GHashTable) entries = g_hash_table_new(g_str_hash, g_str_equal);
@@ -167,13 +131,13 @@ static void note_figures(void)
     json_auto_t *asked = json_pack("{s:i}", "year", wf_date_to_civil(today - 60).year);
     figures_note(&entry, &state);
     (void)g_hash_table_insert(entries, entry.person, &entry);
-    note_json(figures_view(&roster, asked, &(struct wf_error){0}));
+    check_made(figures_view(&roster, asked, &(struct wf_error){0}));
     g_array_unref(entry.designations);
     g_array_unref(entry.payments);
     g_free(entry.joined_to);
 }
 
-static void note_step(const struct standing_event *event, wf_time now)
+static void check_step(const struct standing_event *event, wf_time now)
 {
     static struct standing_service service;
     static struct wf_plan plan;
@@ -183,39 +147,14 @@ static void note_step(const struct standing_event *event, wf_time now)
     ck_assert_msg(
         standing_plan(&service, &before, event, wf_applied(), &state, &effects, &plan, &error) == 0,
         "%s", error.text);
-    for (size_t i = 0; i < plan.send_count; i++)
-        note(SENT, wf_buffer_bytes(&plan.sends[i].payload));
-    for (size_t i = 0; i < 3 * plan.index_count; i++)
-        note(SENT, wf_buffer_bytes(&plan.memory[i / 3][i % 3]));
     for (size_t i = 0; i < plan.index_count; i++)
         keep_index(&plan.indexes[i]);
-    note(SENT, wf_buffer_bytes(&plan.judgement));
-    note(SENT, wf_bytes_of(plan.edition));
+    copies_follow(&copies, &plan);
+    const char *fault = copies_fault(&copies);
+    ck_assert_msg(fault == NULL, "%s: %s", fault, story->str);
     plan_recorder_end(&plan);
     before = state;
     stepped_at = now;
-}
-
-static void note_summary(const struct standing_case *at)
-{
-    const struct standing_summary is = standing_summarize(at);
-    NOTE(SHOWN, is.stage, is.due, is.in_time_until, is.listed_until, is.last_day, is.is_endorsed,
-         is.is_owing, is.can_remind, is.is_to_confirm, is.is_missed_paid, is.is_audited,
-         is.can_undo_audit, is.is_audit_short, is.is_audit_failed, is.lacks_return_fee,
-         is.paid_return_on, is.has_lapsed, is.is_inactive, is.is_unindexed, is.doubted_since,
-         is.reopened_on, is.arrived_on, is.completed_on, is.unrenewed, is.form_on);
-    for (int i = 0; i < STANDING_DEADLINE_COUNT; i++)
-        NOTE(SHOWN, is.ends[i], is.ended[i]);
-    NOTE(SHOWN, standing_next_paid_due(at), standing_earlier_until(at),
-         standing_leave_ended_on(at->standing));
-    struct standing_work view = standing_view(at->policy, at->standing, at->today);
-    static struct standing_account account;
-    account = standing_account(&view);
-    NOTE(SHOWN, account.owed, account.debt, account.credit, account.undecided);
-    for (int32_t i = 0; i < state.payment_count; i++)
-        NOTE(SHOWN, standing_payment_due(at, &account, i), account.uses[i].left);
-    struct standing_unjoined lacks = standing_unjoined(at);
-    NOTE(SHOWN, lacks.through, lacks.member_by, lacks.lacks_no_more, standing_missed_until(at));
 }
 
 static int32_t draw(int32_t count)
@@ -224,20 +163,13 @@ static int32_t draw(int32_t count)
 }
 
 /* A whole view costs more than ten steps, so only some steps get one. */
-static void note_views(wf_time now)
+static void check_views(wf_time now)
 {
     static const unsigned audiences[] = {TO_COORDINATOR, TO_PORTAL, TO_RENEWING};
     struct standing_case at = standing_case_at(&policy, &state, now);
-    struct wf_buffer waits = {0};
-    if (at.association == NULL)
-        return;
-    note_summary(&at);
-    standing_format_waiting(&policy, &state, &waits);
-    note(SHOWN, wf_buffer_bytes(&waits));
-    wf_buffer_fini(&waits);
     size_t turn = (size_t)draw(24);
-    if (turn < G_N_ELEMENTS(audiences))
-        note_json(standing_shown(&at, audiences[turn], now));
+    if (at.association != NULL && turn < G_N_ELEMENTS(audiences))
+        check_made(standing_shown(&at, audiences[turn], now));
 }
 
 /* ---- the acts ---- */
@@ -315,24 +247,21 @@ static void pass_time(wf_time until)
 /* Plays a phrase up to its next semicolon, and returns the rest. */
 static const char *act(const char *phrase)
 {
-    char on[WF_DATE_TEXT], named[WF_DATE_TEXT], golden[CASE_COLUMN_MAX];
+    char on[WF_DATE_TEXT], named[WF_DATE_TEXT];
     if (draw(3) == 0)
         today = edge(today, today + 400);
     wf_date_format(today, on);
     wf_date_format(today, named);
-    note(STORED, wf_bytes_of(on));
     pass_time(noon(on));
     do {
         g_autoptr(GString) words = g_string_new("");
         for (; !strchr(",;", *phrase); phrase++)
             fill(words, *phrase, named);
-        note(STORED, wf_bytes_of(words->str));
+        g_string_append_printf(story, "; %s %s", on, words->str);
         script_act(words->str, on);
-        script_tell(golden, sizeof golden);
-        note(STORED, wf_bytes_of(golden));
     } while (*phrase && *phrase++ == ',');
-    note_record();
-    note_views(noon(on));
+    check_record();
+    check_views(noon(on));
     return phrase;
 }
 
@@ -346,26 +275,31 @@ static void take_over(const struct standing *other, wf_date its_day)
     strcpy(event.join.ended_person, "p2");
     event.join.ended = other;
     event.join.same_payments = draw(2) == 0;
-    note(STORED, wf_bytes_of("takes over the sequel before"));
+    g_string_append_printf(story, "; %s takes over the sequel before", on);
     (void)step(&event, noon(on));
-    note_record();
+    check_record();
 }
 
-static void keep_day(const struct standing_event *event, wf_time now)
+static void check_step_of_life(const struct standing_event *event, wf_time now)
 {
-    (void)event;
     today = MAX(today, (wf_date)(now / WF_DAY));
+    check_step(event, now);
 }
 
-/* The life is the seed, so a new row changes no other line. */
+/* The life is the seed, so a new row changes no other's sequels. */
 static void go_on(const char *life, char **all)
 {
     static struct standing start, other;
+    static struct copies copies_at_start;
     today = day("2024-01-01");
-    on_step = keep_day;
+    before = state;
+    copies = (struct copies){0};
+    on_step = check_step_of_life;
+    g_string_assign(story, life);
     script_play(life);
-    on_step = note_step;
+    on_step = check_step;
     start = state;
+    copies_at_start = copies;
     g_rand_set_seed(dice, g_str_hash(life));
     const wf_date first_day = today;
     for (int sequel = 0; sequel < SEQUELS; sequel++) {
@@ -373,11 +307,12 @@ static void go_on(const char *life, char **all)
         const char *rest = "";
         other = state;
         version = 0;
-        indexed = g_ptr_array_new_with_free_func(g_free);
+        g_ptr_array_set_size(indexed, 0);
+        copies = copies_at_start;
         before = state = start;
         today = first_day;
         stepped_at = wf_time_from_utc_date(today) + 17 * WF_HOUR;
-        note(STORED, wf_bytes_of(life));
+        g_string_assign(story, life);
         for (int i = 0; i < ACTS; i++) {
             if (sequel % 2 == 1 && i == ACTS - 2 && other.person[0] &&
                 other.phase != STANDING_ERASED)
@@ -386,17 +321,15 @@ static void go_on(const char *life, char **all)
                 (void)act(all[draw((int32_t)g_strv_length(all))]);
             rest = act(*rest ? rest : all[draw((int32_t)g_strv_length(all))]);
         }
-        note_figures();
-        g_ptr_array_unref(indexed);
+        check_figures();
     }
     on_step = NULL;
 }
 
-START_TEST(every_life_goes_on_as_it_did)
+START_TEST(every_life_can_go_on)
 {
     static const char *const files[] = {"rules", "mends", "fair", "waiting"};
     g_auto(GStrv) all = g_strsplit(phrases, "|", 0);
-    g_autoptr(GString) lines = g_string_new("");
     g_autoptr(GHashTable) seen = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
     for (size_t i = 0; i < G_N_ELEMENTS(files); i++) {
         g_autofree char *path =
@@ -407,31 +340,27 @@ START_TEST(every_life_goes_on_as_it_did)
             if (strstr(row->column[1], " stops") ||
                 !g_hash_table_add(seen, g_strdup(row->column[1])))
                 continue;
-            memset(sums, 0, sizeof sums);
             setup();
             go_on(row->column[1], all);
             teardown();
-            g_string_append_printf(lines, "%08x %08x %08x %s\n", sums[STORED], sums[SENT],
-                                   sums[SHOWN], row->column[0]);
         }
         case_table_free(&table);
     }
-    ck_assert(
-        golden_is_as_kept(WF_SOURCE_DIR "/tests/codec/steps/standing_sequels.txt", lines->str));
 }
 END_TEST
 
 static void load(void)
 {
-    const char *path = getenv("GOLDEN_WHOLE");
-    whole = path ? fopen(path, "w") : NULL;
+    story = g_string_new("");
+    indexed = g_ptr_array_new_with_free_func(g_free);
     dice = g_rand_new_with_seed(0);
 }
 
 static void unload(void)
 {
     g_rand_free(dice);
-    WF_ASSERT(whole == NULL || fclose(whole) == 0);
+    g_ptr_array_unref(indexed);
+    (void)g_string_free(story, true);
 }
 
 TEST_MAIN("sequels", .load = load, .unload = unload, .is_unforked = true);

@@ -214,7 +214,9 @@ static void correct_spans(struct person_work *work, const struct person_standing
             continue;
         span->category = standing->category;
         span->age_line = standing->age_line;
-        if (span->from == mistake->from)
+        /* A first period that ended before the corrected day stays, for the correction's Undo. */
+        if (span->from == mistake->from &&
+            (span->until == WF_NO_DATE || span->until >= mistake->corrected_from))
             span->from = mistake->corrected_from;
     }
     person_send_spans(work);
