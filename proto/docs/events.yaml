@@ -326,12 +326,12 @@ groups:
       brings: *sanctioned
       example: {association: MassAIMH, liftedOn: 2026-11-02}
     standing.change.withdrawn:
-      does: Takes back a sanction, lift, leave, or retirement that was reported by mistake. Of several, it takes back the one reported last. An audit that the mistake ended is open again, and lost time is given back. A lift cannot be taken back while an endorsement granted or reinstated after it stands. CHANGE_RETURN takes back a reinstatement by request or a return from leave, until the person renews or their endorsements change. While a request is not complete, it withdraws that request. CHANGE_AUDIT_RESULT takes back the last result of an audit, and a renewal that depended on it opens again.
+      does: Takes back a sanction, lift, leave, or retirement that was reported by mistake. Of several, it takes back the one reported last, which may be one that staff planned for a later day. An audit that the mistake ended is open again, and lost time is given back. A lift cannot be taken back while an endorsement granted or reinstated after it stands. CHANGE_RETURN takes back a reinstatement by request or a return from leave, until the person renews or their endorsements change. While a request is not complete, it withdraws that request. CHANGE_AUDIT_RESULT takes back the last result of an audit, and a renewal that depended on it opens again.
       brings: *sanctioned
       example: {association: MassAIMH, change: CHANGE_SANCTION, reason: Reported for the wrong person}
     standing.transferred:
       sender: association
-      does: Moves the person's active endorsements to another association, with their original dates. A completed renewal still counts there, and an open one keeps its due date, with at least 30 days. The portal must serve both associations. It is refused if a renewal is overdue when it arrives. To undo a transfer within 30 days, swap the two associations and add `isMistake`. Without that, a transfer back in those days also counts as an Undo, but takes all that is active.
+      does: Moves the person's active endorsements to another association, with their original dates. A completed renewal still counts there, and an open one keeps its due date, with at least 30 days. The portal must serve both associations. It is refused if a renewal is overdue when it arrives, or if staff have planned a leave or an ending. To undo a transfer within 30 days, swap the two associations and add `isMistake`. Without that, a transfer back in those days also counts as an Undo, but takes all that is active.
       brings: *judged
       example: {fromAssociation: MassAIMH, toAssociation: VAIMH, "on": 2026-11-02}
     standing.leave.started:

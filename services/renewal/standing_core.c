@@ -236,6 +236,8 @@ static enum standing_reason early_refusal(const struct standing_work *work,
 
 static struct wf_verdict decide(struct standing_work *work, struct standing_event *event)
 {
+    if (work->association != NULL && standing_undoes_plan(work->before, event))
+        return standing_undo_plan(work);
     enum standing_reason refusal = early_refusal(work, event);
     if (refusal != STANDING_BECAUSE_NONE)
         return standing_refuse(refusal);
@@ -251,6 +253,19 @@ static struct wf_verdict decide(struct standing_work *work, struct standing_even
         !standing_with_status(work->before, ~(STANDING_BIT(ARCHIVED) | STANDING_BIT(NOTHING))))
         return standing_refuse(STANDING_BECAUSE_NOT_ENDORSED);
     return verdict;
+}
+
+/* The tick on a plan's day becomes the planned act, before it meets any other deadline. */
+static struct wf_verdict decide_planned(struct standing_work *work, struct standing_event *event)
+{
+    const struct standing_event tick = *event;
+    *event = standing_planned_act(&work->before->planned, &tick);
+    struct wf_verdict verdict = decide(work, event);
+    if (verdict.step == WF_REFUSED) {
+        *event = tick;
+        standing_refuse_plan(work, (enum standing_reason)verdict.reason);
+    }
+    return wf_applied();
 }
 
 /* Turns the refusal of a portal's payment into a note for the coordinator, since money did arrive.
@@ -300,7 +315,8 @@ struct wf_verdict standing_step(const void *policy, const void *before, const vo
     work.today = work.association != NULL
                      ? wf_policy_local_date(work.policy->book, work.association, now)
                      : wf_time_to_utc_date(now);
-    struct wf_verdict verdict = decide(&work, &event_copy);
+    bool is_planned = event_copy.kind == STANDING_ON_TICK && now >= standing_plan_begins(&work);
+    struct wf_verdict verdict = (is_planned ? decide_planned : decide)(&work, &event_copy);
     if (notes_refused_fee(&work, verdict))
         verdict = wf_applied();
     if (verdict.step != WF_APPLIED)
@@ -308,6 +324,7 @@ struct wf_verdict standing_step(const void *policy, const void *before, const vo
     next.has_ledger = true;
     standing_note_joined_forms(&work);
     standing_forget_short_forms(&work);
+    standing_follow_plan(&work);
     standing_apply_death(&work);
     if (work.association != NULL)
         standing_recheck_after_inactive(&work);
@@ -396,6 +413,8 @@ static const char *broken_rule(const struct standing *standing)
         return "an audit is asked of who is active";
     if ((standing->phase == STANDING_RETURNING) != (standing->return_on != 0))
         return "a return has the day it was asked for, and nothing else has";
+    if (standing->planned.by == STANDING_ENDED_BY_DEATH)
+        return "no death is planned";
     return NULL;
 }
 

@@ -493,6 +493,16 @@ struct standing_paper {
     } former;
 };
 
+/* A change that staff entered ahead of its day.  Nothing reads it as a status. */
+struct standing_planned {
+    enum standing_change change; /* a leave or emeritus status; 0: an ending */
+    enum standing_ending by;     /* never a death */
+    wf_date on, until;           /* `on` 0: nothing is planned */
+    wf_date entered_on;
+    bool has_held_letter; /* it has kept back a letter that asks for the renewal */
+    bool is_refused;      /* by the rule, on its day; it stays only for the coordinator to see */
+};
+
 struct standing {
     enum standing_phase phase;
     wf_date phase_since; /* a local date; 0: unknown */
@@ -559,6 +569,7 @@ struct standing {
     } entered;
     struct standing_fee_note fee_note;
     struct standing_paper paper;
+    struct standing_planned planned;
     struct standing_aside aside;
     struct standing_before_grant before_grant;
     struct standing_before_return before_return;
@@ -583,6 +594,12 @@ struct standing {
     struct standing_exception exceptions[STANDING_EXCEPTIONS_MAX];
     struct wf_removed removed_payments, removed_exceptions;
 };
+
+/* Whether a planned change waits for its day. */
+static inline bool standing_has_plan(const struct standing *standing)
+{
+    return standing->planned.on != 0 && !standing->planned.is_refused;
+}
 
 extern const struct wf_sparse standing_layout;
 #define COUNT_OF_designations designation_count

@@ -422,7 +422,7 @@ void standing_withdraw_outdated_letters(struct standing_work *work);
 /* ---- letters/standing_letters_core.c ---- */
 standing_rule_f standing_send_link, standing_notify_former;
 /* Adds a letter about the designations that lack something for the renewal due on `due`. Returns
- * NULL if none does. */
+ * NULL if none does, or if the person plans to leave first. */
 struct standing_mail *standing_cycle_mail(struct standing_work *work,
                                           enum standing_template template, wf_date due);
 /* Adds the letter that says that the renewal due on `due` has reopened. False: none is owed. */
@@ -639,6 +639,29 @@ bool standing_resume_leave(struct standing_work *work);
 /* The reminder before a leave ends, then its end. */
 standing_rule_f standing_leave_time;
 wf_time standing_leave_deadline(const struct standing_work *work);
+
+/* ---- status/standing_planned_core.c ---- */
+/* Whether staff dated the event after today. */
+bool standing_is_ahead(const struct standing_work *work);
+/* The rule of a leave, a retirement, or an ending calls this for such an event, after its own checks. */
+standing_rule_f standing_plan_ahead;
+/* Whether the event is the Undo of the plan's kind of change.  It then undoes the plan alone. */
+bool standing_undoes_plan(const struct standing *standing, const struct standing_event *event);
+standing_rule_f standing_undo_plan;
+/* Keeps the earlier plan of two records. */
+void standing_join_plans(struct standing *after, const struct standing *theirs);
+wf_time standing_plan_begins(const struct standing_work *work);
+/* The act that a tick stands for on the plan's day. */
+struct standing_event standing_planned_act(const struct standing_planned *planned,
+                                           const struct standing_event *tick);
+/* Keeps the plan for the coordinator, and tells the person that it was not carried out. */
+void standing_refuse_plan(struct standing_work *work, enum standing_reason reason);
+/* Whether a planned ending or emeritus status comes no later than the lapse that follows `last_day`. */
+bool standing_leaves_by(const struct standing *standing, wf_date last_day);
+/* Whether it comes before the lapse of the renewal due on `due`.  No one then asks for that renewal. */
+bool standing_leaves_before(const struct standing_work *work, wf_date due);
+/* Called after each step.  Drops a plan that is done or needless, and gives back the time that a fallen one took. */
+void standing_follow_plan(struct standing_work *work);
 
 /* ---- status/standing_reinstatement_core.c ---- */
 standing_rule_f standing_come_back;

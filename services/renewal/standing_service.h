@@ -149,6 +149,9 @@ void standing_format_event(const void *event, const char *locale, struct wf_buff
 void standing_format_event_in(const struct wf_edition *edition, const struct standing_event *what,
                               const char *locale, struct wf_buffer *out);
 void standing_format_waiting(const void *policy, const void *state, struct wf_buffer *out);
+/* Says what is planned, or what could not be done on its day. */
+void standing_format_planned(const struct standing_case *at, const struct standing_planned *planned,
+                             struct wf_buffer *out);
 void standing_format_waiting_on(const struct standing_case *at, struct wf_buffer *out);
 /* Appends the versions of the Code of Ethics that count, as many as fit STANDING_SENTENCE_MAX. */
 void standing_format_versions(const struct standing_case *at, struct wf_buffer *out);

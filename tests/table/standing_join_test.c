@@ -122,6 +122,17 @@ START_LOOP_TEST(whichever_record_stays_has_all_of_both_once, 0, 2 * sizeof cases
 }
 END_TEST
 
+START_LOOP_TEST(the_earlier_plan_stays, 0, 2)
+{
+    struct standing both[] = {
+        live(VA FA "; 2026-04-01 leave 2027-05-31 on 2026-12-28 by-staff", "2026-12-20"),
+        live(VA FA "; 2026-04-01 end retirement on 2026-12-31 by-staff", "2026-12-20")};
+    struct standing left = join(&both[_i], &both[1 - _i], "2026-12-20", false);
+    ck_assert(left.planned.on == 0 && state.planned.on == day("2026-12-28"));
+    ck_assert_int_ge(standing_valid_until(&state, 0), day("2027-01-19"));
+}
+END_TEST
+
 START_TEST(the_earlier_start_stays_and_both_categories_renew_with_one_fee)
 {
     struct standing one = live(FA MEMBER HOURS SIGNED FORM, "2026-11-02");

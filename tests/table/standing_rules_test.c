@@ -12,8 +12,9 @@
 
 /* Each file is a table of its own. */
 static const char *const files[] = {"standing_rules.cases", "standing_mends.cases",
-                                    "standing_fair.cases", "standing_rulebook.cases"};
-static struct case_table tables[4];
+                                    "standing_fair.cases", "standing_rulebook.cases",
+                                    "standing_planned.cases"};
+static struct case_table tables[5];
 
 /* What the running renewal wants, and what there is of it. */
 static void tell_owed(const char *words, const char *today, char *told, size_t size)
@@ -90,6 +91,12 @@ END_TEST
 START_LOOP_TEST(the_rulebook_holds, 0, tables[3].count)
 {
     play(files[3], &tables[3].rows[_i]);
+}
+END_TEST
+
+START_LOOP_TEST(a_change_waits_for_its_day, 0, tables[4].count)
+{
+    play(files[4], &tables[4].rows[_i]);
 }
 END_TEST
 

@@ -229,6 +229,8 @@ static const char *const unlinked[] = {
     "standing-inactive", "sanction-recorded", "sanction-in-force", "sanction-removed",
     /* It is only a receipt, and the person may have no endorsement here any more. */
     "renewal-paid",
+    /* Only the coordinator can change a plan, and a renewal has letters of its own. */
+    "standing-planned", "standing-unplanned",
     /* The person has no entry and nothing to renew here. */
     "standing-emeritus", "retirement-withdrawn", "standing-transferred", NULL};
 

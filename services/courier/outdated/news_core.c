@@ -44,6 +44,7 @@ enum : uint32_t {
     OPENED = 1 << 27, /* the first letter of a renewal, which a reminder repeats */
     /* Of a portal: */
     OUTAGE = 1U << 31,
+    PLANNED = REVIEW, /* of a standing, which shares the bit since it writes to no reviewer */
 
     DATES = DUE | MORE_TIME | REDATED,
     IN = DATES | ACTIVE,

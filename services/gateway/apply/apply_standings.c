@@ -114,8 +114,10 @@ void apply_add_standings(struct visit *visit, json_t *standings)
     FOR_EACH_IN (row, standings) {
         const char *due = wf_text_in(row, "dueOn");
         if (due[0] && is_of_renewal(renewal, row)) {
-            due = apply_iso(visit,
-                            (wf_date)wf_number_in(renewal, "due")); /* an import can put it off */
+            /* An import can put it off, and someone who plans to leave first does not owe it. */
+            due = wf_flag_in(json_object_get(renewal, "planned"), "sparesRenewal")
+                      ? ""
+                      : apply_iso(visit, (wf_date)wf_number_in(renewal, "due"));
             wf_put_text(row, "dueOn", due);
         }
         wf_put_text(row, "status_words",

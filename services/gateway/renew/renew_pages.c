@@ -290,6 +290,22 @@ static void put_dates(const struct renewal *renewal, json_t *model)
     put_day(renewal, model, "member_through", wf_number_in(renewal->standing, "memberThrough"));
 }
 
+static bool is_leaving(const struct renewal *renewal)
+{
+    return wf_flag_in(json_object_get(renewal->standing, "planned"), "sparesRenewal");
+}
+
+/* A change that staff entered ahead of its day.  Its kind names the member that has the day. */
+static void put_planned(const struct renewal *renewal, json_t *model)
+{
+    const json_t *planned = json_object_get(renewal->standing, "planned");
+    wf_put_flag(model, "is_leaving", is_leaving(renewal));
+    put_day(renewal, model, "planned_until", wf_number_in(planned, "until"));
+    if (planned)
+        put_day(renewal, model, page_format(renewal->page, "%s_on", wf_text_in(planned, "change")),
+                wf_number_in(planned, "on"));
+}
+
 /* Adds the steps and the link for applying again, as in the letter about a lapse, if the standing gives steps. */
 static void put_applying(const struct renewal *renewal, json_t *model)
 {
@@ -335,12 +351,14 @@ void renew_show_overview(struct renewal *renewal)
     if (gateway_branding(renewal->page->gateway, renewal->association)->has_own_pages)
         wf_put_text(model, "home", page_format(renewal->page, "/my/%s", renewal->association->id));
     put_dates(renewal, model);
+    put_planned(renewal, model);
     put_endorsements(renewal, model);
     put_credentials(renewal, model);
     put_applying(renewal, model);
     put_hours_needed(renewal, model);
     wf_put_flag(model, "has_period",
-                renew_hours_from(renewal) != 0 && renew_hours_from(renewal) <= renewal->today);
+                !is_leaving(renewal) && renew_hours_from(renewal) != 0 &&
+                    renew_hours_from(renewal) <= renewal->today);
     wf_put(model, "lists", renew_lists(renewal));
     put_signing(renewal, model);
     put_need(renewal, model, "fee", "renewal-fee");

@@ -306,8 +306,9 @@ wf_time standing_next_deadline(const void *policy, const void *state)
     const struct standing *standing = work.after;
     wf_time next = wf_earlier(WF_NEVER, wf_earlier(standing->asks_at, standing->reminds_at));
     if (work.association == NULL || standing_is_unreleased(standing))
-        return WF_NEVER;
+        return standing_plan_begins(&work);
     next = wf_earlier(next, standing->late_reminder_at);
+    next = wf_earlier(next, standing_plan_begins(&work));
     next = wf_earlier(next, standing_phase_deadline(policy, standing));
     if (standing->leave_until != 0 || standing->cycle.due == 0)
         return next;

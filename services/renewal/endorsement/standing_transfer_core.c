@@ -206,6 +206,8 @@ struct wf_verdict standing_move_away(struct standing_work *work)
         return standing_refuse(STANDING_BECAUSE_SAME_ASSOCIATION);
     if (standing_is_future(work))
         return standing_refuse(STANDING_BECAUSE_DATE_IMPLAUSIBLE);
+    if (standing_has_plan(after))
+        return standing_refuse(STANDING_BECAUSE_PLANNED);
     if (work->today > standing_in_time_until(work, after->cycle.due))
         return standing_refuse(STANDING_BECAUSE_OVERDUE);
     /* Staff must settle an audit first. A portal need not, and the audit then moves along. */

@@ -577,6 +577,7 @@ static struct wf_verdict take_over(struct standing_work *work)
     standing_take_entries(work, theirs);
     settle_last(work, theirs);
     take_audit(after, theirs);
+    standing_join_plans(after, theirs);
     after->gives_rsc |= theirs->gives_rsc;
     if (theirs->is_unlisted)
         standing_unlist(after, theirs->is_unlisted_by_import);

@@ -246,10 +246,10 @@ void standing_withdraw_outdated_letters(struct standing_work *work)
     const struct standing_late *renewal = &late[STANDING_END_RENEWAL];
     bool is_over =
         renewal->due != after->cycle.due && !(has_missed(work) && renewal->due == after->last.due);
-    const bool ended[STANDING_END_COUNT] = {[STANDING_END_RENEWAL] = is_over,
-                                            [STANDING_END_AUDIT] =
-                                                standing_audit_last_day(after) == 0,
-                                            [STANDING_END_LEAVE] = after->leave_until == 0};
+    const bool ended[STANDING_END_COUNT] = {
+        [STANDING_END_RENEWAL] = is_over || standing_leaves_before(work, renewal->due),
+        [STANDING_END_AUDIT] = standing_audit_last_day(after) == 0,
+        [STANDING_END_LEAVE] = after->leave_until == 0};
     for (int i = 0; i < STANDING_END_COUNT; i++) {
         if (late[i].letter[0] == '\0' || !ended[i])
             continue;

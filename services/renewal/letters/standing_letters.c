@@ -507,6 +507,25 @@ static void fill_ended(struct letter *letter)
     put_text(letter, "cause", causes[letter->first->ended.by]);
 }
 
+/* The name of the date chooses the sentence. */
+static void fill_planned(struct letter *letter)
+{
+    const struct standing *standing = letter->at->standing;
+    const struct standing_planned *planned = &standing->planned;
+    wf_date due = standing->cycle.due;
+    put_date(letter,
+             planned->change == STANDING_CHANGE_LEAVE        ? "leave-on"
+             : planned->change == STANDING_CHANGE_RETIREMENT ? "emeritus-on"
+                                                             : "ending-on",
+             planned->on);
+    if (planned->until != 0)
+        put_date(letter, "leave-until", planned->until);
+    if (standing_leaves_before(VIEW_OF(letter->at), due))
+        put_date(letter, "spared-due", due);
+    else if (due != 0 && planned->on > standing_listed_until(VIEW_OF(letter->at), due))
+        put_date(letter, "first-due", standing_renew_by(VIEW_OF(letter->at)));
+}
+
 /* A missed renewal asks less than a reinstatement, so every letter to someone who has lapsed says
  * what can still complete it. True: a late renewal is possible, and the letter lists its needs. */
 static bool put_missed(struct letter *letter)

@@ -58,6 +58,10 @@ struct standing_mail *standing_cycle_mail(struct standing_work *work,
         one, work->after, standing_is_open(one, due) && standing_owes(work, one) != 0);
     if (needs.designations == 0)
         return NULL;
+    if (standing_leaves_before(work, due)) {
+        work->after->planned.has_held_letter = true;
+        return NULL;
+    }
     struct standing_mail *mail = standing_mail_add(work, template);
     *mail = needs;
     mail->template = template;

@@ -29,7 +29,7 @@ static void send_scheduled(struct standing_work *work, wf_date due)
     /* Whoever has sent the page may still have to pay or join.  No deadline hangs on this letter, so it is not made up
      * for if its day was missed. */
     if (!work->is_scheduled && standing_noticed_since(work) != 0 &&
-        standing_is_paused(work->policy, work->after) &&
+        !standing_leaves_before(work, due) && standing_is_paused(work->policy, work->after) &&
         work->now - standing_reminder_at(work, work->after->cycle.reminders - 1) < WF_DAY)
         work->is_scheduled = standing_waiting_mail(work) != NULL;
 }
@@ -97,6 +97,8 @@ wf_date standing_owed_due(const struct standing_work *work)
     if (late != NULL && standing->phase != STANDING_RETURNING &&
         standing->phase != STANDING_SANCTIONED)
         return late->term.due;
+    if (standing_leaves_before(work, standing->cycle.due))
+        return 0;
     if (standing->phase != STANDING_CURRENT)
         return standing->cycle.due;
     wf_date opens = standing_opens(work, standing->cycle.due);
@@ -106,6 +108,8 @@ wf_date standing_owed_due(const struct standing_work *work)
 enum standing_reason standing_remind_refusal(const struct standing_work *work)
 {
     wf_date due = standing_owed_due(work);
+    if (due == 0 && standing_leaves_before(work, work->after->cycle.due))
+        return STANDING_BECAUSE_LEAVING;
     bool waits = standing_is_paused(work->policy, work->after) || standing_awaits_office(work, due);
     if (waits && standing_signature_waits(work->after, due))
         return STANDING_BECAUSE_SIGNATURE_WAITS;

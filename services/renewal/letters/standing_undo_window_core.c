@@ -39,6 +39,9 @@ static uint32_t status_digest(const struct standing *standing)
                             : 0;
         digest += DIGEST(one->category, one->age_line, one->status, one->since, until);
     }
+    const struct standing_planned *planned = &standing->planned;
+    if (planned->on != 0)
+        digest += DIGEST(planned->change, planned->by, planned->on, planned->until);
     FOR_EACH (one, sanctions, standing)
         digest += DIGEST(one->on, one->lifted_on);
     return digest;

@@ -80,6 +80,8 @@ struct wf_verdict standing_end(struct standing_work *work)
     }
     if (event->ending == STANDING_ENDED_BY_NOTHING || event->dated_on == 0)
         return standing_refuse(STANDING_BECAUSE_ENDING_UNCLEAR);
+    if (standing_is_ahead(work))
+        return standing_plan_ahead(work);
     if (event->dated_on > work->today)
         return standing_refuse(STANDING_BECAUSE_DATE_IMPLAUSIBLE);
     if (ANY(one, designations, after, can_end(one) && event->dated_on < one->endorsed_on))

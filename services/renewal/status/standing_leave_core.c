@@ -12,16 +12,19 @@ struct wf_verdict standing_take_leave(struct standing_work *work)
     int32_t months_max = standing_edition(work->association, due)->leave_months_max;
     if (months_max == 0)
         return standing_refuse(STANDING_BECAUSE_LEAVE_NOT_OFFERED);
-    if (standing_is_future(work))
+    bool is_ahead = standing_is_ahead(work);
+    if (!is_ahead && standing_is_future(work))
         return standing_refuse(STANDING_BECAUSE_DATE_IMPLAUSIBLE);
-    wf_date since = standing_change_day(work);
-    if (since > standing_listed_until(work, due))
+    wf_date since = is_ahead ? event->dated_on : standing_change_day(work);
+    if (!is_ahead && since > standing_listed_until(work, due)) /* they may yet renew */
         return standing_refuse(STANDING_BECAUSE_LAPSED);
     if (event->leave.until > since && event->leave.until <= work->today)
         return standing_refuse(STANDING_BECAUSE_LEAVE_OVER);
-    if (event->leave.until <= work->today ||
+    if (event->leave.until <= standing_later(since, work->today) ||
         event->leave.until > wf_date_add_months(since, months_max))
         return standing_refuse(STANDING_BECAUSE_LEAVE_TOO_LONG);
+    if (is_ahead)
+        return standing_plan_ahead(work);
     unsigned moved = standing_change_all(work, STANDING_BIT(ACTIVE), STANDING_IS_ON_LEAVE, since);
     standing_rest_in(work, STANDING_LEAVE);
     standing_end_leave_on(work->after, event->leave.until);
@@ -93,13 +96,13 @@ static wf_time leave_ends(const struct standing_work *work)
 }
 
 /* The next deadline of a leave: its reminder, or else its end. There is no reminder if the leave
- * began or the return was requested on or after the reminder's day. */
+ * began or the return was requested on or after the reminder's day, or if the person plans to leave for good. */
 wf_time standing_leave_deadline(const struct standing_work *work)
 {
     const struct standing *standing = work->after;
     wf_date day = standing->leave_until - STANDING_LEAVE_DAYS;
     if (standing->reminded_of == standing->leave_until || day <= standing->phase_since ||
-        leave_waits(work))
+        leave_waits(work) || standing_leaves_by(standing, standing->leave_until))
         return leave_ends(work);
     return standing_midnight(work, day) + STANDING_MORNING;
 }
@@ -125,11 +128,14 @@ struct wf_verdict standing_leave_time(struct standing_work *work)
 
 struct wf_verdict standing_retire(struct standing_work *work)
 {
-    const struct wf_edition *edition = wf_policy_edition(work->association, work->today);
+    const struct wf_edition *edition = wf_policy_edition(
+        work->association, standing_is_ahead(work) ? work->event->dated_on : work->today);
     if (standing_has_lapsed_before(work))
         return standing_refuse(STANDING_BECAUSE_LAPSED);
     if (!edition->emeritus)
         return standing_refuse(STANDING_BECAUSE_EMERITUS_NOT_OFFERED);
+    if (standing_is_ahead(work))
+        return standing_plan_ahead(work);
     if (standing_is_future(work))
         return standing_refuse(STANDING_BECAUSE_DATE_IMPLAUSIBLE);
     wf_date since = standing_change_day(work);

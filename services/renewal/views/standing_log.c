@@ -174,6 +174,25 @@ static void put_undo_members(const struct standing_event *event, json_t *entry)
                                                            : standing_payment_named(event));
 }
 
+/* Describes a step that planned a change, undid the plan, or found it refused.  False: it did none of these. */
+static bool format_planning(const struct standing_case *at, const struct standing *before,
+                            const struct standing_event *event, uint16_t reason,
+                            struct wf_buffer *out)
+{
+    const struct standing *after = at->standing;
+    if (standing_undoes_plan(before, event)) {
+        wf_buffer_text(out, TEXT_LOG_UNPLANNED);
+        return true;
+    }
+    if (after->planned.on == 0 || standing_has_plan(after) == standing_has_plan(before) ||
+        event->kind == STANDING_ON_JOINED)
+        return false;
+    standing_format_planned(at, &after->planned, out);
+    if (after->planned.is_refused)
+        wf_buffer_format(out, " %s", standing_machine.reasons[reason].text);
+    return true;
+}
+
 void standing_log_plan(const struct standing_case *at, const struct standing *before,
                        const struct standing_event *event, const struct standing_effects *effects,
                        struct wf_plan *plan)
@@ -181,16 +200,22 @@ void standing_log_plan(const struct standing_case *at, const struct standing *be
     if (at->association == NULL || at->standing->phase == STANDING_ERASED ||
         effects->reason == STANDING_BECAUSE_UNCHANGED)
         return;
+    /* The tick that carried out a plan is logged as that act, with its Undo. */
+    struct standing_event act = standing_planned_act(&before->planned, event);
+    if (event->kind == STANDING_ON_TICK && standing_has_plan(before) &&
+        at->standing->planned.on == 0)
+        event = &act;
     json_auto_t *sentences = json_array();
     json_auto_t *letters = json_array();
     struct wf_buffer text = {0};
     bool is_refused =
         event->kind == STANDING_ON_FEE && effects->reason != 0 && !effects->reported_unchanged;
+    bool is_planning = format_planning(at, before, event, effects->reason, &text);
     if (is_refused)
         wf_format_text(&text, TEXT_LOG_FEE_REFUSED,
                        {"amount", wf_money(at->association->locale, event->payment.currency,
                                            event->payment.amount_minor)});
-    else
+    else if (!is_planning)
         format_event(at, before, event, &text);
     if (effects->outage_until != 0)
         wf_format_text(&text, TEXT_LOG_OUTAGE,
@@ -209,7 +234,7 @@ void standing_log_plan(const struct standing_case *at, const struct standing *be
     json_auto_t *entry = json_pack("{s:O s:O}", "said", sentences, "letters", letters);
     wf_put_optional(entry, "actor",
                     event->fact_portal[0] != '\0' ? event->fact_portal : event->meta.actor);
-    if (!is_refused)
+    if (!is_refused && !is_planning)
         put_undo_members(event, entry);
     const char *paper = at->standing->paper.id;
     if (standing_paper_part(at->standing, event) != 0)

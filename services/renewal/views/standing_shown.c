@@ -85,6 +85,13 @@ static json_t *reopened(const SHOWING *at, const struct standing_designation *on
     return take_as_json(&words);
 }
 
+static json_t *planned_words(const SHOWING *at)
+{
+    struct wf_buffer words = {0};
+    standing_format_planned(at->of, &at->standing->planned, &words);
+    return take_as_json(&words);
+}
+
 static struct standing_removal removal(const SHOWING *at, enum standing_kind kind, const char *id)
 {
     return at->audience == TO_COORDINATOR ? standing_removal(at->of, kind, id, at->now)

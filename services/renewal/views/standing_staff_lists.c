@@ -61,6 +61,7 @@ struct tally {
     wf_date reminded_on, waits_since, doubted_since, audit_until, reopened_on, paid_return_on;
     GHashTable *seasons; /* by due date */
     wf_date arrived_on, unsettled_on, left_on, fee_noted_on, noticed_since, audit_waits_since;
+    wf_date plan_refused_on;
     wf_time first_reminder_at;
     json_t *imports;
     wf_date undo_ended; /* the latest import whose time to undo ran out since the visit */
@@ -128,6 +129,7 @@ static void tally_entry(void *person, void *item, void *context)
     tally->left_on = MAX(tally->left_on, summary->left_on);
     tally->fee_noted_on = MAX(tally->fee_noted_on, summary->fee_noted_on);
     tally->unsettled_on = MAX(tally->unsettled_on, summary->unsettled_on);
+    tally->plan_refused_on = MAX(tally->plan_refused_on, summary->plan_refused_on);
     if (summary->is_owing && /* an earlier reminder was about the renewal before */
         summary->reminded_on >=
             wf_fee_cycle_begins(standing_edition(tally->roster->at.association, summary->due),
@@ -196,16 +198,16 @@ static json_t *view_summary(void *context, const json_t *asked, struct wf_error 
     g_hash_table_foreach(roster->entries, tally_entry, &tally);
     for (int list = 0; list < LIST_COUNT; list++)
         wf_put_number(counts, list_names[list], tally.counts[list]);
-    return json_pack("{s:o s:i s:i s:i s:i s:i s:i s:i s:i s:o s:i s:i s:i s:i s:i s:i s:I s:o*}",
-                     "counts", counts, "noticedSince", tally.noticed_since, "feeNotedOn",
-                     tally.fee_noted_on, "moneyLeftOn", tally.left_on, "unsettledOn",
-                     tally.unsettled_on, "arrivedOn", tally.arrived_on, "returnPaidSince",
-                     tally.paid_return_on, "reopenedOn", tally.reopened_on, "undoEnded",
-                     tally.undo_ended, "imports", tally.imports, "auditUntil", tally.audit_until,
-                     "auditWaitsSince", tally.audit_waits_since, "completed", tally.completed,
-                     "remindedOn", tally.reminded_on, "toConfirmSince", tally.waits_since,
-                     "toDecideSince", tally.doubted_since, "heldUntil",
-                     (json_int_t)tally.first_reminder_at, "dates", dates_json(&tally));
+    return json_pack(
+        "{s:o s:i s:i s:i s:i s:i s:i s:i s:i s:i s:o s:i s:i s:i s:i s:i s:i s:I s:o*}", "counts",
+        counts, "planRefusedOn", tally.plan_refused_on, "noticedSince", tally.noticed_since,
+        "feeNotedOn", tally.fee_noted_on, "moneyLeftOn", tally.left_on, "unsettledOn",
+        tally.unsettled_on, "arrivedOn", tally.arrived_on, "returnPaidSince", tally.paid_return_on,
+        "reopenedOn", tally.reopened_on, "undoEnded", tally.undo_ended, "imports", tally.imports,
+        "auditUntil", tally.audit_until, "auditWaitsSince", tally.audit_waits_since, "completed",
+        tally.completed, "remindedOn", tally.reminded_on, "toConfirmSince", tally.waits_since,
+        "toDecideSince", tally.doubted_since, "heldUntil", (json_int_t)tally.first_reminder_at,
+        "dates", dates_json(&tally));
 }
 
 /* "imports" {}: the IDs of all that there ever were.  {import}: its counts, when it came, and the IDs of the people for

@@ -45,6 +45,8 @@ static enum standing_stage stage_of(const struct standing_case *at,
     struct standing_dates dates = standing_dates_of(standing, standing->cycle.due);
     if (standing->phase == STANDING_NONE || standing->phase == STANDING_ERASED)
         return STANDING_STAGE_NONE;
+    if (owing->kind != OWED_RENEWAL && standing_leaves_before(VIEW_OF(at), standing->cycle.due))
+        return STANDING_STAGE_LEAVING;
     if (owing->kind != OWED_RENEWAL && standing->cycle.due != 0)
         return STANDING_STAGE_COMPLETE;
     if (owing->kind != OWED_RENEWAL)
@@ -276,6 +278,8 @@ struct standing_summary standing_summarize(const struct standing_case *at)
         .reopened_on = last_reopened_on(standing, owed_due),
         .arrived_on = just_arrived_on(at),
         .unsettled_on = unsettled_on,
+        .plan_refused_on =
+            standing->planned.is_refused && standing->died_on == 0 ? standing->planned.on : 0,
         .reminded_on = standing->reminded_on,
         .audit_until = standing_audit_last_day(standing),
         .audit_waits_since = standing_audit_waits_since(standing),

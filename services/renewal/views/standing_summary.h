@@ -10,6 +10,7 @@
     X(NONE, "none")                                                                                \
     X(COMPLETE, "complete")                                                                        \
     X(NOT_BEGUN, "not-begun")                                                                      \
+    X(LEAVING, "leaving")                                                                          \
     X(MISSING, "missing")                                                                          \
     X(MORE_TIME, "more-time") X(LATE, "late") X(LAPSED, "lapsed") X(INACTIVE, "inactive")
 enum standing_stage {
@@ -62,10 +63,11 @@ struct standing_summary {
     wf_date reopened_on;   /* the renewal that they owe had been complete; 0: it had not */
     /* When a renewal that counted for a transfer recently lost something that it needed; or 0. */
     wf_date unsettled_on;
-    int64_t left_minor;   /* money that waits for a decision */
-    wf_date left_on;      /* when that became known; 0: there is none */
-    wf_date arrived_on;   /* by a transfer that can still be undone; 0: none can */
-    wf_date completed_on; /* their last renewal; 0: none is on record */
+    wf_date plan_refused_on; /* the day on which a planned change could not be made; or 0 */
+    int64_t left_minor;      /* money that waits for a decision */
+    wf_date left_on;         /* when that became known; 0: there is none */
+    wf_date arrived_on;      /* by a transfer that can still be undone; 0: none can */
+    wf_date completed_on;    /* their last renewal; 0: none is on record */
     /* bits by index: the last renewal lost what it needed while they were inactive */
     uint16_t unrenewed;
     wf_date reminded_on, audit_until, form_on;

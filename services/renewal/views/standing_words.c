@@ -93,6 +93,10 @@ void standing_format_event_in(const struct wf_edition *edition, const struct sta
     case STANDING_ON_EXTENDED:
         wf_format_text(out, text, {"until", wf_day(locale, event->extension.until)});
         break;
+    case STANDING_ON_LEAVE: /* The story cannot tell whether staff entered it ahead of its day. */
+        wf_format_text(out, event->is_by_staff ? TEXT_LEAVE_ENTERED : text,
+                       {"from", wf_day(locale, event->dated_on)});
+        break;
     case STANDING_ON_ENDED:
         wf_format_text(out, text, {"ending", endings[event->ending]});
         break;
@@ -227,6 +231,20 @@ static void format_state(const struct standing_case *at, struct wf_buffer *out)
     wf_buffer_fini(&missing);
 }
 
+void standing_format_planned(const struct standing_case *at, const struct standing_planned *planned,
+                             struct wf_buffer *out)
+{
+    static const char *const endings[] = {[STANDING_ENDED_BY_RESIGNATION] =
+                                              TEXT_PLANNED_RESIGNATION,
+                                          [STANDING_ENDED_BY_RETIREMENT] = TEXT_PLANNED_RETIREMENT,
+                                          [STANDING_ENDED_BY_MOVE] = TEXT_PLANNED_MOVE};
+    const char *change = planned->change == STANDING_CHANGE_LEAVE        ? TEXT_PLANNED_LEAVE
+                         : planned->change == STANDING_CHANGE_RETIREMENT ? TEXT_PLANNED_EMERITUS
+                                                                         : endings[planned->by];
+    wf_format_text(out, planned->is_refused ? TEXT_PLAN_REFUSED : TEXT_PLANNED, {"change", change},
+                   {"on", day_at(at, planned->on)}, {"until", day_at(at, planned->until)});
+}
+
 /* Adds the space before a further sentence. */
 static struct wf_buffer *then(struct wf_buffer *out)
 {
@@ -295,7 +313,9 @@ void standing_format_waiting_on(const struct standing_case *at, struct wf_buffer
         return;
     }
     struct standing_owing owing = standing_owing(at);
-    if (standing->code_awaited_on != 0)
+    if (standing_leaves_before(VIEW_OF(at), standing->cycle.due))
+        wf_format_text(out, TEXT_IS_LEAVING, {"on", day_at(at, standing->planned.on)});
+    else if (standing->code_awaited_on != 0)
         wf_buffer_text(out, TEXT_CODE_AWAITED);
     else if (owing.is_waiting && owing.has_lapsed)
         wf_buffer_text(out, TEXT_WAITS_LAPSED);
@@ -304,6 +324,8 @@ void standing_format_waiting_on(const struct standing_case *at, struct wf_buffer
     else
         format_state(at, out);
     format_further_matters(at, &owing, out);
+    if (standing_has_plan(standing))
+        standing_format_planned(at, &standing->planned, then(out));
 }
 
 void standing_format_waiting(const void *policy, const void *state, struct wf_buffer *out)

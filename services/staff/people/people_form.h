@@ -30,6 +30,8 @@ extern const struct staff_field again_field;
 extern const struct staff_field in_time_field;
 /* A day on which the person was endorsed already, or else a recent one. */
 extern const struct staff_field endorsed_day_field;
+/* The same, or a day that is still to come. */
+extern const struct staff_field leaving_day_field;
 /* Follows the rows that correct a name and an email address. */
 extern const struct staff_field someone_else_field;
 struct import_row;

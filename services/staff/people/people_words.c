@@ -145,6 +145,8 @@ const char *people_list_title(struct page *page, const char *list)
                                             {"late", TEXT_LATE},
                                             {"lapsed", TEXT_LAPSED},
                                             {"complete", TEXT_COMPLETE},
+                                            {"leaving", TEXT_LEAVING},
+                                            {"plan-refused", TEXT_PLAN_REFUSED},
                                             {"inactive", TEXT_INACTIVE},
                                             {"unlisted", TEXT_UNLISTED},
                                             {"held", TEXT_HELD},
@@ -232,8 +234,8 @@ const char *people_still_missing(struct page *page, const json_t *person)
 json_t *people_row_model(struct page *page, const json_t *person)
 {
     static const struct wf_value tones[] = {
-        {"complete", "ok"},   {"late", "bad"},      {"lapsed", "bad"}, {"not-begun", "watch"},
-        {"missing", "watch"}, {"inactive", "none"}, {NULL, ""}};
+        {"complete", "ok"},   {"late", "bad"},      {"lapsed", "bad"},   {"not-begun", "watch"},
+        {"missing", "watch"}, {"inactive", "none"}, {"leaving", "none"}, {NULL, ""}};
     const json_t *held = json_object_get(person, "endorsements");
     const char *stage = wf_text_in(person, "stage");
     json_t *row = json_pack("{s:o}", "endorsements", staff_models(page, held, endorsement_model));

@@ -233,6 +233,16 @@ static bool send_lift(struct staff_form *form, struct page_call call)
     return true;
 }
 
+/* With a later day, renewal only plans the change. */
+static bool send_change(struct staff_form *form, struct page_call call)
+{
+    struct page *page = form->page;
+    wf_date on = page_date_field(page, "on", page_days(page, WF_ANY_DAY));
+    if (on > page->today)
+        form->done = page_format_text(page, TEXT_DONE_PLANNED, {"day", staff_day(page, on)});
+    return staff_form_act(form, call)->is_ok;
+}
+
 static bool send_link(struct staff_form *form, struct page_call call)
 {
     struct page *page = form->page;

@@ -102,6 +102,7 @@ static void read_endorsed_day(struct staff_form *form, const struct staff_row *f
 }
 
 const struct staff_field endorsed_day_field = STAFF_DAY(read_endorsed_day, WF_RECENT);
+const struct staff_field leaving_day_field = STAFF_DAY(read_endorsed_day, WF_COMING);
 
 /* Asks before a record gets someone else's name or address, since links to the record go to that address. */
 static void ask_someone_else(struct staff_form *form, const struct staff_row *field)

@@ -156,11 +156,27 @@ static void add_unsettled(struct page *page, json_t *model, const json_t *renewa
     add_contact(page, model, "unsettled_at", wf_text_in(renewal, "association"));
 }
 
+/* Adds a change that was entered ahead of its day, with the form that undoes it. */
+static void add_planned(struct page *page, json_t *model, const json_t *person)
+{
+    static const struct wf_value forms[] = {
+        {"leave", "undo-leave"}, {"emeritus", "undo-retirement"}, {NULL, "undo-end"}};
+    const json_t *planned = json_object_get(person, "planned");
+    const char *form = staff_look_up(forms, wf_text_in(planned, "change"));
+    wf_put_flag(model, "undoes_plan", planned && g_strcmp0(page->second_id, form) == 0);
+    if (planned)
+        wf_put(model, "planned",
+               json_pack("{s:s s:s s:b s:b}", "words", wf_text_in(planned, "words"), "undo_form",
+                         form, "is_refused", wf_flag_in(planned, "isRefused"), "spares_renewal",
+                         wf_flag_in(planned, "sparesRenewal")));
+}
+
 void people_ends_facts(struct page *page, json_t *facts, const json_t *person)
 {
     const json_t *held = json_object_get(person, "endorsements");
     if (g_strcmp0(page->second_id, "transfer") == 0)
         wf_put(facts, "targets", transfer_targets(page));
+    add_planned(page, facts, person);
     wf_put_text(facts, "held", page_field(page, "held"));
     wf_put_text(facts, "held_from", page_field(page, "from"));
     wf_put_flag(facts, "has_moved",
@@ -236,6 +252,7 @@ void people_add_ends(struct page *page, json_t *model, const json_t *person)
     wf_put(model, "taken_out", staff_models(page, json_object_get(person, "takenOut"), link_model));
     wf_put(model, "elsewhere",
            staff_models(page, json_object_get(person, "verified"), elsewhere_model));
+    add_planned(page, model, person);
     wf_put_text(model, "died", people_day(page, person, "diedOn"));
     wf_put_flag(model, "died_elsewhere", !has_died && wf_flag_in(person, "hasDied"));
     wf_put_flag(model, "can_end", can_end && !has_died);

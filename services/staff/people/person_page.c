@@ -249,7 +249,7 @@ static void add_offers(struct page *page, json_t *model, const json_t *person)
     bool lacks_request = wf_flag_in(person, "isReturn") && wf_flag_in(person, "lacksForm");
     wf_put_flag(model, "lacks_request", lacks_request);
     wf_put_flag(model, "has_needs",
-                !payment_return_file(person)[0] &&
+                !payment_return_file(person)[0] && !staff_is(person, "stage", "leaving") &&
                     (lacks_request || (json_object_size(json_object_get(person, "needs")) > 0 &&
                                        (is_open || !is_active))));
     payment_add_return_files(page, person, model);

@@ -33,6 +33,8 @@ static const struct task {
     {"unreachable", TEXT_TODO_UNREACHABLE, TEXT_TODO_UNREACHABLE_DETAIL, TEXT_CORRECT, NULL, false},
     {"return-paid", TEXT_TODO_RETURN_PAID, TEXT_TODO_RETURN_PAID_DETAIL, TEXT_OPEN,
      "returnPaidSince", false},
+    {"plan-refused", TEXT_TODO_PLAN_REFUSED, TEXT_TODO_PLAN_REFUSED_DETAIL, TEXT_OPEN,
+     "planRefusedOn", true},
     {"unsettled", TEXT_TODO_UNSETTLED, TEXT_TODO_UNSETTLED_DETAIL, TEXT_OPEN, "unsettledOn", true},
     {"money-left", TEXT_TODO_MONEY_LEFT, TEXT_TODO_MONEY_LEFT_DETAIL, TEXT_OPEN, "moneyLeftOn",
      true},
