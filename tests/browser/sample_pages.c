@@ -133,8 +133,10 @@ static void entry_page(const struct registry_entry *entry)
 
 static void registry_page(const char *file, unsigned people, const char *name, bool shows_inactive)
 {
-    struct registry_query query = {
-        .name = name, .status = shows_inactive ? "" : "active", .limit = 40};
+    struct registry_query query = {.name = name,
+                                   .status = shows_inactive ? "" : "active",
+                                   .order = REGISTRY_BY_LAST_NAME,
+                                   .limit = 40};
     struct registry_result *result = calloc(1, sizeof *result);
     struct registry_list *list = sample_list(people);
     if (!result)

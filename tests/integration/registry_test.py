@@ -39,7 +39,7 @@ def credential(house, person):
 
 
 def one_search_covers_all(house):
-    found, near = house.get("/registry?name=maria+").says("4 endorsements").text.split("Did you mean")
+    found, near = house.get("/registry?name=maria+").says("4 people").text.split("Did you mean")
     assert re.findall(r"Mar[ií]\w (\w+)", found) == ["Dummy", "Ejemplo", "Ejemplo", "Zample"] and "Marta Mockup" in near, found
     house.get("/registry?name=Nonesuch").says("No matches")
     for query in ("name=" + "a" * 121, "name=a&page=21"):

@@ -198,7 +198,7 @@ if __name__ == "__main__":
                        season.row("Ellen B. Mockup", "IMHS"))
         season.advance("1d")
         season.ids = {name: season.id_of(name) for name in ("Ellen B. Mockup", SANCTIONED)}
-        wait_until("the registry", lambda: "9 endorsements" in stranger(season).get(f"/registry/{ASSOCIATION}").text)
+        wait_until("the registry", lambda: "9 people" in stranger(season).get(f"/registry/{ASSOCIATION}").text)
         for scene in (a_pick_counts_once_it_is_confirmed, only_others_on_the_public_registry_are_offered, an_address_reveals_no_one,
                       intake_checks_a_pick_itself, an_applicant_picks_too, a_pick_replaces_a_typed_name):
             scene(season)

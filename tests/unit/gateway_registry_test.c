@@ -6,9 +6,11 @@
 #include "registry_model.h"
 
 #include "mem_store.h"
+#include "wf_category_names.h"
 #include "wf_people.h"
 #include "wf_seal.h"
 
+#include <glib.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -122,6 +124,91 @@ START_TEST(an_entry_writes_dates_as_its_association_does)
     json_t *model = registry_entry_model(&entry, &page);
     ck_assert_str_eq(json_string_value(json_object_get(model, "due")), "31 December 2026");
     json_decref(model);
+}
+END_TEST
+
+/* The people of a page, each with what their row holds, such as "p1 MHS FA; p2 FA; ". */
+static const char *people_of(struct registry_query query)
+{
+    static char text[512];
+    query.order = REGISTRY_BY_LAST_NAME;
+    query.name = query.name ? query.name : "";
+    query.status = query.status ? query.status : "active";
+    query.limit = query.limit ? query.limit : 10;
+    registry_list_query(list, &query, &result);
+    text[0] = '\0';
+    for (size_t i = 0; i < result.count; i++) {
+        const struct registry_entry *held[REGISTRY_HELD_MAX];
+        size_t count = registry_held(result.rows[i], &query, held);
+        (void)g_strlcat(text, result.rows[i]->row.person, sizeof text);
+        for (size_t k = 0; k < count; k++) {
+            (void)g_strlcat(text, " ", sizeof text);
+            (void)g_strlcat(text, wf_category_code(held[k]->row.category), sizeof text);
+        }
+        (void)g_strlcat(text, "; ", sizeof text);
+    }
+    return text;
+}
+#define PEOPLE(...) people_of((struct registry_query){__VA_ARGS__})
+
+static void put_people_who_moved(void)
+{
+    put("SC~p1~FA~IMH", "active||", "Pat Example");
+    put("SC~p1~FS~IMH", "ended||", "Pat Example");
+    put("SC~p1~ERS~IMH", "active||", "Pat Example");
+    put("SC~p1~MHS~ECMH", "active||", "Pat Example");
+    put("SC~p2~FA~IMH", "active||", "Pat Example");
+    put("SC~p3~FA~ECMH", "inactive||", "Lee Sample");
+    put("SC~p3~FS~ECMH", "inactive||", "Lee Sample");
+}
+
+START_TEST(a_page_has_each_person_once_with_all_that_they_hold)
+{
+    put_people_who_moved();
+    ck_assert_str_eq(PEOPLE(), "p1 MHS FA ERS; p2 FA; ");
+    ck_assert(result.all == 2 && result.total == 2);
+    ck_assert(result.by_line[0] == 2 && result.by_line[1] == 2 && result.by_line[2] == 1);
+    ck_assert_str_eq(PEOPLE(.name = "pat"), "p1 MHS FA ERS; p2 FA; ");
+    ck_assert_str_eq(PEOPLE(.category = wf_category_find("FA")), "p1 MHS FA ERS; p2 FA; ");
+    ck_assert_str_eq(PEOPLE(.category = wf_category_find("MHS")), "p1 MHS FA ERS; ");
+    ck_assert_str_eq(PEOPLE(.category = wf_category_find("FS")), "");
+    ck_assert_str_eq(PEOPLE(.line = 1), "p1 FA ERS; p2 FA; ");
+    ck_assert_str_eq(PEOPLE(.line = 2), "p1 MHS; ");
+    ck_assert_str_eq(PEOPLE(.status = "inactive"), "p3 FS FA; ");
+    ck_assert_uint_eq(result.all, 1);
+    ck_assert_str_eq(PEOPLE(.status = "", .limit = 1), "p1 MHS FA ERS; ");
+    ck_assert_str_eq(PEOPLE(.status = "", .limit = 1, .offset = 1), "p2 FA; ");
+    ck_assert(result.all == 3 && result.total == 3);
+    ck_assert_uint_eq(ask("", 0, "active"), 4); /* the JSON's entries */
+    take("SC~p1~FA~IMH");
+    ck_assert_str_eq(PEOPLE(.name = "pat"), "p2 FA; ");
+    ck_assert_uint_eq(result.all, 1);
+}
+END_TEST
+
+START_TEST(near_matches_and_the_search_of_all_registries_count_people)
+{
+    put_people_who_moved();
+    ck_assert_str_eq(PEOPLE(.name = "Pat Exampel"), "");
+    ck_assert_uint_eq(result.near_count, 2);
+    result = (struct registry_result){0};
+    registry_list_gather(list, &(struct registry_query){.name = "pat", .status = "", .limit = 2},
+                         &result);
+    ck_assert_uint_eq(result.total, 2);
+    ck_assert_str_eq(result.rows[1]->row.person, "p2");
+}
+END_TEST
+
+START_TEST(only_an_active_entry_is_shown_as_emerging)
+{
+    const struct registry_page page = {.id = "SC"};
+    struct registry_entry entry = {
+        .row = {.category = 5, .line = 1, .status = "active", .is_emerging = true}};
+    json_auto_t *active = registry_entry_model(&entry, &page);
+    ck_assert(json_is_true(json_object_get(active, "emerging")));
+    (void)g_strlcpy(entry.row.status, "inactive", sizeof entry.row.status);
+    json_auto_t *inactive = registry_entry_model(&entry, &page);
+    ck_assert(json_is_false(json_object_get(inactive, "emerging")));
 }
 END_TEST
 

@@ -22,17 +22,19 @@ static const char *pick_id(const struct visit *visit, const char *person, const 
     return page_format(visit->page, WF_PICK_PREFIX "%.*s", WF_PICK_DIGITS, digits);
 }
 
-/* The entry's row in a search of all registries.  Its "value" is the entry's public handle. */
-static json_t *offer_of(const struct visit *visit, const struct registry_entry *entry)
+/* The person's row in a search of all registries.  Its "value" is the entry's public handle. */
+static json_t *offer_of(const struct visit *visit, const struct registry_query *query,
+                        const struct registry_entry *entry)
 {
     struct page *page = visit->page;
     struct registry_page registry = gateway_registry_page(
         page->gateway, wf_policy_association(page->gateway->policies, entry->row.association),
         page->web.locale);
-    json_auto_t *row = registry_row_model(&registry, entry);
-    return json_pack("{s:s s:s s:s s:s s:s s:s}", "value", entry->handle, "name", entry->name,
-                     "endorsement", wf_text_in(row, "label"), "held_at", registry.name, "apart",
-                     wf_text_in(row, "apart"), "picked_record", entry->row.person);
+    json_t *row = registry_row_model(&registry, query, entry);
+    wf_put_text(row, "value", entry->handle);
+    wf_put_text(row, "held_at", registry.name);
+    wf_put_text(row, "picked_record", entry->row.person);
+    return row;
 }
 
 /* Someone with the person's own name is left out too, since that may be their other record. */
@@ -57,7 +59,7 @@ static json_t *offers_for(const struct visit *visit, const char *person, const c
                                             wf_names_differ_only_in_titles(name, entry->name)
                                                 ? exact++
                                                 : json_array_size(offers),
-                                            offer_of(visit, entry));
+                                            offer_of(visit, &query, entry));
         }
     }
     return offers;

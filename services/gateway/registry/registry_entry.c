@@ -32,12 +32,21 @@ void registry_add_qr_code(json_t *model, const char *url)
     QRcode_free(code);
 }
 
-static void add_sharing(json_t *model, const struct registry_entry *entry)
+/* The category as it is named away from the page, where nothing else would say that it is emerging. */
+static const char *shared_label(struct page *page, const json_t *model)
+{
+    const char *label = wf_text_in(model, "label");
+    return wf_flag_in(model, "emerging")
+               ? page_format(page, "%s (%s)", label, wf_in(page->web.locale, TEXT_ENTRY_EMERGING))
+               : label;
+}
+
+static void add_sharing(struct page *page, json_t *model, const struct registry_entry *entry)
 {
     struct wf_civil since =
         entry->row.since == WF_NO_DATE ? (struct wf_civil){0} : wf_date_to_civil(entry->row.since);
     g_autofree char *url = g_uri_escape_string(wf_text_in(model, "url"), NULL, FALSE);
-    g_autofree char *label = g_uri_escape_string(wf_text_in(model, "label"), NULL, FALSE);
+    g_autofree char *label = g_uri_escape_string(shared_label(page, model), NULL, FALSE);
     g_autofree char *issuer =
         g_uri_escape_string(wf_text_in(model, "association_name"), NULL, FALSE);
     wf_put(model, "sharing",
@@ -76,11 +85,11 @@ void serve_entry(struct page *page)
     if (registry_shown(entry) != WF_SHOWN_NOT)
         add_category(page, model, &entry->row);
     if (registry_shown(entry) == WF_SHOWN_ACTIVE) {
-        title = page_format(page, "%s, %s", entry->name, wf_text_in(model, "label"));
+        title = page_format(page, "%s, %s", entry->name, shared_label(page, model));
         page->frame.is_unlisted = entry->row.is_unlisted;
         if (!entry->row.is_unlisted)
             page->frame.picture = page_format(page, "%s/badge.png", wf_text_in(model, "url"));
-        add_sharing(model, entry);
+        add_sharing(page, model, entry);
     }
     /* Scripts take 404 to mean "not on the registry". */
     page_show_status(page, registry_shown(entry) == WF_SHOWN_NOT ? 404 : 200, "entry.html", title,

@@ -21,8 +21,9 @@ enum { LINE_IMH = 1, LINE_ECMH = 2 };
 
 static const struct {
     const char *id, *title, *subtitle;
-} lists[WF_AGE_LINES] = {
-    {"", "", ""}, {"imh", TEXT_IMH, TEXT_IMH_AGES}, {"ecmh", TEXT_ECMH, TEXT_ECMH_AGES}};
+} lists[WF_AGE_LINES] = {{"both", TEXT_BOTH_LISTS, TEXT_BOTH_AGES},
+                         {"imh", TEXT_IMH, TEXT_IMH_AGES},
+                         {"ecmh", TEXT_ECMH, TEXT_ECMH_AGES}};
 
 static bool is_active(const struct registry_entry *entry)
 {
@@ -85,7 +86,7 @@ static void add_apart(json_t *row, const struct registry_page *page,
     wf_buffer_fini(&text);
 }
 
-json_t *registry_row_model(const struct registry_page *page, const struct registry_entry *entry)
+static json_t *held_model(const struct registry_page *page, const struct registry_entry *entry)
 {
     json_t *row = json_object();
     wf_put_text(row, "name", entry->name);
@@ -94,38 +95,48 @@ json_t *registry_row_model(const struct registry_page *page, const struct regist
     add_apart(row, page, entry);
     /* The registry shows that an endorsement is inactive, but never why. */
     wf_put_flag(row, "inactive", !is_active(entry));
+    wf_put_flag(row, "emerging", is_active(entry) && entry->row.is_emerging);
     return row;
 }
 
-static void add_lists(json_t *model, const struct registry_page *page)
+json_t *registry_row_model(const struct registry_page *page, const struct registry_query *query,
+                           const struct registry_entry *entry)
+{
+    const struct registry_entry *held[REGISTRY_HELD_MAX];
+    size_t count = registry_held(entry, query, held);
+    json_t *row = held_model(page, held[0]), *several = json_array();
+    for (size_t i = 0; count > 1 && i < count; i++)
+        wf_append(several, held_model(page, held[i]));
+    if (count > 1) /* Each has its own date and number. */
+        (void)json_object_del(row, "apart");
+    wf_put(row, "several", several);
+    return row;
+}
+
+/* People of both lines share one table, so that no one has two rows. */
+static void add_list(json_t *model, const struct registry_page *page)
 {
     const struct registry_result *result = page->result;
-    json_t *array = json_array();
-    for (int line = 1; line < WF_AGE_LINES; line++) {
-        json_t *entries = json_array();
-        for (size_t i = 0; i < result->count; i++) {
-            if (result->rows[i]->row.line == line)
-                wf_append(entries, registry_row_model(page, result->rows[i]));
-        }
-        if (json_array_size(entries) == 0) {
-            json_decref(entries);
-            continue;
-        }
-        json_t *list = json_object();
-        wf_put_text(list, "id", lists[line].id);
-        wf_put_text(list, "title", wf_in(page->locale, lists[line].title));
-        wf_put_text(list, "subtitle", wf_in(page->locale, lists[line].subtitle));
-        wf_put(list, "entries", entries);
-        wf_append(array, list);
-    }
-    wf_put(model, "lists", array);
+    int line = page->query->line;
+    if (!result->count)
+        return;
+    if (!line && !(result->by_line[LINE_IMH] && result->by_line[LINE_ECMH]))
+        line = result->rows[0]->row.line;
+    json_t *list = json_object(), *entries = json_array();
+    for (size_t i = 0; i < result->count; i++)
+        wf_append(entries, registry_row_model(page, page->query, result->rows[i]));
+    wf_put_text(list, "id", lists[line].id);
+    wf_put_text(list, "title", wf_in(page->locale, lists[line].title));
+    wf_put_text(list, "subtitle", wf_in(page->locale, lists[line].subtitle));
+    wf_put(list, "entries", entries);
+    wf_put(model, "list", list);
 }
 
 static void add_near(json_t *model, const struct registry_page *page)
 {
     json_t *entries = json_array();
     for (size_t i = 0; i < page->result->near_count; i++)
-        wf_append(entries, registry_row_model(page, page->result->near[i]));
+        wf_append(entries, registry_row_model(page, page->query, page->result->near[i]));
     wf_put(model, "near", entries);
     wf_put_flag(model, "has_near", page->result->near_count > 0);
 }
@@ -201,8 +212,7 @@ static void add_tabs(json_t *model, const struct registry_page *page)
     for (int line = 0; line < WF_AGE_LINES; line++) {
         char count[24];
         json_t *tab = json_object();
-        (void)snprintf(count, sizeof count, "%zu",
-                       line ? by_line[line] : by_line[LINE_IMH] + by_line[LINE_ECMH]);
+        (void)snprintf(count, sizeof count, "%zu", by_line[line]);
         wf_put_text(tab, "text", wf_in(page->locale, texts[line]));
         wf_put_text(tab, "number", count);
         add_page_link(tab, "href", "/registry", page, line, 1);
@@ -255,8 +265,8 @@ static void add_empty(json_t *model, const struct registry_page *page)
 
 static void add_tally(json_t *model, const struct registry_page *page, bool filtered)
 {
-    const char *all = wf_counted(page->result->all, wf_in(page->locale, TEXT_ENDORSEMENT),
-                                 wf_in(page->locale, TEXT_ENDORSEMENTS));
+    const char *all = wf_counted(page->result->all, wf_in(page->locale, TEXT_LISTED_PERSON),
+                                 wf_in(page->locale, TEXT_LISTED_PEOPLE));
     if (filtered)
         wf_put_formatted(model, "tally", wf_in(page->locale, TEXT_SOME_OF),
                          {"count", wf_number(page->result->total)}, {"all", all});
@@ -305,7 +315,7 @@ json_t *registry_page_model(const struct registry_page *page)
     add_statuses(model, page);
     add_tabs(model, page);
     add_tally(model, page, searched || query->line);
-    add_lists(model, page);
+    add_list(model, page);
     add_near(model, page);
     wf_put_flag(model, "is_incomplete", page->result->is_incomplete);
     if (!page->result->count && !page->result->near_count && !page->result->is_incomplete)
@@ -394,7 +404,7 @@ static void add_others(json_t *model, const struct registry_page *page,
     for (const struct registry_entry *other = entry->alike; other && other != entry;
          other = other->alike) {
         if (strcmp(other->row.person, entry->row.person) == 0 && is_active(other))
-            wf_append(others, registry_row_model(page, other));
+            wf_append(others, held_model(page, other));
     }
     wf_put(model, "others", others);
 }
@@ -403,7 +413,7 @@ json_t *registry_entry_model(const struct registry_entry *entry, const struct re
 {
     char number[WF_ENTRY_NUMBER];
     struct registry_listing listing = agreed_listing(page, entry);
-    json_t *model = registry_row_model(page, entry);
+    json_t *model = held_model(page, entry);
     add_association(model, page);
     add_status(model, page, entry);
     add_moment(model, page);

@@ -30,8 +30,10 @@ struct registry_page {
 json_t *registry_page_model(const struct registry_page *page);
 /* The page of one entry.  It uses only the members of `page` that describe the association. */
 json_t *registry_entry_model(const struct registry_entry *entry, const struct registry_page *page);
-/* The same for its line in a list. */
-json_t *registry_row_model(const struct registry_page *page, const struct registry_entry *entry);
+/* The row of this entry's person in the results of `query`.  It describes their highest entry, and "several" has all
+ * of them if there is more than one. */
+json_t *registry_row_model(const struct registry_page *page, const struct registry_query *query,
+                           const struct registry_entry *entry);
 json_t *registry_json(const struct registry_page *page);
 /* {"meaning", "needs": [{"what", "words"}], "may_emerge"}: a category under these rules. */
 json_t *registry_category_model(const struct wf_edition *edition, int category, int line,

@@ -9,6 +9,7 @@
 #include "registry_texts.def"
 
 static json_t *rows_of(struct gateway *gateway, const char *locale,
+                       const struct registry_query *query,
                        const struct registry_entry *const *entries, size_t count)
 {
     const struct wf_policy_book *policies = gateway->policies;
@@ -20,7 +21,7 @@ static json_t *rows_of(struct gateway *gateway, const char *locale,
         struct registry_page *page = &pages[association - policies->associations];
         if (!page->id)
             *page = gateway_registry_page(gateway, association, locale);
-        json_t *row = registry_row_model(page, entries[i]);
+        json_t *row = registry_row_model(page, query, entries[i]);
         wf_put_text(row, "association_name", page->name);
         wf_append(rows, row);
     }
@@ -37,11 +38,12 @@ static void search(struct gateway *gateway, const char *locale, const char *name
     gateway_gather(gateway, &query, result);
     size_t first = MIN(query.limit - REGISTRY_SEARCH_ROWS, result->count);
     bool has_more = result->total > result->count;
-    wf_put(model, "entries", rows_of(gateway, locale, result->rows + first, result->count - first));
-    wf_put(model, "near", rows_of(gateway, locale, result->near, result->near_count));
+    wf_put(model, "entries",
+           rows_of(gateway, locale, &query, result->rows + first, result->count - first));
+    wf_put(model, "near", rows_of(gateway, locale, &query, result->near, result->near_count));
     wf_put_text(model, "tally",
-                wf_counted(result->total, wf_in(locale, TEXT_ENDORSEMENT),
-                           wf_in(locale, TEXT_ENDORSEMENTS)));
+                wf_counted(result->total, wf_in(locale, TEXT_LISTED_PERSON),
+                           wf_in(locale, TEXT_LISTED_PEOPLE)));
     wf_put_flag(model, "is_incomplete", result->is_incomplete);
     wf_put_flag(model, "has_entries", result->total > 0);
     wf_put_flag(model, "has_near", page == 1 && result->near_count > 0);

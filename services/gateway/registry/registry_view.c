@@ -8,6 +8,8 @@
 #include "wf_error.h"
 #include "wf_names.h"
 
+#include "endorse/v1/events.pb-c.h"
+
 #include <glib.h>
 #include <stdlib.h>
 #include <string.h>
@@ -23,12 +25,15 @@ struct slice {
     size_t wanting;         /* of them that want a name */
     size_t by_link_only;
     wf_date first_due; /* of the active ones; 0: none */
+    size_t people[4];  /* who are listed, by their statuses: 1 inactive, 2 active, 3 both */
+    bool is_counted;   /* `people` is up to date */
 };
 
 /* Filtered values are stored contiguously: following a pointer for each of 100,000 entries would cost
  * several milliseconds. */
 struct shown {
     struct registry_entry *entry;
+    uint32_t person; /* a hash of the ID */
     uint8_t category, line;
     bool is_active;
 };
@@ -139,6 +144,16 @@ static bool is_by_link_only(const struct registry_row *row)
     return has_ended(row) || row->is_unlisted;
 }
 
+static bool is_listed(const struct registry_entry *entry)
+{
+    return entry->visibility == REGISTRY_TO_SORT || entry->visibility == REGISTRY_SHOWN;
+}
+
+static bool is_same_person(const struct registry_entry *a, const struct registry_entry *b)
+{
+    return strcmp(a->row.person, b->row.person) == 0;
+}
+
 static void add_to_lookups(struct registry_list *list, struct registry_entry *entry)
 {
     struct registry_entry *other =
@@ -244,12 +259,26 @@ static void sum_up(struct slice *slice)
 {
     slice->by_link_only = 0;
     slice->first_due = 0;
+    slice->is_counted = false;
     for (size_t i = 0; i < slice->entries.count; i++) {
         const struct registry_entry *entry = slice->entries.rows[i];
         slice->by_link_only += is_by_link_only(&entry->row);
         if (is_active(entry) && !entry->row.is_unlisted && entry->row.due != WF_NO_DATE &&
             (!slice->first_due || entry->row.due < slice->first_due))
             slice->first_due = entry->row.due;
+    }
+}
+
+/* A person's entries are neighbors in their slice. */
+static void link_fellows(const struct entries *entries)
+{
+    for (size_t i = 0; i < entries->count; i++) {
+        struct registry_entry *entry = entries->rows[i];
+        entry->fellow = entry;
+        if (i > 0 && is_same_person(entries->rows[i - 1], entry)) {
+            entry->fellow = entries->rows[i - 1]->fellow;
+            entries->rows[i - 1]->fellow = entry;
+        }
     }
 }
 
@@ -283,6 +312,7 @@ void registry_list_put(struct registry_list *list, unsigned partition,
     }
     while (at < old.count)
         remove_entry(list, slice, old.rows[at++]);
+    link_fellows(&slice->entries);
     sum_up(slice);
     free(wanted);
     free(old.rows);
@@ -322,10 +352,12 @@ static struct slice *slice_of(struct registry_list *list, const struct registry_
 void registry_list_name(struct registry_list *list, struct registry_entry *entry, const char *name)
 {
     const char *known = name ? name : "";
-    slice_of(list, entry)->wanting -= entry->wants_name;
+    struct slice *slice = slice_of(list, entry);
+    slice->wanting -= entry->wants_name;
     entry->wants_name = false;
     if (entry->name && strcmp(entry->name, known) == 0)
         return;
+    slice->is_counted = false;
     drop_name(list, entry);
     if (!*known)
         return;
@@ -374,16 +406,14 @@ static int compare_names(const struct registry_entry *a, const struct registry_e
                          enum registry_order order)
 {
     int names = strcmp(a->keys[order], b->keys[order]);
-    if (names)
-        return names;
-    int persons = strcmp(a->row.person, b->row.person);
-    return persons ? persons : a->row.category - b->row.category;
+    return names ? names : compare_members(&a->row, &b->row);
 }
 
 static int compare_entries(const struct registry_entry *a, const struct registry_entry *b,
                            enum registry_order order)
 {
-    return a->row.line != b->row.line ? a->row.line - b->row.line : compare_names(a, b, order);
+    int lines = order == REGISTRY_BY_FULL_NAME ? a->row.line - b->row.line : 0;
+    return lines ? lines : compare_names(a, b, order);
 }
 
 static int compare_pointers(const void *left, const void *right, void *order)
@@ -403,6 +433,7 @@ static void sort(struct entries *entries, enum registry_order order)
 static struct shown shown_of(struct registry_entry *entry)
 {
     return (struct shown){.entry = entry,
+                          .person = g_str_hash(entry->row.person),
                           .category = (uint8_t)entry->row.category,
                           .line = (uint8_t)entry->row.line,
                           .is_active = is_active(entry)};
@@ -489,13 +520,106 @@ struct search {
     bool active, inactive; /* the statuses wanted */
     size_t limit;
     struct entries hits;
+    struct shown last; /* that add_row() took */
+    unsigned lines;    /* the bits of the lines on which it has counted that person */
 };
+
+static struct search search_for(const struct registry_query *query, struct registry_result *result)
+{
+    bool only_active = strcmp(query->status, "active") == 0;
+    return (struct search){.query = query,
+                           .result = result,
+                           .active = only_active || !*query->status,
+                           .inactive = !only_active,
+                           .limit = MIN(query->limit, REGISTRY_LIMIT_MAX)};
+}
 
 static bool passes_filters(const struct search *search, struct shown shown)
 {
     return (shown.is_active ? search->active : search->inactive) &&
            (!search->query->category || shown.category == search->query->category);
 }
+
+/* ---- people ---- */
+
+/* Whether `other`, an entry of the same person, belongs in this one's row.  A new name reaches their entries one by
+ * one. */
+static bool shares_row(const struct search *search, const struct registry_entry *entry,
+                       const struct registry_entry *other)
+{
+    return is_listed(other) && (is_active(other) ? search->active : search->inactive) &&
+           (!search->query->line || other->row.line == search->query->line) &&
+           strcmp(other->name, entry->name) == 0;
+}
+
+/* Whether another match stands for this entry's person. */
+static bool is_repeat(const struct search *search, const struct registry_entry *entry)
+{
+    for (struct registry_entry *other = entry->fellow; other != entry; other = other->fellow) {
+        if (compare_members(&other->row, &entry->row) < 0 && shares_row(search, entry, other) &&
+            passes_filters(search, shown_of(other)))
+            return true;
+    }
+    return false;
+}
+
+/* Categories are numbered upward, but a reflective supervisor's is only an addition to another. */
+static int rank_of(const struct registry_entry *entry)
+{
+    return entry->row.category == ENDORSE__V1__CATEGORY__ERS ? 0 : entry->row.category;
+}
+
+static int compare_ranks(const void *left, const void *right)
+{
+    const struct registry_entry *a = *(const struct registry_entry *const *)left,
+                                *b = *(const struct registry_entry *const *)right;
+    return rank_of(a) != rank_of(b) ? rank_of(b) - rank_of(a) : a->row.line - b->row.line;
+}
+
+size_t registry_held(const struct registry_entry *entry, const struct registry_query *query,
+                     const struct registry_entry *held[static REGISTRY_HELD_MAX])
+{
+    struct search search = search_for(query, NULL);
+    size_t count = 0;
+    held[count++] = entry;
+    for (const struct registry_entry *other = entry->fellow;
+         other != entry && count < REGISTRY_HELD_MAX; other = other->fellow) {
+        if (shares_row(&search, entry, other))
+            held[count++] = other;
+    }
+    qsort(held, count, sizeof(struct registry_entry *), compare_ranks);
+    return count;
+}
+
+static void count_people(struct slice *slice)
+{
+    unsigned statuses = 0;
+    memset(slice->people, 0, sizeof slice->people);
+    for (size_t i = 0; i < slice->entries.count; i++) {
+        const struct registry_entry *entry = slice->entries.rows[i];
+        statuses |= (unsigned)is_listed(entry) << is_active(entry);
+        if (i + 1 == slice->entries.count || entry->fellow != slice->entries.rows[i + 1]) {
+            slice->people[statuses]++;
+            statuses = 0;
+        }
+    }
+    slice->is_counted = true;
+}
+
+/* How many people are listed with a wanted status.  Only the slices that have changed are counted again. */
+static size_t people_in(struct registry_list *list, const struct search *search)
+{
+    size_t all = 0;
+    for (struct slice *slice = list->slices; slice < list->slices + WF_PARTITIONS; slice++) {
+        if (!slice->is_counted)
+            count_people(slice);
+        all += search->inactive * slice->people[1] + search->active * slice->people[2] +
+               slice->people[3];
+    }
+    return all;
+}
+
+/* ---- searching ---- */
 
 /* A damaged entry has no name to compare, so it may match any. */
 static bool leaves_out(const struct registry_list *list, const struct search *search)
@@ -509,11 +633,21 @@ static bool leaves_out(const struct registry_list *list, const struct search *se
     return false;
 }
 
+/* Takes the matches in their order.  By last name, those of one person follow each other, and only the first counts. */
 static void add_row(struct search *search, struct shown shown)
 {
     struct registry_result *result = search->result;
+    bool goes_on = search->query->order == REGISTRY_BY_LAST_NAME && search->lines &&
+                   shown.person == search->last.person &&
+                   is_same_person(shown.entry, search->last.entry);
+    unsigned counted = goes_on ? search->lines : 0;
+    search->last = shown;
+    search->lines = counted | 1u << shown.line;
+    if (search->lines == counted)
+        return;
+    result->by_line[0] += !counted;
     result->by_line[shown.line]++;
-    if (search->query->line && shown.line != search->query->line)
+    if (search->query->line ? shown.line != search->query->line : counted != 0)
         return;
     if (result->total++ >= search->query->offset && result->count < search->limit)
         result->rows[result->count++] = shown.entry;
@@ -524,7 +658,8 @@ static void add_near(struct search *search, const struct registry_entry *entry)
 {
     const struct registry_query *query = search->query;
     struct registry_result *result = search->result;
-    if (query->offset || (query->line && entry->row.line != query->line))
+    if (query->offset || (query->line && entry->row.line != query->line) ||
+        (query->order == REGISTRY_BY_LAST_NAME && is_repeat(search, entry)))
         return;
     size_t at = result->near_count;
     for (; at > 0 && compare_entries(result->near[at - 1], entry, query->order) > 0; at--) {
@@ -592,13 +727,7 @@ static void browse(const struct registry_list *list, const struct registry_query
 void registry_list_query(struct registry_list *list, const struct registry_query *query,
                          struct registry_result *result)
 {
-    bool only_active = strcmp(query->status, "active") == 0;
-    struct search search = {.query = query,
-                            .result = result,
-                            .active = only_active || !*query->status,
-                            .inactive = !only_active,
-                            .limit = query->limit < REGISTRY_LIMIT_MAX ? query->limit
-                                                                       : REGISTRY_LIMIT_MAX};
+    struct search search = search_for(query, result);
     if (!*query->name || list->gone.count > GONE_MAX)
         settle(list);
     result->is_incomplete = leaves_out(list, &search);
@@ -610,9 +739,12 @@ void registry_list_query(struct registry_list *list, const struct registry_query
         result->all += count;
         result->by_line[line] = count;
     }
-    /* If neither status, name, nor category excludes an entry, the counts above are final.  Otherwise add_row()
-     * counts again. */
-    if (result->all == list->sorted_count && !*query->name && !query->category) {
+    /* If entries are wanted, and neither status, name, nor category excludes one, the counts above are final.
+     * Otherwise add_row() counts again. */
+    if (query->order == REGISTRY_BY_LAST_NAME) {
+        result->all = people_in(list, &search);
+    } else if (result->all == list->sorted_count && !*query->name && !query->category) {
+        result->by_line[0] = result->all;
         browse(list, query, search.limit, result);
         return;
     }
@@ -646,7 +778,7 @@ static void gather(void *context, void *entry, enum wf_name_match match)
 {
     struct search *search = context;
     struct registry_result *result = search->result;
-    if (!passes_filters(search, shown_of(entry)))
+    if (!passes_filters(search, shown_of(entry)) || is_repeat(search, entry))
         return;
     result->total += match == WF_NAME_MATCHES;
     if (match == WF_NAME_MATCHES)
@@ -658,8 +790,7 @@ static void gather(void *context, void *entry, enum wf_name_match match)
 void registry_list_gather(struct registry_list *list, const struct registry_query *query,
                           struct registry_result *result)
 {
-    struct search search = {
-        .query = query, .result = result, .active = true, .inactive = !*query->status};
+    struct search search = search_for(query, result);
     WF_ASSERT(query->limit > 0 && query->limit <= REGISTRY_LIMIT_MAX);
     if (list->gone.count > GONE_MAX)
         settle(list);

@@ -16,6 +16,7 @@ enum {
     REGISTRY_STATUS_MAX = 24,
     REGISTRY_HANDLE_TEXT = 33,
     REGISTRY_NEAR_MAX = 10,
+    REGISTRY_HELD_MAX = 16,    /* each category on both lines */
     REGISTRY_SEARCH_MAX = 120, /* bytes of a name that is searched for */
     REGISTRY_SEARCH_ROWS = 50, /* on a page of the search over all associations */
     REGISTRY_PAGE_ROWS = 100,
@@ -43,6 +44,8 @@ bool registry_row_read(const char *member, const char *value, struct registry_ro
  * that nothing further on can tell a lapse from a sanction. */
 void registry_row_publish(struct registry_row *row, enum wf_inactive_list list);
 
+/* By full name, a result has each entry, one line after the other, as the JSON does.  By last name, it has people, as
+ * the pages do: one entry stands for all that registry_held() gives, and every count is of people. */
 enum registry_order { REGISTRY_BY_FULL_NAME, REGISTRY_BY_LAST_NAME, REGISTRY_ORDERS };
 enum registry_visibility {
     REGISTRY_NAMELESS,
@@ -58,14 +61,15 @@ struct registry_entry {
     bool wants_name;                   /* has not been named, or must be named again */
     char handle[REGISTRY_HANDLE_TEXT]; /* its public name; "" until it has been named */
     enum registry_visibility visibility;
-    char *name;                   /* owned; NULL or "" while unknown: then not shown */
-    char *keys[REGISTRY_ORDERS];  /* owned; for sorting */
-    uint32_t name_id;             /* in the index of names */
-    struct registry_entry *alike; /* a ring of the named entries with this name, or NULL */
-    bool has_died;                /* as any association recorded it */
-    bool is_spared;               /* so its row says "ended" in place of "inactive" */
-    bool is_damaged;              /* its row or name cannot be read, so it has no name */
-    bool is_hit;                  /* only during a search */
+    char *name;                    /* owned; NULL or "" while unknown: then not shown */
+    char *keys[REGISTRY_ORDERS];   /* owned; for sorting */
+    uint32_t name_id;              /* in the index of names */
+    struct registry_entry *alike;  /* a ring of the named entries with this name, or NULL */
+    struct registry_entry *fellow; /* a ring of this person's entries in this list */
+    bool has_died;                 /* as any association recorded it */
+    bool is_spared;                /* so its row says "ended" in place of "inactive" */
+    bool is_damaged;               /* its row or name cannot be read, so it has no name */
+    bool is_hit;                   /* only during a search */
 };
 
 struct registry_list; /* one association */
@@ -119,22 +123,26 @@ struct registry_query {
     size_t offset, limit;
 };
 struct registry_result {
-    bool is_incomplete;                                    /* a damaged entry may match */
-    size_t all;                                            /* of this status, whatever the rest */
-    size_t total;                                          /* that match */
-    size_t by_line[3];                                     /* that match but for the line */
-    size_t count;                                          /* of them in rows */
+    bool is_incomplete; /* a damaged entry may match */
+    size_t all;         /* of this status, whatever the rest */
+    size_t total;       /* that match */
+    size_t by_line[3];  /* that match but for the line; 0: on either */
+    size_t count;       /* of them in rows */
     const struct registry_entry *rows[REGISTRY_LIMIT_MAX]; /* borrowed until the list changes */
     /* Near matches: on the first page only, and in none of the counts above. */
     size_t near_count;
     const struct registry_entry *near[REGISTRY_NEAR_MAX];
 };
-/* Sorted by line, then name, then category. */
 void registry_list_query(struct registry_list *list, const struct registry_query *query,
                          struct registry_result *result);
 /* Adds this list's matches of a name to `result`, which starts zeroed: `total`, `near`, `is_incomplete`, and the first `limit`
- * rows by last name, whatever their line. */
+ * people by last name.  Someone whom two associations list counts twice, since neither tells the public that they are
+ * one person. */
 void registry_list_gather(struct registry_list *list, const struct registry_query *query,
                           struct registry_result *result);
+/* The listed entries of this entry's person that have the query's status and line, whatever its category.  The highest
+ * comes first.  Returns how many they are. */
+size_t registry_held(const struct registry_entry *entry, const struct registry_query *query,
+                     const struct registry_entry *held[static REGISTRY_HELD_MAX]);
 
 #endif
