@@ -105,9 +105,15 @@ static void check_association(struct wf_payload_reader *reader, const ProtobufCM
         check_self(reader, event, G_STRUCT_MEMBER(const char *, fact, field->offset), NULL);
 }
 
-/* With isMistake, archiving removes a category as never held, and adding it is the Undo. */
+/* With isMistake, archiving removes a category as never held, and adding it is the Undo.  A fact that is an act, and that no
+ * record has passed on, comes from the person's renewal page.  They can only give one up. */
 static void read_change(bool is_mistake, struct standing_event *event)
 {
+    bool is_act = event->meta.from.kind[0] == '\0' && event->meta.actor[0] != '\0';
+    if (event->kind == STANDING_ON_ARCHIVED && is_act) {
+        event->archive.is_own = event->archive.can_be_undone = true;
+        return;
+    }
     event->is_undone = is_mistake && event->kind == STANDING_ON_UNARCHIVED;
     event->kind = is_mistake ? STANDING_ON_MISTAKEN : event->kind;
     if (event->kind == STANDING_ON_ARCHIVED && event->is_of_application)

@@ -773,7 +773,8 @@ struct standing_event {
             bool is_gift;
         } credit; /* CREDIT_DECIDED */
         struct {
-            bool can_be_undone; /* staff entered it */
+            bool can_be_undone; /* staff or the person entered it */
+            bool is_own;        /* the person did, on their renewal page */
         } archive;              /* ARCHIVED */
         struct {
             char to_association[sizeof((struct wf_association *)0)->id];

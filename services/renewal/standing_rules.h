@@ -622,6 +622,8 @@ standing_rule_f standing_sign, standing_attest;
 
 /* ---- status/standing_ending_core.c ---- */
 standing_rule_f standing_end, standing_undo_end, standing_archive, standing_unarchive;
+/* Whether the person may give it up by themselves, which takes another endorsement that is active. */
+bool standing_may_give_up(const struct standing *standing, const struct standing_designation *one);
 standing_rule_f standing_end_emerging;
 /* Removes a designation that was never held, or puts back one that was taken out. */
 standing_rule_f standing_repair;

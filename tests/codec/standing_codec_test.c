@@ -463,6 +463,29 @@ START_TEST(what_an_application_archives_is_the_end_of_emerging_status)
 }
 END_TEST
 
+START_LOOP_TEST(what_the_gateway_archives_is_the_persons_own_act_and_never_a_removal, 0, 2)
+{
+    Endorse__V1__CategoryChanged archived = ENDORSE__V1__CATEGORY_CHANGED__INIT;
+    Endorse__V1__StandingFact message = ENDORSE__V1__STANDING_FACT__INIT;
+    struct wf_buffer packed = {0};
+    archived.association = "SCIMHA";
+    archived.category = ENDORSE__V1__CATEGORY__FS;
+    archived.age_line = ENDORSE__V1__AGE_LINE__IMH;
+    archived.is_mistake = _i;
+    wf_pack(&archived.base, &packed);
+    message.type = wf_message_row(WF_MESSAGE_CATEGORY_ARCHIVED)->type;
+    message.data = (ProtobufCBinaryData){.data = packed.data, .len = packed.length};
+    struct standing_event event = {
+        .meta = {.message = WF_MESSAGE_STANDING_FACT,
+                 .self = wf_address_make(WF_RENEWAL, "standing", "SCIMHA~p1"),
+                 .actor = "self"}};
+    ck_assert_int_eq(standing_decode(&service, &message.base, &event, &error), 0);
+    ck_assert_int_eq(event.kind, STANDING_ON_ARCHIVED);
+    ck_assert(event.archive.is_own && event.archive.can_be_undone);
+    wf_buffer_fini(&packed);
+}
+END_TEST
+
 START_TEST(spec_5_sanction_leaves_no_active_entry)
 {
     grant();

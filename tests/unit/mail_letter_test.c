@@ -231,6 +231,8 @@ static const char *const unlinked[] = {
     "renewal-paid",
     /* Only the coordinator can change a plan, and a renewal has letters of its own. */
     "standing-planned", "standing-unplanned",
+    /* Only the coordinator can put it back. */
+    "standing-given-up",
     /* The person has no entry and nothing to renew here. */
     "standing-emeritus", "retirement-withdrawn", "standing-transferred", NULL};
 

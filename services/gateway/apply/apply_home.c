@@ -50,7 +50,10 @@ void apply_home(struct page *page)
     wf_put_flag(visit.model, "must_choose", !visit.person && json_array_size(visit.people) > 1);
     wf_put_flag(visit.model, "is_known", visit.person);
     wf_put(visit.model, "applications", json_incref(with_titles(&visit, "applications")));
-    apply_add_standings(&visit, with_titles(&visit, "standings"));
+    json_t *standings = with_titles(&visit, "standings");
+    apply_add_standings(&visit, standings);
+    wf_put_flag(visit.model, "holds_several",
+                SUM_IN(one, standings, wf_flag_in(one, "is_active")) > 1);
     apply_show(&visit, "apply_home.html", TEXT_MY_PAGE);
 }
 

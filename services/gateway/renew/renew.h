@@ -44,6 +44,8 @@ bool renew_ask_owed(struct page *page, const char **person, json_t **fees, wf_da
  * people, and takes the arguments.  Without a key, an act must be safe to repeat. */
 json_t *renew_ask(void *renewal, enum wf_message owner, const char *view, json_t *arguments);
 const struct page_answer *renew_act(struct renewal *renewal, const char *id, struct page_call call);
+/* Sends the standing the `data` of a portal's event, which it takes.  True: it is stored. */
+bool renew_send_fact(struct renewal *renewal, enum wf_message message, json_t *data);
 /* To the renewal page, which says what was `done`. */
 void renew_lead_back(struct renewal *renewal, const char *done);
 
@@ -53,6 +55,9 @@ void renew_lead_back(struct renewal *renewal, const char *done);
 void renew_show(struct renewal *renewal, const char *name, const char *title);
 void renew_show_overview(struct renewal *renewal);
 void renew_show_request(struct renewal *renewal);
+/* For one of the standing's "endorsements": a new {title, code, is_active}, and its entry of the registry or NULL. */
+json_t *renew_held_model(const struct renewal *renewal, const json_t *one);
+const struct registry_entry *renew_entry_of(const struct renewal *renewal, const json_t *one);
 bool renew_lacks(const struct renewal *renewal, const char *requirement);
 /* What is owed now, for pay_begin(). */
 json_t *renew_fees_owed(const struct renewal *renewal);

@@ -240,21 +240,34 @@ static void put_endorsements(const struct renewal *renewal, json_t *model)
     wf_put(model, "lapsed", lapsed);
 }
 
-static void put_credentials(const struct renewal *renewal, json_t *model)
+json_t *renew_held_model(const struct renewal *renewal, const json_t *one)
 {
     const struct wf_edition *edition =
         gateway_edition(renewal->page->gateway, renewal->association);
+    int category = (int)wf_number_in(one, "category"), line = (int)wf_number_in(one, "ageLine");
+    return json_pack("{s:s s:o s:b}", "title", wf_category_title(edition, category, line), "code",
+                     json_sprintf("%s-%s", wf_category_code(category), wf_age_line_code(line)),
+                     "is_active", wf_flag_in(one, "isActive"));
+}
+
+const struct registry_entry *renew_entry_of(const struct renewal *renewal, const json_t *one)
+{
+    return registry_entry_held(renewal->page, renew_person(renewal),
+                               (int)wf_number_in(one, "category"),
+                               (int)wf_number_in(one, "ageLine"));
+}
+
+static void put_held(const struct renewal *renewal, json_t *model)
+{
+    const json_t *endorsements = json_object_get(renewal->standing, "endorsements");
     json_t *credentials = json_array();
-    FOR_EACH_IN (one, json_object_get(renewal->standing, "endorsements")) {
-        int category = (int)wf_number_in(one, "category"), line = (int)wf_number_in(one, "ageLine");
-        if (registry_shown(registry_entry_held(renewal->page, renew_person(renewal), category,
-                                               line)) == WF_SHOWN_ACTIVE)
-            wf_append(credentials, json_pack("{s:s s:o}", "title",
-                                             wf_category_title(edition, category, line), "code",
-                                             json_sprintf("%s-%s", wf_category_code(category),
-                                                          wf_age_line_code(line))));
+    FOR_EACH_IN (one, endorsements) {
+        if (wf_flag_in(one, "isActive") &&
+            registry_shown(renew_entry_of(renewal, one)) == WF_SHOWN_ACTIVE)
+            wf_append(credentials, renew_held_model(renewal, one));
     }
     wf_put(model, "credentials", credentials);
+    wf_put_flag(model, "has_spare", ANY_IN(one, endorsements, wf_flag_in(one, "mayGiveUp")));
 }
 
 static void put_signing(const struct renewal *renewal, json_t *model)
@@ -353,7 +366,7 @@ void renew_show_overview(struct renewal *renewal)
     put_dates(renewal, model);
     put_planned(renewal, model);
     put_endorsements(renewal, model);
-    put_credentials(renewal, model);
+    put_held(renewal, model);
     put_applying(renewal, model);
     put_hours_needed(renewal, model);
     wf_put_flag(model, "has_period",

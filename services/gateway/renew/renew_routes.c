@@ -400,6 +400,13 @@ static bool send_facts(struct renewal *renewal, const json_t *facts)
     return true;
 }
 
+bool renew_send_fact(struct renewal *renewal, enum wf_message message, json_t *data)
+{
+    json_t *facts = page_keep(renewal->page, json_array());
+    add_fact(renewal, facts, message, NULL, data);
+    return send_facts(renewal, facts);
+}
+
 /* Adds a problem to the form if the box is needed and not checked.  Returns `is_needed`. */
 static bool require_box(struct renewal *renewal, bool is_needed, const char *field,
                         const char *if_unchecked)
@@ -491,10 +498,9 @@ void serve_renew(struct page *page)
 
 static void choose_listing(struct renewal *renewal, bool is_unlisted)
 {
-    json_t *facts = page_keep(renewal->page, json_array());
-    add_fact(renewal, facts, WF_MESSAGE_REGISTRY_CHOSEN, NULL,
-             json_pack("{s:s}", "choice", is_unlisted ? "REGISTRY_UNLISTED" : "REGISTRY_LISTED"));
-    if (send_facts(renewal, facts))
+    if (renew_send_fact(
+            renewal, WF_MESSAGE_REGISTRY_CHOSEN,
+            json_pack("{s:s}", "choice", is_unlisted ? "REGISTRY_UNLISTED" : "REGISTRY_LISTED")))
         page_done(renewal->page, page_format(renewal->page, "%s/listing?done=1", renewal->path),
                   NULL);
 }

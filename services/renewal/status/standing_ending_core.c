@@ -248,9 +248,13 @@ bool standing_is_removable(const struct standing_designation *one)
 static void set_apart(struct standing_work *work, struct standing_designation *one,
                       enum standing_status to)
 {
-    /* A designation that missed its renewal ends on its due date, in place of the lapse. */
-    bool is_entered_late = to == STANDING_IS_ARCHIVED && one->overdue;
+    /* A designation that missed its renewal ends on its due date, in place of the lapse, if staff say that it was given
+     * up in time.  No one can remove their own lapse. */
+    bool is_entered_late =
+        to == STANDING_IS_ARCHIVED && one->overdue && !work->event->archive.is_own;
     take_out(work, one, to, is_entered_late ? one->term.due : work->today);
+    if (to == STANDING_IS_ARCHIVED)
+        standing_notify(work, STANDING_MAIL_GIVEN_UP, standing_bit(work->after, one), one->since);
     standing_recompute_phase(work);
     /* The wait for the release held up the other endorsements too. */
     if (standing_is_unreleased(work->before) && !standing_is_unreleased(work->after))
@@ -274,13 +278,24 @@ struct wf_verdict standing_repair(struct standing_work *work)
     if (standing_is_barred(work->after) && one->ended.status != STANDING_IS_LAPSED)
         return standing_refuse(STANDING_BECAUSE_INACTIVE); /* that would get around the sanction */
     wf_date from = one->ended.recorded_on;
+    bool was_silent = one->status == STANDING_IS_NOTHING; /* no letter tells of a removal */
     (void)bring_back(work, one);
     standing_recompute_phase(work);
-    if (one->status == STANDING_IS_ACTIVE)
-        resume_after_undo(work, from, 0, /* was_silent */ true);
-    else
-        standing_try(work);
+    if (one->status == STANDING_IS_ACTIVE) {
+        resume_after_undo(work, from, standing_bit(work->after, one), was_silent);
+        return wf_applied();
+    }
+    if (!was_silent)
+        notify_ending_undone(work, standing_bit(work->after, one), was_silent);
+    standing_try(work);
     return wf_applied();
+}
+
+bool standing_may_give_up(const struct standing *standing, const struct standing_designation *one)
+{
+    return (one->status == STANDING_IS_ACTIVE || one->overdue) &&
+           (standing_with_status(standing, STANDING_BIT(ACTIVE)) & ~standing_bit(standing, one)) !=
+               0;
 }
 
 struct wf_verdict standing_archive(struct standing_work *work)
@@ -289,6 +304,8 @@ struct wf_verdict standing_archive(struct standing_work *work)
     if (designation == NULL || (designation->status != STANDING_IS_ACTIVE &&
                                 !(work->event->archive.can_be_undone && designation->overdue)))
         return standing_refuse(STANDING_BECAUSE_NOT_HELD);
+    if (work->event->archive.is_own && !standing_may_give_up(work->after, designation))
+        return standing_refuse(STANDING_BECAUSE_LAST_ENDORSEMENT);
     if (work->event->archive.can_be_undone) {
         set_apart(work, designation, STANDING_IS_ARCHIVED);
         return wf_applied();

@@ -57,6 +57,8 @@ static const char *text_of(const struct standing_event *event)
         return TEXT_MAIL_BOUNCED;
     if (event->kind == STANDING_ON_AUDIT_RECORDS && event->records.is_upload)
         return TEXT_RECORDS_UPLOADED;
+    if (event->kind == STANDING_ON_ARCHIVED && event->archive.can_be_undone)
+        return TEXT_WAS_GIVEN_UP;
     if (standing_waives_debt(event))
         return TEXT_DEBT_WAIVED;
     if (event->kind == STANDING_ON_LISTING && event->listing.is_unlisted)

@@ -8,7 +8,7 @@
  *   ethics [on DATE]      attest [on DATE]
  *   member DATE | member bought DATE | member never             member-ended DATE
  *   hours ID [training HOURS imh|dei|giving] [rsc HOURS] [peer] [reviewing] [by CAT|nobody] FROM..UNTIL
- *   archive CAT LINE [staff]      unarchive CAT LINE      mistake CAT LINE [undone]
+ *   archive CAT LINE [staff|own]  unarchive CAT LINE      mistake CAT LINE [undone]
  *   sanction [on DATE]    lift [on DATE]     retire [on DATE]     return [on DATE]
  *   leave UNTIL [on DATE]
  *   audit yes|no [on DATE]      records [uploaded|undone]
@@ -503,6 +503,8 @@ static struct standing_event read_event(const char *text, const char *today)
             event.is_undone = true;
         else if (event.kind == STANDING_ON_ARCHIVED && strcmp(word, "staff") == 0)
             event.archive.can_be_undone = true;
+        else if (event.kind == STANDING_ON_ARCHIVED && strcmp(word, "own") == 0)
+            event.archive.can_be_undone = event.archive.is_own = true;
         else if (strcmp(word, "unlisted") == 0)
             *(event.kind == STANDING_ON_GRANTED    ? &event.grant.is_unlisted
               : event.kind == STANDING_ON_IMPORTED ? &event.import.is_unlisted
