@@ -316,7 +316,7 @@ void standing_format_waiting_on(const struct standing_case *at, struct wf_buffer
     }
     struct standing_owing owing = standing_owing(at);
     if (standing_leaves_before(VIEW_OF(at), standing->cycle.due))
-        wf_format_text(out, TEXT_IS_LEAVING, {"on", day_at(at, standing->planned.on)});
+        wf_buffer_text(out, TEXT_IS_LEAVING);
     else if (standing->code_awaited_on != 0)
         wf_buffer_text(out, TEXT_CODE_AWAITED);
     else if (owing.is_waiting && owing.has_lapsed)
