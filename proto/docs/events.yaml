@@ -508,7 +508,7 @@ fields:
   typedEmail: Likewise their email address. We write to the one on their record.
   town: The town where the work was done.
   trainingHundredths: Hours of training times 100.
-  transferFrom: The association where the person already holds this endorsement. It goes on there until that association ends it. To move it with its original dates, send `standing.transferred` instead.
+  transferFrom: The association where the person already holds this endorsement, without emerging status. It goes on there until that association ends it. To move it with its original dates, send `standing.transferred` instead.
   unavailable: Periods in which the reader takes no papers.
   untilOn: The last day.
   version: The version that was signed.

@@ -150,7 +150,7 @@ groups:
       id: getHoldersCredential
       title: Download a person's credential
       media: application/vc+jwt
-      does: Gives the holder's copy of the verifiable credential, which is valid until their renewal is due. Give it only to them. After a renewal or a new name, it has the same `id` and `awardedDate`, and a later `validFrom`, so it replaces the old one in a wallet.
+      does: Gives the holder's copy of the verifiable credential, which is valid until their renewal is due. Give it only to them. Its `awardedDate` is the day of the endorsement, also after a leave or a reinstatement. After a renewal, a new name, or a change of emerging status, it has the same `id` and `awardedDate`, and a later `validFrom`, so it replaces the old one in a wallet.
       path: id string The person's ID.
       query: |
         association string   The association's ID.
@@ -1013,6 +1013,7 @@ shapes:
     abbreviation string  Its short name.
     ageLine     AgeLine  The age range.
     status      string   `active` or `inactive`.
+    emerging?   boolean  True if it is active with emerging status: the holder has yet to meet some requirements.
     since?      date     The day it became active, if that is known. An inactive entry has no dates.
     renewalDue? date     The last day through which it is held. Absent for everyone while anyone on this registry is in the grace period.
     place?      string   The town or region, if the association and the person agree to show it.

@@ -176,6 +176,12 @@ static void read_additions(struct wf_payload_reader *reader, const Endorse__V1__
 {
     if (event->kind == STANDING_ON_MEMBER_ENDED)
         event->membership_end.corrects_date = from->corrects_date;
+    PAYLOAD_TEXT(reader, event->application, from, application_id);
+    /* Format 8 did not name the application, but it is the sender. */
+    if (event->application[0] == '\0' && strcmp(event->meta.from.kind, "application") == 0) {
+        (void)g_strlcpy(event->application, event->meta.from.id, sizeof event->application);
+        event->is_unmarked = event->kind == STANDING_ON_EMERGING_ENDED;
+    }
     if (event->kind == STANDING_ON_TRANSFERRED)
         PAYLOAD_TEXT(reader, event->transfer.mover, from, portal);
     if (event->kind != STANDING_ON_ACTIVITY)
@@ -244,6 +250,7 @@ static void read_granted(struct wf_payload_reader *reader,
     event->grant.is_unlisted = from->is_unlisted;
     event->grant.is_start_assumed = from->endorsed_on_assumed;
     event->grant.is_return = from->is_return;
+    event->grant.is_emerging = from->emerging;
     /* A transfer comes from a standing whose ID begins with another "<association>~". */
     event->grant.is_transfer =
         strcmp(event->meta.from.kind, event->meta.self.kind) == 0 &&

@@ -187,9 +187,9 @@ static standing_rule_f *const transitions[STANDING_EVENT_COUNT][STANDING_STATE_C
 static bool needs_policy(standing_rule_f *rule)
 {
 #define STANDING_X(cell, verdict) standing_##cell,
-    static standing_rule_f *const without[] = {standing_pass_time,   standing_erase,
-                                               standing_keep_member, standing_cut_member,
-                                               standing_hear_mail,   FIXED_CELLS(STANDING_X)};
+    static standing_rule_f *const without[] = {
+        standing_pass_time, standing_erase,         standing_keep_member,   standing_cut_member,
+        standing_hear_mail, standing_hear_emerging, FIXED_CELLS(STANDING_X)};
 #undef STANDING_X
     for (size_t i = 0; i < sizeof without / sizeof without[0]; i++) {
         if (rule == without[i])
@@ -322,6 +322,7 @@ struct wf_verdict standing_step(const void *policy, const void *before, const vo
     if (verdict.step != WF_APPLIED)
         return verdict;
     next.has_ledger = true;
+    standing_settle_emerging(&work);
     standing_note_joined_forms(&work);
     standing_forget_short_forms(&work);
     standing_follow_plan(&work);

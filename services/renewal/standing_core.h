@@ -158,13 +158,19 @@ struct standing_move {
     enum standing_status found; /* status of the local one, kept in `replaced` */
 };
 
+/* The emerging status of one approval.  It is all zeros for one that was full from the start. */
+struct standing_emerging {
+    char application[WF_ID_MAX + 1]; /* the one that keeps its deadline */
+    wf_date full_on;                 /* a second review made it full; 0: none has */
+    bool is_over;                    /* it ran out, or the application was withdrawn */
+};
+
 struct standing_designation {
     int32_t category, age_line; /* numbers of the protocol */
     enum standing_status status;
     wf_date since;
     wf_date applied_on;  /* the application was submitted */
     wf_date endorsed_on; /* and approved */
-    bool is_emerging;    /* it rests on an emerging approval alone */
     bool began_earlier;  /* both dates are a return's; the originals are unknown */
     struct standing_term term;
     struct standing_term last;              /* the previous term, for corrections; due 0: none */
@@ -225,10 +231,12 @@ struct standing_designation {
         bool precedes_failure;     /* it was complete when the audit failed */
         struct standing_term next; /* the following term, on hold; due 0: none */
     } reopened;
-    struct standing_approval { /* a second approval, granted while this was active */
-        wf_date on;            /* 0: there is none */
+    struct standing_emerging emerging; /* of the first approval; see standing_is_emerging() */
+    struct standing_approval {         /* a second approval, granted while this was active */
+        wf_date on;                    /* 0: there is none */
         wf_date applied_on;
         char application[WF_ID_MAX + 1];
+        struct standing_emerging emerging;
     } also;
     struct standing_released { /* the time that its import's release gave */
         wf_date due, until;    /* the cycle, and its new last day; 0: an Undo takes none back */
@@ -637,6 +645,7 @@ struct standing_grant {
     uint32_t asked;        /* not 0 if the application waits for an answer */
     bool needs_statement;  /* a statement on sanctions that is still owed stops the grant */
     bool is_return;        /* a reinstatement, even if no earlier endorsement is on record */
+    bool is_emerging;
     bool is_unlisted;
     /* The rest comes only from another standing. */
     bool is_transfer; /* that standing is at another association */
@@ -708,10 +717,12 @@ struct standing_event {
     /* Who sent it. */
     bool is_by_staff; /* a coordinator or an operator, and no portal */
     bool is_by_coordinator;
-    bool is_of_application;      /* an application ends its own grant */
-    bool is_imported;            /* it is a row of a list */
-    bool undoes_import;          /* what is withdrawn came with an import that is undone */
-    char sent_to[WF_ID_MAX + 1]; /* the ended record whose IDs of entries it uses, or "" */
+    bool is_of_application;          /* an application ends its own grant */
+    bool is_imported;                /* it is a row of a list */
+    bool undoes_import;              /* what is withdrawn came with an import that is undone */
+    char sent_to[WF_ID_MAX + 1];     /* the ended record whose IDs of entries it uses, or "" */
+    char application[WF_ID_MAX + 1]; /* the one whose approval it changes; "": not known */
+    bool is_unmarked; /* an earlier release ends emerging status, which it has not marked */
     char fact_portal[WF_ID_MAX + 1];
     char fact_type[STANDING_TYPE_MAX + 1];
     char fact_event[WF_ID_MAX + 1]; /* "": the sender gets no answer */
@@ -1008,6 +1019,8 @@ struct standing_period {
     wf_date gone; /* the first day off the registry; 0: it is still active */
 };
 struct standing_period standing_last_period(const struct standing_designation *one);
+/* Whether the designation rests on no full approval.  That stays so after emerging status has run out. */
+bool standing_is_emerging(const struct standing_designation *one);
 /* Whether the inactive registry lists a designation, unless the person is unlisted. */
 bool standing_is_inactive(const struct standing *standing, int32_t designation);
 /* Whether the person died, or nothing is left of what they held since staff recorded an ending. */

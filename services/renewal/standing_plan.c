@@ -57,7 +57,7 @@ static void report(const struct standing_case *at, const struct standing_event *
     message.endorsed_on = DATE_TEXT(
         one->began_earlier || standing_is_assumed_start(one, one->endorsed_on) ? 0
                                                                                : one->endorsed_on);
-    message.is_emerging = one->is_emerging;
+    message.is_emerging = standing_is_emerging(one);
     message.application_id = one->imported_on == 0 ? one->application : "";
     message.has_moved = standing_has_moved(one);
     message.ended_by = (Endorse__V1__EndingCause)one->ended.by;
@@ -321,6 +321,7 @@ static void send_grants(const struct standing_case *at, const struct standing *b
         message.asked = grant->asked;
         message.needs_statement = grant->needs_statement;
         message.is_return = grant->is_return;
+        message.emerging = grant->is_emerging;
         wf_plan_send(plan, WF_MESSAGE_ENDORSEMENT_GRANTED, target, &message.base);
     }
 }
@@ -356,22 +357,37 @@ static void hand_on(const struct standing *before, const struct standing_event *
     wf_fields_fini(&fields);
 }
 
-static void pass_on_withdrawal(const struct standing *standing, const struct standing_event *event,
-                               struct wf_plan *plan)
+static void pass_on_as(enum wf_message type, const ProtobufCMessage *fact,
+                       const struct standing *standing, const struct standing_event *event,
+                       struct wf_plan *plan)
 {
     g_autofree char *target = g_strdup_printf("%s~%s", standing->association, standing->joined_to);
-    Endorse__V1__EndorsementWithdrawn grant = ENDORSE__V1__ENDORSEMENT_WITHDRAWN__INIT;
     Endorse__V1__StandingFact message = ENDORSE__V1__STANDING_FACT__INIT;
     struct wf_buffer packed = {0};
-    grant.association = standing->association;
-    grant.category = (Endorse__V1__Category)event->category;
-    grant.age_line = (Endorse__V1__AgeLine)event->age_line;
-    grant.from_on = DATE_TEXT(event->grant_withdrawal.endorsed_on);
-    wf_pack(&grant.base, &packed);
-    message.type = wf_message_row(WF_MESSAGE_ENDORSEMENT_WITHDRAWN)->type;
+    wf_pack(fact, &packed);
+    message.type = wf_message_row(type)->type;
     message.data = (ProtobufCBinaryData){packed.length, (uint8_t *)packed.data};
+    message.application_id = event->application;
     wf_plan_send(plan, WF_MESSAGE_STANDING_FACT, target, &message.base);
     wf_buffer_fini(&packed);
+}
+
+/* Forwards what an application says about its approval to the record that continues. */
+static void pass_on(const struct standing *standing, const struct standing_event *event,
+                    struct wf_plan *plan)
+{
+    Endorse__V1__EndorsementWithdrawn grant = ENDORSE__V1__ENDORSEMENT_WITHDRAWN__INIT;
+    Endorse__V1__CategoryChanged change = ENDORSE__V1__CATEGORY_CHANGED__INIT;
+    grant.association = change.association = standing->association;
+    grant.category = change.category = (Endorse__V1__Category)event->category;
+    grant.age_line = change.age_line = (Endorse__V1__AgeLine)event->age_line;
+    grant.from_on = DATE_TEXT(event->grant_withdrawal.endorsed_on);
+    if (event->kind == STANDING_ON_GRANT_WITHDRAWN)
+        pass_on_as(WF_MESSAGE_ENDORSEMENT_WITHDRAWN, &grant.base, standing, event, plan);
+    if (event->kind == STANDING_ON_EMERGING_MARKED || event->is_unmarked)
+        pass_on_as(WF_MESSAGE_EMERGING_MARKED, &change.base, standing, event, plan);
+    if (event->kind == STANDING_ON_EMERGING_ENDED)
+        pass_on_as(WF_MESSAGE_CATEGORY_ARCHIVED, &change.base, standing, event, plan);
 }
 
 /* ---- the plan ---- */
@@ -415,7 +431,7 @@ int standing_plan(void *service, const void *before, const void *event, struct w
     if (done->hands_on)
         hand_on(before, step_event, standing, plan);
     if (standing_passes_on(standing, step_event))
-        pass_on_withdrawal(standing, step_event, plan);
+        pass_on(standing, step_event, plan);
     report_opening(&at, before, plan);
     report_forms(&at, before, plan);
     report_reason(&at, event, done->reason, done->reported_unchanged, plan);

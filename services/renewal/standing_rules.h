@@ -52,8 +52,11 @@ static inline wf_time standing_midnight(const struct standing_work *work, wf_dat
 static inline bool standing_passes_on(const struct standing *standing,
                                       const struct standing_event *event)
 {
-    return event->kind == STANDING_ON_GRANT_WITHDRAWN && event->is_of_application &&
-           standing->joined_to[0] != '\0' && standing->phase != STANDING_ERASED;
+    return (event->kind == STANDING_ON_GRANT_WITHDRAWN ||
+            event->kind == STANDING_ON_EMERGING_ENDED ||
+            event->kind == STANDING_ON_EMERGING_MARKED) &&
+           event->is_of_application && standing->joined_to[0] != '\0' &&
+           standing->phase != STANDING_ERASED;
 }
 
 /* The association at the other end of a transfer, or "" if the event is none. */
@@ -292,6 +295,19 @@ bool standing_is_moving_back(const struct standing_work *work,
 /* Restores the start date and origin from before a grant that turned out to be unnecessary. */
 void standing_supersede_grant(struct standing_work *work, struct standing_designation *one);
 standing_rule_f standing_withdraw_grant;
+
+/* ---- endorsement/standing_emerging_core.c ---- */
+standing_rule_f standing_hear_emerging;
+bool standing_is_full(const struct standing_emerging *emerging);
+/* The emerging status that a grant gives to a designation that was `was`. */
+struct standing_emerging standing_emerging_of(const struct standing_event *event,
+                                              const struct standing_designation *was);
+/* Keeps the first approval of `of` as the second of `one`, unless it is emerging and would push out a full one. */
+void standing_keep_second(struct standing_designation *one, const struct standing_designation *of);
+/* Applies a grant, its withdrawal, a mark, or an end to the emerging approval that it is about. True: one changed. */
+bool standing_follow_emerging(struct standing_work *work);
+/* Called after each step: archives what has no approval left, and reports a change of emerging status. */
+void standing_settle_emerging(struct standing_work *work);
 
 /* ---- endorsement/standing_import_core.c ---- */
 standing_rule_f standing_import, standing_release, standing_withdraw_import;
@@ -624,7 +640,6 @@ standing_rule_f standing_sign, standing_attest;
 standing_rule_f standing_end, standing_undo_end, standing_archive, standing_unarchive;
 /* Whether the person may give it up by themselves, which takes another endorsement that is active. */
 bool standing_may_give_up(const struct standing *standing, const struct standing_designation *one);
-standing_rule_f standing_end_emerging;
 /* Removes a designation that was never held, or puts back one that was taken out. */
 standing_rule_f standing_repair;
 /* Called after each step: someone who has died holds nothing, and gets no letter. */

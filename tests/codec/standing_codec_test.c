@@ -459,6 +459,9 @@ START_TEST(what_an_application_archives_is_the_end_of_emerging_status)
                  .from = wf_address_make(WF_INTAKE, "application", "app-1")}};
     ck_assert_int_eq(standing_decode(&service, &message.base, &event, &error), 0);
     ck_assert_int_eq(event.kind, STANDING_ON_EMERGING_ENDED);
+    /* Format 8 named no application. */
+    ck_assert_str_eq(event.application, "app-1");
+    ck_assert(event.is_unmarked);
     wf_buffer_fini(&packed);
 }
 END_TEST
@@ -506,7 +509,9 @@ static void happens(enum standing_kind kind, const char *today)
 {
     struct standing_event event = {.kind = kind,
                                    .category = ENDORSE__V1__CATEGORY__FS,
-                                   .age_line = ENDORSE__V1__AGE_LINE__IMH};
+                                   .age_line = ENDORSE__V1__AGE_LINE__IMH,
+                                   .application = "app-1",
+                                   .is_unmarked = kind == STANDING_ON_EMERGING_ENDED};
     ck_assert_int_eq(run(&event, at(today)), WF_APPLIED);
 }
 

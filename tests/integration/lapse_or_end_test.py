@@ -15,12 +15,12 @@ def tell(office, kind, subject, /, **data):
     assert not office.answer(event).startswith("refused"), (kind, office.answer(event))
 
 
-def endorse(office, person, due):
+def endorse(office, person, due, category="MHS"):
     subject = f"person/{person}"
     tell(office, "person.name.changed", subject, displayName=f"{person.title()} Invented")
     tell(office, "person.address.changed", subject, email=f"{person}@home.example")
     tell(office, "membership.verified", subject, association=HERE, untilOn=office.day(4000))
-    tell(office, "standing.imported", subject, association=HERE, category="MHS", ageLine="IMH", endorsedOn="2015-06-15",
+    tell(office, "standing.imported", subject, association=HERE, category=category, ageLine="IMH", endorsedOn="2015-06-15",
          renewedUntilOn=due, importId="list")
     tell(office, "standing.import.released", subject, association=HERE, importId="list")
 
@@ -34,22 +34,28 @@ def register(office, person, category, **more):
     return application, [row["requirement"] for row in office.door.get(f"/v1/applications/{application}").json["requirements"] if not row["met"]]
 
 
-def grant_emerging(office, person):
-    application, lacking = register(office, person, "ERS")
+def approve(office, application, assigns=True):
     subject = f"application/{application}"
-    for requirement in set(lacking) - {"training"}:
-        tell(office, "application.exception.granted", subject, exceptionId=requirement, requirement=requirement, reason="Invented",
-             decidedBy="coordinator")
     tell(office, "application.submitted", subject, submittedOn=office.day())
     review = office.door.get(f"/v1/associations/{HERE}/requirements").json["review"]
     if review["opensOn"] > office.day():
         office.advance_to(datetime.date.fromisoformat(review["opensOn"]))
     for reviewer in (f"reviewer{number}" for number in range(review["reviewers"])):
         tell(office, "reviewer.enrolled", f"person/{reviewer}", association=HERE, category="ERS", ageLine="IMH")
-        tell(office, "application.reviewer.assigned", subject, reviewerId=reviewer)
+        if assigns:
+            tell(office, "application.reviewer.assigned", subject, reviewerId=reviewer)
         tell(office, "application.decision.recorded", subject, reviewerId=reviewer, decision="DECISION_APPROVE", decidedOn=office.day())
     office.advance_to(office.today() + datetime.timedelta(days=2))
+
+
+def grant_emerging(office, person):
+    application, lacking = register(office, person, "ERS")
+    for requirement in set(lacking) - {"training"}:
+        tell(office, "application.exception.granted", f"application/{application}", exceptionId=requirement, requirement=requirement,
+             reason="Invented", decidedBy="coordinator")
+    approve(office, application)
     assert office.door.get(f"/v1/applications/{application}").json["state"] == "emerging"
+    return application
 
 
 def main():

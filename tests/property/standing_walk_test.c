@@ -112,6 +112,7 @@ static struct drawn event_draw(const struct wf_association *association, wf_date
     strcpy(head->association, association->id);
     strcpy(head->person, "p1");
     drawn.id[0] = (char)('a' + draw(26));
+    head->is_unmarked = kind == STANDING_ON_EMERGING_ENDED;
     strcpy(drawn.payment.currency, association->editions[0].currency);
     drawn.payment.kind = 3 + (int32_t)draw(3);
     drawn.payment.amount_minor = draw(3) * 2500;
@@ -155,6 +156,7 @@ static struct standing_grant grant_of(const struct drawn *drawn)
                                    .renewed_until = drawn->until,
                                    .asked = drawn->is_asked,
                                    .is_return = drawn->is_return,
+                                   .is_emerging = drawn->is_asked && drawn->is_unlisted,
                                    .is_transfer = drawn->is_transfer,
                                    .is_unlisted = drawn->is_unlisted,
                                    .gives_rsc = drawn->gives_rsc};
@@ -572,6 +574,8 @@ static void payment_comes_back(const struct wf_association *association,
     strcpy(event.payment.id, payment->id);
     event.kind = STANDING_ON_FEE_WITHDRAWN;
     must_apply(&back, &event, now);
+    /* A lapse that comes back puts the audit off, so it starts again with the renewal. */
+    bool is_put_off = back.cycle.due == 0 && start.audit == STANDING_AUDIT_FAILED;
     event.kind = STANDING_ON_FEE;
     event.dated_on = payment->paid_on;
     event.payment.kind = payment->kind;
@@ -587,7 +591,7 @@ static void payment_comes_back(const struct wf_association *association,
                       "%s lacks %x", association->id,
                       standing_missing(&policy, &back, i, today, &fee));
     }
-    ck_assert_int_eq(back.audit, start.audit);
+    ck_assert_int_eq(back.audit, is_put_off ? STANDING_AUDIT_ASKED : start.audit);
 }
 
 /* What the board's figures keep of each designation. */

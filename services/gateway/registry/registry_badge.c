@@ -123,7 +123,9 @@ static void send_credential(struct page *page, const struct registry_entry *entr
         wf_policy_local_date(book, wf_policy_association(book, asked.association), page->web.now);
     send_document(
         page, "application/vc+jwt",
-        ask(page, page_format(page, "%s/%s/%d", asked.association, entry->handle, today),
+        ask(page,
+            page_format(page, "%s/%s/%d/%d", asked.association, entry->handle, today,
+                        entry->row.is_emerging),
             (struct page_call){.message = WF_MESSAGE_BADGE_ASKED,
                                .to = page_format(page, "intake/person/%s", entry->row.person),
                                .payload = &asked.base}));

@@ -114,7 +114,6 @@ static void add_certificate_words(json_t *order, const struct page *page, const 
     wf_put_text(order, "paper", strcmp(association->locale, "en-AU") == 0 ? "a4" : "letter");
     wf_put_text(order, "title", wf_in(locale, TEXT_CERTIFICATE));
     wf_put_text(order, "certifies", wf_in(locale, TEXT_CERTIFIES));
-    wf_put_text(order, "endorsed_as", wf_in(locale, TEXT_ENDORSED_AS));
     wf_put_text(order, "fine_print", g_strchomp(fine_print));
     wf_put_formatted(
         order, "dates",
@@ -128,7 +127,8 @@ static void add_certificate_words(json_t *order, const struct page *page, const 
 }
 
 /* NULL: the logo cannot be read now. */
-static json_t *order_of(const struct page *page, const json_t *model, const char *kind)
+static json_t *order_of(const struct page *page, const json_t *model, const char *kind,
+                        bool is_emerging)
 {
     static const char *const shared[] = {"name", "label", "short", "line", "number", "url"};
     const struct wf_association *association = page->frame.policy;
@@ -148,6 +148,12 @@ static json_t *order_of(const struct page *page, const json_t *model, const char
     if (page->gateway->is_sandbox)
         wf_put_text(order, "warning", wf_in(page->web.locale, TEXT_DRAWN_IN_SANDBOX));
     add_certificate_words(order, page, model, association);
+    wf_put_text(
+        order, "endorsed_as",
+        wf_in(page->web.locale, is_emerging ? TEXT_ENDORSED_AS_EMERGING : TEXT_ENDORSED_AS));
+    if (is_emerging && strcmp(kind, "badge") == 0) /* it has no sentence that could say so */
+        wf_put_formatted(order, "line", wf_in(page->web.locale, TEXT_LINE_EMERGING),
+                         {"line", wf_text_in(model, "line")});
     wf_buffer_fini(&logo);
     return order;
 }
@@ -178,7 +184,9 @@ static void serve_drawing(struct page *page, const char *kind, const char *type,
     }
     /* The first run queues the order.  on_drawn() stashes the result, either at once or before a later run.  With
      * neither an order nor a result, the logo could not be read. */
-    json_t *order = page_stashed(page) ? NULL : page_keep(page, order_of(page, model, kind));
+    json_t *order = page_stashed(page)
+                        ? NULL
+                        : page_keep(page, order_of(page, model, kind, entry->row.is_emerging));
     if (order)
         draw_queue_add(page->gateway->drawings, order, page->client, on_drawn, page);
     const struct drawn *drawn = page_stashed(page);

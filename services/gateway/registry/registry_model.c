@@ -343,6 +343,8 @@ static json_t *entry_json(const struct registry_page *page, const struct registr
     wf_put_text(row, "label", wf_category_name(entry->row.category, entry->row.line));
     wf_put_text(row, "ageLine", wf_age_line_code(entry->row.line));
     wf_put_text(row, "status", is_active(entry) ? "active" : "inactive");
+    if (entry->row.is_emerging)
+        wf_put_flag(row, "emerging", true);
     wf_put_optional(row, "since", since);
     wf_put_optional(row, "renewalDue", page->hides_due ? "" : due);
     wf_put_optional(row, "place", listing.location);

@@ -110,6 +110,7 @@ static const struct record_member head[] = {
     RECORD(115, TEXT, application_state, continues_as),
     RECORD(116, INT, application_state, grant.endorsed_since),
     RECORD(165, BOOL, application_state, grant.is_unlisted),
+    RECORD(192, BOOL, application_state, grant.is_marked),
     RECORD(166, LONG, application_state, noticed_at[NOTICE_FOR_ADVISOR]),
     RECORD(167, LONG, application_state, noticed_at[NOTICE_FOR_COORDINATOR]),
     RECORD(168, LONG, application_state, advisor_asked_at),

@@ -728,11 +728,12 @@ static struct wf_verdict take_event(struct application_work *work)
         work->after->pending.look = LOOK_ASKED;
         return is_owed ? wf_applied() : wf_ignored();
     }
+    bool has_marked = application_mark(work); /* first, since only a marked approval can end */
     if (releases)
         application_release(work);
     bool have_materials_changed = is_tick && application_follow_materials(work);
     struct wf_verdict verdict = application_apply(work);
-    if (releases || have_materials_changed)
+    if (releases || have_materials_changed || (is_tick && has_marked))
         verdict = wf_applied();
     if (verdict.step == WF_APPLIED) {
         application_check_pending(work);

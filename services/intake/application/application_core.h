@@ -619,6 +619,8 @@ struct application_grant {
     wf_date decided_on;
     wf_date endorsed_since, endorsed_until; /* of an endorsement already held; 0: none */
     bool is_unlisted;                       /* on the registry, when the standing answered */
+    bool
+        is_marked; /* the standing knows that it is emerging, which releases before 0.9 did not store */
 };
 
 /* Whether `spans` is current enough to show that the applicant of a return is still endorsed.
@@ -760,6 +762,7 @@ enum application_effect_id {
     APPLICATION_LINK,            /* link */
     APPLICATION_GRANT,           /* grant */
     APPLICATION_ARCHIVE,         /* It ends emerging status. */
+    APPLICATION_MARK,            /* It tells the standing of emerging status. */
     APPLICATION_UNGRANT,         /* ungrant */
     APPLICATION_PAPER,           /* The event's essays become a paper. */
     APPLICATION_PAPER_APPEAL,    /* appeal_kind */
@@ -923,6 +926,8 @@ bool application_is_valid(const void *state, const char **broken);
 
 const char *application_state_name(enum application_state_id state);
 bool application_state_is_final(enum application_state_id state);
+/* Whether the application has yet to tell the standing that its endorsement is emerging. */
+bool application_owes_mark(const struct application_state *state);
 /* Was the person endorsed in one of the categories (bits; 0: any) for the whole period? */
 struct application_asked {
     const char *person;

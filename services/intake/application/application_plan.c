@@ -222,13 +222,14 @@ static void send_standing_fact(struct planning *planning, const char *type, stru
     Endorse__V1__StandingFact message = ENDORSE__V1__STANDING_FACT__INIT;
     char standing[STANDING];
     message.type = type;
+    message.application_id = planning->id;
     message.data = (ProtobufCBinaryData){.data = (uint8_t *)data.data, .len = data.length};
     name_standing(planning->after, standing);
     wf_plan_send(planning->outcomes.plan, WF_MESSAGE_STANDING_FACT, standing, &message.base);
 }
 
-/* Ends emerging status.  To the standing, this is like archiving any category. */
-static void archive(struct planning *planning)
+/* Marks or ends emerging status. */
+static void tell_emerging(struct planning *planning, enum wf_message change)
 {
     const struct application_registration *registration = &planning->after->registration;
     Endorse__V1__CategoryChanged category = ENDORSE__V1__CATEGORY_CHANGED__INIT;
@@ -237,8 +238,7 @@ static void archive(struct planning *planning)
     category.category = (Endorse__V1__Category)registration->category;
     category.age_line = (Endorse__V1__AgeLine)registration->age_line;
     wf_pack(&category.base, &packed);
-    send_standing_fact(planning, wf_message_row(WF_MESSAGE_CATEGORY_ARCHIVED)->type,
-                       wf_buffer_bytes(&packed));
+    send_standing_fact(planning, wf_message_row(change)->type, wf_buffer_bytes(&packed));
     wf_buffer_fini(&packed);
 }
 
@@ -511,7 +511,10 @@ static void carry_out(struct planning *planning, const struct application_effect
         grant(planning, effect);
         break;
     case APPLICATION_ARCHIVE:
-        archive(planning);
+        tell_emerging(planning, WF_MESSAGE_CATEGORY_ARCHIVED);
+        break;
+    case APPLICATION_MARK:
+        tell_emerging(planning, WF_MESSAGE_EMERGING_MARKED);
         break;
     case APPLICATION_UNGRANT:
         ungrant(planning, effect);

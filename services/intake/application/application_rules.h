@@ -215,8 +215,10 @@ void application_approve(struct application_work *work, wf_date on);
 void application_conclude(struct application_work *work);
 /* Grants the endorsement as of a day, unless a sanction is in the way. */
 void application_endorse(struct application_work *work, wf_date on);
-/* Tells the standing that emerging status has another last day. */
-void application_grant_again(struct application_work *work);
+/* Revokes the last grant.  If that was the second review of emerging status, the status comes back. */
+void application_ungrant(struct application_work *work);
+/* Sends the mark of emerging status if it is owed; true if it was. */
+bool application_mark(struct application_work *work);
 /* Whether a deadline has passed.  It is on hold while its letter has not left. */
 bool application_is_over(const struct application_state *state, wf_time ends, wf_time now);
 bool application_waits_for_letter(const struct application_state *state, wf_time ends);

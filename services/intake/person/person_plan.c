@@ -243,8 +243,17 @@ static bool is_sanctioned_at(const struct person_state *state, const char *assoc
                    strcmp(standing->association, association) == 0);
 }
 
+static bool is_emerging(const struct person_state *state, const Endorse__V1__EndorsedSpan *span)
+{
+    return ANY(standing, standings, state,
+               standing->is_emerging && standing->category == (int32_t)span->category &&
+                   standing->age_line == (int32_t)span->age_line &&
+                   strcmp(standing->association, span->association) == 0);
+}
+
 /* Drops the periods that cannot support the person's own application: those at an association that
- * erased them and, with `drops_sanctioned`, those at another one that has sanctioned them. */
+ * erased them and, with `drops_sanctioned`, those at another one that has sanctioned them.  Emerging status
+ * at another one is dropped too, since `transferFrom` would make it full without a review. */
 static void drop_unfit_spans(struct facts *facts, const struct person_state *state,
                              const char *association, bool drops_sanctioned)
 {
@@ -252,7 +261,8 @@ static void drop_unfit_spans(struct facts *facts, const struct person_state *sta
     for (size_t i = 0; i < facts->message.n_endorsed && !facts->message.erased; i++) {
         const char *at = facts->list[i]->association;
         bool is_barred =
-            drops_sanctioned && strcmp(at, association) != 0 && is_sanctioned_at(state, at);
+            strcmp(at, association) != 0 && ((drops_sanctioned && is_sanctioned_at(state, at)) ||
+                                             is_emerging(state, facts->list[i]));
         if (!is_barred && !person_is_erased_at(state, at))
             facts->list[kept++] = facts->list[i];
     }

@@ -241,7 +241,7 @@ void standing_follow_correction(const struct standing *standing, struct standing
 {
     bool is_grant = event->kind == STANDING_ON_GRANTED;
     if (!is_grant && event->kind != STANDING_ON_GRANT_WITHDRAWN &&
-        event->kind != STANDING_ON_EMERGING_ENDED)
+        event->kind != STANDING_ON_EMERGING_ENDED && event->kind != STANDING_ON_EMERGING_MARKED)
         return;
     bool is_withdrawal = event->kind == STANDING_ON_GRANT_WITHDRAWN;
     wf_date *endorsed_on = is_grant        ? &event->grant.endorsed_on

@@ -19,8 +19,10 @@ static wf_date first_due(const struct standing_work *work)
 }
 
 static void note_application(struct standing_designation *designation,
-                             const struct standing_event *event)
+                             const struct standing_event *event,
+                             const struct standing_designation *was)
 {
+    designation->emerging = standing_emerging_of(event, was);
     memcpy(designation->application, event->grant.application, sizeof designation->application);
     memcpy(designation->edition, event->grant.edition, sizeof designation->edition);
 }
@@ -129,7 +131,7 @@ static void activate(struct standing_work *work, struct standing_designation *on
         if (was.status != STANDING_IS_SANCTIONED)
             standing_notify_sanctioned(work, one);
     }
-    note_application(one, event);
+    note_application(one, event, &was);
 }
 
 /* Begins a new term with a due date that another standing gave, and forgets the last term. */
@@ -169,7 +171,7 @@ static struct wf_verdict keep_older(struct standing_work *work, struct standing_
     one->endorsed_on = event->grant.endorsed_on;
     one->applied_on = event->grant.applied_on;
     one->began_earlier = event->grant.began_earlier;
-    note_application(one, event);
+    note_application(one, event, one);
     standing_report(work, one);
     return wf_applied();
 }
@@ -244,11 +246,20 @@ static void approve_again(struct standing_work *work, struct standing_designatio
     own.began_earlier = own.is_due_given = false;
     memset(&own.moved, 0, sizeof own.moved);
     own.term = standing_first_term(work, first_due(work));
-    note_application(&own, event);
+    note_application(&own, event, one);
     standing_keep_own(work, one, &own);
-    one->also.on = event->grant.endorsed_on;
-    one->also.applied_on = event->grant.applied_on;
-    memcpy(one->also.application, event->grant.application, sizeof one->also.application);
+    standing_keep_second(one, &own);
+}
+
+/* A full endorsement that another standing passes on ends emerging status here. True if it did. */
+static bool take_full_approval(struct standing_work *work, struct standing_designation *one)
+{
+    if (!standing_is_emerging(one))
+        return false;
+    const struct standing_emerging brought = standing_emerging_of(work->event, one);
+    if (standing_is_full(&brought))
+        approve_again(work, one);
+    return !standing_is_emerging(one);
 }
 
 /* Handles a transfer of a designation that is already active here. If the local one was imported,
@@ -266,6 +277,17 @@ static void transfer_in_when_active(struct standing_work *work, struct standing_
     approve_again(work, one);
 }
 
+/* Whether an application only says again that its approval is emerging, as when it is reopened. That ends no lapse or
+ * leave of what is still held. */
+static bool repeats_emerging(const struct standing_event *event,
+                             const struct standing_designation *one)
+{
+    return event->grant.is_emerging && event->grant.asked == 0 &&
+           standing_follows_changes(one->status) &&
+           (strcmp(one->application, event->grant.application) == 0 ||
+            strcmp(one->also.application, event->grant.application) == 0);
+}
+
 struct wf_verdict standing_grant(struct standing_work *work)
 {
     const struct standing_event *event = work->event;
@@ -277,8 +299,10 @@ struct wf_verdict standing_grant(struct standing_work *work)
         return standing_refuse(STANDING_BECAUSE_STATEMENT_OWED);
     if (event->grant.is_unlisted)
         standing_unlist(after, false);
-    if (event->is_undone && one != NULL && one->status == STANDING_IS_ACTIVE)
-        return undo_transfer_when_active(work, one);
+    if (event->is_undone && one != NULL && one->status == STANDING_IS_ACTIVE) {
+        struct wf_verdict verdict = undo_transfer_when_active(work, one);
+        return take_full_approval(work, one) ? wf_applied() : verdict;
+    }
     /* The designation's approval was withdrawn just as it was transferred, so it stays away. */
     if (event->is_undone && one != NULL && one->status != STANDING_IS_ARCHIVED &&
         one->left.due != 0)
@@ -290,6 +314,8 @@ struct wf_verdict standing_grant(struct standing_work *work)
             transfer_in_when_active(work, one);
             return wf_applied();
         }
+        if (standing_is_approval(event) && standing_follow_emerging(work))
+            return wf_applied();
         /* The grant is a repeat. It still applies if its application awaits an answer (`asked`). */
         if (strcmp(one->application, event->grant.application) == 0)
             return event->grant.asked != 0 || has_opened_audit ? wf_applied() : wf_ignored();
@@ -299,8 +325,12 @@ struct wf_verdict standing_grant(struct standing_work *work)
         }
         /* A record that has ended passes on what a transfer brought it. */
         struct wf_verdict verdict = keep_older(work, one);
-        return take_extension(work, one) || has_opened_audit ? wf_applied() : verdict;
+        bool is_now_full = take_full_approval(work, one);
+        return take_extension(work, one) || has_opened_audit || is_now_full ? wf_applied()
+                                                                            : verdict;
     }
+    if (one != NULL && repeats_emerging(event, one))
+        return standing_follow_emerging(work) ? wf_applied() : wf_ignored();
     if (one == NULL)
         one = &after->designations[after->designation_count++];
     /* From here on, the designation is new or inactive. `left.due` is set if it once left by a

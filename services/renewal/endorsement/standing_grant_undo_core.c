@@ -45,6 +45,8 @@ void standing_supersede_grant(struct standing_work *work, struct standing_design
         one->since = was.active_since;
     one->active_since = was.active_since;
     one->imported_on = was.imported_on;
+    if (standing_is_full(&was.emerging) || !standing_is_full(&one->emerging))
+        one->emerging = was.emerging;
     one->status_over = was.status_over;
     one->since_over = was.since_over;
     standing_take_term_back(one, &was);
@@ -111,7 +113,10 @@ void standing_restore_before_grant(struct standing_work *work, struct standing_s
 static struct wf_verdict withdraw_one_of_two(struct standing_work *work,
                                              struct standing_designation *one)
 {
-    if (one->also.on != work->event->grant_withdrawal.endorsed_on) {
+    const struct standing_event *event = work->event;
+    /* Of two approvals of one day, the application tells which is meant. */
+    if (one->also.on != event->grant_withdrawal.endorsed_on ||
+        (one->active_since == one->also.on && strcmp(one->application, event->application) == 0)) {
         if (one->since == one->active_since)
             one->since = one->also.on;
         if (one->endorsed_on == one->active_since) {
@@ -119,6 +124,7 @@ static struct wf_verdict withdraw_one_of_two(struct standing_work *work,
             one->applied_on = one->also.applied_on;
         }
         one->active_since = one->also.on;
+        one->emerging = one->also.emerging;
         memcpy(one->application, one->also.application, sizeof one->application);
         standing_report(work, one);
     }
@@ -130,7 +136,7 @@ struct wf_verdict standing_withdraw_grant(struct standing_work *work)
 {
     wf_date endorsed_on = work->event->grant_withdrawal.endorsed_on;
     struct standing_designation *one = STANDING_LIKE(work->after, work->event);
-    if (standing_passes_on(work->after, work->event))
+    if (standing_follow_emerging(work) || standing_passes_on(work->after, work->event))
         return wf_applied();
     const struct standing_designation *own = one ? standing_replaced(work->after, one) : NULL;
     /* The Undo of a transfer must not bring back what is withdrawn here. */

@@ -126,6 +126,7 @@ static void resume_local_designation(struct standing_work *work, struct standing
     one->began_earlier = own->began_earlier;
     one->imported_on = own->imported_on;
     one->granted = own->granted;
+    one->emerging = own->emerging;
     one->also = own->also;
     memcpy(one->application, own->application, sizeof one->application);
     memcpy(one->edition, own->edition, sizeof one->edition);
@@ -228,6 +229,8 @@ struct wf_verdict standing_move_away(struct standing_work *work)
             continue;
         if (since < one->endorsed_on && wf_is_staff(event->transfer.mover))
             return standing_refuse(STANDING_BECAUSE_ENDS_BEFORE_START);
+        if (standing_is_emerging(one) && !standing_goes_back(event, one, work->today))
+            return standing_refuse(STANDING_BECAUSE_TRANSFER_EMERGING);
         is_own_back |= send_away(work, one, since);
         standing_report(work, one);
         moves |= standing_bit(after, one);

@@ -53,14 +53,6 @@ static void take_form(struct standing_term *own, const struct standing_term *the
     own->gives_rsc |= theirs->gives_rsc;
 }
 
-/* Keeps the approval of `of` as a second one, since the designation has another origin. */
-static void keep_approval(struct standing_designation *own, const struct standing_designation *of)
-{
-    own->also.on = of->active_since;
-    own->also.applied_on = of->applied_on;
-    memcpy(own->also.application, of->application, sizeof own->also.application);
-}
-
 static bool is_older(const struct standing_designation *one,
                      const struct standing_designation *other)
 {
@@ -79,16 +71,19 @@ static void take_dates(struct standing_designation *one, const struct standing_d
 /* Merges a designation that both records hold: the earlier start and the later due date stay. */
 static void unite(struct standing_designation *own, const struct standing_designation *theirs)
 {
-    if (own->also.on == 0)
+    bool was_emerging = standing_is_emerging(own);
+    if (own->also.on == 0 || (was_emerging && theirs->also.on != 0))
         own->also = theirs->also;
     /* The older designation is the origin, unless this record's was imported. The other one
-     * becomes the second approval, unless it was imported. */
-    if (own->imported_on == 0 && theirs->endorsed_on < own->endorsed_on) {
-        keep_approval(own, own);
+     * becomes the second approval, unless it was imported. An emerging one needs that import, so it is then the origin. */
+    if (own->imported_on == 0 &&
+        (theirs->endorsed_on < own->endorsed_on || (was_emerging && theirs->imported_on != 0))) {
+        standing_keep_second(own, own);
         own->imported_on = theirs->imported_on;
+        own->emerging = theirs->emerging;
         memcpy(own->application, theirs->application, sizeof own->application);
     } else if (theirs->imported_on == 0) {
-        keep_approval(own, theirs);
+        standing_keep_second(own, theirs);
     }
     if (theirs->endorsed_on < own->endorsed_on) {
         take_dates(own, theirs);
@@ -251,7 +246,7 @@ struct wf_verdict standing_take_start(struct standing_work *work, struct standin
         work->today - one->since <= STANDING_UNDO_DAYS)
         return wf_ignored();
     if (one->imported_on == 0 && one->also.on == 0)
-        keep_approval(one, one);
+        standing_keep_second(one, one);
     one->since = one->active_since = since;
     standing_report(work, one);
     return wf_applied();

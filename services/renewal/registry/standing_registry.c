@@ -39,7 +39,7 @@ void standing_registry_value(const struct standing *standing, int32_t designatio
     format_start(one, since);
     wf_date_format(standing_valid_until(standing, designation), due);
     (void)snprintf(value, STANDING_VALUE_TEXT, "active|%s|%s%s%s", since, due,
-                   one->is_emerging ? "|emerging" : "", listing_mark(standing));
+                   standing_is_emerging(one) ? "|emerging" : "", listing_mark(standing));
 }
 
 /* An import does not say since when someone is on leave, or has left before their due date. */

@@ -52,8 +52,11 @@ void standing_notify_applications(const struct standing_case *at, const struct s
     /* The letter of a decision must name the dates that the registry has. */
     const struct standing_designation *held = NULL;
     FOR_EACH (one, designations, at->standing) {
-        if (is_listed && one->also.on != 0 &&
-            strcmp(one->also.application, event->grant.application) == 0)
+        /* An emerging approval is not kept beside two others, of which one is full. */
+        bool is_second =
+            strcmp(one->also.application, event->grant.application) == 0 ||
+            (IS_SAME_KIND(one, event) && strcmp(one->application, event->grant.application) != 0);
+        if (is_listed && one->also.on != 0 && is_second)
             held = one;
     }
     answer.held_since_on = DATE_TEXT(held ? held->endorsed_on : 0);

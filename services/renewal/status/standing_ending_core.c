@@ -316,41 +316,6 @@ struct wf_verdict standing_archive(struct standing_work *work)
     return wf_applied();
 }
 
-/* Archives an emerging endorsement in any status.  Only a new grant brings it back: it keeps no term to restore, and
- * `ended.status` makes the Undo of an ending leave it archived.  `ended.since` keeps the day on which it left the
- * registry.  A death also withdraws the application, but its Undo reopens that, so nothing changes here. */
-struct wf_verdict standing_end_emerging(struct standing_work *work)
-{
-    struct standing *after = work->after;
-    struct standing_designation *one = STANDING_LIKE(after, work->event);
-    if (one == NULL || one->status == STANDING_IS_NOTHING || standing_has_moved(one) ||
-        after->died_on != 0)
-        return wf_ignored();
-    /* Unless it was inactive before any ending, these dates precede its last period. */
-    if ((can_end(one) ? one->status : one->ended.status) <= STANDING_IS_ACTIVE)
-        one->leave_on = one->retired_on = one->sanctioned_on = 0;
-    if (one->ended.by == STANDING_ENDED_BY_NOTHING) {
-        memset(&one->ended, 0, sizeof one->ended); /* staff can no longer put it back */
-        one->ended.since = one->since;
-    }
-    if (one->status == STANDING_IS_ACTIVE || one->ended.status == STANDING_IS_ACTIVE)
-        one->ended.since = work->today;
-    if (can_end(one))
-        standing_stop(work, one, STANDING_IS_ARCHIVED, work->today);
-    one->ended.status = STANDING_IS_ARCHIVED;
-    one->overdue = one->ended.was_overdue = false;
-    one->term = (struct standing_term){0};
-    standing_cycle_settle(work);
-    if (work->before->cycle.due != 0 || after->phase == STANDING_SANCTIONED)
-        return wf_applied();
-    /* The person's other endorsements keep their way back. */
-    struct standing_way_back way = {after->lifted_on, 0, after->return_on};
-    standing_recompute_phase(work);
-    standing_restore_way_back(after, &way);
-    standing_try(work);
-    return wf_applied();
-}
-
 /* An archived category can come back until its due date, which it keeps. */
 struct wf_verdict standing_unarchive(struct standing_work *work)
 {

@@ -59,6 +59,7 @@ static void format_event(const struct standing_case *at, const struct standing *
     case STANDING_ON_TICK:
     case STANDING_ON_MAIL:
     case STANDING_ON_INDEXED:
+    case STANDING_ON_EMERGING_MARKED:
     case STANDING_ON_JOINED:
     case STANDING_ON_SANCTION_ASKED:
     case STANDING_ON_ADDRESS_REPLACED:

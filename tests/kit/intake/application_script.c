@@ -109,6 +109,8 @@ static void store_as(struct application_script *script, const char *how)
     struct application_exam *exam = &state->exam;
     if (strcmp(how, "as spared") == 0) {
         state->takes_later_checks = false;
+    } else if (strcmp(how, "unmarked") == 0) {
+        state->grant.is_marked = false;
     } else if (strcmp(how, "as expired") == 0) {
         state->state = APPLICATION_EXPIRED;
     } else if (strcmp(how, "without the appeal's day") == 0) {
@@ -351,6 +353,9 @@ static void tell_effect(const struct application_effect *effect, char *text, siz
         break;
     case APPLICATION_UNGRANT:
         (void)snprintf(text, size, "ungrant");
+        break;
+    case APPLICATION_MARK:
+        (void)snprintf(text, size, "mark");
         break;
     case APPLICATION_ARCHIVE:
         (void)snprintf(text, size, "archive");

@@ -1,6 +1,6 @@
 /* Words of an event (CAT is FA FS FRS ERS MHS MHM_C MHM_P MHM_RF, LINE is IMH ECMH; both may be left out: FS IMH):
  *   tick
- *   grant CAT LINE [endorsed DATE] [applied DATE] [app ID] [back] [asked] [transferred] [audited]    endorsed today, applied 40 days before
+ *   grant CAT LINE [endorsed DATE] [applied DATE] [app ID] [back] [emerging] [asked] [transferred] [audited]    endorsed today, applied 40 days before
  *     a transfer's grant has out-of ASSOCIATION [moved DATE] [extended DATE], or undone [was-due DATE];
  *     one that an ended record passes on has only moved DATE
  *   submit CAT LINE [gives] [on DATE]
@@ -23,7 +23,8 @@
  *   remind      no-remind      no-extend      link
  * "wrong" makes member-ended a correction, and "undone-import" makes a withdrawal the Undo of an import.
  * "by-staff" and "by-portal" say who sends it.  Without either, it is a portal that awaits no answer.
- * "by-application" makes archive or no-grant an application's.
+ * "by-application" makes archive or no-grant an application's, and "app ID" names it.  Without that, archive is as format 8
+ * sent it from app-1, which is also a grant's default.  "mark CAT LINE [app ID]" is the one-time mark of emerging status.
  * A step "as an earlier release stored it" clears the members that such a record lacks.
  * A step "the file says renewal|late AMOUNT" edits every edition, as does "the file charges first renewals".
  * A step "fees FROM SET_ON WITHDRAWN_ON|- KIND/CATEGORY=MINOR ..." is a change of fees from the workspace. */
@@ -278,6 +279,10 @@ static void read_own(struct reading *reading, char *word)
             event->grant.needs_statement = event->grant.is_return;
             break;
         }
+        if (strcmp(word, "emerging") == 0) {
+            event->grant.is_emerging = true;
+            break;
+        }
         if (strcmp(word, "transferred") == 0) {
             event->grant.is_transfer = true;
             break;
@@ -377,14 +382,17 @@ static void read_own(struct reading *reading, char *word)
         event->records.is_upload = strcmp(word, "uploaded") == 0;
         ck_assert(event->is_undone || event->records.is_upload);
         break;
-    case STANDING_ON_GRANT_WITHDRAWN: /* it may name its application, but only the date counts */
+    case STANDING_ON_GRANT_WITHDRAWN:
+    case STANDING_ON_ARCHIVED:
+    case STANDING_ON_EMERGING_MARKED:
+        ck_assert_str_eq(word, "app");
+        strcpy(event->application, follow(reading));
         break;
     case STANDING_ON_AUDIT_ORDERED:
     case STANDING_ON_AUDIT_WITHDRAWN:
     case STANDING_ON_TICK:
     case STANDING_ON_INDEXED:
     case STANDING_ON_NO_SANCTION:
-    case STANDING_ON_ARCHIVED:
     case STANDING_ON_EMERGING_ENDED:
     case STANDING_ON_UNARCHIVED:
     case STANDING_ON_MISTAKEN:
@@ -461,6 +469,7 @@ static const struct {
              {"order", STANDING_ON_AUDIT_ORDERED},
              {"no-order", STANDING_ON_AUDIT_WITHDRAWN},
              {"records", STANDING_ON_AUDIT_RECORDS},
+             {"mark", STANDING_ON_EMERGING_MARKED},
              {"index", STANDING_ON_INDEXED},
              {"ask", STANDING_ON_SANCTION_ASKED},
              {"letter", STANDING_ON_MAIL}};
@@ -529,6 +538,10 @@ static struct standing_event read_event(const char *text, const char *today)
     }
     if (event.kind == STANDING_ON_ARCHIVED && event.is_of_application)
         event.kind = STANDING_ON_EMERGING_ENDED;
+    event.is_unmarked = event.kind == STANDING_ON_EMERGING_ENDED && event.application[0] == '\0';
+    event.is_of_application |= event.kind == STANDING_ON_EMERGING_MARKED;
+    if (event.is_unmarked || (event.kind == STANDING_ON_EMERGING_MARKED && !event.application[0]))
+        strcpy(event.application, "app-1");
     ck_assert_msg(!standing_is_transfer_in(&event) || event.grant.from_association[0] != '\0' ||
                       event.is_undone,
                   "no standing sends '%s'", text);
@@ -692,6 +705,11 @@ static void tell_designation(struct telling *telling, const char *what, int32_t 
     char name[64];
     (void)snprintf(name, sizeof name, "%s-%s ", categories[one->category], lines[one->age_line]);
     tell(telling, what, name, statuses[one->status]);
+    if (standing_is_emerging(one) && one->status != STANDING_IS_NOTHING &&
+        one->status != STANDING_IS_ARCHIVED) {
+        telling->separator = " ";
+        tell(telling, "emerging", "", "");
+    }
 }
 
 void script_tell_state(char *text, size_t size)

@@ -28,7 +28,7 @@ static void endorse_emerging(struct application_work *work, wf_date on, int32_t 
 {
     struct application_state *after = work->after;
     ask_standing(work, INTAKE_OUTCOME_EMERGING);
-    after->emerging = true;
+    after->emerging = after->grant.is_marked = true;
     after->emerging_until = months > 0 ? wf_date_add_months(on, months) : WF_NO_DATE;
     after->emerging_ends = months > 0 ? application_end_of(work, after->emerging_until) : 0;
     application_enter(work, APPLICATION_EMERGING);
@@ -53,11 +53,37 @@ void application_endorse(struct application_work *work, wf_date on)
     application_end(work, APPLICATION_ENDORSED, CANCEL_CLOSED);
 }
 
-/* Skipped during a sanction, when a grant would relist the person without a reinstatement. */
-void application_grant_again(struct application_work *work)
+/* Someone who held the endorsement already holds it in full. */
+bool application_owes_mark(const struct application_state *state)
 {
-    if (work->after->sanction.state == SANCTION_NONE)
-        application_push(work, APPLICATION_GRANT)->grant.endorsed_on = work->after->decided_on;
+    return state->emerging && !state->grant.is_marked && state->grant.endorsed_since == 0;
+}
+
+bool application_mark(struct application_work *work)
+{
+    if (!application_owes_mark(work->after))
+        return false;
+    work->after->grant.is_marked = true;
+    (void)application_push(work, APPLICATION_MARK);
+    return true;
+}
+
+void application_ungrant(struct application_work *work)
+{
+    struct application_state *after = work->after;
+    application_push(work, APPLICATION_UNGRANT)->ungrant.endorsed_on = after->decided_on;
+    after->emerging = after->state == APPLICATION_ENDORSED && after->grant.was_emerging;
+    after->emerging_ends = 0;
+    if (!after->emerging)
+        return;
+    /* The days on which they believed that they were done do not count against them. */
+    application_put_off(&after->emerging_until,
+                        application_today(work) -
+                            application_day(work->policy, after, after->since));
+    if (after->emerging_until != WF_NO_DATE)
+        after->emerging_ends = application_end_of(work, after->emerging_until);
+    after->decided_on = after->grant.decided_on;
+    (void)application_mark(work);
 }
 
 /* ---- the standing's answer ---- */
@@ -131,10 +157,9 @@ bool application_emerging_over(struct application_work *work)
     effect->outcome.id = INTAKE_OUTCOME_EMERGING_ENDED;
     effect->outcome.from = after->state;
     effect->outcome.day = after->emerging_until;
-    if (after->grant.endorsed_since == 0) { /* otherwise they were already endorsed, and stay so */
-        (void)application_push(work, APPLICATION_ARCHIVE);
+    (void)application_push(work, APPLICATION_ARCHIVE);
+    if (after->grant.endorsed_since == 0) /* otherwise they were already endorsed, and stay so */
         application_mail(work, APPLICATION_MAIL_EMERGING_ENDED, after->emerging_until);
-    }
     after->emerging = false;
     after->emerging_ends = 0;
     if (after->state == APPLICATION_EMERGING)

@@ -10,7 +10,7 @@ void exam_take_endorsement_back(struct application_work *work)
 {
     if (work->after->state != APPLICATION_ENDORSED)
         return;
-    application_push(work, APPLICATION_UNGRANT)->ungrant.endorsed_on = work->after->decided_on;
+    application_ungrant(work);
     application_enter(work, APPLICATION_EXAM_ELIGIBLE);
     application_relink_people(work);
 }

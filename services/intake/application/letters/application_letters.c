@@ -964,6 +964,7 @@ static void put_arguments(struct draft *draft, const struct application_effect *
         else if (effect->mail.correction.revokes_grant)
             put(draft, "revoked",
                 effect->mail.correction.stays_endorsed ? TEXT_REVOKED_HELD
+                : state->emerging                      ? TEXT_REVOKED_EMERGING
                 : state->registration.transfer_from[0] ? TEXT_REVOKED_TRANSFER
                 : !state->registration.returning       ? TEXT_REVOKED
                 : state->sanction.ended_on             ? TEXT_REVOKED_INACTIVE

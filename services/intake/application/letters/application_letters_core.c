@@ -532,7 +532,6 @@ void application_give_days(struct application_work *work, wf_time ends, int32_t 
     if (after->emerging && ends == after->emerging_ends) {
         application_put_off(&after->emerging_until, days);
         after->emerging_ends = application_end_of(work, after->emerging_until);
-        application_grant_again(work);
         return;
     }
     after->due = application_end_of(work, application_day(work->policy, after, ends - 1) + days);

@@ -9,6 +9,13 @@ struct application_tier {
     struct read_shelves *files;              /* owned; NULL until someone needs the briefs */
     struct application_retention *retention; /* owned; NULL until a policy limits what is kept */
     struct application_state looked_up;      /* room that each lookup reuses (wf_sparse.h) */
+    bool has_marked;  /* since the start, every application that owes a mark was given a step */
+    wf_time marks_at; /* the monotonic time of the next try */
 };
+
+/* Whether this instance of intake keeps the application. */
+bool application_is_ours(const struct intake *intake, const char *id);
+/* application_marking.c.  Returns the monotonic time of its next turn. */
+wf_time application_marking_turn(struct intake *intake, wf_time now);
 
 #endif

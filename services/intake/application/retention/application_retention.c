@@ -95,7 +95,7 @@ int application_retention_first_day(const struct intake *intake,
     return result;
 }
 
-static bool is_ours(const struct intake *intake, const char *id)
+bool application_is_ours(const struct intake *intake, const char *id)
 {
     const struct wf_config *config = wf_worker_config(intake->worker);
     return wf_partition(id) % wf_config_instances(config, WF_INTAKE) ==
@@ -123,7 +123,7 @@ static void queue_if_due(void *context, const char *id, const struct read_brief 
     if (due.removal.ratings_only && !(brief->has_ratings && is_over(search, brief, true)))
         return;
     search->affected++;
-    if (!search->is_waiting && is_ours(search->intake, id))
+    if (!search->is_waiting && application_is_ours(search->intake, id))
         g_array_append_val(search->intake->application->retention->due, due);
 }
 

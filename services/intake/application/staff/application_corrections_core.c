@@ -242,6 +242,7 @@ static void restore(struct application_work *work, struct application_left left,
     if (after->emerging_until != WF_NO_DATE)
         after->emerging_ends = application_end_of(work, after->emerging_until);
     application_push(work, APPLICATION_GRANT)->grant.endorsed_on = after->decided_on;
+    (void)application_mark(work);
 }
 
 static void reopen(struct application_work *work)
@@ -306,7 +307,6 @@ static void move_last_day(struct application_work *work, wf_date from, wf_date t
     if (after->emerging && after->emerging_until == from) {
         after->emerging_until = to;
         after->emerging_ends = ends;
-        application_grant_again(work);
     } else {
         after->due = ends;
         if (after->eligible_until == from)
@@ -418,16 +418,16 @@ void application_undecide(struct application_work *work)
     struct application_state *after = work->after;
     bool was_final = application_state_is_final(after->state);
     if (was_final || after->state == APPLICATION_EMERGING)
-        application_push(work, APPLICATION_UNGRANT)->ungrant.endorsed_on = after->decided_on;
+        application_ungrant(work);
     if (was_final && after->registration.returning)
         after->trust = SPANS_OWN_GRANT;
     if (after->state == APPLICATION_DEFERRED)
         after->deferred_on = 0;
     if (after->removed_fees.count > 0 || after->has_lost_cover) /* perhaps without a recheck */
         after->recheck |= !application_is_exempt_from_later_checks(after);
-    after->emerging = false;
-    after->emerging_ends = 0;
-    after->emerging_until = after->decided_on = after->eligible_until = WF_NO_DATE;
+    if (!after->emerging) /* that of an earlier round stays */
+        after->emerging_until = after->decided_on = WF_NO_DATE;
+    after->eligible_until = WF_NO_DATE;
     application_enter(work, APPLICATION_UNDER_REVIEW);
     if (was_final)
         application_relink_people(work);

@@ -20,6 +20,11 @@ static wf_date listed_until(const struct wf_association *association,
     return wf_policy_listed_until(edition ? edition : wf_policy_edition(association, due), due);
 }
 
+wf_date badge_awarded_on(const struct person_standing *standing)
+{
+    return (wf_date)wf_earlier(standing->endorsed_on, standing->since);
+}
+
 /* Local midnight of the start date.  A portal on UTC may name a day that has not begun locally; the
  * day before is used then, so a new credential is valid at once. */
 static wf_time awarded_at(const struct wf_policy_book *book,
@@ -42,11 +47,12 @@ static struct badge_dates dates_of(const struct wf_policy_book *book,
     wf_date today = wf_policy_local_date(book, association, now);
     wf_date due = standing->renewal_due, listed = listed_until(association, standing);
     wf_date last = today <= due ? due : today <= listed ? listed : today;
-    wf_time awarded = awarded_at(book, association, standing->since, now);
-    /* Earlier releases stored no `valid_from`, and wrote `awarded` into every credential, even after a renewal. */
+    wf_time start = awarded_at(book, association, standing->since, now);
+    /* Earlier releases stored no `valid_from`, and wrote `start` into every credential, even after a renewal. */
     wf_time from =
-        standing->valid_from != 0 ? wf_max(standing->valid_from, awarded) : awarded + one_step;
-    return (struct badge_dates){.awarded = awarded,
+        standing->valid_from != 0 ? wf_max(standing->valid_from, start) : start + one_step;
+    return (struct badge_dates){.awarded =
+                                    awarded_at(book, association, badge_awarded_on(standing), now),
                                 .from = from + (last - due) * one_step,
                                 .until = wf_policy_midnight(book, association, last + 1)};
 }
@@ -63,12 +69,12 @@ struct badge_dates badge_dates(const struct wf_policy_book *book,
 
 /* It is not given the standing, so no date can depend on a renewal. */
 struct badge_dates badge_public_dates(const struct wf_policy_book *book,
-                                      const struct wf_association *association, wf_date since,
+                                      const struct wf_association *association, wf_date awarded_on,
                                       wf_time now)
 {
     wf_date today = wf_policy_local_date(book, association, now);
     return (struct badge_dates){
-        .awarded = awarded_at(book, association, since, now),
+        .awarded = awarded_at(book, association, awarded_on, now),
         .from = wf_policy_midnight(book, association, today),
         .until = wf_policy_midnight(book, association, today + BADGE_PUBLIC_DAYS)};
 }
@@ -86,7 +92,9 @@ static bool gives_same_credential(const struct person_standing *one,
                                   const struct person_standing *other)
 {
     return one->status == other->status && one->since == other->since &&
-           one->renewal_due == other->renewal_due && one->listed_until == other->listed_until;
+           badge_awarded_on(one) == badge_awarded_on(other) &&
+           one->is_emerging == other->is_emerging && one->renewal_due == other->renewal_due &&
+           one->listed_until == other->listed_until;
 }
 
 static bool has_credential(const struct person_standing *standing)

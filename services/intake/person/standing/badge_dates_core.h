@@ -14,9 +14,11 @@ struct badge_dates {
 struct badge_dates badge_dates(const struct wf_policy_book *book,
                                const struct wf_association *association,
                                const struct person_standing *standing, wf_time now);
-/* Of the copy that anyone can download, for an endorsement that has been active since that day. */
+/* The day of `awardedDate`: that of the endorsement or, if it is not known, the day since which it has been active. */
+wf_date badge_awarded_on(const struct person_standing *standing);
+/* Of the copy that anyone can download, for an endorsement that was awarded on that day. */
 struct badge_dates badge_public_dates(const struct wf_policy_book *book,
-                                      const struct wf_association *association, wf_date since,
+                                      const struct wf_association *association, wf_date awarded_on,
                                       wf_time now);
 
 /* The `valid_from` to store when a report turns `was` into `reported`.  `was` is all zeros for a new standing. */

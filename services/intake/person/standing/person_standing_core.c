@@ -344,8 +344,18 @@ static void make_room(struct person_state *state)
     }
 }
 
-/* Stores the standing, or removes it if it was withdrawn.  Returns NONE on success.  A credential with a date that was
- * corrected is revoked like one that ended. */
+/* A credential is revoked when its endorsement ends, its date is corrected, or its full approval is undone.  One from
+ * before 0.9, whose record has no `held_from`, stays valid when emerging status is marked, since its holder is not told. */
+static bool revokes_credential(const struct person_standing *was, const struct person_standing *is,
+                               bool is_corrected)
+{
+    bool is_redated = is->since != was->since || badge_awarded_on(is) != badge_awarded_on(was);
+    return was->status == STANDING_ACTIVE &&
+           (is->status != STANDING_ACTIVE || (is_corrected && is_redated) ||
+            (is->is_emerging && !was->is_emerging && was->held_from != 0));
+}
+
+/* Stores the standing, or removes it if it was withdrawn.  Returns NONE on success. */
 static enum person_reason_id
 keep_standing(struct person_work *work, const struct person_standing *standing, bool is_corrected)
 {
@@ -368,10 +378,7 @@ keep_standing(struct person_work *work, const struct person_standing *standing, 
     after->standings[index] = *standing;
     after->standings[index].valid_from =
         badge_next_valid_from(work->policy->book, &was, standing, work->now);
-    /* `ended` goes up, which revokes the credential, if an active standing ends or its `since` is corrected. */
-    after->standings[index].ended = was.ended + (was.status == STANDING_ACTIVE &&
-                                                 (standing->status != STANDING_ACTIVE ||
-                                                  (is_corrected && standing->since != was.since)));
+    after->standings[index].ended = was.ended + revokes_credential(&was, standing, is_corrected);
     return PERSON_REASON_NONE;
 }
 
@@ -409,7 +416,8 @@ struct wf_verdict person_rule_standing_changed(struct person_work *work)
     bool is_erased = person_is_erased_at(after, standing->association);
     if (!is_erased && note_span(work, standing, &was))
         person_send_spans(work);
-    else if (!is_erased && changes_only_cause(&was, standing))
+    else if (!is_erased &&
+             (changes_only_cause(&was, standing) || was.is_emerging != standing->is_emerging))
         person_notify_links(work, PERSON_FACTS, LINKED_APPLICANT, NULL);
     person_notify_portals(work, PERSON_NOTIFY_STANDING, 0, standing->association);
     if (is_first_at_association &&

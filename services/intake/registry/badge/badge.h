@@ -34,6 +34,7 @@ struct badge_entry {
     const char *handle; /* the entry's public name */
     const char *label;  /* what the association calls the category */
     int category, age_line;
+    bool is_emerging;
     bool is_public; /* else it is the holder's copy */
     struct badge_dates dates;
     unsigned partition, number; /* place in the status lists */

@@ -162,8 +162,9 @@ static int issue(const struct intake *intake, const char *id,
                                    standing->category, standing->age_line),
         .category = standing->category,
         .age_line = standing->age_line,
+        .is_emerging = standing->is_emerging,
         .is_public = is_public,
-        .dates = is_public ? badge_public_dates(book, association, standing->since, now)
+        .dates = is_public ? badge_public_dates(book, association, badge_awarded_on(standing), now)
                            : badge_dates(book, association, standing, now),
         .partition = partition,
         .number = number};

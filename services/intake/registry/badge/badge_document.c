@@ -44,15 +44,26 @@ static json_t *profile(const struct badge_signer *signer, const struct wf_associ
                      json_sprintf("%s/registry/%s", signer->public_url, association->id));
 }
 
+static const char *name_suffix(const struct badge_entry *entry)
+{
+    return entry->is_emerging ? ", emerging status" : "";
+}
+
+/* Emerging status has other criteria, so it is another achievement, with its own ID. */
 static json_t *achievement(const struct badge_signer *signer, const struct badge_entry *entry)
 {
-    json_t *name = json_sprintf("%s, %s", entry->label, credentials[entry->age_line]);
-    json_t *id = json_sprintf("%s/registry/%s?category=%s&line=%s", signer->public_url,
-                              entry->association->id, wf_category_code(entry->category),
-                              wf_age_line_code(entry->age_line));
-    json_t *narrative = json_sprintf("%s has found that this person meets its requirements for "
-                                     "this category.",
-                                     entry->association->name);
+    json_t *name =
+        json_sprintf("%s, %s%s", entry->label, credentials[entry->age_line], name_suffix(entry));
+    json_t *id =
+        json_sprintf("%s/registry/%s?category=%s&line=%s%s", signer->public_url,
+                     entry->association->id, wf_category_code(entry->category),
+                     wf_age_line_code(entry->age_line), entry->is_emerging ? "#emerging" : "");
+    json_t *narrative = json_sprintf(
+        entry->is_emerging
+            ? "%s has endorsed this person with emerging status. They have yet to meet some "
+              "requirements for this category."
+            : "%s has found that this person meets its requirements for this category.",
+        entry->association->name);
     return json_pack("{s:o, s:[s], s:s, s:o, s:s, s:{s:o}}", "id", id, "type", "Achievement",
                      "achievementType", "Certification", "name", name, "description",
                      "A professional endorsement. It is not a license to practice.", "criteria",
@@ -107,7 +118,8 @@ json_t *badge_credential(const struct badge_signer *signer, const struct badge_e
     wf_put(document, "sub", holder(signer, entry));
     wf_put(document, "awardedDate", instant(entry->dates.awarded));
     wf_put(document, "name",
-           json_sprintf("%s (%s-E)", entry->label, wf_age_line_code(entry->age_line)));
+           json_sprintf("%s (%s-E)%s", entry->label, wf_age_line_code(entry->age_line),
+                        name_suffix(entry)));
     wf_put(document, "issuer", profile(signer, entry->association));
     wf_put(document, "credentialSubject", subject(signer, entry));
     wf_put(document, "credentialStatus", status(signer, entry));

@@ -1,0 +1,113 @@
+#!/usr/bin/python3
+"""The registry, the certificate, and the credential say that an endorsement is emerging for as long as it is, and neither a
+transfer nor a join gets around its second review."""
+import datetime
+import subprocess
+
+from association import Association
+from credentials_test import claims_of
+from lapse_or_end_test import HERE, approve, endorse, grant_emerging, tell
+from portals import fetch
+from system import System, wait_until
+
+THERE = "AzAIMH"
+
+
+def entry_of(office, person, category="ERS"):
+    office.system.wait_quiet()
+    return next((row for row in office.registry() if row["name"] == f"{person.title()} Invented" and row["category"] == category), None)
+
+
+def holders_copy(office, person, category="ERS"):
+    return office.door.get(f"/v1/people/{person}/credential?association={HERE}&category={category}&ageLine=IMH").body.decode()
+
+
+def public_copy(office, entry):
+    return fetch(office.system.http + entry["credential"]).body.decode()
+
+
+def shows(office, person, is_emerging):
+    """Returns the holder's credential."""
+    wait_until("the registry", lambda: entry_of(office, person).get("emerging", False) == is_emerging)
+    entry, own = entry_of(office, person), claims_of(holders_copy(office, person))
+    for claims in own, claims_of(public_copy(office, entry)):
+        narrative = claims["credentialSubject"]["achievement"]["criteria"]["narrative"]
+        assert ("emerging" in claims["name"]) == ("emerging" in narrative) == is_emerging, claims
+        assert ("meets its requirements" in narrative) != is_emerging and "renew" not in narrative, narrative
+    pdf = fetch(f"{office.system.http}/registry/{HERE}/entry/{entry['credential'].rsplit('/', 1)[1]}/certificate.pdf").body
+    words = subprocess.check_output(["pdftotext", "-", "-"], input=pdf).decode()
+    assert ("with emerging status" in words) == ("has met the requirements" not in words) == is_emerging, words
+    return own
+
+
+def may_transfer_by_application(office, person):
+    application = f"to-{person}"
+    if office.door.get(f"/v1/applications/{application}").status == 404:
+        tell(office, "application.registered", f"application/{application}", association=THERE, personId=person, category="ERS",
+             ageLine="IMH", registeredOn=office.day(), transferFrom=HERE)
+    office.system.wait_quiet()
+    return "transfer" not in office.door.get(f"/v1/applications/{application}").json["missing"]
+
+
+def a_transfer_is_refused(office):
+    office.tell(event := office.event("standing.transferred", "person/ana", fromAssociation=HERE, toAssociation=THERE, on=office.day()))
+    assert "transfer-emerging" in office.answer(event), office.answer(event)
+    assert entry_of(office, "ana", "MHS") and not may_transfer_by_application(office, "ana")
+
+
+def the_second_review_and_its_undo(office, application):
+    subject, emerging = f"application/{application}", shows(office, "ana", True)
+    tell(office, "application.exception.granted", subject, exceptionId="rest", requirement="training", reason="Invented", decidedBy="coordinator")
+    approve(office, application, assigns=False)
+    full = shows(office, "ana", False)
+    assert full["validFrom"] > emerging["validFrom"] and full["awardedDate"] == emerging["awardedDate"], full
+    assert may_transfer_by_application(office, "ana")
+    tell(office, "application.decision.withdrawn", subject, reviewerId="reviewer0", reason="Invented")
+    again = shows(office, "ana", True)
+    assert again["validFrom"] > full["validFrom"] and again["credentialStatus"] != full["credentialStatus"], again
+    assert not may_transfer_by_application(office, "ana")
+
+
+def a_leave_keeps_the_day_of_the_award(office):
+    before = claims_of(holders_copy(office, "dee", "MHS"))
+    tell(office, "standing.leave.started", "person/dee", association=HERE, fromOn=office.day(), untilOn=office.day(60))
+    office.advance_to(office.today() + datetime.timedelta(days=3))
+    tell(office, "renewal.ethics.attested", "person/dee", association=HERE, version="2026-12", signedOn=office.day())
+    tell(office, "standing.reinstatement.requested", "person/dee", association=HERE, requestedOn=office.day())
+    entry = wait_until("her return", lambda: entry_of(office, "dee", "MHS"))
+    assert entry["since"] == office.day(), entry
+    for claims in claims_of(holders_copy(office, "dee", "MHS")), claims_of(public_copy(office, entry)):
+        assert claims["awardedDate"].startswith("2015-06-15") and claims["validFrom"] > before["validFrom"], claims
+
+
+def joins(office, applications):
+    """Ben's other record holds nothing of that category, and Cy's holds it in full."""
+    endorse(office, "bea", f"{office.today().year + 1}-12-31")
+    endorse(office, "cyd", f"{office.today().year + 1}-12-31", "ERS")
+    for person, other in ("ben", "bea"), ("cy", "cyd"):
+        tell(office, "person.joined", f"person/{other}", otherPersonId=person, reason="Invented")
+    office.advance_to(office.today() + datetime.timedelta(days=1))
+    shows(office, "bea", True)
+    shows(office, "cyd", False)
+    for person in "cy", "ben":
+        tell(office, "application.withdrawn", f"application/{applications[person]}")
+    wait_until("the end of emerging status", lambda: not entry_of(office, "bea"))
+    shows(office, "cyd", False)
+
+
+def main():
+    with System() as system:
+        office = Association(system, HERE, "portal", others=[THERE])
+        applications = {}
+        for person in "ana", "ben", "cy", "dee":
+            endorse(office, person, f"{office.today().year + 1}-12-31")
+        for person in "ana", "ben", "cy":
+            applications[person] = grant_emerging(office, person)
+        a_transfer_is_refused(office)
+        the_second_review_and_its_undo(office, applications["ana"])
+        a_leave_keeps_the_day_of_the_award(office)
+        joins(office, applications)
+
+
+if __name__ == "__main__":
+    main()
