@@ -387,8 +387,8 @@ bool name_is_one_edit_apart(struct name_span typed, struct name_span word)
 
 static bool is_mistyped(const struct name_term *term, struct name_span word)
 {
-    return term->may_be_mistyped && MAX(word.length, term->word.length) >= 4 && is_latin(word) &&
-           name_is_one_edit_apart(term->word, word);
+    return term->may_be_mistyped && MAX(word.length, term->word.length) >= NAME_TYPO_LETTERS_MIN &&
+           is_latin(word) && name_is_one_edit_apart(term->word, word);
 }
 
 static bool take_similar(struct pairing *pairing, const struct name_term *term,

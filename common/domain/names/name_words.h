@@ -7,6 +7,7 @@
 enum {
     NAME_WORDS_MAX = 16, /* further words join the last one */
     NAME_NICKNAMES_MAX = 24,
+    NAME_TYPO_LETTERS_MIN = 4,
     NAME_TYPO_LETTERS_MAX = 32
 };
 

@@ -27,15 +27,33 @@ static GString *keep_digits(GString *text)
     return text;
 }
 
+/* Whether `words` has a word of four or more letters that `other` lacks.  A shorter one is a label, as in "Part II". */
+static bool has_own_long_word(const char *words, const char *other)
+{
+    for (const char *end = NULL; (end = strchr(words + 1, ' ')); words = end) {
+        g_autofree char *word = g_strndup(words, (size_t)(end - words) + 1);
+        unsigned letters = 0;
+        for (const char *at = word; *at; at = g_utf8_next_char(at))
+            letters += g_unichar_isalpha(g_utf8_get_char(at)) != 0;
+        if (letters >= NAME_TYPO_LETTERS_MIN && !strstr(other, word))
+            return true;
+    }
+    return false;
+}
+
 bool wf_titles_plainly_differ(const char *one, const char *other)
 {
     g_autoptr(GString) first = words_of(one), second = words_of(other);
     if (strstr(first->str, second->str) || strstr(second->str, first->str))
         return false;
+    bool may_be_mistyped =
+        has_own_long_word(first->str, second->str) || has_own_long_word(second->str, first->str);
     (void)g_string_replace(first, " ", "", 0);
     (void)g_string_replace(second, " ", "", 0);
-    if (!name_is_one_edit_apart((struct name_span){first->str, first->len},
-                                (struct name_span){second->str, second->len}))
+    if (g_string_equal(first, second))
+        return false;
+    if (!may_be_mistyped || !name_is_one_edit_apart((struct name_span){first->str, first->len},
+                                                    (struct name_span){second->str, second->len}))
         return true;
     /* A list may come again with a typing error corrected, but "Day 1" is not "Day 2". */
     return !g_string_equal(keep_digits(first), keep_digits(second));

@@ -3,8 +3,8 @@
 #ifndef WF_TITLES_H
 #define WF_TITLES_H
 
-/* False if a title is missing, if they differ only in case, accents, spacing, punctuation, or one letter, or if one only adds
- * words before or after the other, as "Infant sleep (webinar)" does to "Infant sleep". */
+/* False if a title is missing, if they differ only in case, accents, spacing, punctuation, or one letter of a word of
+ * four or more, or if one only adds words before or after the other, as "Infant sleep (webinar)" does to "Infant sleep". */
 bool wf_titles_plainly_differ(const char *one, const char *other);
 
 #endif
