@@ -1,5 +1,7 @@
 #!/usr/bin/python3
 """Every way to enter a training questions the same ones as repeats, and names the earlier entry."""
+import datetime
+
 from applicant import Applicant
 from apply_trainings import paste
 from applications_house import MASS, applications_house
@@ -10,6 +12,8 @@ FIRST = "Baby’s sleep, día 1"
 OTHERS = "Play", "Baby's sleep, día 12"
 REPEATS = "BABYS  SLEEP - DIA 1!", "Baby's sleep, día 1 (webinar)", "Baby's slep, día 1", ""
 NAMES = "Mia Sample", "Ben Invented", "Cam Example", "Dee Mockup", "Eli Madeup", "Fay Fiction"
+FIX = "If this row corrects it"
+RESENDERS = "Gus Notreal", "Hal Pretend"
 
 
 def saved(page, button):
@@ -81,6 +85,49 @@ def a_long_title_is_compared_as_stored(office):
     assert is_asked(trial("3"))
 
 
+def questions_a_corrected_list(send, button, year):
+    """The series is longer than one answer about alike entries, and the corrected row comes before the repeated ones."""
+    def listed(*rows, weeks=11):
+        series = [(f"{datetime.date(year, 3, 1) + datetime.timedelta(weeks=week)}", "Study group", "1") for week in range(weeks)]
+        return send([*((f"{year}-{day}", title, hours) for day, title, hours in rows), *series])
+
+    def passes(page):
+        assert FIX not in page.text, page
+        assert page.submit(button).status == 200
+
+    def asks(page, *words):
+        assert all(each in page.text for each in (FIX, *words)), (words, page)
+        return page
+
+    grief, songs = ("05-06", "Grief", "2"), ("05-06", "Songs", "2")
+    passes(listed(grief, weeks=10))
+    passes(listed(songs, grief))
+    for corrected in ("09-06", "Grief", "2"), ("09-06", "Greif", "2"), ("05-06", "Loss", "2"), ("05-06", "Greif", "3"):
+        page = asks(listed(corrected, songs), "Grief", f"May 6, {year}")
+        assert ("this list does not have" in page.text) == (corrected[2] == "2"), page
+    for other in ("09-06", "Grief", "3"), ("09-06", "Loss", "2"), ("05-06", "Loss", "3"):
+        assert FIX not in listed(other, songs).text, other
+    passes(listed(("09-06", "Grief", "2"), weeks=0))
+    asks(listed(("08-03", "Study group", "1"), weeks=10), f"May 10, {year}")
+
+
+def as_sheet(rows):
+    return "Date\tTitle\tHours\n" + "\n".join("\t".join(row) for row in rows)
+
+
+def corrected_on_a_record(office):
+    gus, hal = RESENDERS
+
+    def by_import(rows):
+        return office.trial(["Email", "Kind", "Date", "Title", "Hours"], *([email_of(gus), "Training", *row] for row in rows), kind="hours")
+
+    def by_own_sheet(rows):
+        return stranger(office).get(office.link(hal) + "/paste").submit("Continue", text=as_sheet(rows))
+
+    questions_a_corrected_list(by_import, "Import", office.year)
+    questions_a_corrected_list(by_own_sheet, "Add these hours", office.year)
+
+
 def in_an_application(house):
     robin = switch_on_own_pages(house.workspace, MASS)
     ada, pia = (Applicant(house, f"{name}@home.example").sign_in() for name in ("ada", "pia"))
@@ -95,13 +142,15 @@ def in_an_application(house):
 
     follows_the_rule(by_staff, "March 4, 2025")
     follows_the_rule(by_sheet, "March 4, 2025", repeats=REPEATS[:2])
+    questions_a_corrected_list(lambda rows: paste(pia, as_sheet(rows)), "Add these", 2023)
 
 
 if __name__ == "__main__":
     with open_office() as season:
-        season.endorse(*(season.row(name, "IMHS") for name in NAMES))
+        season.endorse(*(season.row(name, "IMHS") for name in NAMES + RESENDERS))
         season.advance("1d")
         on_a_record(season)
         a_long_title_is_compared_as_stored(season)
+        corrected_on_a_record(season)
     with applications_house() as applications:
         in_an_application(applications)

@@ -58,3 +58,8 @@ bool wf_titles_plainly_differ(const char *one, const char *other)
     /* A list may come again with a typing error corrected, but "Day 1" is not "Day 2". */
     return !g_string_equal(keep_digits(first), keep_digits(second));
 }
+
+bool wf_training_may_replace(const char *title, const char *old_title, bool is_same_day)
+{
+    return is_same_day || (title[0] && old_title[0] && !wf_titles_plainly_differ(title, old_title));
+}

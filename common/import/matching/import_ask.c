@@ -26,8 +26,9 @@
 #include "import_row_texts.def"
 #include "import_whose_texts.def"
 
-enum { ROWS_AT_ONCE = 20 }; /* kept small, since other users' requests wait meanwhile */
-enum { YEAR_2000 = 10957 }; /* the first day that an event takes as a renewal date */
+enum { ROWS_AT_ONCE = 20 };         /* kept small, since other users' requests wait meanwhile */
+enum { BYTES_AT_ONCE = 16 * 1024 }; /* leaves room in a question for one more row of any size */
+enum { YEAR_2000 = 10957 };         /* the first day that an event takes as a renewal date */
 
 #define STATUS(name) ENDORSE__V1__STANDING_STATUS__STANDING_##name
 
@@ -42,10 +43,13 @@ json_t *import_ask_rows(const struct import_source *source, enum wf_message owne
 {
     json_auto_t *asked = arguments, *all = json_array();
     const json_t *rows = json_object_get(asked, "rows");
-    for (size_t from = 0; from < json_array_size(rows); from += ROWS_AT_ONCE) {
+    for (size_t from = 0; from < json_array_size(rows);) {
         json_t *some = json_array(), *part = json_copy(asked);
-        for (size_t i = from; i < MIN(from + ROWS_AT_ONCE, json_array_size(rows)); i++)
-            (void)json_array_append(some, json_array_get(rows, i));
+        size_t end = MIN(from + ROWS_AT_ONCE, json_array_size(rows));
+        for (size_t bytes = 0; from < end && bytes < BYTES_AT_ONCE; from++) {
+            bytes += json_dumpb(json_array_get(rows, from), NULL, 0, JSON_COMPACT);
+            (void)json_array_append(some, json_array_get(rows, from));
+        }
         wf_put(part, "rows", some);
         (void)json_array_extend(
             all, json_object_get(source->ask(source->context, owner, view, part), "rows"));

@@ -107,7 +107,8 @@ bool import_judge_entries(const struct import_source *source, const struct impor
         return true;
     }
     import_name_entries(&comparison);
-    if (!import_find_corrected(source, answers->kind, list, rows, own))
+    if (!import_find_corrected(source, answers->kind, list, rows, own) ||
+        (is_hours && !import_find_replaced(&comparison)))
         return false;
     if (is_payments)
         import_ask_cents(&comparison, standings);

@@ -87,6 +87,11 @@ int import_purpose_fee(const struct import_row *row);
 bool import_compare_entry(const struct entry_comparison *comparison, struct import_row *row,
                           const json_t *found, const json_t *standing);
 
+/* ---- import_replaced_trainings.c ---- */
+
+/* Gives `whose.corrects` to each new row that may replace a training that the list lacks.  False: no answer. */
+bool import_find_replaced(const struct entry_comparison *comparison);
+
 /* ---- import_fee_choice.c ---- */
 
 void import_note_balance(const struct import_source *source, struct import_list *list,

@@ -3,7 +3,7 @@
  * between: the cells travel in the form, and every row is judged again whenever it is sent.  judge() takes one row,
  * and leaves it out (a total, or a "twin" of a known entry), asks about it (complain, doubt), or finds it ready.
  * Questions such as the order of day and month are asked once for all rows.  Rows are saved only when no question is
- * open. */
+ * open.  finish_row() asks about a row that may replace an entry which the sheet lacks. */
 #include "apply_trainings.h"
 
 #include "import_reading.h"
@@ -28,6 +28,7 @@ struct paste {
     struct visit *visit;
     struct renewal *renewal;      /* the visit's, or NULL */
     json_t *known;                /* the entries on record, and then the rows that will be added */
+    json_t *repeated;             /* has the IDs of the entries on record that a row repeats */
     json_t *topics;               /* the choices */
     json_t *supervisor_questions; /* a question for each supervisor of the rows */
     enum wf_day_order dates;
@@ -359,8 +360,23 @@ static const char *day_in(struct page *page, const json_t *entry, const char *na
                : "";
 }
 
-/* The question ends with the title, hours, and days of the entry or earlier row that this one may repeat. */
-static const char *question_of_repeat(const struct paste *paste, const json_t *alike)
+/* A sheet that repeats entries has come again.  Returns a training that it lacks now, and that the row may replace. */
+static const json_t *find_replaced(const struct paste *paste)
+{
+    const json_t *data = paste->data;
+    if (!json_object_size(paste->repeated) || wf_flag_in(data, "is_supervision"))
+        return NULL;
+    return FIRST_IN(one, paste->known,
+                    strcmp(wf_text_in(one, "kind_of_entry"), "training") == 0 &&
+                        !wf_flag_in(one, "dropped") && has_same(one, data, "hoursHundredths") &&
+                        !json_object_get(paste->repeated, wf_text_in(one, "entryId")) &&
+                        wf_training_may_replace(wf_text_in(data, "title"), wf_text_in(one, "title"),
+                                                has_same(one, data, "completedOn")));
+}
+
+/* Adds the title, hours, and days of the entry or earlier row that this one may repeat, and how to correct an entry. */
+static const char *question_of_repeat(const struct paste *paste, const char *question,
+                                      const json_t *alike)
 {
     struct visit *visit = paste->visit;
     struct page *page = visit->page;
@@ -369,16 +385,20 @@ static const char *question_of_repeat(const struct paste *paste, const json_t *a
     const char *figures =
         page_join(page, apply_hours_words(visit, wf_number_in(alike, "hoursHundredths")), ", ",
                   page_join(page, first, " – ", strcmp(first, last) == 0 ? "" : last));
-    return page_format(page, "%s (%s)",
-                       apply_in(visit, paste->renewal ? TEXT_ROW_SHARES_DAYS : TEXT_ROW_ALIKE),
-                       page_join(page, wf_text_in(alike, "title"), ": ", figures));
+    const char *named = page_format(page, "%s (%s)", apply_in(visit, question),
+                                    page_join(page, wf_text_in(alike, "title"), ": ", figures));
+    return json_object_get(alike, "kind_of_entry")
+               ? page_join(page, named, " ", apply_in(visit, TEXT_ROW_HOW_TO_CORRECT))
+               : named;
 }
 
-/* The sentence for a row that has a twin.  A twin without "kind_of_entry" is an earlier row of this sheet. */
+/* The sentence for a row that has a twin.  A twin without "kind_of_entry" is an earlier row of this sheet, and any
+ * other is noted as repeated. */
 static const char *why_not_again(const struct paste *paste, const json_t *twin)
 {
     if (!json_object_get(twin, "kind_of_entry"))
         return TEXT_ROW_REPEATS;
+    wf_put_flag(paste->repeated, wf_text_in(twin, "entryId"), true);
     return paste->renewal ? TEXT_ROW_AMONG_HOURS : TEXT_ROW_ENTERED;
 }
 
@@ -475,7 +495,9 @@ static void ask_about_doubts(struct paste *paste, bool was_removed)
     if (was_removed)
         doubt(paste, TEXT_ROW_REMOVED);
     else if (alike)
-        doubt(paste, question_of_repeat(paste, alike));
+        doubt(paste, question_of_repeat(
+                         paste, paste->renewal ? TEXT_ROW_SHARES_DAYS : TEXT_ROW_ALIKE, alike));
+    wf_put_flag(paste->row, "has_alike", alike != NULL);
     if (split[0])
         doubt(paste, strcmp(split, "marked") == 0 ? TEXT_ROW_MARKED : TEXT_ROW_SPLIT);
     if (paste->day.verdict == WF_TYPED_QUESTION)
@@ -522,16 +544,12 @@ static const char *judge(struct paste *paste)
         wf_put(paste->data, "competencies", json_copy(json_object_get(twin, "competencies")));
     }
     paste->room -= !twin;
-    if (is_ready(paste))
-        wf_hours_add(&paste->hours, wf_hours_of(wf_number_in(paste->data, "hoursHundredths")));
     (void)json_array_append(paste->known, paste->data);
     return NULL;
 }
 
 static json_t *read_row(struct paste *paste)
 {
-    static const char *const cells[] = {"title", "day",  "hours", "presenter", "description",
-                                        "topic", "sure", "said",  "split",     "began"};
     struct visit *visit = paste->visit;
     paste->data = json_object();
     paste->row = json_pack("{s:s s:o s:s s:b}", "n", paste->number, "data", paste->data,
@@ -539,7 +557,25 @@ static json_t *read_row(struct paste *paste)
     const char *left_out = judge(paste), *uncounted = why_uncounted(paste);
     wf_put_text(paste->row, "left_out", left_out ? apply_in(visit, left_out) : "");
     wf_put_text(paste->row, "uncounted", uncounted ? apply_in(visit, uncounted) : "");
-    wf_put_flag(paste->row, "is_ready", !left_out && is_ready(paste));
+    return paste->row;
+}
+
+/* Runs once all rows are read, since only then is it known which entries the sheet lacks. */
+static void finish_row(struct paste *paste, json_t *row)
+{
+    static const char *const cells[] = {"title", "day",  "hours", "presenter", "description",
+                                        "topic", "sure", "said",  "split",     "began"};
+    struct visit *visit = paste->visit;
+    paste->row = row;
+    paste->data = json_object_get(row, "data");
+    paste->number = wf_text_in(row, "n");
+    bool is_kept = !wf_text_in(row, "left_out")[0];
+    const json_t *replaced = is_kept && !wf_flag_in(row, "has_alike") ? find_replaced(paste) : NULL;
+    if (replaced)
+        doubt(paste, question_of_repeat(paste, TEXT_ROW_MAY_REPLACE, replaced));
+    wf_put_flag(row, "is_ready", is_kept && is_ready(paste));
+    if (wf_flag_in(row, "is_ready"))
+        wf_hours_add(&paste->hours, wf_hours_of(wf_number_in(paste->data, "hoursHundredths")));
     for (size_t i = 0; i < G_N_ELEMENTS(cells); i++) {
         const char *name = field_name(paste, cells[i]);
         wf_put(paste->row, page_format(visit->page, "its_%s", cells[i]),
@@ -547,7 +583,6 @@ static json_t *read_row(struct paste *paste)
                          "problem", page_error_of(visit->page, name), "marks",
                          page_invalid_of(visit->page, name)));
     }
-    return paste->row;
 }
 
 /* ---- the page ---- */
@@ -629,6 +664,7 @@ static void preview(struct visit *visit, json_t *entries)
     struct paste paste = {.visit = visit,
                           .renewal = visit->renewal,
                           .known = entries,
+                          .repeated = page_keep(page, json_object()),
                           .topics = visit->renewal ? renew_topics(visit->renewal, "")
                                                    : apply_choices(visit, "topic"),
                           .supervisor_questions = json_array(),
@@ -645,6 +681,9 @@ static void preview(struct visit *visit, json_t *entries)
     for (size_t i = 0; i < MIN(json_array_size(numbers), ROWS_MAX); i++) {
         paste.number = json_string_value(json_array_get(numbers, i));
         wf_append(rows, read_row(&paste));
+    }
+    FOR_EACH_IN (row, rows) {
+        finish_row(&paste, row);
     }
     ask_about_all(&paste);
     add_sum(&paste, rows);

@@ -118,6 +118,25 @@ static void put_provider(const struct lookup_state *lookup, json_t *object, cons
                     person_directory_name(lookup->intake, id, lookup->association));
 }
 
+/* A row with "listed" asks for the trainings that it may replace, and any other for the hours of its days. */
+static bool is_asked_for(const struct lookup_state *lookup, const struct person_activity *one)
+{
+    const json_t *listed = json_object_get(lookup->row, "listed");
+    if (listed)
+        return one->training == wf_number_in(lookup->row, "amount") &&
+               one->until >= wf_number_in(lookup->row, "since") &&
+               !json_object_get(listed, one->id);
+    return (wf_flag_in(lookup->row, "isSupervision") ? one->rsc : one->training) > 0 &&
+           shares_a_day(lookup, one->from, one->until);
+}
+
+static bool may_be_replaced(const struct lookup_state *lookup, const struct person_activity *one,
+                            const char *title)
+{
+    return wf_training_may_replace(wf_text_in(lookup->row, "title"), title,
+                                   one->until == wf_required_number(lookup->row, "until"));
+}
+
 static int put_overlapping_hours(const struct lookup_state *lookup, json_t *answer,
                                  struct wf_error *error)
 {
@@ -126,8 +145,7 @@ static int put_overlapping_hours(const struct lookup_state *lookup, json_t *answ
         g_new(struct person_activity, (size_t)lookup->person.activity_count);
     size_t count = 0;
     FOR_EACH (one, activities, &lookup->person) {
-        if ((is_supervision ? one->rsc : one->training) <= 0 ||
-            !shares_a_day(lookup, one->from, one->until))
+        if (!is_asked_for(lookup, one))
             continue;
         near[count] = *one;
         near[count++].details = may_use_title(lookup, one) ? one->details : 0;
@@ -139,6 +157,12 @@ static int put_overlapping_hours(const struct lookup_state *lookup, json_t *answ
     for (size_t i = 0; details && i < count; i++) {
         const struct person_activity *one = &near[i];
         const char *title = wf_text_in(json_array_get(details, i), "title");
+        if (json_object_get(lookup->row, "listed")) {
+            if (may_be_replaced(lookup, one, title))
+                (void)add_hours(answer, one->id, one->from, one->until, one->training, title,
+                                false);
+            continue;
+        }
         /* An entry that a join made of two has kept only one of their titles. */
         bool is_joined = memcmp(&one->former, &(struct wf_former){}, sizeof one->former) != 0;
         json_t *entry = add_hours(answer, one->id, one->from, one->until,
