@@ -6,6 +6,8 @@
  * 3. The act's Undo on the same day leaves the row and intake's periods as they were.
  * 4. On one endorsement, the status and the active days equal those of period_model.h.
  * 5. No Undo gets around a sanction.
+ * 6. A planned change equals the same act entered on its day.
+ * 7. Ending emerging status never ends a full endorsement.
  *
  * Only 3 and 4 excuse a story, and only one with an Undo and at least four acts, or with a grant under a death that is
  * undone.  The test prints how many.  STORIES=1 prints each. */
@@ -82,13 +84,15 @@ static struct story {
     wf_time stepped_at;
     int act_count;
     bool has_undo, is_beyond_model, has_grant_under_death;
+    bool
+        is_only_emerging; /* its last period began with an emerging approval, and has had no full one */
     char words[1024];
 } story;
 static struct standing other_record; /* the end of an earlier story, which "take over" joins */
 static struct {
     long stories, excused, under_death;
-    long taken[G_N_ELEMENTS(acts)];
 } counted;
+static GHashTable *taken; /* the acts that some story has */
 
 /* ---- playing ---- */
 
@@ -116,6 +120,9 @@ static void follow_step(const struct standing_event *event, wf_time now)
         model_add(&story.changes, is->overdue ? CHANGE_MISSED : CHANGE_LEAVE_OVER, is->since);
     if (was->overdue && is->last.due == was->term.due)
         model_remove(&story.changes, CHANGE_MISSED);
+    if (event->kind == STANDING_ON_GRANTED || event->kind == STANDING_ON_JOINED)
+        story.is_only_emerging = event->kind == STANDING_ON_GRANTED && event->grant.is_emerging &&
+                                 (story.is_only_emerging || was->status != STANDING_IS_ACTIVE);
     story.state = state;
     story.stepped_at = now;
     const char *fault = copies_fault(&story.copies);
@@ -276,7 +283,7 @@ static bool go_on(const struct act *act)
         (act->adds == CHANGE_RETURNED && state.cycle.due == 0))
         return false;
     counted.stories++;
-    counted.taken[act - acts]++;
+    (void)g_hash_table_add(taken, (void *)act);
     story.act_count += strcmp(act->words, "upgrade") != 0;
     story.has_undo |= is_undo(act);
     story.is_beyond_model |= act->is_beyond_model;
@@ -295,6 +302,7 @@ static bool go_on(const struct act *act)
 static void begin(void)
 {
     story = (struct story){.today = day("2026-11-25")};
+    taken = taken != NULL ? taken : g_hash_table_new(NULL, NULL);
     on_step = follow_step;
     script_play(
         "at CT-AIMH; 2026-03-01 grant asked endorsed 2022-06-01; 2026-03-01 member 2035-06-30");
@@ -309,23 +317,27 @@ static void tell_counts(void)
                  counted.stories, counted.excused, counted.under_death);
 }
 
-static void walk_all(int depth) // NOLINT(misc-no-recursion): it is at most ALL_UP_TO deep
+/* Calls `at_each` after each story, and then goes on from that story. */
+// NOLINTNEXTLINE(misc-no-recursion): `depth` limits it.
+static void walk_all(const struct act *from, size_t count, int depth, void (*at_each)(void))
 {
     g_autofree struct story *saved = g_memdup2(&story, sizeof story);
-    for (const struct act *act = acts; act < acts + G_N_ELEMENTS(acts); act++) {
-        if (go_on(act) && depth > 1)
-            walk_all(depth - 1);
+    if (at_each != NULL)
+        at_each();
+    for (const struct act *act = from; depth > 0 && act < from + count; act++) {
         go_back_to(saved);
+        if (go_on(act))
+            walk_all(from, count, depth - 1, at_each);
     }
 }
 
 START_TEST(every_short_story_keeps_its_days)
 {
     begin();
-    walk_all(ALL_UP_TO);
+    walk_all(acts, G_N_ELEMENTS(acts), ALL_UP_TO, NULL);
     tell_counts();
     for (size_t i = 0; i < G_N_ELEMENTS(acts); i++)
-        ck_assert_msg(counted.taken[i] > 0, "never taken: %s", acts[i].words);
+        ck_assert_msg(g_hash_table_contains(taken, &acts[i]), "never taken: %s", acts[i].words);
 }
 END_TEST
 
@@ -348,6 +360,69 @@ START_TEST(longer_stories_keep_their_days)
         go_back_to(&start);
     }
     tell_counts();
+}
+END_TEST
+
+static long compared;
+
+static void compare_plans(void)
+{
+    static const char *const changes[] = {"leave 2027-12-01", "retire", "end resignation"};
+    static struct story saved, planned;
+    saved = story;
+    for (size_t i = 0; i < G_N_ELEMENTS(changes); i++) {
+        g_autofree char *ahead = g_strconcat(changes[i], " on > by-staff", NULL);
+        g_autofree char *on_its_day = g_strconcat(changes[i], " by-staff", NULL);
+        go_back_to(&saved);
+        if (!play(ahead))
+            continue;
+        expect(copies_have_same_days(&story.copies, &saved.copies), "a plan is read as a status");
+        pass_days(BACKDATED);
+        planned = story;
+        go_back_to(&saved);
+        pass_days(BACKDATED);
+        (void)play(on_its_day);
+        expect(copies_have_same_days(&story.copies, &planned.copies) &&
+                   state.phase == planned.state.phase &&
+                   state.leave_until == planned.state.leave_until &&
+                   state.designations[0].status == planned.state.designations[0].status,
+               "the planned change differs");
+        compared++;
+    }
+}
+
+START_TEST(a_planned_change_equals_the_act_on_its_day)
+{
+    begin();
+    walk_all(acts, G_N_ELEMENTS(acts), 2, compare_plans);
+    ck_assert_int_gt(compared, 100);
+}
+END_TEST
+
+static void end_emerging_status(void)
+{
+    const struct story before = story;
+    (void)play("archive by-application app e1");
+    if (before.is_only_emerging)
+        expect(state.designations[0].status != STANDING_IS_ACTIVE, "emerging status goes on");
+    else if (before.state.designations[0].status == STANDING_IS_ACTIVE)
+        expect(copies_have_same_days(&story.copies, &before.copies), "a full endorsement ends");
+    compared += before.is_only_emerging;
+}
+
+START_TEST(the_end_of_emerging_status_spares_a_full_endorsement)
+{
+    static const struct act approvals[] = {
+        {"grant asked emerging app e1", .is_beyond_model = true},
+        {"grant asked app e1", .is_beyond_model = true},
+        {"grant asked app a=", .is_beyond_model = true},
+        {"grant transferred out-of VAIMH endorsed 2020-03-01 moved <", .is_beyond_model = true},
+        {"end resignation", .is_beyond_model = true},
+        {"take over", .is_beyond_model = true},
+        {.words = "wait"}};
+    begin();
+    walk_all(approvals, G_N_ELEMENTS(approvals), 4, end_emerging_status);
+    ck_assert_int_gt(compared, 10);
 }
 END_TEST
 
