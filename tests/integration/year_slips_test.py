@@ -6,7 +6,7 @@ import types
 from applicant import Applicant
 from apply_trainings import paste
 from own_pages import switch_on_own_pages
-from renewal_office import ASSOCIATION, email_of, open_office, stranger
+from renewal_office import ASSOCIATION, email_of, open_office, sees, stranger
 
 SLIPS = "March 4, 20255", "March 25", "March 4, 202", "3/4/202", "3/4/1024", "4/22/1925"
 RENEWER = "Glen Example"
@@ -43,6 +43,10 @@ def main():
         # A sheet asks what the form beside it asks.
         text = paste(ada, "Title\tDate\tHours\nSleep\t4/22/1962\t2\nPlay\t4/22/2020\t400").text
         assert "Row 2: Is 1962 the right year?" in text and "Row 3: Is 400 hours right?" in text, text
+        # The form asks about a repeat, as the sheet does.
+        assert all(ada.add("training", title=title, other_hours="").status == 200 for title in ("Listening to babies", "Grief"))
+        asked = sees(ada.add("training", hoursHundredths="4", other_hours=""), "You already have hours", "Listening to babies", status=422)
+        sees(asked.submit("Save", other_hours="yes"))
 
 
 if __name__ == "__main__":

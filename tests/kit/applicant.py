@@ -63,6 +63,8 @@ class Applicant(Member):
         return page
 
     def add(self, of, /, **fields):
+        """A training counts as another one, unless `other_hours` is empty."""
+        fields = {"other_hours": "yes"} | fields if of == "training" else fields
         return keep_typed(self.post(self.url + "/entry", of=of, **ENTRIES[of] | fields))
 
     def name_rater(self, name, email, role="RATER_COLLEAGUE", **fields):

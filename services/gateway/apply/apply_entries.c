@@ -250,6 +250,23 @@ static const json_t *compare_hours(struct visit *visit, const json_t *old, const
     return latest;
 }
 
+/* Asks about a new training that may be one of the application's, as a sheet does. */
+static void compare_training(struct visit *visit, const json_t *data)
+{
+    const json_t *all = apply_some_entries(visit, "training", "");
+    const json_t *alike =
+        FIRST_IN(other, all,
+                 !wf_flag_in(other, "dropped") && apply_are_alike(other, data) &&
+                     strcmp(wf_text_in(other, "entryId"), wf_text_in(data, "entryId")) != 0);
+    if (!alike)
+        return;
+    wf_put_text(
+        visit->model, "overlap",
+        page_join(visit->page, wf_text_in(alike, "title"), ": ", wf_text_in(alike, "text")));
+    if (!page_field(visit->page, "other_hours")[0])
+        page_problem(visit->page, "other_hours", TEXT_HOURS_OVERLAP);
+}
+
 /* A new entry's ID comes from the form, so one that is sent twice is saved once.  Returns the sentence for the next
  * page, or NULL. */
 static const char *save(struct visit *visit, const struct apply_kind *kind, const json_t *old)
@@ -271,6 +288,8 @@ static const char *save(struct visit *visit, const struct apply_kind *kind, cons
         ((is_rsc || kind->message == WF_MESSAGE_WORK_ADDED) &&
          !name_supervisor(visit, old, data, is_rsc, &supervisor_needs_record, &pick)))
         return NULL;
+    if (!old && kind->message == WF_MESSAGE_TRAINING_ADDED)
+        compare_training(visit, data);
     json_t *earlier = page_keep(page, json_object());
     divide(visit, is_rsc ? compare_hours(visit, old, data) : NULL, data, earlier);
     if (page_is_waiting(page) || page_has_problems(page))

@@ -102,7 +102,7 @@ static bool ends_before(const json_t *one, const json_t *other)
 /* Whether two entries could be the same thing.  Trainings, which alone have a "topic", must have the same day,
  * and titles that do not tell them apart.  Other entries must have the same level and kind, and neither may end before
  * the other begins. */
-static bool are_alike(const json_t *one, const json_t *other)
+bool apply_are_alike(const json_t *one, const json_t *other)
 {
     if (json_object_get(one, "topic"))
         return are_same(one, other, "completedOn") &&
@@ -119,7 +119,7 @@ static bool target_has(json_t *entry, const json_t *target_entries, const char *
     json_t *twin = wf_array_find(target_entries, "id", wf_text_in(entry, "id"));
     for (size_t i = 0; !twin && i < json_array_size(target_entries); i++) {
         json_t *one = json_array_get(target_entries, i);
-        if (!are_alike(one, entry) ||
+        if (!apply_are_alike(one, entry) ||
             g_strcmp0(json_string_value(json_object_get(one, "met_in")), source) == 0)
             continue;
         if (wf_number_in(one, "hoursHundredths") == wf_number_in(entry, "hoursHundredths") &&

@@ -43,4 +43,6 @@ const json_t *apply_renewal(struct visit *visit);
 /* Adds "renewal_url" and what else the home page says of these rows of the person's "standings". */
 void apply_add_standings(struct visit *visit, json_t *standings);
 
+bool apply_are_alike(const json_t *one, const json_t *other);
+
 #endif
