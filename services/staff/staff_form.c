@@ -213,6 +213,7 @@ bool staff_form_open(struct staff_form *form, const struct staff_row *rows, cons
     if (rows->kind == STAFF_END)
         return false;
     form->row = rows;
+    form->act = rows + 1;
     form->done = rows->done;
     (void)json_object_update_new(
         form->facts, json_pack("{s:s s:s s:s s:s s:s s:s s:b}", "code", page->association,

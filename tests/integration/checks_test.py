@@ -63,7 +63,7 @@ def a_paper_renewal_is_one_form(office):
     sees(partly.submit("Save", **hours(2, "6", f"October {year}")), "The renewal is saved", "Up to date", "Sleep and play", "7001")
     stale = sees(form.submit("Save", **whole), "made a change after you opened", status=422)
     sees(stale.submit("Save", endorsement="FA-IMH"), "already renewed", status=422)
-    again = sees(paper(office, name).submit("Save", **whole), "An entry of 9 hours", "$25, paid on", status=422)
+    again = sees(paper(office, name).submit("Save", **whole), "on record already: Sleep and play", "$25, paid on", status=422)
     assert again.html.count('name="sure"') == 1
     assert standing(office, name)["hours"] == 3
     assert paid(office, name) == [2500]
@@ -166,6 +166,7 @@ def a_check_is_late_by_its_date(office):
         sees(page, "Date on the check", "decides whether it was on time")
     late = paper(office, name).submit("Save", **hours(1, "15", f"March {year}"), ethics="yes", statement="yes", until=f"{year + 1}-06-30",
                                       amount="25", number="1")
+    late = late.submit("Save", **yes(late))
     assert "so it is late" not in sees(late, "$25 to pay").text
     page = sees(paper(office, name).submit("Save", on=f"{year}-12-27"), f"payment is dated January 5, {year + 1}, so it is late")
     sees(office.get("/renewals/checks").submit(PREVIEW, **lines((name, "25", "2"))), "Completes the renewal")
@@ -289,8 +290,7 @@ def every_page_asks_which_renewal_an_old_check_is_for(office):
 
 def slips_of_january_and_of_two_fees_are_asked_about(office):
     last_year = f"{office.year - 1}-10-01"
-    page = sees(paper(office, "Old Alone").submit("Save", ethics="yes", statement="yes", on=last_year), "the right year", status=422)
-    sees(page.submit("Save", **yes(page)), "This renewal opened on", f"{office.year}, and an earlier form", status=422)
+    sees(paper(office, "Old Alone").submit("Save", ethics="yes", on=last_year), "opened on", f"{office.year}, and an earlier form", status=422)
     office.tell("application.registered", "application/APP-4", association=ASSOCIATION, personId=office.id_of("Old Alone"),
                 category="FS", ageLine="IMH", registeredOn=f"{office.year}-10-01")
     office.system.wait_quiet()
@@ -304,9 +304,67 @@ def slips_of_january_and_of_two_fees_are_asked_about(office):
         sees(office.get(path).submit("Save", **{field: f"{office.year + 1}-12-31"}), f"lasts through December 31, {office.year + 2}", status=422)
 
 
+def two_lines_of_one_form_may_be_the_same(office):
+    name, day = "Dot Double", f"March 4, {office.year}"
+    form = paper(office, name)
+    typed = hours(1, "8", day, what="Sleep and play") | hours(2, "2", day, what="Grief") | hours(4, "8", day, what="Sleep and Play")
+    page = sees(form.submit("Save", **typed), "Line 4 may repeat line 1: Sleep and play", status=422)
+    assert page.text.count("may repeat") == 1 and standing(office, name)["hours"] == 0, page
+    sees(page.submit("Save", sure=re.search('name="sure" value="([^"]*)"', page.html)[1]), "The renewal is saved")
+    assert standing(office, name)["hours"] == 3
+
+
+def hours_that_count_for_nothing_are_asked_about(office):
+    name, year = "Hal Hours", office.year
+    asked = f"Is {year - 1} the right year? Hours from before January 1, {year} count for no"
+    sees(paper(office, name).submit("Save", **hours(1, "3", f"March {year - 1}")), asked, status=422)
+    form = office.person(name).follow("Enter hours")
+    page = sees(form.submit("Save", topic="Training", amount="2", on=f"December {year - 1}", title="Sleep"), asked, status=422)
+    sees(page.submit("Save", **yes(page)), "The hours are saved")
+    sees(office.person(name).follow("Enter hours").submit("Save", topic="Training", amount="2", title="Grief", on=f"December 20, {year - 1}",
+                                                          until=f"{year}-01-01"), "The hours are saved")
+
+
+def a_check_of_last_year_is_asked_about_its_year(office):
+    form = office.person("Hal Hours").follow("Enter a payment")
+    sees(form.submit("Save", amount="25", on=f"{office.year - 1}-10-01"), f"Is {office.year - 1} the right year? A payment dated", status=422)
+
+
+def a_form_of_last_year_gets_one_message(office):
+    typed = hours(1, "3", f"March {office.year}") | {"ethics": "yes", "on": f"{office.year - 1}-10-01", "amount": "25"}
+    page = sees(paper(office, "Hal Hours").submit("Save", **typed), "This renewal opened on", status=422)
+    assert not yes(page) and not re.search("right year|dated after the form|earlier renewal", page.text), page
+    sees(page.submit("Save", on=f"{office.year}-10-01"), "The renewal is saved")
+
+
+def a_membership_that_is_too_short_says_so(office):
+    sees(paper(office, "Meg Member").submit("Save", until=f"{office.year}-11-30"), f"Membership Missing Only through November 30, {office.year}")
+
+
+def a_fee_that_is_not_due_yet_is_not_called_owed(office):
+    form = paper(office, "Fin Finished")
+    sees(form.submit("Save", amount="2500"), "far more than the $25 that they owe", status=422)
+    sees(form.submit("Save", **hours(1, "15", f"March {office.year}"), ethics="yes", statement="yes", until=f"{office.year + 1}-06-30",
+                     amount="25"), "Up to date")
+    form = sees(office.person("Fin Finished").follow("Enter a payment"), "owe nothing")
+    sees(form.submit("Save", amount="2500"), "far more than the usual $25", status=422)
+
+
+def a_date_that_makes_a_form_late_is_asked_about(office):
+    """The office is in January."""
+    name, year = "Jan Mailed", office.year
+    form, typed = paper(office, name), {"ethics": "yes", "statement": "yes", "amount": "25"}
+    sees(form.submit("Save", **typed), "really the date on the form", f"due on December 31, {year}", status=422)
+    page = sees(form.submit("Save", **typed, on=f"{year + 1}-01-02", received=f"{year}-12-20"), f"Is January 2, {year + 1} really", status=422)
+    assert paid(office, name) == []
+    assert "to pay" not in sees(page.submit("Save", on=f"{year}-12-20"), "The renewal is saved").text
+    sees(paper(office, "Jo January").submit("Save", **typed, on=f"{year + 1}-01-02"), "The renewal is saved", "$25 to pay")
+
+
 def fill(office):
     names = "Ana Sample", "Ben Placeholder", "Pia Paper", "Ola Short", "Eli Example", "Cy Coordinator", "Bo Both", "Sam Twin", "Lee Late", "Tia Twice"
     names += "Una Alone", "Pat Posted", "Fay File", "Nan Notice", "Stu Stack", "Old Alone", "Old Notice", "Old Stack"
+    names += "Dot Double", "Hal Hours", "Meg Member", "Fin Finished", "Jan Mailed", "Jo January"
     office.endorse(*map(office.row, names), office.row("Gia Mockup", email=""))
     office.get("/my-records").submit("This record is mine", record=email_of("Cy Coordinator"))
     office.system.add_portal("office", ASSOCIATION)
@@ -334,7 +392,10 @@ def filled_office():
 
 SCENES = (a_paper_renewal_is_one_form, a_form_is_corrected_or_says_how, a_stack_is_previewed_and_saved_once, a_line_asks_or_is_kept,
           a_check_that_another_payment_overtook_pays_twice, an_owner_refuses_one_line, every_page_asks_the_same,
-          every_page_asks_which_renewal_an_old_check_is_for, slips_of_january_and_of_two_fees_are_asked_about, a_check_is_late_by_its_date,
+          every_page_asks_which_renewal_an_old_check_is_for, slips_of_january_and_of_two_fees_are_asked_about,
+          two_lines_of_one_form_may_be_the_same, hours_that_count_for_nothing_are_asked_about, a_check_of_last_year_is_asked_about_its_year,
+          a_form_of_last_year_gets_one_message, a_membership_that_is_too_short_says_so, a_fee_that_is_not_due_yet_is_not_called_owed,
+          a_check_is_late_by_its_date, a_date_that_makes_a_form_late_is_asked_about,
           a_new_check_pays_an_approved_application, an_application_number_says_what_a_check_is_for)
 
 if __name__ == "__main__":

@@ -6,14 +6,14 @@
 
 /* The form's own limits come first, so that no question is asked about a day that they refuse. */
 static void check_days(struct page *page, const struct wf_hours_form *form, const char *field,
-                       struct wf_range days)
+                       struct wf_range days, struct wf_plausible_days plausible)
 {
     if (form->if_early && days.first < form->earliest)
         page_problem(page, field, form->if_early);
     else if (days.last > form->latest)
         page_problem(page, field, form->if_late ? form->if_late : TEXT_HOURS_AHEAD);
     else
-        page_check_day(page, field, days.first, page_days(page, WF_CYCLE));
+        page_check_day(page, field, days.first, plausible);
 }
 
 /* Both days are 0 unless they can be read and are in order. */
@@ -28,17 +28,23 @@ static struct wf_range read_days(struct page *page, const struct wf_hours_form *
         days.last = page_date_field(page, form->until, any);
     if (days.first == WF_NO_DATE || days.last == WF_NO_DATE)
         return (struct wf_range){0};
+    *is_month = !has_until && from.is_month;
+    wf_date end = *is_month ? wf_date_add_months(days.first, 1) - 1 : days.last;
+    struct wf_plausible_days plausible = page_days(page, WF_CYCLE);
+    if (days.first <= end && end < form->counts_from) {
+        plausible.first = form->counts_from;
+        plausible.if_early = form->if_uncounted;
+    }
     check_days(page, form, form->from,
-               (struct wf_range){days.first, has_until ? days.first : days.last});
+               (struct wf_range){days.first, has_until ? days.first : days.last}, plausible);
     if (days.last < days.first) {
         page_problem(page, form->until, TEXT_DAYS_REVERSED);
         return (struct wf_range){0};
     }
     if (has_until && days.last > form->latest)
-        check_days(page, form, form->until, (struct wf_range){days.last, days.last});
-    *is_month = !has_until && from.is_month;
+        check_days(page, form, form->until, (struct wf_range){days.last, days.last}, plausible);
     if (*is_month)
-        days.last = MIN(wf_date_add_months(days.first, 1) - 1, form->latest);
+        days.last = MIN(end, form->latest);
     return days;
 }
 

@@ -11,6 +11,8 @@ struct wf_hours_form {
     const char *if_early, *if_late; /* the sentences for that; `if_late` may be NULL for today */
     const json_t *edited;           /* the entry that the form edits, or NULL */
     const char *locale;             /* for a day such as 3/4/2026 */
+    wf_date counts_from;            /* hours that end before this day are asked about */
+    const char *if_uncounted;       /* why, as a sentence */
 };
 /* Makes a row of the form, and notes its problems and questions.  A month as the first day lasts to its end, or through
  * `latest`, unless there is a last day.  The row has a `provider` if the caller must look one up. */

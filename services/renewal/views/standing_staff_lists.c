@@ -377,10 +377,29 @@ static int64_t max_owed(const json_t *shown)
     return MAX(charged > 0 ? charged : to_return, wf_number_in(shown, "feeOwed"));
 }
 
+/* The first day whose hours can still count: for a renewal that is to come, was missed, or is audited, or for a return.
+ * One that was completed early can open again until it is due. */
+static wf_date hours_count_from(const struct standing_case *at, bool is_audited)
+{
+    wf_date first = 0, today = at->today;
+    FOR_EACH (one, designations, at->standing) {
+        wf_date from = one->status == STANDING_IS_ACTIVE
+                           ? one->term.hours_from
+                           : standing_return_hours_from(at->standing, today);
+        if (one->overdue)
+            from = MIN(from, one->term.hours_from);
+        if (one->last.due != 0 && (today <= one->last.due || is_audited))
+            from = MIN(from, one->last.hours_from);
+        if (one->status != STANDING_IS_NOTHING && (first == 0 || from < first))
+            first = from;
+    }
+    return first;
+}
+
 /* "payments" {rows: [{person, amount, on, until}]}: {rows}, with what is {owed}, the {due} date that comes next and its {lastDay},
  * {earlierUntil} and {wayBack} as a standing has them, all payments from these days as {alike}, and the
  * {removed} ones of that amount.  {inFull} has the IDs of the hours that an exception counts in full.  The payment that a
- * row names as its {entry} is alike on any day. */
+ * row names as its {entry} is alike on any day.  Hours before {hoursFrom} count for nothing. */
 static json_t *view_payments(void *context, const json_t *asked, struct wf_error *error)
 {
     const struct roster *roster = context;
@@ -409,6 +428,8 @@ static json_t *view_payments(void *context, const json_t *asked, struct wf_error
         wf_put_number(answer, "lastDay",
                       MAX(wf_number_in(shown, "lastDay"), wf_number_in(shown, "missedUntil")));
         wf_put_number(answer, "earlierUntil", wf_number_in(shown, "earlierUntil"));
+        wf_put_number(answer, "hoursFrom",
+                      hours_count_from(&roster->at, wf_flag_in(shown, "isAudited")));
         wf_view_removed(answer, &roster->at.standing->removed_payments, row, false);
         wf_put(answer, "inFull", entries_in_full(roster->at.standing));
     }

@@ -174,4 +174,7 @@ void applications_fill_verdict(struct page *page, json_t *file);
 /* A FileAct with the form's decision, reasons, and the state it saw.  Notes what is missing unless it is a draft. */
 json_t *applications_read_verdict(struct page *page, const json_t *file, const char *kind);
 
+/* In words, how long a membership lasts. */
+const char *applications_through(struct page *page, const char *day, bool is_enough);
+
 #endif

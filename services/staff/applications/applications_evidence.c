@@ -51,14 +51,18 @@ static bool is_yes_or_no(const json_t *requirement)
            staff_is(requirement, "code", "education-or-work");
 }
 
+const char *applications_through(struct page *page, const char *day, bool is_enough)
+{
+    return page_format_text(page, is_enough ? TEXT_THROUGH : TEXT_ONLY_THROUGH, {"date", day});
+}
+
 /* In words, what the file has of the requirement. */
 static const char *state_of(struct page *page, const json_t *file, const json_t *requirement)
 {
     int64_t have = wf_number_in(requirement, "have");
     if (json_object_get(requirement, "through_day"))
-        return page_format_text(page,
-                                wf_flag_in(requirement, "met") ? TEXT_THROUGH : TEXT_ONLY_THROUGH,
-                                {"date", wf_text_in(requirement, "through_day")});
+        return applications_through(page, wf_text_in(requirement, "through_day"),
+                                    wf_flag_in(requirement, "met"));
     if (json_object_get(requirement, "signed_day"))
         return page_format_text(page, TEXT_SIGNED, {"date", wf_text_in(requirement, "signed_day")});
     if (json_object_get(requirement, "rater_name"))

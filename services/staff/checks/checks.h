@@ -23,7 +23,8 @@ extern const struct staff_field paper_hours_field, paper_member_field, paper_che
 bool paper_send(struct staff_form *form, struct page_call call);
 bool paper_send_hours(struct staff_form *form, struct page_call call);
 bool paper_has_entries(struct page *page);
-void paper_refuse_early_form(const struct staff_form *form);
+bool paper_refuse_early_form(const struct staff_form *form); /* true if it did */
+void paper_ask_if_late(const struct staff_form *form);
 /* Before the form is shown. */
 void paper_add_facts(const struct staff_form *form);
 

@@ -15,6 +15,7 @@
 #include "people/people_form.h"
 #include "people/person_payment.h"
 #include "wf_hours_form.h"
+#include "wf_titles.h"
 #include "wf_validate.h"
 
 #include "checks_texts.def"
@@ -52,20 +53,53 @@ bool paper_has_entries(struct page *page)
 /* ---- reading ---- */
 
 /* Renewal would refuse the form too, but only after its hours were saved, and in words for someone who is early. */
-void paper_refuse_early_form(const struct staff_form *form)
+bool paper_refuse_early_form(const struct staff_form *form)
 {
     struct page *page = form->page;
     wf_date on = wf_day_to_look_up(page_field(page, "on"));
     wf_date opens = people_int(person_of(form), "opensOn");
-    if (on != WF_NO_DATE && on < opens && opens <= page->today)
+    bool is_early = on != WF_NO_DATE && on < opens && opens <= page->today;
+    if (is_early)
         page_problem(page, "on",
                      page_format_text(page, TEXT_PAPER_EARLY, {"date", staff_day(page, opens)}));
+    return is_early;
+}
+
+static bool has_form_on_record(const json_t *person)
+{
+    const json_t *endorsements = json_object_get(person, "endorsements");
+    wf_date opens = people_int(person, "opensOn");
+    return opens != 0 && ANY_IN(one, endorsements,
+                                wf_flag_in(one, "isDue") && people_int(one, "formOn") >= opens);
+}
+
+/* The date starts as today, and December's mail is often entered in January. */
+void paper_ask_if_late(const struct staff_form *form)
+{
+    struct page *page = form->page;
+    const json_t *offered = json_object_get(form->facts, "forms"),
+                 *chosen = page_fields(page, "endorsement");
+    wf_date on = wf_day_to_look_up(page_field(page, "on")),
+            paid_on = wf_day_to_look_up(page_field(page, check_fields.day)), due = on;
+    if (on == WF_NO_DATE || on > page->today || has_form_on_record(person_of(form)))
+        return;
+    FOR_EACH_IN (kind, chosen) {
+        wf_date its = people_int(wf_array_find(offered, "kind", json_string_value(kind)), "due");
+        if (its != 0)
+            due = MIN(due, MAX(its, people_int(person_of(form), "extendedUntil")));
+    }
+    if (on > due && (on == page->today || (paid_on != WF_NO_DATE && paid_on <= due)))
+        page_ask_sure(page, "on", staff_iso(page, on),
+                      page_format_text(page, TEXT_PAPER_LATE, {"date", staff_day(page, on)},
+                                       {"due", staff_day(page, due)}),
+                      page_format_text(page, TEXT_PAPER_IS_DATED, {"date", staff_day(page, on)}));
 }
 
 /* A paper form can list hours only through its own date.  For a form dated March 10, "March" ends
  * on March 10, and a later day is an error. */
-static bool read_line(struct page *page, int line, struct import_row *row)
+static bool read_line(const struct staff_form *form, int line, struct import_row *row)
 {
+    struct page *page = form->page;
     const char *what = typed(page, "what", line), *problem = NULL;
     wf_date form_on =
         wf_typed_day(page_field(page, "on"), page_days(page, WF_ANY_DAY), NULL).days.first;
@@ -78,7 +112,7 @@ static bool read_line(struct page *page, int line, struct import_row *row)
                                                                    : page->today,
                                    .if_late = TEXT_PAPER_HOURS_LATER,
                                    .locale = page->locale};
-    wf_hours_form_read(page, &fields, row);
+    people_read_hours(form, fields, row);
     const char *id = row->provider[0] ? people_supervisor(page, row->provider, &problem) : NULL;
     if (id && !id[0])
         page_problem(page, field(page, "what", line), problem);
@@ -104,20 +138,53 @@ static void doubt_repeat(struct page *page, const struct import_row *row, const 
     }
 }
 
+/* The rule is that for hours on record.  Overlapping hours with one supervisor are refused, so a yes would lead nowhere. */
+static bool may_repeat(const struct import_row *row, const struct import_row *other)
+{
+    bool is_supervision = row->topic >= IMPORT_SUPERVISION;
+    if (is_supervision != (other->topic >= IMPORT_SUPERVISION) || row->on > other->until ||
+        row->until < other->on)
+        return false;
+    return is_supervision
+               ? !row->provider_id[0] || strcmp(row->provider_id, other->provider_id) != 0
+               : !wf_titles_plainly_differ(row->title ? row->title : "",
+                                           other->title ? other->title : "");
+}
+
+/* `rows` is indexed by line, and a line that was not read has no hours. */
+static void doubt_lines_above(struct page *page, const struct import_row *rows, int line,
+                              json_t *doubts)
+{
+    for (int above = 1; above < line; above++) {
+        const struct import_row *other = &rows[above];
+        if (!other->hundredths || !may_repeat(&rows[line], other))
+            continue;
+        json_auto_t *entry = json_pack("{s:i s:i s:i s:s*}", "on", other->on, "until", other->until,
+                                       "amount", other->hundredths, "title", other->title);
+        wf_append(doubts, json_string(page_format_text(
+                              page, TEXT_DOUBT_LINE_ABOVE, {"line", wf_number(line)},
+                              {"above", wf_number(above)},
+                              {"entry", people_describe_hours(page, other, entry)})));
+    }
+}
+
 static void read_hours(struct staff_form *form, const struct staff_row *field_row)
 {
     struct page *page = form->page;
     const char *key = checks_key(page, "paper");
     json_t *doubts = staff_list_in(form->facts, "doubts");
+    struct import_row rows[HOURS_LINES + 1] = {};
     for (int line = 1; line <= HOURS_LINES; line++) {
         struct import_row row;
         struct import_act act;
-        if (!has_hours(page, line) || !read_line(page, line, &row))
+        if (!has_hours(page, line) || !read_line(form, line, &row))
             continue;
         json_t *data = json_object();
         (void)g_strlcpy(row.id, wf_text_in(form->facts, "id"), sizeof row.id);
         (void)g_snprintf(row.whose.entry, sizeof row.whose.entry, "%s-%d", key, line);
         doubt_repeat(page, &row, key, doubts);
+        rows[line] = row;
+        doubt_lines_above(page, rows, line, doubts);
         import_act_fill(&act, &row, IMPORT_PART_FACT, &(struct import_terms){.kind = IMPORT_HOURS});
         import_hours_event(&act.payload.base, NULL, data);
         wf_append(staff_list_in(form->data, field_row->name),
@@ -242,7 +309,7 @@ static void report_saved_parts(const struct staff_form *form)
 void paper_add_facts(const struct staff_form *form)
 {
     struct page *page = form->page;
-    const json_t *person = person_of(form), *endorsements = json_object_get(person, "endorsements");
+    const json_t *person = person_of(form);
     for (int line = 1; line <= HOURS_LINES; line++) {
         wf_append(staff_list_in(form->facts, line <= LINES_IN_SIGHT ? "first_hours" : "more_hours"),
                   line_model(page, line));
@@ -252,11 +319,7 @@ void paper_add_facts(const struct staff_form *form)
     for (enum import_topic topic = IMPORT_TRAINING; topic < IMPORT_TOPIC_COUNT; topic++)
         wf_append(staff_list_in(form->facts, "kinds_of_hours"),
                   json_string(import_topic_name(topic)));
-    FOR_EACH_IN (one, endorsements) {
-        if (wf_flag_in(one, "isDue") && people_int(person, "opensOn") != 0 &&
-            people_int(one, "formOn") >= people_int(person, "opensOn"))
-            wf_put_flag(form->facts, "form_on_record", true);
-    }
+    wf_put_flag(form->facts, "form_on_record", has_form_on_record(person));
     wf_put_text(form->facts, "owed_now", payment_money(page, payment_sum(person, "owedMinor")));
     wf_put_text(form->facts, "paper_key", checks_key(page, "paper"));
     wf_put_text(form->facts, "payment", payment_draw(page, check_fields, form->facts));

@@ -43,4 +43,10 @@ const char *people_describe_hours(struct page *page, const struct import_row *ro
 
 extern const struct staff_field phone_field, postal_field, note_field; /* person_story.c */
 
+struct import_row;
+struct wf_hours_form;
+/* Reads a form's hours, and asks about the year if they end before any period for which they can still count. */
+void people_read_hours(const struct staff_form *form, struct wf_hours_form fields,
+                       struct import_row *row);
+
 #endif

@@ -12,6 +12,7 @@
 #include "book/book.h"
 #include "checks/checks.h"
 #include "import_person_and_events.h"
+#include "payment/payment_entry.h"
 #include "people_form.h"
 #include "person_payment.h"
 #include "wf_hours_form.h"
@@ -61,16 +62,20 @@ static void read_later_day(struct staff_form *form, const struct staff_row *row)
         page_problem(page, row->field, TEXT_REFUND_DAY);
 }
 
+static bool has_signed_part(struct page *page)
+{
+    return page_field(page, "ethics")[0] || page_field(page, "statement")[0] ||
+           page_field(page, "endorsement")[0] || page_field(page, "request")[0];
+}
+
 static void read_parts(struct staff_form *form, const struct staff_row *row)
 {
     struct page *page = form->page;
     bool is_renewal = staff_form_is(form, "renewal");
-    bool has_part = page_field(page, "ethics")[0] || page_field(page, "statement")[0] ||
-                    page_field(page, "endorsement")[0] || page_field(page, "request")[0];
     (void)row;
-    if (has_part && is_renewal)
-        paper_refuse_early_form(form);
-    if (!has_part && !(is_renewal && paper_has_entries(page)))
+    if (is_renewal)
+        paper_ask_if_late(form);
+    if (!has_signed_part(page) && !(is_renewal && paper_has_entries(page)))
         page_problem(page, "parts", TEXT_CHOOSE_PARTS);
     else if (page_field(page, "request")[0] && payment_return_file(person_of(form))[0])
         page_problem(page, "parts",
@@ -112,6 +117,19 @@ static const struct staff_field parts_field = {.read = read_parts};
 static const struct staff_field result_field = {.read = read_result};
 static const struct staff_field kind_field = {.read = read_kind};
 
+void people_read_hours(const struct staff_form *form, struct wf_hours_form fields,
+                       struct import_row *row)
+{
+    wf_date from =
+        people_int(payment_account_of(form->page, wf_text_in(form->facts, "id")), "hoursFrom");
+    /* An old entry may be edited without a question about its days. */
+    if (!fields.edited || people_int(fields.edited, "until") >= from)
+        fields.counts_from = from;
+    fields.if_uncounted =
+        page_format_text(form->page, TEXT_HOURS_UNCOUNTED, {"date", staff_day(form->page, from)});
+    wf_hours_form_read(form->page, &fields, row);
+}
+
 /* ---- acts ---- */
 
 /* The next page also says where the account stands. */
@@ -148,7 +166,7 @@ static bool send_hours(struct staff_form *form, struct page_call call)
     struct import_act event;
     const char *problem = NULL;
     page_keep(page, call.data);
-    wf_hours_form_read(page, &fields, &row);
+    people_read_hours(form, fields, &row);
     const char *id = row.provider[0] ? people_supervisor(page, row.provider, &problem) : NULL;
     if (id && !id[0])
         page_problem(page, "supervisor", problem);
@@ -407,6 +425,10 @@ static void record(struct staff_form form)
 
 static bool carry_out(struct staff_form *form)
 {
+    /* The hours and the check are judged by the form's date, so nothing else is read while it is refused. */
+    if (form->page->web.is_post && staff_form_is(form, "renewal") && has_signed_part(form->page) &&
+        paper_refuse_early_form(form))
+        return false;
     if (!staff_form_read(form))
         return false;
     record(*form);

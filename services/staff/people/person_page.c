@@ -104,7 +104,8 @@ void people_page(struct page *page)
 
 /* ---- one person ---- */
 
-static const char *amount_of(struct page *page, const char *code, const json_t *need)
+static const char *amount_of(struct page *page, const json_t *person, const char *code,
+                             const json_t *need)
 {
     const char *unit = wf_text_in(need, "unit");
     int64_t have = wf_number_in(need, "have"), needed = wf_number_in(need, "needed");
@@ -112,6 +113,10 @@ static const char *amount_of(struct page *page, const char *code, const json_t *
         return page_format_text(
             page, have < needed ? TEXT_TO_PAY : TEXT_PAID,
             {"amount", staff_money(page, have < needed ? needed - have : have)});
+    wf_date member_until = people_int(person, "memberUntil");
+    if (strcmp(code, "membership") == 0 && have < needed && member_until != 0 &&
+        member_until < MAX(page->today, people_int(person, "due")))
+        return applications_through(page, staff_day(page, member_until), false);
     have = MIN(have, needed);
     if (strcmp(unit, "months") == 0)
         return page_format_text(page, TEXT_HAVE, {"have", wf_number(have)},
@@ -135,7 +140,7 @@ static json_t *needs_model(struct page *page, const json_t *person)
         bool is_waivable = !is_attested || strcmp(code, "training-giving-rsc") == 0;
         wf_append(needs, json_pack("{s:s s:s s:b s:s s:b s:b s:b}", "code", code, "label",
                                    people_need(code), "waits", wf_flag_in(need, "waits"), "amount",
-                                   amount_of(page, code, need), "is_met",
+                                   amount_of(page, person, code, need), "is_met",
                                    wf_number_in(need, "have") >= wf_number_in(need, "needed"),
                                    "is_attested", is_attested, "is_waivable", is_waivable));
     }

@@ -39,12 +39,25 @@ struct payment_fields payment_line_fields(struct page *page, const char *key, co
 
 /* What an import also learns from renewal: the most that a payment could be meant to cover ("owed"), and the last day on
  * which it could be for an earlier renewal ("earlierUntil"). */
-static const json_t *account_of(struct page *page, const char *person)
+const json_t *payment_account_of(struct page *page, const char *person)
 {
     json_t *asked = json_pack("{s:[{s:s s:i s:i s:i}]}", "rows", "person", person, "amount", 0,
                               "on", 0, "until", 0);
     const json_t *answer = people_view(page, WF_MESSAGE_RENEWALS_READ, "payments", asked);
     return json_array_get(json_object_get(answer, "rows"), 0);
+}
+
+/* Before a renewal opens, a payment is compared with its fee, although the person's page says that they owe nothing. */
+static bool is_above_future_fee(struct page *page, const char *field,
+                                const struct payment_entry *entry,
+                                struct wf_plausible_amount plausible)
+{
+    struct wf_typed typed = wf_typed_amount(page_field(page, field), plausible, NULL);
+    if (entry->application || entry->owed <= 0 || typed.verdict != WF_TYPED_QUESTION ||
+        typed.hundredths < entry->owed)
+        return false;
+    const json_t *person = people_one(page, entry->person);
+    return payment_sum(person, "owedMinor") == 0 && !json_object_get(person, "wayBack");
 }
 
 static bool read_money(struct page *page, struct payment_fields fields, struct payment_entry *entry)
@@ -59,6 +72,7 @@ static bool read_money(struct page *page, struct payment_fields fields, struct p
         typed[0] ? typed : "0",
         (struct wf_plausible_amount){.currency = plausible.currency, .takes_zero = true}, NULL);
     plausible.set_aside = entry->aside = aside.hundredths;
+    plausible.is_payment = !is_above_future_fee(page, fields.amount, entry, plausible);
     entry->amount = page_amount_field(page, fields.amount, plausible);
     if (entry->amount > 0 && entry->aside >= entry->amount)
         page_problem(page, fields.aside, TEXT_ASIDE_UNFIT);
@@ -67,13 +81,18 @@ static bool read_money(struct page *page, struct payment_fields fields, struct p
     return entry->amount > entry->aside;
 }
 
+static struct wf_plausible_days usual_days(const struct page *page, const char *if_early)
+{
+    return (struct wf_plausible_days){.first = wf_date_add_months(page->today, -PLAUSIBLE_MONTHS),
+                                      .last = page->today,
+                                      .if_early = if_early};
+}
+
 /* The day decides whether a fee was on time, so last year typed for this one must not pass. */
 static bool read_day(struct page *page, const char *field, struct payment_entry *entry,
                      wf_date earlier_until)
 {
-    struct wf_plausible_days days = {.first = wf_date_add_months(page->today, -PLAUSIBLE_MONTHS),
-                                     .last = page->today,
-                                     .if_early = TEXT_PAID_LONG_AGO};
+    struct wf_plausible_days days = usual_days(page, TEXT_PAID_LONG_AGO);
     if (entry->applied_on) {
         days.first = entry->applied_on - DAYS_BEFORE_APPLYING;
         days.if_early =
@@ -108,10 +127,15 @@ static void ask_meant(struct page *page, const char *field, struct payment_entry
     wf_put(model, "meant",
            json_pack("{s:s s:s s:b s:b}", "key", field, "answer", answer, "is_later",
                      is_answered && !entry->is_for_earlier, "is_earlier", entry->is_for_earlier));
-    if (!is_answered)
-        page_problem(
-            page, field,
-            page_format_text(page, TEXT_MAY_BE_EARLIER, {"until", staff_day(page, earlier_until)}));
+    if (is_answered)
+        return;
+    const char *question =
+        page_format_text(page, TEXT_MAY_BE_EARLIER, {"until", staff_day(page, earlier_until)});
+    struct wf_typed year = wf_typed_judge_day(entry->on, usual_days(page, question), NULL);
+    /* A day that is not even recent has been asked about already. */
+    bool doubts_year =
+        year.verdict == WF_TYPED_QUESTION && entry->on >= page_days(page, WF_RECENT).first;
+    page_problem(page, field, doubts_year ? year.sentence : question);
 }
 
 static const char *read_method(struct page *page, const char *field)
@@ -213,7 +237,7 @@ static void ask_repeat(struct page *page, const char *field, const struct paymen
 bool payment_read(struct page *page, struct payment_fields fields, struct payment_entry *entry,
                   json_t *model)
 {
-    const json_t *account = entry->application ? NULL : account_of(page, entry->person);
+    const json_t *account = entry->application ? NULL : payment_account_of(page, entry->person);
     if (!entry->application)
         entry->owed = wf_number_in(account, "owed");
     wf_date earlier_until = entry->kind == ENDORSE__V1__FEE_KIND__FEE_REINSTATEMENT

@@ -30,6 +30,8 @@ struct payment_entry {
     bool is_for_earlier;         /* it paid a renewal that the account never charged */
 };
 
+/* The person's row in renewal's view "payments", or NULL. */
+const json_t *payment_account_of(struct page *page, const char *person);
 /* Reads the fields, and notes their problems and questions on the page.  `model` keeps what payment_draw() needs of them.
  * True if the entry has its values, although a question may still be open. */
 bool payment_read(struct page *page, struct payment_fields fields, struct payment_entry *entry,
