@@ -34,6 +34,10 @@ def shows(office, person, is_emerging):
         narrative = claims["credentialSubject"]["achievement"]["criteria"]["narrative"]
         assert ("emerging" in claims["name"]) == ("emerging" in narrative) == is_emerging, claims
         assert ("meets its requirements" in narrative) != is_emerging and "renew" not in narrative, narrative
+    for path in f"/registry/{HERE}?name={person}+invented", f"/registry/{HERE}/entry/{entry['credential'].rsplit('/', 1)[1]}":
+        page = fetch(office.system.http + path).body.decode()
+        assert (">Emerging<" in page) == is_emerging, page
+    assert ("complete the remaining requirements" in page) == is_emerging, page
     pdf = fetch(f"{office.system.http}/registry/{HERE}/entry/{entry['credential'].rsplit('/', 1)[1]}/certificate.pdf").body
     words = subprocess.check_output(["pdftotext", "-", "-"], input=pdf).decode()
     assert ("with emerging status" in words) == ("has met the requirements" not in words) == is_emerging, words
