@@ -259,7 +259,7 @@ def a_transfer_escapes_no_sanction(house, robin):
     tell("application.withdrawn", "application/move-sanctioned")
     tell("application.registered", "application/move-again", association=MASS, personId="sanctioned", category="FA",
          ageLine="IMH", registeredOn=house.office.day(), transferFrom="VAIMH")
-    house.letter("sanctioned@home.example", "an active endorsement in this category with your other association")
+    house.letter("sanctioned@home.example", "a full, active endorsement in this category with your other association")
     assert "until that association ends it" in house.letter("clear@home.example", "Congratulations")
     url = f"/staff/{MASS}/applications/move-clear"
     sees(robin.get(url).follow("Correct the decision"), "comes off the registry", "do not hold this endorsement with us")

@@ -251,6 +251,8 @@ def traffic(program):
     handled = blocks(text, tables) + code(".*/wf_questions.c")
     if program == "INTAKE":  # it makes its handler rows from messages.def
         handled += code(r"services/intake/.*(_codec|_events|_seal|links_plan|/erasure|/staff_log)\.c")
+    if program == "RENEWAL":  # these arrive inside a StandingFact
+        handled += " " + " ".join(row[0] for row in rows(r".*/standing_facts\.def", "FACT"))
     return words(sent), {word.removeprefix("WF_MESSAGE_") for word in words(handled)}
 
 
