@@ -385,6 +385,12 @@ END_TEST
              "2030-10-02 attest"
 #define FAILED IMPORTS("2027-12-31") "2027-06-01 order; 2027-06-02 audit no"
 
+#define PLANS(association, plan)                                                                   \
+    "at " association "; 2026-03-01 grant FA endorsed 2022-06-01; 2026-11-01 " plan " by-staff; "  \
+    "2026-11-01 member 2030-06-30; 2026-11-01 hours h1 training 15 dei 2026-02-01..2026-09-01; "   \
+    "2026-11-01 ethics; 2026-11-01 attest"
+#define RENEWS "2026-11-02 except x waive renewal-fee; 2026-11-02 submit FA"
+
 /* The letters that a life ends with, as a pattern.  Only those that `after` causes are read. */
 static const struct {
     const char *life, *after, *letter;
@@ -428,6 +434,17 @@ static const struct {
      "2026-11-01 ethics; 2026-11-01 attest; 2026-11-01 fee renewal 80; 2026-11-01 submit FA",
      "2026-11-02 no-hours h1; 2026-11-03 comes",
      "*an Infant Family Associate (IFA) was renewed*Still missing:\n    - 15 hours of training*"},
+    {PLANS("VAIMH", "end resignation on 2027-03-15"), RENEWS,
+     "*2027.\n\n    Your endorsement is still planned to end on March 15, 2027.\n\n    Your cert*"},
+    {PLANS("CT-AIMH", "retire on 2027-03-15"), RENEWS,
+     "*2027.\n\n    Your emeritus status is still planned to begin on March 15, 2027.\n\n    Your "
+     "cert*"},
+    {PLANS("VAIMH", "leave 2027-06-30 on 2027-03-15"), RENEWS,
+     "*your next renewal.*leave is still planned from March 15, 2027 through June 30, 2027.*hours "
+     "early*"},
+    {PLANS("SCIMHA", "end move on 2027-03-15"),
+     "2026-11-02 fee renewal 60 p1 by-staff; 2026-11-02 submit FA",
+     "*We hold $35 of yours that no renewal is using.\n\n*still planned to end*"},
 };
 
 START_LOOP_TEST(a_letter_follows_and_names_the_right_things, 0, G_N_ELEMENTS(endings))

@@ -133,14 +133,31 @@ static void put_still_held(struct letter *letter)
         put_categories(letter, "still-held", active);
 }
 
-/* Names the money that is left over. If nothing is active, the letter calls it unused and promises
+/* Names the money that is left over. If no renewal is to come, the letter calls it unused and promises
  * nothing, since the coordinator decides about it. */
 static void put_credit(struct letter *letter, int64_t credit)
 {
     const struct standing_case *at = letter->at;
-    if (at->standing->cycle.due != 0 || letter->mail->template != STANDING_MAIL_ACCEPTED)
-        put_money(letter, at->standing->cycle.due != 0 ? "credit" : "unused",
+    wf_date due = at->standing->cycle.due;
+    if (due != 0 || letter->mail->template != STANDING_MAIL_ACCEPTED)
+        put_money(letter,
+                  due != 0 && !standing_leaves_before(VIEW_OF(at), due) ? "credit" : "unused",
                   wf_policy_edition(at->association, at->today), credit);
+}
+
+/* Names the change that is planned, if any. The name of the date chooses the sentence. */
+static void put_plan(struct letter *letter)
+{
+    const struct standing_planned *planned = &letter->at->standing->planned;
+    if (!standing_has_plan(letter->at->standing))
+        return;
+    put_date(letter,
+             planned->change == STANDING_CHANGE_LEAVE        ? "leave-on"
+             : planned->change == STANDING_CHANGE_RETIREMENT ? "emeritus-on"
+                                                             : "ending-on",
+             planned->on);
+    if (planned->until != 0)
+        put_date(letter, "leave-until", planned->until);
 }
 
 /* ---- renewals ---- */
@@ -307,7 +324,11 @@ static void fill_accepted(struct letter *letter)
     put_credit(letter, account.credit);
     put_designation(letter);
     put_date(letter, "next_due_on", letter->mail->due);
-    put_next_hours(letter);
+    put_plan(letter);
+    if (!standing_leaves_before(VIEW_OF(at), letter->mail->due)) {
+        put_text(letter, "next-renewal", TEXT_NEXT_RENEWAL);
+        put_next_hours(letter);
+    }
     if (letter->mail->until != 0)
         put_date(letter, "lapsed_on", letter->mail->until);
     if (line == NULL)
@@ -507,19 +528,11 @@ static void fill_ended(struct letter *letter)
     put_text(letter, "cause", causes[letter->first->ended.by]);
 }
 
-/* The name of the date chooses the sentence. */
 static void fill_planned(struct letter *letter)
 {
-    const struct standing *standing = letter->at->standing;
-    const struct standing_planned *planned = &standing->planned;
-    wf_date due = standing->cycle.due;
-    put_date(letter,
-             planned->change == STANDING_CHANGE_LEAVE        ? "leave-on"
-             : planned->change == STANDING_CHANGE_RETIREMENT ? "emeritus-on"
-                                                             : "ending-on",
-             planned->on);
-    if (planned->until != 0)
-        put_date(letter, "leave-until", planned->until);
+    const struct standing_planned *planned = &letter->at->standing->planned;
+    wf_date due = letter->at->standing->cycle.due;
+    put_plan(letter);
     if (standing_leaves_before(VIEW_OF(letter->at), due))
         put_date(letter, "spared-due", due);
     else if (due != 0 && planned->on > standing_listed_until(VIEW_OF(letter->at), due))
