@@ -389,6 +389,7 @@ END_TEST
     "at " association "; 2026-03-01 grant FA endorsed 2022-06-01; 2026-11-01 " plan " by-staff; "  \
     "2026-11-01 member 2030-06-30; 2026-11-01 hours h1 training 15 dei 2026-02-01..2026-09-01; "   \
     "2026-11-01 ethics; 2026-11-01 attest"
+#define UNDONE "*is active. We have undone the earlier change to your status.\n*"
 #define RENEWS "2026-11-02 except x waive renewal-fee; 2026-11-02 submit FA"
 
 /* The letters that a life ends with, as a pattern.  Only those that `after` causes are read. */
@@ -445,6 +446,16 @@ static const struct {
     {PLANS("SCIMHA", "end move on 2027-03-15"),
      "2026-11-02 fee renewal 60 p1 by-staff; 2026-11-02 submit FA",
      "*We hold $35 of yours that no renewal is using.\n\n*still planned to end*"},
+    {VIRGINIAN "; 2026-06-01 end retirement", "2026-06-02 no-end", UNDONE},
+    {VIRGINIAN "; 2026-03-01 grant FS app other; 2026-06-01 archive FA own",
+     "2026-06-02 mistake FA undone", UNDONE},
+    {"at CT-AIMH; 2026-03-01 grant FA; 2026-06-01 retire", "2026-06-02 no-change retirement",
+     UNDONE},
+    {VIRGINIAN "; 2026-06-01 sanction", "2026-06-02 no-change sanction",
+     "*by mistake*We are sorry.*"},
+    {VIRGINIAN "; 2026-11-01 end resignation on 2027-03-15 by-staff; 2027-03-14 comes",
+     "2027-03-16 comes",
+     "*ended on March 15, 2027. It had already been inactive since January 1, 2027. We have*"},
 };
 
 START_LOOP_TEST(a_letter_follows_and_names_the_right_things, 0, G_N_ELEMENTS(endings))

@@ -72,6 +72,17 @@ def the_leaves_day_has_come(office):
     assert "planned change" not in office.get("/today").text
 
 
+def a_plan_follows_a_lapse(office):
+    year = office.year + 1
+    retire(office, SLIP, f"{year}-03-15")
+    link = office.link(SLIP)
+    sees(stranger(office).get(link), f"inactive now, and is planned to end altogether on March 15, {year}")
+    sees(stranger(office).get(link + "?lang=es"), "está inactiva ahora")
+    come_back(office, year, 3, 16)
+    letter, = office.letters(SLIP, "Su acreditación ha terminado")
+    assert f"Ya estaba inactiva desde el 1 de enero de {year}. Hemos registrado" in " ".join(letter.text.split()), letter.text
+
+
 def main():
     with open_office(ASSOCIATION) as office:
         year = office.year
@@ -97,6 +108,7 @@ def main():
         sees(office.person(RETIRES), "Retirement recorded.", "Undo the ending")
         *_, lapsed, left, end = list(figures_of(office.robin, f"{office.base}/figures?year={year}").values())[:7]
         assert (lapsed, left, end) == (1, 4, 1)
+        a_plan_follows_a_lapse(office)
 
 
 if __name__ == "__main__":

@@ -267,6 +267,7 @@ static void put_held(const struct renewal *renewal, json_t *model)
             wf_append(credentials, renew_held_model(renewal, one));
     }
     wf_put(model, "credentials", credentials);
+    wf_put_flag(model, "is_inactive", !ANY_IN(one, endorsements, wf_flag_in(one, "isActive")));
     wf_put_flag(model, "has_spare", ANY_IN(one, endorsements, wf_flag_in(one, "mayGiveUp")));
 }
 

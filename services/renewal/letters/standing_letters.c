@@ -526,6 +526,11 @@ static void fill_ended(struct letter *letter)
                                          [STANDING_ENDED_BY_MOVE] = TEXT_CAUSE_MOVE};
     put_since(letter);
     put_text(letter, "cause", causes[letter->first->ended.by]);
+    wf_date since = letter->first->ended.since;
+    unsigned others = THOSE(one, letter->at->standing,
+                            one->ended.status != STANDING_IS_LAPSED || one->ended.since != since);
+    if ((letter->mail->designations & others) == 0 && since != 0 && since < letter->mail->due)
+        put_date(letter, "lapsed_on", since);
 }
 
 static void fill_planned(struct letter *letter)
@@ -624,6 +629,18 @@ static void fill_active(struct letter *letter)
     unsigned others = THOSE(one, at->standing, one->since != letter->first->since);
     if ((letter->mail->designations & others) == 0) /* else no one date is true of them all */
         put_date(letter, "since_on", letter->first->since);
+}
+
+/* The person may have asked for an ending, a give-up, emeritus status, or a leave, so its Undo blames no one. */
+static void fill_restored(struct letter *letter)
+{
+    const struct standing_event *event = letter->event;
+    bool may_be_theirs = event->kind == STANDING_ON_END_WITHDRAWN ||
+                         event->kind == STANDING_ON_MISTAKEN ||
+                         standing_withdraws(event, STANDING_CHANGE_RETIREMENT) ||
+                         standing_withdraws(event, STANDING_CHANGE_LEAVE);
+    fill_active(letter);
+    put_text(letter, "cause", may_be_theirs ? TEXT_CAUSE_UNDONE : TEXT_CAUSE_OUR_MISTAKE);
 }
 
 /* Whether a transferred designation's renewal had reopened. The transfer cancels an unsent letter
