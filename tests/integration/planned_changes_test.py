@@ -72,6 +72,24 @@ def the_leaves_day_has_come(office):
     assert "planned change" not in office.get("/today").text
 
 
+def she_stays_for_a_while(office, link):
+    """Her retirement is undone, and she renews with a leave ahead.  She reads both letters in Spanish."""
+    year = office.year
+    sees(office.person(RETIRES).follow("Undo the ending").submit("Undo the ending", reason="She stays."))
+    stranger(office).get(link + "?lang=es")
+    sees(office.person(RETIRES).follow("Record a leave").submit("Save", on=f"{year + 1}-04-01", until=f"{year + 1}-06-30"))
+    form = office.get(f"/people/{office.id_of(RETIRES)}/renewal")
+    hours = {"hours-topic-1": "Training on diversity, equity, and inclusion", "hours-amount-1": "15",
+             "hours-from-1": f"{year}-09-01", "hours-until-1": f"{year}-09-10", "hours-what-1": "Fall course"}
+    button = [one.text for one in form.all("button") if "primary" in one.attributes.get("class", "")][-1]
+    sees(form.submit(button, ethics="yes", statement="yes", amount="40", number="1041", on=f"{year}-12-20",
+                     until=f"{year + 2}-12-31", **hours))
+    come_back(office, year + 1, 1, 28)
+    text = " ".join(word for letter in office.letters(RETIRES, "Su acreditación está") for word in letter.text.split())
+    for words in "Hemos anulado el cambio anterior", "Le escribiremos sobre su próxima", "sigue previsto del 1 de abril":
+        assert words in text, (words, text, subjects(office, RETIRES))
+
+
 def a_plan_follows_a_lapse(office):
     year = office.year + 1
     retire(office, SLIP, f"{year}-03-15")
@@ -108,6 +126,7 @@ def main():
         sees(office.person(RETIRES), "Retirement recorded.", "Undo the ending")
         *_, lapsed, left, end = list(figures_of(office.robin, f"{office.base}/figures?year={year}").values())[:7]
         assert (lapsed, left, end) == (1, 4, 1)
+        she_stays_for_a_while(office, link)
         a_plan_follows_a_lapse(office)
 
 
