@@ -2,6 +2,7 @@
 """The registry, the certificate, and the credential say that an endorsement is emerging for as long as it is, and neither a
 transfer nor a join gets around its second review."""
 import datetime
+import re
 import subprocess
 
 from association import Association
@@ -9,6 +10,7 @@ from credentials_test import claims_of
 from lapse_or_end_test import HERE, approve, endorse, grant_emerging, tell
 from portals import fetch
 from system import System, wait_until
+from workspace import Workspace
 
 THERE = "AzAIMH"
 
@@ -24,6 +26,11 @@ def holders_copy(office, person, category="ERS"):
 
 def public_copy(office, entry):
     return fetch(office.system.http + entry["credential"]).body.decode()
+
+
+def letters_to(office, person, words):
+    office.system.wait_quiet()
+    return [" ".join(letter.text.split()) for letter in office.letters() if letter.to == f"{person}@home.example" and words in letter.subject]
 
 
 def shows(office, person, is_emerging):
@@ -65,6 +72,8 @@ def the_second_review_and_its_undo(office, application):
     approve(office, application, assigns=False)
     full = shows(office, "ana", False)
     assert full["validFrom"] > emerging["validFrom"] and full["awardedDate"] == emerging["awardedDate"], full
+    letter, = wait_until("the letter", lambda: letters_to(office, "ana", "Congratulations"))
+    assert "now full and no longer emerging" in letter and "name is now on" not in letter, letter
     assert may_transfer_by_application(office, "ana")
     tell(office, "application.decision.withdrawn", subject, reviewerId="reviewer0", reason="Invented")
     again = shows(office, "ana", True)
@@ -99,6 +108,41 @@ def joins(office, applications):
     shows(office, "cyd", False)
 
 
+def renew(office, person):
+    subject = f"person/{person}"
+    renewals = office.door.get(f"/v1/people/{person}").json["renewals"][0]["categories"]
+    lacking = {row["requirement"] for one in renewals for row in one["requirements"] if not row["met"] and row["unit"] != "yes"}
+    office.tell(*(office.event("standing.exception.granted", subject, association=HERE, exceptionId=requirement, requirement=requirement,
+                               reason="Invented", decidedBy="coordinator") for requirement in sorted(lacking)))
+    for one in renewals:
+        tell(office, "renewal.submitted", subject, association=HERE, category=one["category"], ageLine="IMH", submittedOn=office.day())
+    tell(office, "renewal.ethics.attested", subject, association=HERE, version="2026-12", signedOn=office.day())
+    tell(office, "renewal.no-sanction.attested", subject, association=HERE, attestedOn=office.day())
+    office.advance_to(office.today() + datetime.timedelta(days=1))
+
+
+def the_holder_is_warned(office):
+    endorse(office, "eve", f"{office.today().year + 1}-12-31")
+    application = grant_emerging(office, "eve")
+    last_day = datetime.date.fromisoformat(office.door.get(f"/v1/applications/{application}").json["emergingUntil"])
+    coordinator = Workspace(office.system).add("coordinator", HERE)
+    assert coordinator.get(f"/staff/{HERE}/people/eve").html.count(">Emerging<") == 1
+    office.advance_to(datetime.date(last_day.year - 1, 10, 2))  # The first renewal needed nothing, and had no letter.
+    renew(office, "eve")
+    letter, = wait_until("the confirmation", lambda: letters_to(office, "eve", "is renewed"))
+    assert "(ERS) has emerging status, which renewing does not extend" in letter, letter
+    fetch(f"{office.system.http}/renew", f"association={HERE}&email=eve%40home.example".encode())
+    link = wait_until("her link", lambda: re.findall(r"/renew/\S+", " ".join(letters_to(office, "eve", ""))))[-1]
+    for language, words in ("es", "renovarla no prolonga"), ("en", "which renewing does not extend"):  # Her letters follow the last.
+        page = fetch(f"{office.system.http}{link}?lang={language}").body.decode()
+        assert page.count(words) == 1, page
+    for days_left, count in (61, 0), (59, 1), (1, 1):
+        office.advance_to(last_day - datetime.timedelta(days=days_left))
+        wait_until("one reminder", lambda: len(letters_to(office, "eve", "emerging status lasts through")) == count)
+    letter, = letters_to(office, "eve", "emerging status lasts through")
+    assert f"will end unless the reviewers approve your application by {last_day:%B %-d, %Y}" in letter, letter
+
+
 def main():
     with System() as system:
         office = Association(system, HERE, "portal", others=[THERE])
@@ -111,6 +155,7 @@ def main():
         the_second_review_and_its_undo(office, applications["ana"])
         a_leave_keeps_the_day_of_the_award(office)
         joins(office, applications)
+        the_holder_is_warned(office)
 
 
 if __name__ == "__main__":

@@ -289,7 +289,7 @@ static const char not_dates[] =
     "replaces sealed-more-1 sealed-more-2 sealed-more-3 sealed-more-4 sealed-more-5 "
     "criteria-more-1 criteria-more-2 criteria-more-3 criteria-more-4 criteria-more-5 "
     "criteria-more-6 "
-    "unlisted undated-leave method set-aside purpose wanted-category status guide-link ";
+    "unlisted undated-leave method set-aside purpose wanted-category status guide-link emerging ";
 
 START_TEST(every_date_of_every_template_has_a_class)
 {

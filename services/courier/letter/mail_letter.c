@@ -383,9 +383,9 @@ static void write_categories_in_spanish(const char *value, struct wf_buffer *out
 
 static bool names_categories(const char *argument)
 {
-    return g_strv_contains(
-        (const char *const[]){"category", "categories", "still-held", "not-covered", NULL},
-        argument);
+    return g_strv_contains((const char *const[]){"category", "categories", "still-held",
+                                                 "not-covered", "emerging", NULL},
+                           argument);
 }
 
 /* The link to our own page on which the letter's reader finds "Pay by card", or "". */

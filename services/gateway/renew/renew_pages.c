@@ -260,12 +260,15 @@ const struct registry_entry *renew_entry_of(const struct renewal *renewal, const
 static void put_held(const struct renewal *renewal, json_t *model)
 {
     const json_t *endorsements = json_object_get(renewal->standing, "endorsements");
-    json_t *credentials = json_array();
+    json_t *credentials = json_array(), *emerging = json_array();
     FOR_EACH_IN (one, endorsements) {
         if (wf_flag_in(one, "isActive") &&
             registry_shown(renew_entry_of(renewal, one)) == WF_SHOWN_ACTIVE)
             wf_append(credentials, renew_held_model(renewal, one));
+        if (wf_flag_in(one, "isEmerging"))
+            wf_append(emerging, renew_held_model(renewal, one));
     }
+    wf_put(model, "emerging", emerging);
     wf_put(model, "credentials", credentials);
     wf_put_flag(model, "is_inactive", !ANY_IN(one, endorsements, wf_flag_in(one, "isActive")));
     wf_put_flag(model, "has_spare", ANY_IN(one, endorsements, wf_flag_in(one, "mayGiveUp")));

@@ -798,9 +798,12 @@ wf_time application_next_deadline(const void *policy, const void *state)
         return application->since; /* It stays due, so that the application keeps looking. */
     wf_time staff_deadline = application_next_staff_timer(application);
     wf_time other_deadline = application_public_deadline(application);
-    if (application->state == APPLICATION_MORE_INFORMATION && application->remind_at != 0 &&
-        application->remind_at < other_deadline)
-        other_deadline = application->remind_at;
+    bool reminds_of_emerging = (application->state == APPLICATION_EMERGING ||
+                                application->state == APPLICATION_DEFERRED) &&
+                               application->emerging &&
+                               !application_is_on_hold(application, application->emerging_ends);
+    if (application->state == APPLICATION_MORE_INFORMATION || reminds_of_emerging)
+        other_deadline = wf_earlier(other_deadline, application->remind_at);
     FOR_EACH (fee, fees, application) {
         if (fee->notify_at != 0 && fee->notify_at < other_deadline)
             other_deadline = fee->notify_at;

@@ -316,6 +316,19 @@ static int64_t surplus_of(const struct standing *standing, const struct standing
     return surplus;
 }
 
+/* Names those that have emerging status, which can end before the day that the letter names. */
+static void put_emerging(struct letter *letter)
+{
+    const struct standing *standing = letter->at->standing;
+    unsigned emerging = 0;
+    FOR_EACH_OF (one, standing, letter->mail->designations) {
+        if (standing_is_emerging(one))
+            emerging |= 1U << INDEX_OF(one, designations, standing);
+    }
+    if (emerging != 0)
+        put_categories(letter, "emerging", emerging);
+}
+
 static void fill_accepted(struct letter *letter)
 {
     const struct standing_case *at = letter->at;
@@ -324,6 +337,7 @@ static void fill_accepted(struct letter *letter)
     put_credit(letter, account.credit);
     put_designation(letter);
     put_date(letter, "next_due_on", letter->mail->due);
+    put_emerging(letter);
     put_plan(letter);
     if (!standing_leaves_before(VIEW_OF(at), letter->mail->due)) {
         put_text(letter, "next-renewal", TEXT_NEXT_RENEWAL);

@@ -188,7 +188,7 @@ const char *people_unreachable(const json_t *person)
 
 static json_t *endorsement_model(struct page *page, const json_t *endorsement)
 {
-    return json_pack("{s:s s:s s:s s:s s:s s:b s:s s:s s:s}", "first_on",
+    return json_pack("{s:s s:s s:s s:s s:s s:b s:s s:s s:s s:b}", "first_on",
                      people_endorsed_on(endorsement) &&
                              people_endorsed_on(endorsement) < people_int(endorsement, "since")
                          ? people_day(page, endorsement, "endorsedOn")
@@ -198,7 +198,8 @@ static json_t *endorsement_model(struct page *page, const json_t *endorsement)
                      "status", people_status(endorsement), "is_active",
                      people_is_active(endorsement), "since", people_since(page, endorsement),
                      "until", people_day(page, endorsement, "heldUntil"), "form_on",
-                     people_day(page, endorsement, "formOn"));
+                     people_day(page, endorsement, "formOn"), "is_emerging",
+                     wf_flag_in(endorsement, "isEmerging"));
 }
 
 /* What to say where the name of the stage would mislead; or NULL. */

@@ -335,6 +335,9 @@ static void put_reminder(struct draft *draft, const struct application_effect *e
                                                                         : TEXT_TASK_SUBMIT);
     if (is_asked && state->ruling.answer_by >= draft->today && !state->ruling.late_letter[0])
         put_day(draft, "answer-by", state->ruling.answer_by);
+    if (effect->mail.id == APPLICATION_MAIL_REMINDER && state->emerging &&
+        state->grant.endorsed_since == 0 && !state->materials_held_at)
+        put_day(draft, "emerging-until", state->emerging_until);
     if (application_is_draft(state->state))
         put_missing(draft);
 }
@@ -912,9 +915,12 @@ static void put_arguments(struct draft *draft, const struct application_effect *
         break;
     case APPLICATION_MAIL_ENDORSED:
         put_designation(draft);
-        put_day(draft, "endorsed-on", effect->mail.day);
+        put_day(draft, "endorsed-on",
+                state->grant.was_emerging ? state->grant.decided_on : effect->mail.day);
         (void)put_reasons(draft, false);
-        if (!state->grant.was_emerging) /* with emerging status, renewals already run */
+        if (state->grant.was_emerging) /* the endorsement keeps its first day and its renewals */
+            put_day(draft, "full-on", effect->mail.day);
+        else
             put_first_renewal(draft);
         if (state->registration.transfer_from[0])
             put_other_association(draft);

@@ -376,6 +376,42 @@ static bool remind_of_request(struct application_work *work)
     return true;
 }
 
+/* ---- one reminder before emerging status ends ---- */
+
+static const wf_time emerging_lead = 60 * WF_DAY; /* assumed; the second review must fit in too */
+
+/* A request for more information has its own reminder, which names the same day. */
+static bool awaits_the_rest(const struct application_state *state)
+{
+    return state->emerging &&
+           (state->state == APPLICATION_EMERGING || state->state == APPLICATION_DEFERRED);
+}
+
+/* What an earlier release stored gets its reminder with its mark.  A reminder whose time has passed is not made up. */
+static void set_emerging_reminder(struct application_work *work)
+{
+    const struct application_state *before = work->before;
+    struct application_state *after = work->after;
+    wf_time at = after->emerging_ends - emerging_lead;
+    if (!awaits_the_rest(before) || before->emerging_ends != after->emerging_ends ||
+        before->grant.is_marked != after->grant.is_marked)
+        after->remind_at = at > work->now ? at : 0;
+}
+
+/* True if the reminder was due.  Someone who held the endorsement already has nothing to lose. */
+static bool remind_of_emerging(struct application_work *work)
+{
+    struct application_state *after = work->after;
+    if (work->event->kind != APPLICATION_EVENT_TICK || !awaits_the_rest(after) ||
+        after->remind_at == 0 || work->now < after->remind_at ||
+        application_is_on_hold(after, after->emerging_ends))
+        return false;
+    after->remind_at = 0;
+    if (after->grant.endorsed_since == 0)
+        application_mail(work, APPLICATION_MAIL_REMINDER, after->emerging_until);
+    return true;
+}
+
 /* ---- one reminder before the application expires ---- */
 
 static const wf_time reminder_lead = 30 * WF_DAY; /* assumed */
@@ -390,6 +426,8 @@ static void set_reminder(struct application_work *work)
     wf_time at = after->due - reminder_lead;
     if (awaits_applicants_answer(after))
         set_request_reminder(work);
+    else if (awaits_the_rest(after))
+        set_emerging_reminder(work);
     else if (!is_applicants_turn)
         after->remind_at = 0;
     else if (after->due != work->before->due)
@@ -459,6 +497,7 @@ struct wf_verdict application_follow_up(struct application_work *work, struct wf
 {
     bool was_due = mail_about_unreached(work);
     was_due |= remind_of_request(work);
+    was_due |= remind_of_emerging(work);
     was_due |= mail_about_returns(work);
     if (work->event->kind == APPLICATION_EVENT_TICK)
         was_due |= application_mail_about_bar(work) || is_transfer_letter_due(work);
