@@ -389,7 +389,7 @@ def a_delayed_approval_follows_the_standing(house, robin):
     house.letter(barred.email, "A change to your endorsement")
     assert not house.letters(barred.email, "Congratulations")
     letter = house.letter(hidden.email, "Congratulations")
-    assert "in none of our public lists" in letter and "now on the public registry" not in letter, letter
+    assert "in none of our public lists" in letter and "Your name is on the" not in letter, letter
 
 
 def main():
