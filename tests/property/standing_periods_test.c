@@ -363,6 +363,21 @@ START_TEST(longer_stories_keep_their_days)
 }
 END_TEST
 
+/* It has more acts than the stories that are all played. */
+START_TEST(the_undo_of_a_leave_that_ran_out_keeps_a_lifted_sanction)
+{
+    static const char *const steps[] = {"leave >", "wait", "sanction", "lift", "no-change leave"};
+    begin();
+    for (size_t i = 0; i < G_N_ELEMENTS(steps); i++) {
+        const struct act *act = acts;
+        while (strcmp(act->words, steps[i]) != 0)
+            act++;
+        ck_assert_msg(go_on(act), "%s", story.words);
+    }
+    ck_assert_int_eq(state.designations[0].status, STANDING_IS_SANCTIONED);
+}
+END_TEST
+
 static long compared;
 
 static void compare_plans(void)
