@@ -141,15 +141,16 @@ static int put_overlapping_hours(const struct lookup_state *lookup, json_t *answ
                                  struct wf_error *error)
 {
     bool is_supervision = wf_flag_in(lookup->row, "isSupervision");
-    g_autofree struct person_activity *near =
-        g_new(struct person_activity, (size_t)lookup->person.activity_count);
-    size_t count = 0;
+    g_autoptr(GArray) found = g_array_new(false, false, sizeof(struct person_activity));
     FOR_EACH (one, activities, &lookup->person) {
         if (!is_asked_for(lookup, one))
             continue;
-        near[count] = *one;
-        near[count++].details = may_use_title(lookup, one) ? one->details : 0;
+        struct person_activity shown = *one;
+        shown.details = may_use_title(lookup, one) ? one->details : 0;
+        g_array_append_val(found, shown);
     }
+    const struct person_activity *near = (const void *)found->data;
+    size_t count = found->len;
     json_auto_t *details =
         count ? person_details_open(lookup->intake, wf_text_in(lookup->row, "person"),
                                     &lookup->person, near, count, error)
