@@ -34,5 +34,5 @@ const struct intake_part application_part = {
     .handlers = handlers,
     .state_size = sizeof(struct application_tier),
     .turns = {read_files_turn, application_retention_turn, application_marking_turn},
-    .closes = {read_files_close, application_retention_close},
+    .closes = {read_files_close, application_retention_close, application_marking_close},
 };

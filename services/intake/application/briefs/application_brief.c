@@ -103,7 +103,6 @@ static void add_ends(struct read_brief *brief, const struct application_state *s
              (state->state == APPLICATION_EXAM_ELIGIBLE && !exam_is_under_way(&state->exam) &&
               !exam_is_appealed(&state->exam) && !state->exam.retake_parts))
         brief->ends[READ_END_FILE] = state->due;
-    brief->owes_mark = application_owes_mark(state);
     if (state->emerging)
         brief->ends[READ_END_EMERGING] = state->emerging_ends;
     else if (state->state != APPLICATION_WITHDRAWN && state->state != APPLICATION_ENDORSED)

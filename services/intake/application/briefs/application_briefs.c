@@ -95,11 +95,11 @@ static int take_files(void *context, const struct wf_load *loads, size_t count,
     return 0;
 }
 
-static const struct wf_mirror_source source = {.kind = "application",
-                                               .index = "file-stamps",
-                                               .seeds = {APPLICATION_INDEX},
-                                               .take = take_files,
-                                               .gradual = "applications"};
+const struct wf_mirror_source read_files_source = {.kind = "application",
+                                                   .index = "file-stamps",
+                                                   .seeds = {APPLICATION_INDEX},
+                                                   .take = take_files,
+                                                   .gradual = "applications"};
 
 void read_files_plan(struct wf_plan *plan, const struct intake_policy *policy, const char *id,
                      const struct application_state *before, const struct application_state *after,
@@ -108,7 +108,7 @@ void read_files_plan(struct wf_plan *plan, const struct intake_policy *policy, c
     struct read_brief *was = read_brief_new(policy, before, now),
                       *is = read_brief_new(policy, after, now);
     if (is->association[0] && !read_brief_equal(was, is))
-        wf_mirror_touch(plan, &source, id);
+        wf_mirror_touch(plan, &read_files_source, id);
     g_free(was);
     g_free(is);
 }
@@ -132,7 +132,8 @@ static int refresh(struct intake *intake, struct wf_error *error)
         intake->application->files->cash =
             g_hash_table_new_full(g_str_hash, g_str_equal, g_free, (GDestroyNotify)g_array_unref);
         intake->application->files->judged = g_hash_table_new(NULL, NULL);
-        intake->application->files->mirror = wf_mirror_create(&source, intake->application->files);
+        intake->application->files->mirror =
+            wf_mirror_create(&read_files_source, intake->application->files);
     }
     return wf_mirror_refresh(intake->application->files->mirror, wf_worker_store(intake->worker),
                              error);

@@ -118,7 +118,6 @@ struct read_brief {
     bool is_return, is_transfer;
     wf_time ends[READ_ENDS], ended[READ_ENDS]; /* the next, and the last; 0: none */
     wf_date emerging_ended_on;
-    bool owes_mark; /* application_owes_mark */
     struct read_payment {
         wf_date on;
         int32_t minor; /* what is held of it for endorsement */
