@@ -69,7 +69,11 @@ class Renewer:
 
 def save(form, **fields):
     button = [one.text for one in sees(form).all("button") if "primary" in one.attributes.get("class", "")][-1]
-    return sees(form.submit(button, **{"reason": "A slip."} | fields))
+    page = form.submit(button, **{"reason": "A slip."} | fields)
+    if page.status == 422 and "the right year?" in page.text and form.path.endswith("/membership"):  # an Undo shortens it
+        page = page.submit(button, **{box.attributes["name"]: box.attributes["value"] for box in page.all("input")
+                                      if box.attributes.get("type") == "checkbox"})
+    return sees(page)
 
 
 @dataclasses.dataclass
