@@ -15,7 +15,11 @@ CAREERS = released.SHARED / "released" / "format-8" / "careers"
 
 
 def emerging(system):
-    return sorted(row["name"] for row in fetch(f"{system.http}/v1/registry/Upland").json["entries"] if row.get("emerging"))
+    """None while the registry is loading, as it is for a moment after each start."""
+    answer = fetch(f"{system.http}/v1/registry/Upland")
+    if answer.status == 503:
+        return None
+    return sorted(row["name"] for row in answer.json["entries"] if row.get("emerging"))
 
 
 def main():
