@@ -1013,7 +1013,7 @@ shapes:
     abbreviation string  Its short name.
     ageLine     AgeLine  The age range.
     status      string   `active` or `inactive`.
-    emerging?   boolean  True if it is active with emerging status: the holder has yet to meet some requirements.
+    emerging?   boolean  True if it has emerging status, or had it when it became inactive: some requirements are not met.
     since?      date     The day it became active, if that is known. An inactive entry has no dates.
     renewalDue? date     The last day through which it is held. Absent for everyone while anyone on this registry is in the grace period.
     place?      string   The town or region, if the association and the person agree to show it.

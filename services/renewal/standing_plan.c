@@ -2,6 +2,7 @@
  * intake, letters for the courier, messages to another standing after a transfer or a join, and changes to the indexes.
  * standing_plan(), at the end, gives the order. It reads the effects that the core asked for, and finds the rest by
  * comparing the standing before and after. A refused event gets only its judgement and the answers to its senders. */
+#include "standing_registry.h"
 #include "standing_roster.h"
 #include "standing_rules.h"
 
@@ -54,9 +55,7 @@ static void report(const struct standing_case *at, const struct standing_event *
     message.listed_until_on = DATE_TEXT(listed_until(at, index));
     message.held_from_on = DATE_TEXT(period.from);
     message.gone_on = DATE_TEXT(period.gone);
-    message.endorsed_on = DATE_TEXT(
-        one->began_earlier || standing_is_assumed_start(one, one->endorsed_on) ? 0
-                                                                               : one->endorsed_on);
+    message.endorsed_on = DATE_TEXT(standing_first_day(one));
     message.is_emerging = standing_is_emerging(one);
     message.application_id = one->imported_on == 0 ? one->application : "";
     message.has_moved = standing_has_moved(one);

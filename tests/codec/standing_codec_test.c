@@ -559,7 +559,7 @@ START_TEST(the_end_of_emerging_status_keeps_the_day_of_a_lapse)
         happens(STANDING_ON_TICK, "2026-02-02");
     happens(STANDING_ON_EMERGING_ENDED, "2026-06-01");
     ck_assert(index_is(0, WF_INDEX_HASH_PUT, "registry-ended", "SCIMHA~p1~FS~IMH",
-                       "ended|2025-03-01|2026-02-01"));
+                       "ended|2025-03-01|2026-02-01|emerging"));
     fields_agree();
 }
 END_TEST

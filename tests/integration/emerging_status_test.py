@@ -28,6 +28,14 @@ def public_copy(office, entry):
     return fetch(office.system.http + entry["credential"]).body.decode()
 
 
+def page_of(office, entry, part=""):
+    return fetch(f"{office.system.http}/registry/{HERE}/entry/{entry['credential'].rsplit('/', 1)[1]}{part}").body
+
+
+def certificate_of(office, entry):
+    return " ".join(subprocess.check_output(["pdftotext", "-", "-"], input=page_of(office, entry, "/certificate.pdf")).decode().split())
+
+
 def letters_to(office, person, words):
     office.system.wait_quiet()
     return [" ".join(letter.text.split()) for letter in office.letters() if letter.to == f"{person}@home.example" and words in letter.subject]
@@ -45,8 +53,7 @@ def shows(office, person, is_emerging):
         page = fetch(office.system.http + path).body.decode()
         assert (">Emerging<" in page) == is_emerging, page
     assert ("complete the remaining requirements" in page) == is_emerging, page
-    pdf = fetch(f"{office.system.http}/registry/{HERE}/entry/{entry['credential'].rsplit('/', 1)[1]}/certificate.pdf").body
-    words = subprocess.check_output(["pdftotext", "-", "-"], input=pdf).decode()
+    words = certificate_of(office, entry)
     assert ("with emerging status" in words) == ("has met the requirements" not in words) == is_emerging, words
     return own
 
@@ -83,6 +90,7 @@ def the_second_review_and_its_undo(office, application):
 
 def a_leave_keeps_the_day_of_the_award(office):
     before = claims_of(holders_copy(office, "dee", "MHS"))
+    assert "Endorsed since June 15, 2015." in (words := certificate_of(office, entry_of(office, "dee", "MHS"))), words
     tell(office, "standing.leave.started", "person/dee", association=HERE, fromOn=office.day(), untilOn=office.day(60))
     office.advance_to(office.today() + datetime.timedelta(days=3))
     tell(office, "renewal.ethics.attested", "person/dee", association=HERE, version="2026-12", signedOn=office.day())
@@ -91,6 +99,16 @@ def a_leave_keeps_the_day_of_the_award(office):
     assert entry["since"] == office.day(), entry
     for claims in claims_of(holders_copy(office, "dee", "MHS")), claims_of(public_copy(office, entry)):
         assert claims["awardedDate"].startswith("2015-06-15") and claims["validFrom"] > before["validFrom"], claims
+    back = f"{office.today():%B %-d, %Y}"
+    for words in certificate_of(office, entry), fetch(f"{office.system.http}/registry/{HERE}?name=dee+invented").body.decode():
+        assert f"First endorsed on June 15, 2015. Active since {back}." in words and "Endorsed since" not in words, words
+    page = page_of(office, entry).decode()
+    assert re.search(rf"First endorsed on</dt>\s*<dd>June 15, 2015<.*break since</dt>\s*<dd>{back}<", page, re.S), page
+    assert "issueYear=2015&amp;issueMonth=6&" in page, page
+    tell(office, "standing.leave.started", "person/dee", association=HERE, fromOn=office.day(), untilOn=office.day(60))
+    wait_until("her second leave", lambda: not entry_of(office, "dee", "MHS"))
+    page = page_of(office, entry).decode()
+    assert re.search(r"Was endorsed on</dt>\s*<dd>June 15, 2015<", page) and ">Emerging<" not in page, page
 
 
 def joins(office, applications):
@@ -101,10 +119,13 @@ def joins(office, applications):
         tell(office, "person.joined", f"person/{other}", otherPersonId=person, reason="Invented")
     office.advance_to(office.today() + datetime.timedelta(days=1))
     shows(office, "bea", True)
+    entry = entry_of(office, "bea")
     shows(office, "cyd", False)
     for person in "cy", "ben":
         tell(office, "application.withdrawn", f"application/{applications[person]}")
     wait_until("the end of emerging status", lambda: not entry_of(office, "bea"))
+    page = page_of(office, entry).decode()
+    assert ">Emerging<" in page and "had emerging status" in page and "while they complete" not in page, page
     shows(office, "cyd", False)
 
 

@@ -199,7 +199,7 @@ START_TEST(near_matches_and_the_search_of_all_registries_count_people)
 }
 END_TEST
 
-START_TEST(only_an_active_entry_is_shown_as_emerging)
+START_TEST(an_inactive_entry_still_says_that_it_was_emerging)
 {
     const struct registry_page page = {.id = "SC"};
     struct registry_entry entry = {
@@ -208,7 +208,7 @@ START_TEST(only_an_active_entry_is_shown_as_emerging)
     ck_assert(json_is_true(json_object_get(active, "emerging")));
     (void)g_strlcpy(entry.row.status, "inactive", sizeof entry.row.status);
     json_auto_t *inactive = registry_entry_model(&entry, &page);
-    ck_assert(json_is_false(json_object_get(inactive, "emerging")));
+    ck_assert(json_is_true(json_object_get(inactive, "emerging")));
 }
 END_TEST
 
@@ -382,6 +382,8 @@ static const struct {
     {"ended|2020-03-01|2026-06-01|inactive", WF_INACTIVE_LIST_UNDECIDED, "ended", true},
     {"ended|2020-03-01|2026-06-01|inactive", WF_INACTIVE_LIST_SHOWN, "inactive", false},
     {"ended|2020-03-01|2026-06-01|inactive", WF_INACTIVE_LIST_HIDDEN, "ended", false},
+    {"ended|2020-03-01|2026-06-01|emerging", WF_INACTIVE_LIST_SHOWN, "ended", true},
+    {"ended|2020-03-01|2026-06-01|inactive|emerging", WF_INACTIVE_LIST_SHOWN, "inactive", false},
     {"inactive|2026-06-01|", WF_INACTIVE_LIST_UNDECIDED, "ended", false},
 };
 
@@ -389,7 +391,10 @@ START_LOOP_TEST(a_row_says_only_what_the_public_may_know, 0, sizeof published / 
 {
     struct registry_row row;
     ck_assert(registry_row_read("MassAIMH~p1~FA~IMH", published[_i].value, &row));
+    ck_assert(wf_date_parse("2015-06-15", &row.first));
     registry_row_publish(&row, published[_i].list);
+    ck_assert_int_eq(row.first != 0, published[_i].has_dates);
+    ck_assert_int_eq(row.is_emerging, strstr(published[_i].value, "|emerging") != NULL);
     ck_assert_str_eq(row.status, published[_i].status);
     ck_assert_int_eq(row.since != WF_NO_DATE, published[_i].has_dates);
     ck_assert_int_eq(row.due != WF_NO_DATE, published[_i].has_dates);

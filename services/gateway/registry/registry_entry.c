@@ -41,17 +41,23 @@ static const char *shared_label(struct page *page, const json_t *model)
                : label;
 }
 
+/* The credential's `awardedDate`, or WF_NO_DATE if the page shows no date. */
+static wf_date awarded_on(const struct registry_row *row)
+{
+    return row->first ? row->first : row->since;
+}
+
 static void add_sharing(struct page *page, json_t *model, const struct registry_entry *entry)
 {
-    struct wf_civil since =
-        entry->row.since == WF_NO_DATE ? (struct wf_civil){0} : wf_date_to_civil(entry->row.since);
+    wf_date on = awarded_on(&entry->row);
+    struct wf_civil awarded = on == WF_NO_DATE ? (struct wf_civil){0} : wf_date_to_civil(on);
     g_autofree char *url = g_uri_escape_string(wf_text_in(model, "url"), NULL, FALSE);
     g_autofree char *label = g_uri_escape_string(shared_label(page, model), NULL, FALSE);
     g_autofree char *issuer =
         g_uri_escape_string(wf_text_in(model, "association_name"), NULL, FALSE);
     wf_put(model, "sharing",
            json_pack("{s:s, s:s, s:s, s:i, s:i}", "url", url, "label", label, "issuer", issuer,
-                     "year", since.year, "month", since.month));
+                     "year", awarded.year, "month", awarded.month));
 }
 
 /* Adds what the category requires, by the rules of the day of endorsement that the page shows.  If it shows none, or
@@ -60,7 +66,7 @@ static void add_sharing(struct page *page, json_t *model, const struct registry_
 static void add_category(struct page *page, json_t *model, const struct registry_row *row)
 {
     const struct wf_association *association = page->frame.policy;
-    wf_date on = row->since;
+    wf_date on = awarded_on(row);
     if (on == WF_NO_DATE || on < association->editions[0].from ||
         !wf_policy_offers(wf_policy_edition(association, on), row->category, row->line))
         on = wf_policy_local_date(page->gateway->policies, association, page->web.now);
@@ -115,10 +121,11 @@ static void add_certificate_words(json_t *order, const struct page *page, const 
     wf_put_text(order, "title", wf_in(locale, TEXT_CERTIFICATE));
     wf_put_text(order, "certifies", wf_in(locale, TEXT_CERTIFIES));
     wf_put_text(order, "fine_print", g_strchomp(fine_print));
-    wf_put_formatted(
-        order, "dates",
-        wf_in(locale, *wf_text_in(model, "since") ? TEXT_CERTIFICATE_DATES : TEXT_CERTIFICATE_DUE),
-        {"since", wf_text_in(model, "since")}, {"due", wf_text_in(model, "due")});
+    const char *dates = *wf_text_in(model, "first")   ? TEXT_CERTIFICATE_BOTH_DAYS
+                        : *wf_text_in(model, "since") ? TEXT_CERTIFICATE_DATES
+                                                      : TEXT_CERTIFICATE_DUE;
+    wf_put_formatted(order, "dates", wf_in(locale, dates), {"first", wf_text_in(model, "first")},
+                     {"since", wf_text_in(model, "since")}, {"due", wf_text_in(model, "due")});
     wf_put_formatted(order, "numbered", wf_in(locale, TEXT_CERTIFICATE_NUMBER),
                      {"number", wf_text_in(model, "number")},
                      {"today", wf_text_in(model, "today")});

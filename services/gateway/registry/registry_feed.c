@@ -85,23 +85,43 @@ static bool copy_text(struct wf_bytes bytes, char text[static TEXT_MAX])
     return true;
 }
 
+struct reading {
+    GHashTable *first_days; /* by member */
+    GArray *rows;
+};
+
+static void take_first_day(void *context, struct wf_bytes member, struct wf_bytes value)
+{
+    struct reading *reading = context;
+    char member_text[TEXT_MAX], value_text[TEXT_MAX];
+    wf_date day = 0;
+    if (copy_text(member, member_text) && copy_text(value, value_text) &&
+        wf_date_parse(value_text, &day))
+        (void)g_hash_table_insert(reading->first_days, g_strdup(member_text), GINT_TO_POINTER(day));
+}
+
 static void take_row(void *context, struct wf_bytes member, struct wf_bytes value)
 {
-    GArray *rows = context;
+    struct reading *reading = context;
     char member_text[TEXT_MAX], value_text[TEXT_MAX];
     struct registry_row row;
-    if (copy_text(member, member_text) &&
-        registry_row_read(member_text, copy_text(value, value_text) ? value_text : "", &row) &&
-        rows->len < SLICE_MAX)
-        (void)g_array_append_val(rows, row);
+    if (!copy_text(member, member_text) || reading->rows->len >= SLICE_MAX ||
+        !registry_row_read(member_text, copy_text(value, value_text) ? value_text : "", &row))
+        return;
+    row.first = GPOINTER_TO_INT(g_hash_table_lookup(reading->first_days, member_text));
+    (void)g_array_append_val(reading->rows, row);
 }
 
 static int read_partition(struct registry_feed *feed, const struct registry_sources *sources,
                           unsigned partition, struct wf_error *error)
 {
     g_autoptr(GArray) all = g_array_new(false, false, sizeof(struct registry_row));
-    if (wf_store_hash(sources->renewal, partition, "registry", take_row, all, error) ||
-        wf_store_hash(sources->renewal, partition, "registry-ended", take_row, all, error))
+    g_autoptr(GHashTable) first_days = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
+    struct reading reading = {first_days, all};
+    if (wf_store_hash(sources->renewal, partition, "registry-first", take_first_day, &reading,
+                      error) ||
+        wf_store_hash(sources->renewal, partition, "registry", take_row, &reading, error) ||
+        wf_store_hash(sources->renewal, partition, "registry-ended", take_row, &reading, error))
         return -1;
     for (guint n = 0; n < all->len; n++) {
         const char *id = g_array_index(all, struct registry_row, n).association;

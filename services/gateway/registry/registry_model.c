@@ -79,8 +79,13 @@ static void add_apart(json_t *row, const struct registry_page *page,
     if (is_active(entry) && entry->row.since != WF_NO_DATE &&
         (!page->query || *page->query->name || registry_has_namesake(entry))) {
         wf_buffer_text(&text, text.length ? "\n" : "");
-        wf_format_text(&text, wf_in(page->locale, TEXT_ENDORSED_SINCE),
-                       {"date", wf_day(locale_of(page), entry->row.since)});
+        if (entry->row.first)
+            wf_format_text(&text, wf_in(page->locale, TEXT_FIRST_AND_SINCE),
+                           {"first", wf_day(locale_of(page), entry->row.first)},
+                           {"since", wf_day(locale_of(page), entry->row.since)});
+        else
+            wf_format_text(&text, wf_in(page->locale, TEXT_ENDORSED_SINCE),
+                           {"date", wf_day(locale_of(page), entry->row.since)});
     }
     wf_put_optional(row, "apart", wf_buffer_string(&text));
     wf_buffer_fini(&text);
@@ -95,7 +100,7 @@ static json_t *held_model(const struct registry_page *page, const struct registr
     add_apart(row, page, entry);
     /* The registry shows that an endorsement is inactive, but never why. */
     wf_put_flag(row, "inactive", !is_active(entry));
-    wf_put_flag(row, "emerging", is_active(entry) && entry->row.is_emerging);
+    wf_put_flag(row, "emerging", entry->row.is_emerging);
     return row;
 }
 
@@ -388,6 +393,8 @@ static void add_status(json_t *model, const struct registry_page *page,
     wf_put_flag(model, "is_active", shown == WF_SHOWN_ACTIVE);
     wf_put_flag(model, "has_ended", shown == WF_SHOWN_NOT);
     wf_put_optional(model, "since", wf_day(locale, entry->row.since));
+    if (entry->row.first)
+        wf_put_text(model, "first", wf_day(locale, entry->row.first));
     if (shown != WF_SHOWN_ACTIVE)
         return;
     add_address(model, "credential", "/v1/registry", "credentials", entry);

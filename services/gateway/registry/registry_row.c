@@ -61,7 +61,8 @@ bool registry_row_read(const char *member, const char *value, struct registry_ro
     }
     char *mark = strchr(due, '|');
     row->is_inactive = mark && g_str_has_prefix(mark, "|inactive");
-    row->is_emerging = mark && g_str_has_prefix(mark, "|emerging");
+    row->is_emerging = mark && (g_str_has_prefix(mark, "|emerging") ||
+                                g_str_has_prefix(mark, "|inactive|emerging"));
     row->is_unlisted = mark && g_str_has_suffix(mark, "|unlisted");
     if (mark && g_str_has_prefix(mark, "|joined:"))
         (void)g_strlcpy(row->joined, mark + strlen("|joined:"), sizeof row->joined);
@@ -79,6 +80,8 @@ void registry_row_publish(struct registry_row *row, enum wf_inactive_list list)
     bool is_older = strcmp(row->status, "inactive") == 0;
     if (is_older || (row->is_inactive && list != WF_INACTIVE_LIST_UNDECIDED))
         row->since = row->due = WF_NO_DATE;
+    if (row->since == WF_NO_DATE || row->first >= row->since)
+        row->first = 0;
     if (is_older || row->is_inactive)
         (void)g_strlcpy(row->status,
                         row->is_inactive && list == WF_INACTIVE_LIST_SHOWN ? "inactive" : "ended",

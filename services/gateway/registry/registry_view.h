@@ -31,10 +31,11 @@ struct registry_row {
     int line;                             /* proto enum AgeLine */
     char status[REGISTRY_STATUS_MAX + 1]; /* "active", "inactive", or "ended" */
     wf_date since, due;                   /* ended: `due` is the first day off the registry */
-    bool is_inactive;                     /* ended, and the inactive registry would name it */
-    bool is_emerging;                     /* active, and it rests on an emerging approval alone */
-    bool is_unlisted;                     /* it opens only by its link or number */
-    bool is_damaged;                      /* only its member could be read */
+    wf_date first;              /* the day of the endorsement, if before `since`; else 0 */
+    bool is_inactive;           /* ended, and the inactive registry would name it */
+    bool is_emerging;           /* it rests, or rested, on an emerging approval alone */
+    bool is_unlisted;           /* it opens only by its link or number */
+    bool is_damaged;            /* only its member could be read */
     char joined[WF_ID_MAX + 1]; /* ended, because it went to this record of the same person */
 };
 /* Member "<association>~<person>~<CATEGORY>~<LINE>" and value "<status>|<since>|<due>" of the

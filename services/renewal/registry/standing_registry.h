@@ -13,9 +13,14 @@ void standing_registry_member(const struct standing *standing, int32_t designati
  * the next end in "|unlisted" for someone who is. */
 void standing_registry_value(const struct standing *standing, int32_t designation,
                              char value[static STANDING_VALUE_TEXT]);
-/* "ended|<active since>|<off the registry since>" for an entry that has gone, and "|inactive" behind it while the
- * inactive registry lists it; "" while it is active, and if it is erased or was a mistake. */
+/* "ended|<active since>|<off the registry since>" for an entry that has gone, then "|inactive" while the inactive
+ * registry lists it, then "|emerging" if it had that status; "" while it is active, and if it is erased or was a mistake. */
 void standing_registry_ending(const struct standing *standing, int32_t designation,
                               char value[static STANDING_VALUE_TEXT]);
+/* The day of the endorsement, as its credential has it; 0: not known. */
+wf_date standing_first_day(const struct standing_designation *one);
+/* That day, if the entry's own period began later; else "". */
+void standing_registry_first(const struct standing *standing, int32_t designation,
+                             char value[static STANDING_VALUE_TEXT]);
 
 #endif
