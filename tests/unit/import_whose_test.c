@@ -40,6 +40,8 @@ enum { TODAY = 20805 }; /* 2026-12-18 */
 #define LAPSED MISSED(",'memberBy':20469,'lacksNoMore':true")
 #define MEMBER(headings, cells)                                                                    \
     IMPORT_MEMBERSHIPS, "Name,Member through," headings "\nAna Sample,2027-05-19," cells
+#define PAID_FOR(until, paid)                                                                      \
+    IMPORT_MEMBERSHIPS, "Name,Member through,Paid on\nAna Sample," until "," paid
 #define APPLIED(on) "{'fees':[{'application':'A1','kind':2,'owed':2500,'registeredOn':" #on "}]}"
 #define PAID_BEFORE "{'isTaken':true,'paysTwice':true,'credit':2500}"
 #define TIMED(first, second)                                                                       \
@@ -141,6 +143,18 @@ static const struct test {
      .entries = "{'memberUntil':21183}"},
     {"that corrects it", MEMBERSHIPS("Ana Sample,2027-06-30"), "p1 membership.expired",
      .entries = "{'memberUntil':21183}", .on_record = "2=take"},
+    {"a former member", PAID_FOR("2025-12-31", "2025-12-31"), "p1 membership.verified",
+     .matches = ANA},
+    {"whose last payment was for something else", PAID_FOR("2023-12-31", "2026-01-05"),
+     "p1 membership.verified", .matches = ANA},
+    {"a slip of the year", PAID_FOR("2025-12-31", "2026-01-05"), "? day-implausible",
+     .matches = ANA},
+    {"that repeats the day on record", PAID_FOR("2025-12-31", "2026-01-05"), "? day-implausible",
+     .entries = "{'memberUntil':20453}"},
+    {"that would shorten it", PAID_FOR("2025-12-31", "2026-01-05"),
+     "? on-record skip take skip-rest", .entries = "{'memberUntil':21183}"},
+    {"or no slip", PAID_FOR("2025-12-31", "2026-01-05"), "p1 membership.verified",
+     .reading = "member through 2025-12-31=import"},
 
     {"a membership after a lapse", MEMBERSHIPS("Ana Sample,2027-05-19"), "? member-in-time",
      .standing = LAPSED},

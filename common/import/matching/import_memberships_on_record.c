@@ -1,5 +1,5 @@
-/* Compares the memberships of an imported list with those on record, and asks whether one began in time for a missed
- * renewal. */
+/* Compares the memberships of an imported list with those on record.  It asks about a slip of the year, and whether
+ * one began in time for a missed renewal. */
 #include "import_entry_comparison.h"
 
 #include "wf_member.h"
@@ -67,6 +67,25 @@ static void judge_missed(const struct entry_comparison *comparison, struct impor
     }
 }
 
+/* A past last day is usual in a list, which may have former members.  It suggests a slip of the year if the row says
+ * that the term was paid or began in the year after it.  False: the row has that question, or is left out. */
+static bool is_year_sure(const struct entry_comparison *comparison, struct import_row *row)
+{
+    wf_date until = membership_of(comparison, row), began = row->joined.last;
+    if (!row->joined.is_of_term || began > wf_date_add_months(until, 12))
+        return true;
+    struct wf_plausible_days plausible = {
+        .first = began,
+        .last = INT32_MAX,
+        .if_early = import_format_text(comparison->list, TEXT_ENDS_BEFORE_START,
+                                       {"date", format_day(comparison, began)})};
+    struct wf_typed typed = wf_typed_judge_day(until, plausible, NULL);
+    import_take(
+        &(struct import_reading){.list = comparison->list, .meanings = comparison->meanings}, row,
+        IMPORT_UNTIL, "day-implausible", "member through {{value}}", &typed);
+    return !row->questions && !row->is_left_out;
+}
+
 /* Only a list of memberships can shorten a membership. A list of endorsed people only extends
  * it. */
 static void compare_membership(const struct entry_comparison *comparison, struct import_row *row,
@@ -115,6 +134,9 @@ void import_compare_memberships(const struct entry_comparison *comparison)
         wf_date recorded_until =
             (wf_date)wf_number_in(json_array_get(comparison->people, i), "memberUntil");
         if (row == best && membership_of(comparison, row)) {
+            /* A day before the one on record has its own question or note. */
+            if (membership_of(comparison, row) >= recorded_until && !is_year_sure(comparison, row))
+                continue;
             compare_membership(comparison, row, recorded_until);
             if (membership_of(comparison, row) > recorded_until)
                 judge_missed(comparison, row);
