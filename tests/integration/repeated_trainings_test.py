@@ -1,6 +1,7 @@
 #!/usr/bin/python3
 """Every way to enter a training questions the same ones as repeats, and names the earlier entry."""
 import datetime
+import re
 
 from applicant import Applicant
 from apply_trainings import paste
@@ -128,6 +129,32 @@ def corrected_on_a_record(office):
     questions_a_corrected_list(by_own_sheet, "Add these hours", office.year)
 
 
+def supervision_corrected_on_a_record(office):
+    gus, hal = RESENDERS
+    mia, ben, *_ = NAMES
+    kind = "Reflective supervision"
+
+    def by_import(*rows):
+        return office.trial(["Email", "Kind", "Date", "Hours", "Supervisor"],
+                            *([email_of(gus), kind, f"{office.year}-{day}", *rest] for day, *rest in rows), kind="hours")
+
+    def by_own_sheet(*rows):
+        text = "Topic\tDate\tHours\tSupervisor\n" + "\n".join("\t".join((kind, f"{office.year}-{day}", *rest)) for day, *rest in rows)
+        page = stranger(office).get(office.link(hal) + "/paste").submit("Continue", text=text)
+        listed = re.search(r'name="(supervisor_listed-\w+)" value="(\w+)"', page.html)
+        return page.submit("Check again", **{listed[1]: listed[2]}) if listed else page
+
+    march, may = ("03-06", "1", mia), ("05-06", "2", mia)
+    for send, button in (by_import, "Import"), (by_own_sheet, "Add these hours"):
+        for rows in [march], [march, may]:
+            page = send(*rows)
+            assert FIX not in page.text and page.submit(button).status == 200, page
+        page = send(("09-06", "2", mia), march)
+        assert all(words in page.text for words in (FIX, "this list does not have", "2 hours", f"May 6, {office.year}")), page
+        for rows in [march, ("09-06", "3", mia)], [march, ("09-06", "2", ben)], [march, may, ("09-06", "2", mia)], [("09-06", "2", mia)]:
+            assert FIX not in send(*rows).text, rows
+
+
 def in_an_application(house):
     robin = switch_on_own_pages(house.workspace, MASS)
     ada, pia = (Applicant(house, f"{name}@home.example").sign_in() for name in ("ada", "pia"))
@@ -152,5 +179,6 @@ if __name__ == "__main__":
         on_a_record(season)
         a_long_title_is_compared_as_stored(season)
         corrected_on_a_record(season)
+        supervision_corrected_on_a_record(season)
     with applications_house() as applications:
         in_an_application(applications)

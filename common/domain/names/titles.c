@@ -59,7 +59,11 @@ bool wf_titles_plainly_differ(const char *one, const char *other)
     return !g_string_equal(keep_digits(first), keep_digits(second));
 }
 
-bool wf_training_may_replace(const char *title, const char *old_title, bool is_same_day)
+bool wf_hours_may_replace(struct wf_hours_mark row, struct wf_hours_mark old, bool is_same_day)
 {
-    return is_same_day || (title[0] && old_title[0] && !wf_titles_plainly_differ(title, old_title));
+    if (row.is_supervision || old.is_supervision)
+        return row.is_supervision == old.is_supervision &&
+               strcmp(row.supervisor, old.supervisor) == 0;
+    return is_same_day ||
+           (row.title[0] && old.title[0] && !wf_titles_plainly_differ(row.title, old.title));
 }

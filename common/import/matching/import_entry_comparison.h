@@ -87,9 +87,9 @@ int import_purpose_fee(const struct import_row *row);
 bool import_compare_entry(const struct entry_comparison *comparison, struct import_row *row,
                           const json_t *found, const json_t *standing);
 
-/* ---- import_replaced_trainings.c ---- */
+/* ---- import_replaced_hours.c ---- */
 
-/* Gives `whose.corrects` to each new row that may replace a training that the list lacks.  False: no answer. */
+/* Gives `whose.corrects` to each new row that may replace an entry that the list lacks.  False: no answer. */
 bool import_find_replaced(const struct entry_comparison *comparison);
 
 /* ---- import_fee_choice.c ---- */

@@ -360,18 +360,25 @@ static const char *day_in(struct page *page, const json_t *entry, const char *na
                : "";
 }
 
-/* A sheet that repeats entries has come again.  Returns a training that it lacks now, and that the row may replace. */
+static struct wf_hours_mark mark_of(const json_t *entry)
+{
+    return (struct wf_hours_mark){wf_flag_in(entry, "is_supervision"), wf_text_in(entry, "title"),
+                                  wf_text_in(entry, "providerId")};
+}
+
+/* A sheet that repeats entries has come again.  Returns an entry that it lacks now, and that the row may replace. */
 static const json_t *find_replaced(const struct paste *paste)
 {
     const json_t *data = paste->data;
-    if (!json_object_size(paste->repeated) || wf_flag_in(data, "is_supervision"))
+    const char *kind = wf_flag_in(data, "is_supervision") ? "rsc" : "training";
+    if (!json_object_size(paste->repeated) || wf_flag_in(paste->row, "lacks_supervisor"))
         return NULL;
-    return FIRST_IN(one, paste->known,
-                    strcmp(wf_text_in(one, "kind_of_entry"), "training") == 0 &&
-                        !wf_flag_in(one, "dropped") && has_same(one, data, "hoursHundredths") &&
-                        !json_object_get(paste->repeated, wf_text_in(one, "entryId")) &&
-                        wf_training_may_replace(wf_text_in(data, "title"), wf_text_in(one, "title"),
-                                                has_same(one, data, "completedOn")));
+    return FIRST_IN(
+        one, paste->known,
+        strcmp(wf_text_in(one, "kind_of_entry"), kind) == 0 && !wf_flag_in(one, "dropped") &&
+            has_same(one, data, "hoursHundredths") &&
+            !json_object_get(paste->repeated, wf_text_in(one, "entryId")) &&
+            wf_hours_may_replace(mark_of(data), mark_of(one), has_same(one, data, "completedOn")));
 }
 
 /* Adds the title, hours, and days of the entry or earlier row that this one may repeat, and how to correct an entry. */

@@ -75,12 +75,10 @@ static bool differs_from_row(const struct lookup_state *lookup, const char *titl
     return wf_titles_plainly_differ(title, wf_text_in(lookup->row, "title"));
 }
 
-/* Whether the entry's title may be compared and told.  A title that was given to another association counts as none
+/* Whether the entry's details may be compared and told.  A title that was given to another association counts as none
  * for this one's staff, who could otherwise guess it from which titles are questioned. */
-static bool may_use_title(const struct lookup_state *lookup, const struct person_activity *one)
+static bool may_use_details(const struct lookup_state *lookup, const struct person_activity *one)
 {
-    if (!has_title(lookup))
-        return false;
     if (!lookup->is_staff)
         return true;
     struct person_associations keeper_serves;
@@ -118,35 +116,42 @@ static void put_provider(const struct lookup_state *lookup, json_t *object, cons
                     person_directory_name(lookup->intake, id, lookup->association));
 }
 
-/* A row with "listed" asks for the trainings that it may replace, and any other for the hours of its days. */
+static int32_t hours_of(const struct lookup_state *lookup, const struct person_activity *one)
+{
+    return wf_flag_in(lookup->row, "isSupervision") ? one->rsc : one->training;
+}
+
+/* A row with "listed" asks for the entries that it may replace, and any other for the hours of its days. */
 static bool is_asked_for(const struct lookup_state *lookup, const struct person_activity *one)
 {
     const json_t *listed = json_object_get(lookup->row, "listed");
     if (listed)
-        return one->training == wf_number_in(lookup->row, "amount") &&
+        return hours_of(lookup, one) == wf_number_in(lookup->row, "amount") &&
                one->until >= wf_number_in(lookup->row, "since") &&
                !json_object_get(listed, one->id);
-    return (wf_flag_in(lookup->row, "isSupervision") ? one->rsc : one->training) > 0 &&
-           shares_a_day(lookup, one->from, one->until);
+    return hours_of(lookup, one) > 0 && shares_a_day(lookup, one->from, one->until);
 }
 
 static bool may_be_replaced(const struct lookup_state *lookup, const struct person_activity *one,
                             const char *title)
 {
-    return wf_training_may_replace(wf_text_in(lookup->row, "title"), title,
-                                   one->until == wf_required_number(lookup->row, "until"));
+    bool is_supervision = wf_flag_in(lookup->row, "isSupervision");
+    struct wf_hours_mark row = {is_supervision, wf_text_in(lookup->row, "title"),
+                                wf_text_in(lookup->row, "provider")},
+                         old = {is_supervision, title, one->provider};
+    return may_use_details(lookup, one) &&
+           wf_hours_may_replace(row, old, one->until == wf_required_number(lookup->row, "until"));
 }
 
 static int put_overlapping_hours(const struct lookup_state *lookup, json_t *answer,
                                  struct wf_error *error)
 {
-    bool is_supervision = wf_flag_in(lookup->row, "isSupervision");
     g_autoptr(GArray) found = g_array_new(false, false, sizeof(struct person_activity));
     FOR_EACH (one, activities, &lookup->person) {
         if (!is_asked_for(lookup, one))
             continue;
         struct person_activity shown = *one;
-        shown.details = may_use_title(lookup, one) ? one->details : 0;
+        shown.details = has_title(lookup) && may_use_details(lookup, one) ? one->details : 0;
         g_array_append_val(found, shown);
     }
     const struct person_activity *near = (const void *)found->data;
@@ -160,15 +165,14 @@ static int put_overlapping_hours(const struct lookup_state *lookup, json_t *answ
         const char *title = wf_text_in(json_array_get(details, i), "title");
         if (json_object_get(lookup->row, "listed")) {
             if (may_be_replaced(lookup, one, title))
-                (void)add_hours(answer, one->id, one->from, one->until, one->training, title,
-                                false);
+                (void)add_hours(answer, one->id, one->from, one->until, hours_of(lookup, one),
+                                title, false);
             continue;
         }
         /* An entry that a join made of two has kept only one of their titles. */
         bool is_joined = memcmp(&one->former, &(struct wf_former){}, sizeof one->former) != 0;
-        json_t *entry = add_hours(answer, one->id, one->from, one->until,
-                                  is_supervision ? one->rsc : one->training, title,
-                                  !is_joined && differs_from_row(lookup, title));
+        json_t *entry = add_hours(answer, one->id, one->from, one->until, hours_of(lookup, one),
+                                  title, !is_joined && differs_from_row(lookup, title));
         if (entry)
             put_provider(lookup, entry, one->provider);
         if (entry && one->provider[0] &&

@@ -13,7 +13,7 @@
  *            share a day with the row.  They are the application's if the row names one.  Otherwise it may have
  *            {refusal, isApplying} too, and the row's own {provider, providerName}.  If the row has a `title`,
  *            even an empty one, an entry has {isOtherTitle} (wf_titles.h), or else its {title} if the asker may see it.
- *            If it has {listed: {<ID>: true}, since}, they are instead the person's other trainings since that day that
+ *            If it has {listed: {<ID>: true}, since}, they are instead the person's other entries since that day that
  *            the row may replace (wf_titles.h).
  *   "payments": {alike: [{id, on, amount, refunded, application, kind}], fees: [{application, kind, owed, isReturn, registeredOn}]},
  *            of applications, also of ended ones.  They are those of the row's days, or any if it has no amount.

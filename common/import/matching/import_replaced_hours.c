@@ -44,7 +44,8 @@ static const char *question_about(const struct entry_comparison *comparison,
 {
     const char *title = import_short(comparison->list, wf_text_in(entry, "title"), 80);
     return import_format_text(
-        comparison->list, TEXT_MAY_REPLACE, {"person", import_row_person(comparison->list, row)},
+        comparison->list, title[0] ? TEXT_MAY_REPLACE : TEXT_MAY_REPLACE_SUPERVISION,
+        {"person", import_row_person(comparison->list, row)},
         {"amount", format_amount(comparison, wf_number_in(entry, "amount"))},
         {"date", format_day(comparison, wf_number_in(entry, "on"))}, {"title", title});
 }
@@ -56,7 +57,7 @@ bool import_find_replaced(const struct entry_comparison *comparison)
     for (guint i = 0; i < comparison->rows->len; i++) {
         struct import_row *row = comparison->rows->pdata[i];
         if (!note_repeated(listed, row, json_array_get(comparison->people, i)) &&
-            row->topic < IMPORT_SUPERVISION && !row->whose.corrects)
+            !row->whose.corrects)
             g_ptr_array_add(fresh, row);
     }
     for (guint i = 0; i < fresh->len; i++) {
@@ -70,9 +71,10 @@ bool import_find_replaced(const struct entry_comparison *comparison)
         return false;
     for (guint i = 0; i < rows->len; i++) {
         struct import_row *row = rows->pdata[i];
-        /* An entry without a title is on the row's day, and so is asked about anyway. */
-        const json_t *old = FIRST_IN(one, json_object_get(json_array_get(found, i), "alike"),
-                                     wf_text_in(one, "title")[0]);
+        /* A training without a title is on the row's day, and so is asked about anyway. */
+        const json_t *old =
+            FIRST_IN(one, json_object_get(json_array_get(found, i), "alike"),
+                     row->topic >= IMPORT_SUPERVISION || wf_text_in(one, "title")[0]);
         if (old)
             row->whose.corrects = question_about(comparison, row, old);
     }
