@@ -90,6 +90,14 @@ static bool put_lines(struct letter *letter, const char *name, const struct stan
     return items.has_fee;
 }
 
+/* Where a renewal needs no form, a paper may bring only the signatures. */
+static bool has_form(const struct standing *standing, wf_date due)
+{
+    return ANY(one, designations, standing, one->term.due == due && one->term.renewal_on != 0) ||
+           (standing->paper.due == due &&
+            (standing_paper_parts(standing) & (WF_NEED_ETHICS | WF_NEED_NO_SANCTION)) != 0);
+}
+
 /* Adds the missing items in two forms: `needs` for use within a sentence, and `missing-items` with one on each
  * line. Only the courier knows the reader's language, so the lines go along in Spanish too. `renewal` is NULL
  * for a return.  True: a fee is among them. */
@@ -103,8 +111,10 @@ static bool put_items(struct letter *letter, const struct standing_mail *renewal
     if (has_fee)
         put_text(letter, "owes-fee", "yes");
     (void)put_lines(letter, "missing-items-es", renewal, "es", NULL);
-    /* Whoever has no form to send would not know that the page still needs sending. */
+    /* Whoever has no form to send would not know that the page still needs sending.  Whoever has sent a form in another
+     * way does not lack that. */
     if (renewal != NULL && (renewal->missing & WF_NEED_SUBMISSION) == 0 &&
+        !has_form(letter->at->standing, renewal->cycle_due) &&
         standing_needs_notice(VIEW_OF(letter->at)))
         put_text(letter, "unsent", "yes");
     return has_fee;
