@@ -330,11 +330,21 @@ def a_check_of_last_year_is_asked_about_its_year(office):
     sees(form.submit("Save", amount="25", on=f"{office.year - 1}-10-01"), f"Is {office.year - 1} the right year? A payment dated", status=422)
 
 
-def a_form_of_last_year_gets_one_message(office):
+def a_form_of_another_year_gets_one_message(office):
+    ahead = sees(paper(office, "Hal Hours").submit("Save", on=f"{office.year + 1}-10-01", amount="25"), "the right year?", status=422)
+    assert "dated ahead" not in ahead.text, ahead
     typed = hours(1, "3", f"March {office.year}") | {"ethics": "yes", "on": f"{office.year - 1}-10-01", "amount": "25"}
     page = sees(paper(office, "Hal Hours").submit("Save", **typed), "This renewal opened on", status=422)
     assert not yes(page) and not re.search("right year|dated after the form|earlier renewal", page.text), page
     sees(page.submit("Save", on=f"{office.year}-10-01"), "The renewal is saved")
+
+
+def a_letter_does_not_ask_for_a_form_that_came_on_paper(office):
+    name = "Lee Letter"
+    paper(office, name).submit("Save", **hours(1, "15", f"March {office.year}"), ethics="yes", statement="yes", until=f"{office.year + 1}-06-30")
+    office.advance("31m")
+    letter = " ".join(wait_until("the letter", lambda: office.letters(name, "not finished"))[-1].text.split())
+    assert "$25 renewal fee" in letter and "Send my renewal" not in letter, letter
 
 
 def a_membership_that_is_too_short_says_so(office):
@@ -364,7 +374,7 @@ def a_date_that_makes_a_form_late_is_asked_about(office):
 def fill(office):
     names = "Ana Sample", "Ben Placeholder", "Pia Paper", "Ola Short", "Eli Example", "Cy Coordinator", "Bo Both", "Sam Twin", "Lee Late", "Tia Twice"
     names += "Una Alone", "Pat Posted", "Fay File", "Nan Notice", "Stu Stack", "Old Alone", "Old Notice", "Old Stack"
-    names += "Dot Double", "Hal Hours", "Meg Member", "Fin Finished", "Jan Mailed", "Jo January"
+    names += "Dot Double", "Hal Hours", "Meg Member", "Fin Finished", "Lee Letter", "Jan Mailed", "Jo January"
     office.endorse(*map(office.row, names), office.row("Gia Mockup", email=""))
     office.get("/my-records").submit("This record is mine", record=email_of("Cy Coordinator"))
     office.system.add_portal("office", ASSOCIATION)
@@ -394,7 +404,8 @@ SCENES = (a_paper_renewal_is_one_form, a_form_is_corrected_or_says_how, a_stack_
           a_check_that_another_payment_overtook_pays_twice, an_owner_refuses_one_line, every_page_asks_the_same,
           every_page_asks_which_renewal_an_old_check_is_for, slips_of_january_and_of_two_fees_are_asked_about,
           two_lines_of_one_form_may_be_the_same, hours_that_count_for_nothing_are_asked_about, a_check_of_last_year_is_asked_about_its_year,
-          a_form_of_last_year_gets_one_message, a_membership_that_is_too_short_says_so, a_fee_that_is_not_due_yet_is_not_called_owed,
+          a_form_of_another_year_gets_one_message, a_letter_does_not_ask_for_a_form_that_came_on_paper,
+          a_membership_that_is_too_short_says_so, a_fee_that_is_not_due_yet_is_not_called_owed,
           a_check_is_late_by_its_date, a_date_that_makes_a_form_late_is_asked_about,
           a_new_check_pays_an_approved_application, an_application_number_says_what_a_check_is_for)
 

@@ -221,8 +221,13 @@ static void read_check(struct staff_form *form, const struct staff_row *row)
     struct payment_entry entry = {.person = wf_text_in(form->facts, "id"),
                                   .id = checks_key(page, "paper")};
     (void)row;
-    if (!page_field(page, fields.day)[0])
+    if (!page_field(page, fields.day)[0]) {
         fields.day = "on";
+        /* The form's date has its message already, and needs no second one as the check's date. */
+        if (wf_typed_day(page_field(page, "on"), page_days(page, WF_RECENT), NULL).verdict ==
+            WF_TYPED_PROBLEM)
+            return;
+    }
     if (payment_is_typed(page, check_fields) && payment_read(page, fields, &entry, form->facts))
         payment_put(page, &entry, form->data);
 }
