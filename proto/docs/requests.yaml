@@ -588,7 +588,7 @@ shapes:
     sector?            Sector        Where the applicant works, as you sent it.
     discipline?        string        Their profession, as you sent it.
     advisorId?         string        The advisor.
-    emergingUntil?     date          The last day of emerging status.
+    emergingUntil?     date          The last day of emerging status. The status outlasts it while the application awaits a decision.
     ratingsRemovedOn?  date          The day its ratings were deleted under the association's rules. It cannot be reopened.
     removedOn?         date          The day its contents were deleted, under those rules or by an erasure. Its lists are empty, and `complete` only says whether it ended in an endorsement.
     entries            Entry[]       Education, work, training, and supervision.

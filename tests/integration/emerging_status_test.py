@@ -161,7 +161,23 @@ def the_holder_is_warned(office):
         office.advance_to(last_day - datetime.timedelta(days=days_left))
         wait_until("one reminder", lambda: len(letters_to(office, "eve", "emerging status lasts through")) == count)
     letter, = letters_to(office, "eve", "emerging status lasts through")
-    assert f"will end unless the reviewers approve your application by {last_day:%B %-d, %Y}" in letter, letter
+    assert f"will end unless you submit your application again by {last_day:%B %-d, %Y}" in letter, letter
+    return application, last_day
+
+
+def more_time_and_a_slow_review_leave_no_gap(office, application, last_day):
+    since, subject = entry_of(office, "eve")["since"], f"application/{application}"
+    office.advance_to(last_day + datetime.timedelta(days=2))
+    letter, = wait_until("the end", lambda: letters_to(office, "eve", "has ended"))
+    assert "you can apply again" in letter and "can still lead" not in letter and not entry_of(office, "eve"), letter
+    tell(office, "application.extended", subject, untilOn=office.day(3), reason="Invented", decidedBy="coordinator")
+    shows(office, "eve", True)
+    tell(office, "application.exception.granted", subject, exceptionId="rest", requirement="training", reason="Invented", decidedBy="coordinator")
+    tell(office, "application.submitted", subject, submittedOn=office.day())
+    office.advance_to(office.today() + datetime.timedelta(days=5))
+    letter, = letters_to(office, "eve", "more time")
+    assert "You have emerging status through that day." in letter, letter
+    assert entry_of(office, "eve")["since"] == since and len(letters_to(office, "eve", "has ended")) == 1
 
 
 def main():
@@ -176,7 +192,7 @@ def main():
         the_second_review_and_its_undo(office, applications["ana"])
         a_leave_keeps_the_day_of_the_award(office)
         joins(office, applications)
-        the_holder_is_warned(office)
+        more_time_and_a_slow_review_leave_no_gap(office, *the_holder_is_warned(office))
 
 
 if __name__ == "__main__":

@@ -619,8 +619,7 @@ static void report_end(struct application_work *work, enum intake_outcome outcom
     application_mail(work, mail, day);
 }
 
-/* A withdrawn or expired application can be reopened where it left off. */
-static void remember_where_it_was(struct application_work *work)
+void application_remember_where_it_was(struct application_work *work)
 {
     struct application_left *left = &work->after->left;
     memset(left, 0, sizeof *left);
@@ -631,7 +630,7 @@ static void remember_where_it_was(struct application_work *work)
 
 struct wf_verdict application_rule_withdrawal(struct application_work *work)
 {
-    remember_where_it_was(work);
+    application_remember_where_it_was(work);
     report_end(work, INTAKE_OUTCOME_WITHDRAWAL, APPLICATION_MAIL_WITHDRAWN, WF_NO_DATE);
     if (work->after->emerging)
         (void)application_push(work, APPLICATION_ARCHIVE);
@@ -655,7 +654,7 @@ struct wf_verdict application_rule_expiry(struct application_work *work)
 {
     if (!application_is_over(work->after, work->after->due, work->now))
         return application_remind(work) ? wf_applied() : wf_ignored();
-    remember_where_it_was(work);
+    application_remember_where_it_was(work);
     report_end(work, INTAKE_OUTCOME_EXPIRED, APPLICATION_MAIL_EXPIRED, application_today(work));
     application_end(work, APPLICATION_EXPIRED, CANCEL_CLOSED);
     return wf_applied();
@@ -729,13 +728,16 @@ static struct wf_verdict take_event(struct application_work *work)
         return is_owed ? wf_applied() : wf_ignored();
     }
     bool has_marked = application_mark(work); /* first, since only a marked approval can end */
-    if (releases)
+    if (releases) {
         application_release(work);
+        application_resume_emerging(work); /* before the same tick can end it */
+    }
     bool have_materials_changed = is_tick && application_follow_materials(work);
     struct wf_verdict verdict = application_apply(work);
     if (releases || have_materials_changed || (is_tick && has_marked))
         verdict = wf_applied();
     if (verdict.step == WF_APPLIED) {
+        application_resume_emerging(work);
         application_check_pending(work);
         application_apply_sanction_change(work);
         application_watch_transfer(work);
@@ -821,10 +823,9 @@ wf_time application_public_deadline(const struct application_state *application)
     wf_time due = is_running ? application->due : WF_NEVER;
     if (is_running && application->remind_at != 0)
         due = application->remind_at;
-    bool ends = application->emerging && application->emerging_ends != 0 &&
-                !application_is_on_hold(application, application->emerging_ends);
-    if (ends && application->emerging_ends < due)
-        due = application->emerging_ends;
+    wf_time emerging_ends = application_emerging_ends(application);
+    if (!application_is_on_hold(application, emerging_ends))
+        due = wf_earlier(due, emerging_ends);
     FOR_EACH (rater, raters, application) {
         wf_time notify_at = rater->notify_at;
         if (notify_at != 0 && notify_at < due)

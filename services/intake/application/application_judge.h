@@ -48,6 +48,8 @@ int32_t application_words_sent(const struct application_state *state,
                                const char *words[static APPLICATION_VOICES]);
 bool application_is_draft(enum application_state_id state);
 bool application_is_with_reviewers(enum application_state_id state);
+/* When emerging status ends; 0: there is none, it has no end, or it waits for the reviewers. */
+wf_time application_emerging_ends(const struct application_state *state);
 /* Whether a step that needs this kind would wait, because the association has only a sample that it has not chosen. */
 bool application_lacks_material(const struct intake_policy *policy,
                                 const struct application_state *state, enum wf_material_kind kind,

@@ -64,8 +64,8 @@ application_rule_f application_rule_part_withdrawn, application_rule_lapse_undon
 application_rule_f application_rule_exam_recorded, application_rule_exam_unrecorded;
 /* application_exam_essay_results_core.c */
 application_rule_f application_rule_paper_result;
-/* migrations/: the state before a withdrawal, which format 1 did not store. */
-enum application_state_id application_infer_left(const struct application_state *state);
+/* migrations/: where a closed application was, if an earlier release did not store that. */
+struct application_left application_infer_left(const struct application_state *state);
 /* Restores the exam after a reopening.  The closing may have destroyed the current paper, and any
  * paper may have been scored since. */
 void application_resume_exam(struct application_work *work);
@@ -182,6 +182,8 @@ void application_corrected_as(struct application_work *work, enum application_ev
 /* Cancels the open request to this person, and tells the portal.  False: there is none. */
 bool application_drop_rater(struct application_work *work, const char *person);
 void application_close_ratings(struct application_work *work, enum application_cancel cause);
+/* A withdrawn or expired application can be reopened where it left off. */
+void application_remember_where_it_was(struct application_work *work);
 /* Ends all rating requests and links, then enters the state. */
 void application_end(struct application_work *work, enum application_state_id state,
                      enum application_cancel cause);
@@ -224,6 +226,8 @@ bool application_is_over(const struct application_state *state, wf_time ends, wf
 bool application_waits_for_letter(const struct application_state *state, wf_time ends);
 /* Ends emerging status if its time is up; true if it did. */
 bool application_emerging_over(struct application_work *work);
+/* After a review that did not approve, emerging status lasts at least through that day, or the day for an answer. */
+void application_resume_emerging(struct application_work *work);
 /* Links a provider or supervisor to their record, which answers with their endorsements. */
 enum application_reason_id application_add_provider(struct application_work *work,
                                                     const char *person, bool look_only);

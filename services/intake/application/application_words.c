@@ -603,7 +603,7 @@ static void format_open_work(const struct intake_policy *policy,
     if (bar != SANCTION_NONE && bar != BAR_NOT_NEEDED)
         wf_buffer_text(spaced(out),
                        bar == SANCTION_IN_FORCE ? TEXT_BAR_SANCTION : TEXT_BAR_STATEMENT);
-    if (state->emerging && state->emerging_ends != 0)
+    if (application_emerging_ends(state) != 0)
         wf_format_text(spaced(out), TEXT_EMERGING_ENDS,
                        {"date", wf_day(locale, state->emerging_until)});
     if (state->awaited_materials)

@@ -11,9 +11,13 @@ int32_t exam_parts_lapsed(const struct application_exam *exam)
                                                     : 0;
 }
 
-enum application_state_id application_infer_left(const struct application_state *state)
+struct application_left application_infer_left(const struct application_state *state)
 {
     if (state->eligible_until != WF_NO_DATE || state->exam.attempt > 0)
-        return APPLICATION_EXAM_ELIGIBLE;
-    return state->round > 0 ? APPLICATION_UNDER_REVIEW : APPLICATION_REGISTERED;
+        return (struct application_left){.state = APPLICATION_EXAM_ELIGIBLE};
+    /* Releases before 0.9 noted nothing when emerging status ran out. */
+    if (state->state == APPLICATION_EXPIRED && state->emerging_until != WF_NO_DATE)
+        return (struct application_left){.state = APPLICATION_EMERGING, .emerging = true};
+    return (struct application_left){.state = state->round > 0 ? APPLICATION_UNDER_REVIEW
+                                                               : APPLICATION_REGISTERED};
 }

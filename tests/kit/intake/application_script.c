@@ -111,6 +111,8 @@ static void store_as(struct application_script *script, const char *how)
         state->takes_later_checks = false;
     } else if (strcmp(how, "unmarked") == 0) {
         state->grant.is_marked = false;
+    } else if (strcmp(how, "without its place") == 0) {
+        state->left = (struct application_left){};
     } else if (strcmp(how, "as expired") == 0) {
         state->state = APPLICATION_EXPIRED;
     } else if (strcmp(how, "without the appeal's day") == 0) {

@@ -104,7 +104,7 @@ static void add_ends(struct read_brief *brief, const struct application_state *s
               !exam_is_appealed(&state->exam) && !state->exam.retake_parts))
         brief->ends[READ_END_FILE] = state->due;
     if (state->emerging)
-        brief->ends[READ_END_EMERGING] = state->emerging_ends;
+        brief->ends[READ_END_EMERGING] = application_emerging_ends(state);
     else if (state->state != APPLICATION_WITHDRAWN && state->state != APPLICATION_ENDORSED)
         brief->emerging_ended_on = MAX(state->emerging_until, 0);
     for (int32_t i = 0; is_draft && i < state->rater_count; i++) {

@@ -5,6 +5,7 @@
 #include "application_rules.h"
 
 #include "application_judge.h"
+#include "application_materials.h"
 
 #include <string.h>
 
@@ -148,11 +149,32 @@ struct wf_verdict application_rule_grant_answered(struct application_work *work)
 
 /* ---- the end of emerging status ---- */
 
+/* Whoever has submitted again in time does not lose the status to the time that the review takes. */
+wf_time application_emerging_ends(const struct application_state *state)
+{
+    return state->emerging && !application_is_with_reviewers(state->state) ? state->emerging_ends
+                                                                           : 0;
+}
+
+void application_resume_emerging(struct application_work *work)
+{
+    struct application_state *after = work->after;
+    if (!application_is_with_reviewers(work->before->state) ||
+        application_emerging_ends(after) == 0)
+        return;
+    wf_date answer_by = after->state == APPLICATION_MORE_INFORMATION ? after->ruling.answer_by : 0;
+    wf_date last = (wf_date)wf_max(application_today(work), answer_by);
+    if (last > after->emerging_until)
+        application_give_days(work, after->emerging_ends, last - after->emerging_until);
+}
+
 bool application_emerging_over(struct application_work *work)
 {
     struct application_state *after = work->after;
-    if (!after->emerging || !application_is_over(after, after->emerging_ends, work->now))
+    if (!application_is_over(after, application_emerging_ends(after), work->now))
         return false;
+    if (after->state == APPLICATION_EMERGING)
+        application_remember_where_it_was(work);
     struct application_effect *effect = application_push(work, APPLICATION_SEND_OUTCOME);
     effect->outcome.id = INTAKE_OUTCOME_EMERGING_ENDED;
     effect->outcome.from = after->state;

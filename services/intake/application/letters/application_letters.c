@@ -942,7 +942,10 @@ static void put_arguments(struct draft *draft, const struct application_effect *
     case APPLICATION_MAIL_EMERGING_ENDED:
         put_day(draft, "ended-on", effect->mail.day);
         put_missing(draft);
-        put_state(draft);
+        if (state->state == APPLICATION_EXPIRED)
+            put_day(draft, "expired-on", draft->today);
+        else
+            put_state(draft);
         break;
     case APPLICATION_MAIL_EXPIRING:
     case APPLICATION_MAIL_REMINDER:
@@ -978,6 +981,9 @@ static void put_arguments(struct draft *draft, const struct application_effect *
         break;
     case APPLICATION_MAIL_EXTENDED:
         put_day(draft, "until", effect->mail.day);
+        if (state->emerging && state->grant.endorsed_since == 0 &&
+            state->emerging_until == effect->mail.day)
+            put(draft, "status", TEXT_EMERGING_TOO);
         break;
     case APPLICATION_MAIL_PAUSED:
         put(draft, "why",

@@ -129,9 +129,8 @@ static int32_t first_reviewer(const struct application_state *state)
 struct wf_verdict application_rule_tick_window(struct application_work *work)
 {
     struct application_state *after = work->after;
-    bool emerging_ended = application_emerging_over(work);
     if (after->due == 0 || work->now < after->due)
-        return emerging_ended ? wf_applied() : wf_ignored();
+        return wf_ignored();
     int32_t reviewer = first_reviewer(after);
     after->due = 0;
     if (reviewer >= 0) {

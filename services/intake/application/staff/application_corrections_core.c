@@ -252,7 +252,7 @@ static void reopen(struct application_work *work)
     wf_date days =
         application_today(work) - application_day(work->policy, work->after, after->since);
     if (left.state == APPLICATION_NONE)
-        left.state = application_infer_left(after);
+        left = application_infer_left(after);
     memset(&after->left, 0, sizeof after->left);
     restore(work, left, days);
     /* Reopened beside another open application, it must pass "one at a time" at its approval. */
