@@ -6,6 +6,7 @@
 #include "wf_language.h"
 #include "wf_money.h"
 #include "wf_table.h"
+#include "wf_typo.h"
 #include "wf_validate.h"
 
 #include <string.h>
@@ -223,13 +224,34 @@ struct wf_typed wf_typed_written_days(const char *text, enum wf_day_order order,
 
 /* ---- texts ---- */
 
+/* The big mail provider's domain that is one edit from `domain`, or NULL. */
+static const char *likely_domain(const char *domain)
+{
+    static const char *const big[] = {"gmail.com",   "yahoo.com",  "hotmail.com",
+                                      "outlook.com", "icloud.com", NULL};
+    static const char *const real_neighbors[] = {"ymail.com", "mail.com", "email.com", "cloud.com",
+                                                 NULL};
+    g_autofree char *lower = g_ascii_strdown(domain, -1);
+    if (g_strv_contains(big, lower) || g_strv_contains(real_neighbors, lower))
+        return NULL;
+    for (const char *const *one = big; *one; one++) {
+        if (wf_is_one_edit_apart(lower, strlen(lower), *one, strlen(*one)))
+            return *one;
+    }
+    return NULL;
+}
+
 struct wf_typed wf_typed_address(const char *text, const char *locale)
 {
     g_autofree char *address = g_strstrip(wf_email_read(text));
     if (!wf_email_is_valid(address))
         return problem(TEXT_NO_ADDRESS, locale);
     struct wf_typed typed = good(address);
-    if (!strchr(strchr(address, '@'), '.'))
+    const char *domain = strchr(address, '@') + 1, *likely = likely_domain(domain);
+    if (likely)
+        ask(&typed, locale, TEXT_VALUE_IS_RIGHT, address, TEXT_ADDRESS_MISTYPED,
+            (struct wf_value[]){{"address", address}, {"domain", likely}});
+    else if (!strchr(domain, '.'))
         ask(&typed, locale, TEXT_VALUE_IS_RIGHT, address, TEXT_ADDRESS_UNFINISHED,
             (struct wf_value[2]){{"address", address}});
     return typed;
@@ -252,6 +274,16 @@ struct wf_typed wf_typed_name(const char *text, const char *locale)
     return typed;
 }
 
+/* Digits alone are a day only in a spreadsheet's column of dates, and "2026-12" may be an invoice. */
+static bool is_a_date(const char *text)
+{
+    if (!text[strspn(text, "0123456789")])
+        return false;
+    struct wf_typed day =
+        wf_typed_written_days(text, WF_ORDER_UNKNOWN, wf_plausible_days(WF_ANY_DAY, 0), NULL);
+    return day.is_ambiguous || (day.verdict != WF_TYPED_PROBLEM && !day.is_month);
+}
+
 struct wf_typed wf_typed_check_number(const char *text, const char *locale)
 {
     if (text[0] && !wf_text_is_clean(text, strlen(text), CHECK_NUMBER_BYTES))
@@ -260,6 +292,9 @@ struct wf_typed wf_typed_check_number(const char *text, const char *locale)
     if (strpbrk(text, "$.") &&
         g_regex_match_simple("^(\\$[0-9,.]+|[0-9,]+\\.[0-9]{2})$", text, 0, 0))
         ask(&typed, locale, TEXT_VALUE_IS_RIGHT, text, TEXT_CHECK_NUMBER_IS_AMOUNT,
+            (struct wf_value[2]){{"number", text}});
+    else if (is_a_date(text))
+        ask(&typed, locale, TEXT_VALUE_IS_RIGHT, text, TEXT_CHECK_NUMBER_IS_DATE,
             (struct wf_value[2]){{"number", text}});
     return typed;
 }

@@ -6,7 +6,7 @@ from cash_book import book
 from owners import give_fee_notices
 from portals import HttpPortal, cloud_event
 from relay import Relay
-from renewal_office import ASSOCIATION, Office, email_of, sees
+from renewal_office import ASSOCIATION, HEADINGS, Office, email_of, sees
 from system import System, wait_until
 
 PREVIEW = "Preview and add lines"
@@ -369,6 +369,10 @@ def a_date_that_makes_a_form_late_is_asked_about(office):
     assert paid(office, name) == []
     assert "to pay" not in sees(page.submit("Save", on=f"{year}-12-20"), "The renewal is saved").text
     sees(paper(office, "Jo January").submit("Save", **typed, on=f"{year + 1}-01-02"), "The renewal is saved", "$25 to pay")
+    trial = office.trial(HEADINGS, office.row("Rae Released"))
+    answer = dict(re.findall(r'(?s)<select name="(answer-[^"]+)".*?<option value="([^"]+)">Import', trial.html))
+    trial.submit("Import", **answer).follow("Release").submit("Release the import")  # The release gives her more time.
+    assert "to pay" not in sees(paper(office, "Rae Released").submit("Save", **typed), "The renewal is saved").text
 
 
 def fill(office):

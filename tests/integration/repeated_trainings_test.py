@@ -14,6 +14,7 @@ OTHERS = "Play", "Baby's sleep, día 12"
 REPEATS = "BABYS  SLEEP - DIA 1!", "Baby's sleep, día 1 (webinar)", "Baby's slep, día 1", ""
 NAMES = "Mia Sample", "Ben Invented", "Cam Example", "Dee Mockup", "Eli Madeup", "Fay Fiction"
 FIX = "If this row corrects it"
+LACKS = "this list does not have"
 RESENDERS = "Gus Notreal", "Hal Pretend"
 
 
@@ -108,6 +109,9 @@ def questions_a_corrected_list(send, button, year):
         assert ("this list does not have" in page.text) == (corrected[2] == "2"), page
     for other in ("09-06", "Grief", "3"), ("09-06", "Loss", "2"), ("05-06", "Loss", "3"):
         assert FIX not in listed(other, songs).text, other
+    assert LACKS not in asks(listed(("08-06", "Grief", "2"), ("05-06", "Grief", "3"), songs)).text
+    once = listed(("09-06", "Grief", "2"), songs).text.count(LACKS)
+    assert listed(("09-06", "Grief", "2"), ("08-06", "Grief", "2"), songs).text.count(LACKS) == once
     passes(listed(("09-06", "Grief", "2"), weeks=0))
     asks(listed(("08-03", "Study group", "1"), weeks=10), f"May 10, {year}")
 
@@ -153,6 +157,13 @@ def supervision_corrected_on_a_record(office):
         assert all(words in page.text for words in (FIX, "this list does not have", "2 hours", f"May 6, {office.year}")), page
         for rows in [march, ("09-06", "3", mia)], [march, ("09-06", "2", ben)], [march, may, ("09-06", "2", mia)], [("09-06", "2", mia)]:
             assert FIX not in send(*rows).text, rows
+        page = send(march, may, ("07-06", "3", mia))
+        assert "with this supervisor" not in page.text and "lready" in page.text, page
+        page = send(("09-06", "2", mia), march, ("05-06", "2.5", mia))
+        assert all(words in page.text for words in (FIX, "with this supervisor", "2 hours", f"May 6, {office.year}")), page
+        assert "Correct the dates" not in page.text and LACKS not in page.text, page
+        if send is by_own_sheet:
+            assert LACKS not in page.submit("Check again", skip4="yes").text
 
 
 def in_an_application(house):

@@ -885,7 +885,7 @@ static const struct test against_records[] = {
     {"*| *If you mean Su Mock,*", SUPERVISED("2026-12-01,"), .provider = "{'similar':'Su Mock'}"},
     {"*| No endorsed person has this*", SUPERVISED("2026-12-01,"), .provider = "{}"},
     {"- *supervis*", SUPERVISED("2026-12-01,"), SUE,
-     .entries = "{'alike':[{'id':'x','isSameProvider':true}]}"},
+     .entries = "{'alike':[{'id':'x','on':20788,'amount':1800,'isSameProvider':true}]}"},
     {"? on-record take correct skip |*Joy*", HOURS("Ana Sample,RSC,6,2026-12-10"),
      .entries = "{'alike':[{'id':'x','on':20797,'amount':600" JOY "}]}"},
     /* A check that came back is not paid again. */

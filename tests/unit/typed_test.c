@@ -121,6 +121,16 @@ START_TEST(a_text_in_the_wrong_field_is_asked_about)
         int verdict;
     } rows[] = {{wf_typed_address, "o'neil+imh@example.org", GOOD},
                 {wf_typed_address, "ana@example", ASKS},
+                {wf_typed_address, "opal@gmial.com", ASKS},
+                {wf_typed_address, "pam@Yahoo.con", ASKS},
+                {wf_typed_address, "pam@hotmal.com", ASKS},
+                {wf_typed_address, "pam@outloook.com", ASKS},
+                {wf_typed_address, "pam@icloud.co", ASKS},
+                {wf_typed_address, "opal@GMail.com", GOOD},
+                {wf_typed_address, "opal@ymail.com", GOOD},
+                {wf_typed_address, "opal@mail.com", GOOD},
+                {wf_typed_address, "opal@email.com", GOOD},
+                {wf_typed_address, "pam@yahoo.ca", GOOD},
                 {wf_typed_address, "Ana Ruiz", BAD},
                 {wf_typed_name, "Ramón O’Neil, MSW", GOOD},
                 {wf_typed_name, "李明", GOOD},
@@ -132,9 +142,17 @@ START_TEST(a_text_in_the_wrong_field_is_asked_about)
                 {wf_typed_check_number, "", GOOD},
                 {wf_typed_check_number, "No. 1001", GOOD},
                 {wf_typed_check_number, "25.00", ASKS},
+                {wf_typed_check_number, "12/28/2026", ASKS},
+                {wf_typed_check_number, "1/4/27", ASKS},
+                {wf_typed_check_number, "2026-12-28", ASKS},
+                {wf_typed_check_number, "46384", GOOD},
+                {wf_typed_check_number, "20261228", GOOD},
+                {wf_typed_check_number, "2026-12", GOOD},
+                {wf_typed_check_number, "1001/1002", GOOD},
                 {wf_typed_check_number, "1234567890123456789012345", BAD}};
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++)
         expect(rows[i].text, rows[i].reader(rows[i].text, NULL), rows[i].verdict, 0);
+    ck_assert_ptr_nonnull(strstr(wf_typed_address("opal@gmial.com", NULL).sentence, "gmail.com"));
     ck_assert_str_eq(wf_typed_address("ana\u200b@example.org ", NULL).text, "ana@example.org");
 }
 END_TEST

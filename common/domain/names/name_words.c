@@ -7,6 +7,7 @@
 #include "name_words.h"
 
 #include "wf_name_lists.h"
+#include "wf_typo.h"
 
 #include <glib.h>
 #include <string.h>
@@ -368,27 +369,11 @@ static bool is_short_form(const struct name_term *term, struct name_span word)
     return equal(term->word, word);
 }
 
-/* It strips their common beginning and end, and looks at what is left. */
-bool name_is_one_edit_apart(struct name_span typed, struct name_span word)
-{
-    while (typed.length && word.length && *typed.text == *word.text) {
-        typed = (struct name_span){typed.text + 1, typed.length - 1};
-        word = (struct name_span){word.text + 1, word.length - 1};
-    }
-    while (typed.length && word.length &&
-           typed.text[typed.length - 1] == word.text[word.length - 1]) {
-        typed.length--;
-        word.length--;
-    }
-    if (typed.length == 2 && word.length == 2)
-        return typed.text[0] == word.text[1] && typed.text[1] == word.text[0];
-    return typed.length <= 1 && word.length <= 1;
-}
-
 static bool is_mistyped(const struct name_term *term, struct name_span word)
 {
     return term->may_be_mistyped && MAX(word.length, term->word.length) >= NAME_TYPO_LETTERS_MIN &&
-           is_latin(word) && name_is_one_edit_apart(term->word, word);
+           is_latin(word) &&
+           wf_is_one_edit_apart(term->word.text, term->word.length, word.text, word.length);
 }
 
 static bool take_similar(struct pairing *pairing, const struct name_term *term,

@@ -32,9 +32,6 @@ struct name_span name_run(const struct name_words *words, unsigned first, unsign
 /* The word that the particles starting at `first` belong to; `first` if it is no particle. */
 unsigned name_after_particles(const struct name_words *words, unsigned first);
 
-/* Whether they are at most one edit apart: a letter added, dropped, or replaced, or two neighbors swapped. */
-bool name_is_one_edit_apart(struct name_span typed, struct name_span word);
-
 struct name_term {
     struct name_span word;
     bool may_be_mistyped;

@@ -2,6 +2,7 @@
 
 #include "name_words.h"
 #include "wf_names.h"
+#include "wf_typo.h"
 
 #include <glib.h>
 #include <string.h>
@@ -52,8 +53,7 @@ bool wf_titles_plainly_differ(const char *one, const char *other)
     (void)g_string_replace(second, " ", "", 0);
     if (g_string_equal(first, second))
         return false;
-    if (!may_be_mistyped || !name_is_one_edit_apart((struct name_span){first->str, first->len},
-                                                    (struct name_span){second->str, second->len}))
+    if (!may_be_mistyped || !wf_is_one_edit_apart(first->str, first->len, second->str, second->len))
         return true;
     /* A list may come again with a typing error corrected, but "Day 1" is not "Day 2". */
     return !g_string_equal(keep_digits(first), keep_digits(second));

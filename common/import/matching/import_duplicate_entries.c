@@ -279,6 +279,25 @@ static bool confirm_separate_entry(const struct entry_comparison *comparison,
     return false;
 }
 
+/* Rows of supervision seldom have a title, and so get another ID in each file.  Their facts are enough, since hours
+ * with one supervisor cannot share a day. */
+static bool is_on_record_as(const struct import_row *row, const json_t *entry)
+{
+    return strcmp(wf_text_in(entry, "id"), row->whose.entry) == 0 ||
+           (wf_flag_in(entry, "isSameProvider") && wf_number_in(entry, "on") == row->on &&
+            wf_number_in(entry, "until") == row->until &&
+            wf_number_in(entry, "amount") == row->hundredths);
+}
+
+static const char *overlap_with(const struct entry_comparison *comparison,
+                                const struct import_row *row, const json_t *entry)
+{
+    return import_format_text(comparison->list, TEXT_OUT_SUPERVISED,
+                              {"person", import_row_person(comparison->list, row)},
+                              {"amount", format_amount(comparison, wf_number_in(entry, "amount"))},
+                              {"date", format_day(comparison, wf_number_in(entry, "on"))});
+}
+
 /* Compares a payment or hours with the answers of intake (`found`) and renewal (`standing`, NULL for hours), and
  * returns true if the row is to come in. The first case that applies decides:
  *   its ID or its supervision is on record                the row is left out
@@ -294,10 +313,10 @@ bool import_compare_entry(const struct entry_comparison *comparison, struct impo
     (void)json_array_extend(removed, json_object_get(standing, "removed"));
     const json_t *twin = separate_from_same_id(row, alike);
     FOR_EACH_IN (one, alike) {
-        if (strcmp(wf_text_in(one, "id"), row->whose.entry) == 0)
+        if (is_on_record_as(row, one))
             import_leave_out(row, TEXT_OUT_HERE);
         else if (wf_flag_in(one, "isSameProvider"))
-            import_leave_out(row, TEXT_OUT_SUPERVISED);
+            import_leave_out(row, overlap_with(comparison, row, one));
         else
             continue;
         share_entry(comparison, row, one);

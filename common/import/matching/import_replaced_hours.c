@@ -15,19 +15,17 @@ static bool repeats(const struct import_row *row, const json_t *entry)
             wf_number_in(entry, "amount") == row->hundredths);
 }
 
-/* Adds the entries that the row repeats to `listed`, which is {<person>: {<ID>: true}}.  False: there are none. */
-static bool note_repeated(json_t *listed, const struct import_row *row, const json_t *found)
+/* Adds the entries that the row stands for to `listed`, which is {<ID>: true}: those that it repeats, or else those
+ * that it overlaps.  False: it repeats none. */
+static bool note_listed(json_t *listed, const struct import_row *row, const json_t *found)
 {
-    bool has_any = false;
-    FOR_EACH_IN (one, json_object_get(found, "alike")) {
-        if (!repeats(row, one))
-            continue;
-        if (!json_object_get(listed, row->id))
-            wf_put(listed, row->id, json_object());
-        wf_put_flag(json_object_get(listed, row->id), wf_text_in(one, "id"), true);
-        has_any = true;
+    const json_t *alike = json_object_get(found, "alike");
+    bool is_repeat = ANY_IN(one, alike, repeats(row, one));
+    FOR_EACH_IN (one, alike) {
+        if (is_repeat ? repeats(row, one) : !wf_flag_in(one, "isOtherTitle"))
+            wf_put_flag(listed, wf_text_in(one, "id"), true);
     }
-    return has_any;
+    return is_repeat;
 }
 
 static json_t *query_of(const struct import_row *row, json_t *listed)
@@ -52,17 +50,23 @@ static const char *question_about(const struct entry_comparison *comparison,
 
 bool import_find_replaced(const struct entry_comparison *comparison)
 {
-    json_auto_t *listed = json_object(), *asked = json_array(), *found = NULL, *standings = NULL;
+    /* Both are by person: the entries that the list stands for, and whether it repeats any. */
+    json_auto_t *listed = json_object(), *again = json_object();
+    json_auto_t *asked = json_array(), *found = NULL, *standings = NULL;
     g_autoptr(GPtrArray) fresh = g_ptr_array_new(), rows = g_ptr_array_new();
     for (guint i = 0; i < comparison->rows->len; i++) {
         struct import_row *row = comparison->rows->pdata[i];
-        if (!note_repeated(listed, row, json_array_get(comparison->people, i)) &&
-            !row->whose.corrects)
+        if (!json_object_get(listed, row->id))
+            wf_put(listed, row->id, json_object());
+        if (note_listed(json_object_get(listed, row->id), row,
+                        json_array_get(comparison->people, i)))
+            wf_put_flag(again, row->id, true);
+        else if (!row->whose.corrects)
             g_ptr_array_add(fresh, row);
     }
     for (guint i = 0; i < fresh->len; i++) {
         struct import_row *row = fresh->pdata[i];
-        if (!json_object_get(listed, row->id))
+        if (!wf_flag_in(again, row->id))
             continue;
         g_ptr_array_add(rows, row);
         wf_append(asked, query_of(row, json_object_get(listed, row->id)));
@@ -71,12 +75,16 @@ bool import_find_replaced(const struct entry_comparison *comparison)
         return false;
     for (guint i = 0; i < rows->len; i++) {
         struct import_row *row = rows->pdata[i];
+        json_t *taken = json_object_get(listed, row->id);
         /* A training without a title is on the row's day, and so is asked about anyway. */
         const json_t *old =
             FIRST_IN(one, json_object_get(json_array_get(found, i), "alike"),
-                     row->topic >= IMPORT_SUPERVISION || wf_text_in(one, "title")[0]);
-        if (old)
-            row->whose.corrects = question_about(comparison, row, old);
+                     !wf_flag_in(taken, wf_text_in(one, "id")) &&
+                         (row->topic >= IMPORT_SUPERVISION || wf_text_in(one, "title")[0]));
+        if (!old)
+            continue;
+        wf_put_flag(taken, wf_text_in(old, "id"), true);
+        row->whose.corrects = question_about(comparison, row, old);
     }
     return true;
 }

@@ -26,15 +26,16 @@ enum { ROOM_LITTLE = 20 /* entries: from here on, the page says how many are lef
 
 struct paste {
     struct visit *visit;
-    struct renewal *renewal;      /* the visit's, or NULL */
-    json_t *known;                /* the entries on record, and then the rows that will be added */
-    json_t *repeated;             /* has the IDs of the entries on record that a row repeats */
-    json_t *topics;               /* the choices */
+    struct renewal *renewal; /* the visit's, or NULL */
+    json_t *known;           /* the entries on record, and then the rows that will be added */
+    json_t *listed; /* has the IDs of the entries that a row repeats, overlaps, or may replace */
+    json_t *topics; /* the choices */
     json_t *supervisor_questions; /* a question for each supervisor of the rows */
     enum wf_day_order dates;
     int64_t room;
     struct wf_hours hours;
     bool lacks_order, lacks_unit, lacks_topic;
+    bool has_come_again;  /* a row repeats an entry on record */
     struct wf_range days; /* of the row, once it has a "completedOn" */
     struct wf_typed day;  /* what the reader says of them */
     const char *number;   /* of the row that is being read */
@@ -341,15 +342,43 @@ static const json_t *find_twin(struct paste *paste)
     return twin;
 }
 
-static const json_t *find_alike(const struct paste *paste)
+static bool is_alike(const json_t *one, const json_t *data)
 {
-    const json_t *data = paste->data;
     bool is_supervision = wf_flag_in(data, "is_supervision");
-    return FIRST_IN(one, paste->known,
-                    shares_a_day(one, data) && !wf_flag_in(one, "dropped") &&
-                        wf_flag_in(one, "is_supervision") == is_supervision &&
-                        (is_supervision || !wf_titles_plainly_differ(wf_text_in(one, "title"),
-                                                                     wf_text_in(data, "title"))));
+    return shares_a_day(one, data) && !wf_flag_in(one, "dropped") &&
+           wf_flag_in(one, "is_supervision") == is_supervision &&
+           (is_supervision ||
+            !wf_titles_plainly_differ(wf_text_in(one, "title"), wf_text_in(data, "title")));
+}
+
+static void note_listed(const struct paste *paste, const json_t *entry)
+{
+    wf_put_flag(paste->listed, wf_text_in(entry, "entryId"), true);
+}
+
+static void note_overlapped(const struct paste *paste)
+{
+    FOR_EACH_IN (one, paste->known) {
+        if (json_object_get(paste->data, "completedOn") && is_alike(one, paste->data))
+            note_listed(paste, one);
+    }
+}
+
+/* A row that corrects an entry is to be left out, and still stands for that entry.  Only its day and title are read. */
+static void note_skipped(const struct paste *paste)
+{
+    struct wf_typed day = wf_typed_written_days(cell_of(paste, "day"), paste->dates,
+                                                page_days(paste->visit->page, WF_ANY_DAY), NULL);
+    if (day.verdict == WF_TYPED_PROBLEM)
+        return;
+    const char *first = apply_iso(paste->visit, day.days.first),
+               *last = apply_iso(paste->visit, day.days.last);
+    FOR_EACH_IN (one, paste->known) {
+        if ((strcmp(wf_text_in(one, "fromOn"), first) == 0 ||
+             strcmp(wf_text_in(one, "completedOn"), last) == 0) &&
+            !wf_titles_plainly_differ(wf_text_in(one, "title"), cell_of(paste, "title")))
+            note_listed(paste, one);
+    }
 }
 
 static const char *day_in(struct page *page, const json_t *entry, const char *name)
@@ -371,13 +400,13 @@ static const json_t *find_replaced(const struct paste *paste)
 {
     const json_t *data = paste->data;
     const char *kind = wf_flag_in(data, "is_supervision") ? "rsc" : "training";
-    if (!json_object_size(paste->repeated) || wf_flag_in(paste->row, "lacks_supervisor"))
+    if (!paste->has_come_again || wf_flag_in(paste->row, "lacks_supervisor"))
         return NULL;
     return FIRST_IN(
         one, paste->known,
         strcmp(wf_text_in(one, "kind_of_entry"), kind) == 0 && !wf_flag_in(one, "dropped") &&
             has_same(one, data, "hoursHundredths") &&
-            !json_object_get(paste->repeated, wf_text_in(one, "entryId")) &&
+            !json_object_get(paste->listed, wf_text_in(one, "entryId")) &&
             wf_hours_may_replace(mark_of(data), mark_of(one), has_same(one, data, "completedOn")));
 }
 
@@ -401,11 +430,12 @@ static const char *question_of_repeat(const struct paste *paste, const char *que
 
 /* The sentence for a row that has a twin.  A twin without "kind_of_entry" is an earlier row of this sheet, and any
  * other is noted as repeated. */
-static const char *why_not_again(const struct paste *paste, const json_t *twin)
+static const char *why_not_again(struct paste *paste, const json_t *twin)
 {
     if (!json_object_get(twin, "kind_of_entry"))
         return TEXT_ROW_REPEATS;
-    wf_put_flag(paste->repeated, wf_text_in(twin, "entryId"), true);
+    note_listed(paste, twin);
+    paste->has_come_again = true;
     return paste->renewal ? TEXT_ROW_AMONG_HOURS : TEXT_ROW_ENTERED;
 }
 
@@ -423,7 +453,10 @@ static const char *judge_for_renewal(struct paste *paste)
     if (other && has_same(other, data, "fromOn") && has_same(other, data, "hoursHundredths"))
         return why_not_again(paste, other);
     if (other)
-        complain(paste, "day", TEXT_RENEW_OVERLAP);
+        complain(paste, "day",
+                 json_object_get(other, "kind_of_entry")
+                     ? question_of_repeat(paste, TEXT_ROW_OVERLAPS, other)
+                     : TEXT_RENEW_OVERLAP);
     return NULL;
 }
 
@@ -498,7 +531,8 @@ static void ask_about_doubts(struct paste *paste, bool was_removed)
                 page_format(paste->visit->page, "yes%s%s",
                             paste->day.verdict == WF_TYPED_QUESTION ? paste->day.text : "",
                             hours.verdict == WF_TYPED_QUESTION ? hours.text : ""));
-    const json_t *alike = is_ready(paste) ? find_alike(paste) : NULL;
+    const json_t *alike =
+        is_ready(paste) ? FIRST_IN(one, paste->known, is_alike(one, paste->data)) : NULL;
     if (was_removed)
         doubt(paste, TEXT_ROW_REMOVED);
     else if (alike)
@@ -520,8 +554,10 @@ static void ask_about_doubts(struct paste *paste, bool was_removed)
 /* Returns why the row is not added, or NULL. */
 static const char *judge(struct paste *paste)
 {
-    if (cell_of(paste, "skip")[0])
+    if (cell_of(paste, "skip")[0]) {
+        note_skipped(paste);
         return TEXT_ROW_LEFT_OUT;
+    }
     if (is_total(paste))
         return TEXT_ROW_TOTAL;
     if (!cell_of(paste, "title")[0] && !paste->renewal)
@@ -545,6 +581,7 @@ static const char *judge(struct paste *paste)
         paste->renewal && has_day_and_hours(paste) ? judge_for_renewal(paste) : NULL;
     if (left_out)
         return left_out;
+    note_overlapped(paste);
     ask_about_doubts(paste, twin != NULL);
     if (twin) {
         wf_put_text(paste->data, "entryId", wf_text_in(twin, "entryId"));
@@ -578,8 +615,10 @@ static void finish_row(struct paste *paste, json_t *row)
     paste->number = wf_text_in(row, "n");
     bool is_kept = !wf_text_in(row, "left_out")[0];
     const json_t *replaced = is_kept && !wf_flag_in(row, "has_alike") ? find_replaced(paste) : NULL;
-    if (replaced)
+    if (replaced) {
+        note_listed(paste, replaced);
         doubt(paste, question_of_repeat(paste, TEXT_ROW_MAY_REPLACE, replaced));
+    }
     wf_put_flag(row, "is_ready", is_kept && is_ready(paste));
     if (wf_flag_in(row, "is_ready"))
         wf_hours_add(&paste->hours, wf_hours_of(wf_number_in(paste->data, "hoursHundredths")));
@@ -671,7 +710,7 @@ static void preview(struct visit *visit, json_t *entries)
     struct paste paste = {.visit = visit,
                           .renewal = visit->renewal,
                           .known = entries,
-                          .repeated = page_keep(page, json_object()),
+                          .listed = page_keep(page, json_object()),
                           .topics = visit->renewal ? renew_topics(visit->renewal, "")
                                                    : apply_choices(visit, "topic"),
                           .supervisor_questions = json_array(),

@@ -84,9 +84,10 @@ void paper_ask_if_late(const struct staff_form *form)
     if (on == WF_NO_DATE || on > page->today || has_form_on_record(person_of(form)))
         return;
     FOR_EACH_IN (kind, chosen) {
-        wf_date its = people_int(wf_array_find(offered, "kind", json_string_value(kind)), "due");
+        wf_date its =
+            people_int(wf_array_find(offered, "kind", json_string_value(kind)), "in_time_until");
         if (its != 0)
-            due = MIN(due, MAX(its, people_int(person_of(form), "extendedUntil")));
+            due = MIN(due, its);
     }
     if (on > due && (on == page->today || (paid_on != WF_NO_DATE && paid_on <= due)))
         page_ask_sure(page, "on", staff_iso(page, on),

@@ -291,12 +291,13 @@ static json_t *forms_model(struct page *page, const json_t *person)
         bool is_missed = wf_flag_in(one, "isMissed");
         bool is_likely = has_missed && !is_owing ? is_missed : wf_flag_in(one, "isDue");
         if ((is_likely || is_missed) && (has_form_each || !staff_find(forms, "due", due)))
-            wf_append(forms, json_pack("{s:s s:s s:O s:b}", "kind", people_kind_of(page, one),
+            wf_append(forms, json_pack("{s:s s:s s:O s:i s:b}", "kind", people_kind_of(page, one),
                                        "endorsement",
                                        has_form_each || (is_missed && !wf_flag_in(one, "isDue"))
                                            ? people_title(page, one)
                                            : "",
-                                       "due", due, "is_likely", is_likely));
+                                       "due", due, "in_time_until", people_int(one, "inTimeUntil"),
+                                       "is_likely", is_likely));
     }
     return forms;
 }

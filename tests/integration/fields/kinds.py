@@ -38,9 +38,9 @@ VALUES = {
     "day": {f"{YEAR}-02-30": REFUSE, f"{LONG_AGO}-03-02": STOP, f"{FAR_AHEAD}-03-02": STOP},
     "written day": {f"February 30, {YEAR}": REFUSE, f"March 2, {LONG_AGO}": ASK, f"March {FAR_AHEAD}": STOP, f"March 2, {YEAR}": TAKE},
     "address": {"ada.home.example": REFUSE, "ada@home.example, bo@home.example": REFUSE, "ada@home": STOP,
-                "\u200epasted@home.example\u200b": TAKE},
+                "opal@gmial.com": ASK, "\u200epasted@home.example\u200b": TAKE},
     "name": {"x" * 300: REFUSE, "ada@home.example": ASK, "JosÃ© MuÃ±oz": ASK, "Zoë O’Neil-Muñoz": TAKE},
-    "check": {"9" * 300: REFUSE, "25.00": ASK, "No. 1042": TAKE}}
+    "check": {"12/28/2026": ASK, "9" * 300: REFUSE, "25.00": ASK, "No. 1042": TAKE}}
 
 
 def kind_of_box(control):
