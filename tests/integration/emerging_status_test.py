@@ -7,7 +7,7 @@ import subprocess
 
 from association import Association
 from credentials_test import claims_of
-from lapse_or_end_test import HERE, approve, endorse, grant_emerging, tell
+from lapse_or_end_test import HERE, approve, endorse, grant_emerging, register_without_training, submit, tell
 from portals import fetch
 from system import System, wait_until
 from workspace import Workspace
@@ -88,6 +88,37 @@ def the_second_review_and_its_undo(office, application):
     assert not may_transfer_by_application(office, "ana")
 
 
+def staff_know_what_an_approval_grants(office):
+    def says(page, words, *not_these):
+        assert words in page.text and not any(other in page.text for other in not_these), page
+
+    def review(words):
+        if not reviewers:
+            reviewers.extend(workspace.add("reviewer", HERE, name=f"Reviewer{number} Invented") for number in range(count))
+            coordinator.get(url + "/reviewers").submit("Assign", reviewer=[one.person for one in reviewers])
+        says(coordinator.get(url), words, "not all requirements are met")
+        for one in reviewers:
+            says(page := one.get(url.replace("/applications/", "/reviews/")), words)
+            held = page.submit("Send my review", decision="approve")
+        for page in held, coordinator.get(url):
+            says(page, f"Approve. {words}", "may be asked for it instead")
+        office.advance_to(office.today() + datetime.timedelta(days=1))
+
+    endorse(office, "fay", f"{office.today().year + 1}-12-31")
+    application, workspace, reviewers = register_without_training(office, "fay"), Workspace(office.system), []
+    count, url = submit(office, application), f"/staff/{HERE}/applications/{application}"
+    coordinator = workspace.add("coordinator", HERE)
+    review("An approval leads to emerging status")
+    says(coordinator.sign_in() and coordinator.get(url + "/correction"), "comes off the registry", "then has emerging status")
+    tell(office, "application.exception.granted", f"application/{application}", exceptionId="rest", requirement="training", reason="Invented",
+         decidedBy="coordinator")
+    submit(office, application)
+    for one in reviewers:
+        one.sign_in()
+    review("The applicant has emerging status now. An approval leads to the full endorsement")
+    says(coordinator.sign_in() and coordinator.get(url + "/correction"), "then has emerging status", "comes off the registry", "does not keep")
+
+
 def a_leave_keeps_the_day_of_the_award(office):
     before = claims_of(holders_copy(office, "dee", "MHS"))
     assert "Endorsed since June 15, 2015." in (words := certificate_of(office, entry_of(office, "dee", "MHS"))), words
@@ -151,10 +182,10 @@ def the_holder_is_warned(office):
     office.advance_to(datetime.date(last_day.year - 1, 10, 2))  # The first renewal needed nothing, and had no letter.
     renew(office, "eve")
     letter, = wait_until("the confirmation", lambda: letters_to(office, "eve", "is renewed"))
-    assert "(ERS) has emerging status, which renewing does not extend" in letter, letter
+    assert "(ERS) has emerging status, which can end before your next renewal is due" in letter, letter
     fetch(f"{office.system.http}/renew", f"association={HERE}&email=eve%40home.example".encode())
     link = wait_until("her link", lambda: re.findall(r"/renew/\S+", " ".join(letters_to(office, "eve", ""))))[-1]
-    for language, words in ("es", "renovarla no prolonga"), ("en", "which renewing does not extend"):  # Her letters follow the last.
+    for language, words in ("es", "puede terminar antes"), ("en", "which can end before"):  # Her letters follow the last.
         page = fetch(f"{office.system.http}{link}?lang={language}").body.decode()
         assert page.count(words) == 1, page
     for days_left, count in (61, 0), (59, 1), (1, 1):
@@ -170,6 +201,8 @@ def more_time_and_a_slow_review_leave_no_gap(office, application, last_day):
     office.advance_to(last_day + datetime.timedelta(days=2))
     letter, = wait_until("the end", lambda: letters_to(office, "eve", "has ended"))
     assert "you can apply again" in letter and "can still lead" not in letter and not entry_of(office, "eve"), letter
+    page = Workspace(office.system).add("coordinator", HERE).get(f"/staff/{HERE}/people/eve")
+    assert "Emerging status ended" in page.text and "Archived" not in page.text, page
     tell(office, "application.extended", subject, untilOn=office.day(3), reason="Invented", decidedBy="coordinator")
     shows(office, "eve", True)
     tell(office, "application.exception.granted", subject, exceptionId="rest", requirement="training", reason="Invented", decidedBy="coordinator")
@@ -192,6 +225,7 @@ def main():
         the_second_review_and_its_undo(office, applications["ana"])
         a_leave_keeps_the_day_of_the_award(office)
         joins(office, applications)
+        staff_know_what_an_approval_grants(office)
         more_time_and_a_slow_review_leave_no_gap(office, *the_holder_is_warned(office))
 
 

@@ -34,13 +34,18 @@ def register(office, person, category, **more):
     return application, [row["requirement"] for row in office.door.get(f"/v1/applications/{application}").json["requirements"] if not row["met"]]
 
 
-def approve(office, application, assigns=True):
-    subject = f"application/{application}"
-    tell(office, "application.submitted", subject, submittedOn=office.day())
+def submit(office, application):
+    """Returns the number of reviewers, once they can decide."""
+    tell(office, "application.submitted", f"application/{application}", submittedOn=office.day())
     review = office.door.get(f"/v1/associations/{HERE}/requirements").json["review"]
     if review["opensOn"] > office.day():
         office.advance_to(datetime.date.fromisoformat(review["opensOn"]))
-    for reviewer in (f"reviewer{number}" for number in range(review["reviewers"])):
+    return review["reviewers"]
+
+
+def approve(office, application, assigns=True):
+    subject = f"application/{application}"
+    for reviewer in (f"reviewer{number}" for number in range(submit(office, application))):
         tell(office, "reviewer.enrolled", f"person/{reviewer}", association=HERE, category="ERS", ageLine="IMH")
         if assigns:
             tell(office, "application.reviewer.assigned", subject, reviewerId=reviewer)
@@ -48,12 +53,16 @@ def approve(office, application, assigns=True):
     office.advance_to(office.today() + datetime.timedelta(days=2))
 
 
-def grant_emerging(office, person):
+def register_without_training(office, person):
     application, lacking = register(office, person, "ERS")
     for requirement in set(lacking) - {"training"}:
         tell(office, "application.exception.granted", f"application/{application}", exceptionId=requirement, requirement=requirement,
              reason="Invented", decidedBy="coordinator")
-    approve(office, application)
+    return application
+
+
+def grant_emerging(office, person):
+    approve(office, application := register_without_training(office, person))
     assert office.door.get(f"/v1/applications/{application}").json["state"] == "emerging"
     return application
 

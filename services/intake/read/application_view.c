@@ -12,6 +12,7 @@
 
 #include "account.h"
 #include "application_details.h"
+#include "application_emerging.h"
 #include "application_exam_plan.h"
 #include "application_outcomes.h"
 #include "application_retention.h"

@@ -80,7 +80,7 @@ static void check_grant(const struct application_showing *file, struct applicati
     g_free(person);
 }
 
-/* A dry run of the decision on a copy of the state.  Returns {state, letter} or {refusal}. */
+/* A dry run of the decision on a copy of the state.  Returns {state, is_emerging, letter} or {refusal}. */
 static json_t *trial_json(const struct application_showing *file)
 {
     struct trial *trial = g_new0(struct trial, 1);
@@ -95,6 +95,8 @@ static json_t *trial_json(const struct application_showing *file)
                                &trial->after, &trial->effects);
         answer_grant(file, trial);
         wf_put_optional(answer, "state", application_state_name(trial->after.state));
+        wf_put_mark(answer, "is_emerging",
+                    trial->after.emerging && !trial->event.grant_is_superseded);
         wf_put(answer, "letter", letter_json(file, trial));
     } else {
         wf_put_optional(answer, "refusal", application_reasons[verdict.reason].text);

@@ -280,6 +280,7 @@ void applications_correction(struct page *page)
         return;
     add_letter(page, file, json_object_get(trial, "letter"));
     wf_put_text(file, "refusal", wf_text_in(trial, "refusal"));
+    wf_put_flag(file, "stays_emerging", wf_flag_in(trial, "is_emerging"));
     wf_put_text(file, "state_name", applications_name("state", wf_required_text(file, "state")));
     wf_put_flag(file, "narrow", true);
     applications_show(page, "applications_correction.html", TEXT_CORRECTION, file);

@@ -90,7 +90,7 @@ static json_t *points_of(struct page *page, const json_t *file)
     add_namesakes(page, file, points);
     if (wf_flag_in(file, "split") && wf_flag_in(file, "is_in_review"))
         add_point(points, "reviews", TEXT_SPLIT);
-    if (wf_flag_in(file, "has_missing") &&
+    if (wf_flag_in(file, "has_missing") && !wf_flag_in(file, "would_be_emerging") &&
         (wf_flag_in(file, "is_in_review") || json_object_get(file, "short_on")))
         add_point(points, "requirements", TEXT_POINT_SHORT);
     if (wf_flag_in(file, "is_open") && member && member - page->today <= MEMBERSHIP_NOTICE_DAYS)

@@ -111,6 +111,8 @@ const char *people_status(const json_t *endorsement)
         return wf_flag_in(endorsement, "wasSentBack") ? TEXT_SENT_BACK : TEXT_TRANSFERRED_AWAY;
     if (wf_flag_in(endorsement, "isGivenUp"))
         return TEXT_WAS_GIVEN_UP;
+    if (wf_flag_in(endorsement, "hasEmergingEnded"))
+        return TEXT_EMERGING_ENDED;
     if (wf_flag_in(endorsement, "isLifted"))
         return TEXT_INACTIVE;
     return status < G_N_ELEMENTS(statuses) ? statuses[status] : "";

@@ -8,6 +8,7 @@
  * judge it again. */
 #include "application_rules.h"
 
+#include "application_emerging.h"
 #include "application_judge.h"
 #include "application_materials.h"
 #include "application_statement.h"
@@ -193,6 +194,16 @@ bool application_is_still_enough(struct application_work *work, wf_date on)
         !judge_again(work, on, application_is_exempt_from_later_checks(work->after), &list))
         return true;
     return is_enough(work, &list);
+}
+
+bool application_would_be_emerging(const struct intake_policy *policy,
+                                   const struct application_state *state, wf_time now)
+{
+    struct application_state copy = *state; /* judging changes `partial` */
+    struct application_work work = {.policy = policy, .before = state, .now = now, .after = &copy};
+    return application_is_with_reviewers(state->state) &&
+           application_is_still_enough(&work, application_day_after(&work, state->submitted_on)) &&
+           copy.partial;
 }
 
 /* Applies every check, as a decision in the workspace would (application_is_exempt_from_later_checks). */
