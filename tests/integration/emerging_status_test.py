@@ -210,6 +210,7 @@ def more_time_and_a_slow_review_leave_no_gap(office, application, last_day):
     office.advance_to(office.today() + datetime.timedelta(days=5))
     letter, = letters_to(office, "eve", "more time")
     assert "You have emerging status through that day." in letter, letter
+    assert "does not end during the review" in letters_to(office, "eve", "We received your application")[-1]
     assert entry_of(office, "eve")["since"] == since and len(letters_to(office, "eve", "has ended")) == 1
 
 

@@ -226,7 +226,7 @@ bool application_is_over(const struct application_state *state, wf_time ends, wf
 bool application_waits_for_letter(const struct application_state *state, wf_time ends);
 /* Ends emerging status if its time is up; true if it did. */
 bool application_emerging_over(struct application_work *work);
-/* After a review that did not approve, emerging status lasts at least through that day, or the day for an answer. */
+/* After a review that did not approve, emerging status lasts at least 30 more days, and through the day for an answer. */
 void application_resume_emerging(struct application_work *work);
 /* Links a provider or supervisor to their record, which answers with their endorsements. */
 enum application_reason_id application_add_provider(struct application_work *work,

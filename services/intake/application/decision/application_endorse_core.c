@@ -158,12 +158,13 @@ wf_time application_emerging_ends(const struct application_state *state)
 
 void application_resume_emerging(struct application_work *work)
 {
+    enum { DAYS_TO_GO_ON = 30 }; /* assumed */
     struct application_state *after = work->after;
     if (!application_is_with_reviewers(work->before->state) ||
         application_emerging_ends(after) == 0)
         return;
     wf_date answer_by = after->state == APPLICATION_MORE_INFORMATION ? after->ruling.answer_by : 0;
-    wf_date last = (wf_date)wf_max(application_today(work), answer_by);
+    wf_date last = (wf_date)wf_max(application_today(work) + DAYS_TO_GO_ON, answer_by);
     if (last > after->emerging_until)
         application_give_days(work, after->emerging_ends, last - after->emerging_until);
 }

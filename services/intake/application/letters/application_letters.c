@@ -848,6 +848,8 @@ static void put_arguments(struct draft *draft, const struct application_effect *
         if (state->review_opens > draft->today)
             put_day(draft, "review-on", state->review_opens);
         put_outlook(draft);
+        if (state->emerging && state->grant.endorsed_since == 0)
+            put(draft, "status", TEXT_EMERGING_WAITS);
         break;
     case APPLICATION_MAIL_MORE_INFORMATION:
         put_sent_back(draft);

@@ -378,7 +378,7 @@ static bool remind_of_request(struct application_work *work)
 
 /* ---- one reminder before emerging status ends ---- */
 
-static const wf_time emerging_lead = 60 * WF_DAY; /* assumed; the second review must fit in too */
+static const wf_time emerging_lead = 60 * WF_DAY; /* assumed */
 
 /* A request for more information has its own reminder, which names the same day. */
 static bool awaits_the_rest(const struct application_state *state)
@@ -398,18 +398,27 @@ static void set_emerging_reminder(struct application_work *work)
         after->remind_at = at > work->now ? at : 0;
 }
 
+/* The letter with which reviewers send an application back does not name the last day. */
+static bool is_sent_back_near_the_end(const struct application_work *work)
+{
+    wf_time ends = application_emerging_ends(work->after);
+    return application_is_with_reviewers(work->before->state) &&
+           application_is_draft(work->after->state) && ends != 0 &&
+           ends - emerging_lead <= work->now;
+}
+
 /* True if the reminder was due.  Someone who held the endorsement already has nothing to lose. */
 static bool remind_of_emerging(struct application_work *work)
 {
     struct application_state *after = work->after;
-    if (work->event->kind != APPLICATION_EVENT_TICK || !awaits_the_rest(after) ||
-        after->remind_at == 0 || work->now < after->remind_at ||
-        application_is_on_hold(after, after->emerging_ends))
-        return false;
-    after->remind_at = 0;
-    if (after->grant.endorsed_since == 0)
+    bool is_due = work->event->kind == APPLICATION_EVENT_TICK && awaits_the_rest(after) &&
+                  after->remind_at != 0 && work->now >= after->remind_at &&
+                  !application_is_on_hold(after, after->emerging_ends);
+    if (is_due)
+        after->remind_at = 0;
+    if ((is_due || is_sent_back_near_the_end(work)) && after->grant.endorsed_since == 0)
         application_mail(work, APPLICATION_MAIL_REMINDER, after->emerging_until);
-    return true;
+    return is_due;
 }
 
 /* ---- one reminder before the application expires ---- */
