@@ -107,6 +107,20 @@ static int decode_address(const Endorse__V1__RaterAddressChanged *from, struct r
     return reader.bad ? -1 : 0;
 }
 
+static int decode_corrected(const Endorse__V1__RatingCorrected *from, struct ratings_event *event,
+                            struct wf_error *error)
+{
+    struct wf_payload_reader reader = {.error = error};
+    event->kind = RATINGS_EVENT_CORRECTED;
+    event->request = from->request;
+    event->role = (int32_t)from->role;
+    event->addressed_at = from->addressed_ms;
+    event->not_before = from->not_before_ms;
+    event->is_after_answer = from->is_after_answer;
+    PAYLOAD_TEXT(&reader, event->language, from, language);
+    return reader.bad ? -1 : 0;
+}
+
 static int decode_copied(const Endorse__V1__RatingLinkCopy *from, struct ratings_event *event,
                          struct wf_error *error)
 {
@@ -248,6 +262,8 @@ int ratings_decode(void *service, const ProtobufCMessage *payload, void *event,
         ratings->request = ((const Endorse__V1__RatingWaiverChanged *)payload)->request;
         ratings->waived = ((const Endorse__V1__RatingWaiverChanged *)payload)->waived;
         return 0;
+    case WF_MESSAGE_RATING_CORRECTED:
+        return decode_corrected((const Endorse__V1__RatingCorrected *)payload, ratings, error);
     case WF_MESSAGE_RATING_CANCELLED:
         ratings->kind = RATINGS_EVENT_CANCELLED;
         ratings->request = ((const Endorse__V1__RatingCancelled *)payload)->request;

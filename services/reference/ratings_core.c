@@ -506,6 +506,35 @@ static struct wf_verdict rule_mail_again(struct rater_step *step)
     return wf_applied();
 }
 
+/* Takes a new role or language, and emails the rater.  Their link stays if they may have it.  Otherwise a new one
+ * ends the first letter, which could still leave with what was wrong. */
+static struct wf_verdict rule_correct(struct rater_step *step)
+{
+    struct ratings_request *request = request_of(step);
+    bool has_new_role = request->role != step->event->role;
+    bool has_link =
+        request->state == RATINGS_OPENED ||
+        (request->state == RATINGS_REQUESTED && (request->mailed_at || request->copied_at));
+    request->role = step->event->role;
+    if (!has_link || has_moved(step))
+        return rule_new_link(step);
+    recall_letters(step);
+    step->effects->mail[step->index] = has_new_role ? RATINGS_MAIL_ROLE : RATINGS_MAIL_REQUEST;
+    return wf_applied();
+}
+
+/* A correction that crossed the answer is dropped, and intake learns the role from the report of that answer. */
+static struct wf_verdict rule_correct_role(struct rater_step *step)
+{
+    struct ratings_request *request = request_of(step);
+    int32_t given_as = request->former_role ? request->former_role : request->role;
+    if (!step->event->is_after_answer)
+        return wf_ignored();
+    request->role = step->event->role;
+    request->former_role = given_as == request->role ? 0 : given_as;
+    return wf_applied();
+}
+
 /* Ends an expired link, or sends one letter for all reminders that are due. */
 static struct wf_verdict rule_pass_time(struct rater_step *step)
 {

@@ -53,7 +53,8 @@ struct ratings_request {
     uint32_t number; /* 0: this slot is free */
     enum ratings_state_name state;
     char rater_id[WF_ID_MAX + 1];
-    int32_t role; /* proto enum RaterRole */
+    int32_t role;        /* proto enum RaterRole */
+    int32_t former_role; /* of the answer, if a coordinator corrected it later; or 0 */
     bool waived;
     uint32_t generation;
     wf_time asked_at;
@@ -125,9 +126,10 @@ struct ratings_event {
     /* draft, submitted, declined */
     struct ratings_paper paper;
     uint8_t paper_bytes[RATINGS_PAPER_MAX];
-    wf_time addressed_at; /* RESENT: when the rater's address last changed, or 0 */
+    wf_time addressed_at; /* RESENT, CORRECTED: the last change of address, or 0 */
     bool is_corrected;    /* ASKED: the category may differ from that of earlier requests */
     bool is_withdrawn;    /* CANCELLED: because the application was withdrawn */
+    bool is_after_answer; /* CORRECTED: it is meant for a rating that is in */
 };
 
 enum ratings_mail {
@@ -137,6 +139,7 @@ enum ratings_mail {
     RATINGS_MAIL_THANKS,
     RATINGS_MAIL_LINK,
     RATINGS_MAIL_WITHDRAWN,
+    RATINGS_MAIL_ROLE,
     RATINGS_MAIL_COUNT
 };
 enum ratings_paper_change { RATINGS_PAPER_KEEP = 0, RATINGS_PAPER_PUT, RATINGS_PAPER_DROP };

@@ -64,6 +64,7 @@ static const struct record_member request[] = {
     RECORD(46, INT, ratings_request, means[9]),
     RECORD(47, INT, ratings_request, means[10]),
     RECORD(48, INT, ratings_request, means[11]),
+    RECORD(49, INT, ratings_request, former_role),
 };
 static_assert(WF_FORM_SECTIONS_MAX == 12, "each mean needs a row above");
 static const struct record_collection requests[] = {

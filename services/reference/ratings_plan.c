@@ -42,9 +42,11 @@ static void report(const struct outgoing *out, bool is_overdue)
     message.at_ms = given ? request->answered_at : wf_plan_now(out->plan);
     message.marked = request->marked;
     message.is_overdue = is_overdue;
-    message.is_retry =
-        out->event->kind == RATINGS_EVENT_AGAIN || out->event->kind == RATINGS_EVENT_RESENT;
+    message.is_retry = out->event->kind == RATINGS_EVENT_AGAIN ||
+                       out->event->kind == RATINGS_EVENT_RESENT ||
+                       out->event->kind == RATINGS_EVENT_CORRECTED;
     if (answered) {
+        message.role = (Endorse__V1__RaterRole)request->role;
         message.not_enough_information = request->not_enough;
         message.recommended = request->recommendation == WF_FORM_RECOMMEND;
         message.valid_until_ms = request->valid_until == WF_NEVER ? 0 : request->valid_until;
@@ -57,7 +59,7 @@ static void report(const struct outgoing *out, bool is_overdue)
 static const char *const templates[RATINGS_MAIL_COUNT] = {
     [RATINGS_MAIL_REQUEST] = "rating-request",     [RATINGS_MAIL_REMINDER] = "rating-reminder",
     [RATINGS_MAIL_THANKS] = "rating-thanks",       [RATINGS_MAIL_LINK] = "rating-link",
-    [RATINGS_MAIL_WITHDRAWN] = "rating-withdrawn",
+    [RATINGS_MAIL_WITHDRAWN] = "rating-withdrawn", [RATINGS_MAIL_ROLE] = "rating-role",
 };
 
 /* The edition in force on the day the link was sent; NULL if the association's policy is gone. */

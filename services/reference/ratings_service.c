@@ -72,6 +72,7 @@ const struct wf_machine ratings_machine = {
 const struct wf_handler ratings_handlers[] = {
     {WF_MESSAGE_RATING_REQUESTED, &ratings_machine, ratings_pin_form, ratings_decode, NULL},
     {WF_MESSAGE_RATING_WAIVER_CHANGED, &ratings_machine, NULL, ratings_decode, NULL},
+    {WF_MESSAGE_RATING_CORRECTED, &ratings_machine, NULL, ratings_decode, NULL},
     {WF_MESSAGE_RATING_CANCELLED, &ratings_machine, NULL, ratings_decode, NULL},
     {WF_MESSAGE_RATER_ADDRESS_CHANGED, &ratings_machine, NULL, ratings_decode, NULL},
     {WF_MESSAGE_MAIL_REPORTED_RATINGS, &ratings_machine, NULL, ratings_decode, NULL},

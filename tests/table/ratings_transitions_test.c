@@ -102,7 +102,8 @@ static void outcome_text(struct wf_verdict verdict, const struct ratings_state *
                                         ", mail reminder",
                                         ", mail thanks",
                                         ", mail link",
-                                        ", mail withdrawn"};
+                                        ", mail withdrawn",
+                                        ", mail role"};
     static const char *const papers[] = {"", ", put paper", ", drop paper"};
     const struct ratings_request *request = &after->requests[0];
     if (verdict.step == WF_IGNORED)
@@ -131,6 +132,11 @@ START_LOOP_TEST(the_case_holds, 0, cases.count)
     event = event_of(kind);
     event.is_withdrawn = strstr(row->column[2], "withdrawn") != NULL;
     event.addressed_at = strstr(row->column[2], "moved") ? ratings_day(1) : 0;
+    event.is_after_answer = strstr(row->column[2], "after the answer") != NULL;
+    if (strstr(row->column[2], "same role"))
+        event.role = before.requests[0].role;
+    if (strstr(row->column[2], "mailed"))
+        same.requests[0].mailed_at = before.requests[0].mailed_at = ratings_day(0);
     if (strstr(row->column[2], "another rater"))
         strcpy(event.rater_id, "R-2");
     ck_assert_msg(ratings_are_valid(&before, &broken), "%s: %s", state_names[name], broken);

@@ -298,6 +298,8 @@ static const struct record_member rater[] = {
     RECORD(32, BOOL, application_rater, was_overdue),
     RECORD(33, BOOL, application_rater, is_unproven),
     RECORD(34, BOOL, application_rater, is_held),
+    RECORD(200, INT, application_rater, former_role),
+    RECORD(201, INT, application_rater, corrections),
 };
 #define REASONS(ROW, first, object, path)                                                          \
     ROW(first, TEXT, object, path[0]), ROW(first + 1, TEXT, object, path[1]),                      \

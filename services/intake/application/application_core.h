@@ -280,6 +280,8 @@ struct application_rater {
     uint32_t request; /* position + 1 */
     char id[WF_ID_MAX + 1];
     int32_t role;
+    int32_t former_role; /* that they rated in, if a coordinator corrected it later; or 0 */
+    int32_t corrections; /* that the applicant made, each of which emails the rater */
     bool endorsed;
     int32_t endorsed_category;
     bool vetted;
@@ -446,6 +448,7 @@ union application_content {
         uint32_t request;
         char rater[WF_ID_MAX + 1];
         int32_t state;
+        int32_t role; /* of an answer; 0: not known */
         int32_t not_enough_information;
         bool recommended;
         bool marked;
@@ -461,6 +464,7 @@ union application_content {
         wf_date answer_by; /* 0: none */
         wf_time seen;      /* `since` or `pending.until` when the form was shown; 0: any */
         uint32_t request;
+        int32_t role; /* the right one for that request's rater */
         bool is_undone;
         bool makes_way; /* the rater of this discounted paper rating may rate again */
     } act;
@@ -756,6 +760,7 @@ enum application_effect_id {
     APPLICATION_SEND_OUTCOME,    /* outcome */
     APPLICATION_ASK_RATER,       /* rater */
     APPLICATION_CHANGE_WAIVER,   /* rater */
+    APPLICATION_CORRECT_RATER,   /* rater */
     APPLICATION_CANCEL_RATER,    /* cancel */
     APPLICATION_RESEND,          /* rater */
     APPLICATION_REMIND_REVIEWER, /* reviewer */
@@ -961,6 +966,11 @@ wf_date application_removal_day(const struct wf_association *association, wf_dat
 bool application_is_rated(const struct application_state *state);
 /* The rater has been named and can still answer. */
 bool application_rating_is_open(const struct application_rater *rater);
+/* The rater sent their answers, whether or not these count. */
+bool application_rating_is_given(const struct application_rater *rater);
+/* Whether a coordinator can correct this request's role. */
+bool application_can_correct_role(const struct application_state *state,
+                                  const struct application_rater *rater);
 /* Whether the request is open, and waits for proof that its ID means the person on record. */
 bool application_rater_awaits_proof(const struct application_rater *rater);
 /* Whether the email to the rater bounced, even if the link has expired since. */

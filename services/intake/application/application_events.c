@@ -273,6 +273,7 @@ DECODING(rating_reported, RatingReported)
     is->report.request = from->request;
     PAYLOAD_TEXT(reader, is->report.rater, from, rater_id);
     is->report.state = (int32_t)from->state;
+    is->report.role = (int32_t)from->role;
     is->report.not_enough_information = from->not_enough_information;
     is->report.recommended = from->recommended;
     is->report.marked = from->marked;

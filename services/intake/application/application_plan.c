@@ -129,6 +129,21 @@ static void resend(struct planning *planning, const struct application_rater *ra
     ask_rater(planning, rater);
 }
 
+/* The language is sent only if it changed, since the rater may have chosen their own. */
+static void correct_rater(struct planning *planning, const struct application_rater *rater)
+{
+    const struct application_rater *was = &planning->before->raters[rater->request - 1];
+    Endorse__V1__RatingCorrected message = ENDORSE__V1__RATING_CORRECTED__INIT;
+    message.request = rater->request;
+    message.role = (Endorse__V1__RaterRole)rater->role;
+    if (strcmp(rater->language, was->language) != 0)
+        message.language = rater->language;
+    message.addressed_ms = addressed_at(planning, rater->id);
+    message.not_before_ms = rater->ask_at;
+    message.is_after_answer = application_rating_is_given(rater);
+    wf_plan_send(planning->outcomes.plan, WF_MESSAGE_RATING_CORRECTED, planning->id, &message.base);
+}
+
 static void cancel_rater(struct planning *planning, const struct application_rater *rater,
                          enum application_cancel cause)
 {
@@ -494,6 +509,9 @@ static void carry_out(struct planning *planning, const struct application_effect
         break;
     case APPLICATION_CHANGE_WAIVER:
         change_waiver(planning, &raters[effect->rater]);
+        break;
+    case APPLICATION_CORRECT_RATER:
+        correct_rater(planning, &raters[effect->rater]);
         break;
     case APPLICATION_CANCEL_RATER:
         cancel_rater(planning, &raters[effect->cancel.rater], effect->cancel.cause);

@@ -98,7 +98,9 @@ application_rule_f application_rule_person_facts;
 /* application_raters_core.c */
 application_rule_f application_rule_rater_named, application_rule_rater_replaced,
     application_rule_rating_received, application_rule_rating_late, application_rule_rater_vetted,
-    application_rule_waiver, application_rule_rating_reported;
+    application_rule_waiver, application_rule_rating_reported, application_rule_rater_role;
+/* The request that an act of staff names; NULL: there is none. */
+struct application_rater *application_rater_of_act(struct application_work *work);
 /* application_review_core.c */
 application_rule_f application_rule_reviewer_assigned, application_rule_reviewer_withdrawn,
     application_rule_tick_window, application_rule_decision_early, application_rule_decision;

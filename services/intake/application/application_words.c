@@ -394,7 +394,9 @@ void application_format_event(const void *event, const char *locale, struct wf_b
                      out);
         break;
     case APPLICATION_EVENT_RATER_REPLACED:
-        format_rater(TEXT_RATER_REPLACED, &is->rater, out);
+        format_rater(strcmp(is->rater.rater, is->rater.new_rater) == 0 ? TEXT_RATER_NAMED_AGAIN
+                                                                       : TEXT_RATER_REPLACED,
+                     &is->rater, out);
         break;
     case APPLICATION_EVENT_RATING_RECEIVED:
         format_rater(TEXT_RATING_RECEIVED, &is->rater, out);
@@ -504,6 +506,10 @@ void application_format_event(const void *event, const char *locale, struct wf_b
         break;
     case APPLICATION_EVENT_RESEND:
         wf_format_text(out, TEXT_RESEND, {"number", wf_number(is->act.request)});
+        break;
+    case APPLICATION_EVENT_RATER_ROLE:
+        wf_format_text(out, TEXT_RATER_ROLE, {"number", wf_number(is->act.request)},
+                       {"role", requirements_role_name(is->act.role)});
         break;
     case APPLICATION_EVENT_DISCOUNT:
         wf_format_text(out, is->act.is_undone ? TEXT_DISCOUNT_UNDONE : TEXT_DISCOUNT,

@@ -327,6 +327,9 @@ static void tell_effect(const struct application_effect *effect, char *text, siz
     case APPLICATION_CHANGE_WAIVER:
         (void)snprintf(text, size, "waiver %d", effect->rater + 1);
         break;
+    case APPLICATION_CORRECT_RATER:
+        (void)snprintf(text, size, "correct %d", effect->rater + 1);
+        break;
     case APPLICATION_CANCEL_RATER:
         (void)snprintf(text, size, "cancel %d %s", effect->cancel.rater + 1,
                        causes[effect->cancel.cause]);

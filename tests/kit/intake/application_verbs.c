@@ -258,14 +258,23 @@ static void verb_rater(const struct words *words, struct application_event *even
     event->is.rater.endorsed = strcmp(word_or(words, 3, "plain"), "endorsed") == 0;
     event->is.rater.until = WF_NO_DATE;
 }
-/* replace <old> <new> <role> */
+/* replace <old> <new> <role> <language> */
 static void verb_replace(const struct words *words, struct application_event *event)
 {
     event->kind = APPLICATION_EVENT_RATER_REPLACED;
     copy_word(event->is.rater.rater, words, 1, "r1");
     copy_word(event->is.rater.new_rater, words, 2, "r9");
     event->is.rater.role = NUMBER_OF(word_or(words, 3, "supervisor"), roles);
+    (void)snprintf(event->is.rater.language, sizeof event->is.rater.language, "%.2s",
+                   word_or(words, 4, ""));
     event->is.rater.until = WF_NO_DATE;
+}
+/* role <request> <role> */
+static void verb_role(const struct words *words, struct application_event *event)
+{
+    event->kind = APPLICATION_EVENT_RATER_ROLE;
+    event->is.act.request = (uint32_t)atoi(word_or(words, 1, "1"));
+    event->is.act.role = NUMBER_OF(word_or(words, 2, "teacher"), roles);
 }
 /* received <person> <role> <day> <who keeps it>: a rating that came elsewhere */
 static void verb_received(const struct words *words, struct application_event *event)
@@ -881,6 +890,7 @@ static const struct {
     {"remind", verb_remind, false},
     {"resend", verb_resend, false},
     {"discount", verb_discount, false},
+    {"role", verb_role, false},
     {"unextend", verb_unextend, false},
     {"restore", verb_restore, false},
     {"sit", verb_sit, false},

@@ -12,17 +12,24 @@
  * it waits for proof. */
 #define DESCRIBED_WITHIN (10 * WF_MINUTE)
 
+enum { CORRECTIONS_MAX = 5 }; /* so that an applicant cannot flood a rater with emails */
+
 bool application_is_rated(const struct application_state *state)
 {
     return ANY(rater, raters, state,
                rater->state == RATING_IS_COMPLETED && !rater->discounted && !rater->kept_by[0]);
 }
 
+bool application_rating_is_given(const struct application_rater *rater)
+{
+    return rater->state == RATING_IS_COMPLETED || rater->state == RATING_IS_NOT_COUNTABLE ||
+           rater->state == RATING_IS_EXPIRED;
+}
+
 bool application_rating_is_against(const struct application_rater *rater)
 {
-    bool is_answered = rater->state == RATING_IS_COMPLETED ||
-                       rater->state == RATING_IS_NOT_COUNTABLE || rater->state == RATING_IS_EXPIRED;
-    return (is_answered || rater->was_against) && !rater->recommended && !rater->discounted;
+    return (application_rating_is_given(rater) || rater->was_against) && !rater->recommended &&
+           !rater->discounted;
 }
 
 bool application_is_opposed(const struct application_state *state)
@@ -318,6 +325,68 @@ enum application_reason_id application_ask_anew(struct application_work *work)
     return APPLICATION_REASON_NONE;
 }
 
+/* Whether the rater can still answer, and will be told of a correction: at once, or by their first email. */
+static bool takes_correction(const struct application_rater *rater)
+{
+    return rater->asked ? application_can_resend(rater) : application_rating_is_open(rater);
+}
+
+bool application_can_correct_role(const struct application_state *state,
+                                  const struct application_rater *rater)
+{
+    return application_find_rater(state, rater->id) == (int32_t)rater->request - 1 &&
+           (takes_correction(rater) || application_rating_is_given(rater));
+}
+
+static void report_correction(struct application_work *work, const struct application_rater *rater)
+{
+    int32_t index = (int32_t)rater->request - 1;
+    if (rater->asked && !rater->kept_by[0])
+        application_push(work, APPLICATION_CORRECT_RATER)->rater = index;
+    application_send_outcome(work, INTAKE_OUTCOME_RATING_CHANGED)->outcome.rater = index;
+}
+
+/* A rating that is in stays, and keeps the role that it was given in beside the right one. */
+struct wf_verdict application_rule_rater_role(struct application_work *work)
+{
+    struct application_rater *rater = application_rater_of_act(work);
+    int32_t role = work->event->is.act.role;
+    if (!rater)
+        return application_refuse(APPLICATION_REASON_RATER_UNKNOWN);
+    if (!application_can_correct_role(work->after, rater))
+        return application_refuse(APPLICATION_REASON_NOT_AWAITED);
+    if (rater->role == role)
+        return application_unchanged(work, APPLICATION_REASON_KNOWN);
+    if (application_rating_is_given(rater)) {
+        int32_t given_as = rater->former_role ? rater->former_role : rater->role;
+        rater->former_role = given_as == role ? 0 : given_as;
+        application_require_recheck(work->after);
+    }
+    rater->role = role;
+    report_correction(work, rater);
+    return wf_applied();
+}
+
+/* The request stays, and with it the link, the saved answers, the waiver, and the vetting. */
+static struct wf_verdict correct_request(struct application_work *work,
+                                         struct application_rater *rater)
+{
+    const struct application_rating_change *wish = &work->event->is.rater;
+    bool is_applicant = wf_is_applicant(work->event->meta.actor);
+    if (is_applicant && rater->asked && ++rater->corrections > CORRECTIONS_MAX)
+        return application_refuse(APPLICATION_REASON_CORRECTED_OFTEN);
+    rater->role = wish->role;
+    if (wish->language[0])
+        memcpy(rater->language, wish->language, sizeof rater->language);
+    /* An applicant cannot say that a rater is endorsed, so their silence takes nothing back. */
+    if (!is_applicant) {
+        rater->endorsed = wish->endorsed;
+        rater->endorsed_category = wish->endorsed_category;
+    }
+    report_correction(work, rater);
+    return wf_applied();
+}
+
 /* A completed rating stays and counts beside the new request. */
 struct wf_verdict application_rule_rater_replaced(struct application_work *work)
 {
@@ -325,11 +394,14 @@ struct wf_verdict application_rule_rater_replaced(struct application_work *work)
     int32_t index = application_find_rater(work->after, wish->rater);
     if (index < 0)
         return application_refuse(APPLICATION_REASON_RATER_UNKNOWN);
-    const struct application_rater *rater = &work->after->raters[index];
-    /* To correct the language, the same person is asked anew. */
-    bool is_reasked = strcmp(wish->rater, wish->new_rater) == 0 && wish->language[0] &&
-                      strcmp(wish->language, rater->language) != 0 &&
-                      application_rating_is_open(rater);
+    struct application_rater *rater = &work->after->raters[index];
+    bool corrects = strcmp(wish->rater, wish->new_rater) == 0 &&
+                    (wish->role != rater->role ||
+                     (wish->language[0] && strcmp(wish->language, rater->language) != 0));
+    if (corrects && takes_correction(rater))
+        return correct_request(work, rater);
+    /* A rater who waits for proof gets no email, so the correction is a new request that waits too. */
+    bool is_reasked = corrects && application_rating_is_open(rater);
     bool waived = is_waived_for(work->after, wish->new_rater);
     if (is_reasked)
         cancel(work, index, CANCEL_REPLACED);
@@ -488,6 +560,9 @@ struct wf_verdict application_rule_rating_reported(struct application_work *work
         (rater->replaced && report->state != RATING_IS_COMPLETED))
         return wf_ignored();
     bool has_moved = rater->state != report->state;
+    /* A correction that crossed the answer never reached the rater, so it does not hold. */
+    if (report->role && !application_rating_is_given(rater))
+        rater->role = report->role;
     rater->is_notified = is_failure_known(rater, report);
     rater->had_bounced = report->state == RATING_IS_SILENT && application_rater_is_unreached(rater);
     rater->replaced = rater->closed = false;

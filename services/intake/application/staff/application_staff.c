@@ -81,6 +81,7 @@ static void fill_act(struct wf_payload_reader *reader, const Endorse__V1__FileAc
         PAYLOAD_DATE(reader, act->answer_by, from, until_on);
     act->seen = from->seen_ms;
     act->request = from->request;
+    act->role = (int32_t)from->role;
     act->is_undone = from->undone;
     act->makes_way = strcmp(from->requirement, "rated-again") == 0;
 }
@@ -206,6 +207,7 @@ static const struct act_row {
     {KIND(RESEND), false, APPLICATION_EVENT_RESEND, fill_act},
     {KIND(DISCOUNT), false, APPLICATION_EVENT_DISCOUNT, fill_act},
     {KIND(DISCOUNT), true, APPLICATION_EVENT_DISCOUNT, fill_act},
+    {KIND(ROLE), false, APPLICATION_EVENT_RATER_ROLE, fill_act},
     {KIND(EXCEPT), false, APPLICATION_EVENT_EXCEPTION, fill_exception},
     {KIND(EXCEPT), true, APPLICATION_EVENT_EXCEPTION_WITHDRAWN, fill_correction},
     {KIND(EXTEND), false, APPLICATION_EVENT_EXTENDED, fill_correction},
@@ -232,6 +234,8 @@ int application_decode_act(void *service, const ProtobufCMessage *payload, void 
     (void)service;
     if ((from->kind == KIND(DECIDE) || from->kind == KIND(REVIEW)) && !from->decision)
         return wf_fail(error, WF_INVALID, "decision is missing");
+    if (from->kind == KIND(ROLE) && !from->role)
+        return wf_fail(error, WF_INVALID, "role is missing");
     if (from->kind == KIND(ADVISE) && !is_answer(from) &&
         application_section_named(from->item_id) < 0)
         return wf_fail(error, WF_INVALID, "item_id is no section");

@@ -20,8 +20,7 @@ struct wf_verdict application_rule_note(struct application_work *work)
     return wf_applied();
 }
 
-/* The request that an act names; NULL: there is none. */
-static struct application_rater *rater_of(struct application_work *work)
+struct application_rater *application_rater_of_act(struct application_work *work)
 {
     uint32_t request = work->event->is.act.request;
     bool is_known = request > 0 && request <= (uint32_t)work->after->rater_count;
@@ -32,7 +31,7 @@ static struct application_rater *rater_of(struct application_work *work)
  * `replaced`, so that its rater can rate again. */
 struct wf_verdict application_rule_discount(struct application_work *work)
 {
-    struct application_rater *rater = rater_of(work);
+    struct application_rater *rater = application_rater_of_act(work);
     bool discounted = !work->event->is.act.is_undone;
     if (!rater || rater->state != RATING_IS_COMPLETED)
         return application_refuse(APPLICATION_REASON_RATER_UNKNOWN);
@@ -67,7 +66,7 @@ bool application_can_resend(const struct application_rater *rater)
 
 struct wf_verdict application_rule_resend(struct application_work *work)
 {
-    const struct application_rater *rater = rater_of(work);
+    const struct application_rater *rater = application_rater_of_act(work);
     if (!rater || !application_can_resend(rater) ||
         application_find_rater(work->after, rater->id) != (int32_t)rater->request - 1)
         return application_refuse(APPLICATION_REASON_NOT_AWAITED);
