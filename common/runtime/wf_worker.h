@@ -137,6 +137,8 @@ void wf_worker_condition(struct wf_worker *worker, enum wf_condition condition, 
 bool wf_worker_is_busy(const struct wf_worker *worker); /* the doors answer BUSY */
 bool wf_worker_has_store(const struct wf_worker *worker);
 wf_time wf_worker_now(const struct wf_worker *worker); /* business time of this turn */
+/* How far business time is ahead of the real time; 0 outside a sandbox. */
+wf_time wf_worker_clock_ahead(const struct wf_worker *worker);
 /* For pages: when the wait for an Undo really ends (wf_waits_add), as far as is known now.  WF_NEVER: it lasts until
  * a coordinator has seen the list of lost work. */
 wf_time wf_worker_undo_end(struct wf_worker *worker, wf_time due, const char *association,

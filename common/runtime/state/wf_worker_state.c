@@ -67,6 +67,11 @@ wf_time wf_worker_now(const struct wf_worker *worker)
     return worker->business;
 }
 
+wf_time wf_worker_clock_ahead(const struct wf_worker *worker)
+{
+    return worker->offset;
+}
+
 void wf_worker_count(struct wf_worker *worker, enum wf_metric metric)
 {
     wf_count(&worker->metrics, metric);

@@ -85,6 +85,7 @@ struct person_membership {
     wf_time verified_at; /* when `until` was reported; 0: not known */
     wf_time cut_at;      /* when an expiration or a correction was last told; 0: never */
     int32_t cut_until;   /* the end date that this expiration or correction set */
+    wf_time verified_ahead, cut_ahead; /* for a time by our own clock, the sender's `clock_ahead` */
 };
 struct person_contact { /* as one association entered it, sealed; "": it has none */
     char association[32];
@@ -212,6 +213,23 @@ struct person_hold { /* suspends an association's letters to the person */
     wf_time noticed_at;         /* from then on, a letter may have found no address */
     bool has_ended_links;
 };
+/* The details that are the same for all associations.  Stored: never change a number. */
+enum person_detail {
+    PERSON_DETAIL_NAME,
+    PERSON_DETAIL_ADDRESS,
+    PERSON_DETAIL_RESIDENCE,
+    PERSON_DETAIL_LANGUAGE,
+    PERSON_DETAIL_PROFILE,
+    PERSON_DETAILS
+};
+struct person_correction {         /* the last change of a detail by staff or the person */
+    wf_time at;                    /* 0: there was none */
+    wf_time ahead;                 /* the sender's `clock_ahead` then */
+    char association[32];          /* where it was made; "": no one is told of a reversal */
+    struct person_sealed replaced; /* the value that a portal may still have, as it was stored */
+    bool is_followed;              /* a portal has since sent the corrected value */
+    wf_time reversed_at;           /* when a portal brought `replaced` back; 0: it has not */
+};
 struct person_known { /* which portals and associations use the ID for this person */
     int32_t claim_count, named_count, hold_count, unproven_count;
     struct person_claim claims[PERSON_CLAIMS];
@@ -226,6 +244,7 @@ struct person_known { /* which portals and associations use the ID for this pers
     struct person_times { /* of the keeper's newest event of each kind; 0: none had a time */
         wf_time name, address, residence, language, profile;
     } stated_at;
+    struct person_correction corrections[PERSON_DETAILS];
 };
 
 struct person_amendment { /* of an exam reader's enrollment */
@@ -376,6 +395,7 @@ struct person_sender {
     bool passes_keeper;   /* the event is about an association that the keeper does not serve */
     bool names_different; /* it means someone else by the ID of the hours' provider */
     char unproven_at[32]; /* where the supervisor's ID may be another portal's too, or "" */
+    wf_time clock_ahead;  /* how far a sandbox's clock is ahead of the real time */
     struct person_associations serves, keeper_serves;
 };
 

@@ -587,6 +587,7 @@ static const struct decoding decodings[WF_MESSAGE_COUNT] = {
     [WF_MESSAGE_PERSON_JOINED] = {decode_joined, PERSON_EVENT_JOINED},
     [WF_MESSAGE_PERSON_JOINING] = {decode_joining, PERSON_EVENT_JOINING},
     [WF_MESSAGE_JOIN_UNDONE] = {decode_join_undone, PERSON_EVENT_JOIN_UNDONE},
+    [WF_MESSAGE_REVERSAL_ACCEPTED] = {decode_staff_act, PERSON_EVENT_REVERSAL_ACCEPTED},
     [WF_MESSAGE_PERSON_SAID] = {decode_said, PERSON_EVENT_SAID},
     [WF_MESSAGE_PROVIDER_ASKED] = {decode_provider_asked, PERSON_EVENT_PROVIDER_ASKED},
     [WF_MESSAGE_PROVIDER_TOLD] = {decode_provider_told, PERSON_EVENT_PROVIDER_TOLD},
@@ -654,6 +655,7 @@ static void decode_sender(const ProtobufCMessage *payload, struct person_sender 
     if (!found)
         return;
     sender->passes_keeper = found->passes_keeper;
+    sender->clock_ahead = found->clock_ahead_ms;
     sender->is_alike = found->is_alike;
     sender->names_different = found->is_different;
     (void)snprintf(sender->unproven_at, sizeof sender->unproven_at, "%s", found->unproven_at);

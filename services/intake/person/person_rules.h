@@ -50,6 +50,17 @@ person_rule person_rule_residence;
 person_rule person_rule_language;
 person_rule person_rule_profile;
 
+/* ---- person_corrections_core.c ---- */
+/* True if the portal's event is from before `at`, when our clock was `ahead` of the real time. */
+bool person_event_precedes(const struct person_work *work, wf_time at, wf_time ahead);
+/* True if the portal's event is older than a correction that it would overwrite. */
+bool person_precedes_correction(const struct person_work *work);
+/* After every applied event: dates a correction, or notes that a portal has reversed one. */
+void person_follow_corrections(struct person_work *work, const struct person_state *before);
+/* In a join, takes the corrections that are later than the continuing record's. */
+void person_take_corrections(struct person_state *after, const struct person_state *joined);
+person_rule person_rule_accept_reversal;
+
 /* ---- person_phone_and_notes_core.c ---- */
 /* Sets an association's phone number and mailing address; two "" remove them.  False: no room. */
 bool person_set_contact(struct person_state *state, const struct person_contact *contact);

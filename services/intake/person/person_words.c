@@ -253,6 +253,9 @@ void person_format_event(const void *event, const char *locale, struct wf_buffer
     case PERSON_EVENT_JOIN_UNDONE:
         wf_format_text(out, TEXT_JOIN_UNDONE, {"record", person_event->is.join.person});
         break;
+    case PERSON_EVENT_REVERSAL_ACCEPTED:
+        wf_buffer_text(out, TEXT_REVERSAL_ACCEPTED);
+        break;
     case PERSON_EVENT_SAID:
         wf_format_text(out, TEXT_SAID, {"record", person_event->meta.from.id});
         break;

@@ -56,6 +56,7 @@ struct person_entry {
     struct person_pick *pick;   /* NULL unless the record is a pick */
     /* By association, the others' sanctions that it is told of, as [{association, toldAt}].  NULL: none. */
     json_t *sanctions_elsewhere;
+    json_t *reversals;                    /* as person_reversals() gives them */
     struct person_join_order *join_order; /* NULL unless one waits or has failed */
 };
 
