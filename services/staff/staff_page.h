@@ -189,7 +189,8 @@ enum staff_side {
     STAFF_DATES,
     STAFF_FIRST_STEPS,
     STAFF_UNCHOSEN,
-    STAFF_SAMPLES
+    STAFF_SAMPLES,
+    STAFF_UNDOABLE
 };
 struct staff_beside {
     enum staff_side side;

@@ -554,6 +554,7 @@ struct application_event {
     bool is_second;                      /* it reopens an application beside another that is open */
     bool grant_has_moved, grant_is_superseded; /* why a correction cannot revoke the grant */
     bool is_by_vendor;      /* sent by a testing vendor, which may act for any portal */
+    bool knows_applicant;   /* the reviewer leaves the application for that reason */
     bool is_confirmed;      /* a transcript is official in the application that it names */
     bool has_findings;      /* intake has looked up the records that it concerns */
     int32_t mistaken_count; /* PERSON_FACTS: who means someone else by the person's ID */

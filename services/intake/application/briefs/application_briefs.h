@@ -110,6 +110,7 @@ struct read_brief {
     wf_time added_at, unreached_at;
     wf_time registered_at, submitted_at; /* 0: not known */
     wf_time followed_at;                 /* the last reminder or note */
+    wf_time review_held_until;           /* the reviewers' decision goes out then; 0: none waits */
     wf_time rated_at[APPLICATION_RATERS];
     /* By request: read_brief_person_hash of a rater who may have declined, or 0. */
     uint32_t decliners[APPLICATION_RATERS];
