@@ -260,18 +260,21 @@ struct standing_payment {
     int64_t refunded_minor;               /* in all */
     int64_t lost_minor;                   /* refunded money that no renewal may count */
     wf_date refunded_on, refund_heard_on; /* of the last refund; 0: none, or not kept */
-    int64_t gift_minor;                   /* what the coordinator has kept of it */
-    wf_date decided_on;                   /* the day of the gift, or of setting `is_freed` */
-    wf_date after_due;                    /* it pays no renewal due on or before this day */
-    wf_date counts_on;                    /* only standing_convert_money() reads it */
-    bool is_by_staff;                     /* false: a portal sent it, or it is not known */
+    /* Renewals due from this day on were not complete when the last refund was entered; 0: not kept. */
+    wf_date refund_open_from;
+    int64_t gift_minor;     /* what the coordinator has kept of it */
+    wf_date decided_on;     /* the day of the gift, or of setting `is_freed` */
+    wf_date after_due;      /* it pays no renewal due on or before this day */
+    wf_date counts_on;      /* only standing_convert_money() reads it */
+    bool is_by_staff;       /* false: a portal sent it, or it is not known */
     bool is_freed;          /* the coordinator said that what is left of it is a credit */
     bool is_refund_undated; /* a renewal that was complete stands, whatever the refund's date */
     bool is_notice_unsent;  /* the receipt or returned-check notice is still unsent */
     bool has_receipt;       /* it got one, or will */
     bool is_for_earlier;    /* it paid a renewal from before the import, which has no charge */
     bool has_no_surcharge;  /* see wf_method_has_no_surcharge() */
-    struct { /* What a returned check that `is_for_earlier` leaves owed, as in a charge. */
+    /* What a returned check leaves owed if it was refunded or `is_for_earlier`, as in a charge. */
+    struct {
         wf_date lost_on, waived_on;
         int64_t unwaived_minor;
     } debt;
@@ -868,6 +871,7 @@ struct standing_mail {
     wf_date corrects;
     int64_t
         returned_minor; /* if it tells that the check of `payment` was returned: what that had paid here */
+    int64_t paid_back_minor; /* the part of that which had been refunded */
     /* 1 + the index of the payment that it is about, or 0.  ACCEPTED has one if it serves as its receipt. */
     int32_t payment;
 };

@@ -269,6 +269,7 @@ static const struct record_member payment[] = {
     RECORD(30, TEXT, standing_payment, writer),
     RECORD(31, TEXT, standing_payment, check_key),
     RECORD(32, BOOL, standing_payment, has_no_surcharge),
+    RECORD(33, INT, standing_payment, refund_open_from),
     RECORD(27, INT, standing_payment, debt.lost_on),
     RECORD(28, INT, standing_payment, debt.waived_on),
     RECORD(29, LONG, standing_payment, debt.unwaived_minor),

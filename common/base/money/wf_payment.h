@@ -64,6 +64,8 @@ struct wf_refunds wf_refunds_reversed(const struct wf_payment *payment, wf_date 
 int64_t wf_refunds_set_aside(const struct wf_refunds *refunds);
 /* What the association holds of it for endorsement. */
 int64_t wf_payment_net(const struct wf_payment *payment);
+/* What was refunded of a check that the bank returned.  That money never came in, so the person owes it. */
+int64_t wf_payment_paid_back(const struct wf_payment *payment);
 
 /* Stored. */
 enum wf_cash_kind { WF_CASH_PAYMENT = 1, WF_CASH_REFUND, WF_CASH_REVERSAL, WF_CASH_RETURNED };

@@ -149,6 +149,11 @@ int64_t wf_payment_net(const struct wf_payment *payment)
     return payment->returned_on != 0 ? 0 : left_now(payment).fee;
 }
 
+int64_t wf_payment_paid_back(const struct wf_payment *payment)
+{
+    return payment->returned_on != 0 ? payment->refunded_minor : 0;
+}
+
 /* ---- the cash book ---- */
 
 static void add_line(struct wf_cash_lines *lines, struct wf_cash_line line)
@@ -178,8 +183,8 @@ struct wf_cash_lines wf_cash_lines_of(const struct wf_payment *payment)
                                            one.on, -one.minor, aside - aside_before});
     }
     if (payment->returned_on != 0)
-        add_line(&lines, (struct wf_cash_line){WF_CASH_RETURNED, payment->returned_on,
-                                               refunded - amount, -aside});
+        add_line(&lines,
+                 (struct wf_cash_line){WF_CASH_RETURNED, payment->returned_on, -amount, -aside});
     return lines;
 }
 

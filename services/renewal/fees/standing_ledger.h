@@ -5,8 +5,8 @@
 
 #include "standing_core.h"
 
-/* Besides the stored charges: a missed renewal, the running one, a return, and each returned check that had paid a
- * renewal which this account never charged. */
+/* Besides the stored charges: a missed renewal, the running one, a return, and each returned check that was
+ * refunded, or had paid a renewal which this account never charged. */
 enum { STANDING_LINES_MAX = STANDING_CHARGES_MAX + 3 + STANDING_PAYMENTS_MAX };
 
 /* A check that arrives this long after a renewal's last day was probably still written for it. */
@@ -20,13 +20,15 @@ struct standing_line {
     int64_t unmet;     /* still unpaid after the money dated by `last_day` */
     wf_date paid_on;   /* the date of the last payment that it took; 0: it took none */
     int64_t last_part; /* what it took of that payment */
+    int64_t
+        paid_back; /* BOUNCED: the part of `fee_minor` that is no fee, but the check's refunds */
 };
 
 /* How a payment was spent. */
 struct standing_use {
     int64_t left, surcharge, gift;
-    int64_t earlier; /* paid a renewal from before the import */
-    int64_t debt; /* what its return left for other money to pay, if it had paid such a renewal */
+    int64_t earlier;    /* paid a renewal from before the import */
+    int64_t debt;       /* what its return left for other money to pay, in the line `debt_line` */
     int64_t given_back; /* was refunded, and still counts for a renewal that stands */
     bool is_undecided;  /* what is left pays nothing until the coordinator says so */
     int32_t repeats;    /* the index + 1 of the line that it would pay a second time; 0: none */

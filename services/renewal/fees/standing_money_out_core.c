@@ -148,8 +148,6 @@ struct wf_verdict standing_bounce(struct standing_work *work)
     }
     if (standing_is_future(work) || on < payment->paid_on)
         return standing_refuse(STANDING_BECAUSE_RETURN_DATE);
-    if (payment->refunded_minor > 0)
-        return standing_refuse(STANDING_BECAUSE_REFUND_FIRST);
     standing_before_loss(work, payment->heard_on);
     payment->returned_on = on;
     memcpy(payment->writer, work->event->payment.writer, sizeof payment->writer);

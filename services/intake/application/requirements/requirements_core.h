@@ -53,9 +53,10 @@ struct requirement_set { /* bits by position */
 };
 struct requirement_result {
     enum requirement_id id;
-    int64_t needed, have;      /* in the requirement's unit */
-    int64_t covered;           /* of a fee: what scholarships have taken off `needed` */
-    int32_t items;             /* entries, payments or ratings that count */
+    int64_t needed, have; /* in the requirement's unit */
+    int64_t covered;      /* of a fee: what scholarships have taken off `needed` */
+    int64_t paid_back;    /* of a fee: what refunds of returned checks have added to `needed` */
+    int32_t items;        /* entries, payments or ratings that count */
     struct requirement_set by; /* the positions of those items */
     char elsewhere[32];        /* RESIDENCE: the association that serves the applicant's region */
     uint8_t exception;         /* 1 + position of the exception that waives it; 0: none */

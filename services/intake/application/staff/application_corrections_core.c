@@ -191,8 +191,6 @@ struct wf_verdict application_rule_fee_returned(struct application_work *work)
         if (returned->on == WF_NO_DATE || returned->on < fee->paid_on ||
             application_is_ahead(work, returned->on))
             return application_refuse(APPLICATION_REASON_RETURN_DATE);
-        if (fee->refunded_minor > 0)
-            return application_refuse(APPLICATION_REASON_REFUND_FIRST);
         work->after->has_lost_cover = true;
         application_require_recheck(work->after);
     }
