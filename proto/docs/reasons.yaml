@@ -81,6 +81,7 @@ Applications:
     nothing-ends: *nothing
     nothing-failed: *read
     other-portal: Use another ID.
+    registered-differently: The coordinator can correct the day until the submission. For any other new application, use another ID.
     part-items: *rules
     part-not-known: *read
     part-passed: *nothing
