@@ -113,7 +113,10 @@ def reviewers_decide_unless_they_differ(house):
     sees(vale.get(case.url), "Umber Specimen handed the file back.")
     sees(old_tab.submit("Send my review", decision="approve", why="Late words"), "not with you now", "Late words")
     sees(vale.get(f"/staff/{VIRGINIA}/today"), "Wren Instance needs a reviewer")
-    vale.get(case.url + "/reviewers").submit("Assign", reviewer=umber.person)
+    page = sees(vale.get(case.url + "/reviewers"), "Umber Specimen knows the applicant, and handed this file back.")
+    asked = sees(page.submit("Assign", reviewer=umber.person), "To assign them anyway", status=422)
+    assert "waits for your review" not in umber.get("/staff").text
+    sees(asked.submit("Assign", reviewer=umber.person, **{f"anyway-{umber.person}": "yes"}), "Assigned.")
     now = house.office.now()
     house.pass_time(f"{23 * 60 + 40 - now.hour * 60 - now.minute}m")  # the hold ends after midnight
     umber.sign_in()
@@ -472,15 +475,61 @@ def a_coordinator_undoes_the_reviewers_approval(house):
     before = outside(house, case)
     held = last.get(case.review_url).submit("Send my review", decision="approve", why="Fine, says Elm.")
     house.pass_time("20m")
-    sees(sees(vale.get(case.url), "Elm Specimen recorded: Approve").submit("Undo"), "Undone.", "Fine, says Elm.")
+    today = sees(vale.get(f"/staff/{VIRGINIA}/today"), "can still be undone", "Approve. It goes out at")
+    pat = house.workspace.add("coordinator", VIRGINIA, name=case.name, email=case.email)
+    assert "can still be undone" not in pat.get(today.path).text
+    sees(sees(today.follow(case.name), "Elm Specimen recorded: Approve").submit("Undo"), "Undone.", "Fine, says Elm.")
     sees(held.submit("Undo"), "A coordinator undid the reviewers' decision", status=422)
     house.pass_time()
     assert house.read(case)["state"] == "under-review" and outside(house, case)[1:] == before[1:]
     sees(first.get(case.review_url), "A coordinator undid the reviewers' decision")
     sees(vale.get(f"/staff/{VIRGINIA}/today"), "Pat Placeholder waits for your decision")
     decide(vale, case, "more", words="Please send the titles.").submit("Record it")
+    assert "can still be undone" not in vale.get(today.path).text
     house.pass_time()
     house.letter(case.email, "Please send the titles.")
+
+
+def a_coordinator_corrects_the_reviewers_approval(house):
+    case = house.submitted("Ira Placeholder", VIRGINIA)
+    vale = house.workspace.add("coordinator", VIRGINIA, name="Vic Sample")
+    rater = house.workspace.add("coordinator", VIRGINIA, name=case.raters[0].name, email=case.raters[0].email)
+    reviewers = [house.workspace.add("reviewer", VIRGINIA, name=name) for name in ("Oak Template", "Yew Specimen")]
+    vale.get(case.url + "/reviewers").submit("Assign", reviewer=[one.person for one in reviewers])
+    for one in reviewers:
+        one.get(case.review_url).submit("Send my review", decision="approve")
+    house.pass_time()
+    house.letter(case.email, "Congratulations")
+    asked = len(house.letters(reviewers[0].email))
+    sees(rater.get(case.url + "/correction"), "waits for a coordinator's decision", "should be theirs").submit("Take it back", reason="A slip.")
+    house.pass_time()
+    house.letter(case.email, "Please disregard")
+    sees(reviewers[0].get(case.review_url), "A coordinator undid the reviewers' decision", "stays as advice")
+    sees(vale.get(f"/staff/{VIRGINIA}/today"), "Ira Placeholder waits for your decision")
+    sees(vale.get(case.url + "/decision"), "Oak Template advises: Approve")
+    sees(decide(rater, case, "defer", words="Not yet.").submit("Record it"), "cannot decide in place of the reviewers", status=422)
+    decide(vale, case, "more", words="Please send the dates.").submit("Record it")
+    house.pass_time()
+    house.letter(case.email, "Please send the dates.")
+    assert len(house.letters(reviewers[0].email)) == asked
+
+
+def a_reviewer_who_knows_the_applicant_stays_marked(house):
+    case, stranger = (house.submitted(name, VIRGINIA) for name in ("Jo Placeholder", "Lou Placeholder"))
+    vale = house.workspace.add("coordinator", VIRGINIA, name="Viv Sample")
+    fir = house.workspace.add("reviewer", VIRGINIA, name="Fir Template")
+    also = house.workspace.add("reviewer", VIRGINIA, name=vale.name, email=vale.email)
+    vale.get(case.url + "/reviewers").submit("Assign", reviewer=[fir.person, also.person])
+    fir.get(case.review_url).submit("Hand the file back")
+    page = sees(vale.get(case.url + "/reviewers").submit("Unassign"), "Fir Template knows the applicant")
+    assert "Viv Sample knows" not in page.text, "whoever unassigns herself need not know the applicant"
+    house.office.tell(case.event("application.withdrawn", {"reason": "other"}))
+    house.office.tell(case.event("application.registered", {"association": VIRGINIA, "personId": case.person, "category": "FA", "ageLine": "IMH",
+                                                            "registeredOn": house.office.day()}, "application/jo-again"))
+    check = vale.post(f"/staff/{VIRGINIA}/applications-chosen", act="assign", file=["jo-again", stranger.id], reviewer=fir.person)
+    sees(check, "1 of 2 can go to Fir Template", "handed back another application of theirs")
+    copy = vale.get(f"/staff/{VIRGINIA}/people/{case.person}").follow("Download what we hold").follow("JSON")
+    assert case.id in copy.html and not re.search(r"Fir Template|knows|[Hh]anded", copy.html + str(house.read(case)))
 
 
 def words_are_stored_sealed(house):
@@ -508,6 +557,8 @@ def main():
         house.play(an_expiry_is_told_before_and_after, house, robin)
         house.play(documents, house, robin)
         house.play(a_coordinator_undoes_the_reviewers_approval, house)
+        house.play(a_coordinator_corrects_the_reviewers_approval, house)
+        house.play(a_reviewer_who_knows_the_applicant_stays_marked, house)
         house.play(words_are_stored_sealed, house)
 
 

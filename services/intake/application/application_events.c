@@ -259,6 +259,7 @@ DECODING(reviewer_assigned, ReviewerAssigned)
 DECODING(reviewer_withdrawn, ReviewerWithdrawn)
 {
     PAYLOAD_FIELD(reader, is->person.id, reviewer_withdrawn, from, reviewer_id);
+    event->knows_applicant = strcmp(from->reason, "knows-applicant") == 0;
 }
 DECODING(decision, DecisionRecorded)
 {

@@ -105,6 +105,47 @@ static json_t *trial_json(const struct application_showing *file)
     return answer;
 }
 
+/* ---- reviewers who know the applicant ---- */
+
+static void note_id(void *ids, const char *id, const struct read_brief *brief)
+{
+    if (!brief->is_removed)
+        g_ptr_array_add(ids, (char *)id);
+}
+
+/* {rows: [{by, person, knows, is_other}]} for each time that a reviewer may have handed back an application of this
+ * person here, with those of this application first.  Releases before 0.9 did not log `knows`, so their rows include
+ * every reviewer whom staff unassigned. */
+static json_t *handed_back_json(const struct application_showing *file)
+{
+    const struct application_registration *registration = &file->state->registration;
+    g_autoptr(GPtrArray) ids = g_ptr_array_new();
+    json_auto_t *rows = json_array();
+    if (person_directory_refresh(file->intake, file->error) < 0 ||
+        read_files_of(file->intake, registration->association,
+                      person_directory_continued(file->intake, registration->person), note_id, ids,
+                      file->error))
+        return NULL;
+    for (guint i = 0; i < ids->len; i++) {
+        json_auto_t *log = json_array();
+        bool is_other = strcmp(ids->pdata[i], file->id) != 0;
+        if (application_log_read(wf_worker_store(file->intake->worker), ids->pdata[i], log,
+                                 file->error) &&
+            file->error->code != WF_BROKEN)
+            return NULL;
+        FOR_EACH_IN (step, log) {
+            if (strcmp(wf_text_in(step, "did"), "reviewer-withdrawn") == 0 &&
+                !json_is_false(json_object_get(step, "knows")))
+                (void)json_array_insert_new(
+                    rows, is_other ? json_array_size(rows) : 0,
+                    json_pack("{s:s s:s s:b s:b}", "by", wf_text_in(step, "by"), "person",
+                              wf_text_in(step, "person"), "knows", wf_flag_in(step, "knows"),
+                              "is_other", is_other));
+        }
+    }
+    return json_pack("{s:O}", "rows", rows);
+}
+
 /* ---- the answer ---- */
 
 /* Once a file has left a reviewer, they can read only what they wrote.  NULL: it was never theirs, or still is. */
@@ -180,6 +221,8 @@ static json_t *part_json(struct application_showing *file)
     }
     if (strcmp(part, "trial") == 0 && !file->own && !is_advisor)
         return trial_json(file);
+    if (strcmp(part, "handed-back") == 0 && !file->own && !is_advisor)
+        return handed_back_json(file);
     const struct part *row = parts;
     while (row->name && strcmp(row->name, part) != 0)
         row++;

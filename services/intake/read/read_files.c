@@ -221,6 +221,20 @@ static void count_deadlines(struct listing *listing, const struct row *row)
     }
 }
 
+/* Lists a decision of the reviewers under "undoable", unless it is about the asker. */
+static void list_undoable(struct listing *listing, const struct row *row)
+{
+    const struct read_brief *brief = row->brief;
+    const struct read_reviewer *last = FIRST(reviewer, reviewers, brief, reviewer->is_held);
+    if (!brief->review_held_until || !last || row->own != OWN_OTHER)
+        return;
+    if (!json_object_get(listing->counts, "undoable"))
+        wf_put(listing->counts, "undoable", json_array());
+    wf_append(json_object_get(listing->counts, "undoable"),
+              json_pack("{s:s s:s s:i s:I}", "id", row->id, "applicant_id", brief->applicant,
+                        "decision", last->decision, "until", (json_int_t)brief->review_held_until));
+}
+
 /* Counts by side, what is new since the time `since`, and {count, first, last, fresh} for each kind of deadline. */
 static bool view_today(struct listing *listing, const struct row *row)
 {
@@ -228,6 +242,7 @@ static bool view_today(struct listing *listing, const struct row *row)
     wf_time since = wf_number_in(listing->asked->arguments, "since");
     count(listing->counts, row->progress.side, 1);
     count_deadlines(listing, row);
+    list_undoable(listing, row);
     if (has_event(listing, row, "owing")) {
         count(listing->counts, "owing", 1);
         count(listing->counts, "owedMinor", brief->owed);

@@ -1,6 +1,7 @@
 /* The coordinator's pages that assign reviewers to one application (a "file"), and that act on many files from the
  * list: assign a reviewer, send reminders, give scholarships, or take those back.  A reviewer who is involved in a file
- * is refused.  One who only has the name of someone in it (a "namesake") is asked about on that file's own page.
+ * is refused.  One who only has the name of someone in it (a "namesake") is asked about on that file's own page,
+ * and so is one who handed back a file of this applicant.
  *
  * applications_chosen() serves every step for many files.  It asks for the reviewer or the scholarship if the act needs one,
  * shows a check page made from dry runs, and sends the acts once the form comes back "confirmed".
@@ -40,6 +41,23 @@ static const char *namesake_of(struct page *page, const json_t *file, const json
     return staff_name(page, wf_text_in(conflict, "namesake"));
 }
 
+/* A sentence if the reviewer has handed back a file of this applicant; otherwise "". */
+static const char *hand_back_of(struct page *page, const json_t *file, const json_t *colleague)
+{
+    const json_t *rows = json_object_get(
+        page_ask(page, WF_MESSAGE_FILE_ASKED, applications_address(page, wf_text_in(file, "id")),
+                 json_pack("{s:s}", "part", "handed-back")),
+        "rows");
+    const json_t *row = FIRST_IN(
+        one, rows,
+        staff_is(one, "by", wf_text_in(colleague, "account")) &&
+            (wf_flag_in(one, "knows") || staff_is(one, "person", wf_text_in(colleague, "person"))));
+    if (!row)
+        return "";
+    return page_format_text(page, wf_flag_in(row, "is_other") ? TEXT_KNEW_BEFORE : TEXT_KNOWS,
+                            {"reviewer", wf_text_in(colleague, "name")});
+}
+
 static const json_t *colleague_named(struct page *page, const char *person)
 {
     return staff_find(staff_colleagues(page, STAFF_REVIEWER), "person",
@@ -56,9 +74,9 @@ void applications_reviewers(struct page *page)
     FOR_EACH_IN (colleague, colleagues) {
         json_t *candidate = page_keep(page, json_copy(colleague));
         wf_put_flag(candidate, "is_involved", is_involved(page, file, candidate));
-        wf_put_text(
-            candidate, "namesake",
-            wf_required_flag(candidate, "is_involved") ? "" : namesake_of(page, file, candidate));
+        bool is_offered = !wf_required_flag(candidate, "is_involved");
+        wf_put_text(candidate, "namesake", is_offered ? namesake_of(page, file, candidate) : "");
+        wf_put_text(candidate, "hand_back", is_offered ? hand_back_of(page, file, candidate) : "");
         if (!staff_find(json_object_get(file, "reviews"), "reviewer_id",
                         json_object_get(candidate, "person")))
             wf_append(candidates, json_incref(candidate));
@@ -87,6 +105,15 @@ static void ask_about_namesake(struct page *page, const json_t *file, const json
                                  TEXT_NAMESAKE_NEXT));
 }
 
+/* Likewise for a reviewer who knows the applicant, with the field "anyway-<reviewer's ID>". */
+static void ask_about_hand_back(struct page *page, const json_t *file, const json_t *colleague)
+{
+    const char *said = hand_back_of(page, file, colleague),
+               *field = page_format(page, "anyway-%s", wf_text_in(colleague, "person"));
+    if (said[0] && !page_field(page, field)[0])
+        page_problem(page, field, page_join(page, said, " ", TEXT_KNOWS_NEXT));
+}
+
 void applications_assign(struct page *page)
 {
     const json_t *file = applications_open(page), *chosen = page_fields(page, "reviewer");
@@ -98,8 +125,10 @@ void applications_assign(struct page *page)
         const json_t *colleague =
             colleague_named(page, json_string_value(json_array_get(chosen, i)));
         are_assignable = colleague && !is_involved(page, file, colleague);
-        if (are_assignable)
+        if (are_assignable) {
             ask_about_namesake(page, file, colleague);
+            ask_about_hand_back(page, file, colleague);
+        }
     }
     if (!are_assignable)
         page_problem(page, "reviewer", TEXT_CHOOSE_REVIEWER);
@@ -131,9 +160,14 @@ static const struct page_answer *send_act(struct staff_form *form, struct page_c
 
 static const char *why_not_assignable(struct page *page, const json_t *file, const json_t *reviewer)
 {
-    if (reviewer && is_involved(page, file, reviewer))
+    if (!reviewer)
+        return "";
+    if (is_involved(page, file, reviewer))
         return TEXT_INVOLVED;
-    const char *namesake = reviewer ? namesake_of(page, file, reviewer) : "";
+    const char *namesake = namesake_of(page, file, reviewer),
+               *said = hand_back_of(page, file, reviewer);
+    if (said[0])
+        return page_join(page, said, " ", TEXT_KNOWS_ALONE);
     return namesake[0] ? page_format_text(page, TEXT_NAMESAKE_ALONE, {"name", namesake}) : "";
 }
 

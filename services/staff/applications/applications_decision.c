@@ -114,6 +114,15 @@ static void fill_from_reviews(struct page *page, json_t *file, const json_t *ite
     wf_put_text(file, "typed_words", applications_format_requests(page, items, reviews));
 }
 
+/* Notes whether the coordinator has rated, supervised, or advised the applicant.  False: there is no answer yet. */
+static bool add_own_part(struct page *page, json_t *file)
+{
+    const json_t *conflict =
+        staff_own_view(page, page->account, "conflict", json_pack("{s:s}", "file", page->id));
+    wf_put_flag(file, "has_own_part", conflict && wf_required_flag(conflict, "isInvolved"));
+    return conflict != NULL;
+}
+
 void applications_decision(struct page *page)
 {
     json_t *file = applications_open(page);
@@ -122,12 +131,10 @@ void applications_decision(struct page *page)
     const json_t *approval =
         applications_part(page, json_pack("{s:s s:i}", "part", "trial", "decision", APPROVE));
     const json_t *items = applications_competencies(page);
-    const json_t *conflict =
-        staff_own_view(page, page->account, "conflict", json_pack("{s:s}", "file", page->id));
-    if (!applications_add_evidence(page, file) || !approval || !items || !conflict)
+    bool is_part_known = add_own_part(page, file);
+    if (!applications_add_evidence(page, file) || !approval || !items || !is_part_known)
         return;
     applications_add_ratings(page, file); /* Only a reading shows which of them are lost. */
-    wf_put_flag(file, "has_own_part", wf_required_flag(conflict, "isInvolved"));
     applications_fill_verdict(page, file);
     if (!page->web.is_post && !wf_text_in(file, "typed_words")[0])
         fill_from_reviews(page, file, items);
@@ -276,7 +283,7 @@ void applications_correction(struct page *page)
     }
     const json_t *trial =
         page_is_waiting(page) ? NULL : applications_part(page, json_pack("{s:s}", "part", "trial"));
-    if (!trial)
+    if (!trial || !add_own_part(page, file))
         return;
     add_letter(page, file, json_object_get(trial, "letter"));
     wf_put_text(file, "refusal", wf_text_in(trial, "refusal"));

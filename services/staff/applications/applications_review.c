@@ -203,9 +203,11 @@ void applications_hand_back(struct page *page)
     if (!open_for_form(page))
         return;
     applications_log(page, (struct staff_record_entry){.what = TEXT_DID_HAND_BACK});
-    if (page_act(page, &(struct page_call){.message = WF_MESSAGE_REVIEWER_WITHDRAWN,
-                                           .to = applications_address(page, page->id),
-                                           .data = json_pack("{s:s}", "reviewerId", page->person)})
+    if (page_act(page,
+                 &(struct page_call){.message = WF_MESSAGE_REVIEWER_WITHDRAWN,
+                                     .to = applications_address(page, page->id),
+                                     .data = json_pack("{s:s s:s}", "reviewerId", page->person,
+                                                       "reason", "knows-applicant")})
             ->is_ok)
         page_done(page, staff_url(page, "/reviews"), TEXT_HANDED_BACK);
     else if (!page_is_waiting(page))

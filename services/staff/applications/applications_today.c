@@ -170,6 +170,20 @@ static void add_changes(struct page *page, const json_t *counts)
     }
 }
 
+/* These are not lines, since they need no act, and the daily email would tell of them when it is too late. */
+static void add_undoable(struct page *page, const json_t *counts)
+{
+    const json_t *rows = staff_sorted(page, json_object_get(counts, "undoable"), "until");
+    FOR_EACH_IN (row, rows)
+        staff_beside(page, &(struct staff_beside){
+                               .side = STAFF_UNDOABLE,
+                               .label = wf_text_in(row, "applicant_name"),
+                               .url = staff_url(page, "/applications/%s", wf_text_in(row, "id")),
+                               .figure = page_format_text(
+                                   page, TEXT_UNDOABLE, {"verdict", wf_text_in(row, "verdict")},
+                                   {"clock", staff_clock(page, wf_number_in(row, "until"))})});
+}
+
 static void add_next_review(struct page *page)
 {
     const struct wf_edition *edition = staff_edition(page);
@@ -212,5 +226,6 @@ void applications_today(struct page *page)
         add_money(page, json_object_get(list, "counts"), &money_lines[i]);
     add_others(page, json_object_get(list, "counts"));
     add_changes(page, json_object_get(list, "counts"));
+    add_undoable(page, json_object_get(list, "counts"));
     add_next_review(page);
 }

@@ -14,7 +14,8 @@ static void add_sides(struct page *page, json_t *model)
     static const char *const names[] = {
         [STAFF_CHANGED] = "changed",   [STAFF_OTHERS] = "others",
         [STAFF_DATES] = "dates",       [STAFF_FIRST_STEPS] = "first_steps",
-        [STAFF_UNCHOSEN] = "unchosen", [STAFF_SAMPLES] = "samples"};
+        [STAFF_UNCHOSEN] = "unchosen", [STAFF_SAMPLES] = "samples",
+        [STAFF_UNDOABLE] = "undoable"};
     const json_t *rows = staff_sorted(page, visit_of(page)->run.besides, "date");
     FOR_EACH_IN (row, rows) {
         const char *name = names[wf_number_in(row, "side")];

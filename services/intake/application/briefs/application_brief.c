@@ -268,6 +268,7 @@ struct read_brief *read_brief_new(const struct intake_policy *policy,
     brief->needs_consent = needs_consent(policy, state, now);
     brief->is_scored = state->exam.step == EXAM_SCORING && state->exam.paper[0];
     brief->is_held = state->pending.kind != PENDING_NOTHING;
+    brief->review_held_until = state->pending.kind == PENDING_REVIEW ? state->pending.until : 0;
     brief->is_contested = state->contested || state->is_stopped;
     brief->is_opposed_before = state->opposed.count > 0;
     brief->bar = application_state_is_final(state->state) ? SANCTION_NONE : requirements_bar(state);

@@ -313,16 +313,16 @@ struct wf_verdict application_rule_undo(struct application_work *work)
 
 /* ---- releasing ---- */
 
-/* Takes a decision back.  The application returns to whoever had decided, or to the coordinator if
- * no one had. */
+/* Takes a decision back, and leaves the next one to the coordinator.  The reviews stay, as advice: the reviewers
+ * do not learn the reason, and would only decide the same again. */
 void application_recall(struct application_work *work)
 {
     struct application_state *after = work->after;
     if (application_passed_undecided(after))
-        application_leave_to_coordinator(work);
-    if (after->ruling.decision == DECIDES_NOTHING)
-        application_forget_reviews(after);
-    memset(&after->ruling, 0, sizeof after->ruling);
+        application_forget_reviews(after); /* none of them counted */
+    else if (after->ruling.decision == DECIDES_NOTHING)
+        after->undone_round = after->round;
+    application_leave_to_coordinator(work);
     application_corrected_as(work, APPLICATION_EVENT_DECISION_WITHDRAWN);
     if (after->state == APPLICATION_DEFERRED)
         after->deferred_on = 0;

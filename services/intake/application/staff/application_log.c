@@ -57,6 +57,8 @@ static void put_object(json_t *entry, const struct application_event *event,
     else if (kind == APPLICATION_EVENT_ENTRY_WITHDRAWN || kind == APPLICATION_EVENT_ENTRY ||
              kind == APPLICATION_EVENT_ENTRY_RESTORED)
         put_text(entry, "item", is->entry.id);
+    if (kind == APPLICATION_EVENT_REVIEWER_WITHDRAWN)
+        wf_put_flag(entry, "knows", event->knows_applicant);
     /* Marks the acts that take something back under the same kind of event as the act itself. */
     if (((kind == APPLICATION_EVENT_NUDGE || kind == APPLICATION_EVENT_DISCOUNT) &&
          is->act.is_undone) ||

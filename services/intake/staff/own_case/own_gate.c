@@ -6,11 +6,13 @@
  * on accounts. */
 #include "own_witness.h"
 
+#include "application_codec.h"
 #include "material.h"
 #include "office.h"
 #include "person_core.h"
 #include "person_directory.h"
 #include "staff_tier.h"
+#include "wf_current.h"
 #include "wf_format_text.h"
 #include "wf_named_field.h"
 #include "wf_views.h"
@@ -300,6 +302,48 @@ static int judge_review(const struct own *own, const struct wf_staff_request *re
     return part == OWN_TIED ? refuse(error, TEXT_OWN_PART) : 0;
 }
 
+/* Sets `*exists` if a coordinator here has no part in the application, and is not its applicant. */
+static int find_uninvolved(const struct own *own, const char *id,
+                           const struct application_state *file, bool *exists,
+                           struct wf_error *error)
+{
+    g_autoptr(GList) members = g_hash_table_get_values(own->members);
+    int result = 0;
+    for (const GList *at = members; at && result == 0 && !*exists; at = at->next) {
+        const struct account_member *member = at->data;
+        struct own other;
+        enum own_kind part = OWN_OTHER;
+        if (!(account_roles_at(&member->state, own->scope) & STAFF_COORDINATOR))
+            continue;
+        own_open_beside(&other, own, member, own->scope);
+        result = own_has_part(&other, id, file, &part, error);
+        *exists = part != OWN_TIED && own_person(&other, file->registration.person) == OWN_OTHER;
+        own_close(&other);
+    }
+    return result;
+}
+
+/* Refuses a decision in place of the reviewers' by someone involved in the application, if a colleague can make it.
+ * Otherwise a rater could take back any decision of the reviewers, and make their own. */
+static int judge_overruling(const struct own *own, const struct wf_staff_request *request,
+                            struct wf_error *error)
+{
+    const Endorse__V1__FileAct *act = (const void *)request->payload;
+    enum own_kind part = OWN_OTHER;
+    bool has_colleague = false;
+    if (act->kind != ENDORSE__V1__FILE_ACT_KIND__FILE_DECIDE)
+        return 0;
+    g_autofree struct application_state *file = g_new0(struct application_state, 1);
+    const char *id = request->to.id;
+    bool has_failed = wf_current_read(own->intake->worker, &application_machine, id, file, error) ||
+                      (file->is_stopped && file->undone_round == file->round &&
+                       own_has_part(own, id, file, &part, error)) ||
+                      (part == OWN_TIED && find_uninvolved(own, id, file, &has_colleague, error));
+    if (has_failed)
+        return error->code == WF_BROKEN ? 0 : -1;
+    return has_colleague ? refuse(error, TEXT_OWN_OVERRULING) : 0;
+}
+
 static bool is_inactive_at(const struct person_state *person, const char *association)
 {
     return ANY(standing, standings, person,
@@ -456,6 +500,8 @@ int own_admit(void *service, struct wf_staff_request *request, struct wf_error *
         result = judge_helpers(&own, request, error);
     if (result == 0 && request->message == WF_MESSAGE_FILE_ACT)
         result = judge_review(&own, request, error);
+    if (result == 0 && request->message == WF_MESSAGE_FILE_ACT)
+        result = judge_overruling(&own, request, error);
     if (result == 0 && request->to.service != WF_INTAKE)
         result = request->to.service == WF_EXAM ? office_pass_on(&own, request, error)
                                                 : judge_passing_on(&own, &request->to, error);
