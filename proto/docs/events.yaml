@@ -29,25 +29,25 @@ senders:
 groups:
   People:
     person.name.changed:
-      does: Sets the name that emails and the registry show. The first event about a person creates their record. It changes nothing if you have sent one with a later `time`. Without a `time`, the last to arrive counts.
+      does: Sets the name that emails and the registry show. The first event about a person creates their record. It changes nothing if its `time` is before that of one that you have sent, or before a correction by staff or the person. Without a `time`, the last to arrive counts.
       example: {displayName: Avery Example}
     person.address.changed:
-      does: Sets the email address, without invisible marks such as a zero-width space. The old one is told, and its links stop working. If the person is a rater with an open request, the request is sent again. An exam reader's sign-in moves only with this event, so send it after `staff.acted` if you agree with a coordinator's correction. It changes nothing if you have sent one with a later `time`. Without a `time`, the last to arrive counts.
+      does: Sets the email address, without invisible marks such as a zero-width space. The old one is told, and its links stop working. If the person is a rater with an open request, the request is sent again. An exam reader's sign-in moves only with this event, so send it after `staff.acted` if you agree with a coordinator's correction. It changes nothing if its `time` is before that of one that you have sent, or before a correction by staff or the person. Without a `time`, the last to arrive counts.
       example: {email: avery@home.example}
     person.residence.changed:
-      does: Sets where the person lives. Some associations take applications only from their own region. It changes nothing if you have sent one with a later `time`. Without a `time`, the last to arrive counts.
+      does: Sets where the person lives. Some associations take applications only from their own region. It changes nothing if its `time` is before that of one that you have sent, or before a correction by staff or the person. Without a `time`, the last to arrive counts.
       example: {region: US-MA, country: US}
     person.language.chosen:
-      does: Sets the language of the person's emails, `en` or `es`. Without it, they are in the association's language. It changes nothing if you have sent one with a later `time`. Without a `time`, the last to arrive counts.
+      does: Sets the language of the person's emails, `en` or `es`. Without it, they are in the association's language. It changes nothing if its `time` is before that of one that you have sent, or before a correction by staff or the person. Without a `time`, the last to arrive counts.
       example: {language: es}
     person.profile.changed:
-      does: Replaces the details that could identify the person in an essay. We use them to redact exam papers and to find readers' conflicts of interest. It changes nothing if you have sent one with a later `time`. Without a `time`, the last to arrive counts.
+      does: Replaces the details that could identify the person in an essay. We use them to redact exam papers and to find readers' conflicts of interest. It changes nothing if its `time` is before that of one that you have sent, or before a correction by staff or the person. Without a `time`, the last to arrive counts.
       example: {formerNames: [Avery Sample], employers: [Example Family Center], places: [Exampleton]}
     membership.expired:
       does: Ends a membership. Its last day is the day before `expiredOn`. It changes nothing if a verification with a later `time` is on record.
       example: {association: MassAIMH, expiredOn: 2026-01-01}
     membership.verified:
-      does: Records a membership. Send `untilOn`, or send `boughtOn` and the association's rule sets the end. It never shortens one; send `membership.expired` for that.
+      does: Records a membership. Send `untilOn`, or send `boughtOn` and the association's rule sets the end. It never shortens one; send `membership.expired` for that. If its `time` is before an expiration or a correction by staff, it cannot reach beyond the day that they set.
       example: {association: MassAIMH, untilOn: 2027-12-31}
     reviewer.enrolled:
       does: Lets the person review applications for the association. Until then, their decisions are kept but do not count.

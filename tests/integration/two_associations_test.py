@@ -2,6 +2,7 @@
 """Two associations whose portals number their people alike: who sees and changes whom, and how an operator settles
 whether one ID is one person."""
 import contextlib
+import datetime
 import itertools
 import json
 import pathlib
@@ -446,6 +447,48 @@ def check_a_supervisor_needs_proof(system, _relay, east, west):
     assert judged(west, "under-prefixed") == proven
 
 
+def check_a_correction_holds(system, _relay, east, west):
+    """It moves the clock, so it comes last."""
+    def send(key, email, time):
+        event = cloud_event(f"e-{next(KEYS)}", "person.address.changed", f"person/{key}", email=email)
+        east.portal.post({**event, "time": time.isoformat()})
+        system.wait_quiet()
+
+    def correct(key):
+        east.get(f"/people/{key}/contact").submit("Correct", email=f"{key}@right.example", reason="They phoned")
+
+    def real():
+        return datetime.datetime.now(datetime.timezone.utc)
+
+    line = "changed back the corrected email address of Alice Aardvark "
+    east.enter("ma-typo"), east.enter("ma-old", endorsed=False), east.enter("ma-again", endorsed=False)
+    west.address("ma-typo", "ma-typo@home.example"), west.endorse("ma-typo")
+    system.doors.ctl("clock", "advance", "1h")
+    before = real()
+    for key in "ma-typo", "ma-old", "ma-again":
+        correct(key)
+    send("ma-typo", "ma-typo@home.example", before)
+    sees(east.get("/people/ma-typo"), "ma-typo@right.example")
+    assert line not in east.get("/today").text
+    send("ma-typo", "ma-typo@home.example", real())
+    send("ma-again", "ma-again@home.example", real())
+    sees(east.get("/today"), line + "ma-typo", line + "ma-again")
+    assert "changed back" not in west.get("/today").text and "accept-portal" not in west.get("/people/ma-typo").html
+    east.get("/people/ma-typo").follow("accept the portal's email address").submit("Accept")
+    sees(east.get("/people/ma-again").follow("Correct the email address again"), "Correct name or email")
+    correct("ma-again")
+    assert line not in east.get("/today").text
+
+    # The replaced address was sealed under the key of the record that ends.
+    east.name("ma-new", "Alice Aardvark ma-new")
+    east.tell("person.joined", "person/ma-new", otherPersonId="ma-old", reason="One person")
+    system.wait_quiet()
+    send("ma-old", "ma-old@home.example", before)
+    sees(east.get("/people/ma-new"), "ma-old@right.example")
+    send("ma-old", "ma-old@home.example", real())
+    sees(east.get("/today"), line + "ma-new")
+
+
 def main():
     with contextlib.closing(Relay()) as relay, System(settings=relay.settings()) as system:
         system.add_portal("east", MASS)
@@ -455,7 +498,7 @@ def main():
         for check in (check_every_order, check_confirmation_and_the_way_back, check_one_person_of_two_associations,
                       check_each_has_its_own_part_of_a_shared_person,
                       check_a_namesake_is_no_proof, check_naming_reveals_nothing, check_a_rater_in_doubt_is_not_asked,
-                      check_a_bare_number_brings_no_email, check_a_supervisor_needs_proof):
+                      check_a_bare_number_brings_no_email, check_a_supervisor_needs_proof, check_a_correction_holds):
             check(system, relay, east, west)
 
 

@@ -142,4 +142,202 @@ START_TEST(of_two_imports_at_once_the_second_is_refused)
 }
 END_TEST
 
+/* ---- corrections ---- */
+
+#define SELF "self/One/p1"
+#define ADDRESS (&state.known.corrections[PERSON_DETAIL_ADDRESS])
+
+static const enum person_event_id detail_kinds[PERSON_DETAILS] = {
+    PERSON_EVENT_NAME, PERSON_EVENT_ADDRESS, PERSON_EVENT_RESIDENCE, PERSON_EVENT_LANGUAGE,
+    PERSON_EVENT_PROFILE};
+static wf_time clock_ahead;
+
+/* The values have two letters, so that "en" and "es" serve for every detail. */
+static void fill(enum person_detail detail, const char *actor, const char *value, wf_time time)
+{
+    begin(detail_kinds[detail], actor)->meta.happened = time;
+    event.sender.clock_ahead = clock_ahead;
+    if (detail == PERSON_DETAIL_RESIDENCE) {
+        strcpy(event.is.residence.region, value);
+    } else if (detail == PERSON_DETAIL_LANGUAGE) {
+        strcpy(event.is.language, value);
+    } else if (detail == PERSON_DETAIL_PROFILE) {
+        memcpy(event.is.profile.bytes, value, event.is.profile.length = 2);
+    } else {
+        memcpy(event.is.sealed.bytes, value, event.is.sealed.length = 2);
+    }
+}
+
+/* Returns the detail's value afterward. */
+static const char *say(enum person_detail detail, const char *actor, const char *value,
+                       wf_time time)
+{
+    const void *values[PERSON_DETAILS] = {state.name.bytes, state.email.bytes, state.region,
+                                          state.language, state.profile.bytes};
+    if (state.state == PERSON_NONE)
+        ck_assert_str_eq(claim("One"), "");
+    fill(detail, actor, value, time);
+    ck_assert_str_eq(step(), "");
+    return values[detail];
+}
+
+static const char *say_address(const char *actor, const char *value, wf_time time)
+{
+    return say(PERSON_DETAIL_ADDRESS, actor, value, time);
+}
+
+static void correct_address(void)
+{
+    say_address(PORTAL, "en", 0);
+    say_address(STAFF, "es", 0);
+}
+
+START_TEST(an_older_event_undoes_no_correction_and_a_later_one_is_noticed)
+{
+    for (enum person_detail detail = 0; detail < PERSON_DETAILS; detail++) {
+        const struct person_correction *correction = &state.known.corrections[detail];
+        bool is_own = detail == PERSON_DETAIL_LANGUAGE;
+        say(detail, PORTAL, "en", rules.now - WF_DAY);
+        say(detail, is_own ? SELF : STAFF, "es", 0);
+        ck_assert_str_eq(say(detail, PORTAL, "en", rules.now - 1), "es");
+        ck_assert(effects.count == 1 && effects.list[0].is_outdated && !correction->reversed_at);
+        ck_assert_str_eq(say(detail, PORTAL, "en", is_own ? 0 : rules.now), "en");
+        ck_assert(correction->reversed_at == rules.now);
+        ck_assert_str_eq(correction->association, "One");
+    }
+}
+END_TEST
+
+START_TEST(a_sandbox_takes_a_portals_time_by_either_clock)
+{
+    clock_ahead = 30 * WF_DAY;
+    wf_time real = rules.now - clock_ahead, ours = rules.now;
+    correct_address();
+    begin(PERSON_EVENT_MEMBERSHIP_VERIFIED, STAFF)->is.fact.until = 900;
+    strcpy(event.is.fact.association, "One");
+    event.sender.clock_ahead = clock_ahead;
+    ck_assert_str_eq(step(), "");
+    rules.now += WF_DAY;
+    clock_ahead += WF_DAY;
+    ck_assert_str_eq(say_address(PORTAL, "en", real - 1), "es");
+    ck_assert_str_eq(say_address(PORTAL, "en", ours - 1), "es");
+    ck_assert_str_eq(say_address(PORTAL, "en", real + 1), "en");
+    for (int later = 0; later < 2; later++) {
+        begin(PERSON_EVENT_MEMBERSHIP_EXPIRED, PORTAL)->is.fact.until = 801;
+        strcpy(event.is.fact.association, "One");
+        event.meta.happened = later ? real + 1 : real - 1;
+        event.sender.clock_ahead = clock_ahead;
+        ck_assert_str_eq(step(), "");
+        ck_assert_int_eq(state.memberships[0].until, later ? 800 : 900);
+    }
+    clock_ahead = 0;
+}
+END_TEST
+
+START_TEST(an_import_or_a_repeated_value_dates_nothing)
+{
+    say_address(PORTAL, "en", 0);
+    say_address(STAFF, "en", 0);
+    fill(PERSON_DETAIL_ADDRESS, STAFF, "es", 0);
+    strcpy(event.meta.message_id, "bulk:1:1:import-1");
+    ck_assert_str_eq(step(), "");
+    ck_assert_str_eq(say_address(PORTAL, "en", rules.now - 1), "en");
+    ck_assert(!ADDRESS->reversed_at);
+}
+END_TEST
+
+START_TEST(only_a_correction_that_a_portal_agrees_with_moves_a_sign_in)
+{
+    correct_address();
+    ck_assert_str_eq(enroll(PORTAL), "");
+    say_address(STAFF, "fr", 0);
+    say_address(PORTAL, "en", rules.now - 1);
+    ck_assert_int_ne(state.sign_in.length, 0);
+    say_address(PORTAL, "fr", rules.now - 1);
+    ck_assert_int_eq(state.sign_in.length, 0);
+}
+END_TEST
+
+START_TEST(a_new_portal_is_still_compared_but_brings_no_replaced_value_back)
+{
+    say_address(STAFF, "en", 0);
+    say_address(STAFF, "es", 0);
+    ck_assert_str_eq(say_address(PORTAL, "en", rules.now - 1), "es");
+    say_address(PORTAL, "fr", rules.now - 1);
+    ck_assert(state.known.claims[0].email_differs);
+}
+END_TEST
+
+START_TEST(a_reversal_is_of_the_value_that_the_portal_had)
+{
+    static const struct {
+        const char *steps; /* who, and the value's letter; the portal began with "a" */
+        bool is_reversed;
+    } lives[] = {{"Sb Pc", false},      {"Sb Pc Pa", false}, {"Sb Sc Pa", true},
+                 {"Sb Pb Sc Pb", true}, {"Sb Sa Pa", false}, {"Sb Sa Sc Pa", true},
+                 {"Sb Pa Pa", true},    {"Sb Pa Sb", false}, {"Sb Pa Pb", false},
+                 {"Sb Pa Sb Pa", true}};
+    for (size_t i = 0; i < sizeof lives / sizeof lives[0]; i++) {
+        memset(&state, 0, sizeof state);
+        say_address(PORTAL, "a", 0);
+        for (size_t at = 0; at < strlen(lives[i].steps); at += 3)
+            say_address(lives[i].steps[at] == 'S' ? STAFF : PORTAL,
+                        (char[]){lives[i].steps[at + 1], 0}, 0);
+        ck_assert_msg((ADDRESS->reversed_at != 0) == lives[i].is_reversed, "%s", lives[i].steps);
+    }
+}
+END_TEST
+
+static void accept_as(const char *actor)
+{
+    begin(PERSON_EVENT_REVERSAL_ACCEPTED, actor);
+    ck_assert_str_eq(step(), "");
+}
+
+START_TEST(only_the_correcting_association_accepts_a_reversal)
+{
+    correct_address();
+    say_address(PORTAL, "en", 0);
+    begin(PERSON_EVENT_MEMBERSHIP_VERIFIED, PORTAL)->is.fact.until = 900;
+    strcpy(event.is.fact.association, "Row");
+    ck_assert_str_eq(step(), "");
+    accept_as("staff/Row/staff.00000000000000000000");
+    ck_assert(ADDRESS->reversed_at);
+    accept_as(STAFF);
+    ck_assert(!ADDRESS->reversed_at && ADDRESS->replaced.length == 0);
+}
+END_TEST
+
+START_TEST(a_correction_outlasts_a_join)
+{
+    static struct person_state ended;
+    correct_address();
+    ended = state;
+    strcpy(ended.joined, "p1");
+    memset(&state, 0, sizeof state);
+    say(PERSON_DETAIL_NAME, PORTAL, "en", 0);
+    begin(PERSON_EVENT_SAID, "")->joined = ended;
+    event.meta.from = wf_address_make(WF_INTAKE, "person", "p2");
+    ck_assert_str_eq(step(), "");
+    ck_assert_str_eq(say_address(PORTAL, "en", rules.now - 1), "es");
+    say_address(PORTAL, "en", rules.now);
+    ck_assert(ADDRESS->reversed_at);
+}
+END_TEST
+
+START_TEST(an_erasure_removes_the_replaced_value)
+{
+    static const struct person_correction none[PERSON_DETAILS];
+    correct_address();
+    say_address(PORTAL, "en", 0);
+    strcpy(begin(PERSON_EVENT_ERASURE, IMPORT)->is.erasure.association, "One");
+    ck_assert_str_eq(step(), "");
+    ck_assert(state.state == PERSON_KNOWN && !ADDRESS->reversed_at &&
+              ADDRESS->replaced.length == 0);
+    begin(PERSON_EVENT_ERASURE, IMPORT);
+    ck_assert_str_eq(step(), "");
+    ck_assert_mem_eq(state.known.corrections, none, sizeof none);
+}
+END_TEST
+
 TEST_MAIN("person", .before_each = open_person, .after_each = close_person);

@@ -496,6 +496,7 @@ static int check_person(struct checking *checking, struct wf_arena *arena, struc
     const ProtobufCMessage *event = checking->message;
     const char *actor = checking->meta->actor, *sealed_for = NULL, *sent_to = "";
     char ruled_portal[WF_ID_MAX + 1];
+    checking->found.clock_ahead_ms = wf_worker_clock_ahead(checking->intake->worker);
     if (message == WF_MESSAGE_PERSON_JOINING || message == WF_MESSAGE_PERSON_FORWARDED)
         actor = wf_named_text(event, "portal");
     if (message == WF_MESSAGE_PERSON_FORWARDED) {

@@ -14,6 +14,16 @@ static const char *state_name(int value)
     return person_state_name((enum person_state_id)value);
 }
 
+#define CORRECTION(first, detail)                                                                  \
+    RECORD(first, LONG, person_state, known.corrections[detail].at),                               \
+        RECORD(first + 1, LONG, person_state, known.corrections[detail].ahead),                    \
+        RECORD(first + 2, TEXT, person_state, known.corrections[detail].association),              \
+        RECORD(first + 3, BOOL, person_state, known.corrections[detail].is_followed),              \
+        RECORD(first + 4, LONG, person_state, known.corrections[detail].reversed_at)
+static const char *const replaced_fields[PERSON_DETAILS] = {
+    "replaced-name", "replaced-email", "replaced-residence", "replaced-language",
+    "replaced-profile"};
+
 static const struct record_member head[] = {
     RECORD_ENUM(1, person_state, state, state_name, PERSON_STATE_COUNT),
     RECORD(2, TEXT, person_state, keeper),
@@ -51,11 +61,20 @@ static const struct record_member head[] = {
     RECORD(66, BOOL, person_state, join_order.same_hours),
     RECORD(67, LONG, person_state, join_order.holdings),
     RECORD(68, LONG, person_state, join_order.into_holdings),
+    CORRECTION(70, PERSON_DETAIL_NAME),
+    CORRECTION(75, PERSON_DETAIL_ADDRESS),
+    CORRECTION(80, PERSON_DETAIL_RESIDENCE),
+    CORRECTION(85, PERSON_DETAIL_LANGUAGE),
+    CORRECTION(90, PERSON_DETAIL_PROFILE),
 };
 static const struct record_member membership_rows[] = {
-    RECORD(1, TEXT, person_membership, association), RECORD(2, DATE, person_membership, until),
-    RECORD(3, LONG, person_membership, verified_at), RECORD(4, LONG, person_membership, cut_at),
+    RECORD(1, TEXT, person_membership, association),
+    RECORD(2, DATE, person_membership, until),
+    RECORD(3, LONG, person_membership, verified_at),
+    RECORD(4, LONG, person_membership, cut_at),
     RECORD(5, INT, person_membership, cut_until),
+    RECORD(6, LONG, person_membership, verified_ahead),
+    RECORD(7, LONG, person_membership, cut_ahead),
 };
 static const struct record_member contact_rows[] = {
     RECORD(1, TEXT, person_contact, association),
@@ -167,6 +186,8 @@ static const struct record_member change_rows[] = {
     RECORD(8, LONG, person_change, membership.verified_at),
     RECORD(9, LONG, person_change, membership.cut_at),
     RECORD(10, INT, person_change, membership.cut_until),
+    RECORD(11, LONG, person_change, membership.verified_ahead),
+    RECORD(12, LONG, person_change, membership.cut_ahead),
 };
 static const struct record_member removed_rows[] = {WF_REMOVED_RECORD};
 
@@ -258,6 +279,8 @@ static void write_all_but_lists(const struct person_state *person, struct wf_fie
         wf_fields_add(fields, wf_bytes_of("language"), wf_bytes_of(person->language));
     write_sealed("sign-in", &person->sign_in, fields);
     write_sealed("replaced", &person->known.replaced, fields);
+    for (size_t i = 0; i < PERSON_DETAILS; i++)
+        write_sealed(replaced_fields[i], &person->known.corrections[i].replaced, fields);
     if (person->profile.length > 0)
         wf_fields_add(
             fields, wf_bytes_of("profile"),
@@ -324,5 +347,10 @@ int person_read(const struct wf_fields *fields, void *state, struct wf_error *er
         read_bytes(fields, "profile", person->profile.bytes, sizeof person->profile.bytes,
                    &person->profile.length, error) < 0)
         return -1;
+    for (size_t i = 0; i < PERSON_DETAILS; i++) {
+        if (read_sealed(fields, replaced_fields[i], &person->known.corrections[i].replaced, error) <
+            0)
+            return -1;
+    }
     return record_read_collections(collections, COLLECTIONS, fields, state, error);
 }

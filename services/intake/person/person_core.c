@@ -186,6 +186,7 @@ static void finish(struct person_work *work, const struct person_state *before)
     if (person_only_orders_join(work->event)) /* no one hears of it, so an Undo leaves no trace */
         return;
     person_note_time(work);
+    person_follow_corrections(work, before);
     person_follow_import(work);
     person_follow_address(work, before);
     if (before->name.length && after->name.length &&
@@ -243,7 +244,7 @@ struct wf_verdict person_step(const void *policy, const void *before, const void
     if (reason != PERSON_REASON_NONE && !is_only_compared)
         return person_refuse(reason);
     wf_sparse_copy(&person_layout, after, person);
-    if (!is_only_compared && person_is_outdated(&work)) {
+    if (!is_only_compared && (person_is_outdated(&work) || person_precedes_correction(&work))) {
         person_push(&work, PERSON_NOTIFY_UNCHANGED, 0)->is_outdated = true;
         return wf_applied();
     }

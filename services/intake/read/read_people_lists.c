@@ -72,6 +72,20 @@ static GPtrArray *entries_on_no_list(const struct viewing *viewing)
     return entries;
 }
 
+static GPtrArray *entries_with_notices(const struct viewing *viewing)
+{
+    const GPtrArray *all = person_directory_sorted(viewing->intake, "");
+    GPtrArray *entries = g_ptr_array_new();
+    for (guint i = 0; i < all->len; i++) {
+        const struct person_entry *entry = all->pdata[i];
+        if ((json_object_get(entry->sanctions_elsewhere, viewing->association) ||
+             json_object_get(entry->reversals, viewing->association)) &&
+            person_entry_is_known_at(entry, viewing->association))
+            g_ptr_array_add(entries, all->pdata[i]);
+    }
+    return entries;
+}
+
 /* Those with a similar name.  For a coordinator, someone who had the typed name or address comes first.  NULL: see
  * the error. */
 static GPtrArray *entries_near(const struct viewing *viewing, const char *typed,
@@ -100,9 +114,9 @@ static GPtrArray *entries_near(const struct viewing *viewing, const char *typed,
  *   {quoted}         those whose application or invoice has the typed number
  *   {besides}        viewing_other_records() of that person
  *   {onNoList}       the raters and others whom its portal entered, who have a page but are on none of its lists
+ *   {withNotices}    those of whose sanction elsewhere, or of whose reversed correction, the association is told
  * These narrow the result:
  *   {once}           a linked record is replaced by its person's entry
- *   {sanctionedElsewhere}  only those of whose sanction at another association this one is told
  *   {diedElsewhere}  only those whose death the association has not recorded itself
  *   {withoutEmail}   only the living who have no address; ignored with {diedElsewhere} */
 json_t *viewing_ids(void *context, const json_t *asked, struct wf_error *error)
@@ -111,24 +125,23 @@ json_t *viewing_ids(void *context, const json_t *asked, struct wf_error *error)
     const char *typed = wf_text_in(asked, "find"), *near = wf_text_in(asked, "near"),
                *besides = wf_text_in(asked, "besides"), *quoted = wf_text_in(asked, "quoted");
     bool without_email = wf_flag_in(asked, "withoutEmail"),
-         only_died_elsewhere = wf_flag_in(asked, "diedElsewhere"),
-         only_sanctioned = wf_flag_in(asked, "sanctionedElsewhere");
+         only_died_elsewhere = wf_flag_in(asked, "diedElsewhere");
     g_autoptr(GPtrArray) ids = g_ptr_array_new();
     g_autoptr(GPtrArray) entries =
         typed[0]     ? viewing_find(viewing, viewing->association, typed, WF_NAME_MATCHES)
         : near[0]    ? entries_near(viewing, near, error)
         : quoted[0]  ? viewing_quoted(viewing, quoted, error)
         : besides[0] ? viewing_other_records(viewing, besides)
-        : wf_flag_in(asked, "onNoList") ? entries_on_no_list(viewing)
-                                        : viewing_entries(viewing);
+        : wf_flag_in(asked, "withNotices") ? entries_with_notices(viewing)
+        : wf_flag_in(asked, "onNoList")    ? entries_on_no_list(viewing)
+                                           : viewing_entries(viewing);
     if (!entries)
         return NULL;
     if (wf_flag_in(asked, "once"))
         entries = each_once(viewing, entries);
     for (guint i = 0; i < entries->len && (!near[0] || i < NEAR_MAX); i++) {
         const struct person_entry *entry = entries->pdata[i];
-        if (!is_asked_for(asked, entry) ||
-            (only_sanctioned && !json_object_get(entry->sanctions_elsewhere, viewing->association)))
+        if (!is_asked_for(asked, entry))
             continue;
         if (only_died_elsewhere ? person_entry_died_elsewhere(entry, viewing->association)
                                 : !without_email || (!entry->email[0] && !entry->has_died))

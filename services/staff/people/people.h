@@ -151,6 +151,8 @@ void inactive_today(struct page *page, const json_t *summary);
 page_f person_copy_page, person_copy_download, person_credential_download, person_erase_page,
     person_undo_erasure, person_erasures_today;
 page_f person_undo_join, person_joins_today;
+/* person_reversals.c: a new array with a model for each correction of this person that a portal has changed back. */
+json_t *people_reversals(struct page *page, const json_t *person);
 /* person_join_orders.c: a new array with a model for each join of this record that waits or has failed. */
 json_t *person_join_orders(struct page *page, const char *id);
 page_f lists_page, lists_download, workbook_download, figures_page, figures_explained_page,

@@ -385,6 +385,7 @@ void person_page(struct page *page)
     payment_add_debts(page, json_object_get(model, "files"), model);
     add_providers(page, model, person);
     wf_put(model, "joins", json_incref(joins));
+    wf_put(model, "reversals", people_reversals(page, person));
     if (json_object_get(person, "erasesAt"))
         wf_put_text(model, "erases_at",
                     staff_undo_clock(page, wf_number_in(person, "erasesAt"), WF_UNDO_PLAIN));

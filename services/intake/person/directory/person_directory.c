@@ -17,8 +17,10 @@
 #include "policy_watch.h"
 #include "wf_arena.h"
 #include "wf_email.h"
+#include "wf_json_array.h"
 #include "wf_loading.h"
 #include "wf_log.h"
+#include "wf_member.h"
 #include "wf_mirror.h"
 #include "wf_people.h"
 #include "wf_wipe.h"
@@ -586,6 +588,7 @@ static void free_entry(void *item)
     g_strfreev(entry->recognized);
     g_free(entry->pick);
     json_decref(entry->sanctions_elsewhere);
+    json_decref(entry->reversals);
     g_free(entry->join_order);
     free_ended(entry->ended);
     g_free(entry);
@@ -683,6 +686,25 @@ static void keep_sorted(GHashTable *lists, const struct person_entry *old,
     }
 }
 
+/* By association, its corrections that a portal has reversed, as [{detail, at}].  NULL: none. */
+static json_t *person_reversals(const struct person_state *state)
+{
+    static const char *const names[PERSON_DETAILS] = {"name", "email", "residence", "language",
+                                                      "profile"};
+    json_t *all = NULL;
+    for (size_t i = 0; i < PERSON_DETAILS && state->state == PERSON_KNOWN; i++) {
+        const struct person_correction *one = &state->known.corrections[i];
+        if (!one->reversed_at)
+            continue;
+        all = all ? all : json_object();
+        if (!json_object_get(all, one->association))
+            wf_put(all, one->association, json_array());
+        wf_append(json_object_get(all, one->association),
+                  json_pack("{s:s s:I}", "detail", names[i], "at", (json_int_t)one->reversed_at));
+    }
+    return all;
+}
+
 /* Adds or replaces the entry of the record that is in `directory->state`, and updates all indexes.  Takes ownership
  * of `ended`, which is NULL unless the record was joined into another. */
 static void put_entry(const struct intake *intake, const struct wf_person_card *card,
@@ -702,6 +724,7 @@ static void put_entry(const struct intake *intake, const struct wf_person_card *
     entry->died_at = list_deaths(&directory->state);
     entry->has_died = directory->state.death_count > 0;
     entry->sanctions_elsewhere = person_sanction_notices(intake, &directory->state);
+    entry->reversals = person_reversals(&directory->state);
     entry->joined = g_strdup(directory->state.joined);
     if (directory->state.join_order.into[0])
         entry->join_order = g_memdup2(&directory->state.join_order, sizeof *entry->join_order);
@@ -935,6 +958,8 @@ void person_directory_plan(struct wf_plan *plan, const char *id, const struct pe
         memcmp(before->contacts, after->contacts, sizeof after->contacts) != 0 ||
         before->other_count != after->other_count ||
         person_sanction_notices_may_differ(before, after) ||
+        memcmp(before->known.corrections, after->known.corrections, // NOLINT
+               sizeof after->known.corrections) != 0 ||
         before->join_order.due != after->join_order.due ||
         before->join_order.asked_at != after->join_order.asked_at ||
         strcmp(fingerprint_ties(before, &ties_before), fingerprint_ties(after, &ties_after)) != 0)

@@ -190,8 +190,9 @@ int person_seal_from_joined(void *service, const struct wf_event_meta *meta,
                             struct wf_bytes payload, struct wf_buffer *kept, struct wf_error *error)
 {
     /* Each stored field, and the label for which it is sealed. */
-    static const char *const sealed[][2] = {
-        {"name", "name"}, {"email", "email"}, {"profile", "profile"}, {"sign-in", "email"}};
+    static const char *const sealed[][2] = {{"name", "name"},          {"email", "email"},
+                                            {"profile", "profile"},    {"sign-in", "email"},
+                                            {"replaced-name", "name"}, {"replaced-email", "email"}};
     enum { SEALED = sizeof sealed / sizeof sealed[0] };
     struct wf_buffer own[SEALED] = {0};
     struct wf_arena arena;

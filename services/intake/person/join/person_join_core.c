@@ -309,6 +309,7 @@ struct wf_verdict person_rule_take_over(struct person_work *work)
         person_push(work, PERSON_END_READER, 0); /* or they could read one paper twice */
     person_take_claims(after, joined);
     take_missing_details(after, joined);
+    person_take_corrections(after, joined);
     person_take_contacts(after, joined);
     take_memberships(work, joined);
     take_enrolments(after, joined);

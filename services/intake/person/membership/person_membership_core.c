@@ -122,11 +122,14 @@ static void apply_end_date(struct person_work *work, struct person_membership *m
     bool is_portal = person_is_portal(meta->actor);
     wf_time event_time = is_portal && meta->happened ? meta->happened : work->now;
     event_time = event_time < work->now ? event_time : work->now;
+    wf_time ahead = is_portal && meta->happened ? 0 : work->event->sender.clock_ahead;
     /* An expiration that is older than the last verification is ignored.  A verification that is older than the
      * last expiration or correction cannot reach beyond the date which that one set. */
-    if (is_expiry && event_time < membership->verified_at)
+    if (is_expiry &&
+        person_event_precedes(work, membership->verified_at, membership->verified_ahead))
         return;
-    if (!is_expiry && event_time < membership->cut_at && until > membership->cut_until)
+    if (!is_expiry && person_event_precedes(work, membership->cut_at, membership->cut_ahead) &&
+        until > membership->cut_until)
         until = membership->cut_until;
     /* A date from staff or an import is a correction if it shortens the membership.  Without `verified_at`, any date
      * of theirs is one, because renewal may have a later date. */
@@ -135,13 +138,16 @@ static void apply_end_date(struct person_work *work, struct person_membership *m
     /* Remembers a correction, or an expiration that shortens the membership or differs from the last one. */
     if (is_expiry ? until < membership->until || until != membership->cut_until : corrects) {
         membership->cut_at = event_time;
+        membership->cut_ahead = ahead;
         membership->cut_until = until;
     }
     /* After a lapse, even the same date is news: staff also confirm that it began in time. */
     bool confirms_after_lapse =
         !is_portal && person_has_status_at(work->after, membership->association, PERSON_LAPSED);
-    if (!is_expiry && (until > membership->until || corrects || confirms_after_lapse))
+    if (!is_expiry && (until > membership->until || corrects || confirms_after_lapse)) {
         membership->verified_at = event_time;
+        membership->verified_ahead = ahead;
+    }
     if (is_expiry ? until < membership->until : until > membership->until || corrects)
         membership->until = until;
     /* A correction goes to renewal twice: as an expiration that cuts the old date back, and then as a verification. */

@@ -412,27 +412,48 @@ static void todo_task(const struct line *line, const struct task *task)
 
 /* Each sanction at another association has a line of its own, which takes the person off no other line.  A later
  * sanction has another key, so it is news even if the first was set aside. */
-static void todo_sanctions_elsewhere(struct page *page)
+static void todo_sanctions_elsewhere(struct page *page, const json_t *person,
+                                     struct staff_todo todo)
+{
+    const json_t *sanctions = json_object_get(person, "sanctionsElsewhere");
+    todo.detail = TEXT_TODO_SANCTION_DETAIL;
+    FOR_EACH_IN (one, sanctions) {
+        const char *code = wf_text_in(one, "association");
+        const struct wf_association *other = wf_policy_association(page->book, code);
+        todo.key = page_format(page, "sanction/%s/%s/%lld", todo.person, code,
+                               (long long)wf_number_in(one, "toldAt"));
+        todo.title = page_format_text(page, TEXT_TODO_SANCTION, {"name", todo.name},
+                                      {"association", other ? other->name : code});
+        staff_todo(page, &todo);
+    }
+}
+
+static void todo_reversals(struct page *page, const json_t *person, struct staff_todo todo)
+{
+    const json_t *reversals = page_keep(page, people_reversals(page, person));
+    todo.detail = TEXT_TODO_REVERSAL_DETAIL;
+    FOR_EACH_IN (one, reversals) {
+        todo.key = page_format(page, "reversal/%s/%s", todo.person, wf_text_in(one, "what"));
+        todo.title = page_format_text(page, TEXT_TODO_REVERSAL, {"name", todo.name},
+                                      {"what", wf_text_in(one, "what")});
+        todo.since = wf_number_in(one, "at");
+        staff_todo(page, &todo);
+    }
+}
+
+static void todo_notices(struct page *page)
 {
     g_autoptr(GPtrArray) ids =
-        people_ids(page, WF_MESSAGE_PEOPLE_READ, json_pack("{s:b}", "sanctionedElsewhere", true));
+        people_ids(page, WF_MESSAGE_PEOPLE_READ, json_pack("{s:b}", "withNotices", true));
     const json_t *rows = people_rows(page, ids, 0, PEOPLE_BULK_MAX);
     FOR_EACH_IN (person, rows) {
-        const json_t *sanctions = json_object_get(person, "sanctionsElsewhere");
-        struct staff_todo todo = {.detail = TEXT_TODO_SANCTION_DETAIL,
+        const char *id = wf_text_in(person, "id");
+        struct staff_todo todo = {.url = staff_url(page, "/people/%s", id),
                                   .button = TEXT_OPEN,
-                                  .person = wf_text_in(person, "id"),
+                                  .person = id,
                                   .name = people_name(page, person)};
-        todo.url = staff_url(page, "/people/%s", todo.person);
-        FOR_EACH_IN (one, sanctions) {
-            const char *code = wf_text_in(one, "association");
-            const struct wf_association *other = wf_policy_association(page->book, code);
-            todo.key = page_format(page, "sanction/%s/%s/%lld", todo.person, code,
-                                   (long long)wf_number_in(one, "toldAt"));
-            todo.title = page_format_text(page, TEXT_TODO_SANCTION, {"name", todo.name},
-                                          {"association", other ? other->name : code});
-            staff_todo(page, &todo);
-        }
+        todo_sanctions_elsewhere(page, person, todo);
+        todo_reversals(page, person, todo);
     }
 }
 
@@ -485,7 +506,7 @@ static void todo_owing(const struct line *line)
 void people_lines_today(struct page *page)
 {
     struct sorting sorting;
-    todo_sanctions_elsewhere(page);
+    todo_notices(page);
     if (!sort_people(page, &sorting))
         return;
     for (const struct task *task = tasks; task->list; task++) {
