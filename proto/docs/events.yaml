@@ -161,7 +161,7 @@ groups:
       does: Records whether the applicant waives the right to see this rating. The rater is shown the choice.
       example: {raterId: rater-1, waived: true}
     application.rater.replaced:
-      does: Cancels one rater's request and asks another rater. A completed rating stays and counts. To correct the `language` of an open request, name the same rater again.
+      does: Cancels one rater's request and asks another rater. A completed rating stays and counts. To correct the `role` or `language` before a rater answers, name the same rater again. The request and its saved answers stay, the rater is emailed, and you get `application.rating.changed`. Once the rating is complete, only the association's coordinator can correct the role.
       brings: *asking
       example: {raterId: rater-1, newRaterId: rater-2, role: RATER_SUPERVISOR}
     application.rater.reminded:

@@ -51,7 +51,7 @@ groups:
         detail   string    What the mail server said, if anything.
   Raters:
     application.rating.changed:
-      does: A rating request has a new state. No outcome contains what a rater wrote.
+      does: A rating request has a new state, or was corrected. No outcome contains what a rater wrote.
       members: state RatingState The state of the request.
     application.rater.silent: {does: A rater's link expired without a rating. `text` says if no email reached them. Send `application.rater.replaced`.}
     application.rater.declined: {does: A rater declined. Send `application.rater.replaced`.}

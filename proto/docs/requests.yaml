@@ -726,6 +726,7 @@ shapes:
     request     integer     The number of the request.
     raterId     string      The rater's person ID.
     role        RaterRole   How they know the applicant.
+    formerRole? RaterRole   The role that they rated in, if the coordinator corrected it afterward.
     state       RatingState The state of the request.
     countable   boolean     The rating is complete and counts.
     waitsForProof? boolean  The ID may be another association's person, so we do not email them. Send their address, or replace the rater.
@@ -754,6 +755,7 @@ shapes:
     request             integer  The number of the request.
     raterId             string   The rater's person ID.
     role                string   How they know the applicant, in words.
+    formerRole?         string   The role that they rated in, if the coordinator corrected it afterward.
     state               string   The state of the request.
     answeredAt?         string   When they answered.
     marked              boolean  The reviewer should read this rating before deciding.

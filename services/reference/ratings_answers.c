@@ -103,6 +103,8 @@ static json_t *head_json(const struct reading *reading, const struct ratings_req
     wf_put_number(object, "request", request->number);
     wf_put_text(object, "raterId", request->rater_id);
     wf_put_text(object, "role", ratings_role_words(request->role));
+    if (request->former_role)
+        wf_put_text(object, "formerRole", ratings_role_words(request->former_role));
     wf_put_text(object, "state", ratings_state_text(request->state));
     wf_put_text(object, "answeredAt", answered);
     wf_put_flag(object, "marked", request->marked);

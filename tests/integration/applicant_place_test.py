@@ -112,7 +112,7 @@ def check_rater(office, ada):
     form = ada.get(ada.url + "/rater?lang=en")
     raters = sees(form.submit("Ask this rater", name="Rae Rater", email="raerater@home.example", role="RATER_COLLEAGUE", waived="yes"))
     wait_until("the request", lambda: office.letters("Rae Rater", ""))
-    sees(raters.follow("Correct").submit(raters.follow("Correct").all("button")[-1].text, language="es"), "You waived your right")
+    sees(raters.follow("Correct the address").submit(raters.follow("Correct the address").all("button")[-1].text, language="es"), "You waived your right")
     office.advance("1h")
     assert [letter.subject.split(":")[0] for letter in office.letters("Rae Rater", "")] == ["Reference request", "Solicitud de referencia"]
 
@@ -137,6 +137,21 @@ def check_raters_switch(office):
     other = sees(switch(form, "Save", remarks=["Warm and steady"], **{item: [boxes(form)[item].attributes["value"]]}))
     assert "Warm and steady" not in rae.get(link).html
     sees(other.submit("Guardar"), "Warm and steady", "From my laptop", status=422)
+
+
+def check_raters_role(office, ada):
+    def correct(name, **fields):
+        form = sees(ada.get(ada.url + "/raters").follow(f"Correct the role: {name}"), "their saved answers stay")
+        sees(form.submit("Ask this rater", role="RATER_TEACHER", **fields))
+        return wait_until("the new role", lambda: [letter for letter in office.letters(name, "") if letter.subject.startswith("Correc")])[0]
+
+    link = re.findall(r"/rate/\S+", correct("Rae Rater").text)[-1]
+    sees(stranger(office).get(link + "?lang=en"), "Teacher, trainer, or consultant", "From my laptop")
+    # The applicant cannot see the address of a rater whom the coordinator named.
+    sees(office.robin.post(ada.staff_url + "/do/rater", name="Stef Staffed", email=email_of("Stef Staffed"), role="RATER_OTHER"))
+    wait_until("the request", lambda: office.letters("Stef Staffed", ""))
+    office.system.wait_quiet()
+    correct("Stef Staffed")
 
 
 def check_paste(ada):
@@ -167,6 +182,7 @@ def main():
         check_rater(office, ada)
         check_raters_switch(office)
         check_raters_who_each_have_a_form(ada)
+        check_raters_role(office, ada)
         check_paste(ada)
         check_supervisors(office)
         check_renewer(office)

@@ -74,6 +74,54 @@ def replace_rater(house, case, rater):
     return open_form(house, rater)
 
 
+def name_again(house, case, rater, **details):
+    house.office.tell(case.event("application.rater.replaced", {"raterId": rater.id, "newRaterId": rater.id, "role": rater.role} | details))
+    house.system.wait_quiet()
+
+
+def a_correction_keeps_the_saved_answers(house, robin):
+    case = house.draft("Sawyer Example")
+    rater = case.raters[1]
+    link = open_form(house, rater)
+    post(link, answers(link, 4) | {"do": "save", "remarks": "Half done"})
+    name_again(house, case, rater, language="es")
+    assert link in house.letter(rater.email, "Solicitud de referencia")
+    name_again(house, case, rater, role="RATER_SUPERVISEE")
+    assert link in house.letter(rater.email, "ahora usted figura como")
+    page = read(link + "?lang=en")
+    assert "Half done" in page and "receives reflective supervision from" in page, page[:3000]
+    page = robin.get(case.url + "/raters").follow(f"Correct the role: {case.raters[2].name}")
+    page.submit("Correct the role", role="RATER_PARENT", reason="She called")
+    assert "parent" in house.letter(case.raters[2].email, "you are now named as")
+    assert [(one["role"], "formerRole" in one) for one in house.read(case)["raters"][1:]] == [("RATER_SUPERVISEE", False), ("RATER_PARENT", False)]
+    robin.post(case.url + "/do/address", item="2", email="sure@office.example")
+    assert "Half done" not in read(house.link_of("sure@office.example") + "?lang=en")
+
+
+def the_role_of_a_rating_is_corrected_until_the_approval(house, robin):
+    case = house.submitted("Riley Example")
+    letters = len(house.letters(case.raters[0].email))
+
+    def correct(request, role, reason="He wrote so"):
+        return robin.post(case.url + "/do/role", item=request, role=role, reason=reason)
+
+    assert correct("1", "RATER_COLLEAGUE", reason="").status == 422
+    correct("1", "RATER_COLLEAGUE")
+    correct("3", "RATER_COLLEAGUE")
+    house.system.wait_quiet()
+    text = robin.get(case.url).text
+    assert "rated as a program supervisor. The coordinator corrected that to a colleague" in text and "He wrote so" in text, text
+    page = robin.get(case.url + "/decision").submit("Continue", decision="approve", reason="All is well")
+    assert page.status == 422 and "Some requirements are not met" in page.text, page
+    assert house.read(case)["raters"][0]["formerRole"] == "RATER_SUPERVISOR"
+    assert "colleague" in ratings_of(house, case)[0]["role"] and "supervisor" in ratings_of(house, case)[0]["formerRole"]
+    correct("1", "RATER_SUPERVISOR")
+    house.system.wait_quiet()
+    assert "All requirements are met" in robin.get(case.url + "/decision").text
+    assert "formerRole" not in house.read(case)["raters"][0] | ratings_of(house, case)[0]
+    assert len(house.letters(case.raters[0].email)) == letters
+
+
 def a_form_reaches_only_its_association_and_categories(house):
     link = open_form(house, house.draft("Vera Example", VIRGINIA).raters[0])
     questions = link.split("/rate/")[0] + "/questions"
@@ -168,6 +216,8 @@ def main():
         robin = house.workspace.add("coordinator", MASS)
         early = open_form(house, house.draft("Early Example").raters[0])
         post(early, answers(early, 4) | {"do": "save"})
+        a_correction_keeps_the_saved_answers(house, robin)
+        the_role_of_a_rating_is_corrected_until_the_approval(house, robin)
         add_file(house, "filtered", "2001-01-01", FILTERED)
         a_form_reaches_only_its_association_and_categories(house)
         a_corrected_category_asks_anew(house, robin)

@@ -79,6 +79,9 @@ static void print_rating(const json_t *rating)
                  wf_text_in(rating, "raterId"), wf_text_in(rating, "role"),
                  wf_text_in(rating, "answeredAt"),
                  wf_flag_in(rating, "marked") ? " - PLEASE READ BEFORE DECIDING" : "");
+    if (json_object_get(rating, "formerRole"))
+        (void)printf("  The role was corrected. They answered as %s.\n",
+                     wf_text_in(rating, "formerRole"));
     if (strcmp(wf_text_in(rating, "state"), "not-countable") == 0)
         (void)puts(
             "  This rating does not count. Too many answers say \"not enough information\".");

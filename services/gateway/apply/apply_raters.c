@@ -170,22 +170,38 @@ static const char *recognize(struct visit *visit, const char *name, const char *
     return wf_text_in(known, "person");
 }
 
+/* Whether the form leaves the name and the address as they were shown.  It then means the same record, which the
+ * coordinator may have entered or corrected, and must not change it. */
+static bool keeps_rater(struct page *page, const json_t *replaced)
+{
+    return replaced && !wf_flag_in(replaced, "is_erased") &&
+           strcmp(page_field(page, "name"), wf_text_in(replaced, "rater")) == 0 &&
+           strcmp(page_field(page, "email"), wf_text_in(replaced, "address")) == 0;
+}
+
 /* The rater's record is created only if intake would accept the request.  The applicant's waiver is
  * saved before the request, so that the rater never sees an outdated choice. */
 static bool name_rater(struct visit *visit, const json_t *replaced)
 {
     struct page *page = visit->page;
-    const char *name = page_name_field(page, "name");
-    const char *email = page_address_field(page, "email"), *role = page_field(page, "role");
+    bool keeps = keeps_rater(page, replaced);
+    const char *name = keeps ? page_field(page, "name") : page_name_field(page, "name");
+    const char *email = keeps ? page_field(page, "email") : page_address_field(page, "email");
+    const char *role = page_field(page, "role");
     const char *waived = page_required(page, "waived", WF_ID_MAX, TEXT_CHOOSE_WAIVER);
     if (!wf_label("role", role, NULL))
         page_problem(page, "role", TEXT_CHOOSE_ROLE);
-    const char *known = page_has_problems(page) ? NULL : recognize(visit, name, email, replaced);
+    if (page_has_problems(page))
+        return false;
+    const char *known =
+        keeps ? wf_text_in(replaced, "raterId") : recognize(visit, name, email, replaced);
     if (!known || page_has_problems(page))
         return false;
     const char *id = known[0] ? known : apply_id_for(visit, name, email);
-    json_auto_t *data = json_pack("{s:s s:s s:s s:s}", replaced ? "newRaterId" : "raterId", id,
-                                  "role", role, "typedName", name, "typedEmail", email);
+    json_auto_t *data =
+        json_pack("{s:s s:s}", replaced ? "newRaterId" : "raterId", id, "role", role);
+    wf_put_optional(data, "typedName", name);
+    wf_put_optional(data, "typedEmail", email);
     const char *language = page_field(page, "language");
     if (strcmp(language, "en") == 0 || strcmp(language, "es") == 0)
         wf_put_text(data, "language", language);
@@ -197,7 +213,8 @@ static bool name_rater(struct visit *visit, const json_t *replaced)
         wf_put_text(data, "raterId", wf_text_in(replaced, "raterId"));
         wf_put_text(call.data, "raterId", wf_text_in(replaced, "raterId"));
     }
-    return apply_act(visit, call) && gateway_allows(page, LIMIT_REQUESTS, email, 1) &&
+    return apply_act(visit, call) &&
+           gateway_allows(page, LIMIT_REQUESTS, email[0] ? email : id, 1) &&
            gateway_allows(page, LIMIT_LETTERS, page->session->sign_in.email, 1) &&
            (known[0] || apply_add_person(visit, id, name, email)) &&
            apply_send(
@@ -207,11 +224,13 @@ static bool name_rater(struct visit *visit, const json_t *replaced)
 }
 
 /* Whether the form names a rater who is already awaited, as when it is sent again after a cut connection. */
-static bool is_repeat(struct visit *visit)
+static bool is_repeat(struct visit *visit, const json_t *replaced)
 {
     struct page *page = visit->page;
-    const json_t *rater = wf_array_find(json_object_get(visit->model, "raters"), "address",
-                                        page_field(page, "email"));
+    const json_t *rater = keeps_rater(page, replaced)
+                              ? replaced
+                              : wf_array_find(json_object_get(visit->model, "raters"), "address",
+                                              page_field(page, "email"));
     return wf_flag_in(rater, "is_awaited") &&
            strcmp(wf_text_in(rater, "rater"), page_field(page, "name")) == 0 &&
            strcmp(wf_text_in(rater, "role"), page_field(page, "role")) == 0 &&
@@ -226,7 +245,7 @@ void apply_rater(struct page *page)
         return;
     const json_t *replaced = rater_of(&visit, page_field(page, "item"));
     bool is_erased = wf_flag_in(replaced, "is_erased");
-    if (page->web.is_post && is_repeat(&visit)) {
+    if (page->web.is_post && is_repeat(&visit, replaced)) {
         apply_done(&visit, "/raters", TEXT_ASKED_BEFORE);
     } else if (page_field(page, "item")[0] && (!replaced || wf_flag_in(replaced, "has_answered"))) {
         apply_done(&visit, "/raters", TEXT_RATER_MOVED_ON);
@@ -244,6 +263,9 @@ void apply_rater(struct page *page)
     }
     apply_fill(page, "language", wf_language_known(page->web.locale));
     wf_put_text(visit.model, "replaced", is_erased ? "" : wf_text_in(replaced, "rater"));
+    bool corrects = wf_flag_in(replaced, "can_correct") && page_field(page, "correct")[0];
+    wf_put_flag(visit.model, "corrects", corrects);
+    wf_put_flag(visit.model, "has_own_language", corrects && !wf_text_in(replaced, "language")[0]);
     wf_put(visit.model, "roles", apply_choices(&visit, "role"));
     apply_show(&visit, "apply_rater.html", TEXT_NAME_RATER);
 }

@@ -729,6 +729,7 @@ static void serve(struct page *page, const char *name, json_t *facts)
     } else {
         wf_put_formatted(facts, "lead", form.row->hint, {"rater", wf_text_in(facts, "rater_name")},
                          {"item", wf_text_in(facts, "text")},
+                         {"role", wf_text_in(facts, "rater_role")},
                          {"date", wf_text_in(facts, "last_day")},
                          {"owed", applications_format_owed(page, facts)},
                          {"route", applications_name("route", wf_text_in(facts, "route"))});
@@ -788,8 +789,10 @@ static void add_item(struct page *page, json_t *file)
     else
         (void)json_object_update_missing(
             file, staff_find(json_object_get(file, "entries"), "entry", item));
-    if (json_object_get(file, "rater_id"))
+    if (json_object_get(file, "rater_id")) {
         wf_put_text(file, "rater_email", staff_email(page, wf_text_in(file, "rater_id")));
+        wf_put_text(file, "rater_role", wf_text_in(file, "role"));
+    }
 }
 
 static bool add_advisors(struct page *page, json_t *file)

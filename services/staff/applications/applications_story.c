@@ -144,24 +144,24 @@ static void add_rater(struct page *page, json_t *story, json_t *emails, const js
     wf_put_number(line, "request", wf_number_in(rater, "request"));
 }
 
-/* No log has a rater's reminders and new links, so they get a line only if they have not arrived.
- * Such a letter, and not the request, may be why the rater counts as unreached. */
+/* No log has a rater's reminders, new links, and corrections, so they get a line only if they have not
+ * arrived.  Such a letter, and not the request, may be why the rater counts as unreached. */
 static void add_later_letter(struct page *page, json_t *emails, const json_t *raters,
                              const json_t *letter)
 {
     const json_t *number = json_object_get(letter, "request");
     const json_t *rater = staff_find(raters, "request", number);
-    bool is_reminder = staff_is(letter, "letter", "rating-reminder");
+    const char *about = staff_is(letter, "letter", "rating-reminder") ? TEXT_LETTER_RATER_REMINDER
+                        : staff_is(letter, "letter", "rating-link")   ? TEXT_LETTER_RATER_LINK
+                        : staff_is(letter, "letter", "rating-role")   ? TEXT_LETTER_RATER_ROLE
+                                                                      : NULL;
     bool is_waiting = wf_flag_in(letter, "waiting");
-    if (!rater || !(is_reminder || staff_is(letter, "letter", "rating-link")) ||
-        wf_flag_in(rater, "is_answered"))
+    if (!rater || !about || wf_flag_in(rater, "is_answered"))
         return;
     json_t *request = staff_find(emails, "request", number);
     if (request && !is_waiting && !wf_flag_in(request, "is_marked"))
         wf_put_flag(request, "failed", false);
-    const char *text =
-        page_format_text(page, is_reminder ? TEXT_LETTER_RATER_REMINDER : TEXT_LETTER_RATER_LINK,
-                         {"person", wf_text_in(rater, "rater_name")});
+    const char *text = page_format_text(page, about, {"person", wf_text_in(rater, "rater_name")});
     applications_mark_as(
         applications_add_line(page, emails, wf_number_in(letter, "requested"), text), letter);
 }

@@ -420,6 +420,18 @@ static void verb_report(const struct words *words, struct application_event *eve
     wf_date valid = date_or_none(word_or(words, 5, ""));
     event->is.report.valid_until = valid == WF_NO_DATE ? 0 : wf_time_from_utc_date(valid);
 }
+/* answered <request> <the role that it was given in> [marked] */
+static void verb_answered(const struct words *words, struct application_event *event)
+{
+    event->kind = APPLICATION_EVENT_RATING_REPORTED;
+    event->is.report.request = (uint32_t)atoi(word_or(words, 1, "1"));
+    (void)snprintf(event->is.report.rater, sizeof event->is.report.rater, "r%.60s",
+                   word_or(words, 1, "1"));
+    event->is.report.state = RATING_IS_COMPLETED;
+    event->is.report.role = NUMBER_OF(word_or(words, 2, "supervisor"), roles);
+    event->is.report.recommended = true;
+    event->is.report.marked = words->count > 3;
+}
 /* member <until> <person>;  "member none" ends it */
 static void verb_member(const struct words *words, struct application_event *event)
 {
@@ -903,6 +915,7 @@ static const struct {
     {"result", verb_result, true},
     {"feedback", verb_feedback, true},
     {"report", verb_report, true},
+    {"answered", verb_answered, true},
     {"member", verb_member, true},
     {"sanction", verb_sanction, true},
     {"former", verb_sanction, true},

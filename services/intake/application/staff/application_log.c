@@ -50,7 +50,8 @@ static void put_object(json_t *entry, const struct application_event *event,
              kind == APPLICATION_EVENT_RATING_RECEIVED || kind == APPLICATION_EVENT_RATER_VETTED ||
              kind == APPLICATION_EVENT_WAIVER)
         put_text(entry, "person", is->rater.rater);
-    else if (kind == APPLICATION_EVENT_RESEND || kind == APPLICATION_EVENT_DISCOUNT)
+    else if (kind == APPLICATION_EVENT_RESEND || kind == APPLICATION_EVENT_DISCOUNT ||
+             kind == APPLICATION_EVENT_RATER_ROLE)
         put_text(entry, "person", after->raters[is->act.request - 1].id);
     else if (kind == APPLICATION_EVENT_EXCEPTION)
         put_text(entry, "item", is->exception.id);
@@ -188,7 +189,12 @@ void application_log_plan(const struct application_news *news,
     if (wf_is_staff(event->meta.actor) && !application_is_unchanged(news) &&
         event->kind != APPLICATION_EVENT_ADVICE) {
         bool edits = event->kind == APPLICATION_EVENT_ENTRY && event->is.entry.replaces;
-        put_text(entry, "did", edits ? "entry-edited" : application_event_name(event->kind));
+        bool keeps_request = event->kind == APPLICATION_EVENT_RATER_REPLACED &&
+                             news->after->rater_count == before->rater_count;
+        put_text(entry, "did",
+                 edits ? "entry-edited"
+                       : application_event_name(keeps_request ? APPLICATION_EVENT_RATER_ROLE
+                                                              : event->kind));
         put_text(entry, "by", wf_staff_account(event->meta.actor));
         put_text(entry, "why", event->why);
         put_text(entry, "words", event->words);

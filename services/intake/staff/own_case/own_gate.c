@@ -251,7 +251,7 @@ static bool decides(const struct wf_staff_request *request)
 #define FILE_KIND(name) (1U << ENDORSE__V1__FILE_ACT_KIND__FILE_##name)
     static const unsigned kinds = FILE_KIND(DECIDE) | FILE_KIND(RECALL) | FILE_KIND(REVIEW) |
                                   FILE_KIND(UNDO) | FILE_KIND(DISCOUNT) | FILE_KIND(EXCEPT) |
-                                  FILE_KIND(EXAM);
+                                  FILE_KIND(EXAM) | FILE_KIND(ROLE);
     switch ((int)request->message) {
     case WF_MESSAGE_FILE_ACT: {
         unsigned kind = ((const Endorse__V1__FileAct *)(const void *)request->payload)->kind;
