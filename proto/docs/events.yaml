@@ -80,7 +80,7 @@ groups:
 
   Applications:
     application.registered:
-      does: Opens an application and emails the applicant. Events that were held for it are now applied in order.
+      does: Opens an application and emails the applicant. Events that were held for it are now applied in order. Only the coordinator can correct `registeredOn`, before the submission. If `personId` is wrong, withdraw the application and register another under a new ID. Nothing moves to that one.
       brings: [application.accepted, application.sanction.changed]
       example: {association: MassAIMH, personId: P-1, category: FS, ageLine: IMH, registeredOn: 2026-09-01, sector: SECTOR_HOME_VISITING}
     application.category.changed:

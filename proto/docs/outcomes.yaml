@@ -35,7 +35,7 @@ groups:
     application.category.recorded: {does: The draft has a new category.}
     application.file.completed: {does: The application now meets every requirement. Invite the applicant to submit it.}
     application.corrected:
-      does: A correction, exception, or extension was applied. This is how the application stands now.
+      does: A correction, exception, or extension was applied. This is how the application stands now. If `type` is that of the registration, the coordinator corrected it, so read the application again.
       members: |
         reason string The reason that you gave.
         until  date   The new deadline.

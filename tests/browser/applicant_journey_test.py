@@ -189,7 +189,7 @@ def main():
         enter_evidence(house, ada)
         ask_sign_and_pay(ada)
         confirm(robin, today)
-        house.pass_time("11m")  # Until then, one letter gathers all news.
+        house.pass_time("31m")  # Until then, one letter gathers all news.
         for (name, _), rater in zip(RATERS, application(1, "portal").raters):
             answer_form(house.link_of(address_of(name)), rater)
         ada.open(next(word for word in house.letter(EMAIL, "to submit it").split() if "/my/" in word))

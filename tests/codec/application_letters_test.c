@@ -70,8 +70,8 @@ static const struct {
     {"A: register FA One p1 2026-03-02; member; A: ethics; A: agreement; A: training t1; S: rater "
      "r1 supervisor endorsed; known r1; report 1 completed",
      "C: fee"},
-    {"A: register FA One p1 2026-03-02; S: fee pay1 processing 10050; +11; tick", "S: unpay"},
-    {"A: register FA One p1 2026-03-02; S: fee; S: fee pay2 processing 10050; +11; tick; S: "
+    {"A: register FA One p1 2026-03-02; S: fee pay1 processing 10050; +31; tick", "S: unpay"},
+    {"A: register FA One p1 2026-03-02; S: fee; S: fee pay2 processing 10050; +31; tick; S: "
      "bounce; "
      "S: bounce pay2; +31",
      "tick"},

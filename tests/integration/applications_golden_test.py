@@ -9,6 +9,7 @@ import re
 import subprocess
 import zipfile
 
+import wrong_entries
 from applications_house import MASS, VIRGINIA
 from owners import Owners
 from renewal_office import figures_of, sees
@@ -324,11 +325,13 @@ def a_paper_file_is_corrected_and_reopened(robin, page, day):
         return robin.get(page.path).follow("Correct the category").submit("Save", reason=REASON, **fields)
 
     sees(correct(untilOn=day(9)), "latest date for “Day the application arrived”", status=422)
-    sees(correct(untilOn=day(-100), returning="yes"), "Before, it was an application as Infant Family Associate")
+    asked = sees(correct(untilOn=day(-100), returning="yes"), "What this day changes", status=422)
+    sees(wrong_entries.agrees(asked, "Save"), "Before, it was an application as Infant Family Associate")
     form = robin.get(page.path).follow("Correct the category")
     assert f'value="{day(-100)}"' in form.html and 'value="yes" checked' in form.html, form.html
     file = page.path.removesuffix("/enter")
-    sees(robin.post(file + "/do/category", category="FA-IMH", untilOn=day(-120), reason=REASON), "Before, it was a reinstatement")
+    asked = robin.post(file + "/do/category", category="FA-IMH", untilOn=day(-120), reason=REASON)
+    sees(wrong_entries.agrees(asked, "Save"), "Before, it was a reinstatement")
     closed = robin.get(file + "/do/withdraw").submit("Withdraw it", reason=REASON)
     other = robin.get(LIST).follow("Enter an application").submit("Open the file", name="José Ejemplo", email="jose@home.example", category="FA-IMH")
     asked = sees(closed.follow("Reopen").submit("Reopen it", reason=REASON), "already have an open application", status=422)

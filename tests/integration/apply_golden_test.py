@@ -136,14 +136,14 @@ def their_word_sets_nothing(house, ada, robin):
     sees(robin.get(f"/staff/{MASS}"), "Ada Example is waiting for your confirmation")
     sees(robin.get(ada.staff_url), "says that they have paid", "number 7", "says that they are a member")
     sees(robin.get(ada.staff_url + "/do/answer?item=NOTICE_FEES").submit("Send the answer", note="No check has come."), "No check has come")
-    house.pass_time("11m")
+    house.pass_time("31m")
     assert ada.url in house.letter(ada.email, "our answer is in your application")
     sees(ada.get(ada.url + "/fees"), "The coordinator answered", "No check has come").submit("I have paid")
     form = robin.get(ada.staff_url + "/do/confirm-fees")
     for _ in range(2):
         form.submit("Yes, it has arrived")
     assert ada.get(ada.url + "/fees").text.count("Payment:") == 2, "one payment for each fee"
-    house.pass_time("11m")
+    house.pass_time("31m")
     for fee in "registration", "processing":
         assert f"for the {fee} fee. Paid" in " ".join(house.letter(ada.email, "as the receipt").split())
     robin.get(ada.staff_url + "/do/confirm-membership").submit("Yes, they are a member")

@@ -3,9 +3,10 @@
 import re
 
 import today_buttons
+import wrong_entries
 from applicant import Applicant
 from story import answer_form, application
-from applications_house import MASS, applications_house
+from applications_house import MASS, RULES, applications_house
 from own_pages import switch_on_own_pages
 from renewal_office import open_office, sees
 from system import wait_until
@@ -16,8 +17,7 @@ SAVE = "Save"
 
 
 def applies(house, name, category="FS-IMH"):
-    one = Applicant(house, name.split()[0].lower() + "@home.example").sign_in()
-    one.start(name, category)
+    one = wrong_entries.applies(house, name, category)
     one.get(one.url + "/fees").submit("I have paid", note="Check 7")
     one.get(one.url).follow("Membership").submit("I am a member")
     return one
@@ -35,7 +35,7 @@ def answers(page, *values):
 
 def letters_after(house, one, before):
     house.system.wait_quiet()
-    house.pass_time("11m")
+    house.pass_time("31m")
     house.system.wait_quiet()
     return [" ".join(letter.split()) for letter in house.letters(one.email) if letter not in before]
 
@@ -210,7 +210,8 @@ def one_late_payer_moves_no_date(office):
 def main():
     with open_office() as office:
         one_late_payer_moves_no_date(office)
-    with applications_house() as house:
+    lasting = ["decided_by = coordinator", f"draft_expiry_days = {wrong_entries.DRAFT_DAYS}"]
+    with applications_house(editions=RULES | {MASS: lasting}) as house:
         robin = switch_on_own_pages(house.workspace, MASS)
         five_parts_bring_one_letter(house, robin)
         a_degree_that_comes_back_needs_a_look(house, robin, *takes_all_back(house, robin))
@@ -218,6 +219,7 @@ def main():
         the_file_gives_the_same_answer(house, robin)
         an_endorsement_that_covers_a_part_names_the_remedy(house, robin)
         today_names_each_person_once(house, robin, a_refusal_says_what_was_saved(house, robin))
+        wrong_entries.run(house, robin)
 
 
 if __name__ == "__main__":

@@ -102,7 +102,7 @@ def what_is_confirmed_counts_in_every_role_and_no_is_an_answer(scene):
         scene.question(eli, name).follow("Answer that you cannot").submit("I cannot confirm it")
     assert not scene.is_asked("Eli") and WAITS not in sees(scene.raters(eli), "Please name one more rater who is endorsed").text
     scene.house.system.wait_quiet()
-    scene.house.pass_time("11m")  # The answers are gathered into one letter.
+    scene.house.pass_time("31m")  # The answers are gathered into one letter.
     wait_until("the letter", lambda: len(scene.house.letters(eli.email, "endorsed professionals (you have 0 of 1)")) > before)
     scene.robin.get(dolores.path).submit("Confirm the endorsement", reason="She still holds it.")
     sees(scene.raters(eli), MET)

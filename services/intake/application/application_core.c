@@ -532,6 +532,8 @@ static enum application_reason_id may_arrive(const struct application_work *work
         return APPLICATION_REASON_ASSOCIATION_UNKNOWN;
     if (work->after->registration.transfer_from[0] && !edition->transfers_honoured)
         return APPLICATION_REASON_NOT_HONOURED;
+    if (work->after->form.event[0] && work->after->form.on < arrived)
+        return APPLICATION_REASON_SUBMITTED_EARLY; /* a submission waits for what is missing */
     wf_date last = last_day_from(work, arrived);
     return last != WF_NO_DATE && last < application_today(work) ? APPLICATION_REASON_ARRIVAL_OLD
                                                                 : APPLICATION_REASON_NONE;
@@ -556,7 +558,8 @@ struct wf_verdict application_rule_category(struct application_work *work)
     enum application_reason_id reason = APPLICATION_REASON_NONE;
     if (!changes_category && !changes_date && !changes_return)
         return application_unchanged(work, APPLICATION_REASON_KNOWN);
-    if (wish->is_whole && application_is_rated(work->after))
+    /* A rating is about a category or a return, whatever the day. */
+    if ((changes_category || changes_return) && wish->is_whole && application_is_rated(work->after))
         return application_refuse(APPLICATION_REASON_RATED_ALREADY);
     if (changes_date)
         reason = may_arrive(work, wish->arrived_on);

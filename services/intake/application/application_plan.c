@@ -702,6 +702,7 @@ static void name_waits(void *state, struct wf_waits *waits)
     wf_waits_add(waits, &application->paper_ends_at, association, WF_UNDO_UNTIL_SEEN);
     wf_waits_add(waits, &application->nudge_at, association, WF_UNDO_PLAIN);
     wf_waits_add(waits, &application->advice_at, association, WF_UNDO_PLAIN);
+    wf_waits_add(waits, &application->gathered.until, association, WF_UNDO_PLAIN);
     FOR_EACH (fee, fees, application)
         wf_waits_add(waits, &fee->notify_at, association, WF_UNDO_PLAIN);
 }

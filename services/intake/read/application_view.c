@@ -538,10 +538,8 @@ static json_t *reminded(const SHOWING *at)
 
 static const char *why_category_stays(const struct application_state *state)
 {
-    if (state->state != APPLICATION_REGISTERED)
-        return state->round > 0 ? application_reasons[APPLICATION_REASON_CATEGORY_LATE].text : "";
-    return application_is_rated(state) ? application_reasons[APPLICATION_REASON_RATED_ALREADY].text
-                                       : "";
+    bool is_late = state->state != APPLICATION_REGISTERED && state->round > 0;
+    return is_late ? application_reasons[APPLICATION_REASON_CATEGORY_LATE].text : "";
 }
 
 /* The people who may not review the application: applicant, advisor, raters, and providers. */

@@ -1,10 +1,12 @@
 /* Answers the workspace's questions about one application (a "file"), in parts that each fit a frame.
  * read_one_file() checks that the asker may read it, chooses the audience by their role, and leaves the JSON to
  * application_view().  The part "trial" previews a decision: it runs the real rules on copies of the state, through
- * the time for Undo, and returns the resulting state and letter. */
+ * the time for Undo, and returns the resulting state and letter.  The part "redated" previews a corrected registration
+ * in the same way. */
 #include "read_view.h"
 
 #include "application_staff.h"
+#include "application_statement.h"
 #include "application_words.h"
 #include "person_directory.h"
 #include "person_sender_check.h"
@@ -146,6 +148,51 @@ static json_t *handed_back_json(const struct application_showing *file)
     return json_pack("{s:O}", "rows", rows);
 }
 
+/* ---- what another day of registration would change ---- */
+
+/* What depends on that day.  The state is a copy and loses its sanction, which would hide the fees. */
+static json_t *terms_json(const struct application_showing *file, struct application_state *state)
+{
+    struct requirement_list list;
+    g_autofree struct application_statement *statement = g_new0(struct application_statement, 1);
+    state->sanction.state = SANCTION_NONE;
+    if (!application_judge(file->policy, state, file->now, &list))
+        return NULL;
+    application_statement_of(file->policy, state, &list, statement);
+    bool has_exam = state->state == APPLICATION_EXAM_ELIGIBLE ||
+                    application_outlook(file->policy, state, file->asked->today).has_exam;
+    bool is_draft = state->state == APPLICATION_REGISTERED;
+    return json_pack("{s:I s:I s:b s:b s:i s:s}", "owed", (json_int_t)statement->owed, "surplus",
+                     (json_int_t)application_surplus(state, &list), "has_exam", has_exam,
+                     "is_draft", is_draft, "last",
+                     is_draft ? application_last_day(file->policy, state) : WF_NO_DATE, "edition",
+                     list.edition);
+}
+
+/* A dry run of the correction.  Returns the terms as {before, after}, or {} if it would be refused. */
+static json_t *redated_json(const struct application_showing *file)
+{
+    const json_t *wish = file->asked->arguments;
+    g_autofree struct trial *trial = g_new0(struct trial, 1);
+    trial->event.kind = APPLICATION_EVENT_CATEGORY;
+    trial->event.is.category =
+        (struct application_category_change){.category = (int32_t)wf_number_in(wish, "category"),
+                                             .age_line = (int32_t)wf_number_in(wish, "age_line"),
+                                             .on = WF_NO_DATE,
+                                             .is_whole = true,
+                                             .returning = wf_flag_in(wish, "returning")};
+    (void)wf_date_parse(wf_text_in(wish, "on"), &trial->event.is.category.arrived_on);
+    (void)g_snprintf(trial->event.meta.actor, sizeof trial->event.meta.actor, STAFF_ACTOR "%s/",
+                     file->state->registration.association);
+    struct wf_verdict verdict = application_step(file->policy, file->state, &trial->event,
+                                                 file->now, &trial->after, &trial->effects);
+    if (verdict.step != WF_APPLIED)
+        return json_object();
+    trial->held = *file->state;
+    return json_pack("{s:o* s:o*}", "before", terms_json(file, &trial->held), "after",
+                     terms_json(file, &trial->after));
+}
+
 /* ---- the answer ---- */
 
 /* Once a file has left a reviewer, they can read only what they wrote.  NULL: it was never theirs, or still is. */
@@ -223,6 +270,8 @@ static json_t *part_json(struct application_showing *file)
         return trial_json(file);
     if (strcmp(part, "handed-back") == 0 && !file->own && !is_advisor)
         return handed_back_json(file);
+    if (strcmp(part, "redated") == 0 && !file->own && !is_advisor)
+        return redated_json(file);
     const struct part *row = parts;
     while (row->name && strcmp(row->name, part) != 0)
         row++;

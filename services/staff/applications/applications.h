@@ -26,8 +26,8 @@ enum { APPLICATIONS_WHY_MAX = 4000, APPLICATIONS_WORDS_MAX = 1400 }; /* bytes, a
 /* The file of the route as a model that the page may add to.  NULL: return, since it has not come or the answer is
  * settled. */
 json_t *applications_open(struct page *page);
-/* Asks for a `part` of that file: "evidence", "log", "trial", or "after" for the head once more, after an act.
- * NULL: not yet. */
+/* Asks for a `part` of that file: "evidence", "log", "trial", "redated", or "after" for the head once more, after
+ * an act.  NULL: not yet. */
 json_t *applications_part(struct page *page, json_t *arguments);
 /* An optional question about any file: for a `part`, or with NULL for its head. */
 const struct page_answer *applications_try(struct page *page, const char *id, const char *part,

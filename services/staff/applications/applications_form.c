@@ -12,6 +12,7 @@
 #include "people/people.h"
 #include "people/people_form.h"
 
+#include "wf_category_names.h"
 #include "wf_email.h"
 #include "wf_names.h"
 #include "wf_payload.h"
@@ -631,6 +632,45 @@ static bool check_no_return_request(struct staff_form *form, const char *applica
     return !page_has_problems(page) && !page_is_waiting(page);
 }
 
+static json_t *terms_in_words(struct staff_form *form, const json_t *terms)
+{
+    const char *locale = form->page->locale, *currency = wf_text_in(form->facts, "currency");
+    wf_date last = (wf_date)wf_number_in(terms, "last");
+    json_t *words = json_deep_copy(terms);
+    wf_put_text(words, "owed", wf_money(locale, currency, wf_number_in(terms, "owed")));
+    wf_put_text(words, "surplus", wf_money(locale, currency, wf_number_in(terms, "surplus")));
+    wf_put_text(words, "last", last == WF_NO_DATE ? TEXT_NO_LAST_DAY : staff_day(form->page, last));
+    return words;
+}
+
+/* Shows what a corrected day of registration changes, and asks for a yes, which holds only for those terms.  If the
+ * rules refuse the day, the act says why. */
+static bool check_new_day(struct staff_form *form, const json_t *data)
+{
+    struct page *page = form->page;
+    const char *day = wf_text_in(data, "untilOn");
+    if (!staff_form_is(form, "category") || !day[0] ||
+        staff_is(form->facts, "entered_arrival", day))
+        return true;
+    const json_t *trial = applications_part(
+        page, json_pack("{s:s s:i s:i s:b s:s}", "part", "redated", "category",
+                        wf_category_find(wf_text_in(data, "category")), "age_line",
+                        wf_age_line_find(wf_text_in(data, "ageLine")), "returning",
+                        page_field(page, "returning")[0] != '\0', "on", day));
+    const json_t *before = json_object_get(trial, "before"),
+                 *after = json_object_get(trial, "after");
+    if (!before || !after)
+        return trial != NULL;
+    wf_put(form->facts, "redated",
+           json_pack("{s:o s:o s:b}", "before", terms_in_words(form, before), "after",
+                     terms_in_words(form, after), "has_surplus",
+                     wf_number_in(before, "surplus") > 0 || wf_number_in(after, "surplus") > 0));
+    g_autofree char *terms = json_dumps(after, JSON_SORT_KEYS);
+    page_ask_sure(page, "changes", page_format(page, "%s/%u", day, g_str_hash(terms)),
+                  TEXT_NEW_DAY_ASK, TEXT_NEW_DAY_YES);
+    return !page_has_problems(page);
+}
+
 /* Runs the checks above, each of which returns false if it has a problem to show or waits for an answer. `applicant`
  * is "" unless the form registers an application. For a newcomer it ends with a dry run, so that no one is added for
  * an act that would be refused. */
@@ -650,7 +690,7 @@ static bool may_begin(struct staff_form *form, const json_t *newcomer)
         !check_not_endorsed_yet(form, applicant))
         return false;
     if (!check_no_second_file(form, data) ||
-        (!newcomer && !check_no_return_request(form, applicant)))
+        (!newcomer && !check_no_return_request(form, applicant)) || !check_new_day(form, data))
         return false;
     trial.data = newcomer ? json_incref(data) : NULL;
     return !newcomer || form->send(form, trial)->is_ok;

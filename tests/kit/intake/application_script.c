@@ -214,10 +214,11 @@ bool application_script_event(struct application_script *script, const char *tex
         portal = staff;
         text += 3;
     }
-    if (strncmp(text, "A: ", 3) == 0) { /* the applicant p1 at One or Strict, on their own pages */
-        bool is_strict = strstr(text, " Strict") ||
-                         strcmp(script->state.registration.association, "Strict") == 0;
-        portal = is_strict ? "self/Strict/p1" : "self/One/p1";
+    if (strncmp(text, "A: ", 3) == 0) { /* the applicant p1, on their own pages */
+        const char *at = script->state.registration.association;
+        portal = strstr(text, " Strict") || strcmp(at, "Strict") == 0     ? "self/Strict/p1"
+                 : strstr(text, " Quarter") || strcmp(at, "Quarter") == 0 ? "self/Quarter/p1"
+                                                                          : "self/One/p1";
         text += 3;
     }
     bool is_bulk = strncmp(text, "bulk ", 5) == 0; /* as in an import, or its Undo */

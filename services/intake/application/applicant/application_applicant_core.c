@@ -4,7 +4,7 @@
  *
  * After each step, application_update_notices() compares a struct draft_summary from before and after.
  * It ends the notices that are settled, and tells the applicant if someone else has changed what the draft lacks.
- * Changes by staff are gathered into one letter, which leaves ten minutes after the last of them. */
+ * Changes by staff are gathered into one letter, which waits for an Undo after the last of them. */
 #include "application_judge.h"
 #include "application_rules.h"
 
@@ -14,8 +14,7 @@
 #include <string.h>
 
 enum { REMINDERS_MAX = 3 };
-#define REMINDER_GAP (3 * WF_DAY)  /* between two reminders to a rater (assumed) */
-#define GATHERING (10 * WF_MINUTE) /* in which confirmations share a letter (assumed) */
+#define REMINDER_GAP (3 * WF_DAY) /* between two reminders to a rater (assumed) */
 
 /* ---- what an applicant may send ---- */
 
@@ -149,6 +148,9 @@ struct wf_verdict application_rule_notice(struct application_work *work)
     return wf_applied();
 }
 
+/* The draft as a whole is a thing too, in the place of no topic.  It counts if it lacks nothing. */
+enum { THING_DRAFT = NOTICE_NONE };
+
 /* What the applicant's pages show of a draft. */
 struct draft_summary {
     unsigned lacks;   /* a bit for each topic with an unmet requirement */
@@ -174,6 +176,8 @@ static struct draft_summary summarize_draft(const struct application_work *work,
         (void)application_count_waiting(work->policy, state, work->now, true, &list);
     summary.lacks =
         application_awaits_competencies(work->policy, state, work->now) ? 1u << NOTICE_NONE : 0;
+    /* A sanction keeps a fee off the list, and that is no confirmation of it. */
+    summary.lacks |= list.hides_owed_fee ? 1u << NOTICE_FEES : 0;
     summary.ready_on = list.on;
     for (int32_t i = 0; i < list.count; i++) {
         const struct requirement_result *result = &list.results[i];
@@ -183,6 +187,8 @@ static struct draft_summary summarize_draft(const struct application_work *work,
         else if (!result->met)
             summary.lacks |= 1u << application_topic_of(result->id);
     }
+    if (state->member_known)
+        summary.stands[THING_DRAFT] = summary.lacks ? STAND_LACKS : STAND_COUNTS;
     for (int i = NOTICE_FEES; i < THING_RATERS && state->member_known; i++)
         summary.stands[i] = (char)(!(summary.lacks >> i & 1) ? STAND_COUNTS
                                    : state->noticed_at[i]    ? STAND_WAITS
@@ -323,6 +329,34 @@ static bool is_quiet_step(const struct application_event *event)
                     : wf_is_bulk_step(event->meta.actor, event->meta.message_id);
 }
 
+/* Whether the step's news is in a letter that waits for an Undo, or the step is that Undo. */
+static bool changes_waiting_letter(const struct application_work *work)
+{
+    return work->before->bar_letter_at != work->after->bar_letter_at ||
+           work->before->no_transfer_at != work->after->no_transfer_at;
+}
+
+static bool differs_in_readiness(const char *was, const char *is)
+{
+    return was[THING_DRAFT] > STAND_NONE && is[THING_DRAFT] > STAND_NONE &&
+           was[THING_DRAFT] != is[THING_DRAFT];
+}
+
+/* Tells the applicant that the draft became complete, or that they have something to do, now that it is no longer
+ * complete or no rating is open. */
+static void mail_readiness(struct application_work *work, bool was_complete,
+                           const struct draft_summary *is)
+{
+    if (!was_complete && !is->lacks)
+        application_mail(work, APPLICATION_MAIL_READY, is->ready_on);
+    else if ((was_complete || is_last_rating_in(work)) &&
+             summarize_draft(work, work->after, true).lacks)
+        application_queue_mail(
+            work, (struct application_mail_effect){APPLICATION_MAIL_REMINDER,
+                                                   application_last_day(work->policy, work->after),
+                                                   .was_complete = was_complete});
+}
+
 /* Opens or restarts the window if staff changed how something stands, and then returns true.  What
  * they record about a person arrives as that person's facts.  The applicant knows of any other
  * change, or gets another letter about it. */
@@ -337,20 +371,27 @@ static bool gather(struct application_work *work, const char *was, const char *i
         event->kind == APPLICATION_EVENT_NOTICE && event->is.notice.ends &&
         event->is.notice.topic < NOTICE_ANSWER &&
         (work->before->noticed_at[event->is.notice.topic] || has_words_of_staff(work));
+    /* A record may decide whether the draft is complete, as when it ends the endorsement that an add-on needs. */
+    bool gathers_readiness =
+        event->kind == APPLICATION_EVENT_PERSON_FACTS && !changes_waiting_letter(work);
     bool opens_window = by_staff && gathers_letter(work->after) &&
                         (answers_notice || work->after->fee_count > work->before->fee_count ||
-                         news_between(work->after->entries, was, is));
+                         news_between(work->after->entries, was, is) ||
+                         (gathers_readiness && differs_in_readiness(was, is)));
     if (opens_window && !gathered->until) {
         memset(gathered, 0, sizeof *gathered);
         memcpy(gathered->known, was, THINGS);
     }
-    gathered->until = opens_window ? work->now + GATHERING : gathered->until;
+    /* The letter lists what is missing, so it also waits for the Undo of a sanction that came meanwhile. */
+    if (opens_window || (gathered->until && changes_waiting_letter(work)))
+        gathered->until = work->now + WF_UNDO_WINDOW;
     gathered->has_answer |= opens_window && answers_notice;
     /* `known` is what the applicant is taken to know, and the letter reports how things differ from it.  A change
      * goes straight into `known` if staff did not make it, if their answer covers it, or if the thing is new. */
     for (int i = 0; gathered->until && i < THINGS; i++) {
         bool is_answered = answers_notice && gathered->known[i] == STAND_WAITS;
-        if (was[i] != is[i] && (!by_staff || is_answered || was[i] == STAND_NONE))
+        bool is_gathered = i == THING_DRAFT ? gathers_readiness || opens_window : by_staff;
+        if (was[i] != is[i] && (!is_gathered || is_answered || was[i] == STAND_NONE))
             gathered->known[i] = is[i];
     }
     return opens_window;
@@ -363,12 +404,14 @@ void application_send_gathered(struct application_work *work)
     struct draft_summary is = summarize_draft(work, work->after, false);
     int32_t news = news_between(work->after->entries, gathered->known, is.stands);
     gathered->until = 0;
-    memset(gathered->known, 0, THINGS);
     if (news || gathered->fees || gathered->has_answer)
         application_queue_mail(work,
                                (struct application_mail_effect){APPLICATION_MAIL_CHECKED,
                                                                 is.lacks ? WF_NO_DATE : is.ready_on,
                                                                 .checked_news = news});
+    else if (gathers_letter(work->after) && differs_in_readiness(gathered->known, is.stands))
+        mail_readiness(work, gathered->known[THING_DRAFT] == STAND_COUNTS, &is);
+    memset(gathered->known, 0, THINGS);
 }
 
 /* An approval does not answer a question, so questions outlast it. */
@@ -385,13 +428,6 @@ static bool confirms_last_copy(const struct application_work *work)
     return work->event->kind == APPLICATION_EVENT_TRANSCRIPT && application_by_staff(work) &&
            ANY(copy, transcripts, work->before, !copy->official) &&
            !ANY(copy, transcripts, work->after, !copy->official);
-}
-
-/* Whether the step's news is in a letter that waits for an Undo, or the step is that Undo. */
-static bool changes_waiting_letter(const struct application_work *work)
-{
-    return work->before->bar_letter_at != work->after->bar_letter_at ||
-           work->before->no_transfer_at != work->after->no_transfer_at;
 }
 
 void application_update_notices(struct application_work *work)
@@ -436,8 +472,7 @@ void application_update_notices(struct application_work *work)
         mails_applicant(work) || changes_waiting_letter(work))
         return;
     /* At most one letter goes out, for the first of these that holds: an exception gave the consent that was needed;
-     * the last rating came in; the draft became complete; or the applicant has something to do, now that the draft
-     * is no longer complete or no rating is open. */
+     * the last rating came in; or the draft's readiness changed. */
     if (was.needs_consent && !is.needs_consent && work->event->kind == APPLICATION_EVENT_EXCEPTION)
         application_queue_mail(work,
                                (struct application_mail_effect){APPLICATION_MAIL_CHECKED,
@@ -446,13 +481,8 @@ void application_update_notices(struct application_work *work)
     else if (ratings_in(after) > ratings_in(before) && is_last_rating_in(work) &&
              !lacks_rating(work))
         application_mail(work, APPLICATION_MAIL_RATED, is.lacks ? WF_NO_DATE : is.ready_on);
-    else if (was.lacks && !is.lacks)
-        application_mail(work, APPLICATION_MAIL_READY, is.ready_on);
-    else if ((!was.lacks || is_last_rating_in(work)) && summarize_draft(work, after, true).lacks)
-        application_queue_mail(
-            work, (struct application_mail_effect){APPLICATION_MAIL_REMINDER,
-                                                   application_last_day(work->policy, after),
-                                                   .was_complete = !was.lacks});
+    else
+        mail_readiness(work, !was.lacks, &is);
     /* That letter rests on what staff changed, so an undo from now on needs a letter of its own. */
     if (after->gathered.until && mails_applicant(work))
         after->gathered.until = work->now;

@@ -423,9 +423,10 @@ static bool remind_of_emerging(struct application_work *work)
 
 /* ---- one reminder before the application expires ---- */
 
-static const wf_time reminder_lead = 30 * WF_DAY; /* assumed */
+static const wf_time reminder_lead = 30 * WF_DAY, reminder_delay = 30 * WF_MINUTE; /* assumed */
 
-/* A deadline less than reminder_lead away gets no reminder, since a letter has just named it. */
+/* A deadline less than reminder_lead away gets no reminder, since a letter has just named it.  No letter names the one
+ * that a corrected registration brings, so that one gets its reminder after reminder_delay. */
 static void set_reminder(struct application_work *work)
 {
     struct application_state *after = work->after;
@@ -439,6 +440,9 @@ static void set_reminder(struct application_work *work)
         set_emerging_reminder(work);
     else if (!is_applicants_turn)
         after->remind_at = 0;
+    else if (after->due != work->before->due && after->due != 0 &&
+             work->event->kind == APPLICATION_EVENT_CATEGORY)
+        after->remind_at = wf_earlier(wf_max(at, work->now + reminder_delay), after->due);
     else if (after->due != work->before->due)
         after->remind_at = at > work->now ? at : 0;
 }

@@ -222,6 +222,17 @@ static int64_t covered_by_scholarships(const struct judging *judging, enum requi
     return covered;
 }
 
+/* The index plus 1 of the exception without an amount that names the requirement, or 0. */
+static uint8_t waiver_of(const struct application_state *state, enum requirement_id id)
+{
+    for (int32_t i = 0; i < state->exception_count; i++) {
+        if (state->exceptions[i].amount_minor == 0 &&
+            strcmp(state->exceptions[i].requirement, requirement_row(id)->code) == 0)
+            return (uint8_t)(i + 1);
+    }
+    return 0;
+}
+
 /* Adds the requirement for one kind of fee, less scholarships, and counts the payments toward it.  A payment with
  * `covers_return` is shared: it first pays what is left of the reinstatement fee (`reserved`), and the rest counts
  * toward the processing fee.  That is because people call everything that a return costs its reinstatement fee. */
@@ -261,8 +272,10 @@ void judge_fee(struct judging *judging, enum requirement_id id, enum wf_fee_kind
     }
     result->met = result->have >= result->needed;
     int32_t bar = requirements_bar(judging->state);
-    if (!result->met && (bar == SANCTION_IN_FORCE || bar == BAR_NOT_NEEDED))
+    if (!result->met && (bar == SANCTION_IN_FORCE || bar == BAR_NOT_NEEDED)) {
         judging->list->count--; /* no one is asked to pay for what cannot be granted */
+        judging->list->hides_owed_fee |= !waiver_of(judging->state, id);
+    }
 }
 
 /* ---- transcripts ---- */
@@ -352,19 +365,14 @@ static void judge_training(struct judging *judging, enum requirement_id id, int3
 
 /* ---- the whole ---- */
 
-/* Marks each unmet requirement as met if an exception without an amount names it.  `result->exception` is that
- * exception's index plus 1, or 0. */
 static void waive(struct judging *judging)
 {
-    const struct application_state *state = judging->state;
     for (int32_t r = 0; r < judging->list->count; r++) {
         struct requirement_result *result = &judging->list->results[r];
-        for (int32_t i = 0; i < state->exception_count && !result->met; i++) {
-            result->met =
-                state->exceptions[i].amount_minor == 0 &&
-                strcmp(state->exceptions[i].requirement, requirement_row(result->id)->code) == 0;
-            result->exception = result->met ? (uint8_t)(i + 1) : 0;
-        }
+        if (result->met)
+            continue;
+        result->exception = waiver_of(judging->state, result->id);
+        result->met = result->exception != 0;
     }
 }
 

@@ -300,7 +300,7 @@ void application_fire_staff_timers(struct application_work *work)
     if (wf_undo_is_over(&work->event->meta.undo, after->advice_at, work->now))
         send_advice(work);
     application_pass_question_on(work);
-    if (after->gathered.until != 0 && after->gathered.until <= work->now)
+    if (wf_undo_is_over(&work->event->meta.undo, after->gathered.until, work->now))
         application_send_gathered(work);
     for (int32_t i = 0; i < after->reviewer_count; i++) {
         struct application_reviewer *reviewer = &after->reviewers[i];
