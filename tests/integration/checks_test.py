@@ -375,10 +375,48 @@ def a_date_that_makes_a_form_late_is_asked_about(office):
     assert "to pay" not in sees(paper(office, "Rae Released").submit("Save", **typed), "The renewal is saved").text
 
 
+def letter_to(office, name, words):
+    office.advance("31m")
+    return wait_until(f"the letter to {name}", lambda: [text for one in office.letters(name, "") if words in (text := " ".join(one.text.split()))])[-1]
+
+
+def a_check_comes_back_after_a_refund(office):
+    name, file = "Viv Refund", "/applications/APP-801"
+    sees(office.get("/renewals/checks").submit(PREVIEW, **lines((name, "85", "901"))).submit("Save"), "We saved 1 check")
+    sees(office.person(name).follow("Record a refund").submit("Save the refund", amount="35", reason="Too much."))
+    sees(sees(office.person(name).follow("The check was returned"), "they owe that $35 too").submit("Save"), "They still owe $35")
+    assert "you owe $35 for the refund" in letter_to(office, name, "The bank returned")
+    assert [one.cents for one in book(office) if one.name == name] == [8500, -3500, -8500]
+    assert "They still owe" not in sees(office.person(name).follow("Undo the return").submit("Undo", reason="Another check.")).text
+
+    name = "Dee Debtor"
+    owed = lambda: int(re.search(r"Balance \$(\d+)", office.person(name).text.rpartition("Application:")[2])[1])
+    before = owed()
+    sees(office.get(f"{file}/do/payment").submit("Save", kind="FEE_PROCESSING", amountMinor="20", paidOn=f"{office.year + 1}-01-05",
+                                                 method="METHOD_CHECK", reference="902"))
+    refund = re.findall(r'/do/refund\?item=[^"]*', office.get(f"{file}/exceptions").html)[-1]
+    sees(office.get(file + refund).submit("Save the refund", amountMinor="15", reason="Too much."))
+    sees(office.get("/payments").submit("Find the check", number="902").follow("The check was returned").submit("Save"))
+    assert "you owe $15 for the refund" in letter_to(office, name, "It is check number 902")
+    assert [one.cents for one in book(office) if one.reference == "902"] == [2000, -1500, -2000]
+    assert owed() == before + 15
+
+
+def a_timely_check_pays_a_missed_renewal(office):
+    name = "Tim Timely"
+    office.go_to(office.year + 1, 2, 4)
+    stack = office.get("/renewals/checks").submit(PREVIEW, **lines((name, "50", "903", f"{office.year + 1}-01-29")))
+    assert re.search("Pays the renewal fee.*Still missing.*form", does(stack, 1)), does(stack, 1)
+    sees(stack.submit("Save"), "We saved 1 check")
+    receipt = letter_to(office, name, "keep this email as your receipt")
+    assert "that is due December 31" in receipt and "the renewal form" in receipt and "We hold" not in receipt, receipt
+    assert "as a gift" not in sees(office.person(name), "Still missing", "Balance $0").text
+
+
 def fill(office):
     names = "Ana Sample", "Ben Placeholder", "Pia Paper", "Ola Short", "Eli Example", "Cy Coordinator", "Bo Both", "Sam Twin", "Lee Late", "Tia Twice"
     names += "Una Alone", "Pat Posted", "Fay File", "Nan Notice", "Stu Stack", "Old Alone", "Old Notice", "Old Stack"
-    names += "Dot Double", "Hal Hours", "Meg Member", "Fin Finished", "Lee Letter", "Jan Mailed", "Jo January"
+    names += "Dot Double", "Hal Hours", "Meg Member", "Fin Finished", "Lee Letter", "Jan Mailed", "Jo January", "Viv Refund", "Tim Timely"
     office.endorse(*map(office.row, names), office.row("Gia Mockup", email=""))
     office.get("/my-records").submit("This record is mine", record=email_of("Cy Coordinator"))
     office.system.add_portal("office", ASSOCIATION)
@@ -411,7 +449,8 @@ SCENES = (a_paper_renewal_is_one_form, a_form_is_corrected_or_says_how, a_stack_
           a_form_of_another_year_gets_one_message, a_letter_does_not_ask_for_a_form_that_came_on_paper,
           a_membership_that_is_too_short_says_so, a_fee_that_is_not_due_yet_is_not_called_owed,
           a_check_is_late_by_its_date, a_date_that_makes_a_form_late_is_asked_about,
-          a_new_check_pays_an_approved_application, an_application_number_says_what_a_check_is_for)
+          a_new_check_pays_an_approved_application, an_application_number_says_what_a_check_is_for,
+          a_check_comes_back_after_a_refund, a_timely_check_pays_a_missed_renewal)
 
 if __name__ == "__main__":
     with filled_office() as opened:

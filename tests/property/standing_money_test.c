@@ -180,8 +180,14 @@ static void all_money_is_accounted_for(void)
                                      line->waived + line->paid + line->given_back + line->owed,
               "a charge does not add up");
     }
-    for (int32_t i = 0; i < state.payment_count; i++)
+    int64_t paid_back = 0;
+    for (int32_t i = 0; i < state.payment_count; i++) {
         spent += account->uses[i].surcharge + account->uses[i].gift;
+        paid_back += state.payments[i].returned_on != 0 ? state.payments[i].refunded_minor : 0;
+    }
+    FOR_EACH (line, lines, account)
+        paid_back -= line->charge.kind == STANDING_CHARGE_BOUNCED ? line->charge.fee_minor : 0;
+    HOLDS(paid_back == 0, "the refunds of returned checks are not what is charged for them");
     HOLDS(spent == received, "payments less refunds are not what was taken, left, and given");
     HOLDS(account->debt == 0 || account->credit == 0, "a debt stands beside a credit");
 }
@@ -215,14 +221,17 @@ static void a_slip_and_its_undo_are_no_slip(const struct standing_event *event)
     story.length = length;
 }
 
-/* A refund can only be entered after its payment. */
+/* Refunds are entered last, since one that is entered before the renewal is complete comes before it. */
 static bool enter_in_some_order(struct standing *tried, const struct standing_event *facts,
                                 int count)
 {
     bool is_in[FACTS_MAX] = {false};
+    int refunds = 0;
+    for (int i = 0; i < count; i++)
+        refunds += facts[i].kind == STANDING_ON_FEE_REFUNDED;
     for (int left = count; left > 0;) {
         int i = (int)draw((uint32_t)count);
-        if (is_in[i] || (facts[i].kind == STANDING_ON_FEE_REFUNDED && !is_in[i - 1]))
+        if (is_in[i] || (facts[i].kind == STANDING_ON_FEE_REFUNDED && left > refunds))
             continue;
         if (!step(tried, &facts[i], noon()) && facts[i].kind != STANDING_ON_SUBMITTED)
             return false;

@@ -32,6 +32,12 @@
 #define BOUNCED SWITCHED "; 2026-11-20 bounce a by-staff"
 #define BOUNCED_ROWS "earlier-renewal 40, payment 0, returned 40"
 #define WAIVE "; 2026-11-25 except x waive debt"
+#define REFUNDED(amount)                                                                           \
+    VA PAY("2026-11-02", 60, a) "; 2026-11-09 refund a renewal " #amount " by-staff"
+#define COMES_BACK "; 2026-11-20 bounce a by-staff"
+#define COMES_BACK_ROWS "renewal 40, payment -20, refund 0, returned 60"
+#define TIMELY(amount)                                                                             \
+    "at VAIMH; " MEMBER "; 2027-01-04 fee renewal " #amount " a on 2026-12-29 by-staff"
 
 static const struct {
     const char *life, *today, *state, *rows;
@@ -121,6 +127,39 @@ static const struct {
     {"at VAIMH; " MEMBER PAY("2026-10-05", 40, a)
          NEEDS(2026) "; 2026-11-09 refund a renewal 40 on 2026-10-20 by-staff",
      "2026-11-10", "open due 2026-12-31", "renewal 40, payment 0, refund 40", 0},
+    /* Of a refund and a completion on one day, the one that was entered first came first. */
+    {"at VAIMH; " MEMBER PAY("2026-10-05", 40,
+                             a) "; 2026-11-01 refund a renewal 40 by-staff" NEEDS(2026),
+     "2026-11-01", "open due 2026-12-31", "renewal 40, payment 0, refund 40", 0},
+    {"at VAIMH; " MEMBER PAY("2026-10-05", 40, a)
+         NEEDS(2026) "; 2026-11-01 refund a renewal 40 by-staff",
+     "2026-11-01", "current due 2027-12-31", "renewal 40, payment 0, refund 40, given-back 0", 0},
+    /* A check that is returned after a refund leaves the fee and the refund owed.  The fee alone renews. */
+    {REFUNDED(20) COMES_BACK PAY("2026-11-22", 40, b) NEEDS(2027) PAY("2027-11-02", 20, c),
+     "2027-11-03", "open due 2027-12-31", COMES_BACK_ROWS ", payment 20, renewal 60, payment 40",
+     0},
+    {REFUNDED(20) COMES_BACK PAY("2026-11-22", 60, b) NEEDS(2027) PAY("2027-11-02", 20, c),
+     "2027-11-03", "open due 2027-12-31", COMES_BACK_ROWS ", payment 0, renewal 40, payment 20", 0},
+    {REFUNDED(20) COMES_BACK WAIVE, "2026-12-01", "open due 2026-12-31",
+     COMES_BACK_ROWS ", waiver 40", 0},
+    {VA PAY("2026-11-02", 90,
+            a) "; 2026-11-02 refund a renewal 50 by-staff; 2026-11-02 bounce a by-staff",
+     "2026-12-01", "open due 2026-12-31", "renewal 40, payment -50, refund 0, returned 90", 0},
+    {SWITCHED "; 2026-11-12 refund a renewal 15 by-staff" COMES_BACK, "2026-12-01",
+     "current due 2027-12-31", "earlier-renewal 25, payment -15, refund 0, returned 40", 0},
+    /* Either can be undone, and a fee that was given back is so again. */
+    {REFUNDED(20) COMES_BACK "; 2026-11-21 refund a undone by-staff", "2026-12-01",
+     "open due 2026-12-31", COMES_BACK_ROWS ", refund 40", 0},
+    {REFUNDED(30) COMES_BACK "; 2026-11-21 bounce a undone by-staff", "2026-12-01",
+     "current due 2027-12-31", "renewal 40, payment -20, refund 10, given-back 0", 0},
+    /* A check that is dated in time and entered after the lapse pays the missed renewal, for 60 days. */
+    {TIMELY(40), "2027-03-05", "lapsed", "renewal 40, payment 0", 0},
+    {TIMELY(40), "2027-03-06", "lapsed", "payment -40", 40},
+    {TIMELY(55), "2027-01-05", "lapsed", "renewal 40, payment -15", 15},
+    {TIMELY(55) "; 2027-01-05 keep gift by-staff", "2027-01-05", "lapsed",
+     "renewal 40, payment -15, gift 0", 0},
+    {TIMELY(40) "; 2027-01-05 bounce a by-staff", "2027-01-05", "lapsed", "payment -40, returned 0",
+     0},
     /* A missed renewal is not charged, and staff can record money in any state. */
     {SC PAY("2027-02-10", 50, a), "2027-02-11", "lapsed", "payment -50", 50},
     {VA PAY("2027-06-01", 40, a), "2027-06-02", "lapsed", "payment -40", 40},
@@ -221,6 +260,8 @@ static const struct {
     {VA PAY("2026-11-02", 25, a) PAY("2026-11-09", 15, b), "2026-11-20", CHECK(15, "2026-11-15"),
      15, 15, true},
     {RETURNED, "2026-05-10", CHECK(30, "2026-05-01"), 30, 30, true},
+    {"at VAIMH; " MEMBER, "2027-01-04", CHECK(40, "2026-12-29"), 0, 0, false},
+    {"at VAIMH; " MEMBER CARD, "2027-01-04", CHECK(40, "2026-11-02"), 40, 40, true},
     /* Money that comes much later is for the next renewal. */
     {VA CARD, "2027-03-01", CHECK(40, "2027-03-01"), 40, 40, true},
     {VA CARD, "2027-03-02", CHECK(40, "2027-03-02"), 40, 0, false},
@@ -400,6 +441,17 @@ START_LOOP_TEST(a_fund_pays_what_its_waiver_forgave_and_a_join_doubles_nothing, 
     join_a_twin(funded[_i].today);
     g_autofree char *joined = waivers_on(funded[_i].today);
     ck_assert_str_eq(joined, funded[_i].waivers);
+}
+END_TEST
+
+START_TEST(a_refund_that_an_earlier_release_counted_on_the_same_day_still_counts)
+{
+    script_play(
+        "at VAIMH; " MEMBER PAY("2026-10-05", 40, a) "; 2026-11-01 refund a renewal 40 by-staff");
+    state.payments[0].refund_open_from = 0;
+    script_play(&NEEDS(2026)[2]);
+    g_autofree char *rows = rows_on("2026-11-02");
+    ck_assert_str_eq(rows, "renewal 40, payment 0, refund 40, given-back 0");
 }
 END_TEST
 

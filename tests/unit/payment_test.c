@@ -57,6 +57,15 @@ START_TEST(a_refund_of_an_earlier_release_keeps_its_line_when_another_follows)
 }
 END_TEST
 
+START_TEST(the_bank_takes_back_the_whole_check_whatever_was_refunded)
+{
+    struct wf_payment payment = {.paid_on = 1, .amount_minor = 60, .returned_on = 3};
+    refund(&payment, 2, 35);
+    lines_are(&payment, "1 paid 60/0, 2 refund -35/0, 3 returned -60/0");
+    ck_assert_int_eq(wf_payment_paid_back(&payment), 35);
+}
+END_TEST
+
 START_TEST(only_the_refund_that_failed_comes_back)
 {
     struct wf_payment payment = {.paid_on = 1, .amount_minor = 80};

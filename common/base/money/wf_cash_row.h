@@ -2,7 +2,7 @@
  *
  * The view "book" {from, until} answers, in slices (wf_slice.h), with a row for each line of these days, oldest first:
  * {cashKind, on, minor, aside, method}, and of its payment {person, application?, id?, kind, reference?, isForEarlier?,
- * paidOn, returnedOn?, hasRefund?}.  The reference is sealed.
+ * paidOn, returnedOn?}.  The reference is sealed.
  *   numbered   leaves out the payments that have no check number and no ID of Stripe's
  *   besides    is an application or a person whose payments `numbered` keeps all the same
  *   summed     adds "days" as [[day, count of lines]], and "sums" as one line for each method and kind */
@@ -32,7 +32,6 @@ static inline json_t *wf_cash_row(const char *id, enum wf_method method,
     wf_put_text(row, "id", id);
     wf_put_number(row, "paidOn", payment->paid_on);
     wf_put_number(row, "returnedOn", payment->returned_on);
-    wf_put_flag(row, "hasRefund", payment->refunded_minor > 0);
     return row;
 }
 

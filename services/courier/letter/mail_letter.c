@@ -566,6 +566,11 @@ static void write_returned_check(const struct mail_letter *letter, struct wf_buf
         wf_format_text(out, wf_in(locale, TEXT_CHECK_WRITER), {"writer", letter->check_writer});
     }
     wf_buffer_format(out, " %s", wf_in(locale, TEXT_CHECK_NO_RECEIPT));
+    const char *paid_back = effect_value(&letter->effect->mail, "paid-back");
+    if (paid_back) {
+        wf_buffer_text(out, " ");
+        wf_format_text(out, wf_in(locale, TEXT_CHECK_PAID_BACK), {"amount", paid_back});
+    }
 }
 
 struct mail_filled *mail_letter_fill(const struct courier *courier,

@@ -200,6 +200,9 @@ void apply_fees(struct page *page)
         wf_put_text(one, "label",
                     apply_in(&visit, wf_label("requirement", wf_text_in(one, "code"), "")));
         wf_put_text(one, "amount", wf_money(locale, currency, wf_number_in(one, "cost")));
+        if (wf_number_in(one, "paidBack") > 0)
+            wf_put_text(one, "paid_back",
+                        wf_money(locale, currency, wf_number_in(one, "paidBack")));
         wf_put_text(one, "scholarship", covered ? wf_money(locale, currency, covered) : "");
         (void)json_array_append(fees, one);
     }

@@ -141,14 +141,28 @@ static void add_renewal(const struct standing_work *work, struct standing_accoun
         (void)add_open(work, account, highest);
 }
 
-/* Adds the charge of a missed renewal, as long as that renewal can still be done late. */
+/* Whether staff have lately entered a check for a missed renewal that is dated in time, but came after the last day.
+ * The form is often in the same mail, so that money is not spare yet. */
+static bool has_timely_check(const struct standing_work *work, wf_date due)
+{
+    wf_date last_day = standing_counts_until(work, due), opens = standing_fee_case(work, due).began;
+    return work->after->cycle.due == 0 && work->today <= standing_next_due(work, due) &&
+           ANY(one, payments, work->after,
+               one->has_receipt && !one->is_for_earlier && one->paid_on >= opens &&
+                   one->paid_on <= last_day && one->heard_on > last_day &&
+                   one->kind != STANDING_FEE_REINSTATEMENT &&
+                   standing_payment_net(one) > one->gift_minor &&
+                   work->today <= one->heard_on + STANDING_LATE_CHECK_DAYS);
+}
+
+/* Adds the charge of a missed renewal, as long as that renewal can still be done late, or has a timely check. */
 static void add_missed(const struct standing_work *work, struct standing_account *account)
 {
     const struct standing *standing = work->after;
     wf_date due = standing->last.due;
     if (due != 0 && standing_overdue_due(standing) == due &&
         (standing->phase == STANDING_LAPSED || standing->cycle.due > due) &&
-        work->today <= standing_counts_until(work, due))
+        (work->today <= standing_counts_until(work, due) || has_timely_check(work, due)))
         add_renewal(work, account, due);
 }
 

@@ -95,13 +95,17 @@ static bool may_pay(const struct lot *lot, const struct standing_charge *charge)
 }
 
 /* Whether refunded money may still count for this charge. It does only if the renewal was complete
- * before the refund, both by their dates and by their days of entry. */
+ * before the refund, both by their dates and by the order of their entry. */
 static bool refund_still_counts(const struct lot *lot, const struct standing_line *line)
 {
     const struct standing_payment *payment = lot->payment;
     const struct standing_charge *charge = &line->charge;
-    if (lot->refunded == 0 || payment->refund_heard_on < charge->done_on ||
-        payment->paid_on > charge->last_day)
+    /* A renewal that was complete at the refund has a later `done_on` if it has reopened since. */
+    bool came_first = payment->refund_open_from == 0 || charge->due == 0
+                          ? payment->refund_heard_on < charge->done_on
+                          : payment->refund_heard_on <= charge->done_on &&
+                                charge->due >= payment->refund_open_from;
+    if (lot->refunded == 0 || came_first || payment->paid_on > charge->last_day)
         return false;
     return payment->is_refund_undated
                ? !line->is_open
@@ -280,23 +284,27 @@ static void add_up(struct settling *all, wf_date out_since)
     }
 }
 
-/* Adds the debt that a returned check leaves if it had paid a renewal which this account never charged. Other money
- * for such a renewal replaces the check if it is dated on or after the return. */
+/* Adds the debt that a returned check leaves beside the charges: its refunds, and what it had paid of a renewal which
+ * this account never charged. Other money for such a renewal replaces the check if it is dated on or after the return. */
 static void add_bounced(struct settling *all, const struct standing *standing, int32_t index)
 {
     struct standing_account *account = all->account;
     const struct standing_payment *check = &standing->payments[index];
     struct standing_line *line = &account->lines[account->line_count++];
+    struct wf_payment unreturned = standing_money(check);
+    unreturned.returned_on = 0;
+    int64_t earlier = check->is_for_earlier ? wf_payment_net(&unreturned) : 0;
     account->uses[index].debt_line = account->line_count;
     *line = (struct standing_line){
+        .paid_back = check->refunded_minor,
         .charge = {.kind = STANDING_CHARGE_BOUNCED,
-                   .fee_minor = standing_brought(check),
+                   .fee_minor = earlier + check->refunded_minor,
                    .opens = check->paid_on,
                    .lost_on = (wf_date)wf_max(check->debt.lost_on, check->returned_on),
                    .waived_on = check->debt.waived_on,
                    .unwaived_minor = check->debt.unwaived_minor}};
     price(all, line);
-    for (int32_t i = 0; i < standing->payment_count; i++) {
+    for (int32_t i = 0; check->is_for_earlier && i < standing->payment_count; i++) {
         int64_t taken = min(account->uses[i].earlier, line->owed);
         if (standing->payments[i].paid_on < check->returned_on)
             continue;
@@ -325,11 +333,13 @@ void standing_settle(const struct standing *standing, wf_date out_since,
             (struct standing_use){.left = standing_payment_net(payment) - gift, .gift = gift};
         int64_t refunded =
             min(standing_refunded(payment) - payment->lost_minor, standing_brought(payment));
-        all.lots[all.lot_count++] = (struct lot){payment, &account->uses[i], refunded};
+        all.lots[all.lot_count++] =
+            (struct lot){payment, &account->uses[i], payment->returned_on != 0 ? 0 : refunded};
     }
     const struct standing_line *end = account->lines + account->line_count;
     for (int32_t i = 0; i < standing->payment_count; i++) {
-        if (standing->payments[i].is_for_earlier && standing->payments[i].returned_on != 0)
+        const struct standing_payment *payment = &standing->payments[i];
+        if (payment->returned_on != 0 && (payment->is_for_earlier || payment->refunded_minor > 0))
             add_bounced(&all, standing, i);
     }
     for (struct standing_line *line = account->lines; line < end; line++) {
@@ -351,6 +361,9 @@ struct standing_excess standing_excess(const struct standing_account *was,
                                        const struct standing_account *is, int32_t index)
 {
     int64_t gained = is->credit + is->undecided - was->credit - was->undecided;
-    return (struct standing_excess){wf_max(gained, is->uses[index].left),
-                                    is->paid_twice > was->paid_twice};
+    int64_t repeated = is->paid_twice - was->paid_twice;
+    /* A payment that brings back the charge of a missed renewal also puts the older credit to use. */
+    if (is->line_count > was->line_count)
+        gained = wf_max(gained, repeated);
+    return (struct standing_excess){wf_max(gained, is->uses[index].left), repeated > 0};
 }

@@ -153,7 +153,7 @@ struct wf_verdict standing_bounce(struct standing_work *work)
     memcpy(payment->writer, work->event->payment.writer, sizeof payment->writer);
     const char *key = work->event->payment.check;
     memcpy(payment->check_key, key[0] != '\0' ? key : payment->check, sizeof payment->check_key);
-    if (payment->is_for_earlier)
+    if (payment->is_for_earlier || payment->refunded_minor > 0)
         payment->debt.lost_on = work->today;
     standing_after_loss(work, payment->heard_on);
     payment->is_notice_unsent = true;
@@ -173,10 +173,19 @@ static struct wf_verdict undo_refunds(struct standing_work *work, struct standin
                            ? wf_refunds_reversed(&money, work->event->dated_on)
                            : (struct wf_refunds){0};
     payment->refunded_minor = payment->lost_minor = 0;
-    payment->refunded_on = payment->refund_heard_on = 0;
+    payment->refunded_on = payment->refund_heard_on = payment->refund_open_from = 0;
     payment->is_refund_undated = false;
     standing_try(work);
     return wf_applied();
+}
+
+/* The day after the due date of the last complete renewal that had a charge; at least 1. */
+static wf_date day_after_last_charge(const struct standing *standing)
+{
+    wf_date due = 0;
+    FOR_EACH (charge, charges, standing)
+        due = standing_later(due, charge->due);
+    return due + 1;
 }
 
 struct wf_verdict standing_refund_fee(struct standing_work *work)
@@ -196,6 +205,7 @@ struct wf_verdict standing_refund_fee(struct standing_work *work)
     payment->refunded_minor += event->refund.amount_minor;
     payment->refunded_on = standing_later(payment->refunded_on, standing_change_day(work));
     payment->refund_heard_on = work->today;
+    payment->refund_open_from = event->is_by_staff ? day_after_last_charge(work->after) : 0;
     if (event->is_by_staff) {
         standing_recheck_last_renewal(work, STANDING_LOST_PAYMENT);
         standing_try(work);

@@ -62,10 +62,10 @@ void standing_sum_oldest(struct standing_work *work, bool is_charge)
         const struct standing_use *use = &account.uses[i];
         if (is_charge ? payment->paid_on > opening->last_day || use->left > 0 : i > 0)
             continue;
-        opening->fee_minor +=
-            payment->is_for_earlier
-                ? use->debt
-                : use->surcharge + use->gift - use->given_back - standing_payment_net(payment);
+        opening->fee_minor += use->debt;
+        if (!payment->is_for_earlier)
+            opening->fee_minor +=
+                use->surcharge + use->gift - use->given_back - standing_payment_net(payment);
         DROP(payment, payments, after);
     }
     keep_prices(work, account.lines + is_charge);

@@ -113,7 +113,9 @@ wf_date standing_earlier_until(const struct standing_case *at)
 {
     /* While a returned check has left such a renewal unpaid, the account does charge it. */
     struct standing_account account = standing_account(VIEW_OF(at));
-    if (ANY(line, lines, &account, line->charge.kind == STANDING_CHARGE_BOUNCED && line->owed > 0))
+    if (ANY(line, lines, &account,
+            line->charge.kind == STANDING_CHARGE_BOUNCED && line->owed > 0 &&
+                line->charge.fee_minor > line->paid_back))
         return 0;
     wf_date latest = 0, due = standing_next_paid_due(at);
     FOR_EACH (one, designations, at->standing) {

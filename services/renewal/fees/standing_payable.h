@@ -22,9 +22,6 @@ bool standing_is_past_renewing(const struct standing_case *at,
 wf_date standing_missed_due(const struct standing_case *at);
 /* The last day of a missed renewal, once it has passed, while facts dated by then can still complete it; or 0. */
 wf_date standing_missed_until(const struct standing_case *at);
-/* The part of the account's credit that pays a missed renewal, and is not spare: a payment that is dated in time was
- * lately entered after the last day, so the rest of that renewal may be on its way. */
-int64_t standing_kept_for_missed(const struct standing_case *at);
 /* What a new membership must cover to complete a missed renewal. All 0 if none is needed. */
 struct standing_unjoined {
     wf_date through;    /* the day that the membership must reach */

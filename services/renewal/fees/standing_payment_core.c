@@ -222,6 +222,7 @@ static void tell_of_return(struct standing_work *work, struct standing_mail *mai
               first->check_key[0] != '\0' && strcmp(one->check_key, first->check_key) == 0))
             continue;
         mail->returned_minor += one->amount_minor;
+        mail->paid_back_minor += one->refunded_minor;
         one->is_notice_unsent = false;
         one->confirmed_at = work->effects->not_before != 0 ? work->now : 0;
     }

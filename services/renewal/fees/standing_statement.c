@@ -28,8 +28,9 @@ static void add_charge(struct standing_statement *statement, const struct standi
                                         [STANDING_CHARGE_BOUNCED] = "earlier-renewal"};
     const struct standing_charge *charge = &line->charge;
     wf_date due = charge->due;
+    /* The rows of a returned check already leave its refunds owed. */
     add(statement, (struct standing_row){items[charge->kind], charge->opens, due,
-                                         .charged = charge->fee_minor});
+                                         .charged = charge->fee_minor - line->paid_back});
     add(statement,
         (struct standing_row){"late-fee", charge->in_time_until + 1, due, .charged = line->late});
     int64_t unfunded = line->waived;

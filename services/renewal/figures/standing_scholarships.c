@@ -48,9 +48,10 @@ bool standing_drops_scholarship(enum standing_kind kind, const struct standing *
         return true;
     if (line->charge.kind != STANDING_CHARGE_BOUNCED)
         return is_folded(after, line);
-    /* The debt of a check from before the switch leaves with that check, when the account needs its room. */
+    /* The debt of a returned check leaves with that check, when the account needs its room. */
     return kind != STANDING_ON_FEE_WITHDRAWN &&
-           !ANY(one, payments, after, one->is_for_earlier && one->paid_on == line->charge.opens);
+           !ANY(one, payments, after,
+                (one->is_for_earlier || line->paid_back > 0) && one->paid_on == line->charge.opens);
 }
 
 static void keep(struct wf_plan *plan, const struct standing *standing,

@@ -87,6 +87,7 @@ static void find_twins(struct standing_work *work, const struct standing *theirs
                 twin->lost_minor = payment->lost_minor;
                 twin->refunded_on = payment->refunded_on;
                 twin->refund_heard_on = payment->refund_heard_on;
+                twin->refund_open_from = payment->refund_open_from;
                 twin->is_refund_undated = payment->is_refund_undated;
             }
             if (payment->debt.waived_on > twin->debt.waived_on || twin->returned_on == 0)

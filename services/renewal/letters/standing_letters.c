@@ -391,7 +391,10 @@ static void put_payment(struct letter *letter, int64_t minor)
 static void put_returned_check(struct letter *letter)
 {
     const struct standing_payment *payment = payment_of(letter);
+    const struct standing_case *at = letter->at;
     put_payment(letter, letter->mail->returned_minor);
+    put_money(letter, "paid-back", wf_policy_edition(at->association, at->today),
+              MIN(letter->mail->paid_back_minor, standing_account(VIEW_OF(at)).debt));
     if (payment->check[0] != '\0')
         put_text(letter, "sealed-check-number", payment->check);
     if (payment->writer[0] != '\0')
@@ -472,6 +475,9 @@ static void fill_receipt(struct letter *letter)
 {
     const struct standing_case *at = letter->at;
     wf_date due = standing_receipt_due(VIEW_OF(at), payment_of(letter));
+    if (due == 0 && standing_account(VIEW_OF(at)).uses[letter->mail->payment - 1].due ==
+                        standing_missed_due(at))
+        due = standing_missed_due(at);
     put_payment(letter, payment_of(letter)->amount_minor);
     (void)put_account(letter);
     put_purpose(letter);

@@ -126,13 +126,22 @@ static struct standing_items renewal_items(const SHOWING *at, wf_date due)
     return standing_renewal_items(at->of, &needs, NULL);
 }
 
+static bool is_missed_charged(const SHOWING *at)
+{
+    if (at->missed_due == 0)
+        return false;
+    struct standing_account account = standing_account(&at->work);
+    const struct standing_line *line = standing_line_of(&account, at->missed_due);
+    return line != NULL && line->is_open && standing_missed_until(at->of) != 0;
+}
+
 /* NULL: nothing is missing. */
 static json_t *missing_words(const SHOWING *at)
 {
     struct standing_items items = {0};
     if (at->summary.is_owing)
         items = renewal_items(at, at->summary.due);
-    else if (at->summary.is_missed_paid ||
+    else if (at->summary.is_missed_paid || is_missed_charged(at) ||
              (standing_noticed_since(&at->work) != 0 && at->missed_due != 0))
         items = renewal_items(at, at->missed_due);
     else if (at->standing->phase == STANDING_RETURNING || at->summary.paid_return_on != 0)

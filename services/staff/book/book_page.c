@@ -25,9 +25,9 @@ static json_t *line_model(struct page *page, const json_t *line)
     book_add_person(page, model);
     bool is_named = wf_text_in(model, "url")[0],
          is_payment = people_int(line, "cashKind") == WF_CASH_PAYMENT;
-    bool can_return =
-        is_named && is_payment && wf_text_in(line, "id")[0] && !people_int(line, "returnedOn") &&
-        people_int(line, "method") == WF_METHOD_CHECK && !wf_flag_in(line, "hasRefund");
+    bool can_return = is_named && is_payment && wf_text_in(line, "id")[0] &&
+                      !people_int(line, "returnedOn") &&
+                      people_int(line, "method") == WF_METHOD_CHECK;
     (void)json_object_update_new(
         model,
         json_pack("{s:s s:s s:s s:s s:s s:s s:s s:s s:s}", "what",

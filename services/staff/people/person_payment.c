@@ -344,9 +344,10 @@ const char *payment_effect(struct page *page, const json_t *before)
             missed = wf_number_in(after, "missedOwed");
     const char *until = people_day(page, after, "missedUntil");
     bool is_active = people_int(after, "due") != 0;
-    /* Past its last day, a renewal is off the account, so what was paid toward it looks like a credit. */
+    /* Past its last day, a renewal may be off the account, so what was paid toward it can look like a credit. */
     if (until[0] && missed < wf_number_in(before, "missedOwed"))
-        return page_format_text(page, TEXT_EFFECT_MISSED, {"owed", payment_money(page, missed)});
+        return page_format_text(page, TEXT_EFFECT_MISSED, {"owed", payment_money(page, missed)},
+                                {"items", wf_text_in(after, "missing")});
     bool is_too_late = missed > 0 && credit > payment_sum(before, "creditMinor");
     return page_format_text(page, TEXT_EFFECT, {"completed", completed(before, after)},
                             {"owed", payment_money(page, owed)},

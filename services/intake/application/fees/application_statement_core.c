@@ -117,15 +117,17 @@ static void add(struct application_statement *statement, struct application_row 
     statement->owed += row.charged - row.paid;
 }
 
-/* A waiver is stored without a day, so it has that of its charge. */
+/* A waiver is stored without a day, so it has that of its charge.  The rows of a returned check already leave its
+ * refunds owed. */
 static void add_charge(struct application_statement *statement,
                        const struct application_state *state, const struct requirement_list *list,
                        const struct requirement_result *result)
 {
     const char *code = requirement_row(result->id)->code;
     wf_date on = state->registration.on;
-    add(statement, (struct application_row){"fee", on, .charged = result->needed + result->covered,
-                                            .requirement = code});
+    add(statement, (struct application_row){
+                       "fee", on, .charged = result->needed + result->covered - result->paid_back,
+                       .requirement = code});
     FOR_EACH (one, exceptions, state) {
         if (strcmp(one->requirement, code) == 0)
             add(statement,
@@ -181,7 +183,8 @@ void application_statement_of(const struct intake_policy *policy,
         if (!is_fee(result))
             continue;
         add_charge(statement, state, list, result);
-        unpaid += application_unpaid(result);
+        /* A refund from a returned check is no fee, and stays owed when the application ends. */
+        unpaid += lesser(application_unpaid(result), wf_max(result->needed - result->paid_back, 0));
     }
     for (int32_t i = 0; i < state->fee_count; i++) {
         struct wf_payment money = application_fee_money(&state->fees[i]);

@@ -242,6 +242,21 @@ static bool owes_fee(const struct draft *draft)
     return false;
 }
 
+/* Names what is still owed of a returned check's refunds. */
+static void put_paid_back(struct draft *draft, const struct application_fee *fee)
+{
+    struct requirement_list list;
+    g_autofree struct application_statement *statement = g_new(struct application_statement, 1);
+    if (!(application_may_owe(draft->state) ? application_judge_approval : application_judge)(
+            draft->policy, draft->state, draft->now, &list))
+        return;
+    application_statement_of(draft->policy, draft->state, &list, statement);
+    if (statement->owed > 0)
+        put(draft, "paid-back",
+            wf_money(application_locale(draft->policy, draft->state), fee->currency,
+                     MIN(fee->refunded_minor, statement->owed)));
+}
+
 /* The courier makes the paragraph {{returned-check}} of these. */
 static void put_returned_check(struct draft *draft, const struct application_effect *effect)
 {
@@ -251,6 +266,8 @@ static void put_returned_check(struct draft *draft, const struct application_eff
         wf_money(application_locale(draft->policy, draft->state), effect->mail.payment.currency,
                  effect->mail.payment.minor));
     put_day(draft, "paid-on", effect->mail.day);
+    if (fee && fee->refunded_minor > 0)
+        put_paid_back(draft, fee);
     if (fee && fee->reference[0])
         put(draft, "sealed-check-number", fee->reference);
     if (fee && fee->writer[0])

@@ -204,12 +204,23 @@ static void judge_signatures(struct judging *judging)
         judging_add(judging, REQUIREMENT_AGREEMENT, 1, agreement);
 }
 
+/* The refunds of returned checks are owed with the fee that those checks were for. */
+static int64_t paid_back(const struct judging *judging, enum wf_fee_kind kind)
+{
+    int64_t sum = 0;
+    FOR_EACH (fee, fees, judging->state) {
+        struct wf_payment money = application_fee_money(fee);
+        sum += fee->kind == (int32_t)kind ? wf_payment_paid_back(&money) : 0;
+    }
+    return sum;
+}
+
 static int64_t fee_needed(const struct judging *judging, enum wf_fee_kind kind)
 {
     const struct requirement_case *rules = judging->rules;
     struct wf_fee_case at = {&rules->association->fees, rules->edition,
                              judging->state->registration.on, rules->today};
-    return wf_fee_of(&at, kind, rules->category).minor;
+    return wf_fee_of(&at, kind, rules->category).minor + paid_back(judging, kind);
 }
 
 static int64_t covered_by_scholarships(const struct judging *judging, enum requirement_id id)
@@ -246,6 +257,7 @@ void judge_fee(struct judging *judging, enum requirement_id id, enum wf_fee_kind
     struct requirement_result *result =
         judging_add(judging, id, wf_max(needed - covered_by_scholarships(judging, id), 0), 0);
     result->covered = needed - result->needed;
+    result->paid_back = paid_back(judging, kind);
     for (int32_t i = 0; i < judging->state->fee_count; i++) {
         const struct application_fee *fee = &judging->state->fees[i];
         bool is_shared = kind == WF_FEE_PROCESSING && fee->covers_return;

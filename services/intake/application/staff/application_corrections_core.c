@@ -176,7 +176,8 @@ struct wf_verdict application_rule_fee_refunded(struct application_work *work)
     return wf_applied();
 }
 
-/* A returned check stays on the application and pays nothing.  An approval stands, and the fee is then owed. */
+/* A returned check stays on the application and pays nothing.  An approval stands, and the fee is then owed, as are
+ * the check's refunds. */
 struct wf_verdict application_rule_fee_returned(struct application_work *work)
 {
     const struct application_correction *returned = &work->event->is.correction;
