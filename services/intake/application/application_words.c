@@ -359,15 +359,20 @@ void application_format_event(const void *event, const char *locale, struct wf_b
         wf_format_text(out, TEXT_REVIEWER_WITHDRAWN, {"id", is->person.id});
         break;
     case APPLICATION_EVENT_ETHICS:
-        wf_format_text(
-            out, wf_material_is_id(is->signature.version) ? TEXT_PUBLISHED_ETHICS : TEXT_ETHICS,
-            {"version", is->signature.version}, {"date", wf_day(locale, is->signature.on)});
+        wf_format_text(out,
+                       !is->signature.version[0]                  ? TEXT_ETHICS_TAKEN_OUT
+                       : wf_material_is_id(is->signature.version) ? TEXT_PUBLISHED_ETHICS
+                                                                  : TEXT_ETHICS,
+                       {"version", is->signature.version},
+                       {"date", wf_day(locale, is->signature.on)});
         break;
     case APPLICATION_EVENT_AGREEMENT:
-        wf_format_text(
-            out,
-            wf_material_is_id(is->signature.version) ? TEXT_PUBLISHED_AGREEMENT : TEXT_AGREEMENT,
-            {"version", is->signature.version}, {"date", wf_day(locale, is->signature.on)});
+        wf_format_text(out,
+                       !is->signature.version[0]                  ? TEXT_AGREEMENT_TAKEN_OUT
+                       : wf_material_is_id(is->signature.version) ? TEXT_PUBLISHED_AGREEMENT
+                                                                  : TEXT_AGREEMENT,
+                       {"version", is->signature.version},
+                       {"date", wf_day(locale, is->signature.on)});
         break;
     case APPLICATION_EVENT_REGISTERED:
         format_registration(&is->registration, out);

@@ -273,6 +273,18 @@ struct wf_verdict application_rule_fee(struct application_work *work)
     return wf_applied();
 }
 
+/* Staff take out a signature that was entered by mistake. */
+static struct wf_verdict unsign(struct application_work *work,
+                                char version[static APPLICATION_CODE + 1], wf_date *on)
+{
+    if (*on == WF_NO_DATE)
+        return application_unchanged(work, APPLICATION_REASON_KNOWN);
+    memset(version, 0, APPLICATION_CODE + 1);
+    *on = WF_NO_DATE;
+    application_require_recheck(work->after);
+    return wf_applied();
+}
+
 /* Stores the event's signature in `version` and `on`.  `stored_counts` and `new_counts` say whether the stored and
  * the new signature are valid.  Of two valid ones the earlier is kept, because it covers more submission dates.  Any
  * signature replaces one that is not valid. */
@@ -281,6 +293,8 @@ static struct wf_verdict sign(struct application_work *work,
                               bool stored_counts, bool new_counts)
 {
     const struct application_signature *signature = &work->event->is.signature;
+    if (!signature->version[0])
+        return unsign(work, version, on);
     wf_date today = application_today(work);
     wf_date day = signature->on == WF_NO_DATE ? today : signature->on;
     if (application_is_ahead(work, day))

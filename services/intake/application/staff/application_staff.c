@@ -140,6 +140,18 @@ static void fill_entry(struct wf_payload_reader *reader, const Endorse__V1__File
     PAYLOAD_FIELD(reader, event->is.entry.id, file_act, from, entry_id);
 }
 
+/* With the requirement of a signature, the act takes that out.  It is then a signature without a version. */
+static void fill_dropped(struct wf_payload_reader *reader, const Endorse__V1__FileAct *from,
+                         struct application_event *event)
+{
+    if (strcmp(from->requirement, requirement_row(REQUIREMENT_ETHICS)->code) == 0)
+        event->kind = APPLICATION_EVENT_ETHICS;
+    else if (strcmp(from->requirement, requirement_row(REQUIREMENT_AGREEMENT)->code) == 0)
+        event->kind = APPLICATION_EVENT_AGREEMENT;
+    else
+        fill_entry(reader, from, event);
+}
+
 static bool is_answer(const Endorse__V1__FileAct *act)
 {
     return strcmp(act->item_id, "answer") == 0 && act->reviewer_id[0];
@@ -212,7 +224,7 @@ static const struct act_row {
     {KIND(EXCEPT), true, APPLICATION_EVENT_EXCEPTION_WITHDRAWN, fill_correction},
     {KIND(EXTEND), false, APPLICATION_EVENT_EXTENDED, fill_correction},
     {KIND(EXTEND), true, APPLICATION_EVENT_EXTENSION_UNDONE, fill_correction},
-    {KIND(DROP_ENTRY), false, APPLICATION_EVENT_ENTRY_WITHDRAWN, fill_entry},
+    {KIND(DROP_ENTRY), false, APPLICATION_EVENT_ENTRY_WITHDRAWN, fill_dropped},
     {KIND(DROP_ENTRY), true, APPLICATION_EVENT_ENTRY_RESTORED, fill_entry},
     {KIND(DROP_FEE), false, APPLICATION_EVENT_FEE_WITHDRAWN, fill_correction},
     {KIND(REFUND), false, APPLICATION_EVENT_FEE_REFUNDED, fill_refund},
