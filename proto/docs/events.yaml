@@ -314,7 +314,7 @@ groups:
       brings: *judged
       example: {association: MassAIMH, category: FA, ageLine: IMH}
     standing.category.added:
-      does: Restores an archived category, until its renewal would have been due. A new category needs an application.
+      does: Restores an archived category, until its renewal would have been due. On the day of the archiving, that leaves no break. A new category needs an application.
       brings: *judged
       example: {association: MassAIMH, category: FA, ageLine: IMH}
     standing.sanction.reported:

@@ -330,9 +330,11 @@ struct wf_verdict standing_unarchive(struct standing_work *work)
         return standing_refuse(STANDING_BECAUSE_ARCHIVE_OVER);
     if (standing_is_barred(after))
         return standing_refuse(STANDING_BECAUSE_INACTIVE);
+    struct standing_period last = standing_last_period(designation);
     memset(&designation->ended, 0, sizeof designation->ended);
     designation->status = STANDING_IS_ACTIVE;
-    designation->since = work->today;
+    designation->since =
+        last.gone == work->today ? last.from : work->today; /* a slip is no break */
     standing_report(work, designation);
     standing_cycle_settle(work);
     standing_restore_aside(work);
