@@ -7,6 +7,7 @@ from html import escape
 
 import markdown
 
+import corrections
 from api import Api, Json, record
 from documents import answers
 
@@ -148,10 +149,11 @@ def page(name: str, html: str) -> str:
 
 def pages(api: Api) -> dict[str, str]:
     usual = definitions((f"<code>{status}</code>", inline(text)) for status, text in api.statuses.items())
+    guide = api.tables.text("proto/docs/guide.md").replace("<!-- corrections.yaml -->", corrections.as_markdown(api))
     bodies = {
         "start": prose(api.tables.text("proto/docs/start.md")),
         "exam": prose(api.tables.text("proto/docs/exam.md")),
-        "guide": with_drawings(api, prose(api.tables.text("proto/docs/guide.md"))),
+        "guide": with_drawings(api, prose(guide)),
         "requests": prose(api.openings["requests"]) + usual + reference(api, api.requests, request),
         "events": prose(api.openings["events"]) + "<h2>Every event</h2>" + members(api, record(api.event_envelope)) +
         reference(api, api.events, event),

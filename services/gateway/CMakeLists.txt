@@ -7,7 +7,8 @@ list(APPEND templates ${rating_parts})
 set(root ${CMAKE_SOURCE_DIR})
 file(GLOB described CONFIGURE_DEPENDS
   ${root}/proto/docs/*.* ${root}/proto/endorse/v1/* ${root}/common/base/wf_address.h ${root}/common/wire/wf_fields.h
-  ${root}/services/intake/*/*.def ${root}/services/intake/*/*/*.def ${root}/services/renewal/*.def gateway_routes.def)
+  ${root}/services/intake/*/*.def ${root}/services/intake/*/*/*.def ${root}/services/renewal/*.def gateway_routes.def
+  ${root}/services/staff/*/*_forms.def)
 set(documents openapi.json asyncapi.json)
 foreach(page start exam guide requests events outcomes objects reasons)
   list(APPEND documents docs_${page}.html)

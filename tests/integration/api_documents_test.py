@@ -10,6 +10,7 @@ from pathlib import Path
 from system import BUILD, ROOT, need_node_package
 
 sys.path.insert(0, os.path.join(ROOT, "proto", "docs"))
+import corrections  # noqa: E402
 from api import Api  # noqa: E402
 from tables import Tables  # noqa: E402
 
@@ -31,12 +32,18 @@ class GrownTables(Tables):
         return super().text(path) + ADDITIONS.get(os.path.basename(path), "")
 
 
+def gaps_of(tables):
+    api = Api(tables)
+    corrections.read(api)
+    return api.gaps
+
+
 def check_gaps():
-    gaps = Api(Tables(Path(ROOT))).gaps
+    gaps = gaps_of(Tables(Path(ROOT)))
     assert not gaps, "\n".join(["In proto/docs:", *gaps])
-    assert set(Api(GrownTables(Path(ROOT))).gaps) == {f"the {what} is not described" for what in (
+    assert set(gaps_of(GrownTables(Path(ROOT)))) == {f"the {what} is not described" for what in (
         "event novel", "field novel", "outcome novel", "person.erased member novel", "route GET /v1/novel", "reason novel",
-        "reason novel-problem", "query after&novel")}
+        "reason novel-problem", "query after&novel", "correction of novel")}
 
 
 def check_links():
