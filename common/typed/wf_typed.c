@@ -1,12 +1,12 @@
 #include "wf_typed.h"
 
+#include "typo/wf_typo.h"
 #include "wf_bare.h"
 #include "wf_email.h"
 #include "wf_format_text.h"
 #include "wf_language.h"
 #include "wf_money.h"
 #include "wf_table.h"
-#include "wf_typo.h"
 #include "wf_validate.h"
 
 #include <string.h>

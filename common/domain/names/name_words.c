@@ -6,8 +6,8 @@
  * beginnings, and at most one typing error.  Initials, titles, and particles such as "van" need no partner. */
 #include "name_words.h"
 
+#include "typo/wf_typo.h"
 #include "wf_name_lists.h"
-#include "wf_typo.h"
 
 #include <glib.h>
 #include <string.h>

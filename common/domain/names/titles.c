@@ -1,8 +1,8 @@
 #include "wf_titles.h"
 
 #include "name_words.h"
+#include "typo/wf_typo.h"
 #include "wf_names.h"
-#include "wf_typo.h"
 
 #include <glib.h>
 #include <string.h>
