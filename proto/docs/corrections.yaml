@@ -47,7 +47,10 @@ facts:
   application.submitted: {note: &submitted "Reviewers may have begun. Staff can still correct the evidence, or the reviewers can ask for more information."}
   application.amended: {note: *submitted}
   application.reviewer.assigned: {portal: application.reviewer.withdrawn, staff: applications/unassign}
-  application.decision.recorded: {portal: application.decision.withdrawn, staff: Correct the decision}
+  application.decision.recorded:
+    portal: application.decision.withdrawn
+    staff: Correct the decision
+    note: After the coordinator's correction, the coordinator decides, and your reviewers' decisions in that round are advice.
 
   exam.scheduled: {portal: again, note: &office "The exam office corrects this, and the coordinator cannot."}
   exam.part.resulted: {portal: exam.part.withdrawn, note: *office}

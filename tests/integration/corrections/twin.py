@@ -7,7 +7,7 @@ import urllib.parse
 from portals import fetch
 
 # These tell what happened on the way, and are no status.
-HISTORY = {"id", "credential", "number", "url", "request"}
+HISTORY = {"id", "credential", "number", "url", "request", "decision", "decidedOn"}
 PAST_ROWS = [{"withdrawn": True}, {"why": "rating-replaced"}, {"state": "RATING_CANCELLED"}, {"state": "RATING_COMPLETED", "countable": False}]
 TABS = {"people": [""], "applications": ["", "/enter", "/exceptions", "/raters", "/reviewers", "/do/confirm?person={}-r"]}
 
@@ -93,5 +93,6 @@ class Twin:
             state[code] = [self.without_history(row) for row in rows if self.name in row["name"].lower()]
         state["shown"] = shows and self.shown(*shows.split(" ", 1))
         text = re.sub(r"Open since \w+ \d+, \d+", "Open", json.dumps(state, indent=1))
+        text = text.replace("the reviewers to decide", "a decision")  # After staff's correction, the coordinator decides.
         text = re.sub(r'("(?:rater|advisor)Id": )"(?!\w+-r").+"', r'\1"another"', text)  # The workspace makes its own IDs.
         return re.sub(f"{self.name}(-again)?", "twin", text, flags=re.IGNORECASE).splitlines()
