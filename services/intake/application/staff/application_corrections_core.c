@@ -257,6 +257,7 @@ static void reopen(struct application_work *work)
     /* Reopened beside another open application, it must pass "one at a time" at its approval. */
     after->recheck |= work->event->is_second && application_is_with_reviewers(after->state);
     application_relink_people(work);
+    application_delay_resumption(work); /* the closing may have overtaken the end of a sanction */
 }
 
 /* Reopens the application after a death was undone.  Like the withdrawal, this sends no letter. */
