@@ -107,7 +107,11 @@ def changed(stages, step, staff=None, shows="", **wrong):
 
 
 def signed(text):
-    return Slip(DRAFT, (f"application.{text}.signed", {"version": "2026-12", "signedOn": TODAY}))
+    return Slip(DRAFT, (f"application.{text}.signed", {"version": "2026-12", "signedOn": TODAY}), then=[reads_that_it_was_taken_out])
+
+
+def reads_that_it_was_taken_out(twin):
+    assert twin.astray is None or "took out the signature" in twin.page("applications").text
 
 
 def rate(twin):

@@ -66,6 +66,8 @@ static void put_object(json_t *entry, const struct application_event *event,
         ((kind == APPLICATION_EVENT_FEE_REFUNDED || kind == APPLICATION_EVENT_FEE_RETURNED) &&
          is->correction.is_undone) ||
         (kind == APPLICATION_EVENT_TRANSCRIPT && !is->transcript.official) ||
+        ((kind == APPLICATION_EVENT_ETHICS || kind == APPLICATION_EVENT_AGREEMENT) &&
+         !is->signature.version[0]) ||
         (kind == APPLICATION_EVENT_EXAM_HOLD && !is->sitting.is_held))
         wf_put_flag(entry, "undone", true);
 }
