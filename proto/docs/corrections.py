@@ -5,7 +5,7 @@ from api import Api, Json
 from tables import STRING, short
 
 SUBJECTS = ("application", "person", "standing", "token")
-RESENT = {"again": "Send it again", "replaces": "Send it again with `replaces`"}
+RESENT = {"again": "Send the right value", "replaces": "Send the right entry, with `replaces`"}
 
 
 def form_titles(api: Api) -> dict[str, str]:
