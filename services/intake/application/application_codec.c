@@ -89,6 +89,7 @@ static const struct record_member head[] = {
     RECORD(181, LONG, application_state, bar_letter_at),
     RECORD(182, LONG, application_state, no_transfer_at),
     RECORD(75, BOOL, application_state, owes_welcome),
+    RECORD(230, BOOL, application_state, was_emailed),
     RECORD(76, BOOL, application_state, contested),
     RECORD(77, INT, application_state, grant.asked),
     RECORD(78, BOOL, application_state, grant.is_awaited),

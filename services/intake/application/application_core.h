@@ -724,6 +724,7 @@ struct application_state {
     wf_time free_from;    /* after a sanction ends, a grant before this time is held for Undo */
     int32_t trust;        /* enum application_trust */
     bool owes_welcome;    /* the letters that follow the registration have not left */
+    bool was_emailed;     /* the applicant got a letter while the application was quiet */
     bool contested;       /* it needs a decision although the rules ask for no review */
     int32_t undone_round; /* in which a coordinator last undid the reviewers' decision; 0: none */
     bool is_stopped;      /* a decision was stopped, and a coordinator decides this round */

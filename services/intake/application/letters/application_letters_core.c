@@ -27,6 +27,17 @@ static bool is_spared(const struct application_state *state, enum application_ma
             mail == APPLICATION_MAIL_REOPENED || mail == APPLICATION_MAIL_RATED);
 }
 
+/* An imported application, or one on paper, is quiet until it is submitted here, except for these letters.  Whoever
+ * got one hears of a withdrawal and a reopening too.  Before format 9, only a receipt left a trace. */
+static bool breaks_quiet(const struct application_state *state, enum application_mail_id mail)
+{
+    if (mail == APPLICATION_MAIL_WITHDRAWN || mail == APPLICATION_MAIL_REOPENED)
+        return state->was_emailed || ANY(fee, fees, state, fee->has_receipt);
+    return mail == APPLICATION_MAIL_CONFIRMATION || mail == APPLICATION_MAIL_ADVICE ||
+           mail == APPLICATION_MAIL_ADVISOR_QUESTION || mail == APPLICATION_MAIL_RECEIPT ||
+           mail == APPLICATION_MAIL_RECEIPT_WITHDRAWN || mail == APPLICATION_MAIL_CHECK_RETURNED;
+}
+
 void application_queue_mail(struct application_work *work, struct application_mail_effect mail)
 {
     const struct application_state *after = work->after;
@@ -42,14 +53,13 @@ void application_queue_mail(struct application_work *work, struct application_ma
     if (mail.id == APPLICATION_MAIL_CORRECTED && !application_revokes(work) &&
         requirements_bar(after) == BAR_NOT_NEEDED)
         return; /* it would promise a decision that will not come */
-    if (after->registration.imported && after->round == 0 &&
-        mail.id != APPLICATION_MAIL_CONFIRMATION && mail.id != APPLICATION_MAIL_ADVICE &&
-        mail.id != APPLICATION_MAIL_ADVISOR_QUESTION && mail.id != APPLICATION_MAIL_RECEIPT &&
-        mail.id != APPLICATION_MAIL_RECEIPT_WITHDRAWN && mail.id != APPLICATION_MAIL_CHECK_RETURNED)
-        return; /* an imported application is quiet until it is submitted here */
+    bool is_quiet = after->registration.imported && after->round == 0;
+    if (is_quiet && !breaks_quiet(after, mail.id))
+        return;
     if (mail.id == APPLICATION_MAIL_CORRECTED && work->before->grant.is_awaited &&
         !after->registration.returning)
         return; /* the letter that it would correct has not left */
+    work->after->was_emailed |= is_quiet && mail.id != APPLICATION_MAIL_ADVISOR_QUESTION;
     application_push(work, APPLICATION_MAIL)->mail = mail;
 }
 
